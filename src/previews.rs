@@ -74,8 +74,8 @@ pub fn pictures(icon: &str) -> Vec<Picture> {
 fn cards() -> Vec<(&'static str, String)> {
     let width = SIZE.0 - MIDDLE - EDGE;
     let each = TOPICS.iter().map(|topic| {
-        let (meta, corner) =
-            (topic.entry.meta, (MIDDLE, (SIZE.1 - width / THUMBNAIL_ASPECT) / 2.0));
+        let meta = topic.entry.meta;
+        let corner = (MIDDLE, (SIZE.1 - width / THUMBNAIL_ASPECT) / 2.0);
         (meta.slug, card(meta.title, meta.question, &thumbnail(topic, corner, width)))
     });
     let small = width / 2.0;
@@ -101,7 +101,8 @@ fn headlines(columns: usize, (left, top): (f32, f32), width: f32) -> String {
 
 fn thumbnail(topic: &Registration, (x, y): (f32, f32), width: f32) -> String {
     let (sheet, _) = thumbnails::of_topic(topic.entry, topic.listing.thumbnail);
-    let (scale, picture) = (width / sheet.width as f32, draw::svg::sheet(&sheet, Theme::Light, ""));
+    let scale = width / sheet.width as f32;
+    let picture = draw::svg::sheet(&sheet, Theme::Light, "");
     format!("<g transform=\"translate({x:.1} {y:.1}) scale({scale:.3})\">{picture}</g>\n")
 }
 
@@ -122,7 +123,8 @@ fn for_readme() -> Picture {
 fn card(title: &str, question: &str, picture: &str) -> String {
     let mut layer = Layer::default();
     let mut write = |y: f32, size: f32, weight: u16, token: Token, x: f32, text: &str| {
-        let (face, anchor) = (if weight == 500 { Face::Serif } else { Face::Sans }, Anchor::Start);
+        let face = if weight == 500 { Face::Serif } else { Face::Sans };
+        let anchor = Anchor::Start;
         layer.add(Shape::Text {
             x,
             y,
@@ -217,7 +219,8 @@ fn mark(layer: &mut Layer, (x, y): (f32, f32)) {
 /// Scales a scene into an area and centres it.
 fn placed(scene: &Scene, theme: Theme, (x, y): (f32, f32), (w, h): (f32, f32)) -> String {
     let scale = (w / scene.width).min(h / scene.height);
-    let (left, top) = (x + (w - scene.width * scale) / 2.0, y + (h - scene.height * scale) / 2.0);
+    let left = x + (w - scene.width * scale) / 2.0;
+    let top = y + (h - scene.height * scale) / 2.0;
     let mut out = String::new();
     let _ = write!(out, "<g transform=\"translate({left:.1} {top:.1}) scale({scale:.3})\">");
     out + &svg(scene, theme, "") + "</g>\n"

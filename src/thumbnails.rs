@@ -34,12 +34,10 @@ pub fn of_topic(
 pub fn wordless(scene: Scene, edges: [u8; 4]) -> Sheet {
     let mut scene = previews::with_fewer_dots(scene);
     let share = edges.map(|edge| f32::from(edge) / 100.0);
-    let (left, top, right, bottom) = (
-        share[0] * scene.width,
-        share[1] * scene.height,
-        share[2] * scene.width,
-        share[3] * scene.height,
-    );
+    let left = share[0] * scene.width;
+    let top = share[1] * scene.height;
+    let right = share[2] * scene.width;
+    let bottom = share[3] * scene.height;
     let clipped = |(x0, y0, x1, y1): (f32, f32, f32, f32)| {
         (x0.max(left), y0.max(top), x1.min(right), y1.min(bottom))
     };
@@ -68,7 +66,8 @@ pub fn wordless(scene: Scene, edges: [u8; 4]) -> Sheet {
             stroke.width = stroke.width.max(THINNEST_STROKE / scale);
         }
     }
-    let (x, y) = ((width as f32 / scale - x0 - x1) / 2.0, (height as f32 / scale - y0 - y1) / 2.0);
+    let x = (width as f32 / scale - x0 - x1) / 2.0;
+    let y = (height as f32 / scale - y0 - y1) / 2.0;
     Sheet { width, height, scale, parts: vec![Placed { x, y, scene }] }
 }
 

@@ -37,8 +37,8 @@ fn every_term_has_a_definition_and_a_step_that_teaches_it() {
 fn every_step_s_address_has_its_figure_or_leads_on_to_the_step() {
     for topic in TOPICS.iter().filter(|topic| ["paxos", "latency"].contains(&topic.entry.meta.slug))
     {
-        let (slug, mut pictures) =
-            (topic.entry.meta.slug, Pictures { stills: Stills::Drawn, files: Vec::new() });
+        let slug = topic.entry.meta.slug;
+        let mut pictures = Pictures { stills: Stills::Drawn, files: Vec::new() };
         let pages = article::write(topic, &mut pictures);
         for lesson in Outline::of((topic.entry.lessons)()).chapters() {
             let page =
@@ -228,8 +228,8 @@ fn a_label_that_has_the_answer_is_not_shown_beside_the_question() {
 #[test]
 fn deeper_lessons_come_after_the_main_way() {
     for topic in TOPICS {
-        let (slug, Outline { main, deeper, .. }) =
-            (topic.entry.meta.slug, Outline::of((topic.entry.lessons)()));
+        let slug = topic.entry.meta.slug;
+        let Outline { main, deeper, .. } = Outline::of((topic.entry.lessons)());
         assert!(
             !main.is_empty()
                 && deeper.iter().all(|it| it.depth == explainer::lesson::Depth::Deeper),
@@ -284,7 +284,8 @@ fn a_field_makes_one_argument_of_whatever_is_typed() {
 #[test]
 fn every_article_has_an_opening_controls_tasks_and_a_recap() {
     for topic in TOPICS {
-        let (slug, lessons) = (topic.entry.meta.slug, (topic.entry.lessons)());
+        let slug = topic.entry.meta.slug;
+        let lessons = (topic.entry.lessons)();
         let steps = || lessons.iter().flat_map(|lesson| lesson.steps);
         assert!(
             Outline::of(lessons).chapters().all(|lesson| !lesson.opening.is_empty()),

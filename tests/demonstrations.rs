@@ -50,7 +50,8 @@ fn index_of(player: &dyn Player, key: &str) -> usize {
 #[test]
 fn impossible_actions_come_back_unless_the_reader_has_reset_the_run() {
     let mut player = first_view(&quorum::ENTRY);
-    let (digest, clients) = (player.digest(), player.setting_value(index_of(&*player, "clients")));
+    let digest = player.digest();
+    let clients = player.setting_value(index_of(&*player, "clients"));
     choose(&mut *player, "clients", 1);
     assert!(player.skipped_actions() > 0, "the second client's reads");
     choose(&mut *player, "clients", clients);

@@ -102,8 +102,8 @@ fn replication_loses_and_delays_writes_as_in_its_explainer() {
     let [(lost, latency), (sync_lost, sync_latency)] = ["async", "sync"].map(|commit| {
         let back = format!("a: service -> d; d: database replicas=1 lag=200ms commit={commit}");
         let text = format!("u: clients rate=100 writes=100% -> a; {back}");
-        let (calm, crash) =
-            (run(&text, 30), design(&format!("{text}; fault 1s crash d machine 1")));
+        let calm = run(&text, 30);
+        let crash = design(&format!("{text}; fault 1s crash d machine 1"));
         let lost = (1..=20).map(|seed| {
             let mut engine = Engine::new(&crash, seed);
             engine.advance(4 * SECOND);

@@ -103,7 +103,8 @@ fn a_round_alternates_and_a_missed_question_returns_once() {
 
 #[test]
 fn practice_asks_what_is_due_or_has_been_read() {
-    let (ours, mut progress) = (ours(), Progress::default());
+    let ours = ours();
+    let mut progress = Progress::default();
     let last = ours.last().unwrap();
     progress.practised(last.id().unwrap(), true, 0);
     assert!(worth_asking(&ours, &progress, 1).is_empty());

@@ -111,8 +111,10 @@ fn with_random_changes(random: &mut Stream, seeds: &[Vec<u8>]) -> Vec<u8> {
     let any = |random: &mut Stream| seeds[random.below(seeds.len() as u32) as usize].clone();
     let mut text = any(random);
     for _ in 0..1 + random.below(6) {
-        let (a, b) = (place(random, &text), place(random, &text));
-        let (from, to) = (a.min(b), a.max(b).min(a.min(b) + 200));
+        let a = place(random, &text);
+        let b = place(random, &text);
+        let from = a.min(b);
+        let to = a.max(b).min(a.min(b) + 200);
         let part = text[from..to].to_vec();
         match random.below(8) {
             0 => drop(text.drain(from..to)),

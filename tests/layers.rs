@@ -25,7 +25,8 @@ fn names(path: &str) -> Vec<&str> {
 fn imports() -> BTreeSet<(Unit, Unit)> {
     let mut all = BTreeSet::new();
     for layer in LAYERS {
-        let (folder, mut paths) = (root().join("src/web").join(layer), Vec::new());
+        let folder = root().join("src/web").join(layer);
+        let mut paths = Vec::new();
         files(&folder, ".rs", &mut paths);
         for path in paths {
             let inner = path.strip_prefix(&folder).unwrap().with_extension("");
@@ -72,8 +73,8 @@ fn no_imports_make_a_circle() {
     let mut left = imports();
     left.retain(|((layer, _), _)| layer != "state" && layer != "dom");
     while !left.is_empty() {
-        let (importers, before) =
-            (BTreeSet::from_iter(left.iter().map(|(from, _)| from.clone())), left.len());
+        let importers = BTreeSet::from_iter(left.iter().map(|(from, _)| from.clone()));
+        let before = left.len();
         left.retain(|(_, to)| importers.contains(to));
         assert!(left.len() < before, "there is a circle among these imports: {left:#?}");
     }

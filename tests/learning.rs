@@ -179,8 +179,10 @@ fn our_courses_take_the_time_that_their_titles_say() {
 
 #[test]
 fn a_day_of_the_week_takes_at_most_an_hour_with_its_practice() {
-    let (file, recaps) = (courses::write().unwrap(), recaps::write());
-    let (all, topics) = (courses::read(&file).unwrap(), recaps::read(&recaps).unwrap());
+    let file = courses::write().unwrap();
+    let recaps = recaps::write();
+    let all = courses::read(&file).unwrap();
+    let topics = recaps::read(&recaps).unwrap();
     let exercises =
         Vec::from_iter(slugs().into_iter().flat_map(|slug| practice::library::of(slug).unwrap()));
     let library = Library { topics: &topics, exercises: &exercises };

@@ -36,7 +36,8 @@ fn every_example_is_offered_to_its_explainer_however_it_was_copied() {
 
 #[test]
 fn no_explainer_sends_away_a_paste_that_it_understands() {
-    let (mut sent_away, mut count) = (Vec::new(), 0);
+    let mut sent_away = Vec::new();
+    let mut count = 0;
     for topic in TOPICS {
         let slug = topic.entry.meta.slug;
         for import in topic.imports {

@@ -510,7 +510,8 @@ fn import_pieces(import: &'static Import, pieces: &mut dyn Iterator<Item = &[u8]
 /// Checks an importer on arbitrary input: chunk boundaries must not affect the result, errors must
 /// refer to existing lines, and the explainer must accept the imported data.
 fn paste(slug: &str, key: &str, bytes: &[u8]) {
-    let (import, entry) = (example(slug, key), find(slug).expect("in the registry"));
+    let import = example(slug, key);
+    let entry = find(slug).expect("in the registry");
     let whole = import_pieces(import, &mut std::iter::once(bytes));
     // The first input byte selects the chunk size.
     let size = bytes.first().map_or(1, |byte| 1 + usize::from(*byte) % 61);

@@ -172,9 +172,10 @@ impl Form {
 
     /// With relative commands, whose numbers are short.
     fn path(&self, [x, y]: [Tenths; 2]) -> String {
-        let (mut out, mut points) =
-            (String::new(), self.numbers.chunks_exact(2).map(|it| [it[0] + x, it[1] + y]));
-        let (mut pen, mut start) = ([0, 0], [0, 0]);
+        let mut out = String::new();
+        let mut points = self.numbers.chunks_exact(2).map(|it| [it[0] + x, it[1] + y]);
+        let mut pen = [0, 0];
+        let mut start = [0, 0];
         for command in self.commands.chars() {
             out.push(command.to_ascii_lowercase());
             let from = pen;

@@ -9,7 +9,8 @@ use explainer::{Entry, Lesson};
 
 /// The list stands twice: a wide window has it in the margin, and a narrow one folded in the text.
 pub fn of_main_way(entry: &Entry) -> Html {
-    let (meta, outline) = (entry.meta, outline(entry));
+    let meta = entry.meta;
+    let outline = outline(entry);
     let line = |id: String, title: &str, minutes: u32| {
         link(&["#", &id].concat())
             .child(tag("span").text(title))

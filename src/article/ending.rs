@@ -15,7 +15,9 @@ use std::collections::BTreeSet;
 
 /// The band that closes the main way: its recap, and the deeper chapters.
 pub fn of_main_way(topic: &Registration) -> Html {
-    let (entry, slug, outline) = (topic.entry, topic.entry.meta.slug, outline(topic.entry));
+    let entry = topic.entry;
+    let slug = topic.entry.meta.slug;
+    let outline = outline(topic.entry);
     let [_, next] = neighbours(&all_topics(), listed(topic));
     let next = link(&address::article(next.slug)).text("Next: ").text(next.title);
     let onward = match test_yourself(slug) {

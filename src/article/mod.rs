@@ -59,7 +59,9 @@ pub fn write(topic: &Registration, pictures: &mut Pictures) -> Vec<Page> {
 }
 
 fn main_way(topic: &Registration, pictures: &mut Pictures) -> Page {
-    let (entry, meta, outline) = (topic.entry, topic.entry.meta, outline(topic.entry));
+    let entry = topic.entry;
+    let meta = topic.entry.meta;
+    let outline = outline(topic.entry);
     let mut chapters = div("column").child(contents::of_main_way(entry));
     for (lesson, number) in outline.main.iter().zip(1..) {
         let title = tag("h2").child(tag("span").text(&format!("{number} "))).text(lesson.title);
@@ -85,8 +87,10 @@ fn main_way(topic: &Registration, pictures: &mut Pictures) -> Page {
 }
 
 fn deeper_chapter(topic: &Registration, lesson: &'static Lesson, pictures: &mut Pictures) -> Page {
-    let (entry, meta) = (topic.entry, topic.entry.meta);
-    let (name, minutes) = (address::page_of(meta.slug, lesson), timing::minutes(lesson, meta.pace));
+    let entry = topic.entry;
+    let meta = topic.entry.meta;
+    let name = address::page_of(meta.slug, lesson);
+    let minutes = timing::minutes(lesson, meta.pace);
     let head = div("article-head").children([
         tag("p").class("kicker").text(&format!("{DEEPER} · {}", count(minutes as usize, "minute"))),
         tag("h1").attr("tabindex", "-1").text(lesson.title),

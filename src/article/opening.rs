@@ -13,7 +13,8 @@ use explainer::{Entry, Lesson, Registration, handout};
 const DOWN: &str = "M12 4v15M6 13l6 6 6-6";
 
 pub fn first_screen(topic: &Registration, pictures: &mut Pictures) -> Html {
-    let (entry, meta) = (topic.entry, topic.entry.meta);
+    let entry = topic.entry;
+    let meta = topic.entry.meta;
     let screen = tag("section").class("first-answer").child(div("article-head").children([
         tag("p").class("kicker").text(topic.listing.category.title()),
         tag("h1").attr("tabindex", "-1").text(meta.title),
@@ -53,7 +54,8 @@ pub fn first_screen(topic: &Registration, pictures: &mut Pictures) -> Html {
 fn stand_in(topic: &Registration) -> Option<(&'static Lesson, usize)> {
     let listed = link::parse(&["#/?", topic.listing.thumbnail.run].concat()).0;
     let merits = |(lesson, index): &(&Lesson, usize)| {
-        let (step, run) = (&lesson.steps[*index], lesson.steps[*index].link());
+        let step = &lesson.steps[*index];
+        let run = lesson.steps[*index].link();
         let has_control = step.task.is_none()
             && step.controls.first().is_some_and(|it| it.target != Control::HANDLES);
         let is_listed = run.parts == listed.parts && run.actions == listed.actions;

@@ -18,7 +18,8 @@ pub fn section(
     index: usize,
     pictures: &mut Pictures,
 ) -> Html {
-    let (step, name) = (&lesson.steps[index], address::step_name(lesson.slug, index));
+    let step = &lesson.steps[index];
+    let name = address::step_name(lesson.slug, index);
     let mut run = handout::run(entry, step);
     let readouts = if step.task.is_some() {
         handout::explained(entry, step).readouts()

@@ -75,7 +75,8 @@ pub fn slider_values(variant: &Variant) -> Option<String> {
 
 /// The right answer as the key has it: an option's letter, or a number with the range that counts.
 pub fn key_answer(exercise: &Exercise, seed: u64, variant: &Variant) -> Html {
-    let (right, words) = (variant.right.answer, variant.in_words(variant.right.answer));
+    let right = variant.right.answer;
+    let words = variant.in_words(variant.right.answer);
     let (answer, more) = match right {
         Answer::Option(_) => {
             let letter = variant

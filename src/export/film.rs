@@ -112,7 +112,8 @@ pub fn typed(from: &str, to: &str, end: Micros, pace: Micros) -> Result<(Micros,
         let such = if time::counts_in_ms(pace) { "30 ms or 0.4 s" } else { "2.5 s or 400 ms" };
         at.ok_or_else(|| format!("“{}” is no time; one is written {such}.", said.trim()))
     };
-    let (from, to) = (moment(from)?, moment(to)?);
+    let from = moment(from)?;
+    let to = moment(to)?;
     // The page shows the end of the run as a rounded time. If the reader types this rounded time,
     // it counts as the exact end.
     let to = if to > end && time::label(to, pace) == time::label(end, pace) { end } else { to };
@@ -183,7 +184,8 @@ mod tests {
 
     #[test]
     fn a_range_is_typed_in_seconds_or_milliseconds() {
-        let (end, ms) = (12 * SECOND, 1_000);
+        let end = 12 * SECOND;
+        let ms = 1_000;
         for (from, to, pace, found) in [
             ("2", "3.5", SECOND, (2 * SECOND, 3_500 * ms)),
             ("0,5 s", " 400ms ", SECOND, (500 * ms, 400 * ms)),

@@ -63,7 +63,8 @@ pub struct PictureOptions {
 pub fn sheet(shows: &mut [NamedRun], wish: &PictureOptions) -> Sheet {
     let width = wish.width.clamp(LEAST, MOST);
     let height = wish.height.map(|height| height.clamp(LEAST, MOST));
-    let (w, h) = (width as f32, height.map(|height| height as f32));
+    let w = width as f32;
+    let h = height.map(|height| height as f32);
     let across = w / DESK.0;
     let mut scale =
         if wish.plain { 1.0 } else { h.map_or(across, |h| across.min(h / DESK.1)).max(1.0) };
@@ -135,7 +136,8 @@ fn pictures(
     let rows = if many && !wide { shows.len() as f32 } else { 1.0 };
     let name = if many { NAME } else { 0.0 };
     let room = room / rows - name;
-    let (mut x, mut top) = (0.0, 0.0);
+    let mut x = 0.0;
+    let mut top = 0.0;
     for show in shows {
         let player = &mut *show.player;
         let below = player.is_diagram_below() || !wide;
@@ -167,7 +169,8 @@ fn pictures(
         } else {
             player.scene(&first)
         };
-        let (stage, used) = (first.width, scene.height);
+        let stage = first.width;
+        let used = scene.height;
         all.put(x, y, scene);
         if there {
             let (left, under) = if below { (x, y + used) } else { (x + stage, y) };
@@ -208,7 +211,8 @@ fn text_scene(width: f32, height: f32, lines: &[String]) -> Scene {
             .clamp(size * 0.8, size);
         let text = fit(line, room, size, weight);
         let y = (i + 1) as f32 * LINE - 4.0;
-        let (face, anchor) = (Face::Sans, Anchor::Start);
+        let face = Face::Sans;
+        let anchor = Anchor::Start;
         live.add(Shape::Text { x: MARGIN, y, size, weight, face, anchor, fill: fill.into(), text });
     }
     Scene { width, height, live, ..Scene::default() }
@@ -269,9 +273,11 @@ mod tests {
                 {
                     let sheet = drawn(&mut *player, &wish(w, Some(h)));
                     assert_eq!((sheet.width, sheet.height), (w, h), "{fragment}");
-                    let (right, bottom) = (w as f32 / sheet.scale, h as f32 / sheet.scale);
+                    let right = w as f32 / sheet.scale;
+                    let bottom = h as f32 / sheet.scale;
                     for part in &sheet.parts {
-                        let (x, y) = (part.x + part.scene.width, part.y + part.scene.height);
+                        let x = part.x + part.scene.width;
+                        let y = part.y + part.scene.height;
                         assert!(
                             x <= right + 1.0 && y <= bottom + 1.0,
                             "{fragment} {w}×{h}: {x}, {y} of {right}, {bottom}"
@@ -361,7 +367,8 @@ mod tests {
 
     #[test]
     fn two_runs_side_by_side_have_names() {
-        let (mut a, mut b) = (player("#/quorum"), player("#/quorum?w=1"));
+        let mut a = player("#/quorum");
+        let mut b = player("#/quorum?w=1");
         let mut shows = [
             NamedRun { name: "A: as set", player: &mut *a },
             NamedRun { name: "B: W: 1", player: &mut *b },

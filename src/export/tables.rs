@@ -144,8 +144,8 @@ fn points(chart: &Chart) -> Vec<Vec<String>> {
             let place = |i: usize| (heads.across.get(i % columns), heads.down.get(i / columns));
             let cell = |(i, cell): (usize, &draw::chart::Cell)| {
                 let (across, down) = place(i);
-                let (across, down) =
-                    (across.map_or("", String::as_str), down.map_or("", String::as_str));
+                let across = across.map_or("", String::as_str);
+                let down = down.map_or("", String::as_str);
                 row(down, across, &cell.lines.join("; "), ("", ""))
             };
             all.iter().enumerate().map(cell).collect()
@@ -231,7 +231,8 @@ mod tests {
 
     #[test]
     fn compared_runs_say_whose_a_row_is() {
-        let (a, b) = (player("#/quorum"), player("#/quorum?w=1"));
+        let a = player("#/quorum");
+        let b = player("#/quorum?w=1");
         let table = readouts(&[("A", &*a), ("B: W: 1", &*b)]);
         assert_eq!(table.head[0], "run");
         assert!(table.rows.iter().all(|row| row.len() == table.head.len()));

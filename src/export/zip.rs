@@ -34,7 +34,8 @@ fn archive(files: &[File]) -> Result<Vec<u8>, rawzip::Error> {
 #[cfg(test)]
 pub fn read_texts(bytes: &[u8]) -> std::collections::BTreeMap<String, String> {
     let archive = rawzip::ZipArchive::from_slice(bytes).unwrap();
-    let (mut entries, mut files) = (archive.entries(), std::collections::BTreeMap::new());
+    let mut entries = archive.entries();
+    let mut files = std::collections::BTreeMap::new();
     while let Some(entry) = entries.next_entry().unwrap() {
         let packed = archive.get_entry(entry.wayfinder()).unwrap();
         let bytes = miniz_oxide::inflate::decompress_to_vec(packed.data()).unwrap();

@@ -256,8 +256,8 @@ fn practice_records() -> io::Result<String> {
     for meta in TOPICS.iter().map(|topic| topic.entry.meta) {
         let exercises = practice::library::of(meta.slug)?.len();
         if exercises > 0 {
-            let (link, title) =
-                (with_topics(PRACTICE, &[meta.slug]), format!("Test yourself: {}", meta.title));
+            let link = with_topics(PRACTICE, &[meta.slug]);
+            let title = format!("Test yourself: {}", meta.title);
             records +=
                 &page_record(Kind::Other, &link, &title, &count(exercises, "question"), meta.slug);
             records += &Passage {
@@ -273,7 +273,8 @@ fn practice_records() -> io::Result<String> {
 }
 
 fn course_records(ours: &courses::OurCourse) -> String {
-    let (title, link) = (&ours.course.title, course::fragment_of_ours(ours.name));
+    let title = &ours.course.title;
+    let link = course::fragment_of_ours(ours.name);
     let topic = match ours.course.items().next().map(|item| &item.lesson) {
         Some(LessonRef::Ours { topic, .. }) => topic,
         _ => "",

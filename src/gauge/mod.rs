@@ -74,7 +74,8 @@ impl BenchRunner<'_> {
 pub fn json(rows: &[Row]) -> String {
     let number = |value: f64| sim::decimal::fixed(value, 4);
     let row = |row: &Row| {
-        let (value, unit) = (number(row.value), row.unit);
+        let value = number(row.value);
+        let unit = row.unit;
         format!("{{\"name\":\"{}\",\"value\":{value},\"unit\":\"{unit}\"}}", row.name)
     };
     format!("[{}]", rows.iter().map(row).collect::<Vec<_>>().join(",\n"))

@@ -102,7 +102,8 @@ pub fn histories(gauge: &mut BenchRunner) {
     for (values, lost) in [(1_000, 0), (1_000, 20), (5, 0), (5, 20)] {
         let good = sample::good(7, 10, 1_000, values, lost);
         let stale = sample::broken(&good).unwrap_or_default();
-        let (lost_update, flicker) = (sample::lost_update(&good), sample::flicker(&good));
+        let lost_update = sample::lost_update(&good);
+        let flicker = sample::flicker(&good);
         let all = [
             ("linearizable", good),
             ("stale read", stale),

@@ -83,7 +83,8 @@ impl Course {
 
     /// “10 lessons · 55 min”, with how many of them are finished.
     pub fn summary(&self, finished: usize) -> String {
-        let (lessons, length) = (count(self.items().count(), "lesson"), duration(self.minutes()));
+        let lessons = count(self.items().count(), "lesson");
+        let length = duration(self.minutes());
         let has_practice = self.items().any(|item| item.practice_seconds > 0);
         match finished {
             0 if has_practice => format!("{lessons} · {length} with practice"),

@@ -69,7 +69,8 @@ impl Memory {
     }
 
     fn next_stability(&self, is_right: bool, now: Minutes) -> f64 {
-        let (stability, difficulty) = (fraction(self.stability), fraction(self.difficulty));
+        let stability = fraction(self.stability);
+        let difficulty = fraction(self.difficulty);
         let days = now.saturating_sub(self.answered_at) / DAY;
         let forgotten = 1.0 - chance_of_recall(stability, days);
         let same_day = |grade: f64| exp(W[17] * (grade - GOOD + W[18])) * pow(stability, -W[19]);

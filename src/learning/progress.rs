@@ -255,7 +255,8 @@ impl Visit {
 
     /// Sets the tick, or takes it back. Then the steps count anew.
     pub fn set_finished(&mut self, is_finished: bool) {
-        (self.is_finished, self.reached) = (is_finished, 0);
+        self.is_finished = is_finished;
+        self.reached = 0;
     }
 
     /// A wrong answer is asked again after some days. A right one settles that only when those days

@@ -31,7 +31,8 @@ pub fn control(control: &Control, run: &dyn Player) -> Html {
     };
     match control.input(run.schema()) {
         Ok(Input::Slider { index, spec }) => {
-            let ((min, max), value) = (spec.range(), run.setting_value(index));
+            let (min, max) = spec.range();
+            let value = run.setting_value(index);
             slider(spec.label, [min, max, value].map(|it| to_slider(&spec, it)), &spec.show(value))
         }
         Ok(Input::Stops(stops)) => {
@@ -95,7 +96,8 @@ const SLIDER_STEPS: f64 = 400.0;
 pub fn to_slider(spec: &SettingSpec, value: i64) -> i64 {
     match spec.kind {
         Kind::Number { min, max, log: true, .. } => {
-            let (low, high) = (libm::log(min.max(1) as f64), libm::log(max as f64));
+            let low = libm::log(min.max(1) as f64);
+            let high = libm::log(max as f64);
             libm::round((libm::log(value.max(1) as f64) - low) / (high - low) * SLIDER_STEPS) as i64
         }
         _ => value,
@@ -117,7 +119,8 @@ pub fn from_slider(spec: &SettingSpec, place: i64) -> i64 {
         // No power of anything is 0, so the left end stands for it.
         Kind::Number { min, log: true, .. } if place == 0 => min,
         Kind::Number { min, max, log: true, .. } => {
-            let (low, high) = (libm::log(min.max(1) as f64), libm::log(max as f64));
+            let low = libm::log(min.max(1) as f64);
+            let high = libm::log(max as f64);
             let value = libm::exp(low + place as f64 / SLIDER_STEPS * (high - low));
             // A logarithmic slider rounds to two significant digits, except at its minimum and
             // maximum.

@@ -26,7 +26,8 @@ fn paragraph_on_paper(text: &str) -> String {
     if matches!(sentences[..], [_, .., last] if is_mere_invitation(last)) {
         sentences.pop();
     }
-    let (mut printed, mut follows_mark) = (String::new(), false);
+    let mut printed = String::new();
+    let mut follows_mark = false;
     for sentence in sentences {
         let is_marked = needs_screen(sentence);
         printed.extend([if is_marked && !follows_mark { MARK } else { "" }, sentence]);

@@ -74,7 +74,8 @@ impl Words<'_> {
     }
 
     pub fn line(self, text: &str) -> Html {
-        let (mut line, mut around) = (fragment(), Vec::new());
+        let mut line = fragment();
+        let mut around = Vec::new();
         let names = self.run.map(proper_names).unwrap_or_default();
         for piece in pieces(text) {
             line = match piece {

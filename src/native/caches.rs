@@ -50,8 +50,9 @@ fn run_in_c(rows: &mut Vec<Row>, trace: &[Key], keys: u64, misses: [usize; 2]) {
 
 fn compile_and_run(folder: &Path, trace: &[Key], keys: u64) -> Option<String> {
     std::fs::create_dir_all(folder).ok()?;
-    let (source, program, data) =
-        (folder.join("reference.c"), folder.join("reference"), folder.join("trace"));
+    let source = folder.join("reference.c");
+    let program = folder.join("reference");
+    let data = folder.join("trace");
     std::fs::write(&source, include_str!("../../benches/cache_reference.c")).ok()?;
     std::fs::write(&data, trace.iter().flat_map(|key| key.to_ne_bytes()).collect::<Vec<u8>>())
         .ok()?;

@@ -93,8 +93,8 @@ pub fn write(
             fs::copy(card, dir.join(format!("cards/{}.png", meta.slug)))?;
         }
         for written in with_pictures(dir, stills, |pictures| article::write(topic, pictures))? {
-            let (title, file) =
-                (format!("{} · Moving Parts", written.title), address::article(&written.name));
+            let title = format!("{} · Moving Parts", written.title);
+            let file = address::article(&written.name);
             let words = HeadMetadata {
                 title: &title,
                 claim: &written.description,
@@ -179,7 +179,8 @@ pub fn refresh(slug: &str, dir: &Path) -> io::Result<()> {
 fn sitemap(url: &str) -> String {
     let mut files = vec![String::new(), address::article(CHECKED)];
     for entry in REGISTRY {
-        let (slug, deeper) = (entry.meta.slug, Outline::of((entry.lessons)()).offered());
+        let slug = entry.meta.slug;
+        let deeper = Outline::of((entry.lessons)()).offered();
         files.push(address::article(slug));
         files.extend(deeper.map(|lesson| address::article(&address::page_of(slug, lesson))));
     }
@@ -238,7 +239,8 @@ fn replace_between(text: &str, start: &str, end: &str, with: &str) -> io::Result
 fn head(words: &HeadMetadata, url: &str) -> String {
     let mut out = String::new();
     let address = if url.is_empty() && words.file.is_empty() { "./" } else { words.file };
-    let (title, claim) = (escaped(words.title), escaped(words.claim));
+    let title = escaped(words.title);
+    let claim = escaped(words.claim);
     let _ =
         writeln!(out, "<title>{title}</title>\n<meta name=\"description\" content=\"{claim}\">");
     let _ =

@@ -83,7 +83,8 @@ fn imported(topic: &'static Reading, head: &[u8], text: &str) -> impl Iterator<I
 }
 
 fn typed(topic: &'static Reading, head: &[u8]) -> Option<Offer> {
-    let (typed, is_whole) = (topic.typed?, head.len() < HEAD);
+    let typed = topic.typed?;
+    let is_whole = head.len() < HEAD;
     let text = text_of(head).ok().filter(|_| is_whole)?;
     let fit = Some((typed.fit)(&text)).filter(|fit| *fit > Fit::No)?;
     Some(Offer {

@@ -28,7 +28,8 @@ const UNFOLDED_SETTINGS: usize = 3;
 
 /// Unless a topic says which settings state the reader's question, those that are in sight do.
 fn question_in_sight(settings: &dyn SettingsAccess) -> Vec<usize> {
-    let (defaults, schema) = (settings.real_defaults(), settings.schema());
+    let defaults = settings.real_defaults();
+    let schema = settings.schema();
     if !defaults.without_default.is_empty() {
         return Vec::new();
     }
@@ -39,9 +40,11 @@ fn question_in_sight(settings: &dyn SettingsAccess) -> Vec<usize> {
 }
 
 fn leftovers_of(settings: &dyn SettingsAccess, chosen: &[usize]) -> Vec<Leftover> {
-    let (defaults, question) = (settings.real_defaults(), question_in_sight(settings));
+    let defaults = settings.real_defaults();
+    let question = question_in_sight(settings);
     let leftover = |(index, spec): (usize, &'static SettingSpec)| {
-        let (value, default) = (settings.setting_value(index), defaults.of(spec)?);
+        let value = settings.setting_value(index);
+        let default = defaults.of(spec)?;
         let is_chosen = chosen.contains(&index) || question.contains(&index);
         // Changing a setting that the reader's data overrides would discard that data.
         let is_left = value != default && !is_chosen && !settings.is_setting_overridden(index);

@@ -62,7 +62,8 @@ pub struct OwnLesson {
 
 /// The lesson with this name. An empty name means the first one.
 pub fn lesson_named(entry: &Entry, own: Option<&OwnLesson>, slug: &str) -> Option<&'static Lesson> {
-    let (own, ours) = (own.map(|own| own.lesson), (entry.lessons)());
+    let own = own.map(|own| own.lesson);
+    let ours = (entry.lessons)();
     match slug {
         "" => own.or(explainer::lesson::default_of(ours)),
         _ => own.into_iter().chain(ours).find(|lesson| lesson.slug == slug),

@@ -250,7 +250,9 @@ mod tests {
     fn typing_keeps_the_question_and_its_picture_and_back_returns_to_it() {
         for topic in ["#/capacity", "#/latency"] {
             let mut state = open(topic);
-            let (question, parts, before) = (name(&state), state.parts(), state.history_entry());
+            let question = name(&state);
+            let parts = state.parts();
+            let before = state.history_entry();
             let text = state.run().annotated_text().text;
             assert_eq!(
                 state.command(|state| state.type_text(&format!("{text} "))).1.left,

@@ -111,7 +111,8 @@ fn machine() -> String {
     let rustc = rustc
         .map(|output| String::from_utf8_lossy(&output.stdout).trim().to_string())
         .unwrap_or_default();
-    let (os, arch) = (std::env::consts::OS, std::env::consts::ARCH);
+    let os = std::env::consts::OS;
+    let arch = std::env::consts::ARCH;
     format!("{}, {cores} cores, {os} {arch}, {rustc}", model.unwrap_or("unknown processor").trim())
 }
 
@@ -122,7 +123,8 @@ fn print(rows: &[Row], about: &str) {
     let text = |value: Option<f64>| value.map_or(String::new(), format_value);
     for row in rows {
         let slowdown = slowdown(row).map_or(String::new(), |times| format!("{times:.1}"));
-        let (native, browser) = (text(row.native), text(row.browser));
+        let native = text(row.native);
+        let browser = text(row.browser);
         println!("{:width$} {native:>14} {browser:>14} {slowdown:>7}  {}", row.name, row.unit);
     }
 }

@@ -135,9 +135,10 @@ pub fn add(
     gzip: &BTreeMap<String, usize>,
 ) -> Result<()> {
     let entry = |(name, gzip): (&String, &usize)| {
-        let (bytes, (role, topic)) = (&site.files[name], purpose(&without_hash(name), slugs));
-        let (role, digest) =
-            (format!("{role:?}").to_lowercase(), pages.get(name).cloned().unwrap_or(digest(bytes)));
+        let bytes = &site.files[name];
+        let (role, topic) = purpose(&without_hash(name), slugs);
+        let role = format!("{role:?}").to_lowercase();
+        let digest = pages.get(name).cloned().unwrap_or(digest(bytes));
         let is_front = is_for_front_page(&without_hash(name), topic);
         let is_core = is_front || SIMULATOR.contains(&without_hash(name).as_str());
         json!({
@@ -193,7 +194,8 @@ mod tests {
             let files =
                 [("a.html", "\"files.json\""), (WORKER, "\"files.json\""), ("b.svg", picture)];
             let files = Files::from(files.map(|(name, text)| (name.into(), text.into())));
-            let (pages, gzip) = (page_digests(&files), BTreeMap::from([("b.svg".into(), 1)]));
+            let pages = page_digests(&files);
+            let gzip = BTreeMap::from([("b.svg".into(), 1)]);
             let mut site = Site { files, ..Site::default() };
             add(&mut site, &[], &pages, &gzip).unwrap();
             let name = String::from_utf8(site.files["a.html"].clone()).unwrap();

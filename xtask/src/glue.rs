@@ -142,8 +142,9 @@ mod tests {
     use wasm_encoder::{EntityType, ExportKind, TypeSection};
 
     fn module(import: &str, export: &str) -> Vec<u8> {
-        let (mut types, mut imports, mut exports) =
-            (TypeSection::new(), ImportSection::new(), ExportSection::new());
+        let mut types = TypeSection::new();
+        let mut imports = ImportSection::new();
+        let mut exports = ExportSection::new();
         types.ty().function([], []);
         imports.import(SCRIPT, import, EntityType::Function(0));
         imports.import("./loader.js", "load", EntityType::Function(0));
@@ -156,8 +157,8 @@ mod tests {
 
     #[test]
     fn both_sides_get_the_same_short_names() {
-        let (import, export) =
-            ("__wbg_push_c9f4893fc209f768", "wasm_bindgen__convert__closures_____invoke__h1");
+        let import = "__wbg_push_c9f4893fc209f768";
+        let export = "wasm_bindgen__convert__closures_____invoke__h1";
         let script = format!(
             "const a = {{\n    {import}: function(arg0) {{\n        // why\n        return `${{arg0}}`;\n    }},\n}};\n\
              /**\n * @returns {{number}}\n */\nfunction {export}() {{ wasm.{export}(); }}\n"

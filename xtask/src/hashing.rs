@@ -45,7 +45,8 @@ pub fn with_hashed_names(files: BTreeMap<String, Vec<u8>>, modules: &Modules) ->
             renaming.rewrite(name, |other| reached.contains(other), false, &mut vec![])?;
         renaming.done.insert(name.clone(), (name.clone(), content));
     }
-    let (done, first_load) = (renaming.done, renaming.first_load);
+    let done = renaming.done;
+    let first_load = renaming.first_load;
     let new_names = |names: &Vec<String>| {
         names.iter().filter_map(|name| Some(done.get(name)?.0.clone())).collect()
     };
@@ -211,7 +212,8 @@ mod tests {
             ])
             .unwrap()
         };
-        let (one, two) = (build("1"), build("2"));
+        let one = build("1");
+        let two = build("2");
         let name = |site: &Site, start: &str| {
             site.files.keys().find(|name| name.starts_with(start)).unwrap().clone()
         };

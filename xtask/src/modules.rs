@@ -78,7 +78,8 @@ pub fn compile(package: &str, profile: Profile, progress: &Progress) -> Result<A
     let read = |name: &str| {
         fs::read(out.join(format!("{name}.wasm"))).with_context(|| format!("could not read {name}"))
     };
-    let (mut modules, mut chunks) = (ModuleChunks::new(), BTreeMap::new());
+    let mut modules = ModuleChunks::new();
+    let mut chunks = BTreeMap::new();
     for (module, mut names) in split.prefetch_map {
         names.push(format!("split_{module}"));
         for name in &names {

@@ -57,7 +57,8 @@ impl Sheet {
             let list = |version: &str| {
                 fs::read_to_string(folder.join(version).join(topic).join("pictures.txt"))
             };
-            let (before, after) = (list(&commit).unwrap_or_default(), list("now")?);
+            let before = list(&commit).unwrap_or_default();
+            let after = list("now")?;
             let sections =
                 changes(&before, &after, [&format!("{commit}/{topic}"), &format!("now/{topic}")]);
             let page = folder.join(format!("{topic}.html"));

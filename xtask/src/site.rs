@@ -192,7 +192,8 @@ pub fn build(options: &Options, out: &Path) -> Result<(Site, sizes::Report)> {
             pages.join(),
         )
     });
-    let (app, pages) = (app?, pages.map_err(|_| anyhow!("writing the pages panicked"))??);
+    let app = app?;
+    let pages = pages.map_err(|_| anyhow!("writing the pages panicked"))??;
     let (site, report) = thread::scope(|scope| {
         let single_file =
             options.single_file.then(|| scope.spawn(|| single_file(&app, &pages, options)));
@@ -219,7 +220,8 @@ fn pages(options: &Options) -> Result<Files> {
             .with_context(|| format!("could not empty {}", staging.display()))?;
     }
     copy_tree(Path::new("assets"), &staging)?;
-    let (topics, folder) = (options.topics, staging.display().to_string());
+    let topics = options.topics;
+    let folder = staging.display().to_string();
     if options.native.is_none() {
         options.progress.cargo_build(Command::new("cargo"), &topics.native_program())?;
     }
@@ -281,7 +283,8 @@ fn pages(options: &Options) -> Result<Files> {
 pub fn refresh_lessons(out: &Path, changed: &BTreeSet<&str>) -> Result<()> {
     let staging = toolchain::metadata().target_directory.join("site-lessons");
     native(Topics::All, &["lessons", staging.as_str()])?;
-    let (fresh, served) = (read_tree(staging.as_std_path())?, out.join("lessons"));
+    let fresh = read_tree(staging.as_std_path())?;
+    let served = out.join("lessons");
     for name in read_tree(&served)?.keys() {
         if let Some(text) = fresh.get(&hashing::without_hash(name)) {
             fs::write(served.join(name), text)

@@ -194,7 +194,8 @@ fn brotli_sizes<'a>(
 ) -> Result<BTreeMap<&'a str, usize>> {
     let files =
         Vec::from_iter(names.iter().filter_map(|name| Some((*name, site.files.get(*name)?))));
-    let (next, done) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
+    let next = AtomicUsize::new(0);
+    let done = Mutex::new(Vec::new());
     thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
             scope.spawn(|| {

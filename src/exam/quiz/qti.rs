@@ -20,7 +20,8 @@ pub fn write(quiz: &Quiz) -> Result<Vec<u8>, String> {
 /// The path and the content of each file.
 fn files(quiz: &Quiz) -> Vec<(String, Vec<u8>)> {
     let id = format!("exam_{}", quiz.code);
-    let (path, settings_path) = (format!("{id}/{id}.xml"), format!("{id}/assessment_meta.xml"));
+    let path = format!("{id}/{id}.xml");
+    let settings_path = format!("{id}/assessment_meta.xml");
     let settings_id = format!("{id}_settings");
     let mut resources = tag("resources")
         .child(
@@ -184,8 +185,8 @@ fn scoring_and_feedback(variant: &Variant) -> Html {
     }
     let score = tag("decvar").attr("varname", "SCORE").attr("vartype", "Decimal");
     let score = score.attr("minvalue", "0").attr("maxvalue", "100");
-    let (mut rules, mut texts) =
-        (tag("resprocessing").child(tag("outcomes").child(score)), fragment());
+    let mut rules = tag("resprocessing").child(tag("outcomes").child(score));
+    let mut texts = fragment();
     let rule = |test: Html, action: Html| {
         tag("respcondition").child(tag("conditionvar").child(test)).child(action)
     };

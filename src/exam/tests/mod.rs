@@ -282,7 +282,8 @@ fn quiz() -> Quiz {
     };
     let mut groups = Vec::from_iter(exam().exercises.iter().map(group));
     let number = &mut groups[0].items[0].variant;
-    (number.right.answer, number.tolerance) = (Answer::Number(40.0), 2.0);
+    number.right.answer = Answer::Number(40.0);
+    number.tolerance = 2.0;
     number.mistakes = vec![(Answer::Number(20.0), "Half".into())];
     Quiz { title: "A\u{1}/B".into(), code: "1".into(), groups }
 }

@@ -17,7 +17,8 @@ const SIGNS: &str = "&<>\"{}:[\\";
 pub fn write(sheet: &Sheet) -> String {
     let mut file = String::from(HEADERS);
     for group in &sheet.groups {
-        let (deck, title) = (group.title.replace(char::is_control, " "), escaped(&group.title));
+        let deck = group.title.replace(char::is_control, " ");
+        let title = escaped(&group.title);
         for (line, number) in group.lines.iter().zip(1..) {
             let text = match with_gaps(&line.text) {
                 (text, 0) => format!("Thing to remember {number}: {{{{c1::{text}}}}}"),
@@ -34,7 +35,8 @@ pub fn write(sheet: &Sheet) -> String {
 
 /// A text as HTML, and the number of its gaps.
 fn with_gaps(text: &str) -> (String, usize) {
-    let (mut html, mut gaps) = (String::new(), 0);
+    let mut html = String::new();
+    let mut gaps = 0;
     for piece in pieces(text) {
         html += &match piece {
             Piece::Plain(words)

@@ -148,7 +148,8 @@ impl Writing {
     fn show(&mut self, (text, selected): (String, usize)) {
         self.draft = read(&text);
         self.selected = selected.min(self.steps().len().saturating_sub(1));
-        (self.text, self.field) = (text, None);
+        self.text = text;
+        self.field = None;
     }
 
     /// Changes the lesson, and writes its Markdown anew. Does nothing while the text has a mistake.
@@ -226,7 +227,8 @@ impl Writing {
                 return Err(format!("line {line} of your lecture has a mistake; mend that first"));
             }
         };
-        let (present, added) = (draft.steps.len(), steps.len());
+        let present = draft.steps.len();
+        let added = steps.len();
         if present + added > own::MOST_STEPS {
             let most = own::MOST_STEPS;
             return Err(format!(

@@ -74,7 +74,8 @@ impl Run {
     /// The message for the worker, with one canvas for each picture.
     pub fn pack(&self, canvases: &Array) -> JsValue {
         let links: Array = self.links.iter().map(|link| JsValue::from_str(link)).collect();
-        let (clock, look) = (&self.clock, &self.look);
+        let clock = &self.clock;
+        let look = &self.look;
         let dark = f64::from(u8::from(look.theme == Theme::Dark));
         let gutters = look
             .gutters

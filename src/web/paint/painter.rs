@@ -110,14 +110,16 @@ impl Painter {
             self.inks = Inks::new(theme);
             // The same colour token maps to a different colour in the new theme, so reset the
             // cached state of both contexts.
-            (self.base.pen, self.live.pen) = (Pen::default(), Pen::default());
+            self.base.pen = Pen::default();
+            self.live.pen = Pen::default();
         }
         if self.shown.is_none_or(|s| (s.0, s.1, s.2) != (scene.width, scene.height, dpr)) {
             self.base.resize(scene, dpr);
             self.live.resize(scene, dpr);
         }
         self.shown = Some(shown);
-        let (inks, pixels) = (&mut self.inks, &mut self.pixels);
+        let inks = &mut self.inks;
+        let pixels = &mut self.pixels;
         // Most scenes have an empty lower layer without a revision. Painting it again would repaint
         // the whole picture.
         let is_as_before =
@@ -206,7 +208,8 @@ impl Sheet {
     /// Sets the size of the canvas. This empties the canvas and resets its properties, even if the
     /// size is the same.
     fn resize(&mut self, scene: &Scene, dpr: f64) {
-        let (width, height) = (device_pixels(scene.width, dpr), device_pixels(scene.height, dpr));
+        let width = device_pixels(scene.width, dpr);
+        let height = device_pixels(scene.height, dpr);
         self.canvas.set_width(width);
         self.canvas.set_height(height);
         if let Some((back_buffer, _)) = &self.back_buffer {
@@ -248,7 +251,8 @@ impl Sheet {
         if self.restored.take() {
             self.set_properties(dpr);
         }
-        (self.revision, self.blank) = (Some(layer.revision), false);
+        self.revision = Some(layer.revision);
+        self.blank = false;
         match &layer.cloud {
             _ if under.is_some() => {
                 self.wipe((0.0, 0.0, scene.width.into(), scene.height.into()), dpr, under);
@@ -259,8 +263,8 @@ impl Sheet {
             }
             // `put_image_data` overwrites every pixel, so the canvas needs no clearing.
             Some(cloud) => {
-                let (width, height) =
-                    (device_pixels(scene.width, dpr), device_pixels(scene.height, dpr));
+                let width = device_pixels(scene.width, dpr);
+                let height = device_pixels(scene.height, dpr);
                 rasterize(cloud, width, height, dpr, inks.theme, pixels);
                 let data =
                     ImageData::new_with_u8_clamped_array_and_sh(Clamped(pixels), width, height);
@@ -307,12 +311,10 @@ impl Sheet {
         self.blank = false;
         for area in areas {
             let pixel = |v: f64| v / dpr;
-            let (x, y) = (
-                pixel((f64::from(area.0) * dpr).floor()),
-                pixel((f64::from(area.1) * dpr).floor()),
-            );
-            let (right, bottom) =
-                (pixel((f64::from(area.2) * dpr).ceil()), pixel((f64::from(area.3) * dpr).ceil()));
+            let x = pixel((f64::from(area.0) * dpr).floor());
+            let y = pixel((f64::from(area.1) * dpr).floor());
+            let right = pixel((f64::from(area.2) * dpr).ceil());
+            let bottom = pixel((f64::from(area.3) * dpr).ceil());
             let whole = (x as f32, y as f32, right as f32, bottom as f32);
             self.context.save();
             self.context.begin_path();
@@ -362,7 +364,8 @@ pub fn draw(context: &CanvasRenderingContext2d, paper: &Paper, theme: Theme) {
     context.set_fill_style_str(inks.css(Token::Card.into()));
     context.fill_rect(0.0, 0.0, paper.width.into(), paper.height.into());
     for part in &paper.parts {
-        let (x, y) = (f64::from(part.x) * scale, f64::from(part.y) * scale);
+        let x = f64::from(part.x) * scale;
+        let y = f64::from(part.y) * scale;
         context.save();
         let _ = context.set_transform(scale, 0.0, 0.0, scale, x, y);
         context.begin_path();
@@ -391,7 +394,8 @@ fn draw_cloud(
     scale: f64,
     theme: Theme,
 ) {
-    let (width, height) = (device_pixels(scene.width, scale), device_pixels(scene.height, scale));
+    let width = device_pixels(scene.width, scale);
+    let height = device_pixels(scene.height, scale);
     let mut pixels = Vec::new();
     rasterize(cloud, width, height, scale, theme, &mut pixels);
     let Ok(back_buffer) = OffscreenCanvas::new(width, height) else { return };
@@ -403,7 +407,8 @@ fn draw_cloud(
         // An `OffscreenCanvas` is passed as an ordinary canvas here, because the browser's function
         // takes both.
         let back_buffer = back_buffer.unchecked_ref::<HtmlCanvasElement>();
-        let (w, h) = (f64::from(scene.width), f64::from(scene.height));
+        let w = f64::from(scene.width);
+        let h = f64::from(scene.height);
         context.draw_image_with_html_canvas_element_and_dw_and_dh(back_buffer, 0.0, 0.0, w, h).ok()
     };
     let _ = painted();
@@ -421,7 +426,8 @@ fn device_pixels(px: f32, dpr: f64) -> u32 {
 /// Rasterises a point cloud. Each point is a square of whole pixels; where two overlap, the more
 /// opaque one wins.
 fn rasterize(cloud: &Cloud, width: u32, height: u32, dpr: f64, theme: Theme, pixels: &mut Vec<u8>) {
-    let (width, height) = (width as usize, height as usize);
+    let width = width as usize;
+    let height = height as usize;
     pixels.clear();
     pixels.resize(width * height * 4, 0);
     let palette: Vec<[u8; 4]> = cloud
@@ -433,15 +439,18 @@ fn rasterize(cloud: &Cloud, width: u32, height: u32, dpr: f64, theme: Theme, pix
         })
         .collect();
     let side = (f64::from(cloud.size) * dpr).round().clamp(1.0, 64.0) as i32;
-    let (scale, half) = (dpr as f32, side as f32 / 2.0);
+    let scale = dpr as f32;
+    let half = side as f32 / 2.0;
     for (point, ink) in cloud.xy.chunks_exact(2).zip(cloud.ink.iter()) {
         let Some(colour) = palette.get(usize::from(*ink)) else { continue };
         // Distant points are clamped and NaN becomes 0, so no index is out of bounds. `floor` is
         // used because it is a single wasm instruction, while `round` is a function call.
         let left = ((point[0] * scale - half + 0.5).floor() as i32).clamp(-100_000, 100_000);
         let top = ((point[1] * scale - half + 0.5).floor() as i32).clamp(-100_000, 100_000);
-        let (from_x, to_x) = (left.max(0) as usize, ((left + side).max(0) as usize).min(width));
-        let (from_y, to_y) = (top.max(0) as usize, ((top + side).max(0) as usize).min(height));
+        let from_x = left.max(0) as usize;
+        let to_x = ((left + side).max(0) as usize).min(width);
+        let from_y = top.max(0) as usize;
+        let to_y = ((top + side).max(0) as usize).min(height);
         if from_x >= to_x {
             continue;
         }
@@ -590,7 +599,8 @@ impl Brush<'_> {
                 c.begin_path();
                 let r = f64::from(r.max(0.0));
                 for &(x, y) in at.iter() {
-                    let (x, y) = (f64::from(x), f64::from(y));
+                    let x = f64::from(x);
+                    let y = f64::from(y);
                     c.move_to(x + r, y);
                     let _ = c.arc(x, y, r, 0.0, TAU);
                 }
@@ -631,7 +641,8 @@ impl Brush<'_> {
         if r <= 0.0 {
             return c.rect(x, y, w, h);
         }
-        let (right, bottom) = (x + w, y + h);
+        let right = x + w;
+        let bottom = y + h;
         c.move_to(x + r, y);
         let _ = c.arc_to(right, y, right, bottom, r);
         let _ = c.arc_to(right, bottom, x, bottom, r);

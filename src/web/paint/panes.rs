@@ -120,7 +120,8 @@ impl Pane {
         let passed = (time - self.shown) as f32;
         let change = change::between(&self.scene.live, &scene.live);
         self.speed = change.moved.filter(|_| passed > 0.0).map(|moved| moved / passed);
-        (self.scene, self.shown) = (scene, time);
+        self.scene = scene;
+        self.shown = time;
         if self.cover.as_ref().is_some_and(Cover::hides) {
             self.behind = true;
             return;
@@ -179,7 +180,8 @@ pub fn paint(
             None if !diagram.scene.live.items.is_empty()
                 || !diagram.scene.base.items.is_empty() =>
             {
-                let (width, height) = (diagram.scene.width, diagram.scene.height);
+                let width = diagram.scene.width;
+                let height = diagram.scene.height;
                 diagram.show(Scene { width, height, ..Scene::default() }, look, time);
             }
             None => {}

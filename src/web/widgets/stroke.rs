@@ -75,7 +75,8 @@ impl Stroke {
     pub fn extend(&self, event: &Event) -> bool {
         let (Some(press), Some(to)) = (self.press.get(), place(event)) else { return false };
         let shortest = if press.gesture == Gesture::Line { SHORTEST_LINE } else { SHORTEST_DRAG };
-        let (dx, dy) = (to.0 - press.from.0, to.1 - press.from.1);
+        let dx = to.0 - press.from.0;
+        let dy = to.1 - press.from.1;
         if press.to.is_none() && dx * dx + dy * dy < shortest * shortest {
             return false;
         }

@@ -63,11 +63,12 @@ impl WorkerHandle {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         let worker = Worker::new_with_options("worker.js", &options).ok()?;
-        let (waiting_request, listens) =
-            (Rc::new(RefCell::new(None::<WaitingRequest>)), Rc::new(Cell::new(false)));
+        let waiting_request = Rc::new(RefCell::new(None::<WaitingRequest>));
+        let listens = Rc::new(Cell::new(false));
         let on_message = {
-            let (worker, waiting_request, listens) =
-                (worker.clone(), waiting_request.clone(), listens.clone());
+            let worker = worker.clone();
+            let waiting_request = waiting_request.clone();
+            let listens = listens.clone();
             Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
                 match event.data().dyn_into::<Array>() {
                     Ok(result) => {
@@ -205,7 +206,8 @@ fn worker_module() -> Result<(), SplitLoaderError> {
 fn handle_requests(scope: &DedicatedWorkerGlobalScope) {
     let listen = Closure::<dyn Fn(MessageEvent)>::new(|event: MessageEvent| {
         let Ok(asked) = event.data().dyn_into::<Array>() else { return };
-        let (request, what) = (asked.get(0).as_f64().unwrap_or(-1.0), asked.get(1));
+        let request = asked.get(0).as_f64().unwrap_or(-1.0);
+        let what = asked.get(1);
         let text = || what.as_string().unwrap_or_default();
         let pair =
             || what.dyn_ref::<Array>().map(|pair| (pair.get(0), pair.get(1))).unwrap_or_default();

@@ -32,7 +32,8 @@ pub fn quartiles(values: &[f64]) -> Measured {
 /// Returns a closure that takes one measurement per call: first the clock's resolution, then each
 /// probe. Results are tagged with `CLOCK_STEP` or the probe's index.
 pub fn begin(probes: &'static [Probe]) -> impl FnMut() -> Option<(u32, Measured)> {
-    let (mut next, mut step) = (None::<usize>, 0.0f64);
+    let mut next = None::<usize>;
+    let mut step = 0.0f64;
     move || {
         let Some(i) = next else {
             next = Some(0);
@@ -49,7 +50,8 @@ pub fn begin(probes: &'static [Probe]) -> impl FnMut() -> Option<(u32, Measured)
 /// Measures the clock's resolution: the smallest difference between two readings.
 fn clock() -> Measured {
     let start = browser::now_ms();
-    let (mut steps, mut last) = (Vec::new(), start);
+    let mut steps = Vec::new();
+    let mut last = start;
     while steps.len() < 64 && last - start < 200.0 {
         let now = browser::now_ms();
         if now > last {

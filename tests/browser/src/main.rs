@@ -190,8 +190,9 @@ fn run(arguments: Arguments) -> Result<bool> {
     };
     let outcomes = run_all(&chosen, &driver, &arguments, at_once);
     let count = |wanted: Outcome| outcomes.iter().filter(|outcome| **outcome == wanted).count();
-    let (passed, failed, skipped) =
-        (count(Outcome::Passed), count(Outcome::Failed), count(Outcome::Skipped));
+    let passed = count(Outcome::Passed);
+    let failed = count(Outcome::Failed);
+    let skipped = count(Outcome::Skipped);
     let others = named.len() - possible.len();
     if chosen.len() < possible.len() {
         println!(
@@ -222,7 +223,8 @@ fn run_all(
     arguments: &Arguments,
     at_once: usize,
 ) -> Vec<Outcome> {
-    let (next, outcomes) = (AtomicUsize::new(0), Mutex::new(vec![]));
+    let next = AtomicUsize::new(0);
+    let outcomes = Mutex::new(vec![]);
     let work = || {
         while let Some(test) = tests.get(next.fetch_add(1, Ordering::Relaxed)) {
             let started = Instant::now();

@@ -79,7 +79,8 @@ impl Shared {
     }
 
     fn intercept(&self, dist: &Path) -> Intercept {
-        let (shared, dist) = (self.clone(), dist.to_path_buf());
+        let shared = self.clone();
+        let dist = dist.to_path_buf();
         Box::new(move |path| {
             lock(&shared.topics).extend(loaded::topics_of(path));
             if path == FIRST {

@@ -164,7 +164,8 @@ fn one(driver: &Driver, dist: &std::path::Path, entry: &Entry, options: &Soak) -
     let begun = Instant::now();
     // A round of actions takes ten seconds if the machine is not busy with something else.
     let rounds = ((options.minutes * 6.0) as usize / REPETITIONS).max(2);
-    let (mut all, mut done) = (Vec::new(), 0);
+    let mut all = Vec::new();
+    let mut done = 0;
     for _ in 0..REPETITIONS {
         let mut chance = random::stream(options.seed, "soak");
         for _ in 0..rounds {
@@ -219,10 +220,12 @@ fn median(values: impl Iterator<Item = f64>) -> f64 {
 fn judge(all: &[Held]) -> Result<bool> {
     let rounds = all.len() / REPETITIONS;
     ensure!(rounds >= 2, "too short: there are only {rounds} measurements in each repetition");
-    let (first, second) = (&all[rounds..2 * rounds], &all[2 * rounds..]);
+    let first = &all[rounds..2 * rounds];
+    let second = &all[2 * rounds..];
     let mut flat = true;
     for (name, read, share, amount) in FIGURES {
-        let (before, now) = (median(first.iter().map(read)), median(second.iter().map(read)));
+        let before = median(first.iter().map(read));
+        let now = median(second.iter().map(read));
         let grows = now > before * (1.0 + share) + amount;
         flat &= !grows;
         println!("{name}: {before:.2} then {now:.2}{}", if grows { ", GROWS" } else { "" });

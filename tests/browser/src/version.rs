@@ -29,7 +29,8 @@ impl Drop for Version {
 /// Replaces the site at the same address. Files whose names begin like one of `changed` get other
 /// names, as do the scripts that lead to modules. The open page computes the digests.
 pub fn deploy(page: &mut Page, changed: &[&str]) -> Result<Version> {
-    let (dist, port) = (page.dist().to_path_buf(), page.port());
+    let dist = page.dist().to_path_buf();
+    let port = page.port();
     let names = files_in(&dist, "")?;
     let list = names
         .iter()

@@ -11,7 +11,8 @@ use laws::Json;
 fn tokens_have_the_recorded_bytes_and_verdicts() {
     let cases = runs::vectors("tokens");
     for case in &cases {
-        let (key, kid) = (case.text("key").as_bytes(), case["kid"].as_u64().map(|id| id as u32));
+        let key = case.text("key").as_bytes();
+        let kid = case["kid"].as_u64().map(|id| id as u32);
         assert_eq!(jwt::sign(case.text("payload"), key, kid), case.text("token"));
         let verifier = Verifier {
             key,
@@ -70,7 +71,8 @@ fn pkce_has_the_recorded_challenges() {
 #[test]
 fn writes_have_the_recorded_verdicts() {
     let item = |word| ["milk", "tea", "jam"].into_iter().find(|it| *it == word).unwrap();
-    let (cases, mut writes) = (runs::vectors("etags"), 0);
+    let cases = runs::vectors("etags");
+    let mut writes = 0;
     for case in &cases {
         let mut list = List { items: vec!["milk"], version: 1 };
         let mut versions = [list.version; 3];

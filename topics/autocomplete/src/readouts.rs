@@ -22,9 +22,10 @@ impl Readouts for Service {
     ];
 
     fn readouts(moment: &Moment<Service>) -> Vec<Readout> {
-        let (service, visited) = (moment.after, moment.cost().visited as usize);
-        let (trie, suggestions) =
-            (&service.trie, service.suggestions.as_deref().unwrap_or_default());
+        let service = moment.after;
+        let visited = moment.cost().visited as usize;
+        let trie = &service.trie;
+        let suggestions = service.suggestions.as_deref().unwrap_or_default();
         let mut all = match &service.stage {
             Stage::Trie => vec![
                 Readout::count("visited", visited, "nodes visited for this keystroke"),
@@ -62,7 +63,8 @@ impl Readouts for Service {
                 ]
             }
             Stage::Network(network) => {
-                let (client, shown) = (&network.client, network.client.shown.as_ref());
+                let client = &network.client;
+                let shown = network.client.shown.as_ref();
                 let answered =
                     shown.map(|it| (it.text.chars().count() as f64, format!("“{}”", it.text)));
                 let last_key = network

@@ -43,7 +43,8 @@ pub fn made_up(how_many: u32, seed: u64) -> Vec<Query> {
     );
     let words = queries.len();
     for pair in 0..(how_many as usize).saturating_sub(words).min(words * (words - 1)) {
-        let (first, second) = (pair % words, (pair % words + 1 + pair / words) % words);
+        let first = pair % words;
+        let second = (pair % words + 1 + pair / words) % words;
         let text = format!("{} {}", queries[first].text, queries[second].text);
         queries.push(Query { text, count: (1 + random.below(4)).into() });
     }

@@ -22,7 +22,8 @@ impl Subjects for Service {
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        let (trie, id) = (&self.trie, subject.id);
+        let trie = &self.trie;
+        let id = subject.id;
         let (name, state) = match (subject.kind, &self.stage) {
             _ if subject == SEARCH_BOX => {
                 ("The search box".into(), format!("holds “{}”", self.text))

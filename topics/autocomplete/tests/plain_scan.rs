@@ -60,7 +60,9 @@ fn case(seed: u64) -> (Vec<Query>, String, u32, Stream) {
 
 #[test]
 fn every_kind_of_trie_suggests_what_a_scan_finds() {
-    let (mut cases, mut with_typos, mut with_ties) = (0, 0, 0);
+    let mut cases = 0;
+    let mut with_typos = 0;
+    let mut with_ties = 0;
     for seed in 0..5_000 {
         let (queries, typed, top, mut random) = case(seed);
         let typos = Typos { most: random.below(3), trusts_first_letter: random.below(2) == 0 };

@@ -87,7 +87,8 @@ impl Store {
     }
 
     pub fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let (tree, leaves) = (&self.main.tree, self.main.tree.leaves());
+        let tree = &self.main.tree;
+        let leaves = self.main.tree.leaves();
         let keys_in =
             |leaf: PageId| tree.page(leaf).keys.iter().filter_map(|key| u32::try_from(*key).ok());
         let offer = |verb: &str, action: fn(u32) -> Action, key: u32, shortcut| ActionButton {

@@ -38,7 +38,9 @@ impl Store {
     }
 
     pub fn readouts(&self) -> Vec<Readout> {
-        let (tree, traffic, activity) = (&self.main.tree, self.main.cache.traffic, &self.activity);
+        let tree = &self.main.tree;
+        let traffic = self.main.cache.traffic;
+        let activity = &self.activity;
         let percent =
             |key, share: f64, label| Readout::number(key, Some(share * 100.0), 0, "%", label);
         let huge = self.huge_levels();

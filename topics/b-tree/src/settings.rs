@@ -159,7 +159,8 @@ impl SettingRules for Settings {
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let (size, mut caveats) = (self.keys + self.operations, Vec::new());
+        let size = self.keys + self.operations;
+        let mut caveats = Vec::new();
         let mut warn = |key, applies: bool, words: &str| {
             caveats.extend((applies && self.show == Show::Tree).then(|| (key, words.to_string())));
         };

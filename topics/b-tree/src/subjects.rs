@@ -99,7 +99,8 @@ pub fn of_shop(shop: &Shop, subject: Subject) -> Option<SubjectInfo> {
 impl Store {
     pub fn introduction(&self) -> (String, String) {
         let tree = &self.main.tree;
-        let (rows, signposts) = (tree.format.leaf.most, number(tree.format.inner.most as usize));
+        let rows = tree.format.leaf.most;
+        let signposts = number(tree.format.inner.most as usize);
         let mut text = format!(
             "A leaf holds up to {rows} rows, and an internal page up to {signposts} separator \
              keys."
@@ -124,7 +125,8 @@ impl Store {
 
     /// What the workload consists of, in the singular.
     pub fn operation_noun(&self) -> &'static str {
-        let (reads, deletes) = (self.settings.reads.fraction(), self.settings.deletes.fraction());
+        let reads = self.settings.reads.fraction();
+        let deletes = self.settings.deletes.fraction();
         match () {
             _ if self.has_own_keys() => "operation",
             _ if reads >= 1.0 => "lookup",
@@ -136,7 +138,8 @@ impl Store {
     /// What the workload has led to: the work of the disk if it had to be read, and otherwise the
     /// fill of the leaves.
     pub fn result_in_words(&self) -> String {
-        let (own, fill) = (self.main.cache.traffic, self.main.fill_words());
+        let own = self.main.cache.traffic;
+        let fill = self.main.fill_words();
         match &self.rival {
             Some(rival) if own.reads + rival.traffic().reads > 0 => {
                 let [reads, writes, other_reads, other_writes] =
@@ -160,16 +163,15 @@ impl Store {
 
     fn cost_in_words(&self) -> String {
         let traffic = self.main.cache.traffic;
-        let (reads, writes) = (
-            count(traffic.reads as usize, "disk read"),
-            count(traffic.writes as usize, "disk write"),
-        );
+        let reads = count(traffic.reads as usize, "disk read");
+        let writes = count(traffic.writes as usize, "disk write");
         format!("That has cost the tree {reads} and {writes}.")
     }
 
     pub fn describe(&self) -> String {
         let tree = &self.main.tree;
-        let (keys, pages) = (count(tree.key_count(), "key"), count(tree.page_count(), "page"));
+        let keys = count(tree.key_count(), "key");
+        let pages = count(tree.page_count(), "page");
         let mut words =
             format!("A B-tree has {keys} on {pages} in {}.", count(tree.depth(), "level"));
         if (2..=MOST_DESCRIBED_LEAVES).contains(&tree.leaf_count()) {
@@ -181,8 +183,8 @@ impl Store {
             words += &format!(" Its leaves have the keys {}.", ranges.join(", "));
         }
         if let Some(task) = self.activity.task {
-            let (reads, writes) =
-                (count(self.activity.reads as usize, "page"), self.activity.written.len());
+            let reads = count(self.activity.reads as usize, "page");
+            let writes = self.activity.written.len();
             words += &format!(" To {}, it has read {reads} and changed {writes}.", task.words());
         } else if self.operations_done() > 0 {
             words += &format!(
@@ -192,7 +194,8 @@ impl Store {
             );
         }
         if let Some(rival) = &self.rival {
-            let (reads, writes) = (rival.traffic().reads as usize, rival.traffic().writes as usize);
+            let reads = rival.traffic().reads as usize;
+            let writes = rival.traffic().writes as usize;
             words += &format!(
                 " Beside it, {}: {} and {}.",
                 self.names().1,

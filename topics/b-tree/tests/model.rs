@@ -37,13 +37,14 @@ fn a_tree_is_a_sorted_set() {
             Tree::new(Format::of_capacity(splits, 4 + random.below(5), 4 + random.below(3)));
         let mut set = BTreeSet::new();
         for step in 0..3_000 {
-            let (key, inserts_percent) =
-                (u64::from(random.below(400)), if step % 3_000 < 1_000 { 80 } else { 2 });
+            let key = u64::from(random.below(400));
+            let inserts_percent = if step % 3_000 < 1_000 { 80 } else { 2 };
             match random.below(100) < inserts_percent {
                 true => assert_eq!(tree.insert(key), set.insert(key)),
                 false => assert_eq!(tree.delete(key), set.remove(&key)),
             }
-            let (last, limit) = (key + u64::from(random.below(60)), random.below(40) as usize);
+            let last = key + u64::from(random.below(60));
+            let limit = random.below(40) as usize;
             assert_eq!(
                 tree.keys_in(key..=last, limit),
                 Vec::from_iter(set.range(key..=last).copied().take(limit))
@@ -59,7 +60,8 @@ fn appending_gives_the_tree_that_inserting_gives() {
     for splits in ALL_SPLITS {
         let keys = Vec::from_iter((0..500).chain((500..600).rev()).chain(600..700));
         let mut inserted = Tree::new(Format::of_capacity(splits, 6, 4));
-        let (mut appended, mut rest) = (inserted.clone(), &keys[..]);
+        let mut appended = inserted.clone();
+        let mut rest = &keys[..];
         keys.iter().for_each(|key| _ = inserted.insert(*key));
         while let [key, others @ ..] = rest {
             appended.insert(*key);
@@ -86,8 +88,8 @@ fn arithmetic_gives_the_depth_and_the_leaves_of_a_built_tree() {
 /// Yao (1978): random inserts fill the pages of a B-tree to ln 2.
 #[test]
 fn random_keys_fill_the_textbooks_leaves_to_69_percent() {
-    let (mut tree, mut random) =
-        (Tree::new(Format::of_capacity(Splits::Textbook, 40, 40)), stream(1, "keys"));
+    let mut tree = Tree::new(Format::of_capacity(Splits::Textbook, 40, 40));
+    let mut random = stream(1, "keys");
     (0..50_000).for_each(|_| _ = tree.insert(random.next_u64()));
     assert!((tree.fill() - std::f64::consts::LN_2).abs() < 0.015, "{}", tree.fill());
 }
@@ -95,10 +97,13 @@ fn random_keys_fill_the_textbooks_leaves_to_69_percent() {
 #[test]
 fn the_cache_evicts_the_least_recently_used_page() {
     for capacity in [1, 2, 7] {
-        let (mut cache, mut random) = (Cache::new(capacity), stream(1, "pages"));
-        let (mut held, mut writes) = (Vec::<(u32, bool)>::new(), 0);
+        let mut cache = Cache::new(capacity);
+        let mut random = stream(1, "pages");
+        let mut held = Vec::<(u32, bool)>::new();
+        let mut writes = 0;
         for _ in 0..2_000 {
-            let (page, is_write) = (random.below(12), random.below(3) == 0);
+            let page = random.below(12);
+            let is_write = random.below(3) == 0;
             let known =
                 held.iter().position(|(other, _)| *other == page).map(|place| held.remove(place));
             assert_eq!(cache.read(page), known.is_none());
@@ -122,14 +127,17 @@ fn orders(index: Index, rows: u32) -> Orders {
 
 #[test]
 fn every_index_gives_the_answer_of_a_full_scan() {
-    let (customer, product) = (Column::Customer, Column::Product);
+    let customer = Column::Customer;
+    let product = Column::Product;
     let sorted = [(customer, None), (customer, Some(product)), (product, Some(customer))];
     for index in sorted
         .map(|(first, second)| Index::sorted(first, second))
         .into_iter()
         .chain([Index::hashed(customer)])
     {
-        let (orders, mut random, mut used) = (orders(index.clone(), 480), stream(1, "queries"), 0);
+        let orders = orders(index.clone(), 480);
+        let mut random = stream(1, "queries");
+        let mut used = 0;
         for _ in 0..300 {
             let first = 1 + random.below(CUSTOMERS);
             let query = Query {

@@ -44,10 +44,12 @@ fn depth_fill_and_page_counts_are_those_of_dbstat() {
         let mut tree = empty_tree(splits, case);
         keys.iter().take(case.usize("inserts")).for_each(|key| _ = tree.insert((*key).into()));
 
-        let (levels, (leaf_cell, inner_cell)) = (cells(&tree), cell_bytes(splits, case));
+        let levels = cells(&tree);
+        let (leaf_cell, inner_cell) = cell_bytes(splits, case);
         assert_eq!(tree.depth() as u32, case.u32("depth"), "{case}");
         for (depth, (level, recorded)) in levels.iter().zip(case.list("levels")).enumerate() {
-            let (pages, cells) = (level.len() as u32, level.iter().sum::<u32>());
+            let pages = level.len() as u32;
+            let cells = level.iter().sum::<u32>();
             assert_eq!((pages, cells), (recorded.u32("pages"), recorded.u32("cells")), "{case}");
             let is_leaf = depth + 1 == levels.len();
             let (header, cell) = if is_leaf {

@@ -20,7 +20,8 @@ impl Actions for World {
     }];
 
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
-        let (mut settings, mut file) = (self.run.settings.clone(), self.run.file.clone());
+        let mut settings = self.run.settings.clone();
+        let mut file = self.run.file.clone();
         match action {
             Action::Slow(number) => return self.harm(at, *number, Harm::Slow),
             Action::Crash(number) => return self.harm(at, *number, Harm::Crash),
@@ -92,7 +93,8 @@ impl World {
 
     /// The label and the action.
     pub fn button(&self, worker: usize, harm: Harm) -> (String, Action) {
-        let (name, number) = (worker_name(worker, &self.run), worker as u32 + 1);
+        let name = worker_name(worker, &self.run);
+        let number = worker as u32 + 1;
         match harm {
             Harm::Slow => (format!("Slow down the task on {name}"), Action::Slow(number)),
             Harm::Crash => (format!("Crash worker {name}"), Action::Crash(number)),
@@ -100,7 +102,8 @@ impl World {
     }
 
     pub fn can_harm(&self, worker: usize, harm: Harm) -> bool {
-        let (run, at) = (&self.run, if self.is_done() { 0 } else { self.elapsed });
+        let run = &self.run;
+        let at = if self.is_done() { 0 } else { self.elapsed };
         match harm {
             Harm::Slow => run
                 .running_on(worker, at)

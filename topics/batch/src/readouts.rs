@@ -47,7 +47,8 @@ impl Readouts for World {
     ];
 
     fn readouts(&self) -> Vec<Readout> {
-        let (run, at) = (&self.run, self.elapsed);
+        let run = &self.run;
+        let at = self.elapsed;
         vec![
             seconds("time", if self.is_done() { at } else { at - at % SECOND }, "spent on the job"),
             seconds("alone", run.time_alone(), "for one machine alone"),
@@ -75,8 +76,10 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        let (run, mut violations) = (&self.run, Violations::default());
-        let (counted, records) = (run.counted(self.elapsed), run.file.records.len());
+        let run = &self.run;
+        let mut violations = Violations::default();
+        let counted = run.counted(self.elapsed);
+        let records = run.file.records.len();
         let end = self.started + run.end;
         if self.is_done() && counted != records {
             violations.add(

@@ -31,7 +31,8 @@ impl Subjects for World {
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
-        let (run, at) = (&self.run, self.elapsed);
+        let run = &self.run;
+        let at = self.elapsed;
         if let Some(worker) = self.worker(subject) {
             let idle = if run.is_down(worker, at) { "crashed" } else { "idle" };
             let task = run

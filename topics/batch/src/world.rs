@@ -78,14 +78,17 @@ impl World {
     }
 
     pub fn restart(&mut self, at: Micros, run: Run) {
-        (self.story, self.run) = (story::tell(&run).into(), Rc::new(run));
-        (self.started, self.elapsed) = (at, 0);
+        self.story = story::tell(&run).into();
+        self.run = Rc::new(run);
+        self.started = at;
+        self.elapsed = 0;
         self.report_from(0);
     }
 
     /// Goes on with a run that has the same past, and one more fault at this moment.
     pub fn continue_with(&mut self, run: Run) {
-        (self.story, self.run) = (story::tell(&run).into(), Rc::new(run));
+        self.story = story::tell(&run).into();
+        self.run = Rc::new(run);
         self.report_from(self.told().len().saturating_sub(1));
     }
 

@@ -93,7 +93,8 @@ fn faults_change_neither_the_result_nor_the_past() {
             harm,
         });
         faults.sort_by_key(|fault| fault.at);
-        let (before, after) = (run(&settings, seed, &faults[..3]), run(&settings, seed, &faults));
+        let before = run(&settings, seed, &faults[..3]);
+        let after = run(&settings, seed, &faults);
         assert_eq!(after.counted(after.end), settings.records, "seed {seed}");
         let merged = after.count_attempts(after.end, &|it| {
             it.task.stage == Stage::Merge && it.outcome == State::Done

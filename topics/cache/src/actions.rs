@@ -96,7 +96,8 @@ impl Actions for World {
             }
         }
         for id in 0..self.nodes.len() as NodeId {
-            let (number, subject) = (u32::from(id) + 1, Some(node(id)));
+            let number = u32::from(id) + 1;
+            let subject = Some(node(id));
             let name = self.naming.cache_head(id);
             match self.node(id).is_some_and(|node| node.up) {
                 true => out.push(offer(
@@ -119,7 +120,8 @@ impl Actions for World {
             }
         }
         for id in self.followed_keys() {
-            let (number, subject) = (id + 1, Some(key(id)));
+            let number = id + 1;
+            let subject = Some(key(id));
             out.push(offer(
                 self.read_label(1, number),
                 Action::Read(1, number),
@@ -295,12 +297,14 @@ impl Protocol {
     fn act_now(&mut self, at: Micros, action: &Action) -> Result<(), String> {
         match *action {
             Action::Read(who, which) => {
-                let (who, which) = (self.client_of(who)?, self.key_numbered(which, false)?);
+                let who = self.client_of(who)?;
+                let which = self.key_numbered(which, false)?;
                 self.check_open_requests(who, 1)?;
                 self.invoke(at, who, OpKind::Read, which, true);
             }
             Action::Write(who, which) => {
-                let (who, which) = (self.client_of(who)?, self.key_numbered(which, true)?);
+                let who = self.client_of(who)?;
+                let which = self.key_numbered(which, true)?;
                 self.check_open_requests(who, 1)?;
                 self.invoke(at, who, OpKind::Write, which, true);
             }

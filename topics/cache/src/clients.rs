@@ -36,8 +36,10 @@ impl Protocol {
     /// Sends a client's message about one of its requests.
     fn ask(&mut self, at: Micros, id: RequestId, kind: MessageKind, to: Place) {
         let Some(request) = self.known_request(id) else { return };
-        let (client, key, version, token) =
-            (request.client, request.key, request.version, request.token);
+        let client = request.client;
+        let key = request.key;
+        let version = request.version;
+        let token = request.token;
         let took =
             request.asked.map_or(0, |asked| at.saturating_sub(asked)).min(Micros::from(u32::MAX))
                 as u32;
@@ -102,7 +104,8 @@ impl Protocol {
     /// Begins a request: the client sends its first message.
     pub(super) fn begin(&mut self, at: Micros, id: RequestId) {
         let Some(request) = self.known_request(id) else { return };
-        let (kind, key) = (request.kind, request.key);
+        let kind = request.kind;
+        let key = request.key;
         let home = self.cache_for(request);
         self.report_begun(at, id);
         match (kind, home) {
@@ -245,7 +248,8 @@ impl Protocol {
             (self.settings().operation_time.micros() / 4).max(self.settings().to_cache() * 2);
         let Some(request) = self.request_mut(id) else { return };
         request.tries += 1;
-        let (tries, client) = (request.tries, request.client);
+        let tries = request.tries;
+        let client = request.client;
         if tries >= MAX_TRIES {
             self.set_outcome(id, Outcome::Miss);
             return self.load(at, client, id);
@@ -259,7 +263,8 @@ impl Protocol {
 
     /// Handles the database's answer to a client's read, or its refusal.
     fn loaded(&mut self, at: Micros, request: &Request, answer: Result<Version, MessageKind>) {
-        let (id, key) = (request.id, request.key);
+        let id = request.id;
+        let key = request.key;
         let direct = request.outcome == Some(Outcome::Direct);
         if !direct && !request.void {
             self.uncount_loads(key, 1);

@@ -13,7 +13,9 @@ impl Protocol {
     /// Sends the database's answer to a message.
     fn db_answers(&mut self, at: Micros, to: &Message, kind: MessageKind, version: Version) {
         let message = Protocol::message_of(kind, Place::Db, to.from, to.key);
-        let (request, token, batch) = (to.request, to.token, to.batch.clone());
+        let request = to.request;
+        let token = to.token;
+        let batch = to.batch.clone();
         self.send(at, Message { version, request, token, batch, ..message });
     }
 
@@ -53,8 +55,10 @@ impl Protocol {
         let takes = self.settings().database_time().sample(&mut self.random.database).min(longest);
         self.count_busy_time(at);
         let db = self.db_mut();
-        (job.begun, job.ends) = (at, at + takes * Micros::from(db.slow));
-        let (ends, id) = (job.ends, job.id);
+        job.begun = at;
+        job.ends = at + takes * Micros::from(db.slow);
+        let ends = job.ends;
+        let id = job.id;
         db.serving.push(job);
         self.queue.schedule(ends, Due::Served(id));
     }
@@ -127,7 +131,9 @@ impl Protocol {
         let Some(before) = self.row_mut(key).map(|row| row.commits) else { return };
         let place = self.commits.push(Commit { at, key, version, before }) as u32 + 1;
         let Some(row) = self.row_mut(key) else { return };
-        (row.version, row.since, row.commits) = (version, at, place);
+        row.version = version;
+        row.since = at;
+        row.commits = place;
         self.note_newest(key, version);
         self.turn_stale(at, key);
     }
@@ -150,7 +156,8 @@ impl Protocol {
         self.report_down(at);
         self.count_busy_time(at);
         let db = self.db_mut();
-        (db.up, db.since) = (false, at);
+        db.up = false;
+        db.since = at;
         let serving = std::mem::take(&mut db.serving);
         let waiting = std::mem::take(&mut db.waiting);
         for job in serving.into_iter().chain(waiting) {
@@ -160,7 +167,8 @@ impl Protocol {
 
     pub(super) fn db_up(&mut self, at: Micros) {
         let db = self.db_mut();
-        (db.up, db.since) = (true, at);
+        db.up = true;
+        db.since = at;
         self.report_up(at);
     }
 }

@@ -41,7 +41,9 @@ impl Protocol {
             };
         };
         entry.usage.count_hit(at);
-        let (version, expires, took) = (entry.version, entry.expires, f64::from(entry.took));
+        let version = entry.version;
+        let expires = entry.expires;
+        let took = f64::from(entry.took);
         if let Some(expires) = expires.filter(|_| beta > 0.0 && !loading) {
             // XFetch: the value is loaded again early if now − δ · β · ln(u) ≥ expiry. δ is how
             // long its last load took, β is a setting, and u is a random number from 0 to 1.

@@ -103,7 +103,8 @@ impl Protocol {
         let Some(request) = message.request else {
             return impossible!("a read belongs to a request");
         };
-        let (key, tries) = (message.key, self.request(request).map_or(0, |it| it.tries));
+        let key = message.key;
+        let tries = self.request(request).map_or(0, |it| it.tries);
         match self.look_up(at, id, key) {
             LookupResult::Hit(version) => {
                 self.set_outcome(request, if tries > 0 { Outcome::Shared } else { Outcome::Hit });
@@ -223,7 +224,8 @@ impl Protocol {
     /// Handles a client's message that asks a cache node to store a value. The client has loaded or
     /// written this value.
     fn set(&mut self, at: Micros, id: NodeId, message: &Message) {
-        let (key, version) = (message.key, message.version);
+        let key = message.key;
+        let version = message.version;
         let Some(request) = message.request.and_then(|id| self.request(id)) else {
             return impossible!("a set belongs to a request");
         };
@@ -323,7 +325,8 @@ impl Protocol {
     /// Write-through: the database has committed a write, so the cache stores the value and
     /// acknowledges the write.
     fn put_committed(&mut self, at: Micros, id: NodeId, message: &Message) {
-        let (key, version) = (message.key, message.version);
+        let key = message.key;
+        let version = message.version;
         // After a crash, the node no longer knows the write.
         let Some(request) = self.put_done(id, key, message.request) else { return };
         self.void_loads(id, key);
@@ -456,7 +459,8 @@ impl Protocol {
         self.report_crash(at, id);
         self.empty(at, id, EntryState::Lost);
         let Some(node) = self.node_mut(id) else { return };
-        (node.up, node.since) = (false, at);
+        node.up = false;
+        node.since = at;
         node.life += 1;
         node.flushing = false;
         let dirty = std::mem::take(&mut node.dirty);
@@ -524,9 +528,11 @@ impl Protocol {
 
     pub(super) fn restart(&mut self, at: Micros, id: NodeId) {
         let seed = self.setup.seed;
-        let (rule, room) = (self.settings().eviction.policy(), self.room);
+        let rule = self.settings().eviction.policy();
+        let room = self.room;
         let Some(node) = self.node_mut(id) else { return };
-        (node.up, node.since) = (true, at);
+        node.up = true;
+        node.since = at;
         let eviction_seed = seed ^ u64::from(node.life) << 8 ^ u64::from(id);
         node.cache = crate::model::Cache::new(rule, room, eviction_seed);
         self.report_restart(at, id);

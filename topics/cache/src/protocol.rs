@@ -353,7 +353,8 @@ impl Protocol {
         };
         message.id = self.next_message;
         self.next_message = self.next_message.wrapping_add(1);
-        (message.sent, message.arrives) = (at, at + way);
+        message.sent = at;
+        message.arrives = at + way;
         let message = Rc::new(message);
         self.observer.keep_message(at, message.clone());
         self.queue.schedule(at + way, Due::Deliver(message));

@@ -50,7 +50,8 @@ pub fn rate_decimals(per_second: f64) -> u32 {
 /// “99.997”.
 fn share_number(share: f64) -> String {
     const MOST_DECIMALS: u32 = 7;
-    let (percent, to_nearest_end) = (100.0 * share, 100.0 * share.min(1.0 - share));
+    let percent = 100.0 * share;
+    let to_nearest_end = 100.0 * share.min(1.0 - share);
     if to_nearest_end >= 0.1 || to_nearest_end <= 0.0 {
         return percent_number(share);
     }

@@ -129,7 +129,8 @@ impl WorkloadState {
 /// keys, so they are left out.
 pub fn requested_keys(settings: &Settings, seed: u64, n: usize) -> Vec<KeyId> {
     let setup = Setup::new(settings, seed);
-    let (mut random, mut work) = (RandomStreams::new(seed), WorkloadState::default());
+    let mut random = RandomStreams::new(seed);
+    let mut work = WorkloadState::default();
     let absent = if settings.negative_caching { settings.absent_share } else { Percent(0) };
     let mut out = Vec::with_capacity(n);
     for i in 0..n {
@@ -245,7 +246,8 @@ impl Protocol {
         if at >= self.settings().workload_length() || self.work.made >= MAX_REQUESTS {
             return;
         }
-        let (n, key) = (self.settings().burst_size, self.draw_key());
+        let n = self.settings().burst_size;
+        let key = self.draw_key();
         self.work.scans = false;
         self.work.made += u64::from(n);
         self.report_burst(at, n, key, false);

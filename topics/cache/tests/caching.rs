@@ -60,7 +60,8 @@ fn the_traces_are_the_ones_that_were_run() {
 
 #[test]
 fn hit_by_hit_and_victim_by_victim() {
-    let (mut sequences, mut victims) = (0, 0);
+    let mut sequences = 0;
+    let mut victims = 0;
     for (name, capacities) in truth!("cache_short_sequences").object("results") {
         let trace = trace(name);
         for (capacity, policies) in capacities.entries() {
@@ -144,7 +145,8 @@ fn random_eviction_misses_about_as_often_as_cachetools() {
         let trace = trace(name);
         for (capacity, policies) in capacities.entries() {
             let recorded = &policies["Random"];
-            let (mean, spread) = (recorded.f64("misses_mean"), recorded.f64("misses_stdev"));
+            let mean = recorded.f64("misses_mean");
+            let spread = recorded.f64("misses_stdev");
             let capacity: u64 = capacity.parse().expect("a capacity");
             let runs: Vec<f64> =
                 (0..10).map(|seed| misses(Policy::Random, capacity, seed, &trace) as f64).collect();

@@ -169,7 +169,8 @@ pub fn alarm(world: &mut World, alarm: Alarm) {
 fn send_automatically(world: &mut World, number: u32) {
     let clients = world.count() as u32;
     let client = (number % clients) as u16;
-    let (mut is_write, mut is_y) = (false, false);
+    let mut is_write = false;
+    let mut is_y = false;
     world.run(client, |context| {
         (is_write, is_y) = (context.random.below(5) < 2, context.random.below(4) == 0)
     });

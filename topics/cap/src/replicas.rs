@@ -46,14 +46,16 @@ impl Nodes for Rules {
     }
 
     fn receive(context: &mut Context, from: NodeId, message: Message) {
-        let (clock, was_resending) = (context.time_of_day(), context.node.has_unconfirmed());
+        let clock = context.time_of_day();
+        let was_resending = context.node.has_unconfirmed();
         let before = Key::ALL.map(|key| context.node.version(key));
         let effects = context.node.receive(from, message.clone(), clock);
         if let Message::Copy(updates) = message
             && context.settings.design().answers_alone()
         {
             for update in updates {
-                let (key, old) = (update.request.key, before[update.request.key as usize]);
+                let key = update.request.key;
+                let old = before[update.request.key as usize];
                 if update.overrules(old) && context.node.version(key) == update.version {
                     context.report(Report::Overwrote(key, old.value, update.version.value));
                 }
@@ -68,7 +70,8 @@ impl Nodes for Rules {
 }
 
 pub fn request(context: &mut Context, request: Request) {
-    let (clock, was_resending) = (context.time_of_day(), context.node.has_unconfirmed());
+    let clock = context.time_of_day();
+    let was_resending = context.node.has_unconfirmed();
     if matches!(request.operation, Operation::ReadWithin(_))
         && request.via != FIRST
         && let Some(age) = context.node.copy_age(clock)

@@ -116,7 +116,8 @@ pub fn hue(region: u16) -> Token {
 
 /// A request in a sentence without its full stop.
 pub fn sentence(world: &World, call: &Call) -> String {
-    let (number, content) = (call.client + 1, call.content());
+    let number = call.client + 1;
+    let content = call.content();
     match (call.outcome, world.record.verdicts.broken_by(call)) {
         (Outcome::Waiting, _) => format!("Client {number} asks to {}", call.words()),
         (Outcome::TimedOut(_), _) => {

@@ -178,7 +178,8 @@ pub fn judge(world: &mut World, call: &Call) {
 
 /// As `judge`, with the given limits on the searches for a linearizable and a sequential order.
 pub fn judge_within(world: &mut World, call: &Call, most_steps: u64, most_orders: usize) {
-    let (number, via) = (call.client + 1, call.request.via);
+    let number = call.client + 1;
+    let via = call.request.via;
     let Outcome::Answered(ended, version) = call.outcome else {
         if world.is_up(via) {
             let why = format!(
@@ -189,7 +190,9 @@ pub fn judge_within(world: &mut World, call: &Call, most_steps: u64, most_orders
         }
         return;
     };
-    let (id, client, key) = (call.request.id, call.client.into(), call.request.key as u32);
+    let id = call.request.id;
+    let client = call.client.into();
+    let key = call.request.key as u32;
     let session_call =
         session::Call { id, client, key, invoked: call.begun.order, completed: ended.order };
     let sessions = &mut world.record.verdicts.sessions;
@@ -243,7 +246,8 @@ pub fn judge_within(world: &mut World, call: &Call, most_steps: u64, most_orders
         }
     }
     for guarantee in broken {
-        let (content, reason) = (call.content(), guarantee.reason());
+        let content = call.content();
+        let reason = guarantee.reason();
         let why = match call.is_write() {
             true => format!(
                 "Replica {} let client {number} claim a key that was taken.",

@@ -18,8 +18,8 @@ fn stormy_run(design_choice: DesignChoice, seed: u64) -> World {
     let mut world = World::build(&settings, seed);
     let mut random = stream(seed, "storm");
     for _ in 0..150 {
-        let (id, key) =
-            (1 + random.below(3), ["x", "x", "y"][random.below(3) as usize].to_string());
+        let id = 1 + random.below(3);
+        let key = ["x", "x", "y"][random.below(3) as usize].to_string();
         let action = match random.below(20) {
             0 => Action::Cut(id.to_string()),
             1 => Action::CutLink(id, id % 3 + 1),

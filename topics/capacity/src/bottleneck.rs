@@ -40,7 +40,8 @@ impl Bottleneck {
     }
 
     pub fn explanation(self, eval: &Eval) -> String {
-        let (need, enough) = (eval.number(self.binding), round_up(eval.number(self.next)).max(1.0));
+        let need = eval.number(self.binding);
+        let enough = round_up(eval.number(self.next)).max(1.0);
         let detail = if !self.is_reached(eval) {
             let share = share_used(need);
             format!(

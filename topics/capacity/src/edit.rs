@@ -56,8 +56,8 @@ pub fn set(
     name: &str,
     expression: &str,
 ) -> Result<(String, usize), String> {
-    let (name, expression) =
-        (with_new_names(sheet, plain(name)?), with_new_names(sheet, plain(expression)?));
+    let name = with_new_names(sheet, plain(name)?);
+    let expression = with_new_names(sheet, plain(expression)?);
     let name = &*name;
     let mut all = lines(text);
     let place =
@@ -195,7 +195,8 @@ pub fn solve(
     wanted: &str,
     input: &str,
 ) -> Result<Solved, String> {
-    let (result, input) = (find(sheet, result)?, find(sheet, input)?);
+    let result = find(sheet, result)?;
+    let input = find(sheet, input)?;
     let outcome =
         sheet.outcome(result).ok_or("the result has no value yet: correct its line first")?;
     if result == input {

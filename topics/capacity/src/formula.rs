@@ -14,7 +14,8 @@ pub fn formula(eval: &Eval, line: usize, inlined: &dyn Fn(usize) -> bool) -> Str
     if eval.is_input(line) {
         return String::new();
     }
-    let (text, place) = (written.text.as_str(), written.parts.calculation.clone());
+    let text = written.text.as_str();
+    let place = written.parts.calculation.clone();
     // Omits a trailing `in <unit>` conversion, because the displayed value already shows the unit.
     let end = if parsed.shown_in.is_some() { parsed.expr.to } else { place.end };
     let mut at = place.start;
@@ -133,7 +134,8 @@ pub fn factors_in<'a>(eval: &'a Eval, product: &'a Expr) -> Vec<Factor<'a>> {
             Kind::Mul(a, b) => open.extend([(&**b, divides), (&**a, divides)]),
             Kind::Div(a, b) => open.extend([(&**b, !divides), (&**a, divides)]),
             Kind::Literal(literal) => {
-                let (value, dim) = (literal.at(0.5), &literal.unit.dim);
+                let value = literal.at(0.5);
+                let dim = &literal.unit.dim;
                 all.push(Factor { line: None, value, dim, divides, is_percentage: literal.percent })
             }
             Kind::Name(name) => {

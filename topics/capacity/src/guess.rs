@@ -49,7 +49,8 @@ impl World {
         if !self.eval.hidden[i] {
             return Err(format!("the value of “{}” is shown already", shorten(name)));
         }
-        let (sheet, needed) = (self.eval.sheet.clone(), self.eval.sheet.dependencies(i));
+        let sheet = self.eval.sheet.clone();
+        let needed = self.eval.sheet.dependencies(i);
         let shown =
             |name: &String| sheet.find(name).is_none_or(|line| line == i || needed.contains(&line));
         self.hidden_names.retain(|name| !shown(name));

@@ -269,7 +269,9 @@ impl Readouts for World {
             self.eval.published.iter().zip(&self.eval.hidden).filter(|(_, hidden)| !**hidden);
         let off =
             found.filter(|(found, _)| found.as_ref().is_some_and(|found| !found.agrees)).count();
-        let (key, label, unit) = ("slips", String::new(), "");
+        let key = "slips";
+        let label = String::new();
+        let unit = "";
         all.push(Readout { key, value: Some(off as f64), text: off.to_string(), unit, label });
         all
     }

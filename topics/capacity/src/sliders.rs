@@ -29,7 +29,9 @@ struct Number<'a> {
 
 /// First the lines that are only a number, then the numbers within calculations.
 fn numbers(world: &World) -> Vec<Number<'_>> {
-    let (eval, mut alone, mut within) = (&world.eval, Vec::new(), Vec::new());
+    let eval = &world.eval;
+    let mut alone = Vec::new();
+    let mut within = Vec::new();
     for (line, parsed) in
         eval.sheet.lines.iter().enumerate().filter_map(|(i, it)| Some((i, it.parsed.as_ref()?)))
     {
@@ -112,7 +114,8 @@ impl Number<'_> {
     /// The values of its slider, as the sheet would have them.
     fn stops(&self, world: &World) -> Vec<String> {
         const SAME: f64 = 1e-9;
-        let (literal, values) = (self.literal, self.round_values());
+        let literal = self.literal;
+        let values = self.round_values();
         // A range keeps the ratio of its ends.
         let low_share =
             if literal.is_range() && literal.high > 0.0 { literal.low / literal.high } else { 1.0 };
@@ -227,7 +230,8 @@ impl Sliders<World> for SheetSliders {
 
     fn text_with(&self, world: &World, nth: usize, value: &str) -> Result<String, String> {
         const GONE: &str = "the sheet no longer has this number";
-        let (number, value) = (numbers(world).into_iter().nth(nth).ok_or(GONE)?, value.trim());
+        let number = numbers(world).into_iter().nth(nth).ok_or(GONE)?;
+        let value = value.trim();
         if !value.bytes().any(|byte| byte.is_ascii_digit()) {
             return Err(format!("write a number, such as {}", number.text(world)));
         }

@@ -170,7 +170,8 @@ impl World {
     /// A value near half of a result, and an input that leads to it.
     pub fn way_to_halve(&self, result: usize) -> Option<(String, &str)> {
         let sheet = &self.eval.sheet;
-        let (name, wanted) = (sheet.lines[result].name.as_deref()?, edit::half(sheet, result)?);
+        let name = sheet.lines[result].name.as_deref()?;
+        let wanted = edit::half(sheet, result)?;
         let works = |(rank, input): &(u8, &str)| {
             edit::solve(&self.text, sheet, name, &wanted, input)
                 .is_ok_and(|solved| solved.rank == *rank)

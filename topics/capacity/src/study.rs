@@ -41,7 +41,8 @@ impl Histogram {
         let shown = |v: f64| shown_briefly(&self.eval.sheet, self.line, v);
         let step = (high - low) / BINS as f64;
         let bar = |i: usize| {
-            let (from, to) = (low + step * i as f64, low + step * (i + 1) as f64);
+            let from = low + step * i as f64;
+            let to = low + step * (i + 1) as f64;
             let before = |v: f64| sorted.partition_point(|known| *known < v);
             let count =
                 if i + 1 == BINS { sorted.len() - before(from) } else { before(to) - before(from) };

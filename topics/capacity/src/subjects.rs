@@ -73,7 +73,8 @@ impl Subjects for World {
     /// most important range.
     fn about(&self, subject: Subject) -> Option<String> {
         let eval = &self.eval;
-        let (i, value) = (index(subject)?, self.state(subject)?);
+        let i = index(subject)?;
+        let value = self.state(subject)?;
         let names = |lines: &[usize]| {
             let mut all: Vec<String> = Vec::new();
             for title in lines.iter().map(|i| eval.title(*i)) {
@@ -85,7 +86,8 @@ impl Subjects for World {
         };
         let given = eval.ranged_input(i).unwrap_or(value);
         let mut text = format!("{}: {given}", eval.title(i));
-        let (uses, used_by) = (names(&eval.sheet.lines.get(i)?.uses), names(eval.used_by.get(i)?));
+        let uses = names(&eval.sheet.lines.get(i)?.uses);
+        let used_by = names(eval.used_by.get(i)?);
         if !uses.is_empty() {
             text += &format!(", from {uses}");
         }

@@ -146,7 +146,8 @@ fn presets_have_the_published_results() {
                 .as_ref()
                 .unwrap()
                 .factor;
-            let (ours, theirs) = (outcome.value / unit, output.f64("published"));
+            let ours = outcome.value / unit;
+            let theirs = output.f64("published");
             let off = output.f64("rel_diff").abs();
             assert!(
                 (theirs / ours - 1.0).abs() <= off * 1.1 + 1e-9,
@@ -415,7 +416,8 @@ fn results_are_compared_by_name() {
         player.set_text(text);
         player.readouts()
     };
-    let (mine, theirs) = (of("p = 2 × 3\nq = 5 × 1"), of("q = 7 × 1\nz = 1 + 1\np = 9 + 1"));
+    let mine = of("p = 2 × 3\nq = 5 × 1");
+    let theirs = of("q = 7 × 1\nz = 1 + 1\np = 9 + 1");
     for readout in mine.iter().filter(|readout| !readout.label.is_empty()) {
         let other = theirs.iter().find(|other| readout.pairs(other)).unwrap();
         assert_eq!(other.label, readout.label);
@@ -433,7 +435,8 @@ fn results_are_compared_by_name() {
 fn only_a_single_line_has_the_steps_of_its_calculation() {
     let (mut player, _) = (crate::ENTRY.open)(&link::parse("#/capacity").0);
     player.set_text("users = 5 M users\nposts = users × 2 posts/user");
-    let (short, full) = (player.annotated_text().notes[1].clone(), player.line_details(1).unwrap());
+    let short = player.annotated_text().notes[1].clone();
+    let full = player.line_details(1).unwrap();
     assert!(short.working.is_empty() && !full.working.is_empty());
     assert_eq!((&short.result, &short.range), (&full.result, &full.range));
 }

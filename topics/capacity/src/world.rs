@@ -97,7 +97,8 @@ impl Eval {
     pub fn new(text: &str, preset: Preset, prices: PriceList, hidden_names: &[String]) -> Eval {
         let (sheet, claims) = Sheet::read_with_prices(text, &prices.prices());
         let n = sheet.lines.len();
-        let (mut doubts, mut used_by) = (vec![None; n], vec![Vec::new(); n]);
+        let mut doubts = vec![None; n];
+        let mut used_by = vec![Vec::new(); n];
         for (line, kind, why) in estimate::classified_warnings(&sheet) {
             // The warnings about units are of the calculation as it is typed.
             let is_about_claim =
@@ -321,8 +322,8 @@ impl Eval {
 
     /// A line's numeric value in a fixed unit, which is not rescaled as the value grows or shrinks.
     pub fn figure(&self, line: usize) -> Option<f64> {
-        let (outcome, parsed) =
-            (self.sheet.outcome(line)?, self.sheet.lines.get(line)?.parsed.as_ref()?);
+        let outcome = self.sheet.outcome(line)?;
+        let parsed = self.sheet.lines.get(line)?.parsed.as_ref()?;
         Some(match (&parsed.shown_in, &parsed.expr.kind) {
             (Some(unit), _) => outcome.value / unit.factor,
             (None, _) if outcome.downtime.is_some() => outcome.value * 100.0,
@@ -641,10 +642,8 @@ fn remove_outdated_figures(
 
 /// Describes how a published figure compares with the value of its line.
 pub fn compare_with_published(eval: &Eval, i: usize, found: &Published) -> String {
-    let (ours, downtime) = (
-        eval.precise_value(i),
-        eval.sheet.outcome(i).is_some_and(|outcome| outcome.downtime.is_some()),
-    );
+    let ours = eval.precise_value(i);
+    let downtime = eval.sheet.outcome(i).is_some_and(|outcome| outcome.downtime.is_some());
     let remark =
         if found.remark.is_empty() { String::new() } else { format!(" ({})", found.remark) };
     let ratio = |times: f64| estimate::number::digits(libm::round(times * 100.0) / 100.0);

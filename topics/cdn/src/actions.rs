@@ -70,7 +70,8 @@ impl World {
     fn get(&mut self, at: Micros, number: u32) -> Result<(), String> {
         let user = number.checked_sub(1).filter(|user| *user < NAMED_USERS);
         let user = user.ok_or_else(|| no_such("user", number, NAMED_USERS as usize))?;
-        let (name, region) = (site::user_name(user), site::home_of(user));
+        let name = site::user_name(user);
+        let region = site::home_of(user);
         let head = format!("{name} asks for {}", self.first_file().url(&self.settings));
         let text = format!("{name} is in {}.", site::region(region).name);
         self.report(at, Tone::Plain, head, text, Some(Place::User(user)));

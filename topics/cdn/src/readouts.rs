@@ -88,7 +88,8 @@ impl Readouts for World {
 
 /// The price in dollars of a million requests like those so far.
 pub fn bill(world: &World) -> Option<f64> {
-    let (totals, settings) = (&world.totals, &world.settings);
+    let totals = &world.totals;
+    let settings = &world.settings;
     let price = |kb: u64, per_tb: u32| kb as f64 / KB_PER_TB * f64::from(per_tb);
     let so_far =
         price(totals.edge_kb, settings.edge_price) + price(totals.origin_kb, settings.origin_price);

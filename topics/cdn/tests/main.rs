@@ -37,7 +37,8 @@ fn a_request_takes_the_sum_of_its_round_trips() {
 /// A copy that lives for T and is asked for at the rate r has rT hits for each miss.
 #[test]
 fn the_hit_ratio_of_one_file_follows_from_rate_and_lifetime() {
-    let (rate_at_an_edge, lifetime) = (2.0, 2.0);
+    let rate_at_an_edge = 2.0;
+    let lifetime = 2.0;
     let expected = 100.0 * rate_at_an_edge * lifetime / (1.0 + rate_at_an_edge * lifetime);
     let measured = runs::value_of("cdn?rate=8&max-age=2&collapse=on&work=1&t=299", "hits");
     assert!((measured - expected).abs() < 3.0, "{measured} against {expected}");

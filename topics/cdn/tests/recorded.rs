@@ -16,7 +16,8 @@ fn headers(pairs: &Value) -> Headers {
 fn play(script: &Value, rules: Rules) -> Vec<Answer> {
     let mut cache = Cache::new(rules, 100);
     let step = |(ticket, step): (u64, &Value)| {
-        let (now, version) = (step.i64(0) * SECOND, step.u64(1));
+        let now = step.i64(0) * SECOND;
+        let version = step.u64(1);
         let request = Request { url: "/".into(), headers: headers(&step[2]) };
         let (mut served, upstream) = match cache.request(ticket, request, now) {
             Decision::Hit(response) => (Some(response), None),

@@ -64,7 +64,8 @@ fn of_talk(talk: &Talk) -> Vec<Readout> {
         all.clone().map(|message| client.device.copies(message).saturating_sub(1)).sum()
     };
     let last = talk.messages.last();
-    let (a, b) = (talk.clients.first(), talk.clients.get(1));
+    let a = talk.clients.first();
+    let b = talk.clients.get(1);
     let own = all.clone().rfind(|message| talk.message(*message).user == 0);
     let mark = a.zip(own).map(|(a, message)| talk.mark(a, message));
     let top = b.and_then(|b| b.device.screen().first()).map(|bubble| bubble.message);

@@ -69,7 +69,8 @@ pub fn things(world: &World) -> Vec<(Subject, String, String)> {
         }
         Stage::Channel(channel) => {
             Vec::from_iter(channel.servers.iter().enumerate().map(|(index, it)| {
-                let (comments, readers) = (it.backlog.delivered() as usize, it.readers as usize);
+                let comments = it.backlog.delivered() as usize;
+                let readers = it.readers as usize;
                 server(
                     index,
                     format!(

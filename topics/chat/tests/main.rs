@@ -42,12 +42,14 @@ fn the_estimate_is_computed_from_its_sheet() {
 /// Writes, takes devices offline and crashes servers in quick succession. Then everything is
 /// repaired.
 fn after_chaos(settings: &Settings, seed: u64) -> Talk {
-    let (mut talk, mut at) = (Talk::new(settings), 0);
+    let mut talk = Talk::new(settings);
+    let mut at = 0;
     let mut random = sim::random::stream(seed, "chaos");
     for _ in 0..50 {
         at += u64::from(random.below(9)) * 50 * MS;
         talk.advance(at);
-        let (device, server) = (1 + random.below(4), 1 + random.below(SERVERS as u32));
+        let device = 1 + random.below(4);
+        let server = 1 + random.below(SERVERS as u32);
         let action = match random.below(9) {
             0..3 => Action::Say(device),
             3 => Action::Offline(device),

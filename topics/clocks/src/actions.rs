@@ -16,7 +16,8 @@ const JUMP_MS: u32 = 20;
 impl Actions for World {
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
         if *action == Action::Replay {
-            (self.origin, self.played) = (at, 0);
+            self.origin = at;
+            self.played = 0;
             self.log.push(captions::start(at, self.settings.scheme()));
             return Ok(());
         }
@@ -24,7 +25,8 @@ impl Actions for World {
         let id = self.edit(&mut plan, action)?;
         let old_name = captions::mark_name(self, id);
         self.run = Rc::new(Run::of(&plan, self.settings.rules()));
-        (self.plan, self.last_edit) = (plan, at);
+        self.plan = plan;
+        self.last_edit = at;
         if self.spotlight.is_none_or(|id| self.run.event(id).is_none()) {
             self.spotlight = examples::spotlight(self.settings.example, &self.plan);
         }

@@ -33,7 +33,8 @@ pub fn start(at: Micros, scheme: Scheme) -> Event {
 
 /// What happens in one millisecond of the diagram.
 pub fn at(world: &World, now: Ms) -> Vec<Event> {
-    let (run, mut told) = (&*world.run, Vec::new());
+    let run = &*world.run;
+    let mut told = Vec::new();
     let mut tell = |id: Id, tone: Tone, head: String, text: String| {
         told.push(Event {
             at: world.moment(now),
@@ -45,7 +46,8 @@ pub fn at(world: &World, now: Ms) -> Vec<Event> {
     };
     let clock_is = |machine| format!("The clock is now {}.", clock_error(world, machine, now));
     for exchange in &run.exchanges {
-        let ([ask, serve, adjust], name) = (exchange.ids, machine_name(exchange.machine));
+        let [ask, serve, adjust] = exchange.ids;
+        let name = machine_name(exchange.machine);
         if exchange.asked == now {
             let text = format!(
                 "It notes T1, the time on its own clock: {}.",
@@ -117,7 +119,8 @@ pub fn deed(world: &World, event: &model::Event) -> String {
 
 /// An event's timestamp, or what is wrong with the event.
 fn outcome(world: &World, event: &model::Event) -> (Tone, String) {
-    let (run, now) = (&*world.run, event.at);
+    let run = &*world.run;
+    let now = event.at;
     let stamp = words::stamp(run, event);
     if run.overtakings(now).iter().any(|overtaking| overtaking.early.id == event.id) {
         (Tone::Bad, "A message that happened before this one is still on its way.".into())
@@ -177,7 +180,8 @@ pub fn mark_name(world: &World, id: Id) -> Option<String> {
 
 /// For an event, its time by all four clocks.
 pub fn mark_state(world: &World, id: Id) -> Option<String> {
-    let (mark, run) = (world.plan.mark(id).ok()?, &*world.run);
+    let mark = world.plan.mark(id).ok()?;
+    let run = &*world.run;
     Some(match run.event(id) {
         Some(event) if event.at <= world.now() => {
             let [wall, lamport, vector, hybrid] =

@@ -87,7 +87,8 @@ fn random(machines: usize, seed: u64) -> Plan {
     let mut stream = sim::random::stream(seed, "diagram");
     let machines = u32::from(plan.machines());
     for _ in 0..2 * machines + 1 {
-        let (machine, at) = (stream.below(machines), 8 + GRID * Ms::from(stream.below(6)));
+        let machine = stream.below(machines);
+        let at = 8 + GRID * Ms::from(stream.below(6));
         let receiver = (machine + 1 + stream.below(machines.max(2) - 1)) % machines;
         let arrives = at + GRID * Ms::from(1 + stream.below(2));
         if let Ok(event) = plan.add(machine as Machine, at, Local) {

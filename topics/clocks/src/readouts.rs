@@ -50,7 +50,8 @@ impl Readouts for World {
 
     /// The checks are about the diagram as it is now, so an edit can mend one.
     fn checks(&self) -> Vec<Check> {
-        let (run, now) = (&*self.run, self.now());
+        let run = &*self.run;
+        let now = self.now();
         let mut violations = Violations::default();
         if let Some(&inversion) = run.inversions(now).first() {
             violations.add(
@@ -102,7 +103,8 @@ fn stamp_number(world: &World, event: &Event) -> Ms {
 }
 
 fn order_readouts(world: &World) -> Vec<Readout> {
-    let (run, now) = (&*world.run, world.now());
+    let run = &*world.run;
+    let now = world.now();
     let is_stamped =
         |event: &&Event| run.rules.scheme != Scheme::CommitWait || event.value.is_some();
     let latest = run.events_until(now).rfind(is_stamped);
@@ -136,7 +138,8 @@ fn order_readouts(world: &World) -> Vec<Readout> {
 }
 
 fn write_readouts(world: &World) -> Vec<Readout> {
-    let (run, now) = (&*world.run, world.now());
+    let run = &*world.run;
+    let now = world.now();
     let has_writes = world.plan.has(Kind::is_write);
     let kept = run.kept(0, now);
     // The sum tells two values that are kept together from each of them.
@@ -160,7 +163,8 @@ fn write_readouts(world: &World) -> Vec<Readout> {
 }
 
 fn clock_readouts(world: &World) -> Vec<Readout> {
-    let (run, now) = (&*world.run, world.now());
+    let run = &*world.run;
+    let now = world.now();
     let is_physical = run.rules.scheme.reads_wall_clock();
     let errors =
         || (0..world.plan.machines()).map(|machine| run.clock_error_micros(machine, now * 1_000));

@@ -93,7 +93,8 @@ impl Settings {
     }
 
     pub fn rules(&self) -> Rules {
-        let (skew, drift_ppm) = (self.skew.0 as Ms, self.drift.0 as i64 * 10_000);
+        let skew = self.skew.0 as Ms;
+        let drift_ppm = self.drift.0 as i64 * 10_000;
         Rules {
             scheme: self.scheme(),
             clocks: [2, -2, 0, 1]

@@ -33,7 +33,8 @@ impl Subjects for World {
     }
 
     fn describe(&self, _at: Micros) -> String {
-        let (run, now) = (&*self.run, self.now());
+        let run = &*self.run;
+        let now = self.now();
         let machines = count(usize::from(self.plan.machines()), "machine");
         let mut text = format!(
             "A space-time diagram with {machines}. Each has a line on which true time runs to the \

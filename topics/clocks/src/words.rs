@@ -65,8 +65,11 @@ pub fn values(run: &Run, writes: &[Id], between: &str) -> String {
 
 /// How an event has got its timestamp, as the picture shows it at `now`.
 pub fn derivation(run: &Run, event: &Event, now: Ms) -> String {
-    let (name, machine, own) = (event.name(), machine_name(event.machine), stamp(run, event));
-    let (previous, sender) = (run.previous(event), run.sender(event));
+    let name = event.name();
+    let machine = machine_name(event.machine);
+    let own = stamp(run, event);
+    let previous = run.previous(event);
+    let sender = run.sender(event);
     let wall = number(event.wall);
     match (run.rules.scheme, sender) {
         (Scheme::Wall, _) => format!("At true time {}, {machine}’s clock shows {own}.", event.at),
@@ -115,7 +118,8 @@ pub fn derivation(run: &Run, event: &Event, now: Ms) -> String {
 }
 
 pub fn inversion(run: &Run, Inversion { cause, effect }: Inversion) -> String {
-    let (first, second) = (stamp(run, cause), stamp(run, effect));
+    let first = stamp(run, cause);
+    let second = stamp(run, effect);
     format!(
         "{} happened before {}, but their timestamps are {first} and {second}.",
         cause.name(),
@@ -127,8 +131,10 @@ pub fn lost_write(run: &Run, discard: Discard) -> String {
     let Some((loser, winner)) = run.event(discard.loser).zip(run.event(discard.winner)) else {
         return String::new();
     };
-    let (lost, kept) = (loser.value.unwrap_or(0), winner.value.unwrap_or(0));
-    let (low, high) = (stamp(run, loser), stamp(run, winner));
+    let lost = loser.value.unwrap_or(0);
+    let kept = winner.value.unwrap_or(0);
+    let low = stamp(run, loser);
+    let high = stamp(run, winner);
     format!(
         "x={lost} was written later, but loses to x={kept}, with timestamp {low} against {high}."
     )
@@ -138,7 +144,8 @@ pub fn replaced_write(run: &Run, discard: Discard) -> String {
     let Some((loser, winner)) = run.event(discard.loser).zip(run.event(discard.winner)) else {
         return String::new();
     };
-    let (lost, kept) = (loser.value.unwrap_or(0), winner.value.unwrap_or(0));
+    let lost = loser.value.unwrap_or(0);
+    let kept = winner.value.unwrap_or(0);
     format!(
         "x={kept} wins over x={lost}, with timestamp {} against {}.",
         stamp(run, winner),
@@ -148,7 +155,9 @@ pub fn replaced_write(run: &Run, discard: Discard) -> String {
 
 pub fn overtaking(run: &Run, Overtaking { early, late }: Overtaking) -> String {
     let sender = |event| run.sender(event).map(Event::name).unwrap_or_default();
-    let (machine, second, first) = (machine_name(early.machine), sender(early), sender(late));
+    let machine = machine_name(early.machine);
+    let second = sender(early);
+    let first = sender(late);
     format!("{machine} delivers the message from {second} before the earlier one from {first}.")
 }
 
@@ -163,15 +172,16 @@ pub fn held_back(event: &Event, now: Ms) -> String {
 
 pub fn offset(exchange: &Exchange) -> String {
     let sample = exchange.sample;
-    let (trip, estimate) =
-        (number(sample.delay()), millis(sample.t4 * 1_000 + sample.offset_micros()));
+    let trip = number(sample.delay());
+    let estimate = millis(sample.t4 * 1_000 + sample.offset_micros());
     format!("T3 plus half the round trip of {trip} ms gives the time: {estimate}.")
 }
 
 pub fn cones(run: &Run, event: &Event, now: Ms) -> String {
     let [before, after, concurrent] = [Relation::Before, Relation::After, Relation::Concurrent]
         .map(|relation| run.count_related(event, relation, now));
-    let (name, before) = (event.name(), count(before, "event"));
+    let name = event.name();
+    let before = count(before, "event");
     let so_far = if run.events.iter().any(|event| event.at > now) { "So far, " } else { "" };
     format!(
         "{so_far}{name} has {before} in its past, {after} in its future, and {concurrent} \

@@ -20,7 +20,10 @@ fn clicks_add_events_and_drags_move_them_or_send_messages() {
         let mut player = runs::run(THREE_MACHINES);
         let texts = texts(&mut *player, &view);
         let place = |name: &str| texts.iter().find(|(text, _)| text == name).unwrap().1;
-        let (a1, a2, b1, b3) = (place("A1"), place("A2"), place("B1"), place("B3"));
+        let a1 = place("A1");
+        let a2 = place("A2");
+        let b1 = place("B1");
+        let b3 = place("B3");
         let x = |time: f32| a1.0 + (a2.0 - a1.0) * (time - 8.0) / 27.0;
         let on_arrow = (0.5 * (a1.0 + b1.0), 0.5 * (a1.1 + b1.1));
         for (from, to, gesture, act) in [

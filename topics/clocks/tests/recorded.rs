@@ -25,7 +25,8 @@ fn run_of(case: &Value) -> Run {
 
 #[test]
 fn diagrams_get_the_recorded_timestamps() {
-    let (mut events, mut pairs) = (0, 0);
+    let mut events = 0;
+    let mut pairs = 0;
     for case in runs::vectors("diagrams") {
         let run = run_of(&case);
         assert_eq!(run.events.len(), case.list("events").len());

@@ -104,7 +104,8 @@ impl Actions for World {
 }
 
 pub fn value_offer(column: &Column, value: &Cell) -> ActionButton<Action> {
-    let (name, value) = (&column.name, column.written(value));
+    let name = &column.name;
+    let value = column.written(value);
     ActionButton {
         label: format!("Ask for {name} {value}"),
         act: Action::Ask(name.clone(), value),

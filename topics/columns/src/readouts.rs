@@ -89,7 +89,8 @@ impl Readouts for World {
             ));
         }
         for readout in readouts.iter_mut().filter(|_| !self.has_ended) {
-            (readout.value, readout.text) = (None, "–".into());
+            readout.value = None;
+            readout.text = "–".into();
         }
         readouts
     }
@@ -102,8 +103,9 @@ impl Readouts for World {
 impl World {
     /// The claims that apply to this picture, and whether the current pass keeps each.
     pub fn claims(&self) -> Vec<(Claim, bool)> {
-        let (show, groups, cost) =
-            (self.settings.show, self.store.groups().count(), self.store.cost(&self.query));
+        let show = self.settings.show;
+        let groups = self.store.groups().count();
+        let cost = self.store.cost(&self.query);
         let mut claims = Vec::new();
         if groups > 1 {
             claims.push((SKIPS, cost.groups < groups || self.query == Query::Total));
@@ -149,7 +151,8 @@ impl World {
     }
 
     fn parquet_readouts(&self) -> Vec<Readout> {
-        let (store, cost) = (&self.store, self.store.cost(&self.query));
+        let store = &self.store;
+        let cost = self.store.cost(&self.query);
         let share = cost.bytes() as f64 / store.bytes() as f64;
         let label = "of the stored bytes are read".into();
         let mut readouts = vec![

@@ -58,8 +58,8 @@ impl Subjects for World {
             COLUMN => bytes(self.store.column_bytes(index)),
             FOOTER => bytes(self.store.cost(&self.query).footer_bytes),
             GROUP => {
-                let (group, column) =
-                    (self.store.groups().nth(index)?, &self.store.table.columns[self.filter]);
+                let group = self.store.groups().nth(index)?;
+                let column = &self.store.table.columns[self.filter];
                 let bounds = &group.chunks[self.filter].bounds;
                 if bounds.is_empty() {
                     return Some(format!(

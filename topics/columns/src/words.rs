@@ -100,7 +100,8 @@ impl World {
             (0..table.columns.len()).filter(|it| table.needs_column(&self.query, *it)).count(),
             "column",
         );
-        let (read, all) = (self.store.cost(&self.query).groups, self.store.groups().count());
+        let read = self.store.cost(&self.query).groups;
+        let all = self.store.groups().count();
         match (&self.query, self.settings.show) {
             (Query::Row(_), Show::Rows) => "The whole row lies in one place.".into(),
             (_, Show::Rows) => format!("The query needs only {columns}, but reads every cell."),
@@ -172,7 +173,8 @@ pub fn worst_field(exchange: &Exchange) -> Option<(usize, Fate)> {
 }
 
 fn exchange_outcome(exchange: &Exchange) -> String {
-    let (wanted, sent) = (&exchange.reader.fields, &exchange.writer.fields);
+    let wanted = &exchange.reader.fields;
+    let sent = &exchange.writer.fields;
     let slots = match exchange.result {
         Err(Failure::Malformed) => {
             return "Error: the bytes do not fit the reader’s schema.".into();

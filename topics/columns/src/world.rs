@@ -101,7 +101,8 @@ impl Simulation for World {
 impl World {
     pub fn begin_pass(&mut self, at: Micros) {
         self.pass_start = if self.settings.show.is_layout() { at.max(STORING) } else { at };
-        (self.has_ended, self.answer) = (false, None);
+        self.has_ended = false;
+        self.answer = None;
         let (head, text) = self.task();
         self.events.push(Event { at, head, text, tone: Tone::Plain, subject: None });
     }
@@ -143,7 +144,8 @@ impl World {
 
     pub fn exchange(&self) -> Exchange {
         let settings = &self.settings;
-        let (old, new) = (self.sale.version(None), self.sale.version(Some(settings.change)));
+        let old = self.sale.version(None);
+        let new = self.sale.version(Some(settings.change));
         let (writer, reader) = if settings.reader == Age::Old { (new, old) } else { (old, new) };
         let message = Message::of(&writer.fields, settings.format);
         let writer_schema = settings.has_writer_schema.then_some(&writer.fields[..]);

@@ -78,8 +78,8 @@ fn a_change_harms_the_formats_that_rely_on_what_it_changes() {
 
 #[test]
 fn a_click_on_a_heading_sorts_the_rows() {
-    let (world, view) =
-        (World::new(&Settings::new(), 1, &Data::default()), View::sized(760.0, 460.0));
+    let world = World::new(&Settings::new(), 1, &Data::default());
+    let view = View::sized(760.0, 460.0);
     let scene = world.scene(0, &view, &mut ());
     let (heading, _) =
         scene.hits().find(|(_, hit)| hit.subject == Some(subject(COLUMN, 1))).unwrap();
@@ -92,7 +92,8 @@ fn a_click_on_a_heading_sorts_the_rows() {
 
 #[test]
 fn dates_are_ordered_by_time_and_a_group_of_nulls_is_skipped() {
-    let (mut paste, mut data) = (Paste::new(Data::IMPORTS, 0), Data::default());
+    let mut paste = Paste::new(Data::IMPORTS, 0);
+    let mut data = Data::default();
     paste.push(b"date,shop,items,note\n9/30/2025,a,1,\n10/1/2025,b,2,\n,c,,\nNA,d,4,\n11/2/2025,e,5,\n1/3/2026,f,6,\n");
     data.adopt(paste.finish().result.unwrap().data.unwrap());
     let mut world =
@@ -110,7 +111,8 @@ fn dates_are_ordered_by_time_and_a_group_of_nulls_is_skipped() {
 #[test]
 fn own_data_reaches_the_run_and_a_record_survives_its_link() {
     let [table, record] = [0, 1].map(|index| {
-        let (mut paste, mut data) = (Paste::new(Data::IMPORTS, index), Data::default());
+        let mut paste = Paste::new(Data::IMPORTS, index);
+        let mut data = Data::default();
         paste.push(Data::IMPORTS[index].example.as_bytes());
         data.adopt(paste.finish().result.unwrap().data.unwrap());
         data

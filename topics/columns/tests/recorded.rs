@@ -10,8 +10,12 @@ use laws::Json;
 /// Expands a `Recipe` of `recorder/tables.py`.
 fn column(recipe: &laws::Value, rows: i64) -> Column {
     let [start, step] = ["start", "step"].map(|key| recipe.i64(key));
-    let (spread, run, letters) = (recipe.u64("spread"), recipe.u64("run"), recipe.usize("letters"));
-    let (mut state, mut number, mut is_null) = (start as u64, start, false);
+    let spread = recipe.u64("spread");
+    let run = recipe.u64("run");
+    let letters = recipe.usize("letters");
+    let mut state = start as u64;
+    let mut number = start;
+    let mut is_null = false;
     let gaps = recipe.u64("gaps");
     let kind = match recipe.text("kind") {
         "integer" => Kind::Integer,

@@ -47,7 +47,8 @@ impl Readouts for World {
     ];
 
     fn readouts(&self) -> Vec<Readout> {
-        let (now, transfer) = (self.elapsed, &self.transfer);
+        let now = self.elapsed;
+        let transfer = &self.transfer;
         let took = self.is_done().then_some(now);
         let sent = || transfer.packets.iter().filter(|packet| packet.leaves <= now);
         let files = || {

@@ -31,7 +31,8 @@ impl Estimate {
     }
 
     pub fn measure(&mut self, rtt: Micros, outstanding: std::ops::Range<u32>) {
-        let (error, usual) = (rtt.abs_diff(self.smoothed), self.spread / 4);
+        let error = rtt.abs_diff(self.smoothed);
+        let usual = self.spread / 4;
         let is_sudden_fall = rtt < self.smoothed && error > usual;
         self.spread = if is_sudden_fall {
             self.spread + (error - usual) / 8
@@ -43,7 +44,8 @@ impl Estimate {
         self.margin = self.margin.max(self.widest_in_round);
         if outstanding.start > self.round_until {
             self.margin -= (self.margin - self.widest_in_round) / 4;
-            (self.round_until, self.widest_in_round) = (outstanding.end, LEAST_MARGIN);
+            self.round_until = outstanding.end;
+            self.widest_in_round = LEAST_MARGIN;
         }
     }
 

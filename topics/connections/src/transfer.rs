@@ -256,7 +256,9 @@ impl<'a> Network<'a> {
                     self.agenda.schedule(deadline, Happening::Overdue { acks: self.acks + 1 });
                 }
                 (self.acks, self.acks_to_come) = (self.acks + 1, self.acks_to_come - 1);
-                (self.flight, self.last_activity, self.has_probed) = (flight + 1, at, false);
+                self.flight = flight + 1;
+                self.last_activity = at;
+                self.has_probed = false;
                 self.room_until = self.room_until.max(room_until);
                 self.estimate.measure(at - sent, self.sender.first_unacked..self.sender.next);
             }
@@ -279,7 +281,8 @@ impl<'a> Network<'a> {
             self.transmit(at, segment, silence_since);
         }
         let receive = self.room_until - self.sender.first_unacked;
-        let (congestion, in_flight) = (self.sender.window, self.sender.in_flight());
+        let congestion = self.sender.window;
+        let in_flight = self.sender.in_flight();
         self.transfer.windows.push(Windows { at, congestion, receive, in_flight });
         if self.acks_to_come == 0
             && in_flight > 0
@@ -312,7 +315,9 @@ impl<'a> Network<'a> {
                 Fate::Arrives
             }
         };
-        let (leaves, flight, acks_before) = (self.link_free, self.flight, self.acks);
+        let leaves = self.link_free;
+        let flight = self.flight;
+        let acks_before = self.acks;
         if !is_repeat {
             self.fill(segment, leaves + self.one_way);
         }
@@ -335,14 +340,17 @@ impl<'a> Network<'a> {
 
     /// Fills a new segment from the next file, in turn, that has data.
     fn fill(&mut self, segment: u32, expected: Micros) {
-        let (files, after) =
-            (self.settings.files, self.transfer.segments.last().map_or(0, |it| it.file + 1));
+        let files = self.settings.files;
+        let after = self.transfer.segments.last().map_or(0, |it| it.file + 1);
         let has_data = |file: &u32| self.sent[*file as usize] < self.written[*file as usize];
         let file = (after..after + files).map(|file| file % files).find(has_data).unwrap_or(0);
-        let (place_in_file, flight) = (self.sent[file as usize], self.flight);
+        let place_in_file = self.sent[file as usize];
+        let flight = self.flight;
         self.sent[file as usize] += 1;
         self.receiver.assign(self.stream(segment, file), segment);
-        let (arrives, in_order, handed) = (NEVER, NEVER, NEVER);
+        let arrives = NEVER;
+        let in_order = NEVER;
+        let handed = NEVER;
         self.transfer.segments.push(Segment {
             file,
             place_in_file,
@@ -361,7 +369,9 @@ impl<'a> Network<'a> {
         for ready in self.receiver.receive(self.stream(segment, file), segment) {
             let handed = self.transfer.ends.max(at) + settings.reading.micros();
             let ready = &mut self.transfer.segments[ready as usize];
-            (ready.in_order, ready.handed, self.transfer.ends) = (at, handed, handed);
+            ready.in_order = at;
+            ready.handed = handed;
+            self.transfer.ends = handed;
             let ends_file = ready.place_in_file + 1 == settings.segments_per_file();
             self.reads.push(handed);
             if handed > at {

@@ -99,7 +99,9 @@ impl World {
         if self.settings.has_segments() {
             self.transfer = Rc::new(Transfer::new(&self.settings, &self.lost));
         }
-        (self.story, self.began, self.told) = (Rc::new(story::of(self)), at, 0);
+        self.story = Rc::new(story::of(self));
+        self.began = at;
+        self.told = 0;
         self.advance(at);
     }
 

@@ -16,7 +16,8 @@ fn no_secret_of_a_har_file_reaches_a_link_or_a_message() {
     for (text, is_valid) in [(HAR, true), (&misplaced, false), (&HAR[..HAR.len() / 2], false)] {
         let answer = import(text);
         assert_eq!(answer.result.is_ok(), is_valid);
-        let (words, imported) = (answer.words(), answer.result.unwrap_or_default());
+        let words = answer.words();
+        let imported = answer.result.unwrap_or_default();
         let mut data = Timings;
         imported.data.into_iter().for_each(|made| data.adopt(made));
         let shown = format!("{:?}", (words, imported.set, data.to_link()));

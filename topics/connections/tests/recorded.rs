@@ -25,7 +25,8 @@ fn first_race(transfer: &Transfer, rtt: Micros) -> Option<Micros> {
 #[test]
 fn segments_leave_as_recorded_from_linux() {
     let truth = runs::truth("linux");
-    let (mut wrong, mut whole) = (Vec::new(), 0);
+    let mut wrong = Vec::new();
+    let mut whole = 0;
     for case in truth.list("cases") {
         let idle = case["idle_ms"].as_i64();
         let after_pause = |pause: i64| {
@@ -53,7 +54,8 @@ fn segments_leave_as_recorded_from_linux() {
         let real = Vec::from_iter(
             case.list_of::<u32>("sent").into_iter().zip(case.list_of::<u32>("acks_before")),
         );
-        let (took, real_took) = (transfer.ends / MS, case.u64("took_ms"));
+        let took = transfer.ends / MS;
+        let real_took = case.u64("took_ms");
         let agrees = match first_race(&transfer, settings.rtt.micros()) {
             Some(race) => {
                 real.starts_with(&ours[..transfer.packets.partition_point(|it| it.leaves < race)])
@@ -86,11 +88,9 @@ fn segments_leave_as_recorded_from_linux() {
 fn tls_protects_as_recorded_from_openssl() {
     let truth = runs::truth("openssl");
     for case in truth.list("cases") {
-        let (tls, stranger, verify) = (
-            case.text("tls"),
-            case.text("stranger"),
-            if case.bool("verify") { "on" } else { "off" },
-        );
+        let tls = case.text("tls");
+        let stranger = case.text("stranger");
+        let verify = if case.bool("verify") { "on" } else { "off" };
         let link =
             format!("connections?show=stranger&tls={tls}&stranger={stranger}&verify={verify}&t=1");
         assert_eq!(runs::value_of(&link, "read") == 1.0, case.bool("is_read"), "{case}");
@@ -109,7 +109,8 @@ fn tls_protects_as_recorded_from_openssl() {
 fn streams_deliver_as_recorded_from_aioquic() {
     let truth = runs::truth("aioquic");
     for case in truth.list("cases") {
-        let (mut receiver, mut delivered) = (Receiver::default(), vec![0; 3]);
+        let mut receiver = Receiver::default();
+        let mut delivered = vec![0; 3];
         for (segment, file) in (0..).zip(case.list_of::<usize>("files")) {
             receiver.assign(file, segment);
             if !case.list_of::<u32>("lost").contains(&segment) {

@@ -8,7 +8,8 @@ use laws::Json;
 
 #[test]
 fn rulings_are_those_of_protego() {
-    let (mut compared, mut refused) = (0, 0);
+    let mut compared = 0;
+    let mut refused = 0;
     for case in runs::truth("protego").list("vectors") {
         let robots = Robots::parse(case.text("file"));
         for asked in case.list("asked") {

@@ -115,9 +115,11 @@ impl Actions for World {
 
     /// Three buttons are always there. The others appear for the replica that the reader follows.
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let (mut always, mut followed) = (Vec::new(), Vec::new());
+        let mut always = Vec::new();
+        let mut followed = Vec::new();
         for site in self.sites() {
-            let (who, number) = (object(site), number_of(site));
+            let who = object(site);
+            let number = number_of(site);
             let [adding, taking] =
                 if site == Author::Server { [None, None] } else { edits(self, site) };
             let is_set = self.settings.data_type == DataType::Set;
@@ -193,7 +195,8 @@ pub fn edit(
     text: &str,
 ) -> Result<(), String> {
     needs(world, DataType::Text)?;
-    let (length, inserted) = (world.replica(site).size(), text.chars().count());
+    let length = world.replica(site).size();
+    let inserted = text.chars().count();
     if i64::from(position) + i64::from(deleted) > length {
         let length = count(length as usize, "character");
         return Err(format!(
@@ -209,7 +212,8 @@ pub fn edit(
     }
     let left = MOST_CHARACTERS.saturating_sub(world.typed as usize);
     if inserted > left {
-        let (most, left) = (grouped(MOST_CHARACTERS as i64), grouped(left as i64));
+        let most = grouped(MOST_CHARACTERS as i64);
+        let left = grouped(left as i64);
         return Err(format!(
             "a run takes {most} characters, deleted ones included, and {left} are left; type \
              fewer, or start again"
@@ -296,7 +300,9 @@ pub fn change_state(
         Rc::new(Content::State { state: state.clone(), reference: Box::new(reference.clone()) });
     world.broadcast(at, site, site, &content);
     let node = world.node_mut(site);
-    (node.replica, node.reference, node.sent) = (state, Some(reference), Some(content));
+    node.replica = state;
+    node.reference = Some(reference);
+    node.sent = Some(content);
     let change = Change { before, message: None, applied: Vec::new() };
     world.record(at, site, format!("{} {deed}", name(site)), note, change);
     Ok(())
@@ -308,7 +314,8 @@ fn set_offline(
     site: Author,
     is_offline: bool,
 ) -> Result<(), String> {
-    let (who, word) = (name(site), if is_offline { "offline" } else { "online" });
+    let who = name(site);
+    let word = if is_offline { "offline" } else { "online" };
     if world.network.is_offline(site) == is_offline {
         return Err(format!("{who} is already {word}; choose another replica"));
     }
@@ -381,7 +388,8 @@ fn number_of(site: Author) -> u32 {
 
 /// The action that takes a site offline, or brings it back.
 pub fn switch(world: &World, site: Author) -> (String, Action) {
-    let (who, number) = (object(site), number_of(site));
+    let who = object(site);
+    let number = number_of(site);
     if world.network.is_offline(site) {
         (format!("Bring {who} online"), Action::Online(number))
     } else {
@@ -391,7 +399,9 @@ pub fn switch(world: &World, site: Author) -> (String, Action) {
 
 /// Two edits for a replica, each with its label: one that adds, and one that takes away.
 fn edits(world: &World, site: Author) -> [Option<(String, Action)>; 2] {
-    let (who, number, replica) = (name(site), number_of(site), world.replica(site));
+    let who = name(site);
+    let number = number_of(site);
+    let replica = world.replica(site);
     let offer = |deed: &str, act: Action| Some((format!("{who} {deed}"), act));
     match replica {
         Replica::Counter(_) => [
@@ -410,7 +420,8 @@ fn edits(world: &World, site: Author) -> [Option<(String, Action)>; 2] {
             ]
         }
         Replica::Sequence(_) | Replica::Positions(_) => {
-            let (word, length) = (WORDS[world.typed as usize % WORDS.len()], replica.size() as u32);
+            let word = WORDS[world.typed as usize % WORDS.len()];
+            let length = replica.size() as u32;
             let last = length.checked_sub(1);
             let delete = last.and_then(|last| {
                 offer("deletes a character", Action::Edit(number, last, 1, String::new()))

@@ -15,7 +15,8 @@ use sim::Micros;
 
 /// The caption's head for a message that arrives.
 pub fn arrival(message: &Message) -> String {
-    let (to, from) = (name(message.to), object(message.from));
+    let to = name(message.to);
+    let from = object(message.from);
     match Vec::from_iter(message.cargo.contents.iter().map(|content| &**content))[..] {
         [Content::State { .. }] => format!("{to} merges {from}’s state"),
         [Content::Edit(edit)] if edit.id.author != message.from => {
@@ -137,7 +138,8 @@ pub fn own_change(
 }
 
 pub fn merge(world: &World, site: Author, change: &Change) -> String {
-    let (who, now) = (name(site), world.replica(site));
+    let who = name(site);
+    let now = world.replica(site);
     let note = match (
         &change.before,
         now,
@@ -160,8 +162,8 @@ pub fn merge(world: &World, site: Author, change: &Change) -> String {
             Some("The edit waits for an earlier one.".into())
         }
         _ => change.applied.last().map(|applied| {
-            let (sent, position) =
-                (applied.received.position().unwrap_or(0), applied.edit.operation.position());
+            let sent = applied.received.position().unwrap_or(0);
+            let position = applied.edit.operation.position();
             match position {
                 None => {
                     "Another edit has deleted the same characters, so nothing is left to do.".into()
@@ -182,7 +184,8 @@ pub fn merge(world: &World, site: Author, change: &Change) -> String {
 }
 
 fn counter_merge(who: &str, before: &Counter, now: &Counter, arrived: &Replica) -> String {
-    let (own, other) = (before.value(), arrived.size());
+    let own = before.value();
+    let other = arrived.size();
     match now.rule {
         CounterRule::Max if own == other => {
             format!("Both totals are {own}, so {who} sees nothing new in the message.")
@@ -226,7 +229,9 @@ fn set_merge(
     arrived: &Replica,
 ) -> Option<String> {
     let Replica::Set(arrived) = arrived else { return None };
-    let (had, has, sent) = (before.items(), now.items(), arrived.items());
+    let had = before.items();
+    let has = now.items();
+    let sent = arrived.items();
     if let Some(item) = had.iter().chain(&sent).find(|item| has.binary_search(item).is_err()) {
         return Some(format!("The remove left a tombstone, which cancels this {}.", quoted(item)));
     }
@@ -294,8 +299,8 @@ fn sequence_merge(who: &str, before: &Sequence, now: &Sequence, items: &[Item]) 
         && twins().any(|it| !it.is_tombstone && name(it.id.author) == who);
     match before.items.iter().find(is_rival).map(|rival| rival.id.author) {
         Some(rival) => {
-            let (earlier, later) =
-                (name(rival.min(first.id.author)), name(rival.max(first.id.author)));
+            let earlier = name(rival.min(first.id.author));
+            let later = name(rival.max(first.id.author));
             format!("Two edits go {place}. Every replica puts {earlier}’s before {later}’s.")
         }
         None if now.waiting.len() < before.waiting.len() => {

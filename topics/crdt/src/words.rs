@@ -69,7 +69,8 @@ pub fn reading_at_change(before: &str, replica: &Replica) -> String {
 
 /// A clock's time after noon, and its seconds alone: “12:00:31.5” and “:31.5”.
 pub fn times_of_day(clock: Micros) -> [String; 2] {
-    let (seconds, tenths) = (clock / SECOND, clock / (100 * MS) % 10);
+    let seconds = clock / SECOND;
+    let tenths = clock / (100 * MS) % 10;
     let short = format!(":{:02}.{tenths}", seconds % 60);
     [format!("{}:{:02}{short}", (12 + seconds / 3_600) % 24, seconds / 60 % 60), short]
 }

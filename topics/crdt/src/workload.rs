@@ -14,7 +14,8 @@ const DURATION: Micros = 60 * SECOND;
 const ENOUGH_WORDS: usize = 3;
 
 pub fn next_moment(world: &World) -> Option<Micros> {
-    let (done, all) = (world.random_edits, world.settings.edits);
+    let done = world.random_edits;
+    let all = world.settings.edits;
     (done < all).then(|| SECOND / 2 + DURATION * Micros::from(done) / Micros::from(all))
 }
 

@@ -251,7 +251,8 @@ impl World {
     }
 
     fn deliver(&mut self, message: Message) {
-        let (at, site) = (message.arrives, message.to);
+        let at = message.arrives;
+        let site = message.to;
         let node = self.node_mut(site);
         let before = node.replica.clone();
         let mut applied = Vec::new();
@@ -357,7 +358,8 @@ impl World {
 
     fn measure_growth(&mut self, at: Micros) {
         let replica = self.replica(Author::A);
-        let (visible, tombstones) = (replica.size() as u32, replica.tombstones() as u32);
+        let visible = replica.size() as u32;
+        let tombstones = replica.tombstones() as u32;
         let is_new = self
             .growth
             .last()

@@ -28,7 +28,8 @@ fn the_sequence_has_the_recorded_text_of_yjs_after_every_step() {
         let mut replicas = Author::REPLICAS.map(|_| Sequence::new(session.text("start")));
         let mut updates = Vec::new();
         for step in session.list("steps") {
-            let (author, replica) = (Author::REPLICAS[step.usize(1)], &mut replicas[step.usize(1)]);
+            let author = Author::REPLICAS[step.usize(1)];
+            let replica = &mut replicas[step.usize(1)];
             match step.text(0) {
                 "edit" => {
                     updates.push(replica.edit(author, step.usize(2), step.usize(3), step.text(4)))
@@ -112,8 +113,9 @@ fn counter_register_and_set_have_the_recorded_values_of_automerge() {
         );
         let mut replicas = Author::REPLICAS.map(|_| empty.clone());
         for step in session.list("steps") {
-            let (author, argument, others) =
-                (Author::REPLICAS[step.usize(1)], &step[2], replicas.clone());
+            let author = Author::REPLICAS[step.usize(1)];
+            let argument = &step[2];
+            let others = replicas.clone();
             let (counter, register, set) = &mut replicas[author.index()];
             match step.text(0) {
                 "add" => counter.add(author, argument.to::<u32>()),

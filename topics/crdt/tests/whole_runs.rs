@@ -48,8 +48,9 @@ fn replicas_agree_after_random_edits_outages_delays_and_repeats() {
         let mut random = stream(seed, "faults");
         let mut player = runs::run(&format!("crdt?{rule}&edits=60&skew=3&seed={seed}&t=0"));
         for second in 1..60 {
-            let (site, other, delay) =
-                (1 + random.below(4), 1 + random.below(4), 100 + random.below(9_000));
+            let site = 1 + random.below(4);
+            let other = 1 + random.below(4);
+            let delay = 100 + random.below(9_000);
             let faults =
                 ["offline", "online", "online", "repeat"].map(|fault| format!("{fault}({site})"));
             let action = faults.get(random.below(6) as usize).cloned();

@@ -42,7 +42,8 @@ impl Task {
     /// An operation of this kind, about a random user, post or word.
     pub fn random(self, site: &Site, chance: &mut Stream) -> Operation {
         let posts = site.posts.len() as u32;
-        let (user, post) = (chance.below(site.users.len() as u32), chance.below(posts));
+        let user = chance.below(site.users.len() as u32);
+        let post = chance.below(posts);
         match self {
             Task::Publish => Operation::Publish { id: posts, post: Post::random(user, chance) },
             Task::Like => Operation::Like(post),

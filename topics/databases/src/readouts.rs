@@ -38,7 +38,8 @@ impl Readouts for Stores {
         let progress = moment.progress;
         const KEYS: [[&str; 4]; 7] =
             readout_keys!("tables", "documents", "keys", "wide", "columns", "graph", "search");
-        let (shown, cheapest) = (stores.settings.shown(), stores.cheapest());
+        let shown = stores.settings.shown();
+        let cheapest = stores.cheapest();
         let best = cheapest
             .first()
             .map(|best| (f64::from(subjects::layout(*best).id), best.label().into()));

@@ -88,7 +88,9 @@ impl Simulation for Stores {
         let site = Site::random(settings.users, settings.posts, seed);
         let stores = Layout::EVERY
             .map(|layout| Store::new(layout, &site, settings.indexes, settings.copies));
-        let (site, stores, settings) = (Rc::new(site), Rc::new(stores.to_vec()), settings.clone());
+        let site = Rc::new(site);
+        let stores = Rc::new(stores.to_vec());
+        let settings = settings.clone();
         Stores {
             settings,
             seed,
@@ -213,7 +215,9 @@ impl Stores {
     }
 
     pub fn tell_operation(&mut self, operation: Operation, story: &mut Story<Stores>) {
-        (self.is_done, self.wrong, self.round) = (false, Vec::new(), None);
+        self.is_done = false;
+        self.wrong = Vec::new();
+        self.round = None;
         let (answer, traces) = self.run(operation);
         let why = words::disagreement(operation, &answer, &traces);
         self.activity = Activity::One { operation, answer, traces: Rc::new(traces) };
@@ -222,8 +226,10 @@ impl Stores {
     }
 
     pub fn tell_tour(&mut self, story: &mut Story<Stores>) {
-        (self.activity, self.is_done, self.wrong, self.round) =
-            (Activity::None, false, Vec::new(), None);
+        self.activity = Activity::None;
+        self.is_done = false;
+        self.wrong = Vec::new();
+        self.round = None;
         for layout in Layout::EVERY {
             self.toured = Some(layout);
             story.tell(self, step(TOUR_STOP).saying(layout.label(), words::arrangement(layout)));

@@ -34,8 +34,8 @@ impl Subjects for Stores {
             }
             "post" => {
                 let post = self.site.posts.get(index as usize)?;
-                let (text, likes) =
-                    (Value::text(post.words).label(), count(post.likes as usize, "like"));
+                let text = Value::text(post.words).label();
+                let likes = count(post.likes as usize, "like");
                 (
                     format!("Post #{}", subject.id),
                     format!("“{text}” by {}, {likes}", words::user(post.author)),
@@ -55,7 +55,8 @@ impl Subjects for Stores {
             );
         }
         let site = &moment.after.site;
-        let (users, posts) = (count(site.users.len(), "user"), count(site.posts.len(), "post"));
+        let users = count(site.users.len(), "user");
+        let posts = count(site.posts.len(), "post");
         format!(
             "Each layout holds the same {users} and {posts}. Touched so far: {}",
             words::costs(moment.after, moment.progress)

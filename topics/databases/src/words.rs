@@ -103,7 +103,8 @@ pub fn result(stores: &Stores) -> (String, String) {
         Activity::One { .. } => "The write is done",
         _ => "The mix is done",
     };
-    let (shown, cheapest) = (stores.settings.shown(), stores.cheapest());
+    let shown = stores.settings.shown();
+    let cheapest = stores.cheapest();
     let text = match cheapest.first() {
         Some(best) if shown.len() > 2 => {
             let total = stores.cost(*best, 1.0).total(stores.settings.jump);

@@ -25,8 +25,8 @@ fn writes_are_all_counted_and_leave_a_store_as_if_it_were_built_anew() {
         Indexes::all().flat_map(|indexes| [(indexes, Copies::None), (indexes, Copies::Updated)]);
     for (seed, (indexes, copies)) in (0..).zip(options) {
         for layout in Layout::all() {
-            let (mut site, mut chance) =
-                (Site::random(3 + seed as u32, 6, seed), stream(seed, "operations"));
+            let mut site = Site::random(3 + seed as u32, 6, seed);
+            let mut chance = stream(seed, "operations");
             let mut store = Store::new(layout, &site, indexes, copies);
             for _ in 0..80 {
                 let operation =

@@ -6,8 +6,10 @@ use explainer::{Check, Readout, Readouts};
 
 impl Readouts for World {
     fn readouts(&self) -> Vec<Readout> {
-        let (engine, design) = (self.run.engine(), self.run.design());
-        let (totals, recent) = (engine.totals(), engine.recent());
+        let engine = self.run.engine();
+        let design = self.run.design();
+        let totals = engine.totals();
+        let recent = engine.recent();
         let percent = |millionths: u64| 100.0 * millionths as f64 / WHOLE as f64;
         let latency = |key, figures: &Figures, metric, label| {
             Readout::ms(

@@ -53,8 +53,9 @@ fn a_moved_part_lands_under_the_pointer_and_changes_nothing_else() {
     for view in [view(), zoomed, View { width: 250.0, ..view() }] {
         let player = &mut *with_text(THREE);
         player.seek(3 * SECOND);
-        let (readouts, app, db) =
-            (player.readouts(), middle(player, &view, "app"), middle(player, &view, "db"));
+        let readouts = player.readouts();
+        let app = middle(player, &view, "app");
+        let db = middle(player, &view, "db");
         let to = (app.0 + 30.0, app.1 - 50.0);
         drag(player, &view, app, to);
         assert_near(middle(player, &view, "app"), to);

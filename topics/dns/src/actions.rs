@@ -36,7 +36,8 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let (authority, settings) = (&self.authority, &self.settings);
+        let authority = &self.authority;
+        let settings = &self.settings;
         let crash = |server: Server| {
             let verb = if authority.host(server).is_down { "Start" } else { "Crash" };
             ActionButton::new(
@@ -139,7 +140,8 @@ impl World {
 
     /// How long the messages of a lookup will travel, by a trial on a copy of the resolver.
     fn lookup_length(&self, name: &Name, at: Micros) -> Micros {
-        let (mut chance, mut round_trips) = (self.chance.clone(), 1);
+        let mut chance = self.chance.clone();
+        let mut round_trips = 1;
         self.resolver.clone().resolve(name, clock(at + HOP), |question| {
             round_trips += 1;
             self.authority.reply(question, Server::A, &mut chance)

@@ -24,7 +24,8 @@ impl Readouts for World {
     ];
 
     fn readouts(&self) -> Vec<Readout> {
-        let (fleet, settings) = (&self.fleet, &self.settings);
+        let fleet = &self.fleet;
+        let settings = &self.settings;
         // A readout without a label is for lessons only.
         let count = |key, count: usize, applies: bool, label| {
             Readout::count(key, count, if applies { label } else { "" })
@@ -33,7 +34,8 @@ impl Readouts for World {
             Readout::number(key, time.map(|it| it as f64 / SECOND as f64), 0, "s", label)
         };
         let walk = self.walk.as_ref().filter(|walk| walk.is_delivered);
-        let (has_failed, is_checked) = (!self.outages.is_empty(), settings.has_health_checks());
+        let has_failed = !self.outages.is_empty();
+        let is_checked = settings.has_health_checks();
         let ttl = walk
             .and_then(|walk| walk.delivered())
             .map(|answer| Micros::from(answer.ttl()) * SECOND);
@@ -105,7 +107,8 @@ impl Readouts for World {
     }
 
     fn charts(&self) -> Vec<Chart> {
-        let (settings, resolvers) = (&self.settings, f64::from(self.settings.resolvers));
+        let settings = &self.settings;
+        let resolvers = f64::from(self.settings.resolvers);
         let measured = CHARTED_TTLS
             .map(|ttl| (f64::from(ttl), resolvers * measured_load(settings, self.seed, ttl)));
         let theory = (2..=60)
@@ -115,7 +118,8 @@ impl Readouts for World {
             Series::measured("simulated", Token::Blue, measured.into()),
             Series::theory("theory", theory.collect()),
         ];
-        let (x, y) = (Axis::from_zero("TTL, s"), Axis::from_zero("queries per second"));
+        let x = Axis::from_zero("TTL, s");
+        let y = Axis::from_zero("queries per second");
         let note =
             "Each resolver asks once in a TTL plus the wait for its next client. Dashed: theory.";
         vec![Chart::lines("load", "Load on the name servers", note, x, y, series)]
@@ -126,9 +130,12 @@ impl Readouts for World {
 fn measured_load(settings: &Settings, seed: u64, ttl: u32) -> f64 {
     let site = Site::example();
     let mut authority = Authority::new(&site, settings);
-    (authority.exists, authority.ttl) = (true, ttl);
+    authority.exists = true;
+    authority.ttl = ttl;
     let mut chance = sim::random::stream(seed, "measured load");
-    let (mut resolver, mut now, mut questions) = (Resolver::new(Policy::default()), 0, 0);
+    let mut resolver = Resolver::new(Policy::default());
+    let mut now = 0;
+    let mut questions = 0;
     for _ in 0..MEASURED_REFRESHES {
         let ask = |question: &Question| {
             questions += u32::from(question.zone == authority.zone);

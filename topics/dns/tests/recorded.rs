@@ -53,7 +53,8 @@ fn written(answer: &Answer) -> Value {
 
 #[test]
 fn lookups_get_the_recorded_answers_from_the_recorded_servers() {
-    let (mut cases, mut differences) = (0, Vec::new());
+    let mut cases = 0;
+    let mut differences = Vec::new();
     for (number, schedule) in runs::vectors("unbound").iter().enumerate() {
         let (mut resolver, mut zones) = set_up(schedule);
         // After a failure, Unbound asks the parent zones again, which changes when their referrals

@@ -17,7 +17,8 @@ const KEYSTROKE: Micros = 100 * MS;
 
 impl Actions for Run {
     fn perform(&mut self, action: &Action, story: &mut Story<Run>) -> Result<(), String> {
-        let (state, settings) = (self.state.clone(), &self.settings.clone());
+        let state = self.state.clone();
+        let settings = &self.settings.clone();
         let teller = &mut Teller { run: self, story };
         match (state, action) {
             (State::Text(editor), Action::Edit(1, position, deleted, text)) => {
@@ -123,7 +124,8 @@ impl Actions for Run {
 
 /// The button that takes a device offline, or brings it back.
 pub fn switch(devices: &Devices, index: usize) -> ActionButton<Action> {
-    let (name, number) = (NAMES[index], index as u32 + 1);
+    let name = NAMES[index];
+    let number = index as u32 + 1;
     let key = ['n', 'o'][index];
     if devices.service.devices[index].is_online {
         ActionButton::new(&format!("Take the {name} offline"), Action::Offline(number), key)
@@ -146,7 +148,8 @@ pub fn insertions(editor: &Editor) -> Vec<(Range<usize>, ActionButton<Action>)> 
     if editor.new.len() >= MOST_BYTES {
         return Vec::new();
     }
-    let (mut all, mut start) = (Vec::new(), 0);
+    let mut all = Vec::new();
+    let mut start = 0;
     for (number, word) in (1..).zip(editor.new.split_inclusive(' ')) {
         let position = editor.new[..start].chars().count() as u32;
         let offer = about(

@@ -120,7 +120,8 @@ fn of_devices(Devices { service, traffic, .. }: &Devices) -> Vec<Readout> {
 
 fn of_large(large: &Large, stage: Stage) -> Vec<Readout> {
     let readouts = large.outcomes.iter().enumerate().map(|(index, outcome)| {
-        let (smallest, total) = (outcome.extremes().0, outcome.delta.total_bytes());
+        let smallest = outcome.extremes().0;
+        let total = outcome.delta.total_bytes();
         let (value, text, label) = match stage {
             Stage::Sizes => (smallest, count(smallest, "byte"), "in the smallest chunk"),
             _ => (total, bytes(total as u64), "of data and hashes"),

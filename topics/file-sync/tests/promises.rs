@@ -96,10 +96,8 @@ fn no_fixed_size_of_the_lesson_survives_a_byte_in_front() {
 
 #[test]
 fn the_cut_line_can_be_dragged() {
-    let (world, view) = (
-        World::new(Run::new(&SettingsSchema::new(), 1, &Versions::default())),
-        View::sized(800.0, 560.0),
-    );
+    let world = World::new(Run::new(&SettingsSchema::new(), 1, &Versions::default()));
+    let view = View::sized(800.0, 560.0);
     let held = (0..560)
         .map(|y| (300.0, y as f32))
         .find(|at| DraggedLine.gesture(&world, 0, &view, *at).is_some());

@@ -27,7 +27,8 @@ fn cuts_agree_with_the_recorded_ones() {
     for case in &cases {
         let mut sizes = FastCdc::around(case.usize("average"));
         if case["min_size"].is_u64() {
-            (sizes.least, sizes.most) = (case.usize("min_size"), case.usize("max_size"));
+            sizes.least = case.usize("min_size");
+            sizes.most = case.usize("max_size");
         }
         let chunks = Cutter::Fast(sizes).chunks(&content(case.list("file")));
         assert_eq!(

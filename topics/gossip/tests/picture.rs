@@ -115,7 +115,8 @@ fn phi_reaches_8_after_18_mean_gaps() {
         )
     };
     assert!(value_of(&link("3.9"), "phi") < 0.44);
-    let (phi, silence) = (value_of(&link("22"), "phi"), value_of(&link("22"), "silence"));
+    let phi = value_of(&link("22"), "phi");
+    let silence = value_of(&link("22"), "silence");
     assert!((8.0 * silence / phi - 18.42).abs() < 0.01);
 }
 
@@ -123,7 +124,8 @@ fn phi_reaches_8_after_18_mean_gaps() {
 fn every_step_has_its_note_all_the_way() {
     for step in (gossip::ENTRY.lessons)().iter().flat_map(|lesson| lesson.steps) {
         let mut player = handout::opened(&gossip::ENTRY, step);
-        let (from, parts) = (player.now(), Parts::named(player.parts(), step.parts));
+        let from = player.now();
+        let parts = Parts::named(player.parts(), step.parts);
         for tenth in 0..=10 {
             player.seek(from + (step.end() - from) * tenth / 10);
             for (width, height) in [DESK, PHONE] {

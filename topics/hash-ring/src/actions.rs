@@ -80,7 +80,8 @@ impl Actions for World {
                     ));
                 }
                 let server = &mut self.servers[usize::from(id)];
-                (server.state, server.returned) = (State::Up, true);
+                server.state = State::Up;
+                server.returned = true;
                 self.failures.retain(|failure| failure.id != id);
                 choose_tokens(
                     &mut self.servers,
@@ -313,7 +314,8 @@ impl World {
         // More than three overloads at the same moment are logged as one event, so that the log
         // stays short.
         if overloaded.len() > 3 {
-            let (n, most) = (grouped(overloaded.len() as i64), grouped(capacity as i64));
+            let n = grouped(overloaded.len() as i64);
+            let most = grouped(capacity as i64);
             let text = format!(
                 "Each of them gets more than {most} requests/s, its capacity. A server fails \
                  after {grace} s of overload."
@@ -328,7 +330,8 @@ impl World {
         }
         for id in overloaded {
             let load = self.servers.get(usize::from(id)).map_or(0, |server| server.load);
-            let (load, most) = (grouped(load as i64), grouped(capacity as i64));
+            let load = grouped(load as i64);
+            let most = grouped(capacity as i64);
             let text = format!(
                 "It gets {load} requests/s but can take only {most}. A server fails after {grace} \
                  s of overload."

@@ -103,7 +103,8 @@ impl World {
     /// The servers that store the most and the least. Of equal ones, the first is the fullest and
     /// the last the emptiest.
     pub fn fullest_and_emptiest(&self) -> Option<(u16, u16)> {
-        let (backwards, stored) = (|| self.live.iter().rev().copied(), |id: &u16| self.stored(*id));
+        let backwards = || self.live.iter().rev().copied();
+        let stored = |id: &u16| self.stored(*id);
         backwards().max_by_key(stored).zip(backwards().min_by_key(stored))
     }
 

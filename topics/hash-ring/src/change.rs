@@ -32,8 +32,9 @@ impl World {
         self.remember_former_points();
         self.balance_before = self.balance(World::stored);
         let interrupted = self.change_under_way(at).map_or(0, |it| it.changes_in_handover);
-        let (owner, holders, before) =
-            (self.owner.clone(), self.holders.clone(), self.live.len() as u32);
+        let owner = self.owner.clone();
+        let holders = self.holders.clone();
+        let before = self.live.len() as u32;
         let old_weights = self.live_weight();
         if cause != Cause::HotKey {
             self.rebuild_placement(cause, edit);
@@ -112,7 +113,8 @@ impl World {
     /// Plans the transfers, notes them and the lost keys in `change`, and schedules the end of the
     /// handover.
     fn begin_handover(&mut self, change: &mut Change) {
-        let (at, cause) = (change.at, change.cause);
+        let at = change.at;
+        let cause = change.cause;
         let (transfers, gone) = self.plan_transfers();
         change.lost_keys = gone.len() as u32;
         self.record_lost_keys(gone);
@@ -216,7 +218,8 @@ impl World {
     /// any more.
     fn plan_transfers(&self) -> (Vec<Transfer>, Vec<u32>) {
         let copies = self.setup.settings.replication_factor;
-        let (mut transfers, mut gone) = (Vec::new(), Vec::new());
+        let mut transfers = Vec::new();
+        let mut gone = Vec::new();
         for (rank, (new, old)) in
             self.holders.chunks(copies).zip(self.confirmed_holders.chunks(copies)).enumerate()
         {

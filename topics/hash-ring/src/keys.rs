@@ -58,10 +58,8 @@ impl KeySet {
 pub fn generate_keys(n: u32, seed: u64) -> Rc<KeySet> {
     let mut random_numbers = random::stream(seed, "keys");
     let range = u64::from(next_prime((n.saturating_mul(9)).max(9_000)));
-    let (step, mut at) = (
-        1 + u64::from(random_numbers.next_u32()) % (range - 1),
-        u64::from(random_numbers.next_u32()) % range,
-    );
+    let step = 1 + u64::from(random_numbers.next_u32()) % (range - 1);
+    let mut at = u64::from(random_numbers.next_u32()) % range;
     let mut keys = KeySet::default();
     for _ in 0..n {
         // `range` is prime, so a fixed step visits every number once before it cycles, and no key

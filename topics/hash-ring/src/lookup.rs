@@ -263,7 +263,8 @@ fn owner_with_room(world: &World, key: &str, position: u64) -> u16 {
     if let Some(owner) = known.and_then(|rank| world.owner.get(rank)) {
         return *owner;
     }
-    let (all, bound) = (world.live.len(), world.bound.unwrap_or(u64::MAX));
+    let all = world.live.len();
+    let bound = world.bound.unwrap_or(u64::MAX);
     let around = world.placement.walk(position, all).into_iter().filter(|(.., taken)| *taken);
     let mut servers = around.filter_map(|(_, index, _)| world.live.get(index as usize).copied());
     let room =

@@ -16,7 +16,8 @@ impl World {
         let Some(change) = self.change.clone() else {
             return impossible!("a change is stored before it is told");
         };
-        let (id, name) = (cause.server(), self.server_name(cause.server()));
+        let id = cause.server();
+        let name = self.server_name(cause.server());
         let (head, text, tone) = match cause {
             Cause::Join(_) if change.newcomers() > 1 => {
                 (format!("{} servers join.", change.newcomers()), self.move_text(), Tone::Plain)

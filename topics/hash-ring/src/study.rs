@@ -65,7 +65,8 @@ impl Study for Spread {
         if self.done >= total {
             return false;
         }
-        let (which, ring) = (self.done as usize % POINTS.len(), self.done / POINTS.len() as u32);
+        let which = self.done as usize % POINTS.len();
+        let ring = self.done / POINTS.len() as u32;
         let found = spread(self.hash, SERVERS, POINTS[which], ring);
         self.sums[which].0 += found * found;
         self.sums[which].1 += 1;

@@ -116,7 +116,8 @@ impl Subjects for World {
 
     /// Describes the picture for readers who cannot see it: the servers, and how much each stores.
     fn describe(&self, at: Micros) -> String {
-        let (unit, is_busy) = (self.unit(), at < self.busy_until);
+        let unit = self.unit();
+        let is_busy = at < self.busy_until;
         let line = |id: &u16| {
             let rack = if self.has_racks() {
                 format!(" ({})", rack_name(self.rack_of(*id)))

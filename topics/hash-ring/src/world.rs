@@ -556,7 +556,9 @@ impl World {
             Some(all)
         };
         for server in &mut self.servers {
-            (server.keys, server.load, server.held) = (0, 0, 0);
+            server.keys = 0;
+            server.load = 0;
+            server.held = 0;
         }
         // A key without a server has the owner `NONE`, and counts nowhere.
         for id in &owner {

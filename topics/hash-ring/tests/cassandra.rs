@@ -38,7 +38,8 @@ pub fn stored(player: &dyn Player) -> Vec<f64> {
 fn replicas_by_rack_are_as_recorded() {
     let rings = runs::vectors("cassandra_racks");
     for ring in &rings {
-        let (nodes, keys) = (ring.list("nodes"), ring.list("keys"));
+        let nodes = ring.list("nodes");
+        let keys = ring.list("keys");
         let column =
             |name: &str| Vec::from_iter(nodes.iter().map(|node| node.text(name))).join(",");
         let tokens =
@@ -146,8 +147,8 @@ fn allocated_tokens_are_as_recorded() {
 /// The per cent of the data on each node of a cluster whose tokens were allocated for three
 /// replicas.
 fn owns(servers: usize, racks: u32, tokens: u32, keyspace_replicas: usize, seed: u64) -> Vec<f64> {
-    let (placement, allocation) =
-        (crate::settings::KeyPlacement::Cassandra, crate::settings::Allocation::Allocated);
+    let placement = crate::settings::KeyPlacement::Cassandra;
+    let allocation = crate::settings::Allocation::Allocated;
     let settings = Settings {
         servers,
         racks,
@@ -225,8 +226,8 @@ fn the_allocator_is_more_even_than_chance() {
 
 #[test]
 fn a_new_node_relieves_only_its_own_rack() {
-    let (before, player) =
-        (stored(&*open(SIX_IN_THREE_RACKS)), at_end(&format!("{SIX_IN_THREE_RACKS}&do=1s:add")));
+    let before = stored(&*open(SIX_IN_THREE_RACKS));
+    let player = at_end(&format!("{SIX_IN_THREE_RACKS}&do=1s:add"));
     let after = stored(&*player);
     let given = Vec::from_iter(before.iter().zip(&after).map(|(before, after)| before - after));
     assert_eq!(
@@ -271,7 +272,8 @@ fn bytes_follow_the_keys() {
         "1s:leave(3)",
     ] {
         let query = format!("placement=cassandra&racks=2&copies=2&keys=20000&do={actions}");
-        let (keys, bytes) = (at_end(&query), at_end(&format!("{query}&data=20000")));
+        let keys = at_end(&query);
+        let bytes = at_end(&format!("{query}&data=20000"));
         for (gb, replicas) in stored(&*bytes).into_iter().zip(stored(&*keys)) {
             assert!((gb - replicas).abs() < 300.0, "{query}: {gb} GB, {replicas} replicas");
         }

@@ -43,7 +43,8 @@ fn a_sender_owns_its_data_until_the_streams_are_complete() {
     player.seek(0);
     let before = stored(&*player)[0];
     player.seek(1_800_000);
-    let (after, during) = (stored(&*player)[0], words(&mut *player));
+    let after = stored(&*player)[0];
+    let during = words(&mut *player);
     assert!(
         during.contains(&format!("cache-1 {}", gb(before))) && !during.contains('−'),
         "{during}"
@@ -91,9 +92,10 @@ fn the_picture_names_the_tokens_that_the_nodes_really_have() {
 #[test]
 fn many_nodes_show_their_racks_and_their_extremes() {
     let mut player = at_end(&format!("{MANY}&do=1s:add"));
-    let (all, words) = (stored(&*player), words(&mut *player));
-    let (most, least) =
-        (all.iter().copied().fold(0.0, f64::max), all.iter().copied().fold(f64::MAX, f64::min));
+    let all = stored(&*player);
+    let words = words(&mut *player);
+    let most = all.iter().copied().fold(0.0, f64::max);
+    let least = all.iter().copied().fold(f64::MAX, f64::min);
     for expected in
         ["rack 1", "rack 3", &format!("{} Emptiest", gb(most)), &format!(": {}", gb(least))]
     {

@@ -43,7 +43,8 @@ fn arcs(scene: Scene) -> Vec<Shape> {
 #[test]
 fn a_dragged_server_gets_the_arcs_of_its_preview_and_keeps_them() {
     let player = &mut *open(SHOP);
-    let (from, to) = (place(player, "Cedar"), place(player, "bottle:612"));
+    let from = place(player, "Cedar");
+    let to = place(player, "bottle:612");
     assert_eq!(player.gesture(&view(), from), Some(Gesture::Drag));
     assert_eq!(where_the_mug_is(player), "on Willow");
     let preview = arcs(player.scene(&View { drag: Some(Drag { from, to }), ..view() }));
@@ -58,7 +59,8 @@ fn a_dragged_server_gets_the_arcs_of_its_preview_and_keeps_them() {
 #[test]
 fn servers_are_dragged_onto_the_ring_and_off_it() {
     let player = &mut *open(SHOP);
-    let (spare, bottle) = (place(player, "Add a server"), place(player, "bottle:612"));
+    let spare = place(player, "Add a server");
+    let bottle = place(player, "bottle:612");
     assert!(player.stroke(&view(), spare, (0.0, 0.0)).is_err());
     drag(player, spare, bottle);
     assert_eq!(where_the_mug_is(player), "on Hazel");

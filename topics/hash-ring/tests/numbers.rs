@@ -49,7 +49,8 @@ fn all_numbers_count_the_same_replicas() {
             &mut random,
             &["ring", "ketama", "cassandra", "cassandra", "redis", "mod-n", "rendezvous"],
         );
-        let (servers, copies) = (5 + random.below(4), 1 + random.below(3) as usize);
+        let servers = 5 + random.below(4);
+        let copies = 1 + random.below(3) as usize;
         let action =
             pick(&mut random, &["add", "leave(2)", if copies > 1 { "crash(3)" } else { "add" }]);
         let query = format!(
@@ -65,8 +66,10 @@ fn all_numbers_count_the_same_replicas() {
         player.seek(CHANGE_AT + 1_000_000);
         assert!(texts(&mut *player).join(" ").contains("so\u{a0}far"), "{query}");
         player.seek(player.end());
-        let (after, texts) = (replicas(&*player), texts(&mut *player));
-        let (moved, all) = (after.difference(&before).count(), after.len());
+        let after = replicas(&*player);
+        let texts = texts(&mut *player);
+        let moved = after.difference(&before).count();
+        let all = after.len();
         let noun = if copies > 1 { "replicas" } else { "keys" };
 
         assert!(
@@ -119,7 +122,8 @@ fn the_comparison_is_what_a_run_with_hash_mod_n_moves() {
 fn a_handover_of_several_changes_says_so() {
     let mut player = open("do=1s:add;1.5s:add");
     player.seek(player.end());
-    let (copied, texts) = (value(&*player, "copied").unwrap(), texts(&mut *player).join(" "));
+    let copied = value(&*player, "copied").unwrap();
+    let texts = texts(&mut *player).join(" ");
     assert!(
         texts.contains(&format!("{copied} of 1,000 keys moved by 2 changes"))
             && !texts.contains("mod N"),
@@ -133,7 +137,8 @@ fn a_small_ring_counts_the_replicas_that_it_draws_in_flight() {
         "names=shop&servers=5&vnodes=1&keys=24&copies=4&do=1s:crash(2);1.2s:crash(3);1.4s:crash(1)",
     );
     player.seek(player.end());
-    let (copied, texts) = (value(&*player, "copied").unwrap(), texts(&mut *player).join(" "));
+    let copied = value(&*player, "copied").unwrap();
+    let texts = texts(&mut *player).join(" ");
     assert!(
         copied > 0.0 && texts.contains(&format!("3 changes move {copied} replicas")),
         "{texts}"

@@ -177,7 +177,8 @@ fn a_lookup_respects_the_bound() {
         let run = format!("placement=bounded&servers=5&vnodes=1&bound=105&seed={seed}");
         let player = open(&run);
         let key = player.parse_subject("key-900").unwrap();
-        let (name, state) = (player.subject_name(key).unwrap(), player.subject_state(key).unwrap());
+        let name = player.subject_name(key).unwrap();
+        let state = player.subject_state(key).unwrap();
         let mut asked = open(&format!("{run}&do=0.1s:lookup({name})"));
         asked.seek(asked.end());
         let event =

@@ -28,7 +28,8 @@ fn servers<'a>(names: impl IntoIterator<Item = &'a str>) -> Vec<Server> {
 /// the list.
 fn assert_lookup(placement: &Placement, servers: &[Server], lookup: &Value) -> usize {
     for pair in lookup.items() {
-        let (key, expected) = (pair.text(0).as_bytes(), pair.text(1));
+        let key = pair.text(0).as_bytes();
+        let expected = pair.text(1);
         let owner = placement.owner(key).expect("an owner");
         assert_eq!(servers[owner as usize].name, expected, "{key:?}");
         if !placement.needs_key() {
@@ -71,7 +72,8 @@ fn ketama() {
         let mut given =
             servers(vector.list("servers").iter().map(|server| server.text("hashed_name")));
         for (server, given) in vector.list("servers").iter().zip(&mut given) {
-            let (host, port) = (server.text("host"), server.u64("port"));
+            let host = server.text("host");
+            let port = server.u64("port");
             assert_eq!(
                 given.name,
                 if port == 11211 { host.to_string() } else { format!("{host}:{port}") }
@@ -127,7 +129,8 @@ fn groupcache() {
 fn assert_buckets(file: &Value, place: fn(u64, u32) -> u32) -> usize {
     for vector in file.list("vectors") {
         let key: u64 = vector.text("key").parse().expect("a key");
-        let (buckets, bucket) = (vector.u32("buckets"), vector.u32("bucket"));
+        let buckets = vector.u32("buckets");
+        let bucket = vector.u32("bucket");
         assert_eq!(place(key, buckets), bucket, "{key} in {buckets}");
     }
     file.list("vectors").len()
@@ -151,7 +154,8 @@ fn jump_hash() {
     }
     assert_eq!(seen, 31 * 13);
     let example = &file["jump_vectors"]["reference_example"];
-    let (key, buckets) = (example.u64("key"), example.u32("buckets"));
+    let key = example.u64("key");
+    let buckets = example.u32("buckets");
     assert_eq!(u64::from(jump(key, buckets)), example.u64("result"));
     runs::agrees("keys: the package jump-consistent-hash 3.6.0, on their buckets", keys);
 }
@@ -326,7 +330,8 @@ fn redis_key_slots() {
     let file = truth!("redis_key_slot");
     let vectors = file.list("vectors");
     for vector in vectors {
-        let (key, slot) = (vector.text("key").as_bytes(), vector.u64("slot"));
+        let key = vector.text("key").as_bytes();
+        let slot = vector.u64("slot");
         assert_eq!(u64::from(key_slot(key)), slot, "{key:?}");
         assert_eq!(placement.format_key_hash(key), format!("slot {slot}"));
         assert_eq!(placement.owner(key), Some(u32::from(thirds[slot as usize])));
@@ -420,7 +425,8 @@ fn ring_load() {
     let file = truth!("hash_load");
     let mut cases = 0;
     for row in file["published"]["ring_load"].list("rows") {
-        let (points, published) = (row.u32("V"), row.f64("standard_error"));
+        let points = row.u32("V");
+        let published = row.f64("standard_error");
         let (servers, rings) = if points == 1000 { (100, 4) } else { (100, 20) };
         for hash in [HashFn::Murmur3, HashFn::XxHash64, HashFn::SipHash, HashFn::Md5] {
             let measured = mean_spread(hash, servers, points, rings);
@@ -489,10 +495,13 @@ fn jump_movement() {
     let file = truth!("hash_load");
     let rows = file["jump_vectors"].list("movement");
     for row in rows {
-        let (from, to) = (row.u32("from"), row.u32("to"));
-        let (keys, mut moved) = (20_000, 0);
+        let from = row.u32("from");
+        let to = row.u32("to");
+        let keys = 20_000;
+        let mut moved = 0;
         for key in (0..keys).map(|key: u32| HashFn::XxHash64.hash(&key.to_le_bytes())) {
-            let (before, after) = (jump(key, from), jump(key, to));
+            let before = jump(key, from);
+            let after = jump(key, to);
             assert!(before == after || after >= from);
             moved += u32::from(before != after);
         }

@@ -48,7 +48,8 @@ impl Actions for World {
                 .then(|| ActionButton::new(&label, Action::Ask(machine as u32 + 1, ids), key))
         };
         let clock = |machine: usize, step_ms: i64, key: char| {
-            let (number, ms) = (machine as u32 + 1, step_ms.unsigned_abs() as u32);
+            let number = machine as u32 + 1;
+            let ms = step_ms.unsigned_abs() as u32;
             let (direction, action) = if step_ms < 0 {
                 ("back", Action::Back(number, ms))
             } else {
@@ -215,7 +216,8 @@ impl World {
     }
 
     fn switch_server(&mut self, at: Micros, number: u32, is_running: bool) -> Result<(), String> {
-        let (index, servers) = ((number as usize).wrapping_sub(1), self.servers.len());
+        let index = (number as usize).wrapping_sub(1);
+        let servers = self.servers.len();
         let server =
             self.servers.get_mut(index).ok_or_else(|| no_such("ticket server", number, servers))?;
         if server.is_running == is_running {

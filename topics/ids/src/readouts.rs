@@ -27,7 +27,8 @@ impl Readouts for World {
     ];
 
     fn readouts(&self) -> Vec<Readout> {
-        let (ledger, settings) = (&self.ledger, &self.settings);
+        let ledger = &self.ledger;
+        let settings = &self.settings;
         if let Some(pasted) = &self.pasted {
             let mut readouts = vec![
                 Readout::count("made", pasted.ids.len(), "ids were read"),

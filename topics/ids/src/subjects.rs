@@ -41,7 +41,8 @@ impl Subjects for World {
                 pasted.summary(&self.settings)
             );
         }
-        let (made, duplicates) = (self.ledger.made(), self.ledger.duplicates);
+        let made = self.ledger.made();
+        let duplicates = self.ledger.duplicates;
         let [made, duplicates] = [(made, "id"), (duplicates, "duplicate")]
             .map(|(n, what)| explainer::words::count(n, what));
         let remark = self

@@ -40,7 +40,8 @@ fn a_guarded_generator_only_grows_whatever_its_clock_does() {
         for sequence_bits in 0..4 {
             let layout = Layout::new(41, 3, sequence_bits, 0).expect("a layout");
             let mut generator = Snowflake::new(layout, 5).with_rules(Overflow::Wait, rollback);
-            let (mut clock_ms, mut ids) = (1_000_000, Vec::new());
+            let mut clock_ms = 1_000_000;
+            let mut ids = Vec::new();
             for _ in 0..2_000 {
                 clock_ms = clock_ms + u64::from(random.below(6)) - 2;
                 ids.extend(generator.generate(clock_ms));
@@ -103,9 +104,11 @@ fn only_a_known_layout_dates_a_number() {
 
 /// Drags the border that has this many bits on its right, by some bits to the right.
 fn drag(link: &str, border: f32, bits: f32) -> (Result<Drawn, &'static str>, Vec<String>) {
-    let (mut player, view) = (runs::run(link), View::sized(800.0, 580.0));
+    let mut player = runs::run(link);
+    let view = View::sized(800.0, 580.0);
     let at = |bits: f32| (786.0 - bits * 772.0 / 64.0, 60.0);
-    let (from, to) = (at(border), at(border - bits));
+    let from = at(border);
+    let to = at(border - bits);
     let scene = player.scene(&View { drag: Some(Drag { from, to }), ..view.clone() });
     let text = |shape: &Shape| {
         if let Shape::Text { text, .. } = shape { Some(text.to_string()) } else { None }

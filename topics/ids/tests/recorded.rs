@@ -65,7 +65,8 @@ fn an_unguarded_snowflake_gives_the_recorded_ids_and_duplicates() {
                 (0..burst.u64(1)).map(|_| generator.generate(burst.u64(0)).expect("an id")),
             );
             different.extend(ids.iter().copied());
-            let (last, parts) = (ids[ids.len() - 1], layout.split(ids[ids.len() - 1]));
+            let last = ids[ids.len() - 1];
+            let parts = layout.split(ids[ids.len() - 1]);
             let ours = json!({
                 "ids": [ids[0].to_string(), last.to_string()],
                 "parts": [parts.unix_ms, parts.machine, parts.sequence],
@@ -107,7 +108,8 @@ fn a_guarded_snowflake_gives_the_recorded_ids_and_refusals() {
 
 #[test]
 fn uuids_are_the_recorded_ones() {
-    let (version_4, gregorian) = (runs::vectors("uuid4"), runs::vectors("gregorian"));
+    let version_4 = runs::vectors("uuid4");
+    let gregorian = runs::vectors("gregorian");
     let mut cases = version_4.len() + gregorian.len();
     for case in version_4 {
         assert_eq!(uuid::text(uuid::v4(bits(case.text("random")))), case["answer"]);
@@ -175,7 +177,9 @@ fn numbers_are_rounded_and_printed_as_recorded() {
 fn counters_give_the_recorded_ids() {
     let mut cases = 0;
     for case in runs::vectors("mariadb") {
-        let (mut column, mut server, mut ids) = (AutoIncrement::new(1, 1), None, Vec::new());
+        let mut column = AutoIncrement::new(1, 1);
+        let mut server = None;
+        let mut ids = Vec::new();
         for line in case.list("script") {
             match line.text(0) {
                 "series" => column = column.with_series(line.u16(1), line.u16(2)),

@@ -77,8 +77,8 @@ impl World {
         if at > 0 {
             return Err("this changes the whole run; do it at 0s".into());
         }
-        let (mut record, mut facts) =
-            ((*self.record).clone(), self.facts.clone().ok_or("choose a problem first")?);
+        let mut record = (*self.record).clone();
+        let mut facts = self.facts.clone().ok_or("choose a problem first")?;
         match (action, record.step) {
             (Action::Try(key), Step::Decide) => record.trying = Some(Pick::read(key)?),
             (Action::Suppose(key), Step::Decide) => {

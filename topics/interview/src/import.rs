@@ -70,7 +70,8 @@ fn read_asked(text: &str, format: Format) -> Result<Vec<(Question, Seen)>, Strin
 }
 
 fn read_spent(text: &str, format: Format) -> Option<[u32; 5]> {
-    let (mut spent, mut numbers) = ([0; 5], text.split(','));
+    let mut spent = [0; 5];
+    let mut numbers = text.split(',');
     for step in Step::timed(format) {
         spent[step as usize] = numbers.next()?.parse().ok()?;
     }
@@ -157,7 +158,8 @@ fn read_part(record: &mut Record, key: &str, value: &str) -> Result<(), String> 
 
 impl OwnData for Data {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
-        let (record, usual) = (&self.record, Record::default());
+        let record = &self.record;
+        let usual = Record::default();
         if *record == usual {
             return (Vec::new(), None);
         }

@@ -30,7 +30,8 @@ fn the_run_of_a_choice_ends_with_its_verdict_and_moral() {
 
 #[test]
 fn each_decision_can_go_right_and_wrong_and_depends_on_its_answer() {
-    let (mut table, mut wrong) = (String::new(), Vec::new());
+    let mut table = String::new();
+    let mut wrong = Vec::new();
     for (problem, matter) in
         Problem::ALL.into_iter().flat_map(|it| Matter::ALL.map(|matter| (it, matter)))
     {

@@ -91,10 +91,8 @@ impl Candidate {
 
 #[test]
 fn an_interview_of_format_1_ends_in_its_released_report() {
-    let (mut you, facts) = (
-        Candidate::new("interview?record=1&problem=shortener&since=1800000000"),
-        Facts::new(Problem::Shortener, 1, Format::First),
-    );
+    let mut you = Candidate::new("interview?record=1&problem=shortener&since=1800000000");
+    let facts = Facts::new(Problem::Shortener, 1, Format::First);
     you.press(&["ask/users", "ask/cloud", "ask/writes", "ask/reads", "ask/size", "ask/failures"]);
     you.clock_s += 300;
     you.press(&["on/estimate"]);
@@ -148,7 +146,8 @@ fn an_interview_of_format_1_ends_in_its_released_report() {
 
 #[test]
 fn the_picture_takes_clicks_and_drags() {
-    let (mut you, view) = (Candidate::new("interview?t=0"), View::sized(600.0, 540.0));
+    let mut you = Candidate::new("interview?t=0");
+    let view = View::sized(600.0, 540.0);
     let card = (100.0, 100.0);
     assert_eq!(you.player.gesture(&view, card), Some(Gesture::Click));
     let Ok(Drawn::Command(start)) = you.player.stroke(&view, card, card) else {

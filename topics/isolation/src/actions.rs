@@ -24,7 +24,8 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let (case, taken) = (&self.case, self.case.taken());
+        let case = &self.case;
+        let taken = self.case.taken();
         if self.settings.show == Show::Table || taken.is_empty() {
             return Vec::new();
         }

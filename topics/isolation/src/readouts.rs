@@ -23,7 +23,8 @@ impl Readouts for World {
             let occurring = self.cells.iter().filter(|cell| **cell == Cell::Occurs).count();
             return vec![Readout::count("occurring", occurring, "runs show their anomaly")];
         }
-        let (case, beats) = (&self.case, self.beats());
+        let case = &self.case;
+        let beats = self.beats();
         let ended = self.ended.map(|_| case).filter(|case| case.unjudged.is_none());
         let anomaly = ended
             .map(|case| case.finding.as_ref().map_or((0.0, "none"), |it| (1.0, it.anomaly.name())));

@@ -23,8 +23,8 @@ impl Subjects for World {
     fn name(&self, subject: Subject) -> Option<String> {
         if let Some(cell) = cell_of(self, subject) {
             let (row, column) = table::place(cell);
-            let ((anomaly, _), (product, level)) =
-                (table::ROWS.get(row)?, table::COLUMNS.get(column)?);
+            let (anomaly, _) = table::ROWS.get(row)?;
+            let (product, level) = table::COLUMNS.get(column)?;
             return Some(format!(
                 "{}, {}, {}",
                 option(*product).1,

@@ -43,7 +43,8 @@ pub fn cause(beat: &Beat, failure: Failure) -> String {
 
 /// The names and values in a line of a result. `*` gives the shown columns.
 fn selected(beat: &Beat, cells: &[Datum], names: &Names) -> Vec<(String, String)> {
-    let (schema, output) = (&names.schema, beat.query().map_or(&[][..], |query| &query.output));
+    let schema = &names.schema;
+    let output = beat.query().map_or(&[][..], |query| &query.output);
     if output.is_empty() {
         return names
             .shown
@@ -64,7 +65,8 @@ fn values(beat: &Beat, cells: &[Datum], names: &Names) -> String {
 fn result_line(beat: &Beat, (id, cells): &Record, names: &Names) -> String {
     let is_pair =
         names.schema.is_pair() && beat.query().is_some_and(|query| query.output.is_empty());
-    let (row, values) = (names.row(*id), values(beat, cells, names));
+    let row = names.row(*id);
+    let values = values(beat, cells, names);
     match names.table() {
         "jobs" | "bookings" if is_pair => row,
         "stock" if is_pair && names.has_name(*id) => format!("{values} {row}"),

@@ -52,7 +52,8 @@ impl Hash for Case {
 
 /// The anomaly or the error that a schedule has at MariaDB's default level.
 fn trouble_in_mariadb(schedule: &Schedule) -> Option<&'static str> {
-    let (product, level) = (Product::MariaDb, Level::RepeatableRead);
+    let product = Product::MariaDb;
+    let level = Level::RepeatableRead;
     let schedule =
         Some(schedule.clone().for_server(product, level)).filter(|it| it.faults.is_empty())?;
     let run = Run::new(&schedule, product, level);
@@ -294,7 +295,8 @@ impl World {
     }
 
     pub fn reordered(&self, schedule: &str, letters: &str) -> Result<Case, String> {
-        let (case, word) = (&self.case, self.schedule_word());
+        let case = &self.case;
+        let word = self.schedule_word();
         if schedule != word {
             return Err(format!(
                 "this order is for another schedule; the one that is shown is “{word}”"
@@ -320,7 +322,9 @@ impl World {
     }
 
     pub fn begin(&mut self, at: Micros) {
-        (self.began, self.told, self.ended) = (at, 0, None);
+        self.began = at;
+        self.told = 0;
+        self.ended = None;
         let schedule = &self.case.schedule;
         let (head, text) = match self.settings.show {
             Show::Table => (
@@ -328,10 +332,8 @@ impl World {
                 "Each cell is the result of running one schedule.".into(),
             ),
             Show::Schedule => {
-                let (sessions, steps) = (
-                    count(schedule.sessions().len(), "session"),
-                    count(schedule.steps.len(), "step"),
-                );
+                let sessions = count(schedule.sessions().len(), "session");
+                let steps = count(schedule.steps.len(), "step");
                 (
                     self.setup(),
                     format!("The schedule has {sessions} and {steps}. Time runs downwards."),
@@ -370,7 +372,8 @@ impl World {
     }
 
     fn event(&self, beat: &Beat) -> Event {
-        let (names, session) = (&self.case.schedule.names, letter(beat.session));
+        let names = &self.case.schedule.names;
+        let session = letter(beat.session);
         let head = match &beat.statement {
             Some(_) if beat.has_waited => format!("{session} stops waiting"),
             Some(statement) => format!("{session}: {}", words::brief(statement, names).0),

@@ -67,7 +67,8 @@ fn assert_sound(engine: &impl Engine, seed: u64) {
 
 fn stays_sound_and_comes_to_an_end<E: Engine>(new: fn(&[Row]) -> E) {
     for seed in 0..400 {
-        let (mut engine, mut chance) = (new(&TABLE), stream(seed, "statements"));
+        let mut engine = new(&TABLE);
+        let mut chance = stream(seed, "statements");
         for _ in 0..80 {
             let session = chance.below(SESSIONS.into()) as u8;
             engine.execute(session, any_statement(&mut chance));
@@ -109,7 +110,8 @@ fn mariadb_shows_the_gap_for_which_an_insert_waits() {
     engine.execute(0, Statement::Begin(Level::RepeatableRead));
     engine.execute(0, Statement::Lock(Rows::Id(15), Mode::Update, IfLocked::Wait));
     assert_eq!(engine.execute(1, Statement::Insert(12, 1)), []);
-    let (inside, gap) = (engine.inside(), Target::Gap { after: Some(10), before: Some(20) });
+    let inside = engine.inside();
+    let gap = Target::Gap { after: Some(10), before: Some(20) };
     assert_eq!(
         Vec::from_iter(inside.locks.iter().map(|lock| (lock.session, lock.target))),
         [(0, gap)]

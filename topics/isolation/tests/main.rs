@@ -32,13 +32,15 @@ fn a_step_can_be_dragged_and_a_cell_can_be_opened() {
     use explainer::{Drawn, Gesture, View};
     let view = View::sized(800.0, 560.0);
     let middle_of = |player: &mut dyn explainer::Player, word: &str| {
-        let (subject, scene) = (player.parse_subject(word), player.scene(&view));
+        let subject = player.parse_subject(word);
+        let scene = player.scene(&view);
         let (x0, y0, x1, y1) =
             scene.hits().find(|(_, hit)| hit.subject == subject).expect("drawn").0.bounds();
         ((x0 + x1) / 2.0, (y0 + y1) / 2.0)
     };
     let mut player = runs::run("isolation?t=9");
-    let (read, commit) = (middle_of(&mut *player, "step-202"), middle_of(&mut *player, "step-104"));
+    let read = middle_of(&mut *player, "step-202");
+    let commit = middle_of(&mut *player, "step-104");
     assert_eq!(player.gesture(&view, read), Some(Gesture::Drag));
     assert_eq!(
         player.stroke(&view, read, (read.0, commit.1 + 5.0)),
@@ -81,6 +83,7 @@ fn two_sessions_have_a_column_each_on_a_phone() {
             .0
             .bounds()
     };
-    let ((.., right_of_a, _), (left_of_b, ..)) = (bounds("step-102"), bounds("step-202"));
+    let (.., right_of_a, _) = bounds("step-102");
+    let (left_of_b, ..) = bounds("step-202");
     assert!(right_of_a < left_of_b);
 }

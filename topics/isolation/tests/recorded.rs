@@ -90,11 +90,13 @@ fn essence(got: &Value) -> Value {
 
 /// The first difference between the model and a recorded schedule.
 fn difference<E: Engine>(new: fn(&[Row]) -> E, schedule: &Value) -> Option<String> {
-    let (mut engine, steps) = (new(&rows(&schedule["rows"])), schedule.list("steps"));
+    let mut engine = new(&rows(&schedule["rows"]));
+    let steps = schedule.list("steps");
     // For each session, the step whose answer has not come yet.
     let mut unanswered = BTreeMap::new();
     for (now, step) in steps.iter().enumerate() {
-        let (session, statement) = (step.u8("session") - 1, statement(step));
+        let session = step.u8("session") - 1;
+        let statement = statement(step);
         if statement != Statement::Timeout && unanswered.insert(session, now).is_some() {
             return Some(format!("step {now}: the model's session is still waiting"));
         }
@@ -129,7 +131,8 @@ fn difference<E: Engine>(new: fn(&[Row]) -> E, schedule: &Value) -> Option<Strin
 
 /// Replays the files with these names, and returns the number of schedules.
 fn replay<E: Engine>(new: fn(&[Row]) -> E, names: impl IntoIterator<Item = String>) -> usize {
-    let (mut schedules, mut differences) = (0, Vec::new());
+    let mut schedules = 0;
+    let mut differences = Vec::new();
     for name in names {
         for schedule in runs::truth(&name).list("vectors") {
             schedules += 1;
@@ -174,14 +177,15 @@ fn mariadb_answers_as_in_the_collected_schedules() {
 
 #[test]
 fn mariadb_weighs_the_transactions_in_a_deadlock_as_the_server_does() {
-    let (mut deadlocks, mut differences) = (0, Vec::new());
+    let mut deadlocks = 0;
+    let mut differences = Vec::new();
     for name in MARIADB_LEVELS
         .iter()
         .flat_map(|level| [format!("mariadb-{level}"), format!("recorded-mariadb-{level}")])
     {
         for schedule in runs::truth(&name).list("vectors") {
-            let (mut engine, steps) =
-                (MariaDb::new(&rows(&schedule["rows"])), schedule.list("steps"));
+            let mut engine = MariaDb::new(&rows(&schedule["rows"]));
+            let steps = schedule.list("steps");
             for (now, step) in steps.iter().enumerate() {
                 engine.execute(step.u8("session") - 1, statement(step));
                 let ended_now = steps.iter().filter(|other| other["until"] == now);
@@ -281,16 +285,16 @@ fn are_same_rows(model: &[Record], recorded: &[Value]) -> bool {
 }
 
 fn script_difference(text: &str, script: &Value, product: Product) -> Option<String> {
-    let (schedule, steps) =
-        (read(text).for_server(product, Level::ReadCommitted), script.list("steps"));
+    let schedule = read(text).for_server(product, Level::ReadCommitted);
+    let steps = script.list("steps");
     assert_eq!(schedule.faults, [], "{text}");
     let run = Run::new(&schedule, product, Level::ReadCommitted);
     for beat in &run.beats {
         let Some(answer) = beat.answer() else { continue };
         // The model gives a timeout the answer of the step that has waited.
         let sent = beat.step as usize - usize::from(steps[beat.step as usize]["do"] == "timeout");
-        let (got, until) =
-            (&steps[sent]["got"], steps[sent]["until"].as_u64().unwrap_or(sent as u64));
+        let got = &steps[sent]["got"];
+        let until = steps[sent]["until"].as_u64().unwrap_or(sent as u64);
         let is_same = match (got["rows"].as_array(), answer) {
             (Some(rows), Answer::Rows(_) | Answer::Changed { .. }) => {
                 are_same_rows(&beat.result, rows)
@@ -311,7 +315,8 @@ fn script_difference(text: &str, script: &Value, product: Product) -> Option<Str
 }
 
 fn replay_scripts(product: Product, names: &[String]) -> usize {
-    let (mut scripts, mut differences) = (0, Vec::new());
+    let mut scripts = 0;
+    let mut differences = Vec::new();
     for name in names {
         for script in runs::truth(name).list("vectors") {
             scripts += 1;

@@ -115,7 +115,8 @@ fn the_table_has_the_known_anomalies_under_their_names() {
         ["...x...", "x..xx..", "x..xx..", "x..xx..", "x..xxx.", "xx.xxx.", "xx.xxx.", "xx.xxx."];
     for (index, cell) in table::cells().into_iter().enumerate() {
         let (row, column) = table::place(index);
-        let ((anomaly, preset), (product, isolation)) = (ROWS[row], COLUMNS[column]);
+        let (anomaly, preset) = ROWS[row];
+        let (product, isolation) = COLUMNS[column];
         let schedule = understood(preset.text());
         let named = Run::new(&schedule, product, isolation.level())
             .finding(&schedule.names)
@@ -151,13 +152,15 @@ fn every_order_of_a_preset_is_serializable_or_has_a_named_anomaly() {
 #[test]
 fn random_schedules_have_only_the_anomalies_that_their_level_allows() {
     let mut chance = stream(1, "schedules");
-    let (mut found, mut unnamed) = (0, 0);
+    let mut found = 0;
+    let mut unnamed = 0;
     for _ in 0..600 {
         let mut text = TABLE.to_string();
         for session in ["A", "B", "C"] {
             text += &format!("{session}: BEGIN\n");
             for _ in 0..1 + chance.below(3) {
-                let (id, value) = (1 + chance.below(3), chance.below(40));
+                let id = 1 + chance.below(3);
+                let value = chance.below(40);
                 let statement = match chance.below(8) {
                     0 | 1 => format!("SELECT * FROM t WHERE id = {id}"),
                     2 => format!("SELECT * FROM t WHERE value >= {value}"),
@@ -173,7 +176,8 @@ fn random_schedules_have_only_the_anomalies_that_their_level_allows() {
         }
         let schedule = shuffled(&mut chance, &text);
         for (product, isolation) in COLUMNS {
-            let (level, run) = (isolation.level(), Run::new(&schedule, product, isolation.level()));
+            let level = isolation.level();
+            let run = Run::new(&schedule, product, isolation.level());
             let Some(finding) = run.finding(&schedule.names) else { continue };
             let is_forbidden = match finding.anomaly {
                 _ if level == Level::Serializable => true,

@@ -144,7 +144,8 @@ fn sessions_are_named_in_many_ways() {
 #[test]
 fn every_paste_can_be_reordered_and_copied() {
     for text in pastes().iter().filter(|text| read(text).faults.is_empty()) {
-        let (schedule, product) = (read(text), Product::Postgres);
+        let schedule = read(text);
+        let product = Product::Postgres;
         let run = |schedule: &_| Run::new(schedule, product, Level::ReadCommitted);
         let order = Vec::from_iter(schedule.serial().steps.iter().map(|step| step.session));
         let moved = understood(&reordered(text, &schedule, &order).expect("each step once"));

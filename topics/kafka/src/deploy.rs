@@ -148,7 +148,8 @@ impl World {
             return;
         }
         let Some(who) = self.rollout.waiting.pop_front() else { return self.finish_deploy(at) };
-        let (is_surge, start_up) = (self.settings().surge, self.settings().restart_time.micros());
+        let is_surge = self.settings().surge;
+        let start_up = self.settings().restart_time.micros();
         self.rollout.current =
             Some((who, if is_surge { Stage::Booting(at + start_up) } else { Stage::Restarting }));
         if is_surge {
@@ -164,7 +165,8 @@ impl World {
     }
 
     fn caption_turn(&mut self, who: ConsumerId) {
-        let (left, start_up) = (self.rollout.waiting.len(), self.settings().restart_time.0);
+        let left = self.rollout.waiting.len();
+        let start_up = self.settings().restart_time.0;
         let next = if left == 0 {
             "It is the last one".into()
         } else {
@@ -189,7 +191,8 @@ impl World {
     }
 
     fn finish_deploy(&mut self, at: Micros) {
-        (self.rollout.current, self.rollout.ended) = (None, Some(at));
+        self.rollout.current = None;
+        self.rollout.ended = Some(at);
         let began = self.rollout.began;
         let pauses = self.pauses(began, at);
         let text = format!(

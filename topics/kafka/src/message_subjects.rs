@@ -82,6 +82,7 @@ pub fn name(world: &World, subject: Subject) -> Option<String> {
     let message =
         message_of(world, Some(subject).filter(|it| SubjectKind::Message.includes(*it))?)?;
     let answer = if answers(message.kind) { " answered" } else { "" };
-    let (from, to) = (place_name(message.from), place_name(message.to));
+    let from = place_name(message.from);
+    let to = place_name(message.to);
     Some(format!("{}{answer}, {from} to {to}", api_name(message.kind)))
 }

@@ -101,9 +101,10 @@ impl Subjects for World {
             out += &format!(" The producers stopped at {}.", secs(end));
         }
         let costs = |run: &World| {
-            let (pauses, rebalances) =
-                (run.pauses(0, at), count(run.observer.rebalances_since(0), "rebalance"));
-            let (longest, total) = (length(pauses.longest), length(pauses.total));
+            let pauses = run.pauses(0, at);
+            let rebalances = count(run.observer.rebalances_since(0), "rebalance");
+            let longest = length(pauses.longest);
+            let total = length(pauses.total);
             let waits = run
                 .longest_pause_waits(0, at)
                 .map_or(String::new(), |it| format!(" ({})", it.listed()));

@@ -31,7 +31,8 @@ fn who_is_out_is_not_waited_for() {
     let run = world(&slow, &[(2.0, Action::Slow(1, 30))], 20.0);
     let over = run.observer.rebalances.iter().filter(|it| it.ended.is_some()).count();
     assert_eq!(over as i32, run.system.group_view().epoch - 1, "one for each generation");
-    let (first, second) = (&run.consumers()[0], &run.consumers()[1]);
+    let first = &run.consumers()[0];
+    let second = &run.consumers()[1];
     assert!(first.is_out() && !first.leads && !second.is_out() && second.leads);
     assert!(
         run.observer.rebalances.iter().all(|it| it.moved <= it.least),
@@ -296,6 +297,7 @@ fn a_checkpoint_is_not_charged_for_old_records() {
     let earlier = world(&[("rate", "200"), ("process", "5")], &[], 55.0);
     let mut later = earlier.clone();
     later.advance(earlier.now + SECOND);
-    let (charged, whole) = (later.bytes(&earlier), sim::estimated_bytes(&later));
+    let charged = later.bytes(&earlier);
+    let whole = sim::estimated_bytes(&later);
     assert!(charged < whole / 3, "{charged} of {whole} bytes");
 }

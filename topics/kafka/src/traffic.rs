@@ -36,7 +36,8 @@ impl RoundTrip {
 impl Overload {
     /// One sentence in two wordings, the longer first.
     pub fn wordings(self) -> [String; 2] {
-        let (capacity, rate) = (quantity(self.capacity), number(self.rate));
+        let capacity = quantity(self.capacity);
+        let rate = number(self.rate);
         match self.round_trip {
             Some(trip) => [
                 format!("The {} allows only {capacity}/s.", trip.words()),

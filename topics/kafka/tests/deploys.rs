@@ -131,10 +131,8 @@ fn the_remedy_for_the_main_wait_shortens_the_pause() {
         for (cause, wait, remedy) in cases {
             let settings = [cause, &[("assignor", assignor)]].concat();
             let run = deployed(&settings);
-            let (waits, before) = (
-                run.longest_pause_waits(0, run.now).expect("a pause"),
-                run.pauses(0, run.now).longest,
-            );
+            let waits = run.longest_pause_waits(0, run.now).expect("a pause");
+            let before = run.pauses(0, run.now).longest;
             assert_eq!(waits.main(), wait, "{settings:?}: {}", waits.listed());
             assert_eq!(waits.0.iter().map(|(_, time)| time).sum::<u64>(), before);
             // With KIP-848, the broker sets the interval.

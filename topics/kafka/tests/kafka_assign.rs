@@ -139,7 +139,8 @@ fn check_client_assignor(file: &Value) -> usize {
                 );
             }
             if let Some(revoked) = value.get("revoked") {
-                let (revoked, added) = (step.by_member(revoked), step.by_member(&value["added"]));
+                let revoked = step.by_member(revoked);
+                let added = step.by_member(&value["added"]);
                 for (place, member) in step.members.iter().enumerate() {
                     assert_eq!(
                         sorted(without(&member.owned, &assigned[place])),

@@ -61,8 +61,8 @@ impl RandomClients {
         prop_assert!(self.group.leader().map_or(members.is_empty(), |leader| ids.contains(leader)));
         prop_assert!(self.generation <= self.group.generation());
         self.generation = self.group.generation();
-        let (joining, syncing) =
-            (members.iter().any(|v| v.joining), members.iter().any(|v| v.syncing));
+        let joining = members.iter().any(|v| v.joining);
+        let syncing = members.iter().any(|v| v.syncing);
         match self.group.state() {
             ClassicState::Empty => {
                 prop_assert!(members.is_empty() && self.group.protocol().is_none())
@@ -113,8 +113,8 @@ impl RandomClients {
             0..=2 => {
                 let rest = usize::from(choice / 8);
                 if what == 0 {
-                    (member, instance) =
-                        ("".into(), (rest % 2 == 0).then(|| ["i1", "i2"][rest / 2 % 2].into()));
+                    member = "".into();
+                    instance = (rest % 2 == 0).then(|| ["i1", "i2"][rest / 2 % 2].into());
                 }
                 let since = Some(i32::from(rest % 5 == 0));
                 let subscription =
@@ -140,8 +140,8 @@ impl RandomClients {
                 // request has assignments.
                 if let Some(leader) = self.group.leader().filter(|_| choice % 4 > 0) {
                     let known = self.group.members().find(|view| view.member == leader);
-                    (member, instance) =
-                        (leader.clone(), known.and_then(|view| view.instance.cloned()));
+                    member = leader.clone();
+                    instance = known.and_then(|view| view.instance.cloned());
                 }
                 let assignments = self.given_ids.iter().map(|id| (id.clone(), Rc::from([])));
                 let assignments = assignments.collect();

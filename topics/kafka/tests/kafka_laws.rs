@@ -285,7 +285,8 @@ fn a_thousand_members() {
         let lists = assign(assignor, &topics, &members);
         assert_eq!(lists.iter().map(Vec::len).sum::<usize>(), 2_200, "{assignor:?}");
         for (member, list) in members.iter_mut().zip(lists) {
-            (member.owned, member.generation) = (list, 1);
+            member.owned = list;
+            member.generation = 1;
         }
         members.swap(0, 999);
     }

@@ -379,8 +379,8 @@ impl Replay {
             }
             "SyncGroup" => {
                 client.generation = generation;
-                let (member, instance) =
-                    (client.member.clone().expect("an id"), client.instance.clone());
+                let member = client.member.clone().expect("an id");
+                let instance = client.instance.clone();
                 let given = event["assignments"].as_object().into_iter().flatten();
                 let assignments = given.map(|(name, parts)| {
                     let id = self.clients[name].member.clone().expect("an id");
@@ -411,8 +411,8 @@ impl Replay {
                 Request::LeaveGroup(vec![Leaving { member, instance: client.instance.clone() }])
             }
             "OffsetCommit" => {
-                let (member, instance) =
-                    (client.member.clone().unwrap_or(nobody), client.instance.clone());
+                let member = client.member.clone().unwrap_or(nobody);
+                let instance = client.instance.clone();
                 let partitions = self.names.parts(event["partitions"].as_str().unwrap_or_default());
                 Request::OffsetCommit(OffsetCommit { member, instance, generation, partitions })
             }
@@ -476,7 +476,8 @@ impl Replay {
 fn replay_classic(scenario: &Value, seed: u64) {
     let events = scenario.list("events");
     let group = Classic::new(Rc::new(Config { seed, ..Config::default() }));
-    let (names, clients) = (Names::of(events), BTreeMap::new());
+    let names = Names::of(events);
+    let clients = BTreeMap::new();
     let mut replay = Replay { group, names, clients, senders: Vec::new(), label: String::new() };
     for event in events {
         replay.play(event);
@@ -506,7 +507,8 @@ struct Ids {
 impl Ids {
     fn id(&self, name: &str) -> Id {
         let mut chance = random::stream(self.seed, name);
-        let (high, low) = (chance.next_u64(), chance.next_u64());
+        let high = chance.next_u64();
+        let low = chance.next_u64();
         if self.seed == 0 { name.into() } else { format!("{high:016x}{low:016x}-{name}").into() }
     }
 
@@ -572,7 +574,9 @@ fn modern_request(event: &Value, names: &Names, ids: &Ids) -> Request {
 }
 
 fn replay_modern(scenario: &Value, seed: u64) {
-    let (name, events, ids) = (scenario.text("name"), scenario.list("events"), Ids { seed });
+    let name = scenario.text("name");
+    let events = scenario.list("events");
+    let ids = Ids { seed };
     let mut names = Names::of(events);
     let mut config = Config::default();
     if name.starts_with("range") {

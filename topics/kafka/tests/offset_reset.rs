@@ -69,8 +69,8 @@ fn an_automatic_commit_covers_a_partition_that_is_still_empty() {
 fn the_second_group_begins_by_its_own_setting_and_disturbs_nobody() {
     let alone = ended(&[], &[]);
     let logs = || alone.partitions().flat_map(|part| part.partition.log.iter());
-    let (older, all) =
-        (logs().filter(|record| record.at < 10 * SECOND).count() as u64, logs().count() as u64);
+    let older = logs().filter(|record| record.at < 10 * SECOND).count() as u64;
+    let all = logs().count() as u64;
     for (reset, skipped) in [("latest", older), ("earliest", 0)] {
         let run = ended(&[("second", "10"), ("second-reset", reset)], &[]);
         let billing = run.second_progress().expect("it has started");

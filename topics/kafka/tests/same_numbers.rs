@@ -88,7 +88,9 @@ fn pictures_and_readouts_count_what_an_observer_counts() {
             Vec::from_iter(CHOICES.iter().map(|(key, values)| (*key, *pick(&mut random, values))));
         let what = format!("run {seed}, {settings:?}");
         let mut run = world(&settings, &[], 0.0);
-        let (mut total, mut longest, mut current) = (0, 0, vec![0; run.cluster().partitions.len()]);
+        let mut total = 0;
+        let mut longest = 0;
+        let mut current = vec![0; run.cluster().partitions.len()];
         for at in (STEP..=40 * SECOND).step_by(STEP as usize) {
             run.advance(at);
             if [2 * SECOND, 9 * SECOND].contains(&at) {

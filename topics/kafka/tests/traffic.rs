@@ -18,10 +18,8 @@ fn has_caveat(run: &World, setting: Setting) -> bool {
 #[test]
 fn the_limit_of_records_is_told_where_it_ends_the_traffic() {
     let run = world(&[QUICK_GROUP, &[("rate", "5000"), ("copies", "1")]].concat(), &[], 10.0);
-    let (last, stopped) = (
-        run.observer.fates.last().expect("a record").made,
-        run.producers_stopped().expect("a stop"),
-    );
+    let last = run.observer.fates.last().expect("a record").made;
+    let stopped = run.producers_stopped().expect("a stop");
     assert!((last..last + 10 * MS).contains(&stopped) && stopped < 9 * SECOND);
     assert!(
         has_caveat(&run, Setting::ProductionTime)
@@ -68,10 +66,8 @@ fn the_capacity_in_the_warning_is_what_a_busy_group_processes() {
             change,
         ];
         let run = world(&busy, &[], 20.0);
-        let (told, measured) = (
-            run.overload().expect("an overload").capacity,
-            run.observer.stats.processed as f64 / 20.0,
-        );
+        let told = run.overload().expect("an overload").capacity;
+        let measured = run.observer.stats.processed as f64 / 20.0;
         assert!((0.95..1.02).contains(&(measured / told)), "{change:?}: {measured} of {told}");
         assert!(
             has_caveat(

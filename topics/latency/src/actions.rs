@@ -56,7 +56,8 @@ impl Actions for World {
             Action::Vary(line) => self.change(at, *line, Change::Vary)?,
             Action::Clear => self.edit(at, &edit::cleared(&self.setup))?,
             Action::Table => {
-                (self.is_table_open, self.since) = (!self.is_table_open, at);
+                self.is_table_open = !self.is_table_open;
+                self.since = at;
                 let event = story::table(self, at);
                 Rc::make_mut(&mut self.events).push(event);
             }
@@ -151,7 +152,8 @@ impl World {
         let mut legs = legs(text, &path, self.number_set());
         let mut names = self.setup.names.clone();
         names.rename(&mut path, &mut legs);
-        let (text, path): (Rc<str>, _) = (text.into(), Rc::new(path));
+        let text: Rc<str> = text.into();
+        let path = Rc::new(path);
         let samples =
             Rc::new(RequestSamples::new(text.clone(), self.number_set(), &path, self.setup.seed));
         samples.use_all();

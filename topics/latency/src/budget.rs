@@ -35,8 +35,11 @@ impl Budget {
     /// `None` if the request has no budget, or no step.
     pub fn of(setup: &Setup) -> Option<Budget> {
         setup.path.lines.iter().find(|line| line.kind == Kind::Step)?;
-        let ((ns, _), outcome) = (setup.path.budget?, setup.outcome());
-        let (p99, p99_error, excess) = (outcome.p99, outcome.p99_error, outcome.p99 - ns);
+        let (ns, _) = setup.path.budget?;
+        let outcome = setup.outcome();
+        let p99 = outcome.p99;
+        let p99_error = outcome.p99_error;
+        let excess = outcome.p99 - ns;
         let standing = match outcome.keeps(ns * (1.0 + SAME_TIME)) {
             Some(true) => Standing::Kept,
             None => Standing::TooClose,

@@ -16,7 +16,8 @@ const MOST_PARTS: usize = 4;
 
 /// The time of one call, as a line of a request has it.
 fn call_time(median: Millis, p99: Millis) -> String {
-    let (median, p99) = (median.to_integer(), p99.to_integer());
+    let median = median.to_integer();
+    let p99 = p99.to_integer();
     [&number(median), " ms p99 ", &number(p99.max(median)), " ms"].concat()
 }
 
@@ -66,7 +67,8 @@ impl Settings {
 /// steps are edited.
 pub fn raised_p99(setup: &Setup) -> Option<String> {
     let (_, median, p99) = setup.settings.low_p99s().into_iter().next()?;
-    let (median, p99) = (number(median.to_integer()), number(p99.to_integer()));
+    let median = number(median.to_integer());
+    let p99 = number(p99.to_integer());
     (*setup.text == setup.settings.example()).then(|| {
         format!("A p99 of {p99} ms is below the median, so these calls always take {median} ms.")
     })

@@ -60,7 +60,8 @@ pub fn slow_phrase(outcome: &Outcome, row: &Row) -> Option<String> {
 
 /// A sentence about the step that makes slow requests slow.
 pub fn cause(world: &World) -> String {
-    let (outcome, lines) = (world.setup.outcome(), &world.setup.path.lines);
+    let outcome = world.setup.outcome();
+    let lines = &world.setup.path.lines;
     let Some((row, line)) =
         slowest(world).and_then(|line| outcome.rows.get(line).zip(lines.get(line)))
     else {
@@ -149,7 +150,8 @@ pub fn step_times(row: &Row) -> [String; 2] {
 /// The same for a part that every request waits for. Neither rounding nor sampling makes it longer
 /// than the whole.
 pub fn part_times(setup: &Setup, row: &Row) -> [String; 2] {
-    let ([median, p99], figures) = (shown_times(setup), if row.drawn { 2 } else { 3 });
+    let [median, p99] = shown_times(setup);
+    let figures = if row.drawn { 2 } else { 3 };
     [(row.median, median), (row.p99, p99)]
         .map(|(part, whole)| exact_time(significant(part, figures).min(whole)))
 }

@@ -47,9 +47,12 @@ impl RequestSamples {
         let slice = (WAITS_PER_SLICE / path.waits().max(1.0)) as usize;
         let mut sampler = Sampler::new(path.clone(), request_count(path), seed);
         let more = sampler.draw(FIRST_REQUESTS.min(slice.max(1)));
-        let (sampler, more) = (RefCell::new(sampler), Cell::new(more));
-        let (path, slice) = (path.clone(), slice.max(1));
-        let (outcome, hundred) = (RefCell::default(), RefCell::default());
+        let sampler = RefCell::new(sampler);
+        let more = Cell::new(more);
+        let path = path.clone();
+        let slice = slice.max(1);
+        let outcome = RefCell::default();
+        let hundred = RefCell::default();
         RequestSamples {
             text,
             numbers,
@@ -161,7 +164,8 @@ impl RequestSamples {
         let count = (WAITS_FOR_HUNDRED / self.path.waits().max(1.0)).clamp(200.0, 2_000.0) as usize;
         let mut requests = Requests::new(self.path.clone(), self.seed);
         let all = sorted_floats(&(0..count).map(|_| requests.next_ns()).collect::<Vec<f64>>());
-        let (median, p99) = (self.outcome().median, self.outcome().p99);
+        let median = self.outcome().median;
+        let p99 = self.outcome().p99;
         let at = |i: u32| sim::quantile::upper(&all, rank(i)).unwrap_or(median);
         // Use the median and p99 from the larger main sample, and clamp the other percentiles to
         // keep the list sorted.

@@ -143,7 +143,8 @@ impl Probes<World> for MachineProbes {
             // twice the difference between the two measurements.
             let cost = |random: f64, sorted: f64| (2.0 * (random - sorted)).max(0.0);
             let middle = cost(shuffled.middle, sorted.middle);
-            let (low, high) = (cost(shuffled.low, sorted.high), cost(shuffled.high, sorted.low));
+            let low = cost(shuffled.low, sorted.high);
+            let high = cost(shuffled.high, sorted.low);
             if middle > 0.0 {
                 store(view_cache, "mispredict", Measured { low, middle, high });
             }

@@ -339,7 +339,8 @@ impl Settings {
     /// A message explaining why the axis was extended beyond the configured end. `None` if it was
     /// not extended.
     pub fn axis_extension_note(&self) -> Option<String> {
-        let ((from, chosen), (_, to)) = (self.chosen_ends(), self.axis());
+        let (from, chosen) = self.chosen_ends();
+        let (_, to) = self.axis();
         let why = [
             "The axis begins at ",
             &time(from),

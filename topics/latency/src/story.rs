@@ -173,7 +173,8 @@ pub fn table(world: &World, at: Micros) -> Event {
 
 /// The caption after a change of the request's steps.
 pub fn path(world: &World, at: Micros) -> Event {
-    let (setup, outcome) = (&world.setup, world.setup.outcome());
+    let setup = &world.setup;
+    let outcome = world.setup.outcome();
     let has_one_step = setup.title().is_some();
     let before = world
         .previous

@@ -120,7 +120,8 @@ impl Subjects for World {
     fn about(&self, subject: Subject) -> Option<String> {
         if let Some(line) = step_of(self, subject) {
             let outcome = self.setup.outcome();
-            let (row, label) = (outcome.rows.get(line)?, &self.setup.path.lines.get(line)?.label);
+            let row = outcome.rows.get(line)?;
+            let label = &self.setup.path.lines.get(line)?.label;
             let most = slow_phrase(&outcome, row)
                 .map(|phrase| ["; ", &phrase].concat())
                 .unwrap_or_default();

@@ -114,13 +114,14 @@ fn a_line_along_the_axis_zooms() {
         for i in 0..Settings::SCHEMA.len() {
             settings.set(i, session.setting_value(i));
         }
-        let (world, sketch) =
-            (World::new(&settings, 7, &Data::default()), sketch::Sketch::new(&view));
+        let world = World::new(&settings, 7, &Data::default());
+        let sketch = sketch::Sketch::new(&view);
         let frame = picture::Frame { world: &world, view: &view, at: 0 };
         picture::table::Table::new(&sketch, frame.bands(&sketch, sketch.stage()).numbers, frame)
             .x(ns)
     };
-    let (micro, milli) = (at(&session, 1e3), at(&session, 1e6));
+    let micro = at(&session, 1e3);
+    let milli = at(&session, 1e6);
     for (from, to, wanted) in [
         (micro, milli, Ok((AxisStart::Micros1, AxisEnd::Millis1))),
         (milli, micro, Err("the whole axis is shown already: draw a line to the right to zoom in")),
@@ -136,7 +137,8 @@ fn a_line_along_the_axis_zooms() {
     }
     session.set_setting(knob(Setting::AxisStart), 2);
     session.set_setting(knob(Setting::AxisEnd), 2);
-    let (micro, milli) = (at(&session, 1e3), at(&session, 1e6));
+    let micro = at(&session, 1e3);
+    let milli = at(&session, 1e6);
     assert!(milli - micro > 500.0, "1 µs to 1 ms is all of it now");
     assert!(session.stroke(&view, (micro, 0.0), (milli, 0.0)).is_err());
     assert_eq!(
@@ -204,7 +206,8 @@ fn check_list_of_measurements(found: &[(&str, f64)], width: f32) {
             "{width}: {a:?}"
         );
         for b in &boxes[..i] {
-            let (across, down) = (a.2.min(b.2) - a.0.max(b.0), a.3.min(b.3) - a.1.max(b.1));
+            let across = a.2.min(b.2) - a.0.max(b.0);
+            let down = a.3.min(b.3) - a.1.max(b.1);
             assert!(across < 1.5 || down < 3.0, "{width}: {a:?} on {b:?}");
         }
     }
@@ -287,7 +290,8 @@ fn a_hundred_requests_represent_all() {
         "",
     ] {
         let world = world(text);
-        let (all, outcome) = (world.setup.hundred(), world.setup.outcome());
+        let all = world.setup.hundred();
+        let outcome = world.setup.outcome();
         assert_eq!((all.len(), all[49], all[98]), (100, outcome.median, outcome.p99), "{text}");
         assert!(all.windows(2).all(|pair| pair[0] <= pair[1]), "{text}: {all:?}");
     }
@@ -314,7 +318,8 @@ fn copies_end_with_the_request() {
         let world = world(text);
         let copies = crate::costs::copies(&world.setup.path, 0).expect(text);
         assert_eq!(copies.need, need, "{text}");
-        let (end, median) = (copies.ns[need - 1], world.setup.outcome().median);
+        let end = copies.ns[need - 1];
+        let median = world.setup.outcome().median;
         assert!(
             copies.ns.len() > 100 || (end / median - 1.0).abs() < 0.05,
             "{text}: {end} and {median}"

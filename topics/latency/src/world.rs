@@ -317,7 +317,8 @@ impl World {
 
     /// The step that the latest change of the request added or rewrote.
     pub(crate) fn edited_leg(&self) -> Option<&Leg> {
-        let (setup, previous) = (&self.setup, self.previous.as_ref()?);
+        let setup = &self.setup;
+        let previous = self.previous.as_ref()?;
         let is_new =
             |leg: &&Leg| setup.text.lines().nth(leg.line) != previous.text.lines().nth(leg.line);
         setup.legs.iter().find(is_new).filter(|_| setup.legs.len() >= previous.legs.len())
@@ -400,7 +401,8 @@ impl World {
             self.previous_number = Some(self.current_number());
             self.seen |= 1 << self.current_number();
         }
-        (self.current_index, self.since) = (current_index, at);
+        self.current_index = current_index;
+        self.since = at;
         self.announce(at);
     }
 

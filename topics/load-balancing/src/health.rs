@@ -29,7 +29,8 @@ impl Pool {
         };
         let has_failed = outcome != Outcome::Good
             && (counts_responses || system.stations[server].health == Health::Down);
-        let (balancer, second) = (&mut self.balancers[gate], system.now / SECOND);
+        let balancer = &mut self.balancers[gate];
+        let second = system.now / SECOND;
         balancer.upstream.report(server, has_failed, second);
         if balancer.weight(server) > 0 && balancer.upstream.peers[server].is_suspended(second) {
             let does = format!("is taken out for {} s", self.servers[server].spec.fail_timeout_s);

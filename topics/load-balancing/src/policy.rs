@@ -196,7 +196,8 @@ impl Balancer {
     }
 
     pub fn place(&mut self, request: Request, now: Micros, random: &mut Stream) -> Placement {
-        let (user, address) = (request.user, address_of(request.user));
+        let user = request.user;
+        let address = address_of(request.user);
         let chosen = match &mut self.chooser {
             Chooser::Nginx if self.hashes_users => {
                 self.upstream.choose(name_of(user).as_bytes(), 0, now / SECOND)

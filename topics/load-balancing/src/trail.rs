@@ -97,7 +97,8 @@ impl Trail {
     /// it can be read.
     pub fn follow_jam(&mut self, system: &System) {
         let waiting = |server: usize| system.stations[server].queue.len();
-        let (servers, queued) = (system.stations.len(), system.queued());
+        let servers = system.stations.len();
+        let queued = system.queued();
         let excess = |server| {
             waiting(server).saturating_sub((queued - waiting(server)) / (servers - 1).max(1))
         };

@@ -40,8 +40,10 @@ fn nginx_choices(vector: &Value) -> Vec<Value> {
     };
     let address = |index: usize| servers[index].text("address").to_string();
     let mut upstream = Upstream::new(method, servers.iter().map(peer).collect(), &address);
-    let (mut now, mut refusing, mut held, mut choices) =
-        (1_000_000, BTreeSet::new(), BTreeMap::new(), Vec::new());
+    let mut now = 1_000_000;
+    let mut refusing = BTreeSet::new();
+    let mut held = BTreeMap::new();
+    let mut choices = Vec::new();
     for event in vector.list("events") {
         match event.text(0) {
             "down" => _ = refusing.insert(event[1].as_str()),
@@ -52,7 +54,8 @@ fn nginx_choices(vector: &Value) -> Vec<Value> {
                 upstream.report(index, false, now);
             }),
             word => {
-                let (mut tried, mut names) = (0, Vec::new());
+                let mut tried = 0;
+                let mut names = Vec::new();
                 choices.push(loop {
                     let Some(index) = upstream.choose(&key(event), tried, now) else {
                         break json!({ "status": 502, "tried": names });
@@ -100,11 +103,14 @@ fn backend(vector: &Value) -> Backend {
 }
 
 fn haproxy_choices(vector: &Value) -> Vec<Value> {
-    let (servers, events, mut backend) =
-        (vector.list("servers"), vector.list("events"), backend(vector));
+    let servers = vector.list("servers");
+    let events = vector.list("events");
+    let mut backend = backend(vector);
     let mut weights: Vec<(i64, bool)> = servers.iter().map(|it| (it.i64("weight"), true)).collect();
     // A request is known by the index of its event.
-    let (mut held, mut queue, mut choices) = (BTreeMap::new(), Queue::default(), BTreeMap::new());
+    let mut held = BTreeMap::new();
+    let mut queue = Queue::default();
+    let mut choices = BTreeMap::new();
     let open =
         |held: &BTreeMap<_, usize>, index| held.values().filter(|it| **it == index).count() as i64;
     // After the recorded events, release all requests that are still held, in order.
@@ -145,8 +151,8 @@ fn haproxy_choices(vector: &Value) -> Vec<Value> {
             }
         };
         while let Some(asked) = request.take().or_else(|| queue.take_for(&backend, index)) {
-            let (name, at) =
-                (&servers[index]["name"], if nth < events.len() { nth as i64 } else { -1 });
+            let name = &servers[index]["name"];
+            let at = if nth < events.len() { nth as i64 } else { -1 };
             let late = json!({ "queued": true, "then": name, "at_event": at });
             choices.insert(asked, if asked == nth { name.clone() } else { late });
             backend.set_connections(index, open(&held, index) + 1);
@@ -159,14 +165,16 @@ fn haproxy_choices(vector: &Value) -> Vec<Value> {
 
 /// Replays the scripts of these files, and returns their number.
 fn replay(files: &[String], model: fn(&Value) -> Vec<Value>) -> usize {
-    let (mut scripts, mut wrong) = (0, Vec::new());
+    let mut scripts = 0;
+    let mut wrong = Vec::new();
     for file in files {
         for (line, vector) in vectors(file).iter().enumerate() {
             let (choices, recorded) = (model(vector), vector.list("choices"));
             if let Some(nth) = (0..choices.len().max(recorded.len()))
                 .find(|it| choices.get(*it) != recorded.get(*it))
             {
-                let (found, wanted) = (json!(choices.get(nth)), json!(recorded.get(nth)));
+                let found = json!(choices.get(nth));
+                let wanted = json!(recorded.get(nth));
                 wrong.push(format!("{file}, script {line}, request {nth}: {found}, not {wanted}"));
             }
             scripts += 1;
@@ -219,9 +227,11 @@ fn held_requests_spread_as_recorded_from_haproxy() {
     let vectors = vectors("haproxy_held");
     for vector in &vectors {
         let weights = Vec::from_iter(vector.list("servers").iter().map(|it| it.f64("weight")));
-        let (fresh, mut random) = (backend(vector), stream(1, "test"));
+        let fresh = backend(vector);
+        let mut random = stream(1, "test");
         let round = |_| {
-            let (mut backend, mut loads) = (fresh.clone(), vec![0.0; weights.len()]);
+            let mut backend = fresh.clone();
+            let mut loads = vec![0.0; weights.len()];
             for _ in 0..vector.u64("held") {
                 let index = backend.choose(&[], &mut random).expect("a server");
                 loads[index] += 1.0;
@@ -241,7 +251,8 @@ fn held_requests_spread_as_recorded_from_haproxy() {
                 |loads: &Vec<f64>| loads.get(measure).copied().unwrap_or_else(|| unevenness(loads));
             let mean =
                 |rounds: &[Vec<f64>]| rounds.iter().map(value).sum::<f64>() / rounds.len() as f64;
-            let (found, wanted) = (mean(&modelled), mean(&recorded));
+            let found = mean(&modelled);
+            let wanted = mean(&recorded);
             let variance =
                 modelled.iter().map(|it| (value(it) - found) * (value(it) - found)).sum::<f64>()
                     / ROUNDS as f64;
@@ -264,7 +275,8 @@ fn held_requests_spread_as_recorded_from_haproxy() {
 fn random_draws_have_the_shares_of_haproxy() {
     let vectors = vectors("traffic/haproxy_random");
     for vector in &vectors {
-        let (mut backend, mut random) = (backend(vector), stream(1, "test"));
+        let mut backend = backend(vector);
+        let mut random = stream(1, "test");
         let draws: Vec<_> = (0..20_000).map(|_| backend.choose(&[], &mut random)).collect();
         for (index, wanted) in vector.object("ring_share").values().enumerate() {
             let share = draws.iter().filter(|draw| **draw == Some(index)).count() as f64
@@ -285,7 +297,8 @@ fn more_choices_lower_the_highest_load_as_recorded() {
     for vector in &vectors {
         let [servers, requests] = ["n", "m"].map(|key| vector.usize(key));
         for (draws, name) in (1..).zip(["one", "two", "three"]) {
-            let (trials, mut random) = (50_000usize.div_ceil(requests), stream(1, name));
+            let trials = 50_000usize.div_ceil(requests);
+            let mut random = stream(1, name);
             let highest = (0..trials).map(|_| {
                 let mut loads = vec![0; servers];
                 for _ in 0..requests {

@@ -22,7 +22,8 @@ fn pasted(text: &str) -> Vec<String> {
 
 /// How many requests each server has received in ten seconds, of ten short ones a second.
 fn received(servers: &str, chosen: &[(&str, &str)]) -> Vec<usize> {
-    let (mut own, mut settings) = (Own::<Pool>::default(), Settings::new());
+    let mut own = Own::<Pool>::default();
+    let mut settings = Settings::new();
     assert_eq!(own.read_link("own-servers", servers), Some(Ok(())));
     for (key, value) in [("arrivals", "steady"), ("rate", "10"), ("work", "1")].iter().chain(chosen)
     {

@@ -85,7 +85,8 @@ impl Actions for Store {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let (lsm, key) = (&self.lsm, example_key(self));
+        let lsm = &self.lsm;
+        let key = example_key(self);
         let has_room = self.need_room(1).is_ok();
         let is_missing_a_delete = self.replica.is_some_and(|replica| !replica.is_repaired);
         let can_miss =

@@ -21,7 +21,8 @@ impl Readouts for Store {
 
     fn readouts(moment: &Moment<Store>) -> Vec<Readout> {
         let store = moment.after;
-        let (lsm, counters) = (&store.lsm, store.lsm.counters());
+        let lsm = &store.lsm;
+        let counters = store.lsm.counters();
         let probes = || {
             store
                 .last_get

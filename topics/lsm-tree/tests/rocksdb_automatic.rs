@@ -35,7 +35,8 @@ fn writes(case: &Value) -> Vec<Entry> {
 }
 
 fn engine(case: &Value, strategy: Strategy) -> Lsm {
-    let (memtable_entries, fanout) = (case.u32("memtable"), case.u32("fanout"));
+    let memtable_entries = case.u32("memtable");
+    let fanout = case.u32("fanout");
     Lsm::new(Config {
         strategy,
         memtable_entries,
@@ -110,7 +111,9 @@ fn is_needless(entry: &Entry, others: &[Vec<Entry>]) -> bool {
 
 #[test]
 fn compactions_keep_the_recorded_entries() {
-    let (mut compactions, mut tombstones, mut disputed) = (0, 0, 0);
+    let mut compactions = 0;
+    let mut tombstones = 0;
+    let mut disputed = 0;
     for case in small_trees() {
         let writes = writes(&case);
         let table = |number: &Value| {
@@ -120,7 +123,8 @@ fn compactions_keep_the_recorded_entries() {
         for compaction in case.list("compactions") {
             let [inputs, others, outputs] = ["inputs", "others", "outputs"]
                 .map(|key| Vec::from_iter(compaction.list(key).iter().map(table)));
-            let (ours, theirs) = (merge(&inputs, &others), outputs.concat());
+            let ours = merge(&inputs, &others);
+            let theirs = outputs.concat();
             let needed = |kept: &[Entry]| {
                 Vec::from_iter(kept.iter().filter(|it| !is_needless(it, &others)).copied())
             };

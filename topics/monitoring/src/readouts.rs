@@ -116,7 +116,8 @@ impl World {
                 ]
             }
             Experiment::Counter(counter, series) => {
-                let (end, window) = (settings.query_second, settings.window_seconds);
+                let end = settings.query_second;
+                let window = settings.window_seconds;
                 let trimmed = |value: f64| (value, sim::decimal::trimmed(value, 2));
                 let served =
                     counter.served_until(end) - counter.served_until(end.saturating_sub(window));

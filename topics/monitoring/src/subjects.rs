@@ -46,7 +46,8 @@ impl Subjects for World {
     }
 
     fn describe(&self, at: Micros) -> String {
-        let (introduction, summary) = (self.introduction(), self.summary());
+        let introduction = self.introduction();
+        let summary = self.summary();
         if !self.is_done {
             format!("{introduction} {} of the run has played.", whole_percent(self.progress(at)))
         } else if summary == introduction {

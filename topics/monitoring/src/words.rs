@@ -66,7 +66,8 @@ impl World {
                 _ => "Host 1 is busy, but it still answers every request.".into(),
             },
             Experiment::Counter(_, series) => {
-                let (end, window) = (settings.query_second, settings.window_seconds);
+                let end = settings.query_second;
+                let window = settings.window_seconds;
                 let Some((rise, stretch)) = series.rise_and_stretch(end, window) else {
                     return "No data: a rate needs two samples in its window.".into();
                 };
@@ -116,7 +117,8 @@ impl World {
     }
 
     fn result_of_requests(&self, timed: &Timed) -> String {
-        let (slow, error) = (self.settings.slow, whole_percent(timed.error()));
+        let slow = self.settings.slow;
+        let error = whole_percent(timed.error());
         let bucket = timed.histogram.bucket_at(P99);
         match self.settings.show {
             Show::Times if slow > 0 => {

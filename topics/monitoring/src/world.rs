@@ -71,7 +71,8 @@ impl World {
             self.experiment =
                 Rc::new(Experiment::run(&self.settings, self.seed, &self.restart_seconds));
         }
-        (self.is_done, self.ends) = (false, at + PLAY_TIME);
+        self.is_done = false;
+        self.ends = at + PLAY_TIME;
         self.report(at, head);
     }
 

@@ -52,7 +52,8 @@ pub fn home(person: User) -> (f32, f32) {
 pub fn graph(bridges: usize, seed: u64) -> Graph {
     let homes = Vec::from_iter((0..PEOPLE).map(home));
     let distance = |(one, other): (User, User)| {
-        let (one, other) = (homes[one as usize], homes[other as usize]);
+        let one = homes[one as usize];
+        let other = homes[other as usize];
         libm::hypotf(one.0 - other.0, one.1 - other.1) * (2.0 + SPACING)
     };
     let mut graph = Graph::new(PEOPLE);

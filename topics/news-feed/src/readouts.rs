@@ -51,8 +51,8 @@ impl Readouts for World {
 }
 
 fn of_posts(world: &World) -> Vec<Readout> {
-    let (has_timelines, is_paging) =
-        (world.settings.has_timelines(), world.settings.show == Show::Pages);
+    let has_timelines = world.settings.has_timelines();
+    let is_paging = world.settings.show == Show::Pages;
     let with_timelines = |label| if has_timelines { label } else { "" };
     let with_paging = |label| if is_paging { label } else { "" };
     let done = |task| {

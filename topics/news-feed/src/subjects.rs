@@ -60,7 +60,8 @@ impl Subjects for World {
     }
 
     fn describe(&self, _at: Micros) -> String {
-        let (phone, queue) = (phone_state(self), queue_state(self));
+        let phone = phone_state(self);
+        let queue = queue_state(self);
         match self.settings.show {
             Show::Feed if self.settings.has_timelines() => {
                 format!(

@@ -23,9 +23,12 @@ fn replay(case: &Value, rules: Rules) -> (Service, usize, usize) {
     }
     let mut chance = stream(case.list("steps").len() as u64, "deliveries");
     let mut copies: Vec<(User, Post)> = Vec::new();
-    let (mut wrong, mut pages) = (0, 0);
+    let mut wrong = 0;
+    let mut pages = 0;
     for step in case.list("steps") {
-        let (kind, first, second) = (step.text(0), step.u32(1), step.u32(2));
+        let kind = step.text(0);
+        let first = step.u32(1);
+        let second = step.u32(2);
         let may_lag = rules.cleanup == Cleanup::Filter && !["cursor", "offset"].contains(&kind);
         while !copies.is_empty() && (!may_lag || chance.below(4) > 0) {
             let (user, post) = copies.swap_remove(chance.below(copies.len() as u32) as usize);
@@ -45,7 +48,8 @@ fn replay(case: &Value, rules: Rules) -> (Service, usize, usize) {
                 } else {
                     Start::Offset(second as usize)
                 };
-                let (size, expected) = (step.usize(3), step.list_of::<u32>(4));
+                let size = step.usize(3);
+                let expected = step.list_of::<u32>(4);
                 let plain = Vec::from_iter(
                     service.plain(first, start, size).iter().map(|post| post.id as u32),
                 );

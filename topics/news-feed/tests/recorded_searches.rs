@@ -7,7 +7,8 @@ use news_feed::model::{Batching, Ends, Graph, Placement, Search, User, lists_rea
 
 fn compare_paths(graph: &Graph, recorded: &Value) {
     let search = |ends| Search::between(graph, recorded.u32("start"), recorded.u32("target"), ends);
-    let (both, path) = (search(Ends::Both), recorded.list_of::<User>("path"));
+    let both = search(Ends::Both);
+    let path = recorded.list_of::<User>("path");
     assert_eq!(both.path, path, "{recorded}");
     // NetworkX stops in the middle of the last hop, which the model reads whole.
     let read = Vec::from_iter(lists_read(&both.levels).map(|(_, user)| user));
@@ -59,7 +60,8 @@ fn compare_hops(graph: &Graph, placement: &Placement, recorded: &Value) {
 fn searches_give_the_recorded_answers() {
     let mut count = 0;
     for case in runs::vectors("networkx_searches").iter() {
-        let (graph, placement) = (graph_of(case), Placement(case.list_of("shards")));
+        let graph = graph_of(case);
+        let placement = Placement(case.list_of("shards"));
         assert_eq!(placement.crossing(&graph), case.usize("crossing"));
         for recorded in case.list("searches") {
             compare_paths(&graph, recorded);

@@ -170,7 +170,8 @@ impl World {
     }
 
     fn ask_for_code(&mut self, at: Micros) {
-        let (channel, is_urgent) = (self.settings.codes, self.settings.has_priority);
+        let channel = self.settings.codes;
+        let is_urgent = self.settings.has_priority;
         let code = Job {
             content: Content::Code,
             born: at,

@@ -86,7 +86,10 @@ fn priority_and_a_pacer_keep_a_code_prompt_at_every_moment() {
 #[test]
 fn a_digest_tells_of_every_like_and_keeps_the_cap() {
     let mut random = stream(1, "likes");
-    let (mut cap, mut sends, mut told, mut now) = (Cap::new(3, true), Vec::new(), 0, 0);
+    let mut cap = Cap::new(3, true);
+    let mut sends = Vec::new();
+    let mut told = 0;
+    let mut now = 0;
     for _ in 0..500 {
         now += random.exponential(5 * SECOND);
         if let Release::Send(likes) = cap.offer(now, 1) {

@@ -39,12 +39,13 @@ fn a_campaign_drains_at_the_rate_of_its_narrowest_part() {
     let mut random = stream(1, "drain");
     for _ in 0..CASES {
         let channel = Channel::EACH[random.below(3) as usize];
-        let (batches, workers, call) =
-            (200 + random.below(400), 1 + random.below(16), 1 + random.below(8));
+        let batches = 200 + random.below(400);
+        let workers = 1 + random.below(16);
+        let call = 1 + random.below(8);
         let pace = if random.below(2) == 0 { 0 } else { 20 + random.below(80) };
         // In batches a second. The workers' rate is Little's law.
-        let (of_workers, of_pacer) =
-            (f64::from(workers) / f64::from(call), f64::from(pace) / 100.0);
+        let of_workers = f64::from(workers) / f64::from(call);
+        let of_pacer = f64::from(pace) / 100.0;
         let rate = of_workers.min(if pace > 0 { of_pacer } else { 1.0 });
         let settings = Settings {
             workers,
@@ -52,16 +53,12 @@ fn a_campaign_drains_at_the_rate_of_its_narrowest_part() {
             pace: Percent(pace.into()),
             ..campaign_on(channel, batches * channel.limit())
         };
-        let (took, expected) = (
-            seconds_taken(&finished(World::new(&settings, 1, &Default::default()), None)),
-            f64::from(batches) / rate,
-        );
+        let took = seconds_taken(&finished(World::new(&settings, 1, &Default::default()), None));
+        let expected = f64::from(batches) / rate;
         // The quota of the last minute can be used at once, and the provider's minutes begin with a
         // call.
-        let (burst, slack) = (
-            if channel == Channel::Push { 60.0 } else { 10.0 },
-            f64::from(2 * call) + 0.1 * expected,
-        );
+        let burst = if channel == Channel::Push { 60.0 } else { 10.0 };
+        let slack = f64::from(2 * call) + 0.1 * expected;
         assert!(
             (expected - burst - f64::from(call)..=expected + slack).contains(&took),
             "{took} for {expected}: {settings:?}"
@@ -92,7 +89,8 @@ fn duplicates_and_losses_have_their_expected_shares() {
             World::new(&settings, timeouts + u64::from(retries), &Default::default()),
             None,
         );
-        let (p, most_tries) = (timeouts as f64 / 100.0, f64::from(retries + 1));
+        let p = timeouts as f64 / 100.0;
+        let most_tries = f64::from(retries + 1);
         let tries = (1.0 - libm::pow(p, most_tries)) / (1.0 - p);
         let lost = libm::pow(p / 2.0, most_tries);
         let duplicates = tries * (1.0 - p / 2.0) - (1.0 - lost);

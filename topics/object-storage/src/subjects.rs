@@ -43,7 +43,8 @@ impl Subjects for Store {
                 state: self.note.clone(),
             });
         }
-        let (rack, noun) = (subject.id - 1, self.settings.noun(1));
+        let rack = subject.id - 1;
+        let noun = self.settings.noun(1);
         let state = match self.object.shard_in(rack) {
             Some(shard) if self.object.shards[shard].is_intact() => {
                 format!("holds {noun} {}", shard + 1)

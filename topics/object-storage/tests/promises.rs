@@ -25,7 +25,8 @@ fn a_photo_survives_exactly_as_many_losses_as_it_has_parity_shards() {
 /// The mean time to data loss of the Markov chain whose state is the number of missing shards.
 fn mean_years_to_loss(race: Race, yearly_rate: f64) -> f64 {
     let rebuilds_a_year = 365.0 * 24.0 / f64::from(race.rebuild_hours);
-    let (mut years, mut years_to_next_state) = (0.0, 0.0);
+    let mut years = 0.0;
+    let mut years_to_next_state = 0.0;
     for missing in 0..=race.code.parity {
         let failing = f64::from(race.code.total() - missing) * yearly_rate;
         let returning = f64::from(missing) * rebuilds_a_year;

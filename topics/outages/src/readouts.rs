@@ -50,8 +50,9 @@ impl Readouts for World {
     ];
 
     fn readouts(&self) -> Vec<Readout> {
-        let (engine, script, outcomes) =
-            (self.run.engine(), self.incident.script(), self.outcomes());
+        let engine = self.run.engine();
+        let script = self.incident.script();
+        let outcomes = self.outcomes();
         let totals =
             self.run.design().find(script.clients).map(|clients| engine.totals_of(clients));
         let whose = if self.incident == Incident::Ebs {

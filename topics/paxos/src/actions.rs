@@ -62,8 +62,9 @@ impl Actions for World {
         };
         let mut offers = Vec::new();
         for (index, key) in (0..config.proposers).zip(['q', 'w', 'e']) {
-            let (name, number, subject) =
-                (names::proposer(index), u32::from(index) + 1, names::proposer_subject(index));
+            let name = names::proposer(index);
+            let number = u32::from(index) + 1;
+            let subject = names::proposer_subject(index);
             if self.is_plain() {
                 offers.push(ActionButton::new(
                     &format!("Let {} ask", names::buyer(index)),
@@ -109,8 +110,9 @@ impl Actions for World {
             offers.push(ActionButton::new("Deliver all", Action::DeliverAll, 'a'));
         }
         for index in (0..config.acceptors).filter(|index| !self.system.retired.has(*index)) {
-            let (name, number, subject) =
-                (names::acceptor(index), u32::from(index) + 1, names::acceptor_subject(index));
+            let name = names::acceptor(index);
+            let number = u32::from(index) + 1;
+            let subject = names::acceptor_subject(index);
             let (label, act) = if self.is_silent(index) {
                 ("Restart", Action::Restart(number))
             } else {
@@ -126,8 +128,9 @@ impl Actions for World {
             }
         }
         for flight in self.flights.iter().filter(|flight| flight.lost.is_none()) {
-            let (id, subject, message) =
-                (flight.id, names::message_subject(flight.id), flight.message);
+            let id = flight.id;
+            let subject = names::message_subject(flight.id);
+            let message = flight.message;
             if flight.is_waiting() {
                 offers.push(ActionButton {
                     key: Some('d'),
@@ -280,11 +283,14 @@ impl World {
     }
 
     fn stop(&mut self, at: Micros, proposer: u8) -> Result<(), String> {
-        let (host, name) = (&mut self.hosts[usize::from(proposer)], names::proposer(proposer));
+        let host = &mut self.hosts[usize::from(proposer)];
+        let name = names::proposer(proposer);
         if host.is_down {
             return Err(format!("{name} has already crashed; choose a proposer that is running"));
         }
-        (host.is_down, host.timer, host.trips) = (true, None, 0);
+        host.is_down = true;
+        host.timer = None;
+        host.trips = 0;
         let state = &mut self.system.proposers[usize::from(proposer)];
         state.phase = Phase::Idle;
         if self.system.config.is_log {
@@ -373,8 +379,8 @@ impl World {
         let finding = self.finding.take().unwrap_or_else(|| shortest_conflict(self.config()));
         let states = count(finding.states as usize, "state");
         if let Some(run) = &finding.run {
-            let (events, violations) =
-                (std::mem::take(&mut self.events), std::mem::take(&mut self.violations));
+            let events = std::mem::take(&mut self.events);
+            let violations = std::mem::take(&mut self.violations);
             let empty = World::empty(&self.settings, self.random.clone());
             *self = World { events, violations, last_message: self.last_message, ..empty };
             let mut due = at + STEP_TIME;

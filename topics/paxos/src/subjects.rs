@@ -140,7 +140,8 @@ pub fn acceptor_state(world: &World, index: u8) -> String {
 }
 
 pub fn proposer_state(world: &World, index: u8) -> String {
-    let (proposer, is_log) = (world.proposer(index), world.config().is_log);
+    let proposer = world.proposer(index);
+    let is_log = world.config().is_log;
     match (proposer.phase, proposer.learned[0]) {
         _ if world.hosts[usize::from(index)].is_down => "crashed".into(),
         (Phase::Idle, _) if proposer.rival > 0 && (is_log || proposer.learned[0].is_none()) => {

@@ -23,12 +23,15 @@ fn words(message: &Message) -> String {
 fn every_answer_is_the_recorded_one() {
     let cases = runs::vectors("schedules");
     for case in &cases {
-        let (acceptors, proposers) = (case.u8("acceptors"), case.u8("proposers"));
+        let acceptors = case.u8("acceptors");
+        let proposers = case.u8("proposers");
         let config =
             Config { acceptors, proposers, is_log: false, without: None, is_flexible: false };
-        let (mut system, mut sent) = (System::new(config), Vec::<Message>::new());
+        let mut system = System::new(config);
+        let mut sent = Vec::<Message>::new();
         for step in case.list("steps") {
-            let (ballot, acceptor) = (step.u8(1).into(), step.u8(2));
+            let ballot = step.u8(1).into();
+            let acceptor = step.u8(2);
             let is_meant = |message: &&Message| {
                 let kind = match message.body {
                     Body::Prepare => "prepare",

@@ -89,7 +89,8 @@ fn fewest_steps_without_shortcuts(config: Config, ballots: u16) -> Option<usize>
                     });
                     flying.sort();
                     system.polls.sort();
-                    let (state, mut hasher) = ((system, flying, keeps_disks), DefaultHasher::new());
+                    let state = (system, flying, keeps_disks);
+                    let mut hasher = DefaultHasher::new();
                     state.hash(&mut hasher);
                     next.extend(seen.insert(hasher.finish()).then_some(state));
                 };

@@ -73,7 +73,9 @@ impl Case {
             acceptors: vec![Acceptor::default(); self.config.acceptors.into()],
             sent: BTreeSet::new(),
         };
-        let (mut seen, mut level, mut depth) = (BTreeSet::from([start.clone()]), vec![start], 0);
+        let mut seen = BTreeSet::from([start.clone()]);
+        let mut level = vec![start];
+        let mut depth = 0;
         while !level.is_empty() {
             depth += 1;
             let next = level.iter().flat_map(|state| self.successors(state));

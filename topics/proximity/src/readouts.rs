@@ -39,8 +39,10 @@ impl Readouts for Town {
     const CHECKS: &'static [Claim] = &[COMPLETE, SELECTIVE, EVEN];
 
     fn readouts(moment: &Moment<Town>) -> Vec<Readout> {
-        let (town, cost) = (moment.after, moment.cost());
-        let (index, answer) = (&town.index, town.answer());
+        let town = moment.after;
+        let cost = moment.cost();
+        let index = &town.index;
+        let answer = town.answer();
         let whole = |key, value: Option<usize>, label: &str| match value {
             Some(value) => Readout::count(key, value, label),
             None => Readout::number(key, None, 0, "", label),
@@ -112,7 +114,8 @@ impl Readouts for Town {
 /// The range scans for a cell and its neighbours, averaged over the cells that have all eight on
 /// the map.
 fn mean_scans(town: &Town) -> f64 {
-    let (mut scans, mut searches) = (0, 0);
+    let mut scans = 0;
+    let mut searches = 0;
     for cell in &town.index.nodes {
         let reads = town.index.reads(Circle { centre: cell.area.middle(), metres: 0 }, Cover::Nine);
         if reads.iter().map(|read| read.nodes.len()).sum::<usize>() == 9 {

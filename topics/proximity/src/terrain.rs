@@ -30,14 +30,16 @@ pub fn grid() -> Grid {
 }
 
 pub fn is_land((east, north): (f64, f64)) -> bool {
-    let (across, up) = ((1.0 - east) / SEA.0, north / SEA.1);
+    let across = (1.0 - east) / SEA.0;
+    let up = north / SEA.1;
     (0.01..0.99).contains(&east)
         && (0.02..0.98).contains(&north)
         && across * across + up * up > 1.08
 }
 
 pub fn places(terrain: Terrain, count: u32, seed: u64) -> Vec<Position> {
-    let (mut random, area) = (sim::random::stream(seed, "places"), grid().area);
+    let mut random = sim::random::stream(seed, "places");
+    let area = grid().area;
     let candidate = || {
         if terrain == Terrain::Town || random.unit() > CITY_SHARE {
             return (random.unit(), random.unit());

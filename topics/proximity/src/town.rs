@@ -160,7 +160,8 @@ impl Town {
     }
 
     pub fn shard_of(&self, id: u32) -> usize {
-        let (at, middle) = (self.index.position(id), self.index.grid.area.middle());
+        let at = self.index.position(id);
+        let middle = self.index.grid.area.middle();
         match self.settings.sharding {
             Sharding::None => 0,
             Sharding::Region => 2 * usize::from(at.x >= middle.x) + usize::from(at.y >= middle.y),
@@ -177,7 +178,8 @@ impl Town {
     /// Whether the search goes to a shard. A region's shard is asked only if the circle's box
     /// reaches into it.
     pub fn asks(&self, shard: usize) -> bool {
-        let (east, north) = ((shard / 2) as f64 / 2.0, (shard % 2) as f64 / 2.0);
+        let east = (shard / 2) as f64 / 2.0;
+        let north = (shard % 2) as f64 / 2.0;
         let corners =
             [(east, north), (east + 0.5, north + 0.5)].map(|(x, y)| self.index.grid.area.at(x, y));
         let is_reached =
@@ -220,7 +222,8 @@ impl Town {
     pub fn answer_now(&mut self) {
         let search = || Search::new(&self.index, self.circle(), self.settings.cover).into();
         self.search = (self.settings.show == Show::Search).then(search);
-        (self.stage, self.rewritten) = (Stage::Answered, Rc::default());
+        self.stage = Stage::Answered;
+        self.rewritten = Rc::default();
     }
 
     /// Cells and nodes are told as `Visited`, and places as `Compared`.
@@ -238,7 +241,8 @@ impl Town {
         );
 
         let batches = search.reads.chunks(search.reads.len().div_ceil(MOST_BATCHES).max(1));
-        let (each, mut measured) = (READING / batches.len().max(1) as Micros, 0);
+        let each = READING / batches.len().max(1) as Micros;
+        let mut measured = 0;
         for batch in batches {
             let opened = measured + batch.len() as u32;
             self.stage = Stage::Reading { opened, measured };
@@ -312,7 +316,8 @@ impl Town {
     /// Reports are told as `Moved`, and rewritten index entries as `Written`.
     pub fn tell_drive(&mut self, reports: u32, story: &mut Story<Town>) {
         self.search = None;
-        let (grid, drivers) = (self.index.grid, self.index.places.len());
+        let grid = self.index.grid;
+        let drivers = self.index.places.len();
         let stride = STRIDE * grid.height_metres();
         for _ in 0..reports {
             // A driver keeps its heading for several reports.
@@ -332,7 +337,8 @@ impl Town {
             };
             let moved: Vec<Position> = self.index.places.iter().map(drive).collect();
             let rewritten = self.index.rewritten_by(&moved);
-            (self.stage, self.rewritten) = (Stage::Driving, Rc::default());
+            self.stage = Stage::Driving;
+            self.rewritten = Rc::default();
             self.index =
                 Index::new(self.settings.method, grid, &moved, self.settings.capacity as usize)
                     .into();
@@ -344,7 +350,8 @@ impl Town {
                     format!("Each moves {} in a round.", length(stride)),
                 ),
             );
-            (self.stage, self.rewritten) = (Stage::Rewriting, rewritten.into());
+            self.stage = Stage::Rewriting;
+            self.rewritten = rewritten.into();
             story.tell(
                 self,
                 Step::new(Touch::Written, ()).times(self.rewritten.len() as u32).lasting(BRIEF),

@@ -69,7 +69,8 @@ fn the_hilbert_curve_always_steps_next_door() {
     let steps = Vec::from_iter(cells.windows(2).filter(|pair| pair[0].key + 1 == pair[1].key));
     assert!(steps.len() >= cells.len() - 2);
     for pair in steps {
-        let (from, to) = (pair[0].area, pair[1].area);
+        let from = pair[0].area;
+        let to = pair[1].area;
         let across = (from.west - to.west).abs() / (from.east - from.west);
         assert_eq!(across + (from.south - to.south).abs() / (from.north - from.south), 1);
     }

@@ -23,10 +23,8 @@ fn the_cost_counts_each_cell_and_place_once() {
 
 #[test]
 fn the_handle_drags_the_radius_and_the_map_drags_the_centre() {
-    let (world, view) = (
-        World::new(Town::new(&Settings::new(), 1, &Default::default())),
-        View::sized(802.0, 586.0),
-    );
+    let world = World::new(Town::new(&Settings::new(), 1, &Default::default()));
+    let view = View::sized(802.0, 586.0);
     let scene = world.scene(0, &view, &mut ());
     let handle = scene.shapes().find_map(|shape| match shape {
         Shape::Rect { x, y, w, h, stroke: Some(_), .. } if w == h && *w < 10.0 => {

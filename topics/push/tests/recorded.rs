@@ -38,7 +38,8 @@ fn messages_have_the_recorded_sizes() {
         "sets of messages: Chromium and Node.js with ws, on the bytes of requests, handshakes, \
          events and frames; the browser’s common headers are given, and TCP and TLS are left out",
         |case| {
-            let (id, payload) = (case.u32("id"), case.u32("payload"));
+            let id = case.u32("id");
+            let payload = case.u32("payload");
             let common = |name: &str| case[name].u32("common");
             for (path, bytes) in [
                 ("/poll_request/all", wire::poll_request(common("poll_request"), id)),
@@ -69,7 +70,8 @@ fn streams_give_the_recorded_events() {
         "event streams: Chromium, on the events and the last id that it reads from each",
         |case| {
             let text = case.text("stream").replace("\r\n", "\n").replace('\r', "\n");
-            let (mut source, mut events) = (EventSource::default(), Vec::new());
+            let mut source = EventSource::default();
+            let mut events = Vec::new();
             for line in text.split_inclusive('\n').filter_map(|line| line.strip_suffix('\n')) {
                 if let Line::End(Some(event)) = source.line(line) {
                     events.push([event.kind, event.data, event.last_event_id]);

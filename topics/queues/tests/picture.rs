@@ -31,7 +31,9 @@ fn a_message_comes_again_only_after_its_timeout() {
             &["acks", "ledger"],
         )
     };
-    let (before, after, end) = (at("2.9"), at("3.1"), at("6.5"));
+    let before = at("2.9");
+    let after = at("3.1");
+    let end = at("6.5");
     assert!(
         before.contains("visible again in 0.1 s") && before.contains("Consumer B idle"),
         "{before}"
@@ -65,7 +67,8 @@ fn a_longer_queue_is_longer_in_the_picture() {
         });
         line.expect("a line of dots")
     };
-    let (short, long) = (dots_and_end(306), dots_and_end(349));
+    let short = dots_and_end(306);
+    let long = dots_and_end(349);
     assert_eq!(long.0 - short.0, 43);
     assert!(long.1 - short.1 > 30.0, "{short:?}, {long:?}");
 }

@@ -67,11 +67,13 @@ impl Protocol {
         let event = self.observer.next_event();
         match action {
             Action::Write(client, key) => {
-                let (client, key) = (self.client_of(*client)?, self.known_key(key)?);
+                let client = self.client_of(*client)?;
+                let key = self.known_key(key)?;
                 self.invoke(at, client, Request::Write, key, true);
             }
             Action::Read(client, key) => {
-                let (client, key) = (self.client_of(*client)?, self.known_key(key)?);
+                let client = self.client_of(*client)?;
+                let key = self.known_key(key)?;
                 self.invoke(at, client, Request::Read, key, true);
             }
             Action::Crash(number) => self.crash_node(at, *number)?,
@@ -91,7 +93,8 @@ impl Protocol {
                     .into());
             }
             Action::Delete(client, key) => {
-                let (client, key) = (self.client_of(*client)?, self.known_key(key)?);
+                let client = self.client_of(*client)?;
+                let key = self.known_key(key)?;
                 self.invoke(at, client, Request::Delete, key, true);
             }
             Action::Wait(days) => self.let_days_pass(at, *days)?,
@@ -226,7 +229,8 @@ impl Protocol {
         if self.partition.side == Some(side) {
             return Err("the network is already partitioned in this way".into());
         }
-        (self.partition.side, self.partition.since) = (Some(side), at);
+        self.partition.side = Some(side);
+        self.partition.since = at;
         self.lose_cut_messages(at);
         let head = "The network is partitioned.".into();
         let text = format!(
@@ -239,7 +243,8 @@ impl Protocol {
     }
 
     fn cut_link(&mut self, at: Micros, a: u32, b: u32) -> Result<(), String> {
-        let (a, b) = (self.node_of(a)?, self.node_of(b)?);
+        let a = self.node_of(a)?;
+        let b = self.node_of(b)?;
         let link = (a.min(b), a.max(b));
         if a == b {
             return Err(
@@ -276,7 +281,8 @@ impl Protocol {
     }
 
     fn start_sync(&mut self, at: Micros, a: u32, b: u32) -> Result<(), String> {
-        let (a, b) = (self.node_of(a)?, self.node_of(b)?);
+        let a = self.node_of(a)?;
+        let b = self.node_of(b)?;
         self.can_sync(a, b)?;
         let head =
             format!("{} sends its Merkle tree to {}.", self.naming.node(a), self.naming.node(b));
@@ -289,7 +295,8 @@ impl Protocol {
     }
 
     fn connect_client(&mut self, at: Micros, who: u32, to: u32) -> Result<(), String> {
-        let (who, to) = (self.client_of(who)?, self.node_of(to)?);
+        let who = self.client_of(who)?;
+        let to = self.node_of(to)?;
         let last = self.setup.settings.coordinator_count() as NodeId - 1;
         if to > last {
             return Err(format!(
@@ -309,7 +316,8 @@ impl Protocol {
                 self.naming.node(to)
             ));
         }
-        (client.home, client.coordinator) = (to, to);
+        client.home = to;
+        client.coordinator = to;
         client.first_op_since_move = Some(self.next_op);
         let head = format!("{} connects to {}.", self.naming.client(who), self.naming.node(to));
         let text = format!(
@@ -361,8 +369,9 @@ impl Protocol {
             out.push(offer("Heal the network".into(), Action::Heal, None, Some('h')));
         }
         for id in 0..self.clients.len() as ClientId {
-            let (subject, number, name) =
-                (Some(client(id)), u32::from(id) + 1, self.naming.client(id));
+            let subject = Some(client(id));
+            let number = u32::from(id) + 1;
+            let name = self.naming.client(id);
             out.push(offer(
                 format!("{name} writes a new {value}"),
                 Action::Write(number, "x".into()),
@@ -382,8 +391,9 @@ impl Protocol {
         }
         let keys = if self.setup.replicas.len() > 1 { self.setup.replicas.len() } else { 0 };
         for id in 0..keys as KeyId {
-            let (subject, name, what) =
-                (Some(subjects::key(id)), key_name(id), self.naming.value_of(id));
+            let subject = Some(subjects::key(id));
+            let name = key_name(id);
+            let what = self.naming.value_of(id);
             out.push(offer(
                 format!("Write {what}"),
                 Action::Write(1, name.clone()),
@@ -393,7 +403,9 @@ impl Protocol {
             out.push(offer(format!("Read {what}"), Action::Read(1, name), subject, Some('r')));
         }
         for (state, id) in self.nodes.iter().zip(0..) {
-            let (subject, number, name) = (Some(node(id)), u32::from(id) + 1, self.naming.node(id));
+            let subject = Some(node(id));
+            let number = u32::from(id) + 1;
+            let name = self.naming.node(id);
             if state.up {
                 out.push(offer(
                     format!("{name} crashes"),

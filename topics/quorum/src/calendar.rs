@@ -118,7 +118,8 @@ impl Protocol {
         let (dropped, kept): (Vec<Hint>, Vec<Hint>) =
             hints.into_iter().partition(|hint| hint.versions.is_empty());
         if let Some(node) = self.node_mut(holder) {
-            (node.hints, node.past_hint_window) = (kept, unreachable);
+            node.hints = kept;
+            node.past_hint_window = unreachable;
         }
         for hint in dropped {
             let head = format!(
@@ -134,7 +135,8 @@ impl Protocol {
     /// The operator's repair: each replica is sent what another one has and it lacks. A key is
     /// repaired only if all its replicas reach each other.
     fn repair_all_keys(&mut self, at: Micros) {
-        let (mut unreachable, mut receivers) = (0, 0);
+        let mut unreachable = 0;
+        let mut receivers = 0;
         for key in self.keys() {
             let replicas = self.replicas(key).to_vec();
             let running = replicas.iter().filter(|node| self.is_up(**node));
@@ -180,7 +182,8 @@ impl Protocol {
 
     /// Sends each replica what it lacks from the replicas that reach it. Returns the receivers.
     fn stream_missing_versions(&mut self, at: Micros, key: KeyId) -> NodeSet {
-        let (replicas, mut receivers) = (self.replicas(key).to_vec(), 0);
+        let replicas = self.replicas(key).to_vec();
+        let mut receivers = 0;
         for to in &replicas {
             let mut known = self.stored_versions(*to, key).to_vec();
             for from in &replicas {

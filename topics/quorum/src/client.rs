@@ -62,7 +62,8 @@ impl Protocol {
         let value = match kind {
             OpKind::Read => 0,
             OpKind::Write => {
-                let (day, is_delete) = (self.calendar.today, request == Request::Delete);
+                let day = self.calendar.today;
+                let is_delete = request == Request::Delete;
                 let written = Written {
                     op: id,
                     client,
@@ -191,7 +192,9 @@ impl Protocol {
             return;
         }
         op.tried.push(op.coordinator);
-        let (client, tried, refused) = (op.client, op.tried.clone(), op.coordinator);
+        let client = op.client;
+        let tried = op.tried.clone();
+        let refused = op.coordinator;
         let next = self.next_coordinator(client, &tried);
         self.log_refused(at, id, refused, next);
         match next {
@@ -215,7 +218,8 @@ impl Protocol {
         if op.completed.is_some() || op.tried.len().min(255) as u8 != attempt {
             return;
         }
-        let (client, coordinator) = (op.client, op.coordinator);
+        let client = op.client;
+        let coordinator = op.coordinator;
         if let Some(next) = self.next_coordinator(client, &[coordinator])
             && let Some(client) = self.clients.get_mut(usize::from(client))
             && client.coordinator == coordinator
@@ -241,8 +245,11 @@ impl Protocol {
         op.completed = Some(at);
         op.outcome = Some(outcome);
         op.phase = Phase::Done;
-        let (client, key, kind, value, versions) =
-            (op.client, op.key, op.kind, op.value, op.versions.clone());
+        let client = op.client;
+        let key = op.key;
+        let kind = op.kind;
+        let value = op.value;
+        let versions = op.versions.clone();
         let ok = outcome == Outcome::Ok;
         if let Some(client) = self.clients.get_mut(usize::from(client)) {
             client.busy.retain(|busy| *busy != id);

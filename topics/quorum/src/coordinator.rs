@@ -74,7 +74,8 @@ impl Protocol {
             return;
         }
         op.received = Some(at);
-        let (kind, key) = (op.kind, op.key);
+        let kind = op.kind;
+        let key = op.key;
         let (targets, missing) = self.targets(key, self.considered_dead_by(node));
         let alive = targets.iter().fold(0, |set, (target, _)| set | 1 << target);
         let needed = self.needed(kind, key, self.dc(node));
@@ -111,7 +112,8 @@ impl Protocol {
 
     /// Creates the entry of a write, with its timestamp or clock.
     fn new_entry(&self, at: Micros, op: &Op, by: NodeId) -> Option<Entry> {
-        let (key, node) = (usize::from(op.key), self.node(by)?);
+        let key = usize::from(op.key);
+        let node = self.node(by)?;
         let (stamp, dot) = match self.setup.settings.conflict_resolution {
             ConflictResolution::LastWriteWins => (Stamp::Time(self.local_time(by, at)), None),
             ConflictResolution::LamportClocks => {
@@ -152,8 +154,11 @@ impl Protocol {
         let versions: Versions = Rc::new(vec![entry]);
         let asked = targets.iter().fold(0, |set, (target, _)| set | 1 << target);
         let Some(op) = self.live_op_mut(id) else { return };
-        (op.versions, op.asked, op.waiting) = (versions.clone(), asked, asked);
-        let (key, hinted) = (op.key, op.missing & !op.past_hint_window);
+        op.versions = versions.clone();
+        op.asked = asked;
+        op.waiting = asked;
+        let key = op.key;
+        let hinted = op.missing & !op.past_hint_window;
         let sent = self.issue(by, key, entry).unwrap_or_else(|| versions.clone());
         for (target, owner) in targets {
             let kind = owner.map_or(MessageKind::Write, MessageKind::HintedWrite);
@@ -170,7 +175,8 @@ impl Protocol {
     }
 
     pub(super) fn acknowledged(&mut self, at: Micros, id: OpId, from: NodeId) {
-        let (level, digest) = (self.setup.write_level, false);
+        let level = self.setup.write_level;
+        let digest = false;
         // An acknowledgement that is late, or from the wrong data centre, does not count.
         let Some(enough) = self.record_reply(at, id, from, level, digest, &Rc::default()) else {
             return;
@@ -193,7 +199,9 @@ impl Protocol {
         versions: &Versions,
     ) -> Option<bool> {
         let (key, by) = self.live_op(id).map(|op| (op.key, op.coordinator))?;
-        let (local, spread, place) = (self.dc(by), self.factors(level, key), self.dc(from));
+        let local = self.dc(by);
+        let spread = self.factors(level, key);
+        let place = self.dc(from);
         // A read of digests needs its one full answer, from whichever data centre.
         let is_surplus = self
             .live_op(id)
@@ -244,7 +252,8 @@ impl Protocol {
         let asked = set_of(&order);
         let first = order.first().copied();
         if let Some(op) = self.live_op_mut(id) {
-            (op.asked, op.waiting) = (asked, asked);
+            op.asked = asked;
+            op.waiting = asked;
             op.digests = if digest { asked & !first.map_or(0, |first| 1 << first) } else { 0 };
         }
         for node in order {
@@ -282,7 +291,9 @@ impl Protocol {
     pub(super) fn speculate(&mut self, at: Micros, id: OpId) {
         // Most reads have enough answers by now.
         let Some(op) = self.live_op(id).filter(|op| self.may_speculate(op)) else { return };
-        let (by, asked, key) = (op.coordinator, op.asked, op.key);
+        let by = op.coordinator;
+        let asked = op.asked;
+        let key = op.key;
         let has_value = op.replies.iter().any(|reply| !reply.digest);
         let wants_digest = self.setup.settings.digest_reads && has_value && !op.is_rereading;
         // A strict quorum keeps to the replicas that seemed alive when the read began.
@@ -321,7 +332,8 @@ impl Protocol {
             // A replica that had sent a digest now sends its versions, which background repair
             // needs.
             if let Some(reply) = op.replies.iter_mut().find(|reply| reply.from == from) {
-                (reply.versions, reply.digest) = (versions.clone(), false);
+                reply.versions = versions.clone();
+                reply.digest = false;
             }
             op.waiting &= !(1 << from);
             return self.repair_in_background(at, id, false);
@@ -486,11 +498,15 @@ impl Protocol {
     fn decide(&mut self, at: Micros, id: OpId, outcome: Outcome, versions: Versions) {
         let Some(op) = self.live_op_mut(id) else { return };
         debug_assert!(op.decided.is_none(), "a coordinator decides once");
-        (op.decided, op.outcome, op.phase) = (Some(at), Some(outcome), Phase::Answering);
+        op.decided = Some(at);
+        op.outcome = Some(outcome);
+        op.phase = Phase::Answering;
         if op.kind == OpKind::Read {
             op.versions = versions.clone();
         }
-        let (by, client, kind) = (op.coordinator, op.client, op.kind);
+        let by = op.coordinator;
+        let client = op.client;
+        let kind = op.kind;
         let carried = if kind == OpKind::Read { versions } else { Rc::default() };
         self.send(at, id, MessageKind::Answer, (Place::Node(by), Place::Client(client)), carried);
         self.log_decided(at, id);
@@ -568,7 +584,10 @@ impl Protocol {
     /// The coordinator's timeout has passed.
     pub(super) fn expire(&mut self, at: Micros, id: OpId) {
         let Some(op) = self.live_op(id) else { return };
-        let (by, kind, key, waiting) = (op.coordinator, op.kind, op.key, op.waiting);
+        let by = op.coordinator;
+        let kind = op.kind;
+        let key = op.key;
+        let waiting = op.waiting;
         let unhinted = op.past_hint_window | 1 << by;
         let sent = op
             .messages

@@ -48,7 +48,8 @@ impl Protocol {
     }
 
     pub(crate) fn hold(&mut self, at: Micros, node: NodeId) -> Result<(), String> {
-        let (writes, name) = (self.holdable(node), self.naming.node(node));
+        let writes = self.holdable(node);
+        let name = self.naming.node(node);
         if writes.is_empty() {
             return Err(format!(
                 "no write that could be held up is on its way to {name}; write a new {} first",

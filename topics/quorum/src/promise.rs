@@ -52,8 +52,9 @@ impl Protocol {
     /// The worst case for a write and a read of a key, given the data centres of their
     /// coordinators.
     pub fn overlap(&self, key: KeyId, writer_dc: usize, reader_dc: usize) -> Overlap {
-        let (write, read, spread) =
-            (self.setup.write_level, self.setup.read_level, self.replicas_per_dc(key));
+        let write = self.setup.write_level;
+        let read = self.setup.read_level;
+        let spread = self.replicas_per_dc(key);
         let is_impossible = |(kind, dc): &(OpKind, usize)| !self.is_met(*kind, key, spread, *dc);
         let refused =
             [(OpKind::Write, writer_dc), (OpKind::Read, reader_dc)].into_iter().find(is_impossible);
@@ -180,7 +181,8 @@ impl Protocol {
     /// The same in words, which also say where the answers must come from: “2”, “2 in centre 1”, “2
     /// in each centre”.
     pub fn needed_text(&self, kind: OpKind, key: KeyId, dc: usize) -> String {
-        let (needed, spread) = (self.needed(kind, key, dc), self.factors(self.level(kind), key));
+        let needed = self.needed(kind, key, dc);
+        let spread = self.factors(self.level(kind), key);
         let centres = self.setup.settings.data_centres;
         let is_even = spread.iter().take(centres).all(|replicas| *replicas == spread[0]);
         match () {
@@ -227,8 +229,8 @@ impl Protocol {
     /// How far an operation has come: “1 of 2 answers”, or for EACH_QUORUM “a quorum in 1 of 2
     /// centres”.
     pub fn answers_text(&self, op: &Op) -> String {
-        let (answers, spread) =
-            (self.count_per_dc(op.counted), self.factors(self.level(op.kind), op.key));
+        let answers = self.count_per_dc(op.counted);
+        let spread = self.factors(self.level(op.kind), op.key);
         if self.waits_for_each_dc(op.kind) {
             let centres = || spread.iter().zip(answers).filter(|(replicas, _)| **replicas > 0);
             let done = centres()
@@ -254,11 +256,10 @@ impl Protocol {
 
     /// What Ann's writes and Ben's reads wait for, and what follows from it.
     pub fn promise_text(&self) -> String {
-        let (writer_dc, reader_dc) = (self.dc_of_client(0), self.dc_of_client(self.usual_reader()));
-        let (writes, reads) = (
-            self.needed_text(OpKind::Write, 0, writer_dc),
-            self.needed_text(OpKind::Read, 0, reader_dc),
-        );
+        let writer_dc = self.dc_of_client(0);
+        let reader_dc = self.dc_of_client(self.usual_reader());
+        let writes = self.needed_text(OpKind::Write, 0, writer_dc);
+        let reads = self.needed_text(OpKind::Read, 0, reader_dc);
         let overlap = self.overlap(0, writer_dc, reader_dc);
         let Overlap { w, r, n, .. } = overlap;
         let place =

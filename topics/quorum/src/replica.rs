@@ -261,7 +261,8 @@ impl Protocol {
     /// versions of the keys that differ.
     fn compare_trees(&mut self, at: Micros, from: NodeId, to: NodeId, leaves: &Rc<[u64]>) {
         let shared = self.shared_keys(from, to);
-        let (mut theirs, mut mine) = (Merkle::new(DEPTH), Merkle::new(DEPTH));
+        let mut theirs = Merkle::new(DEPTH);
+        let mut mine = Merkle::new(DEPTH);
         for key in &shared {
             theirs.update(position(*key), 0, leaves.get(usize::from(*key)).copied().unwrap_or(0));
             mine.update(position(*key), 0, hash_of(*key, &self.stored_versions(to, *key)));
@@ -294,8 +295,8 @@ impl Protocol {
         let every = self.setup.settings.anti_entropy_interval.micros();
         self.queue.schedule(at + every, Due::AntiEntropy);
         let n = self.nodes.len() as u32;
-        let (a, step) =
-            (self.random.pairs.below(n), 1 + self.random.pairs.below(n.saturating_sub(1)));
+        let a = self.random.pairs.below(n);
+        let step = 1 + self.random.pairs.below(n.saturating_sub(1));
         let (a, b) = (a as NodeId, ((a + step) % n.max(1)) as NodeId);
         if self.is_up(a) && !self.shared_keys(a, b).is_empty() {
             self.sync(at, a, b);

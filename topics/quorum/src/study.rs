@@ -81,7 +81,8 @@ impl Staleness {
 
 impl Study for Staleness {
     fn step(&mut self) -> bool {
-        let (config, seed) = (&self.config, self.seed);
+        let config = &self.config;
+        let seed = self.seed;
         let trials = self.trials.get_or_insert_with(|| Trials::new(config.clone(), TRIALS, seed));
         let over = trials.step(SLICE);
         if over || trials.done().is_multiple_of(20 * SLICE) {
@@ -329,7 +330,8 @@ impl Study for Grid {
 
     fn resume(&mut self, found: &[f64]) {
         let Some((done, cells)) = found.split_first() else { return };
-        (self.done, self.cell_run) = (*done as usize, None);
+        self.done = *done as usize;
+        self.cell_run = None;
         for (mine, found) in self.cells.iter_mut().zip(cells.chunks_exact(FIGURES)) {
             mine.copy_from_slice(found);
         }

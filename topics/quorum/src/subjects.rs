@@ -96,8 +96,8 @@ impl Subjects for World {
                 self.naming.nodes(side & drawn)
             );
         }
-        let (flying, mut first) =
-            (self.flying(at).count(), self.ops.iter().filter(|op| op.completed.is_none()));
+        let flying = self.flying(at).count();
+        let mut first = self.ops.iter().filter(|op| op.completed.is_none());
         if flying > 0 {
             let way = |message| highlight::message_name(self, message);
             // The description of the picture names at most six messages that are on their way.
@@ -166,7 +166,8 @@ impl World {
     /// Logs a summary of the settings as the first event of the run.
     pub(super) fn announce(&mut self, data: &Data) {
         let settings = self.setup.settings.clone();
-        let (n, nodes) = (settings.replication_factor(), self.nodes.len());
+        let n = settings.replication_factor();
+        let nodes = self.nodes.len();
         let head = match settings.keys {
             1 => format!(
                 "{} is on {}.",

@@ -29,7 +29,8 @@ fn inside(scene: &Scene) -> Result<(), TestCaseError> {
         let Shape::Text { text, size, .. } = shape else { continue };
         prop_assert!(*size >= 13.0, "“{}” is too small", text);
         for (other, b) in &texts {
-            let (across, down) = (x1.min(b.2) - x0.max(b.0), y1.min(b.3) - y0.max(b.1));
+            let across = x1.min(b.2) - x0.max(b.0);
+            let down = y1.min(b.3) - y0.max(b.1);
             prop_assert!(
                 across < 1.0 || down < 2.0,
                 "“{}” lies on “{}”, {} × {}",
@@ -205,7 +206,9 @@ fn an_overlap_above_the_least_one_is_told_apart_from_it() {
 fn the_bars_of_w_and_r_can_be_dragged() {
     let mut player = open(OVERLAP);
     let view = desk(&*player);
-    let (write, read, far_right) = ((75.0, 507.0), (112.0, 547.0), (700.0, 0.0));
+    let write = (75.0, 507.0);
+    let read = (112.0, 547.0);
+    let far_right = (700.0, 0.0);
     assert_eq!(player.gesture(&view, write), Some(Gesture::Drag));
     assert_eq!(
         player.stroke(&view, write, (145.0, 500.0)),
@@ -345,7 +348,8 @@ fn lit_clients(player: &mut Box<dyn Player>, word: &str) -> Vec<u32> {
         scene.shapes().filter(|it| matches!(it, Shape::Rect { stroke, .. } if *stroke == strong)),
     );
     let is_framed = |(left, top, right, bottom): Bounds| {
-        let (x, y) = (left.midpoint(right), top.midpoint(bottom));
+        let x = left.midpoint(right);
+        let y = top.midpoint(bottom);
         frames
             .iter()
             .map(|it| it.bounds())
@@ -365,7 +369,8 @@ fn lit_clients(player: &mut Box<dyn Player>, word: &str) -> Vec<u32> {
 
 #[test]
 fn what_a_counterexample_names_is_lit_with_its_check() {
-    let (mut broken, mut several) = (0, 0);
+    let mut broken = 0;
+    let mut several = 0;
     for lesson in (ENTRY.lessons)() {
         for step in lesson.steps {
             let mut player = open(step.state);

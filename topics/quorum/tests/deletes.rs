@@ -187,7 +187,8 @@ fn the_check_fails_when_the_price_is_back_even_if_nobody_reads() {
 fn an_unsafe_schedule_names_the_day_on_which_the_price_then_returns() {
     for (grace, schedule) in [(20, 30), (16, 0), (25, 26)] {
         let settings = format!("deletes=on&grace={grace}&schedule={schedule}");
-        let (world, day) = (run(&settings, LESSON, 400), 1 + grace);
+        let world = run(&settings, LESSON, 400);
+        let day = 1 + grace;
         assert!(
             broken(&world, "repair-in-time")
                 && theory(&world).contains(&format!("from day {day},")),

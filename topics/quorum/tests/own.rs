@@ -418,8 +418,10 @@ fn assert_legible(scene: &Scene, at: &str) {
     let texts = texts(scene);
     for (i, (a, a_text)) in texts.iter().enumerate() {
         for (b, b_text) in &texts[..i] {
-            let ((ax0, ay0, ax1, ay1), (bx0, by0, bx1, by1)) = (a.bounds(), b.bounds());
-            let (across, down) = (ax1.min(bx1) - ax0.max(bx0), ay1.min(by1) - ay0.max(by0));
+            let (ax0, ay0, ax1, ay1) = a.bounds();
+            let (bx0, by0, bx1, by1) = b.bounds();
+            let across = ax1.min(bx1) - ax0.max(bx0);
+            let down = ay1.min(by1) - ay0.max(by0);
             assert!(across < 1.5 || down < 3.0, "{at}: “{a_text}” lies on “{b_text}”");
         }
     }
@@ -428,7 +430,8 @@ fn assert_legible(scene: &Scene, at: &str) {
         scene.hits().filter(|(shape, _)| matches!(shape, Shape::Rect { .. })).collect();
     for (i, (a, a_hit)) in bars.iter().enumerate() {
         for (b, b_hit) in &bars[..i] {
-            let ((ax0, ay0, ax1, ay1), (bx0, by0, bx1, by1)) = (a.bounds(), b.bounds());
+            let (ax0, ay0, ax1, ay1) = a.bounds();
+            let (bx0, by0, bx1, by1) = b.bounds();
             let apart = ax1.min(bx1) - ax0.max(bx0) < 3.5 || ay1.min(by1) - ay0.max(by0) < 3.5;
             assert!(apart, "{at}: {} lies on {}", a_hit.label, b_hit.label);
         }
@@ -487,13 +490,11 @@ fn bars_keep_the_order_of_time() {
             let (x0, _, x1, _) = found.expect("a bar").0.bounds();
             (x0, x1)
         };
-        let (one, two, seen, late, open) = (
-            bar("write = 1"),
-            bar("write = 2"),
-            bar("read → 2 (operation 2"),
-            bar("read → 2 (operation 3"),
-            bar("write = 9"),
-        );
+        let one = bar("write = 1");
+        let two = bar("write = 2");
+        let seen = bar("read → 2 (operation 2");
+        let late = bar("read → 2 (operation 3");
+        let open = bar("write = 9");
         assert!(one.0 < open.0 && open.0 < two.0 && two.0 < one.1 && one.1 < seen.0);
         assert!(seen.1 < two.1 && two.1 < late.0 && late.1 <= open.1);
     }
@@ -576,7 +577,8 @@ proptest! {
 fn a_very_long_history_is_drawn_where_it_breaks() {
     let mut text = String::new();
     for i in 0..100_000u32 {
-        let (value, start) = (i / 2, i * 10);
+        let value = i / 2;
+        let start = i * 10;
         let (op, value) = match i {
             90_001 => ("read", 3),
             _ if i % 2 == 0 => ("write", value),

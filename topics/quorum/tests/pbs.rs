@@ -56,7 +56,8 @@ fn search_as_published(trials: &Trials, r: u8, w: u8, grid: f64) -> [f64; 3] {
                     .or_insert_with(|| 1.0 - trials.consistent(r, w, f64::from(step) * grid));
                 // Counts stale reads by drawing the number of reads between them, which has a
                 // geometric distribution.
-                let (mut reads, mut stale) = (0.0, 0);
+                let mut reads = 0.0;
+                let mut stale = 0;
                 while stale <= 50 {
                     reads += libm::ceil(libm::log(chance.unit()) / libm::log1p(-share));
                     if reads > 50_000.0 {
@@ -79,7 +80,9 @@ fn assert_model(model: &str, trials: u32) -> usize {
     let mut rows = 0;
     for row in file.list("table").iter().filter(|row| row["model"] == model) {
         rows += 1;
-        let (r, w, mc) = (row.u8("R"), row.u8("W"), &row["mc"]);
+        let r = row.u8("R");
+        let w = row.u8("W");
+        let mc = &row["mc"];
         let what = |of: &str| format!("{model} R={r} W={w} {of}");
         // The tolerances are those that `truth/pbs.json` recommends under `how_to_test`.
         let tail = w == 3 || model == "WAN" && w == 1;
@@ -90,7 +93,8 @@ fn assert_model(model: &str, trials: u32) -> usize {
             if tail { 0.06 } else { 0.03 },
             &what("Lw"),
         );
-        let (now, expected) = (trials.consistent(r, w, 0.0), mc.f64("p_consistent_at_0"));
+        let now = trials.consistent(r, w, 0.0);
+        let expected = mc.f64("p_consistent_at_0");
         assert!((now - expected).abs() < 0.003, "{}: {now}, expected {expected}", what("p at 0"));
         let (t, expected) = (trials.visible_after(r, w, 0.999), mc.f64("t"));
         if expected == 0.0 {
@@ -201,7 +205,8 @@ fn parameters() {
     let file = truth();
     let published = &file["parameters_published"];
     let delay = |of: &Value| {
-        let (pareto, exponential) = (&of["pareto"], &of["exponential"]);
+        let pareto = &of["pareto"];
+        let exponential = &of["exponential"];
         assert!((pareto.f64("weight") + exponential.f64("weight") - 1.0).abs() < 1e-9);
         let [weight, xm, alpha] = ["weight", "xm", "alpha"].map(|key| pareto.f64(key));
         Delay::pareto_and_exponential(weight, xm, alpha, exponential.f64("lambda"))
@@ -220,7 +225,8 @@ fn values_in_the_text() {
     let exponential = |lambda| Delay::Exponential { mean: 1.0 / lambda };
     let mut seen = 0;
     for row in file.list("text_values") {
-        let (model, what) = (row.text("model"), row.to_string());
+        let model = row.text("model");
+        let what = row.to_string();
         let n = row.get("N").map_or(3, Value::to::<u8>);
         let config = match (fitted(model), model) {
             (Some(fitted), _) => fitted.config(n),
@@ -277,7 +283,8 @@ fn k_staleness() {
     assert_eq!(cases.len(), 14);
     for case in cases {
         let [n, r, w, k] = ["N", "R", "W", "k"].map(|key| case.u32(key));
-        let (found, expected) = (stale(n, r, w, k), case.f64("p_stale"));
+        let found = stale(n, r, w, k);
+        let expected = case.f64("p_stale");
         assert!((found - expected).abs() <= 1e-12 * expected, "{case}: {found}");
         assert!((1.0 - found - case.f64("p_fresh_within_k")).abs() < 1e-12, "{case}");
     }

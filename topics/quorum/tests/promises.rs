@@ -86,12 +86,18 @@ fn picture_words_and_readouts_agree_with_a_count_of_all_sets() {
         "any",
     ];
     let mut random = stream(81, "promises");
-    let (mut sure, mut stale) = (0, 0);
+    let mut sure = 0;
+    let mut stale = 0;
     for _ in 0..400 {
         let mut pick = |from: u32, to: u32| from + random.below(to - from + 1);
-        let (nodes, n, centres, rf, w, r) =
-            (pick(3, 9), pick(1, 7), pick(1, 3), pick(0, 3), pick(1, 4), pick(1, 4));
-        let (wl, rl) = (LEVELS[pick(0, 9) as usize], LEVELS[pick(0, 8) as usize]);
+        let nodes = pick(3, 9);
+        let n = pick(1, 7);
+        let centres = pick(1, 3);
+        let rf = pick(0, 3);
+        let w = pick(1, 4);
+        let r = pick(1, 4);
+        let wl = LEVELS[pick(0, 9) as usize];
+        let rl = LEVELS[pick(0, 8) as usize];
         let extra = ["", "", "hints=on", "sloppy=on&suspect=50"][pick(0, 3) as usize];
         let settings = format!(
             "nodes={nodes}&n={n}&dcs={centres}&rf={rf}&w={w}&r={r}&wl={wl}&rl={rl}&delay=worst&\
@@ -99,7 +105,8 @@ fn picture_words_and_readouts_agree_with_a_count_of_all_sets() {
         );
         let via = format!("via(2,{})", [1, 3][pick(0, 1) as usize]);
         let world = run(&settings, &[(0, &via), (0, "write(1,x)"), (45, "read(2,x)")], 600);
-        let (write, read) = (op(&world, 1), op(&world, 2));
+        let write = op(&world, 1);
+        let read = op(&world, 2);
         let [writes, reads] =
             [write, read].map(|op| sufficient_sets(&world, op.kind, world.dc(op.coordinator)));
         let least = writes
@@ -109,8 +116,8 @@ fn picture_words_and_readouts_agree_with_a_count_of_all_sets() {
 
         let view =
             View { parts: Parts::named(World::PARTS, &["rule"]), ..View::sized(838.0, 460.0) };
-        let (picture, described) =
-            (words(&world.scene(600 * MS, &view, &mut ())), world.describe(600 * MS));
+        let picture = words(&world.scene(600 * MS, &view, &mut ()));
+        let described = world.describe(600 * MS);
         let context = format!("{settings} {via}: {picture} | {described}");
         let is_refused = [write, read].iter().any(|op| op.outcome == Some(Outcome::Unavailable));
         assert_eq!(picture.contains("Too few replicas for"), is_refused, "{context}");

@@ -252,8 +252,11 @@ fn history(world: &World) -> History {
             }
             (OpKind::Read, _) => (history::Kind::Read(None), history::Outcome::Fail),
         };
-        let (id, client, key) = (op.id, u32::from(op.client), u32::from(op.key));
-        let (invoked, completed) = (op.invoked, op.completed);
+        let id = op.id;
+        let client = u32::from(op.client);
+        let key = u32::from(op.key);
+        let invoked = op.invoked;
+        let completed = op.completed;
         history.ops.push(history::Op { id, client, key, kind, invoked, completed, outcome });
     }
     history
@@ -373,7 +376,8 @@ fn staleness_is_as_the_model_says() {
         ("lnkd-disk", 1, 1, 0),
         ("lnkd-disk", 1, 1, 10),
     ] {
-        let (rs, ws) = (r.to_string(), w.to_string());
+        let rs = r.to_string();
+        let ws = w.to_string();
         let settings = settings_with(&[
             ("delay", delay),
             ("r", &rs),
@@ -424,7 +428,8 @@ fn staleness_is_as_the_model_says() {
 #[test]
 fn latencies_are_as_the_model_says() {
     for (delay, r, w) in [("plain", 2u8, 3u8), ("lnkd-disk", 1, 2), ("lnkd-ssd", 3, 1)] {
-        let (rs, ws) = (r.to_string(), w.to_string());
+        let rs = r.to_string();
+        let ws = w.to_string();
         let settings = [
             ("delay", delay),
             ("r", &*rs),
@@ -477,7 +482,8 @@ fn how_long_a_minute_of_load_takes() {
     let nanos = |out: std::process::Output| {
         String::from_utf8_lossy(&out.stdout).trim().parse::<u64>().expect("a number")
     };
-    let (begun, ended) = (nanos(begun), nanos(ended));
+    let begun = nanos(begun);
+    let ended = nanos(ended);
     let before = nanos(now());
     let mut copy = world.clone();
     for _ in 0..1_000 {

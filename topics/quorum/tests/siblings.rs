@@ -22,7 +22,8 @@ fn two_writes_through_one_coordinator_are_siblings() {
 #[test]
 fn a_write_replaces_exactly_the_writes_that_its_client_knew_of() {
     let mut random = stream(81, "siblings");
-    let (mut ordered, mut siblings_by_one_node) = (0, 0);
+    let mut ordered = 0;
+    let mut siblings_by_one_node = 0;
     for _ in 0..60 {
         let mut actions = vec![(0, "via(2,1)".to_string())];
         for step in 1..40 {

@@ -90,7 +90,8 @@ fn every_frame_of_every_step_has_room_for_its_note() {
         |shape: &Shape| matches!(shape, Shape::Text { face: draw::scene::Face::Serif, .. });
     for at in laws::steps::steps(&raft::REGISTRATION) {
         let mut player = at.begun();
-        let (from, to) = (player.now(), at.step.end());
+        let from = player.now();
+        let to = at.step.end();
         for moment in (0..=12).map(|twelfth| from + (to - from) * twelfth / 12) {
             player.seek(moment);
             for (width, height) in [DESK, SMALL_PHONE, (360.0, 282.0)] {

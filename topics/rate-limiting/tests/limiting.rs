@@ -8,8 +8,9 @@ use serde_json::Value;
 const MS: u64 = 1_000_000;
 
 fn rule(algorithm: Algorithm, config: &Value) -> Rule {
-    let (limit, window, burst) =
-        (config.u64("limit"), config.u64("interval_ms") * MS, config["burst"].as_u64());
+    let limit = config.u64("limit");
+    let window = config.u64("interval_ms") * MS;
+    let burst = config["burst"].as_u64();
     // Both libraries that start a window at the first request also count rejected requests.
     Rule {
         algorithm,
@@ -50,9 +51,11 @@ fn decisions_and_waits_are_those_of_governor_limits_and_flexible() {
     ] {
         let vectors = vectors(&format!("traffic/{file}"));
         for vector in &vectors {
-            let (rule, mut limiter) = (rule(algorithm, vector), Limiter::default());
+            let rule = rule(algorithm, vector);
+            let mut limiter = Limiter::default();
             for row in vector.list("rows") {
-                let (now, cost) = (row.u64(0) * MS, row.u64(1));
+                let now = row.u64(0) * MS;
+                let cost = row.u64(1);
                 let decision = limiter.decide(rule, now, cost);
                 let is_same = match decision {
                     Decision::Pass(_) => {
@@ -87,8 +90,9 @@ fn decisions_are_those_of_pyrate_and_limits() {
             ("limits_moving_window", Algorithm::SlidingLog),
             ("limits_sliding_window_counter", Algorithm::SlidingCounter),
         ] {
-            let (rule, mut limiter, recorded) =
-                (rule(algorithm, &case["config"]), Limiter::default(), &case["decisions"][name]);
+            let rule = rule(algorithm, &case["config"]);
+            let mut limiter = Limiter::default();
+            let recorded = &case["decisions"][name];
             for (nth, mark) in recorded.text("allow").chars().enumerate() {
                 let decision = limiter.decide(
                     rule,
@@ -116,7 +120,8 @@ fn the_token_bucket_is_that_of_go() {
     let vectors = vectors("token_bucket_xtimerate");
     for vector in &vectors {
         let limit = (vector.f64("rate_per_s") * 100.0).round() as u64;
-        let (burst, mut limiter) = (vector.u64("burst"), Limiter::default());
+        let burst = vector.u64("burst");
+        let mut limiter = Limiter::default();
         let rule = Rule {
             algorithm: Algorithm::TokenBucket,
             limit,
@@ -125,7 +130,8 @@ fn the_token_bucket_is_that_of_go() {
             counts_refused: false,
         };
         for event in vector["events"].as_array().or(vector["reserve"].as_array()).expect("events") {
-            let (now, cost) = (event.u64("t_ms") * MS, event.u64("n"));
+            let now = event.u64("t_ms") * MS;
+            let cost = event.u64("n");
             match (limiter.decide(rule, now, cost), event["delay_ns"].as_u64()) {
                 (Decision::Refuse(wait), Some(delay)) => {
                     assert!(wait.abs_diff(delay) <= 2, "{event}: {wait}");

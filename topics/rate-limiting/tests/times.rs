@@ -108,7 +108,8 @@ fn every_log_and_table_has_its_right_answer() {
 #[test]
 fn no_cut_makes_the_reader_panic() {
     for (name, text) in files() {
-        let (end, start) = (text.len().min(300), text.len().saturating_sub(300));
+        let end = text.len().min(300);
+        let start = text.len().saturating_sub(300);
         let cuts =
             (1..8).flat_map(|eighth| [0..end * eighth / 8, start + end * eighth / 8..text.len()]);
         for cut in laws::tier::sample(cuts) {

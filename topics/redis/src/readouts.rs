@@ -116,7 +116,8 @@ impl Readouts for Lab {
 }
 
 fn console_readouts(console: &Console, show: Show) -> Vec<Readout> {
-    let (server, set) = (&console.server, console.sorted_set());
+    let server = &console.server;
+    let set = console.sorted_set();
     let mut all = match show {
         Show::Board => {
             let above_owl =

@@ -7,7 +7,8 @@ use sim::random::stream;
 
 #[test]
 fn spans_add_up_to_the_place_in_few_jumps() {
-    let (mut set, mut chance) = (SortedSet::default(), stream(1, "test"));
+    let mut set = SortedSet::default();
+    let mut chance = stream(1, "test");
     for _ in 0..10_000 {
         set.put(&chance.below(10_000).to_be_bytes(), chance.below(500).into(), 128, &mut chance);
         set.remove(&chance.below(40_000).to_be_bytes());
@@ -56,7 +57,9 @@ fn redlock_breaks_when_a_majority_forgets() {
 #[test]
 fn a_scan_lists_each_key_once_while_the_table_grows() {
     for first_keys in 1..70u32 {
-        let (mut table, mut cursor, mut found) = (Table::default(), 0, Vec::new());
+        let mut table = Table::default();
+        let mut cursor = 0;
+        let mut found = Vec::new();
         for key in 0u32.. {
             table.rehash_step();
             table.insert(&key.to_be_bytes(), key);

@@ -47,7 +47,8 @@ fn sorted_groups(items: &[Value], together: usize) -> Value {
 
 #[test]
 fn replies_and_encodings_are_the_recorded_ones() {
-    let (mut count, mut differences) = (0, Vec::new());
+    let mut count = 0;
+    let mut differences = Vec::new();
     for script in runs::truth("commands").list("scripts") {
         let mut server = Server::new(script.usize("packed"), count as u64);
         for step in script.list("steps") {
@@ -96,7 +97,8 @@ fn sorted_sets_take_the_recorded_memory() {
                 .unwrap();
         }
         let Some(Stored::Sorted(set)) = server.peek(b"board") else { panic!("{case}") };
-        let (model, real) = (set.memory(b"board"), case.usize("bytes"));
+        let model = set.memory(b"board");
+        let real = case.usize("bytes");
         assert!(
             model.abs_diff(real) <= if set.is_unpacked { real * 6 / 100 } else { 0 },
             "{case}: {model}"
@@ -115,7 +117,9 @@ fn a_scan_finds_the_recorded_keys_in_about_as_many_calls() {
         for number in 0..case.u64("keys") {
             server.run(&format!("set user:{number} 1")).unwrap();
         }
-        let (mut cursor, mut calls, mut found) = ("0".to_owned(), 0, Vec::new());
+        let mut cursor = "0".to_owned();
+        let mut calls = 0;
+        let mut found = Vec::new();
         while calls == 0 || cursor != "0" {
             let reply =
                 as_json(server.run(&format!("scan {cursor} {}", case.text("options"))).unwrap());

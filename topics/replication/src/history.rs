@@ -129,7 +129,8 @@ pub fn sample(world: &mut World) {
     let (slowest, lag) = slowest_follower(world).unwrap_or_default();
     world.record.history.peak_lag = world.record.history.peak_lag.max(lag);
     let sample = Sample { servers, least_applied, lag: lag as u32, trouble: trouble(world) };
-    let (now, before) = (world.now, world.record.history.samples.last().map(|(_, sample)| *sample));
+    let now = world.now;
+    let before = world.record.history.samples.last().map(|(_, sample)| *sample);
     if before != Some(sample) {
         follow_catch_up(world, before.unwrap_or_default(), sample, slowest);
         let samples = &mut world.record.history.samples;

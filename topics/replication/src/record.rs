@@ -317,7 +317,8 @@ pub fn find_lost(world: &mut World) {
     match world.settings.leaders {
         Leaders::One => {
             if let Some((id, leader)) = newest_leader(world) {
-                let (missing, index) = (missing_writes(world, &leader.log), leader.log.len());
+                let missing = missing_writes(world, &leader.log);
+                let index = leader.log.len();
                 let has_written =
                     leader.log.last().is_some_and(|entry| entry.epoch == leader.epoch);
                 if let Some(&value) = missing.first().filter(|_| !has_written) {

@@ -13,7 +13,9 @@ fn link(settings: &str, actions: &str) -> String {
 /// 19.4.10.2 and `sync_relay_log`.
 #[test]
 fn each_mode_waits_for_what_its_manual_says() {
-    let (round_trip, flush, replay) = (20.0, 5.0, 10.0);
+    let round_trip = 20.0;
+    let flush = 5.0;
+    let replay = 10.0;
     for (mode, waits) in [
         ("off", 0.0),
         ("local", flush),

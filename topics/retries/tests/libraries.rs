@@ -15,7 +15,8 @@ fn waits_have_the_recorded_ranges_and_means() {
     let vectors = vectors("traffic/backoff");
     for vector in &vectors {
         let micros = |key| vector.f64(key) * 1e6;
-        let (limits, retry) = ((micros("base") as u64, micros("cap") as u64), vector.u8("retry"));
+        let limits = (micros("base") as u64, micros("cap") as u64);
+        let retry = vector.u8("retry");
         let mut draw = |kind: Backoff| {
             (0..=retry).fold(0, |last, nth| kind.wait(limits, nth, last, &mut random)) as f64
         };
@@ -120,11 +121,13 @@ fn breakers_repeat_the_traces_of_their_libraries() {
     ] {
         let vectors = vectors(&format!("traffic/breaker_{name}"));
         for (line, vector) in vectors.iter().enumerate() {
-            let (mut breaker, mut running, mut held) =
-                (Breaker::new(config(library, &vector["config"])), Running::new(), Vec::new());
+            let mut breaker = Breaker::new(config(library, &vector["config"]));
+            let mut running = Running::new();
+            let mut held = Vec::new();
             let timeout = vector["config"]["timeout"].as_u64().unwrap_or(u64::MAX);
             for row in vector.list("rows") {
-                let (now, cells) = (row.u64(0), row.items());
+                let now = row.u64(0);
+                let cells = row.items();
                 for (_, (began, is_trial)) in
                     running.extract_if(.., |_, (began, _)| now - *began >= timeout)
                 {

@@ -45,7 +45,8 @@ impl Readouts for Shop {
                     .iter()
                     .filter(|line| line.change() < 0)
                     .count();
-                let (complete, undone) = (orders(Status::Complete), orders(Status::Undone));
+                let complete = orders(Status::Complete);
+                let undone = orders(Status::Undone);
                 let closed = saga.orders.iter().filter(|order| !order.status.is_open());
                 let wrong =
                     closed.filter(|order| !saga.adds_up(order.number, order.status)).count();

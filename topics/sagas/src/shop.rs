@@ -116,7 +116,8 @@ impl Simulation for Shop {
     }
 
     fn work_left(&self) -> Micros {
-        let (mut shop, mut beats) = (self.clone(), 0);
+        let mut shop = self.clone();
+        let mut beats = 0;
         while !shop.is_quiet() && beats < MOST_BEATS {
             match &mut shop {
                 Shop::Saga(saga) => drop(saga.beat()),

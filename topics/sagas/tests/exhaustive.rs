@@ -81,7 +81,8 @@ impl Model for EventLog {
 
 /// The checks that some run with at most this many faults breaks, in alphabetical order.
 fn breakable<M: Model>(start: M, faults: u32) -> Vec<&'static str> {
-    let (mut broken, mut seen) = (BTreeSet::new(), BTreeSet::new());
+    let mut broken = BTreeSet::new();
+    let mut seen = BTreeSet::new();
     let mut open = vec![(start, faults, 0)];
     while let Some((mut model, faults, beats)) = open.pop() {
         assert!(beats < MOST_BEATS, "a run does not end");

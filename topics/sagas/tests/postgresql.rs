@@ -13,7 +13,8 @@ fn drain(tables: &mut Tables, reader: Reader) -> Value {
 
 #[test]
 fn relays_find_the_rows_recorded_from_postgresql() {
-    let (mut polls, mut skips) = (0, 0);
+    let mut polls = 0;
+    let mut skips = 0;
     for case in runs::vectors("postgresql") {
         let mut tables = Tables::default();
         for step in case.list("steps") {

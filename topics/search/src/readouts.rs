@@ -23,7 +23,8 @@ impl Readouts for Engine {
     const CHECKS: &'static [Claim] = &[COMPLETE, NO_GHOSTS, SAME_ORDER];
 
     fn readouts(moment: &Moment<Engine>) -> Vec<Readout> {
-        let (engine, cost) = (moment.after, moment.cost());
+        let engine = moment.after;
+        let cost = moment.cost();
         if let Focus::Shop(lookup) = &engine.focus {
             return of_shop(lookup.as_ref());
         }

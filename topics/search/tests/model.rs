@@ -41,7 +41,8 @@ fn skipping_and_pruning_keep_the_best_results() {
 
 #[test]
 fn a_merge_equals_an_index_of_the_remaining_documents() {
-    let (texts, deleted) = (generate(60, 1), [4, 12, 60]);
+    let texts = generate(60, 1);
+    let deleted = [4, 12, 60];
     let mut documents = Vec::from_iter((1..).zip(texts.iter().map(|text| &**text)));
     let mut merged = Segment::default();
     for part in documents.chunks(7) {

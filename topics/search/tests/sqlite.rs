@@ -71,7 +71,8 @@ fn documents_have_the_recorded_terms() {
 
 #[test]
 fn queries_have_the_recorded_matches_scores_and_order() {
-    let (mut matched, mut ranked) = (0, 0);
+    let mut matched = 0;
+    let mut ranked = 0;
     for case in &runs::vectors("sqlite_fts5") {
         let documents =
             Vec::from_iter((1..).zip(case.list("documents").iter().map(Value::to::<&str>)));

@@ -11,7 +11,8 @@ use steps::{Simulation, World};
 
 #[test]
 fn neighbours_are_the_recorded_ones() {
-    let (mut count, mut inexact) = (0, 0);
+    let mut count = 0;
+    let mut inexact = 0;
     for case in runs::vectors("faiss_neighbours").iter() {
         let rows = |key: &str| {
             (0..case.list(key).len()).map(|row| case[key].list_of::<f64>(row)).collect()
@@ -22,8 +23,9 @@ fn neighbours_are_the_recorded_ones() {
             case.list_of::<usize>("sizes")
         );
         for asked in case.list("queries") {
-            let (query, most, probes) =
-                (asked.list_of::<f64>("query"), asked.usize("most"), asked.usize("probes"));
+            let query = asked.list_of::<f64>("query");
+            let most = asked.usize("most");
+            let probes = asked.usize("probes");
             let passes = |id: &u32| id.is_multiple_of(asked.u32("every"));
             let probed = index.probe(&query, most, Probes::Exactly(probes), &passes);
             let widened = index.probe(&query, most, Probes::AtLeast(probes), &passes);
@@ -57,7 +59,8 @@ fn the_query_is_dragged_only_on_a_map_and_stays_on_it() {
     let world = |show| {
         World::new(Engine::new(&Settings { show, ..Settings::new() }, 1, &Default::default()))
     };
-    let (view, middle) = (View::sized(800.0, 500.0), (400.0, 250.0));
+    let view = View::sized(800.0, 500.0);
+    let middle = (400.0, 250.0);
     assert_eq!(Dragging.gesture(&world(Show::Documents), 0, &view, middle), None);
     assert_eq!(Dragging.gesture(&world(Show::Cells), 0, &view, middle), Some(Gesture::Drag));
     for (to, action) in

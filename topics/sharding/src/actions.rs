@@ -29,8 +29,9 @@ impl Actions for World {
 
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
         let action = *action;
-        let (shards, machines, columns) =
-            (self.router.shards(), self.machines(), self.table().columns());
+        let shards = self.router.shards();
+        let machines = self.machines();
+        let columns = self.table().columns();
         let column = |number| world::index_of("column", number, columns);
         let in_shop = |what, number, of| match self.table().is_shop() {
             true => world::index_of(what, number, of).map(|_| number),
@@ -71,8 +72,9 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let (is_shop, machines, planned) =
-            (self.table().is_shop(), self.machines(), self.planned_machines());
+        let is_shop = self.table().is_shop();
+        let machines = self.machines();
+        let planned = self.planned_machines();
         let mut offers = vec![if is_shop {
             ActionButton::new("Find a user’s orders", Action::User(CELEBRITY), 'u')
         } else {

@@ -107,7 +107,8 @@ impl Readouts for World {
             ),
             Series::theory("theory", theory.collect()),
         ];
-        let (x, y) = (Axis::from_zero("shards asked"), Axis::from_zero("slow queries, %"));
+        let x = Axis::from_zero("shards asked");
+        let y = Axis::from_zero("slow queries, %");
         vec![Chart::lines(
             "tail",
             "Slow queries",

@@ -45,7 +45,8 @@ pub fn even_borders(counts: &[u32], shards: u32) -> Vec<u32> {
 
 /// Gives the fullest column that is left to the emptiest shard, until none is left.
 fn even_directory(counts: &[u32], shards: u32) -> Vec<ShardId> {
-    let (mut directory, mut sizes) = (vec![0; counts.len()], vec![0; shards as usize]);
+    let mut directory = vec![0; counts.len()];
+    let mut sizes = vec![0; shards as usize];
     let fullest_first = Vec::from_iter(counts.iter().map(|count| u64::from(u32::MAX - count)));
     for column in sim::order::sorted_indices(&fullest_first) {
         if let Some((shard, size)) = (0..).zip(&mut sizes).min_by_key(|(_, size)| **size) {

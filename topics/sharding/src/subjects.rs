@@ -30,7 +30,8 @@ impl Subjects for World {
             let speed = if self.is_machine_slow(index) { ", and is slow" } else { "" };
             return Some(format!("has {}{speed}", count(self.shards_on(index).count(), "shard")));
         }
-        let (rows, machine) = (self.store.rows(index).len(), self.store.machine_of(index));
+        let rows = self.store.rows(index).len();
+        let machine = self.store.machine_of(index);
         Some(format!(
             "{} on machine {}",
             count(rows, self.table().noun()),

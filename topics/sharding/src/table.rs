@@ -46,7 +46,8 @@ impl Table {
     pub fn shop(settings: &Settings, seed: u64) -> Table {
         let mut chance = sim::random::stream(seed, "orders");
         let mut order = |row| {
-            let (user, product) = (chance.below(USERS) + 1, chance.below(PRODUCTS) + 1);
+            let user = chance.below(USERS) + 1;
+            let product = chance.below(PRODUCTS) + 1;
             let is_celebrity =
                 chance.unit() < settings.celebrity.fraction() && row >= MOST_ROWS / 2;
             Order { user: if is_celebrity { CELEBRITY } else { user }, product }

@@ -66,8 +66,8 @@ pub fn request(world: &World, request: Request) -> String {
         Request::Write(_) => format!("A new {}", table.noun()),
         Request::Rename(product) => format!("Rename product {product}"),
         Request::Columns(first, last) => {
-            let (low, high) =
-                (table.ranks_in(first).start, table.ranks_in(last).end.saturating_sub(1));
+            let low = table.ranks_in(first).start;
+            let high = table.ranks_in(last).end.saturating_sub(1);
             let rows = format!("{}s with {}", capitalised(table.noun()), table.key_name);
             match low == high {
                 true => format!("{rows} {}", table.label(low)),
@@ -90,8 +90,8 @@ pub fn outcome(world: &World, query: &Query) -> String {
         }
         _ => format!("found {}", count(query.plan.rows.len(), world.table().noun())),
     };
-    let (shards, rounds) =
-        (count(query.shards(), "shard"), count(query.plan.rounds.len(), "round"));
+    let shards = count(query.shards(), "shard");
+    let rounds = count(query.plan.rounds.len(), "round");
     format!(
         "The router asked {shards} in {rounds}, {result} and took {}.",
         milliseconds(query.ends - query.begins)

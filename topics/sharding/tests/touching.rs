@@ -10,10 +10,9 @@ const KEYS_Y: f32 = 150.0;
 const SHARDS_Y: f32 = 430.0;
 
 fn drag(method: Method, from: (f32, f32), to: (f32, f32)) -> Option<String> {
-    let (world, view) = (
-        World::new(&Settings { method, shards: 2, ..Settings::new() }, 1, &Default::default()),
-        View::sized(800.0, 586.0),
-    );
+    let world =
+        World::new(&Settings { method, shards: 2, ..Settings::new() }, 1, &Default::default());
+    let view = View::sized(800.0, 586.0);
     Dragging.gesture(&world, 0, &view, from)?;
     match Dragging.stroke(&world, 0, &view, from, to) {
         Ok(Drawn::Act(action)) => Some(action.to_link()),

@@ -74,7 +74,8 @@ impl Actions for Experiment {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let (method, is_filter) = (self.settings.method, self.settings.is_filter());
+        let method = self.settings.method;
+        let is_filter = self.settings.is_filter();
         if self.settings.is_timed() {
             return vec![
                 ActionButton::new("Add a slow response", Action::Add("900".into()), 'a'),

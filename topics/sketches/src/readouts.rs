@@ -28,7 +28,8 @@ impl Readouts for Experiment {
     fn readouts(moment: &Moment<Self>) -> Vec<Readout> {
         let experiment = moment.after;
         let focus = moment.step().and_then(|step| step.detail.as_ref());
-        let (summary, truth) = (&*experiment.summary, &experiment.truth);
+        let summary = &*experiment.summary;
+        let truth = &experiment.truth;
         let mut all = Vec::new();
         if let (Some(filter), Some((measured, expected))) =
             (summary.filter(), experiment.false_positive_rates())

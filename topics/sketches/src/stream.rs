@@ -22,7 +22,8 @@ const MEDIAN_TIME: f64 = 80.0;
 const TIME_SPREAD: f64 = 0.45;
 
 pub fn generated_name(id: u32) -> Cow<'static, str> {
-    let (round, fruit) = (id as usize / FRUITS.len(), FRUITS[id as usize % FRUITS.len()]);
+    let round = id as usize / FRUITS.len();
+    let fruit = FRUITS[id as usize % FRUITS.len()];
     if round == 0 { fruit.into() } else { [fruit, &round.to_string()].concat().into() }
 }
 
@@ -45,7 +46,8 @@ pub struct Names {
 impl Names {
     pub fn id(&mut self, name: &str) -> u32 {
         self.ids.get(name).copied().unwrap_or_else(|| {
-            let (id, name) = (self.list.len() as u32, Rc::<str>::from(name));
+            let id = self.list.len() as u32;
+            let name = Rc::<str>::from(name);
             self.list.push(name.clone());
             self.ids.insert(name, id);
             id
@@ -89,7 +91,8 @@ pub fn server_of(position: u32) -> usize {
 
 impl Stream {
     pub fn generated(settings: &Settings, seed: u64) -> Stream {
-        let (mut choices, mut delays) = (stream(seed, "items"), stream(seed, "times"));
+        let mut choices = stream(seed, "items");
+        let mut delays = stream(seed, "times");
         let distinct = settings.distinct.max(1);
         let popularity = LogUniform::new(distinct);
         let ids = (0..settings.items).map(|position| match settings.mix {
@@ -112,11 +115,15 @@ impl Stream {
         (0..id_count).for_each(|id| starts[id + 1] += starts[id]);
 
         let digest = sim::digest(&(names.as_ref().map(|names| &names.list), &ids, &times));
-        let (mut positions, mut next) = (vec![0; ids.len()], starts.clone());
-        let (mut debuts, mut server_debuts) = (Vec::new(), [Vec::new(), Vec::new()]);
-        let (mut seen_by, mut name_bytes) = (vec![[false; 2]; id_count], 0);
+        let mut positions = vec![0; ids.len()];
+        let mut next = starts.clone();
+        let mut debuts = Vec::new();
+        let mut server_debuts = [Vec::new(), Vec::new()];
+        let mut seen_by = vec![[false; 2]; id_count];
+        let mut name_bytes = 0;
         for (position, id) in (0..).zip(&ids) {
-            let (index, server) = (*id as usize, server_of(position));
+            let index = *id as usize;
+            let server = server_of(position);
             if next[index] == starts[index] {
                 name_bytes += name_of(names.as_ref(), *id).len() as u32;
                 debuts.push(Debut { position, name_bytes });

@@ -29,7 +29,8 @@ impl Subjects for Experiment {
 
     fn describe(moment: &Moment<Self>) -> String {
         let experiment = moment.after;
-        let (name, size) = (experiment.settings.method.label(), size_in_words(&experiment.summary));
+        let name = experiment.settings.method.label();
+        let size = size_in_words(&experiment.summary);
         format!(
             "{name} with {size}, after {}. {}",
             items(experiment.truth.total()),

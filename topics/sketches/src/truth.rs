@@ -32,7 +32,8 @@ impl Truth {
     }
 
     pub fn note_time(&mut self, time: u16) {
-        let (times, time) = (Rc::make_mut(&mut self.times), usize::from(time));
+        let times = Rc::make_mut(&mut self.times);
+        let time = usize::from(time);
         if times.len() <= time {
             times.resize(time + 1, 0);
         }

@@ -32,8 +32,8 @@ fn counts(items: &[String]) -> BTreeMap<&str, u32> {
 fn the_index_of_a_stream_agrees_with_plain_counting() {
     let items = items(1);
     for fed in [0, 1, 77, 5_000] {
-        let (mut truth, part) =
-            (Truth::new(Rc::new(Stream::generated(&settings(), 1))), &items[..fed]);
+        let mut truth = Truth::new(Rc::new(Stream::generated(&settings(), 1)));
+        let part = &items[..fed];
         truth.fed = fed as u32;
         let expected = counts(part);
         assert_eq!((truth.distinct(), truth.items().count()), (expected.len(), expected.len()));
@@ -51,7 +51,8 @@ fn the_index_of_a_stream_agrees_with_plain_counting() {
 #[test]
 fn lossy_counting_is_never_too_high_and_misses_at_most_one_per_window() {
     for (seed, window) in [(1, 2), (2, 37), (3, 500)] {
-        let (items, mut table) = (items(seed), Lossy::new(window));
+        let items = items(seed);
+        let mut table = Lossy::new(window);
         items.iter().for_each(|item| table.add(item));
         for (item, count) in counts(&items) {
             assert!(
@@ -73,7 +74,9 @@ fn count_min_is_never_too_low_and_closer_with_conservative_updates() {
     let [mut plain, mut careful] =
         [Update::All, Update::Conservative].map(|it| CountMin::new(60, 3, Family::Murmur3, it));
     items.iter().for_each(|item| _ = (plain.add(item.as_bytes()), careful.add(item.as_bytes())));
-    let (counts, mut beyond, mut gain) = (counts(&items), 0.0, 0);
+    let counts = counts(&items);
+    let mut beyond = 0.0;
+    let mut gain = 0;
     for (item, count) in &counts {
         let [loose, close] = [&plain, &careful].map(|table| table.estimate(item.as_bytes()));
         assert!(*count <= close && close <= loose);
@@ -103,8 +106,8 @@ fn frugal_streaming_settles_at_its_percentile() {
     for (percentile, stride) in
         [(50, Stride::One), (50, Stride::Growing), (90, Stride::One), (10, Stride::Growing)]
     {
-        let (mut frugal, mut values) =
-            (Frugal::new(percentile, stride, stream(1, "coin")), stream(2, "values"));
+        let mut frugal = Frugal::new(percentile, stride, stream(1, "coin"));
+        let mut values = stream(2, "values");
         (0..30_000).for_each(|_| frugal.add(values.below(1_000).into()));
         assert!((frugal.estimate() - 10 * i64::from(percentile)).abs() < 50, "{frugal:?}");
     }
@@ -114,7 +117,8 @@ fn frugal_streaming_settles_at_its_percentile() {
 fn a_merged_sketch_is_the_sketch_of_the_whole_stream() {
     for method in [Method::Bloom, Method::Counting, Method::CountMin, Method::HyperLogLog] {
         let empty = Settings { method, bits: 4_000, precision: 8, ..settings() }.empty_summary(0);
-        let (mut whole, mut halves) = (empty.clone(), [empty.clone(), empty]);
+        let mut whole = empty.clone();
+        let mut halves = [empty.clone(), empty];
         for (position, item) in items(5).iter().enumerate() {
             whole.add(item, 0);
             halves[position % 2].add(item, 0);

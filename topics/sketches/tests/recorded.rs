@@ -51,7 +51,8 @@ fn filters_have_the_recorded_bits_and_counters() {
     let cases = runs::vectors("filters");
     for case in &cases {
         let shape = Shape::for_rate(case.u64("capacity"), case.f64("rate")).hashed_by(family(case));
-        let (mut plain, mut counting) = (Bloom::new(shape), CountingBloom::new(shape));
+        let mut plain = Bloom::new(shape);
+        let mut counting = CountingBloom::new(shape);
         for item in case.list_of::<&str>("added") {
             plain.insert(item.as_bytes());
             counting.insert(item.as_bytes());

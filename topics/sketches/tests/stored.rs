@@ -16,7 +16,8 @@ fn long_streams_have_the_counts_of_redis() {
             .position(|word| *word == "mod")
             .map(|at| words[at + 1].parse().expect("a range"));
         let mut state: u64 = words[words.len() - 1].parse().unwrap_or(0);
-        let (mut sketch, mut added) = (HyperLogLog::new(HyperLogLog::REDIS_PRECISION), 0);
+        let mut sketch = HyperLogLog::new(HyperLogLog::REDIS_PRECISION);
+        let mut added = 0;
         for row in vector.list("counts") {
             for index in added..row.u64(0) {
                 state = (state * 1_103_515_245 + 12_345) % (1 << 31);
@@ -37,11 +38,12 @@ fn long_streams_have_the_counts_of_redis() {
 
 #[test]
 fn worked_examples_of_pyprobables_agree() {
-    let (bloom, count_min) =
-        (runs::truth("probabilistic_bloom"), runs::truth("probabilistic_count_min"));
+    let bloom = runs::truth("probabilistic_bloom");
+    let count_min = runs::truth("probabilistic_count_min");
     let mut cases = 0;
     for case in bloom.list("sizing") {
-        let (shape, formula) = (Shape::for_rate(case.u64("n"), case.f64("p")), &case["formula"]);
+        let shape = Shape::for_rate(case.u64("n"), case.f64("p"));
+        let formula = &case["formula"];
         assert_eq!(
             [shape.bits(), shape.hashes()].map(u64::from),
             ["m_ceil", "k_round"].map(|it| formula.u64(it))

@@ -128,7 +128,8 @@ pub fn crash_offer(flow: &Dataflow, worker: usize) -> Option<ActionButton<Action
 }
 
 fn delay(run: &mut Windowing, number: u32, seconds: u32) -> Result<Caption, String> {
-    let (index, views) = ((number as usize).wrapping_sub(1), run.views.len());
+    let index = (number as usize).wrapping_sub(1);
+    let views = run.views.len();
     let view = run.views.get_mut(index).ok_or_else(|| no_such("view", number, views))?;
     let seconds = within(seconds, 0..=MOST_DELAY_SECONDS, "the delay in seconds")?;
     *view = Times::delayed(view.happened, Ms::from(seconds) * SECOND_MS);

@@ -95,7 +95,8 @@ impl Readouts for World {
 }
 
 fn window_readouts(run: &Windowing) -> Vec<Readout> {
-    let (panes, first) = (run.panes(), run.sent.first());
+    let panes = run.panes();
+    let first = run.sent.first();
     let wait = first.map(|sent| (sent.at - sent.pane.window.end).max(0) as Micros * MS);
     vec![
         Readout::count("dropped", run.count_of(Fate::Dropped), "views were dropped by a window"),

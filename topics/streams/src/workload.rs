@@ -88,7 +88,8 @@ pub fn logs(settings: &Settings, seed: u64) -> [Vec<u8>; PARTITIONS] {
     const OTHERS: [u8; 3] = [0, 3, 1];
     let mut random = stream(seed, "videos");
     std::array::from_fn(|_| {
-        let (mut credit, mut turn) = (u64::from(random.below(100)), random.below(3) as usize);
+        let mut credit = u64::from(random.below(100));
+        let mut turn = random.below(3) as usize;
         let next_video = |_| {
             credit += settings.hot.0;
             if credit >= 100 {

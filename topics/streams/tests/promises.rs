@@ -9,7 +9,8 @@ use streams::settings::Setting;
 fn aligned_checkpoints_survive_crashes_at_any_moment() {
     for second in 1..40 {
         for sink in ["overwrite", "transaction"] {
-            let (workers, again) = (1 + second % 4, second + 4 + second % 7);
+            let workers = 1 + second % 4;
+            let again = second + 4 + second % 7;
             let link = format!(
                 "streams?show=workers&workers={workers}&sink={sink}&seed={second}&do={second}s:\
                  crash(1);{again}s:crash(1)&t=200"
@@ -52,7 +53,8 @@ fn a_replay_repairs_nothing_that_is_deleted_before_it_gets_there() {
 
 #[test]
 fn views_and_the_watermark_can_be_dragged() {
-    let (player, view) = (runs::run("streams?t=43"), View::sized(760.0, 460.0));
+    let player = runs::run("streams?t=43");
+    let view = View::sized(760.0, 460.0);
     let points = (0..76).flat_map(|x| (0..46).map(move |y| (x as f32 * 10.0, y as f32 * 10.0)));
     let drawn = Vec::from_iter(
         points.filter_map(|(x, y)| player.stroke(&view, (x, y), (x - 150.0, y + 47.0)).ok()),

@@ -22,7 +22,8 @@ fn panes(case: &Value) -> Vec<Vec<Ms>> {
     };
     let mut counter = Counter::new(assigner, case.i64("lateness"));
     let mut watermarks = Watermarks::new(1, case.i64("lag"));
-    let (mut sent, mut sent_at) = (Vec::new(), Vec::new());
+    let mut sent = Vec::new();
+    let mut sent_at = Vec::new();
     for time in case.list_of::<i64>("times") {
         counter.add(time, &mut sent);
         sent_at.resize(sent.len(), watermarks.combined);

@@ -240,7 +240,9 @@ fn pass(world: &mut World, id: NodeId, point: Point) {
 }
 
 fn update_row(world: &mut World, id: NodeId) {
-    let (state, now, waiting) = (state(world, id), world.now, waiting(world, id));
+    let state = state(world, id);
+    let now = world.now;
+    let waiting = waiting(world, id);
     let has_queue = world.is_up(id) && world.settings.setup().holds_lock(state);
     let Some(row) = world.record.rows.get_mut(usize::from(id.wrapping_sub(FIRST_PARTICIPANT)))
     else {
@@ -258,8 +260,8 @@ fn update_row(world: &mut World, id: NodeId) {
 }
 
 fn check_atomicity(world: &mut World) {
-    let (committed, aborted) =
-        (ended_with(world, Outcome::Commit), ended_with(world, Outcome::Abort));
+    let committed = ended_with(world, Outcome::Commit);
+    let aborted = ended_with(world, Outcome::Abort);
     if let (Some(committed), Some(aborted)) = (committed.first(), aborted.first()) {
         world.violate(
             ATOMIC,

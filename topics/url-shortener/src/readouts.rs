@@ -27,7 +27,8 @@ impl Readouts for Site {
 
     fn readouts(moment: &Moment<Site>) -> Vec<Readout> {
         let site = moment.after;
-        let (table, tally) = (site.service.table(), site.service.tally);
+        let table = site.service.table();
+        let tally = site.service.tally;
         let length = site.link.key.text().len();
         let mut figures = match &site.stage {
             Stage::Making(_) => vec![

@@ -24,7 +24,8 @@ impl Subjects for Site {
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
-        let (table, settings) = (self.service.table(), &self.settings);
+        let table = self.service.table();
+        let settings = &self.settings;
         let (name, state) = match subject {
             DATABASE => ("The database", count(table.count(State::Stored), "link")),
             LINK if self.stored_link().is_live(self.now) => {

@@ -14,7 +14,8 @@ fn assert_spelling(alphabet: Alphabet, case: &Value, field: &str) {
 
 #[test]
 fn base_62_agrees_with_the_recorded_libraries() {
-    let (npm, python) = (runs::truth("base62_npm"), runs::truth("base62_py"));
+    let npm = runs::truth("base62_npm");
+    let python = runs::truth("base62_py");
     for case in npm.list("vectors") {
         assert_spelling(Alphabet::LowerFirst, case, "base62");
     }
@@ -48,7 +49,8 @@ fn hashed_keys_agree_with_the_recorded_ones() {
 
 #[test]
 fn the_browser_asks_the_server_when_the_recorded_one_does() {
-    let (file, key) = (runs::truth("redirects"), Key::read("key").unwrap());
+    let file = runs::truth("redirects");
+    let key = Key::read("key").unwrap();
     let mut clicks = 0;
     for case in file.list("vectors") {
         let caching = match case["control"].as_str() {
@@ -61,7 +63,8 @@ fn the_browser_asks_the_server_when_the_recorded_one_does() {
         let redirect = Redirect { status: case.u16("status"), caching };
         let mut browser = Browser::default();
         for click in case.list("clicks") {
-            let (now, target) = (click.u64("ms") / 1_000, click["target"].to_string());
+            let now = click.u64("ms") / 1_000;
+            let target = click["target"].to_string();
             let remembered = browser.recall(key, now);
             assert_eq!(click["asked"], remembered.is_none(), "{case}");
             assert_eq!(

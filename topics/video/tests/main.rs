@@ -48,7 +48,8 @@ fn a_slow_network_stalls_for_what_each_download_takes_too_long() {
 #[test]
 fn a_stall_adds_to_the_live_delay_until_the_player_catches_up() {
     let link = "video?show=live&rule=best&network=dead&tunnel=14";
-    let (usual, stalled) = (3.0 * 4.0 + 1.0 + 2.0, runs::value_of(link, "stalled"));
+    let usual = 3.0 * 4.0 + 1.0 + 2.0;
+    let stalled = runs::value_of(link, "stalled");
     assert!(stalled > 0.0);
     assert_eq!(runs::value_of(link, "delay"), usual + stalled);
     assert_eq!(runs::value_of(&format!("{link}&catch-up=on"), "delay"), usual);

@@ -52,7 +52,8 @@ fn the_drop_of_figure_4_causes_no_stall() {
 fn the_two_results_of_section_3_hold() {
     const NETWORKS: usize = 40;
     const SECONDS: usize = 1_800;
-    let (lowest, best) = (LADDER[0] / 1_000 + 5, LADDER[7] / 1_000 - 5);
+    let lowest = LADDER[0] / 1_000 + 5;
+    let best = LADDER[7] / 1_000 - 5;
     let mut chance = sim::random::stream(1, "networks");
     for _ in 0..NETWORKS {
         let mut line = vec![0; SECONDS];

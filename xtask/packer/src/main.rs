@@ -47,7 +47,10 @@ fn gzip_sizes(files: &[File]) -> io::Result<Vec<u8>> {
 /// Without a header: `xtask/src/single/lzma.js` knows the options.
 fn lzma(bytes: &[u8]) -> io::Result<Vec<u8>> {
     let mut options = LzmaOptions::with_preset(9);
-    (options.lc, options.lp, options.pb, options.nice_len) = (3, 0, 0, 273);
+    options.lc = 3;
+    options.lp = 0;
+    options.pb = 0;
+    options.nice_len = 273;
     let mut writer = LzmaWriter::new_no_header(Vec::new(), &options, false)?;
     writer.write_all(bytes)?;
     writer.finish()

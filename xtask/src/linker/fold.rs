@@ -42,7 +42,8 @@ impl Program {
         alive.sort_by_cached_key(|id| self.name(*id));
         // Functions may become equal once their callees have been folded.
         loop {
-            let (mut known, mut targets) = (BTreeMap::new(), Vec::from_iter(ids.clone()));
+            let mut known = BTreeMap::new();
+            let mut targets = Vec::from_iter(ids.clone());
             for &id in &alive {
                 let Function { type_index, code, calls, .. } = self.function(id);
                 targets[id as usize] = *known.entry((code, type_index, calls)).or_insert(id);

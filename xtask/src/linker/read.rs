@@ -74,8 +74,8 @@ impl Program {
     ) -> Result<BTreeMap<u32, FunctionId>> {
         let labels = Labels::read(module)?;
         let first = self.functions.len() as u32;
-        let (mut reader, mut chunk) =
-            (BodyReader { first, ..BodyReader::default() }, Chunk::default());
+        let mut reader = BodyReader { first, ..BodyReader::default() };
+        let mut chunk = Chunk::default();
         let mut next_body = self.functions.len();
         for payload in Parser::new(0).parse_all(module) {
             match payload? {

@@ -44,9 +44,11 @@ fn define_table_memory_and_stack(module: &mut Module) {
 
 /// A module whose functions with the indices `in_table` fill the slots from `first_slot` on.
 fn module(functions: &[Sample], first_slot: i32, in_table: &[u32]) -> Vec<u8> {
-    let (mut types, mut list, mut code) =
-        (TypeSection::new(), FunctionSection::new(), CodeSection::new());
-    let (mut names, mut name_section) = (NameMap::new(), NameSection::new());
+    let mut types = TypeSection::new();
+    let mut list = FunctionSection::new();
+    let mut code = CodeSection::new();
+    let mut names = NameMap::new();
+    let mut name_section = NameSection::new();
     types.ty().function([], []);
     for (index, (name, constant, slots)) in (0..).zip(functions) {
         let mut body = Function::new([]);
@@ -151,8 +153,9 @@ fn a_topic_that_prints_floats_is_named() {
 
 #[test]
 fn no_function_has_seven_more_parameters_than_results() {
-    let (mut types, mut list, mut code) =
-        (TypeSection::new(), FunctionSection::new(), CodeSection::new());
+    let mut types = TypeSection::new();
+    let mut list = FunctionSection::new();
+    let mut code = CodeSection::new();
     types.ty().function([ValType::I32; 10], [ValType::F32]);
     // The function calls itself, and ends in three ways: by `return`, by a branch, and at its end.
     let mut body = Function::new([]);

@@ -83,8 +83,9 @@ struct Writer<'a> {
 
 impl Writer<'_> {
     fn module(&self) -> Result<Vec<u8>> {
-        let (mut types, mut functions, mut code) =
-            (TypeSection::new(), FunctionSection::new(), CodeSection::new());
+        let mut types = TypeSection::new();
+        let mut functions = FunctionSection::new();
+        let mut code = CodeSection::new();
         // Types have the same indices in all files. An unused type is left empty, which compresses
         // to almost nothing.
         let used = self.used_types();
@@ -107,7 +108,8 @@ impl Writer<'_> {
         }
         module.section(&self.elements()).section(&code).section(&self.data());
         if self.profile == Profile::Quick {
-            let (mut section, mut names) = (NameSection::new(), NameMap::new());
+            let mut section = NameSection::new();
+            let mut names = NameMap::new();
             self.order.iter().for_each(|id| names.append(self.indices[id], self.program.name(*id)));
             section.functions(&names);
             module.section(&section);
@@ -163,8 +165,10 @@ impl Writer<'_> {
 
     /// Copies the tables, memory, globals and exports of the main chunk, with the new slots.
     fn definitions(&self, module: &mut Module) -> Result<()> {
-        let (mut tables, mut memories) = (TableSection::new(), MemorySection::new());
-        let (mut globals, mut exports) = (GlobalSection::new(), ExportSection::new());
+        let mut tables = TableSection::new();
+        let mut memories = MemorySection::new();
+        let mut globals = GlobalSection::new();
+        let mut exports = ExportSection::new();
         for payload in Parser::new(0).parse_all(&self.program.main) {
             match payload? {
                 Payload::TableSection(section) => {
@@ -212,7 +216,8 @@ impl Writer<'_> {
 
     fn body(&self, id: FunctionId) -> Vec<u8> {
         let function = self.program.function(id);
-        let (mut body, mut copied) = (Vec::new(), 0);
+        let mut body = Vec::new();
+        let mut copied = 0;
         for CallSite { at, call, .. } in &function.calls {
             body.extend(&function.code[copied..*at]);
             copied = *at;

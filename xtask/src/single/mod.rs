@@ -103,7 +103,9 @@ fn page(
     ];
     let program = format!("\"use strict\";\n{}", filled(program, marks)?);
     let style = sheets.iter().map(|name| text(name)).collect::<Result<String>>()?;
-    let (boot, style, licences) = (text("boot.js")?, &*style, text(licences::NAME)?);
+    let boot = text("boot.js")?;
+    let style = &*style;
+    let licences = text(licences::NAME)?;
     for (name, text) in
         [("a script", &*program), ("boot.js", boot), (STYLE, style), (licences::NAME, licences)]
     {
@@ -204,7 +206,9 @@ fn app(script: &str) -> Result<String> {
 fn printable(bytes: &[u8]) -> String {
     let digit = |value: u32| char::from(33 + value as u8 + u8::from(value > 26));
     let mut out = String::with_capacity(bytes.len() * 16 / 13 + 8);
-    let (mut held, mut bits, mut column) = (0u32, 0, 0);
+    let mut held = 0u32;
+    let mut bits = 0;
+    let mut column = 0;
     let mut put = |value: u32| {
         out.extend([digit(value / 93), digit(value % 93)]);
         column += 2;
@@ -242,7 +246,9 @@ mod tests {
             .filter(|b| *b > 32)
             .map(|b| u32::from(b) - 33 - u32::from(b > 60))
             .collect();
-        let (mut back, mut held, mut bits) = (Vec::new(), 0u32, 0);
+        let mut back = Vec::new();
+        let mut held = 0u32;
+        let mut bits = 0;
         for pair in digits.chunks(2) {
             held |= (pair[0] * 93 + pair[1]) << bits;
             bits += 13;

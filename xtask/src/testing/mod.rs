@@ -251,7 +251,8 @@ impl Test {
             .args(suite.arguments());
         command.arg(if browser == "chromium" { "--install-missing" } else { "--if-installed" });
         command.args(self.require.then_some("--require"));
-        let (mut failed, mut last_line) = (Vec::new(), String::new());
+        let mut failed = Vec::new();
+        let mut last_line = String::new();
         let outcome = commands::run_reading(&mut command, |line| {
             println!("{line}");
             failed.extend(steps::failed_test(line).map(String::from));

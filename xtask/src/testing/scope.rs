@@ -86,8 +86,8 @@ impl Workspace {
                     package.dependencies.iter().filter(|it| it.kind == kind && it.path.is_some());
                 of_kind.map(|dependency| dependency.name.clone()).collect()
             };
-            let (needs, tests_need) =
-                (names(DependencyKind::Normal), names(DependencyKind::Development));
+            let needs = names(DependencyKind::Normal);
+            let tests_need = names(DependencyKind::Development);
             packages.insert(
                 package.name.to_string(),
                 Package { folder: folder.unwrap_or_default(), needs, tests_need },
@@ -97,8 +97,9 @@ impl Workspace {
     }
 
     fn scope<'a>(&self, files: impl Iterator<Item = &'a str>) -> Scope {
-        let (mut packages, mut changed_code, mut is_whole_page) =
-            (BTreeSet::new(), BTreeSet::new(), false);
+        let mut packages = BTreeSet::new();
+        let mut changed_code = BTreeSet::new();
+        let mut is_whole_page = false;
         let mut changed_texts = BTreeSet::new();
         for file in files {
             // The app's tests look at every file: for its length, its links, or the pastes that it

@@ -82,14 +82,17 @@ impl Server {
             stopped: Arc::default(),
             acceptor: None,
         };
-        let (served, stopped, site) =
-            (server.served.clone(), server.stopped.clone(), Arc::new(site));
+        let served = server.served.clone();
+        let stopped = server.stopped.clone();
+        let site = Arc::new(site);
         server.acceptor = Some(thread::spawn(move || {
             for connection in listener.incoming() {
                 if stopped.load(Ordering::Relaxed) {
                     return;
                 }
-                let (site, served, stopped) = (site.clone(), served.clone(), stopped.clone());
+                let site = site.clone();
+                let served = served.clone();
+                let stopped = stopped.clone();
                 // A connection that broke before it was accepted needs no answer.
                 if let Ok(connection) = connection {
                     // Errors are ignored: they only mean that the browser closed the connection,
@@ -192,7 +195,8 @@ fn answer_request(
         return Ok(());
     }
     let mut words = head.split_whitespace();
-    let (method, target) = (words.next().unwrap_or(""), words.next().unwrap_or(""));
+    let method = words.next().unwrap_or("");
+    let target = words.next().unwrap_or("");
     let path = target.split(['?', '#']).next().unwrap_or("").to_string();
     let answer = match method {
         "GET" | "HEAD" => find(site, &path),

@@ -24,16 +24,19 @@ pub struct Change {
 }
 
 pub fn between(before: &Layer, after: &Layer) -> Change {
-    let (then, now) = (&before.items[..], &after.items[..]);
+    let then = &before.items[..];
+    let now = &after.items[..];
     let same = |(a, b): &(&Item, &Item)| a.shape == b.shape;
     let first = then.iter().zip(now).take_while(same).count();
-    let (then, now) = (then.get(first..).unwrap_or_default(), now.get(first..).unwrap_or_default());
+    let then = then.get(first..).unwrap_or_default();
+    let now = now.get(first..).unwrap_or_default();
     let last = then.iter().rev().zip(now.iter().rev()).take_while(same).count();
     let then = then.get(..then.len() - last).unwrap_or_default();
     let now = now.get(..now.len() - last).unwrap_or_default();
     let mut areas = Vec::new();
     let mut moved = Some(0.0f32);
-    let (mut a, mut b) = (then, now);
+    let mut a = then;
+    let mut b = now;
     while let (Some(old), Some(new)) = (a.first(), b.first()) {
         if same(&(old, new)) {
             (a, b) = (rest(a, 1), rest(b, 1));
@@ -223,11 +226,10 @@ mod tests {
 
     #[test]
     fn what_looks_the_same_has_not_changed() {
-        let (mut a, mut b) = (
-            layer(vec![dot(5.0, 5.0), words(50.0, "v1")]),
-            layer(vec![dot(5.0, 5.0), words(50.0, "v1")]),
-        );
-        (a.revision, b.revision) = (1, 2);
+        let mut a = layer(vec![dot(5.0, 5.0), words(50.0, "v1")]);
+        let mut b = layer(vec![dot(5.0, 5.0), words(50.0, "v1")]);
+        a.revision = 1;
+        b.revision = 2;
         assert_eq!(between(&a, &b), Change { areas: Some(vec![]), moved: Some(0.0) });
         assert_eq!(between(&Layer::default(), &Layer::default()).areas, Some(vec![]));
     }

@@ -148,7 +148,8 @@ pub fn height(chart: &Chart) -> f32 {
 /// gets revision 0, so that the painter always paints it.
 pub fn draw(chart: &Chart, width: f32, height: f32, focus: Option<Subject>) -> Scene {
     let sane = |v: f32| if v.is_finite() { v.clamp(0.0, 10_000.0) } else { 0.0 };
-    let (width, height) = (sane(width), sane(height));
+    let width = sane(width);
+    let height = sane(height);
     let mut layer = Layer::default();
     if width >= 60.0 && height >= 60.0 {
         match &chart.plot {
@@ -210,7 +211,8 @@ fn fit(label: &str, room: f32, weight: u16) -> String {
     if head.len() == label.len() && width(label) <= room {
         return head;
     }
-    let (mut out, mut used) = (String::new(), width("…"));
+    let mut out = String::new();
+    let mut used = width("…");
     for c in head.chars() {
         used += width(c.encode_utf8(&mut [0; 4]));
         if used > room {

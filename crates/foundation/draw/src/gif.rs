@@ -35,7 +35,8 @@ impl Gif {
     /// Adds an RGBA frame, ignoring alpha. `hold` is the frame's duration in hundredths of a
     /// second.
     pub fn add(&mut self, rgba: &[u8], hold: u16) -> Result<(), String> {
-        let (width, height) = (usize::from(self.width), usize::from(self.height));
+        let width = usize::from(self.width);
+        let height = usize::from(self.height);
         if rgba.len() != width * height * 4 || width == 0 || height == 0 {
             return Err("a picture of the film has another size".into());
         }
@@ -124,8 +125,8 @@ fn changed(then: &[u8], now: &[u8], width: usize) -> Option<(usize, usize, usize
             continue;
         }
         let differs = |x: &usize| a[*x] != b[*x];
-        let (from, to) =
-            ((0..width).find(differs).unwrap_or(0), (0..width).rfind(differs).unwrap_or(0) + 1);
+        let from = (0..width).find(differs).unwrap_or(0);
+        let to = (0..width).rfind(differs).unwrap_or(0) + 1;
         let (left, top, right, _) = area.unwrap_or((from, y, to, y));
         area = Some((left.min(from), top, right.max(to), y + 1));
     }
@@ -181,7 +182,8 @@ mod tests {
 
     #[test]
     fn what_stays_the_same_stays_for_longer() {
-        let (white, mut dot) = (blank([255; 3]), blank([255; 3]));
+        let white = blank([255; 3]);
+        let mut dot = blank([255; 3]);
         dot[(5 * SIZE.0 + 3) * 4..][..3].copy_from_slice(&[200, 0, 0]);
         let file = film(
             &[white.clone(), white.clone(), dot.clone(), dot.clone(), white.clone()],

@@ -245,7 +245,9 @@ mod tests {
     fn is_obstructed(under: &[Shape], over: &[Shape]) -> bool {
         let mut live = Layer::default();
         under.iter().for_each(|shape| live.add(shape.clone()));
-        let (face, anchor, fill) = (crate::scene::Face::Sans, Anchor::Middle, Token::Ink.into());
+        let face = crate::scene::Face::Sans;
+        let anchor = Anchor::Middle;
+        let fill = Token::Ink.into();
         live.add(Shape::Text {
             x: 50.0,
             y: 55.0,

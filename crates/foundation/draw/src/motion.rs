@@ -29,7 +29,9 @@ pub fn between(at: u64, from: u64, to: u64) -> f32 {
 /// A point of the quadratic Bézier curve from `p0` (where `t` is 0) to `p1` (where `t` is 1).
 pub fn quad(p0: (f32, f32), control: (f32, f32), p1: (f32, f32), t: f32) -> (f32, f32) {
     let u = 1.0 - t;
-    let (a, b, c) = (u * u, 2.0 * u * t, t * t);
+    let a = u * u;
+    let b = 2.0 * u * t;
+    let c = t * t;
     (a * p0.0 + b * control.0 + c * p1.0, a * p0.1 + b * control.1 + c * p1.1)
 }
 
@@ -125,9 +127,10 @@ fn drop((x, y): (f32, f32), r: f32, heading: f32, ink: Ink) -> Shape {
     for piece in 0..pieces {
         let from = heading + half_tip + sweep * piece as f32;
         let to = from + sweep;
-        let (a, b) = (on_circle(x, y, r, from), on_circle(x, y, r, to));
-        let (ta, tb) =
-            (on_circle(0.0, 0.0, handle, from + 0.25), on_circle(0.0, 0.0, handle, to + 0.25));
+        let a = on_circle(x, y, r, from);
+        let b = on_circle(x, y, r, to);
+        let ta = on_circle(0.0, 0.0, handle, from + 0.25);
+        let tb = on_circle(0.0, 0.0, handle, to + 0.25);
         segs.push(Seg::Cubic(a.0 + ta.0, a.1 + ta.1, b.0 - tb.0, b.1 - tb.1, b.0, b.1));
     }
     segs.push(Seg::Close);
@@ -161,7 +164,9 @@ mod tests {
 
     #[test]
     fn curves_begin_and_end_where_they_should() {
-        let (a, c, b) = ((0.0, 0.0), (5.0, 10.0), (10.0, 0.0));
+        let a = (0.0, 0.0);
+        let c = (5.0, 10.0);
+        let b = (10.0, 0.0);
         assert_eq!(quad(a, c, b, 0.0), a);
         assert_eq!(quad(a, c, b, 1.0), b);
         assert_eq!(quad(a, c, b, 0.5), (5.0, 5.0));

@@ -171,7 +171,9 @@ struct Colours {
 
 impl Colours {
     fn new(all: Vec<(u32, u32)>) -> Colours {
-        let (mut low, mut high, mut count) = ([255u8; 3], [0u8; 3], 0u64);
+        let mut low = [255u8; 3];
+        let mut high = [0u8; 3];
+        let mut count = 0u64;
         for (colour, times) in &all {
             count += u64::from(*times);
             for (i, v) in unpacked(*colour).into_iter().enumerate() {

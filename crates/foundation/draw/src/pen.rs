@@ -70,14 +70,17 @@ impl Area {
     /// border, moved outwards by `gap`.
     pub fn edge_towards(&self, to: (f32, f32), gap: f32) -> (f32, f32) {
         let (x, y) = self.middle();
-        let (dx, dy) = (to.0 - x, to.1 - y);
-        let (half_w, half_h) = (self.w / 2.0 + gap, self.h / 2.0 + gap);
+        let dx = to.0 - x;
+        let dy = to.1 - y;
+        let half_w = self.w / 2.0 + gap;
+        let half_h = self.h / 2.0 + gap;
         let share = (dx.abs() / half_w).max(dy.abs() / half_h);
         if share <= 1e-3 { (x, y - half_h) } else { (x + dx / share, y + dy / share) }
     }
     /// Whether the straight line from `a` to `b` comes nearer to the rectangle than `gap`.
     pub fn crossed(&self, a: (f32, f32), b: (f32, f32), gap: f32) -> bool {
-        let (mut from, mut to) = (0.0f32, 1.0f32);
+        let mut from = 0.0f32;
+        let mut to = 1.0f32;
         let sides = [
             (a.0, b.0 - a.0, self.x - gap, self.w + 2.0 * gap),
             (a.1, b.1 - a.1, self.y - gap, self.h + 2.0 * gap),
@@ -89,13 +92,17 @@ impl Area {
                 }
                 continue;
             }
-            let (t, u) = ((low - start) / way, (low + size - start) / way);
+            let t = (low - start) / way;
+            let u = (low + size - start) / way;
             (from, to) = (from.max(t.min(u)), to.min(t.max(u)));
         }
         from <= to
     }
     pub fn corners(&self) -> [(f32, f32); 4] {
-        let (x, y, w, h) = (self.x, self.y, self.w, self.h);
+        let x = self.x;
+        let y = self.y;
+        let w = self.w;
+        let h = self.h;
         [(x, y), (x + w, y), (x, y + h), (x + w, y + h)]
     }
 }

@@ -215,9 +215,12 @@ fn cut(points: &[(f32, f32)], window: (f32, f32, f32, f32)) -> Vec<Seg> {
     let mut segs = Vec::with_capacity(points.len());
     let mut pen: Option<(f32, f32)> = None;
     for pair in points.windows(2) {
-        let (a, b) = (pair[0], pair[1]);
-        let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-        let (mut enter, mut leave) = (0.0f32, 1.0f32);
+        let a = pair[0];
+        let b = pair[1];
+        let dx = b.0 - a.0;
+        let dy = b.1 - a.1;
+        let mut enter = 0.0f32;
+        let mut leave = 1.0f32;
         let sides = [
             (-dx, a.0 - window.0),
             (dx, window.2 - a.0),
@@ -242,10 +245,8 @@ fn cut(points: &[(f32, f32)], window: (f32, f32, f32, f32)) -> Vec<Seg> {
             let clamp = |v: f32, low: f32, high: f32| v.max(low).min(high);
             (clamp(a.0 + dx * t, window.0, window.2), clamp(a.1 + dy * t, window.1, window.3))
         };
-        let (from, to) = (
-            if enter > 0.0 { place(enter) } else { a },
-            if leave < 1.0 { place(leave) } else { b },
-        );
+        let from = if enter > 0.0 { place(enter) } else { a };
+        let to = if leave < 1.0 { place(leave) } else { b };
         if pen != Some(from) {
             segs.push(Seg::Move(from.0, from.1));
         }
@@ -280,7 +281,8 @@ impl Scale {
         let (low, high) = found.unwrap_or(if axis.log { (1.0, 10.0) } else { (0.0, 1.0) });
         let end =
             |asked: f64, found: f64| if asked.is_finite() { asked } else { found }.clamp(-FAR, FAR);
-        let (min, max) = (end(axis.min, low), end(axis.max, high));
+        let min = end(axis.min, low);
+        let max = end(axis.max, high);
         let (min, max) = if max < min { (max, min) } else { (min, max) };
         let log = axis.log && max > 1e-90;
         let (min, max) = if log {

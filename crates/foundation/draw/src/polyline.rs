@@ -19,7 +19,8 @@ impl Polyline {
     pub fn at(&self, t: f32) -> (Spot, f32) {
         let mut left = self.length * t.clamp(0.0, 1.0);
         for pair in self.spots.windows(2) {
-            let (a, b) = (pair[0], pair[1]);
+            let a = pair[0];
+            let b = pair[1];
             let long = distance(a, b).max(1e-3);
             if left <= long || b == *self.spots.last().unwrap_or(&b) {
                 let share = (left / long).min(1.0);
@@ -37,7 +38,8 @@ impl Polyline {
         let mut left = self.length * t.clamp(0.0, 1.0);
         let mut spots: Vec<Spot> = self.spots.first().copied().into_iter().collect();
         for pair in self.spots.windows(2) {
-            let (a, b) = (pair[0], pair[1]);
+            let a = pair[0];
+            let b = pair[1];
             let long = distance(a, b);
             if left < long {
                 let share = left / long.max(1e-3);
@@ -67,7 +69,8 @@ impl Polyline {
                             spot.1 + (other.1 - spot.1) * r / long,
                         )
                     };
-                    let (a, b) = (near(before), near(*next));
+                    let a = near(before);
+                    let b = near(*next);
                     segs.extend([
                         Seg::Line(a.0, a.1),
                         Seg::Cubic(spot.0, spot.1, spot.0, spot.1, b.0, b.1),

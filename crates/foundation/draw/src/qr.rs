@@ -20,12 +20,14 @@ impl Modules {
     /// Encodes a text. `None` if the text is too long.
     pub fn of(text: &str) -> Option<Modules> {
         let largest = Version::new(LARGEST);
-        let (mut aside, mut out) = (vec![0; largest.buffer_len()], vec![0; largest.buffer_len()]);
+        let mut aside = vec![0; largest.buffer_len()];
+        let mut out = vec![0; largest.buffer_len()];
         // The crate qrcodegen panics if the text does not fit into its buffers.
         if text.len() > aside.len() {
             return None;
         }
-        let (low, high) = (Version::new(1), largest);
+        let low = Version::new(1);
+        let high = largest;
         let code =
             QrCode::encode_text(text, &mut aside, &mut out, QrCodeEcc::Low, low, high, None, true)
                 .ok()?;
@@ -68,7 +70,8 @@ mod tests {
         let scale = 4;
         let size = (code.side + 2 * QUIET) * scale;
         let mut image = rqrr::PreparedImage::prepare_from_greyscale(size, size, |x, y| {
-            let (x, y) = (x / scale, y / scale);
+            let x = x / scale;
+            let y = y / scale;
             let dark = x >= QUIET && y >= QUIET && code.dark(x - QUIET, y - QUIET);
             if dark { 20 } else { 250 }
         });
@@ -108,7 +111,8 @@ mod tests {
         for run in code.path().split('M').skip(1) {
             let (place, rest) = run.split_once('h').expect("a run");
             let (x, y) = place.split_once(' ').expect("a place");
-            let (x, y): (usize, usize) = (x.parse().expect("x"), y.parse().expect("y"));
+            let x: usize = x.parse().expect("x");
+            let y: usize = y.parse().expect("y");
             let wide: usize = rest.split_once('v').expect("its end").0.parse().expect("a width");
             (0..wide).for_each(|i| drawn[(y - QUIET) * code.side + x - QUIET + i] = true);
         }

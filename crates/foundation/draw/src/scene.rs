@@ -356,7 +356,8 @@ impl Shape {
                 at.iter().map(|(x, y)| away(px - x, py - y) - r).fold(f32::INFINITY, f32::min)
             }
             Shape::Line { x1, y1, x2, y2, stroke } => {
-                let (dx, dy) = (x2 - x1, y2 - y1);
+                let dx = x2 - x1;
+                let dy = y2 - y1;
                 let along = ((px - x1) * dx + (py - y1) * dy) / (dx * dx + dy * dy).max(1e-6);
                 let along = along.clamp(0.0, 1.0);
                 away(px - (x1 + along * dx), py - (y1 + along * dy)) - stroke.width / 2.0

@@ -117,7 +117,8 @@ impl Out {
     /// Writes a number with at most one decimal. A tenth of a pixel cannot be seen.
     fn num(&mut self, v: f32) {
         let tenths = if v.is_finite() { (f64::from(v) * 10.0).round() as i64 } else { 0 };
-        let (whole, rest) = (tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10);
+        let whole = tenths.unsigned_abs() / 10;
+        let rest = tenths.unsigned_abs() % 10;
         if tenths < 0 {
             self.text.push('-');
         }
@@ -213,7 +214,8 @@ impl Out {
         for index in order {
             let mut begun = false;
             for (point, ink) in cloud.xy.chunks_exact(2).zip(cloud.ink.iter()) {
-                let (x, y) = (point[0], point[1]);
+                let x = point[0];
+                let y = point[1];
                 let inside = x + half > 0.0
                     && x - half < scene.width
                     && y + half > 0.0

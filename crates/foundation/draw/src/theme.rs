@@ -51,7 +51,8 @@ impl Theme {
 
 /// WCAG contrast of two colours, from 1 to 21.
 pub fn contrast(a: [u8; 3], b: [u8; 3]) -> f64 {
-    let (a, b) = (luminance(a), luminance(b));
+    let a = luminance(a);
+    let b = luminance(b);
     (a.max(b) + 0.05) / (a.min(b) + 0.05)
 }
 
@@ -113,7 +114,8 @@ mod tests {
     fn ink_can_be_read_on_faded_hues() {
         for theme in BOTH {
             for hue in Token::HUES {
-                let (top, under) = (theme.rgb(hue), theme.rgb(Token::Card));
+                let top = theme.rgb(hue);
+                let under = theme.rgb(Token::Card);
                 let mixed = [0, 1, 2]
                     .map(|i| ((u32::from(top[i]) * 90 + u32::from(under[i]) * 165) / 255) as u8);
                 assert!(contrast(theme.rgb(Token::Ink), mixed) >= 4.5, "{theme:?} {hue:?}");

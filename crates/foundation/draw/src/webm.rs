@@ -45,7 +45,8 @@ pub fn with_duration(bytes: &[u8], ms: f64) -> Option<Vec<u8>> {
     // its offsets would need updating.
     let info = element(bytes, info_at).filter(|element| element.id == INFO)?;
     let end = info.end?;
-    let (mut at, mut scale) = (info.content, 1_000_000.0);
+    let mut at = info.content;
+    let mut scale = 1_000_000.0;
     while at < end {
         let part = element(bytes, at)?;
         let content = bytes.get(part.content..part.end?)?;

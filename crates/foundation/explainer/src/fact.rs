@@ -82,7 +82,8 @@ impl Evidence {
 
 /// Shows a check without its verdict, with “?” in its place.
 fn open(check: &Check) -> Evidence {
-    let (key, label) = (check.key, check.claim.into());
+    let key = check.key;
+    let label = check.claim.into();
     Evidence::Readout(Readout { key, value: None, text: "?".into(), unit: "", label })
 }
 

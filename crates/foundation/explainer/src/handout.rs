@@ -136,7 +136,8 @@ pub fn sheet(entry: &Entry, number: usize, step: &Step, room: Room) -> Sheet {
     let view = View { follow: player.followed(), parts, ..View::sized(room.width, room.height) };
     let mut scene = picture(&mut *player, step, &view);
     let mut describe = description::of_scene(&scene, &*player);
-    let (mut fact, mut result) = (fact(&*player, step), None);
+    let mut fact = fact(&*player, step);
+    let mut result = None;
     if !step.prompt().is_empty() {
         // The picture beside a question must not show the answer, so it shows the beginning of the
         // step, not its end.

@@ -17,8 +17,8 @@ impl TextField {
     /// since the page showed it, and the edit then moves with the characters around it.
     pub fn action(&self, shown: &str, edit: &Edit) -> String {
         let meanwhile = Edit::between(shown, &self.text, 0);
-        let (start, end) =
-            (meanwhile.moves(edit.position), meanwhile.moves(edit.position + edit.deleted));
+        let start = meanwhile.moves(edit.position);
+        let end = meanwhile.moves(edit.position + edit.deleted);
         format!(
             "{}({},{start},{},{})",
             self.act,
@@ -41,7 +41,8 @@ impl Edit {
     /// The smallest edit that turns `before` into `after` and does not end before `caret`, a
     /// position in `after`. The caret tells which “l” of “hello” is the new one.
     pub fn between(before: &str, after: &str, caret: usize) -> Edit {
-        let (old, new) = (before.chars().count(), after.chars().count());
+        let old = before.chars().count();
+        let new = after.chars().count();
         let from_end =
             before.chars().rev().zip(after.chars().rev()).take(new.saturating_sub(caret));
         let kept_end = from_end.take_while(|(a, b)| a == b).count();

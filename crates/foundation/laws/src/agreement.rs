@@ -88,7 +88,8 @@ pub fn agrees(topic: &Registration, what: &str, cases: usize) {
 
 /// The files in one of the topic's folders and below it, sorted.
 fn files_in(topic: &Registration, folder: &str) -> Vec<PathBuf> {
-    let (mut folders, mut found) = (vec![files::path(topic, folder)], Vec::new());
+    let mut folders = vec![files::path(topic, folder)];
+    let mut found = Vec::new();
     while let Some(folder) = folders.pop() {
         for path in files::list(folder) {
             if path.is_dir() { folders.push(path) } else { found.push(path) }

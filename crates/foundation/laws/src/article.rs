@@ -37,7 +37,8 @@ fn single_moves(topic: &Registration, at: &LessonStep) -> Vec<Attempt> {
 
 pub fn the_first_screen_has_three_sentences_and_one_thing_to_press(topic: &Registration) {
     for at in steps(topic).filter(|at| at.lesson.is_in_short()) {
-        let (place, step) = (&at.place, at.step);
+        let place = &at.place;
+        let step = at.step;
         assert!(
             Outline::of((topic.entry.lessons)()).in_short.is_some(),
             "{place}: this must be the last lesson"
@@ -70,10 +71,11 @@ pub fn the_first_screen_has_three_sentences_and_one_thing_to_press(topic: &Regis
 
 /// This holds for each topic that has a lesson “In short”.
 pub fn the_main_way_is_short(topic: &Registration) {
-    let (outline, pace) = (Outline::of((topic.entry.lessons)()), topic.entry.meta.pace);
+    let outline = Outline::of((topic.entry.lessons)());
+    let pace = topic.entry.meta.pace;
     if outline.in_short.is_some() {
-        let (seconds, minutes) =
-            (timing::main_way_seconds(outline, pace), timing::main_way_minutes(outline, pace));
+        let seconds = timing::main_way_seconds(outline, pace);
+        let minutes = timing::main_way_minutes(outline, pace);
         assert!(seconds <= u64::from(60 * MOST_MINUTES), "the main way takes {seconds} s");
         assert!(minutes <= MOST_MINUTES, "the contents add up to {minutes} minutes");
         assert!(
@@ -91,7 +93,8 @@ pub fn a_chapter_has_a_figure_and_at_most_one_guess(topic: &Registration) {
         assert!(guesses <= 1, "{} has {guesses} guesses", lesson.file);
     }
     for at in steps(topic) {
-        let (place, step) = (&at.place, at.step);
+        let place = &at.place;
+        let step = at.step;
         let Ok(Some(guess)) = Variation::read(&step.metadata) else { continue };
         assert!(
             step.is_told() && step.task.is_none(),

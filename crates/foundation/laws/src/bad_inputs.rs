@@ -73,7 +73,8 @@ fn answer(topic: &Registration, kind: &str, input: &str) -> Vec<String> {
         // The input has several actions. All but the last must succeed, and the answer says why the
         // last one is refused.
         ["actions"] => {
-            let (mut player, mut all) = (open(), text.split(';').collect::<Vec<_>>());
+            let mut player = open();
+            let mut all = text.split(';').collect::<Vec<_>>();
             let last = all.pop().expect("an action");
             all.iter().for_each(|act| {
                 player.act(act).unwrap_or_else(|why| panic!("{kind}, {act}: {why}"))
@@ -140,7 +141,8 @@ fn answer(topic: &Registration, kind: &str, input: &str) -> Vec<String> {
 
 pub fn every_bad_input_has_its_message(topic: &Registration) {
     let list = files::read(topic, FILE);
-    let (mut answered, mut kinds) = (String::new(), Vec::new());
+    let mut answered = String::new();
+    let mut kinds = Vec::new();
     for line in list.lines().filter(|line| !line.starts_with("    ")) {
         answered += &format!("{line}\n");
         let Some((kind, input)) = line.split_once(" | ").filter(|_| !line.starts_with('#')) else {

@@ -15,7 +15,8 @@ pub fn every_exercise_keeps_the_laws(topic: &Registration) {
     let exercises = exercises(topic);
     let mut wrong = faults_of_topic(&exercises, topic.entry);
     for exercise in tier::sample(exercises) {
-        let (name, found) = (exercise.id().expect("ours"), faults(&exercise, topic.entry, SEEDS));
+        let name = exercise.id().expect("ours");
+        let found = faults(&exercise, topic.entry, SEEDS);
         wrong.extend(found.iter().map(|(line, why)| format!("{name}:{line}: {why}")));
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
@@ -29,10 +30,8 @@ pub fn a_seed_keeps_its_run_and_its_answer(topic: &Registration) {
             let variant = exercise.variant(topic.entry, seed).expect(name);
             // For an author, with `--nocapture`.
             println!("{name}, seed {seed}\n  {}\n  {}", variant.question, variant.explanation);
-            let (answer, run) = (
-                variant.in_words(variant.right.answer),
-                link::write(&variant.right.run.attempt.link),
-            );
+            let answer = variant.in_words(variant.right.answer);
+            let run = link::write(&variant.right.run.attempt.link);
             text += &format!("{name}\t{seed}\t{answer}\t{run}\n");
         }
     }

@@ -34,12 +34,14 @@ pub fn read(topic: &Registration, name: &str) -> String {
 /// Says how much it has changed. Leaves a file alone that has this text already, because Cargo
 /// would compile everything that includes it again.
 pub fn write(topic: &Registration, name: &str, text: &str) {
-    let (path, stored) = (path(topic, name), read(topic, name));
+    let path = path(topic, name);
+    let stored = read(topic, name);
     if path.exists() && stored == text {
         return;
     }
     fs::write(&path, text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-    let (gone, new) = (lines_only_in(&stored, text).count(), lines_only_in(text, &stored).count());
+    let gone = lines_only_in(&stored, text).count();
+    let new = lines_only_in(text, &stored).count();
     // Not `eprintln!`, whose output a test that passes would hide.
     let _ = writeln!(
         io::stderr(),

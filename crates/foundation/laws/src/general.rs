@@ -71,7 +71,8 @@ pub fn changes_that_overtake_each_other_give_the_run_of_their_link(topic: &Regis
 
 pub fn a_link_gives_the_same_world_by_seeking_and_by_replaying(topic: &Registration) {
     for LessonStep { place, step, .. } in tier::sample(steps(topic)) {
-        let (mut direct, mut stepped) = (open(topic, step.state).0, open(topic, step.state).0);
+        let mut direct = open(topic, step.state).0;
+        let mut stepped = open(topic, step.state).0;
         let end = direct.end();
         stepped.seek(0);
         for i in 0..=97 {
@@ -109,7 +110,8 @@ pub fn descriptions_follow_the_run(topic: &Registration) {
     let mut changes = false;
     for step in (entry.lessons)().iter().flat_map(|lesson| lesson.steps) {
         let (mut player, _) = open(topic, step.state);
-        let (first, begun) = (player.describe(), player.now());
+        let first = player.describe();
+        let begun = player.now();
         player.seek(begun + step.end().saturating_sub(begun) / 2);
         let said = player.describe();
         let ends = said.trim_end().ends_with(['.', ')', '!']);
@@ -225,7 +227,8 @@ pub fn no_lesson_says_a_unit_twice(topic: &Registration) {
                     .windows(2)
                     .filter(|pair| !pair[0].ends_with(['.', ',', ';', ':', '?', '!']))
                 {
-                    let (first, next) = (plain(pair[0]), plain(pair[1]));
+                    let first = plain(pair[0]);
+                    let next = plain(pair[1]);
                     let letters = first.chars().any(char::is_alphabetic) || first == "%";
                     if letters && first == next {
                         found.push(format!("{place}: “{} {}” in: {said}", pair[0], pair[1]));
@@ -403,7 +406,8 @@ pub fn acting_in_the_past_keeps_the_other_branch(topic: &Registration) {
 pub fn studies_resume_from_found_results(topic: &Registration) {
     let entry = topic.entry;
     let link = Link { slug: entry.meta.slug.into(), ..Link::default() };
-    let (player, other) = ((entry.open)(&link).0, (entry.open)(&link).0);
+    let player = (entry.open)(&link).0;
+    let other = (entry.open)(&link).0;
     for (mut here, mut there) in tier::sample(player.studies().into_iter().zip(other.studies())) {
         assert_eq!(here.key(), there.key());
         for _ in 0..3 {

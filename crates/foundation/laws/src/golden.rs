@@ -53,7 +53,8 @@ fn draw_into(folder: &Path, snapshots: &[Snapshot], is_drawn: impl Fn(&Snapshot)
 }
 
 pub fn every_picture_looks_as_it_did(topic: &Registration) {
-    let (slug, snapshots) = (topic.entry.meta.slug, snapshots::all(topic.entry));
+    let slug = topic.entry.meta.slug;
+    let snapshots = snapshots::all(topic.entry);
     if let Some(folder) = std::env::var_os(DRAW_INTO) {
         return draw_into(&Path::new(&folder).join(slug), &snapshots, |_| true);
     }
@@ -62,8 +63,8 @@ pub fn every_picture_looks_as_it_did(topic: &Registration) {
             is_kept_whole(topic, it)
         });
     }
-    let (approved, drawn) =
-        (files::read(topic, LIST), String::from_iter(snapshots.iter().map(listed)));
+    let approved = files::read(topic, LIST);
+    let drawn = String::from_iter(snapshots.iter().map(listed));
     let headings =
         |list| BTreeSet::from_iter(str::lines(list).filter(|line| !line.starts_with(' ')));
     let differing = &headings(&approved) ^ &headings(&drawn);

@@ -46,7 +46,8 @@ impl Failures {
 
     fn check_step(&mut self, at: &LessonStep) {
         let mut player = at.begun();
-        let (start, end) = (player.now(), at.step.end().max(player.now()));
+        let start = player.now();
+        let end = at.step.end().max(player.now());
         let desk = if at.step.charts.is_empty() { Screen::DESK } else { Screen::OVER_CHART };
         let last = if end == start { 0 } else { MOMENTS - 1 };
         for nth in 0..=last {
@@ -76,7 +77,8 @@ impl Failures {
 
     fn check_explore(&mut self, topic: &Registration) {
         let mut player = snapshots::first_view(topic.entry);
-        let (start, end) = (player.now(), player.end().max(player.now()));
+        let start = player.now();
+        let end = player.end().max(player.now());
         for nth in 0..MOMENTS {
             player.seek(start + (end - start) * nth / (MOMENTS - 1));
             for screen in EXPLORE_SCREENS {

@@ -67,7 +67,8 @@ pub fn assert_legible(scene: &Scene, at: &str) {
     }
     for (i, (a, a_text)) in texts.iter().enumerate() {
         for (b, b_text) in &texts[..i] {
-            let ((ax0, ay0, ax1, ay1), (bx0, by0, bx1, by1)) = (a.bounds(), b.bounds());
+            let (ax0, ay0, ax1, ay1) = a.bounds();
+            let (bx0, by0, bx1, by1) = b.bounds();
             let across = ax1.min(bx1) - ax0.max(bx0);
             let down = ay1.min(by1) - ay0.max(by0);
             assert!(across < 1.5 || down < 3.0, "{at}: “{a_text}” lies on “{b_text}”");

@@ -248,7 +248,9 @@ fn step(
     wild: bool,
 ) {
     let entry = topic.entry;
-    let (pace, end, now) = (entry.meta.pace, player.end(), player.now());
+    let pace = entry.meta.pace;
+    let end = player.end();
+    let now = player.now();
     let somewhere = |chance: &mut Stream, end: u64| chance.next_u64() % (end + 1);
     match chance.below(100) {
         0..=49 => {
@@ -408,7 +410,8 @@ fn look_at_everything(player: &mut dyn Player, chance: &mut Stream) {
     let far = |chance: &mut Stream| {
         (chance.below(width as u32) as f32, chance.below(height as u32) as f32)
     };
-    let (from, to) = (far(chance), far(chance));
+    let from = far(chance);
+    let to = far(chance);
     // Few points are on a thing that can be dragged, so the way between the two is searched for
     // one.
     let mut way = (0..20)
@@ -538,9 +541,11 @@ fn check_promises(player: &dyn Player, must_hold: MustHold, tally: &mut Tally) {
 pub fn walk(topic: &Registration, full_steps: u32, must_hold: MustHold) {
     let steps = environment("WALK_STEPS", tier::count(full_steps).into());
     let seed = environment("WALK_SEED", 1);
-    let (entry, slug) = (topic.entry, topic.entry.meta.slug);
+    let entry = topic.entry;
+    let slug = topic.entry.meta.slug;
     let mut walk = Walk { topic, must_hold, chance: stream(seed, slug), tally: Tally::default() };
-    let (mut taken, mut number) = (0, 0);
+    let mut taken = 0;
+    let mut number = 0;
     while taken < steps {
         taken += walk.run(number, steps - taken);
         number += 1;

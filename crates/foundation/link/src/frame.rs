@@ -272,7 +272,8 @@ fn range(text: &str) -> Option<(usize, usize)> {
     let (first, last) = text.split_once(['-', '–']).unwrap_or((text, text));
     let step =
         |text: &str| text.trim().parse::<usize>().ok().filter(|step| (1..=99).contains(step));
-    let (first, last) = (step(first)?, step(last)?);
+    let first = step(first)?;
+    let last = step(last)?;
     (first <= last).then_some((first, last))
 }
 

@@ -63,10 +63,8 @@ impl Bindings {
                 Key::Draw => {
                     let (names, values) = named()?;
                     let values = numbers.values(&line.with_text(values))?;
-                    let (names, row) = (
-                        Vec::from_iter(names.split('/')),
-                        &values[random.below(values.len() as u32) as usize],
-                    );
+                    let names = Vec::from_iter(names.split('/'));
+                    let row = &values[random.below(values.len() as u32) as usize];
                     let cells = Vec::from_iter(row.splitn(names.len(), " / "));
                     if cells.len() != names.len() {
                         return Err(
@@ -96,7 +94,8 @@ impl Bindings {
         let (last, step) = rest.split_once(" by ").unwrap_or((rest, "1"));
         let [first, last, step] =
             [first, last, step].map(|part| self.number(&list.with_text(part)));
-        let (first, step) = (first?, step?);
+        let first = first?;
+        let step = step?;
         let steps = (last? - first) / step;
         if step <= 0.0 || !(0.0..MOST_IN_RANGE).contains(&steps) {
             return Err(list.error(format!(

@@ -105,7 +105,8 @@ fn call(function: &str, arguments: &[f64]) -> Result<f64, String> {
 
 /// A dash within a name belongs to it, as in `moved-keys`.
 fn tokens(text: &str) -> Vec<&str> {
-    let (mut all, mut rest) = (Vec::new(), text.trim());
+    let mut all = Vec::new();
+    let mut rest = text.trim();
     while let Some(first) = rest.chars().next() {
         let word = |signs: &str| {
             rest.find(|it: char| !it.is_alphanumeric() && !signs.contains(it)).unwrap_or(rest.len())
@@ -152,7 +153,8 @@ impl Reader<'_> {
 
     /// Reads on while the operators bind more tightly than `least`.
     fn above(&mut self, least: Precedence) -> Result<f64, String> {
-        let (mut value, mut previous) = (self.operand()?, Precedence::Lowest);
+        let mut value = self.operand()?;
+        let mut previous = Precedence::Lowest;
         while let Some((precedence, apply)) = self.rest.first().and_then(|sign| operator(sign))
             && precedence > least
         {
@@ -164,7 +166,8 @@ impl Reader<'_> {
                     .into());
             }
             self.rest.split_off_first();
-            (value, previous) = (apply(value, self.above(precedence)?), precedence);
+            value = apply(value, self.above(precedence)?);
+            previous = precedence;
         }
         Ok(value)
     }

@@ -24,7 +24,8 @@ const MOST_EXPLANATION_LETTERS: usize = 360;
 
 /// The first fault of a single variant, or else those that only show over all seeds.
 pub fn faults(exercise: &Exercise, entry: &Entry, seeds: u64) -> Vec<LineError> {
-    let (mut variants, mut telling) = (Vec::new(), BTreeMap::<String, usize>::new());
+    let mut variants = Vec::new();
+    let mut telling = BTreeMap::<String, usize>::new();
     for seed in 1..=seeds {
         let checked = exercise.variant(entry, seed).and_then(|variant| {
             check_answers(exercise, &variant)?;
@@ -164,7 +165,8 @@ fn is_accepted(variant: &Variant, text: &str) -> bool {
 /// Where the texts have the answer. A small number is often there by chance, so each place has a
 /// name that is the same in all variants: the words before it.
 fn places_of_answer(variant: &Variant, texts: &[String]) -> BTreeSet<String> {
-    let (mut places, mut counts) = (BTreeSet::new(), BTreeMap::<String, usize>::new());
+    let mut places = BTreeSet::new();
+    let mut counts = BTreeMap::<String, usize>::new();
     for text in texts {
         for (before, answer) in answers_in(variant, text) {
             let mut words = Vec::from_iter(

@@ -56,8 +56,10 @@ pub(crate) fn parse(text: &str, origin: Origin, topic: &str) -> Result<Exercise,
     read_list(&mut rest, &mut lines)?;
     let explanation = read_explanation(rest, all.len())?;
     let question = Template { line: first.number, text: question };
-    let (title, topic, seconds, remembers) =
-        (title.into(), topic.into(), USUAL_SECONDS, String::new());
+    let title = title.into();
+    let topic = topic.into();
+    let seconds = USUAL_SECONDS;
+    let remembers = String::new();
     described(Exercise {
         origin,
         title,

@@ -135,8 +135,8 @@ impl Solver<'_> {
     fn read_off(&self, formula: &Template) -> Result<Trial, LineError> {
         let run = Run::deciding(self.exercise, &self.numbers, self.entry)?;
         let ended = self.numbers.with_run(&*run.open(self.entry)?);
-        let (value, caption) =
-            (ended.number(formula)?, prose(self.exercise.get(Key::Caption), &ended)?);
+        let value = ended.number(formula)?;
+        let caption = prose(self.exercise.get(Key::Caption), &ended)?;
         Ok((
             Candidate {
                 answer: Answer::Number(value),

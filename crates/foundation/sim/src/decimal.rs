@@ -16,7 +16,8 @@ pub fn fixed(v: f64, decimals: u32) -> String {
         .to_string();
     }
     let bits = v.to_bits();
-    let (exponent, fraction) = ((bits >> 52 & 0x7ff) as i32, bits & ((1 << 52) - 1));
+    let exponent = (bits >> 52 & 0x7ff) as i32;
+    let fraction = bits & ((1 << 52) - 1);
     let mantissa = if exponent == 0 { fraction } else { fraction | 1 << 52 };
     // The float is mantissa × 2^power. Even with nine decimals, the scaled mantissa has only 83
     // bits, so it fits into 128.
@@ -26,13 +27,15 @@ pub fn fixed(v: f64, decimals: u32) -> String {
     let units = match power {
         0.. => scaled << power.min(11),
         -127..0 => {
-            let (whole, rest) = (scaled >> -power, scaled & ((1 << -power) - 1));
+            let whole = scaled >> -power;
+            let rest = scaled & ((1 << -power) - 1);
             let half = 1 << (-power - 1);
             whole + u128::from(rest > half || rest == half && whole & 1 == 1)
         }
         _ => 0,
     };
-    let (whole, part) = ((units / u128::from(one)) as u64, (units % u128::from(one)) as u64);
+    let whole = (units / u128::from(one)) as u64;
+    let part = (units % u128::from(one)) as u64;
     let sign = if v.is_sign_negative() { "-" } else { "" };
     match decimals.min(9) as usize {
         0 => format!("{sign}{whole}"),
@@ -83,7 +86,8 @@ pub fn parse(text: &str) -> Option<f64> {
     if whole.is_empty() && part.is_empty() {
         return None;
     }
-    let (mut digits, mut power) = (0u64, i32::from(power));
+    let mut digits = 0u64;
+    let mut power = i32::from(power);
     for (place, byte) in whole.bytes().chain(part.bytes()).enumerate() {
         if !byte.is_ascii_digit() {
             return None;

@@ -170,7 +170,8 @@ impl Fine {
         let bin = Fine::bin(ms);
         let before = self.counts().take(bin).sum::<u64>() as f64;
         let inside = f64::from(self.0.get(bin).copied().unwrap_or(0));
-        let (from, to) = (Fine::begin(bin), Fine::begin(bin + 1));
+        let from = Fine::begin(bin);
+        let to = Fine::begin(bin + 1);
         let part = if bin == 0 { 1.0 } else { ((ms - from) / (to - from)).clamp(0.0, 1.0) };
         (before + inside * part) / self.total().max(1) as f64
     }
@@ -181,7 +182,8 @@ impl Fine {
         let Some(place) = index.and_then(|index| find(self.counts(), index as u64 + 1)) else {
             return 0.0;
         };
-        let (from, to) = (Fine::begin(place.bin), Fine::begin(place.bin + 1));
+        let from = Fine::begin(place.bin);
+        let to = Fine::begin(place.bin + 1);
         from + (to - from) * (place.rank as f64 - 0.5) / place.count as f64
     }
 }
@@ -193,7 +195,8 @@ mod tests {
 
     #[test]
     fn percentiles_are_within_two_per_cent() {
-        let (mut means, mut counts) = (Means::default(), Counts::default());
+        let mut means = Means::default();
+        let mut counts = Counts::default();
         assert_eq!(
             [means.mean(), means.percentile(50), counts.mean(), counts.percentile(50)],
             [None; 4]

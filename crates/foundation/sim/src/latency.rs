@@ -148,7 +148,8 @@ impl Delay {
             let place = quantile::rank(sorted.len(), p).unwrap_or(0);
             return sorted.get(place).map_or(0.0, |delay| ms(Micros::from(*delay)));
         }
-        let (mut low, mut high) = (0.0, ms(MAX));
+        let mut low = 0.0;
+        let mut high = ms(MAX);
         // Bisection until the interval cannot be halved any more, which takes about sixty steps.
         while high - low > high * 1e-13 && high > 1e-12 {
             let middle = (low + high) / 2.0;
@@ -241,10 +242,8 @@ mod tests {
             draws.sort_by(f64::total_cmp);
             for p in [0.01, 0.1, 0.3, 0.5, 0.7, 0.9, 0.99, 0.999] {
                 let at = delay.quantile(p);
-                let (up_to, below) = (
-                    draws.partition_point(|d| *d <= at * 1.000_001),
-                    draws.partition_point(|d| *d < at * 0.999_999),
-                );
+                let up_to = draws.partition_point(|d| *d <= at * 1.000_001);
+                let below = draws.partition_point(|d| *d < at * 0.999_999);
                 let slack = 4.5 * f64::sqrt(p * (1.0 - p) / f64::from(n));
                 assert!(up_to as f64 / f64::from(n) > p - slack, "{i}: {p} at {at}");
                 assert!((below as f64) < (p + slack) * f64::from(n), "{i}: {p} at {at}");

@@ -47,7 +47,8 @@ impl Stream {
     /// needs no sine. `ln` is the natural logarithm.
     pub fn normal_pair(&mut self, ln: impl Fn(f64) -> f64) -> (f64, f64) {
         loop {
-            let (x, y) = (2.0 * self.unit() - 1.0, 2.0 * self.unit() - 1.0);
+            let x = 2.0 * self.unit() - 1.0;
+            let y = 2.0 * self.unit() - 1.0;
             let square = x * x + y * y;
             if square < 1.0 && square > 0.0 {
                 let scale = libm::sqrt(-2.0 * ln(square) / square);

@@ -9,7 +9,8 @@ pub const MAX: Micros = 86_400 * SECOND;
 
 /// Formats a time in seconds for a URL, with up to six decimals and no trailing zeros.
 pub fn seconds(at: Micros) -> String {
-    let (whole, rest) = (at / SECOND, at % SECOND);
+    let whole = at / SECOND;
+    let rest = at % SECOND;
     if rest == 0 {
         return whole.to_string();
     }

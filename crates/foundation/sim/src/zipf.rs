@@ -91,7 +91,8 @@ impl WithTail {
         let key = if in_tail < 0.0 {
             self.head.keys_within(weight)
         } else {
-            let (power, integral) = (1.0 - self.exponent, self.tail_start + in_tail);
+            let power = 1.0 - self.exponent;
+            let integral = self.tail_start + in_tail;
             let rank = if power == 0.0 {
                 libm::exp(integral)
             } else {
@@ -121,7 +122,8 @@ impl WithTail {
 
 /// The integral of the weights up to the end of this many keys, apart from a constant.
 fn integral(keys: u32, exponent: f64) -> f64 {
-    let (rank, power) = (f64::from(keys) + 0.5, 1.0 - exponent);
+    let rank = f64::from(keys) + 0.5;
+    let power = 1.0 - exponent;
     if power == 0.0 { libm::log(rank) } else { libm::pow(rank, power) / power }
 }
 

@@ -42,7 +42,9 @@ impl Swarm {
             }
             return;
         };
-        let (mut xy, mut ink, mut inks) = (Vec::new(), Vec::new(), Vec::new());
+        let mut xy = Vec::new();
+        let mut ink = Vec::new();
+        let mut inks = Vec::new();
         for (index, group) in (0..=u8::MAX).zip(self.groups) {
             ink.resize(ink.len() + group.dots.len(), index);
             xy.extend(group.dots.iter().flat_map(|(x, y)| [*x, *y]));

@@ -184,7 +184,8 @@ impl Diagram<'_> {
 
     fn lifelines(&self, sketch: &mut Sketch, names: Area) {
         for &id in self.lanes {
-            let (column, now) = (self.column(id), self.point(id, self.at));
+            let column = self.column(id);
+            let now = self.point(id, self.at);
             sketch.line(column.top_middle(), now, Style::line(faded(Token::Soft), THIN));
             sketch.line(now, column.bottom_middle(), Style::line(Token::Line, THIN).dashed());
             let name = if id == OTHERS { "others".into() } else { self.traffic.name(id) };
@@ -258,7 +259,8 @@ impl Diagram<'_> {
     }
 
     fn label(&self, sketch: &mut Sketch, flight: &Flight) {
-        let (emphasis, nodes) = (self.emphasis(flight), self.traffic.nodes.len());
+        let emphasis = self.emphasis(flight);
+        let nodes = self.traffic.nodes.len();
         if emphasis == Emphasis::Faint || emphasis == Emphasis::Routine && nodes <= MOST_LETTERED {
             return;
         }
@@ -284,7 +286,8 @@ mod tests {
     #[test]
     fn the_window_holds_what_happened_and_not_the_heartbeats_since() {
         let flight = |sent_ms: u64, hue| {
-            let (sent, label) = (sent_ms * MS, Label::request("", hue));
+            let sent = sent_ms * MS;
+            let label = Label::request("", hue);
             Flight { number: 0, from: 0, to: 1, sent, arrives: sent + 10 * MS, lost: None, label }
         };
         let all = [flight(100, Token::Blue), flight(130, Token::Blue), flight(400, Token::Soft)];

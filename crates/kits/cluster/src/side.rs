@@ -80,7 +80,8 @@ pub fn cut_along(
     from: (f32, f32),
     to: (f32, f32),
 ) -> Option<String> {
-    let (dx, dy) = (to.0 - from.0, to.1 - from.1);
+    let dx = to.0 - from.0;
+    let dy = to.1 - from.1;
     let far = dx * dx + dy * dy;
     if far.is_nan() || far < 1.0 {
         return None;

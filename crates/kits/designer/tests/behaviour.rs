@@ -42,7 +42,8 @@ fn a_hot_key_overloads_one_shard() {
          fault 3s hot 50%",
         6,
     );
-    let (before, after) = (engine.seconds().get(2).unwrap().parts[2], engine.recent().parts[2]);
+    let before = engine.seconds().get(2).unwrap().parts[2];
+    let after = engine.recent().parts[2];
     assert!(
         percent(before.busiest) < 45.0
             && percent(after.busiest) > 130.0

@@ -35,7 +35,8 @@ fn no_slot_idles_while_work_waits() {
 
 #[test]
 fn waiting_requests_and_busy_threads_follow_littles_law() {
-    let (mut engine, mut waiting) = (Engine::new(&design(SLOWED), 1), 0);
+    let mut engine = Engine::new(&design(SLOWED), 1);
+    let mut waiting = 0;
     for hundredth in 1..=1_000 {
         engine.advance(hundredth * SECOND / 100);
         waiting += engine.machines(1)[0].waiting;

@@ -23,7 +23,8 @@ fn compare(text: &str, p99_factor: f64) {
     assert!(engines[1].scale() > 5);
     let [full, sampled] = engines.each_ref().map(Engine::totals);
     let factor = |metric: Metric| {
-        let (a, b) = (full.get(metric) as f64 + 1.0, sampled.get(metric) as f64 + 1.0);
+        let a = full.get(metric) as f64 + 1.0;
+        let b = sampled.get(metric) as f64 + 1.0;
         (a / b).max(b / a)
     };
     let figures = format!("{text}\n{full:?}\n{sampled:?}");

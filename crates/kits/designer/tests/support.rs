@@ -51,12 +51,10 @@ pub fn randomly_edited(seed: u64) -> String {
     );
     for _ in 0..30 {
         let design = read(&text).design;
-        let (one, other) =
-            (&design.parts[below(design.parts.len())], &design.parts[below(design.parts.len())]);
-        let (kind, spec) = (
-            Kind::ALL[below(Kind::ALL.len())],
-            one.kind.options()[below(one.kind.options().len())],
-        );
+        let one = &design.parts[below(design.parts.len())];
+        let other = &design.parts[below(design.parts.len())];
+        let kind = Kind::ALL[below(Kind::ALL.len())];
+        let spec = one.kind.options()[below(one.kind.options().len())];
         let value =
             [spec.least, spec.most, (spec.default_in(one.format) + 1).min(spec.most)][below(3)];
         let target = Target { name: one.name.clone(), machine: [None, Some(0), Some(1)][below(3)] };

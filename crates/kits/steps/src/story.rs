@@ -109,7 +109,8 @@ impl<S: Simulation> Story<S> {
 
     /// Adds a step that has led to this state.
     pub fn tell(&mut self, after: &S, step: Step<S::Detail>) {
-        let (begins, broken) = (self.ends, std::mem::take(&mut self.broken));
+        let begins = self.ends;
+        let broken = std::mem::take(&mut self.broken);
         self.ends = begins.saturating_add(step.duration.max(SHORTEST_STEP));
         self.steps.push(Told { step, begins, after: Rc::new(after.clone()), broken });
     }

@@ -110,7 +110,9 @@ impl<S: Structure> World<S> {
         for (claim, why) in story.conclude(end) {
             self.violations.add(claim, story.ends, why);
         }
-        (self.story, self.begun, self.is_resting) = (Rc::new(story), 0, false);
+        self.story = Rc::new(story);
+        self.begun = 0;
+        self.is_resting = false;
     }
 
     fn begin_steps_until(&mut self, to: Micros) {

@@ -82,7 +82,9 @@ impl Arena {
         let to = &mut self.lists[list as usize];
         let first = std::mem::replace(&mut to.head, slot);
         let node = &mut self.nodes[slot as usize];
-        (node.newer, node.older, node.list) = (NONE, first, list);
+        node.newer = NONE;
+        node.older = first;
+        node.list = list;
         to.len += 1;
         to.size += u64::from(node.size);
         match self.nodes.get_mut(first as usize) {

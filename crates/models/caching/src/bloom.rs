@@ -23,7 +23,9 @@ impl Bloom {
     /// Mitzenmacher 2006).
     fn places(&self, key: Key) -> impl Iterator<Item = (usize, u64)> + use<> {
         let hash = xxh64(&key.to_le_bytes(), 0);
-        let (one, two, bits) = (hash, hash.rotate_left(32) | 1, self.bits);
+        let one = hash;
+        let two = hash.rotate_left(32) | 1;
+        let bits = self.bits;
         (0..u64::from(self.hashes)).map(move |i| {
             let bit = one.wrapping_add(i.wrapping_mul(two)) % bits;
             ((bit / 64) as usize, 1 << (bit % 64))

@@ -267,7 +267,8 @@ impl Curves {
                 }
                 continue;
             };
-            (self.line, self.size) = (line, size);
+            self.line = line;
+            self.size = size;
             if self
                 .found
                 .get(line * self.sizes.len() + size)
@@ -365,7 +366,9 @@ mod tests {
             // For comparison, this is a plain LRU list of the same size, with the newest key first.
             // If a key is written right after a read of it has missed, the write only fills the
             // cache and does not count as another use.
-            let (mut list, mut misses, mut fresh) = (Vec::new(), 0, [false; 24]);
+            let mut list = Vec::new();
+            let mut misses = 0;
+            let mut fresh = [false; 24];
             for (op, key) in trace.iter().map(|one| decoded(*one)) {
                 let at = list.iter().position(|other| *other == key);
                 let own =

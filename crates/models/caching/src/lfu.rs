@@ -74,7 +74,8 @@ impl Buckets {
     pub fn raise(&mut self, arena: &mut Arena, slot: u32) {
         let node = &mut arena.nodes[slot as usize];
         node.count = node.count.saturating_add(1);
-        let (bucket, count) = (node.list, node.count);
+        let bucket = node.list;
+        let count = node.count;
         let up = self.all[bucket as usize].up;
         let next = self.all.get(up as usize).filter(|next| next.count <= count);
         if next.is_none() && arena.lists[bucket as usize].len == 1 {

@@ -105,7 +105,10 @@ impl Cache {
     /// Removes an entry without recording its key in a ghost list.
     pub(super) fn forget(&mut self, slot: u32) {
         let node = &self.arena.nodes[slot as usize];
-        let (size, list, newer, count) = (node.size, node.list, node.newer, node.count);
+        let size = node.size;
+        let list = node.list;
+        let newer = node.newer;
+        let count = node.count;
         self.used -= u64::from(size);
         self.len -= 1;
         if self.hand == slot {
@@ -246,7 +249,8 @@ impl Cache {
     }
 
     fn evict_one(&mut self, second: bool, out: Out) {
-        let (head, tail) = (self.arena.lists[0].head, self.arena.lists[0].tail);
+        let head = self.arena.lists[0].head;
+        let tail = self.arena.lists[0].tail;
         match self.rule {
             Policy::Fifo => {
                 self.evict(tail, EvictionReason::Oldest { ago: self.age_in_requests(tail) }, out)
@@ -380,7 +384,8 @@ impl Cache {
     /// and 2c, where c is the capacity. They can exceed these limits if entries have different
     /// sizes or were removed.
     fn adapt(&mut self, ghost: Option<(u32, u32)>, key: Key, size: u32, out: Out) {
-        let (c, need) = (self.capacity, u64::from(size));
+        let c = self.capacity;
+        let need = u64::from(size);
         let [t1, t2, b1, b2] =
             [list::T1, list::T2, list::B1, list::B2].map(|list| self.arena.size(list));
         if let Some((slot, from)) = ghost {
@@ -425,7 +430,8 @@ impl Cache {
 
     fn replace(&mut self, second: bool, out: Out) {
         let t1 = self.arena.size(list::T1);
-        let (once, target) = (t1 as f64, self.target());
+        let once = t1 as f64;
+        let target = self.target();
         let first = self.arena.tail(list::T1).filter(|_| once > target || once == target && second);
         let room = u64::MAX;
         match (first, self.arena.tail(list::T2), self.arena.tail(list::T1)) {

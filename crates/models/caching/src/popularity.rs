@@ -64,7 +64,8 @@ impl Popularity {
     /// The corners of the popularity curve, as (rank, requests). A group of equally popular keys
     /// has two corners: its first and its last rank.
     pub fn rank_frequency_points(&self) -> Vec<(u64, u32)> {
-        let (mut out, mut rank) = (Vec::new(), 0);
+        let mut out = Vec::new();
+        let mut rank = 0;
         for (count, keys) in &self.groups {
             out.push((rank + 1, *count));
             rank += u64::from(*keys);
@@ -77,7 +78,8 @@ impl Popularity {
 
     /// The share of requests for the `ranks` most popular keys.
     pub fn share(&self, ranks: u64) -> f64 {
-        let (mut left, mut sum) = (ranks, 0);
+        let mut left = ranks;
+        let mut sum = 0;
         for (count, keys) in &self.groups {
             let some = left.min(u64::from(*keys));
             sum += some * u64::from(*count);
@@ -94,7 +96,9 @@ impl Popularity {
         }
         // Sums of logarithms of successive ranks are logarithms of factorials, so no loop over all
         // ranks is needed.
-        let (mut sum, mut rank, mut below) = (0.0, 0.0, 0.0);
+        let mut sum = 0.0;
+        let mut rank = 0.0;
+        let mut below = 0.0;
         for (count, keys) in &self.groups {
             rank += f64::from(*keys);
             let now = libm::lgamma(rank + 1.0);
@@ -104,17 +108,24 @@ impl Popularity {
         let mean = sum / self.requests as f64;
         let likelihood = |s: f64| -s * mean - libm::log(harmonic(self.keys, s));
         // The likelihood has a single maximum, which a golden-section search finds.
-        let (mut low, mut high) = (0.0, 8.0);
+        let mut low = 0.0;
+        let mut high = 8.0;
         let part = 0.618_033_988_749_894_9;
-        let (mut a, mut b) = (high - part * (high - low), low + part * (high - low));
-        let (mut at_a, mut at_b) = (likelihood(a), likelihood(b));
+        let mut a = high - part * (high - low);
+        let mut b = low + part * (high - low);
+        let mut at_a = likelihood(a);
+        let mut at_b = likelihood(b);
         for _ in 0..48 {
             if at_a > at_b {
-                (high, b, at_b) = (b, a, at_a);
+                high = b;
+                b = a;
+                at_b = at_a;
                 a = high - part * (high - low);
                 at_a = likelihood(a);
             } else {
-                (low, a, at_a) = (a, b, at_b);
+                low = a;
+                a = b;
+                at_a = at_b;
                 b = low + part * (high - low);
                 at_b = likelihood(b);
             }
@@ -146,8 +157,10 @@ fn harmonic(n: u64, s: f64) -> f64 {
     if n <= EXACT {
         return exact;
     }
-    let (from, to) = (EXACT as f64 + 0.5, n as f64 + 0.5);
-    let (t, span) = (1.0 - s, libm::log(to / from));
+    let from = EXACT as f64 + 0.5;
+    let to = n as f64 + 0.5;
+    let t = 1.0 - s;
+    let span = libm::log(to / from);
     let rest = if t.abs() < 1e-12 {
         span
     } else {
@@ -236,7 +249,8 @@ mod tests {
         ] {
             let weights: Vec<f64> = (1..=keys).map(|rank| libm::pow(f64::from(rank), -s)).collect();
             let total: f64 = weights.iter().sum();
-            let (mut sum, mut chance) = (0.0, stream(5, "zipf"));
+            let mut sum = 0.0;
+            let mut chance = stream(5, "zipf");
             let ends: Vec<f64> = weights
                 .iter()
                 .map(|w| {

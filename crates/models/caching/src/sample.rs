@@ -14,7 +14,8 @@ pub const KEYS: u32 = 100_000;
 pub fn zipf(requests: u32, keys: u32, exponent: f64, seed: u64) -> (Vec<Key>, u64) {
     let popularity = Table::new(keys, exponent);
     let mut numbers = vec![Key::MAX; keys.max(1) as usize];
-    let (mut chance, mut known) = (stream(seed, "cache sample"), 0);
+    let mut chance = stream(seed, "cache sample");
+    let mut known = 0;
     let one = |_| {
         let rank = popularity.key(chance.unit()) as usize;
         let Some(number) = numbers.get_mut(rank) else { return 0 };

@@ -65,7 +65,8 @@ impl Stack {
             let before = self.newer[*last as usize];
             *last = if before == NONE { key } else { before };
         }
-        let (newer, older) = (self.newer[key as usize], self.older[key as usize]);
+        let newer = self.newer[key as usize];
+        let older = self.older[key as usize];
         if !new {
             if let Some(last) = self.last.get_mut(at)
                 && *last == key

@@ -90,7 +90,8 @@ impl Parser<'_> {
     /// `10 GB..1 TB`.
     pub(super) fn literal(&mut self, from: usize, before: Unit) -> Result<Expr, Fault> {
         let (mut low, scale) = self.scaled(false)?;
-        let (mut high, mut percent) = (low, scale == PERCENT);
+        let mut high = low;
+        let mut percent = scale == PERCENT;
         let own = if self.range_sign(low).is_some() {
             None
         } else {
@@ -109,7 +110,8 @@ impl Parser<'_> {
                 return Err(self.fault("a range needs a number on both sides, such as 50..80"));
             }
             let (end, by) = self.scaled(true)?;
-            (high, percent) = (end, by == PERCENT);
+            high = end;
+            percent = by == PERCENT;
             // A word such as `M` after the second number of a range is meant for both numbers:
             // `50..80 M` begins at 50 million. But `500..2k` begins at 500, because 500 thousand
             // would be more than 2 thousand.
@@ -241,7 +243,8 @@ impl Parser<'_> {
             if let Some(exponent) = self.is_digit().then(|| self.number().ok()).flatten()
                 && (!is_bracketed || self.eat(&[")"]))
             {
-                let (end, value) = (self.at, libm::pow(base, sign * exponent));
+                let end = self.at;
+                let value = libm::pow(base, sign * exponent);
                 let is_alone =
                     self.depth == 0 && self.operators == 0 && self.rest().trim().is_empty();
                 let meant = ends_range
@@ -411,7 +414,8 @@ impl Parser<'_> {
             }
             self.at = to;
             if counts && !adverb {
-                (unit, goes_on) = (units::counted(word), is_singular(word));
+                unit = units::counted(word);
+                goes_on = is_singular(word);
             }
         }
         unit
@@ -423,7 +427,8 @@ impl Parser<'_> {
         loop {
             if let Some((time, end)) = self.period_ahead().or_else(|| self.billed_time_ahead(&unit))
             {
-                (unit, self.at) = (unit.and(time, true), end);
+                unit = unit.and(time, true);
+                self.at = end;
                 continue;
             }
             if !even_names && self.asks_for_per_second() {

@@ -100,7 +100,9 @@ mod tests {
         assert!(near(Block::Of(1, parts()).downtime(), Block::Parallel(parts()).downtime()));
         // If two of three parts are needed, the downtime is the sum of all cases in which two or
         // three parts are down.
-        let (a, b, c) = (0.01, 0.02, 0.005);
+        let a = 0.01;
+        let b = 0.02;
+        let c = 0.005;
         let two = a * b * (1.0 - c) + a * c * (1.0 - b) + b * c * (1.0 - a) + a * b * c;
         assert!(near(Block::Of(2, parts()).downtime(), two));
         assert_eq!(Block::Of(4, parts()).downtime(), 1.0);
@@ -111,7 +113,8 @@ mod tests {
     /// With equal parts, the number of parts that are down has a binomial distribution.
     #[test]
     fn hundreds_of_parts_are_calculated_like_three() {
-        let (n, down) = (300, 0.01);
+        let n = 300;
+        let down = 0.01;
         let mut exactly = libm::pow(1.0 - down, f64::from(n));
         let mut at_most = exactly;
         for k in 0..4 {

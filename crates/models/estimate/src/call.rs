@@ -140,7 +140,8 @@ pub fn called(call: Call, given: &[f64]) -> f64 {
                 return f64::NAN;
             }
             // `places` digits give base^places distinct ids.
-            let (mut places, mut room) = (1.0, base);
+            let mut places = 1.0;
+            let mut room = base;
             while room < first {
                 (places, room) = (places + 1.0, room * base);
             }

@@ -166,7 +166,8 @@ impl<'a> Compiler<'a> {
                 Ok(dim)
             }
             Kind::Add(a, b) | Kind::Sub(a, b) => {
-                let (left, right) = (self.compile(a)?, self.compile(b)?);
+                let left = self.compile(a)?;
+                let right = self.compile(b)?;
                 let (op, word) = if matches!(expr.kind, Kind::Add(..)) {
                     (Op::Add, "added")
                 } else {
@@ -191,7 +192,8 @@ impl<'a> Compiler<'a> {
                 Ok(amount.times(&price))
             }
             Kind::Mul(a, b) | Kind::Div(a, b) => {
-                let (left, right) = (self.compile(a)?, self.compile(b)?);
+                let left = self.compile(a)?;
+                let right = self.compile(b)?;
                 let over = matches!(expr.kind, Kind::Div(..));
                 self.program.push(if over { Op::Div } else { Op::Mul });
                 Ok(if over { left.over(&right) } else { left.times(&right) })
@@ -223,7 +225,8 @@ impl<'a> Compiler<'a> {
                 Ok(dim)
             }
             Kind::Call(call, given) => {
-                let (mut dims, from) = (Vec::new(), self.program.len());
+                let mut dims = Vec::new();
+                let from = self.program.len();
                 for value in given {
                     dims.push(match call.takes_availabilities() {
                         true => self.compile_downtime(value)?,

@@ -209,7 +209,8 @@ fn bytes_or_billions(sheet: &Sheet, i: usize) -> Option<String> {
     let from = digits
         .rfind(|letter: char| !letter.is_ascii_digit() && !".,".contains(letter))
         .map_or(0, |at| at + 1);
-    let (number, written) = (digits.get(from..)?, text.get(from..=end)?);
+    let number = digits.get(from..)?;
+    let written = text.get(from..=end)?;
     let noun = line
         .name
         .as_deref()
@@ -305,8 +306,9 @@ fn bits_for_bytes(text: &str) -> Option<&str> {
     let mut from = 0;
     while let Some(at) = text.get(from..)?.find(['k', 'K', 'M', 'G', 'T', 'P']).map(|at| from + at)
     {
-        let (before, found, after) =
-            (text.get(..at)?, text.get(at..at + 2), text.get(at + 2..).unwrap_or(""));
+        let before = text.get(..at)?;
+        let found = text.get(at..at + 2);
+        let after = text.get(at + 2..).unwrap_or("");
         let alone =
             !before.ends_with(|c: char| word(c) && !c.is_ascii_digit()) && !after.starts_with(word);
         let number = before.trim_end().ends_with(|c: char| c.is_ascii_digit());
@@ -396,7 +398,8 @@ fn misspelt(sheet: &Sheet) -> Vec<(usize, String)> {
 
 /// Whether two words differ only by a transposition of adjacent letters.
 fn swapped(a: &str, b: &str) -> bool {
-    let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
+    let a: Vec<char> = a.chars().collect();
+    let b: Vec<char> = b.chars().collect();
     let at = a.iter().zip(&b).take_while(|(a, b)| a == b).count();
     let pair = |of: &[char]| of.get(at).copied().zip(of.get(at + 1).copied());
     let turned = pair(&a).is_some_and(|(x, y)| x != y && pair(&b) == Some((y, x)));
@@ -418,7 +421,8 @@ fn mistyped(word: &str, meant: &str) -> bool {
     {
         return false;
     }
-    let (a, b): (Vec<char>, Vec<char>) = (word.chars().collect(), meant.chars().collect());
+    let a: Vec<char> = word.chars().collect();
+    let b: Vec<char> = meant.chars().collect();
     let most = match a.len().min(b.len()) {
         0..=3 => 0,
         4..=7 => 1,
@@ -448,7 +452,8 @@ impl Rule {
                 Base::Thing(noun) if n.signum() == sign => Some(&**noun),
                 _ => None,
             });
-            let (first, second) = (found.next(), found.next());
+            let first = found.next();
+            let second = found.next();
             second.is_none()
                 && first.is_none_or(|noun| nouns.contains(&noun))
                 && first.is_some() != nouns.is_empty()

@@ -127,7 +127,8 @@ pub fn equals(text: &str) -> Vec<(usize, usize)> {
 /// `read:write ratio` and URLs.
 pub fn colon(text: &str) -> Option<usize> {
     let stands = |(at, _): &(usize, &str)| {
-        let (before, after) = (text[..*at].chars().next_back(), text[at + 1..].chars().next());
+        let before = text[..*at].chars().next_back();
+        let after = text[at + 1..].chars().next();
         let figure = |letter: char| letter.is_ascii_digit() || "~$€*".contains(letter);
         after.is_none_or(|after| {
             after.is_whitespace() || figure(after) && !before.is_some_and(|b| b.is_ascii_digit())
@@ -191,7 +192,8 @@ fn with_equals(text: &str, first: (usize, usize), signs: &[(usize, usize)]) -> P
     let ends = signs.iter().skip(1).map(|sign| sign.0).chain([text.len()]);
     let mut behind = signs.iter().map(|sign| sign.1).zip(ends).map(|(from, to)| from..to);
     let mut filled = behind.by_ref().filter(|part| !text[part.clone()].trim().is_empty());
-    let (next, last) = (filled.next(), filled.last());
+    let next = filled.next();
+    let last = filled.last();
     let next = next.unwrap_or(text.len()..text.len());
     let last_of = |last: Option<Range<usize>>| last.or(Some(next.clone()));
     if let Some(at) = colon(before) {
@@ -234,7 +236,8 @@ fn cells(text: &str) -> Option<Parts> {
         place
     });
     let mut filled = all.by_ref().filter(|cell| !cell.is_empty());
-    let (name, amount) = (filled.next()?, filled.next());
+    let name = filled.next()?;
+    let amount = filled.next();
     let named =
         text[name.clone()].starts_with(|letter: char| letter.is_alphabetic() || letter == '*');
     let operator = ["x", "X", "per", "in", "of", "to", "as"];
@@ -388,7 +391,8 @@ impl Names {
 
 /// If `text` starts with `words`, returns the length of the match in bytes.
 fn begins_with(text: &str, words: &[String]) -> Option<usize> {
-    let (mut at, mut open) = (0, 0);
+    let mut at = 0;
+    let mut open = 0;
     for (i, word) in words.iter().enumerate() {
         if i > 0 {
             let rest = text.get(at..)?;

@@ -211,9 +211,8 @@ fn parse_as(
     reading: Reading,
 ) -> Result<Parsed, Fault> {
     let text = line.get(..place.end).unwrap_or(line).trim_end_matches(['=', '?', ' ']);
-    let (at, refused) = (place.start.min(text.len()), |word: &str| {
-        names.find(word).is_some() && bad_name(word).is_some()
-    });
+    let at = place.start.min(text.len());
+    let refused = |word: &str| names.find(word).is_some() && bad_name(word).is_some();
     let known = |word: &str| names.find(word).is_some() && bad_name(word).is_none();
     let context = Context { names, known: &known, refused: &refused, reading };
     let mut parser = Parser {
@@ -488,7 +487,8 @@ impl<'a> Parser<'a> {
                 });
             }
             self.depth -= 1;
-            (inner.from, inner.to) = (from, self.at);
+            inner.from = from;
+            inner.to = self.at;
             return self.with_unit_after(inner);
         }
         if let Some(amount) = self.compound_duration().or_else(|| self.units_in_unit()) {

@@ -55,7 +55,8 @@ pub fn run(program: &[Op], lines: &dyn Fn(usize) -> f64, literals: &dyn Fn(usize
                 called(*call, &given)
             }
             two => {
-                let (b, a) = (stack.pop().unwrap_or(f64::NAN), stack.pop().unwrap_or(f64::NAN));
+                let b = stack.pop().unwrap_or(f64::NAN);
+                let a = stack.pop().unwrap_or(f64::NAN);
                 match two {
                     Op::Add => a + b,
                     Op::Sub => a - b,

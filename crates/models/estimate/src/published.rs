@@ -78,7 +78,8 @@ fn figure(text: &str) -> Option<Outcome> {
 /// The result that the author of a line wrote after it: `rps = 10 M × 20 / 86,400 = 2300`. Its unit
 /// may be missing.
 fn written_result(sheet: &Sheet, line: usize, text: &str) -> Option<Published> {
-    let (outcome, found) = (sheet.outcome(line)?, figure(text)?);
+    let outcome = sheet.outcome(line)?;
+    let found = figure(text)?;
     let same_kind = found.dim.is_comparable_to(&outcome.dim);
     // A result written without a unit is assumed to be in the line's display unit.
     let shown = super::show::shown(sheet, line).map_or(1.0, |shown| super::show::size(&shown));
@@ -86,7 +87,8 @@ fn written_result(sheet: &Sheet, line: usize, text: &str) -> Option<Published> {
         [found.value, found.value * shown, found.value * sheet.unit_size(line).unwrap_or(1.0)];
     let near = |value: &&f64| is_rounded(outcome.value / **value) || outcome.value == **value;
     let value = values.iter().find(near).copied().or(same_kind.then_some(found.value))?;
-    let (times, text) = (outcome.value / value, text.trim().to_string());
+    let times = outcome.value / value;
+    let text = text.trim().to_string();
     let said = format!("the line says {text}");
     let agrees = is_rounded(times) || outcome.value == value;
     Some(Published { value, text, said, times, remark: String::new(), agrees })

@@ -38,7 +38,8 @@ impl Reading {
         let words: Vec<String> = words.map(str::lowercase).collect();
         let any = |known: &str| words.iter().any(|word| is_among(&singular(word), known));
         let plural = words.iter().any(|word| singular(word) != *word && units::is_counted(word));
-        let (measures, loads) = (any(MEASURES), any(LOADS));
+        let measures = any(MEASURES);
+        let loads = any(LOADS);
         Reading {
             m_is_million: !measures && (loads || plural),
             b_is_billion: !measures

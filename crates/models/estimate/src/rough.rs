@@ -24,7 +24,8 @@ pub struct Rough {
 /// would erase their nines.
 pub fn roughly(sheet: &Sheet) -> Vec<Option<Rough>> {
     let n = sheet.lines.len();
-    let (mut all, mut mental) = (vec![None; n], vec![f64::NAN; n]);
+    let mut all = vec![None; n];
+    let mut mental = vec![f64::NAN; n];
     for &i in sheet.order() {
         let (Some(outcome), Some(parsed)) = (sheet.outcome(i), sheet.lines[i].parsed.as_ref())
         else {

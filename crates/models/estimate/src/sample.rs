@@ -113,8 +113,11 @@ impl Sampler {
 
     fn among(sheet: Rc<Sheet>, lines: Vec<usize>, samples: usize, seed: u64) -> Sampler {
         let n = sheet.lines.len();
-        let (columns, spreads, needed) = (vec![Vec::new(); n], vec![None; n], vec![0; n]);
-        let (marks, stack) = (Vec::new(), Vec::new());
+        let columns = vec![Vec::new(); n];
+        let spreads = vec![None; n];
+        let needed = vec![0; n];
+        let marks = Vec::new();
+        let stack = Vec::new();
         let mut sampler = Sampler {
             sheet,
             seed,
@@ -188,7 +191,9 @@ impl Sampler {
         drawn: &[(usize, Vec<f64>)],
         out: &mut [f64],
     ) {
-        let (sheet, stack, n) = (&self.sheet, &mut self.stack, to - from);
+        let sheet = &self.sheet;
+        let stack = &mut self.stack;
+        let n = to - from;
         let mut top = 0;
         for op in sheet.program(line) {
             if stack.len() < top + 1 {
@@ -323,7 +328,8 @@ struct RangeSampler {
 
 impl RangeSampler {
     fn new(literal: &Literal) -> RangeSampler {
-        let (low, factor) = (literal.low, literal.unit.factor);
+        let low = literal.low;
+        let factor = literal.unit.factor;
         if !literal.is_log_uniform() {
             return RangeSampler {
                 low: low * factor,
@@ -373,14 +379,17 @@ fn spread(stored: &[f64], value: impl Fn(f64) -> f64) -> Option<Spread> {
     keys.iter().for_each(|key| counts[bin(*key)] += 1);
     let at = |share: f64| {
         let place = sim::quantile::upper_rank(n, share)?;
-        let (mut which, mut before) = (0, 0);
+        let mut which = 0;
+        let mut before = 0;
         while before + counts[which] <= place {
             (before, which) = (before + counts[which], which + 1);
         }
         let mut among: Vec<u64> = keys.iter().copied().filter(|key| bin(*key) == which).collect();
         nth(&mut among, place - before).map(order::from_sort_key)
     };
-    let (low, middle, high) = (at(0.05)?, at(0.5)?, at(0.95)?);
+    let low = at(0.05)?;
+    let middle = at(0.5)?;
+    let high = at(0.95)?;
     (low.is_finite() && high.is_finite()).then_some(Spread { low, middle, high })
 }
 
@@ -390,10 +399,12 @@ const BINS: usize = 1 << BITS;
 /// The key that would be at index `place` if `keys` were sorted (quickselect).
 fn nth(mut keys: &mut [u64], mut place: usize) -> Option<u64> {
     while keys.len() > 1 {
-        let (first, last) = (keys[0], keys[keys.len() - 1]);
+        let first = keys[0];
+        let last = keys[keys.len() - 1];
         let middle = keys[keys.len() / 2];
         let pivot = first.max(middle).min(first.min(middle).max(last));
-        let (mut i, mut j) = (0, keys.len() - 1);
+        let mut i = 0;
+        let mut j = keys.len() - 1;
         loop {
             while keys[i] < pivot {
                 i += 1;

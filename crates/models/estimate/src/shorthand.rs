@@ -113,7 +113,8 @@ pub fn refusal(word: &str) -> Option<String> {
 /// The exponent at the start of a text such as `⁵ users`, and its length in bytes.
 pub fn superscript(text: &str) -> Option<(f64, usize)> {
     let digits = text.strip_prefix('⁻').unwrap_or(text);
-    let (mut exponent, mut bytes) = (None, text.len() - digits.len());
+    let mut exponent = None;
+    let mut bytes = text.len() - digits.len();
     let sign = if bytes > 0 { -1.0 } else { 1.0 };
     for letter in digits.chars() {
         let Some(digit) = "⁰¹²³⁴⁵⁶⁷⁸⁹".chars().position(|known| known == letter)

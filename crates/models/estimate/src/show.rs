@@ -268,7 +268,8 @@ fn follows_from_bit_rates(sheet: &Sheet, line: usize) -> bool {
 
 /// Like [`shown_as`], but in bits only if the line itself says so.
 pub fn shown_in_bytes(sheet: &Sheet, line: usize, value: f64) -> Option<Shown> {
-    let (outcome, parsed) = (sheet.outcome(line)?, sheet.lines.get(line)?.parsed.as_ref()?);
+    let outcome = sheet.outcome(line)?;
+    let parsed = sheet.lines.get(line)?.parsed.as_ref()?;
     let own = match &parsed.expr.kind {
         Kind::Literal(literal) => Some(literal),
         _ => None,

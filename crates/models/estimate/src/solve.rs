@@ -32,7 +32,8 @@ pub fn solve(sheet: &Sheet, line: usize, wanted: f64, literal: usize) -> Result<
     };
     let share = input.percent && (0.0..=1.0).contains(&written);
     let far = if share { 1.0 / written } else { MAX_FACTOR };
-    let (low, high) = (result(1.0 / MAX_FACTOR), result(far));
+    let low = result(1.0 / MAX_FACTOR);
+    let high = result(far);
     if low.is_nan() || high.is_nan() || low == high && result(1.0) == low {
         return Err("the result does not depend on this input".into());
     }

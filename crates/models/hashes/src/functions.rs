@@ -201,10 +201,12 @@ fn murmur3_x64_128_with_tail(bytes: &[u8], seed: u64, tail: (u64, u64)) -> (u64,
         word = (word ^ word >> 33).wrapping_mul(0xc4ce_b9fe_1a85_ec53);
         word ^ word >> 33
     }
-    let (mut h1, mut h2) = (seed, seed);
+    let mut h1 = seed;
+    let mut h2 = seed;
     for &block in bytes.as_chunks::<16>().0 {
         let both = u128::from_le_bytes(block);
-        let (low, high) = (both as u64, (both >> 64) as u64);
+        let low = both as u64;
+        let high = (both >> 64) as u64;
         h1 = (h1 ^ mix1(low))
             .rotate_left(27)
             .wrapping_add(h2)

@@ -19,7 +19,8 @@ pub fn partition_hash(key: &Key) -> u64 {
     let hash = match key {
         Key::Null => return 0,
         Key::Integer(number) => {
-            let (low, high) = (*number as u32, (*number >> 32) as u32);
+            let low = *number as u32;
+            let high = (*number >> 32) as u32;
             let folded = low ^ if *number < 0 { !high } else { high };
             hash_bytes(&folded.to_le_bytes())
         }

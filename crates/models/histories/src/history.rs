@@ -142,7 +142,8 @@ pub struct History {
 
 impl Default for History {
     fn default() -> History {
-        let (keys, clients) = (Names::default(), Names::default());
+        let keys = Names::default();
+        let clients = Names::default();
         History {
             ops: Vec::new(),
             values: Names::of_values(),

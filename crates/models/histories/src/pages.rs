@@ -41,7 +41,8 @@ impl<T: Clone> Pages<T> {
     /// The index of the first item that fails the predicate `is`, by binary search, like
     /// `slice::partition_point`.
     pub fn partition_point(&self, mut is: impl FnMut(&T) -> bool) -> usize {
-        let (mut low, mut high) = (0, self.len());
+        let mut low = 0;
+        let mut high = self.len();
         while low < high {
             let middle = (low + high) / 2;
             if self.get(middle).is_some_and(&mut is) {

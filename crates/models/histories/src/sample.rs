@@ -134,7 +134,8 @@ fn ended(good: &History, more: &[(Kind, u64, u64)]) -> History {
         history.values.number(&name);
     }
     for (at, (kind, begin, end)) in (0..).zip(more) {
-        let (invoked, completed) = (last + begin, Some(last + end));
+        let invoked = last + begin;
+        let completed = Some(last + end);
         let client = history.clients.number(&format!("late {at}"));
         history.ops.push(Op {
             id: id + at,

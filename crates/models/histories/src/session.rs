@@ -103,7 +103,8 @@ impl Breach {
     /// Describes the breach in a sentence. `op` names an operation, such as `B's read 7`. `bound`
     /// is the greatest staleness that the guarantee “bounded staleness” allows.
     pub fn words(&self, op: &dyn Fn(u32) -> String, bound: Micros) -> String {
-        let (read, missed) = (op(self.read), op(self.missed));
+        let read = op(self.read);
+        let missed = op(self.missed);
         let (by, later) = self
             .shown
             .map_or((String::new(), String::new()), |(read, write)| (op(read), op(write)));
@@ -128,7 +129,8 @@ impl Breach {
                 let ms = |time: Micros| {
                     decimal::fixed(time as f64 / MS as f64, u32::from(!time.is_multiple_of(MS)))
                 };
-                let (late, bound) = (ms(self.late), ms(bound));
+                let late = ms(self.late);
+                let bound = ms(bound);
                 format!(
                     "{read} did not see {missed}, which was acknowledged {late} ms earlier; the \
                      bound is {bound} ms."
@@ -341,7 +343,8 @@ impl<V: Version> Sessions<V> {
             let shown = if guarantee == MonotonicReads { Some((by, write)) } else { shown };
             if let Some(first @ None) = self.first.get_mut(place) {
                 let late = call.invoked.saturating_sub(at);
-                let (client, key) = (call.client, call.key);
+                let client = call.client;
+                let key = call.key;
                 *first = Some(Breach {
                     guarantee,
                     at: call.completed,
@@ -375,7 +378,8 @@ impl<V: Version> Sessions<V> {
     fn remember(&mut self, call: &Call, sightings: &[ObservedVersion<V>], stale: bool) {
         if let Some(own) = self.knowledge_of(call.client, call.key) {
             for sighting in sightings {
-                let (write, version) = (sighting.write, sighting.version.clone());
+                let write = sighting.write;
+                let version = sighting.version.clone();
                 add(
                     &mut own.seen,
                     call.completed,

@@ -182,7 +182,8 @@ impl Watch {
         };
         let begin = begun + 1;
         let Some(zone) = self.zones.get(place).filter(|zone| zone.begin < begin) else { return };
-        let (end, ended) = (zone.end, zone.ended);
+        let end = zone.end;
+        let ended = zone.ended;
         if let Some(other) = self.between(end, begin, place) {
             let old = (ended != START).then_some(ended);
             let proof = Proof { old, after: other.began, before: other.ended, other: other.write };
@@ -190,7 +191,8 @@ impl Watch {
             return;
         }
         if let Some(zone) = self.zones.change(place) {
-            (zone.begin, zone.began) = (begin, read);
+            zone.begin = begin;
+            zone.began = read;
         }
         if let Some(top) = self.tops.get_mut(place / PAGE) {
             *top = (*top).max(begin);

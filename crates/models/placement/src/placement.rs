@@ -323,7 +323,8 @@ impl Placement {
 
     /// The memory used by `points`, `table` and `list`, in bytes.
     pub fn bytes(&self) -> usize {
-        let (points, entries) = (self.points.len(), self.table.len() + self.list.len());
+        let points = self.points.len();
+        let entries = self.table.len() + self.list.len();
         std::mem::size_of::<Point>() * points + std::mem::size_of::<u32>() * entries
     }
 
@@ -518,7 +519,8 @@ impl Placement {
                     .then_some(usize::from(server))
             }
             Lookup::List(hash, chooser) => {
-                let (native, count) = (position >> hash.shift(), stops as u32);
+                let native = position >> hash.shift();
+                let count = stops as u32;
                 Some(match chooser {
                     Chooser::ModN => (native % u64::from(count)) as usize,
                     Chooser::Jump => jump(native, count) as usize,

@@ -141,7 +141,8 @@ mod tests {
             server,
             weight: 100,
         };
-        let (a, b) = (node("a", 0), node("b", 1));
+        let a = node("a", 0);
+        let b = node("b", 1);
         assert_eq!(compare_scores((7, &b), (7, &a)), Ordering::Less);
         assert_eq!(compare_scores((8, &a), (7, &b)), Ordering::Less);
         assert_eq!(compare_scores((7, &node("a", 0)), (7, &node("a", 1))), Ordering::Less);

@@ -22,7 +22,8 @@ pub struct Point {
 /// How many points lie before `position`, by binary search. Calls `look` with every index that it
 /// compares.
 pub(super) fn lower_bound(points: &[Point], position: u64, mut look: impl FnMut(usize)) -> usize {
-    let (mut left, mut right) = (0, points.len());
+    let mut left = 0;
+    let mut right = points.len();
     while left < right {
         let middle = left + (right - left) / 2;
         look(middle);
@@ -105,7 +106,8 @@ pub(super) fn sweep(points: &[Point], positions: &[u64], out: &mut Vec<u32>) {
     };
     // If there are few positions, a search for each of them is faster than a pass over all points.
     let search_each = positions.len() < points.len() / 16;
-    let (mut index, mut previous) = (0, 0);
+    let mut index = 0;
+    let mut previous = 0;
     for &position in positions {
         if search_each || position < previous {
             index = lower_bound(points, position, |_| ());

@@ -35,7 +35,8 @@ fn hash_tag(key: &[u8]) -> Option<&[u8]> {
 pub fn slots_create(n: u32) -> Vec<u16> {
     let mut owner = vec![UNCOVERED; SLOTS as usize];
     let run = SLOTS as f32 / n as f32;
-    let (mut first, mut cursor) = (0, 0.0_f32);
+    let mut first = 0;
+    let mut cursor = 0.0_f32;
     for primary in 0..n.min(u32::from(UNCOVERED)) {
         if first >= SLOTS {
             break;
@@ -120,7 +121,8 @@ pub fn slots_leave(owner: &[u16], leaver: u16, alive: &[u16]) -> Vec<u16> {
         return owner;
     }
     let mut slots: Vec<&mut u16> = owner.iter_mut().filter(|slot| **slot == leaver).collect();
-    let (count, parts) = (slots.len(), heirs.len().max(1));
+    let count = slots.len();
+    let parts = heirs.len().max(1);
     let mut start = 0;
     for part in 0..parts {
         let length = count / parts + usize::from(part < count % parts);

@@ -129,8 +129,8 @@ impl Workload {
         if !own.is_empty() {
             return Workload { source: Source::Own(own.clone()), done: 0 };
         }
-        let (shuffle_seed, random) =
-            (stream(seed, "key order").next_u64(), stream(seed, "operations"));
+        let shuffle_seed = stream(seed, "key order").next_u64();
+        let random = stream(seed, "operations");
         let mix = Mix { keys: mix.keys.max(1), ..mix };
         Workload {
             source: Source::Generated(Generator { mix, shuffle_seed, random, written: 0 }),
@@ -184,7 +184,8 @@ impl Iterator for Workload {
 impl Generator {
     fn next(&mut self) -> Operation {
         let Mix { keys, reads_percent, deletes_percent, overwrites_percent, .. } = self.mix;
-        let (roll, earlier) = (self.random.below(100), self.random.below(self.written));
+        let roll = self.random.below(100);
+        let earlier = self.random.below(self.written);
         let reads_or_deletes = reads_percent.saturating_add(deletes_percent);
         if self.written > 0 {
             if roll < reads_percent {
@@ -234,7 +235,8 @@ pub fn shuffled(place: u32, count: u32, seed: u64) -> u32 {
     let mask = (1u64 << half_bits) - 1;
     let mut value = u64::from(place);
     loop {
-        let (mut left, mut right) = (value >> half_bits, value & mask);
+        let mut left = value >> half_bits;
+        let mut right = value & mask;
         for round in 0..ROUNDS {
             (left, right) = (right, left ^ (mixed(seed.wrapping_add(round << 32 | right)) & mask));
         }
@@ -301,7 +303,9 @@ mod tests {
             deletes_percent: 10,
             ..Mix::inserts(KeyOrder::Random, 500)
         };
-        let (mut written, mut reads, mut deletes) = (BTreeSet::new(), 0, 0);
+        let mut written = BTreeSet::new();
+        let mut reads = 0;
+        let mut deletes = 0;
         for operation in operations(mix, 7) {
             match operation {
                 Operation::Put(key) => _ = written.insert(key),

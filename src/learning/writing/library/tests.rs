@@ -133,7 +133,8 @@ fn a_deleted_old_draft_stays_deleted() {
 fn undo_takes_back_a_deletion_a_duplication_and_a_renaming() {
     let mut library = course(2);
     let before = library.all();
-    let (second, first) = (before[0].0, before[1].0);
+    let second = before[0].0;
+    let first = before[1].0;
     library.rename(first, "Hashing", 2_000);
     library.duplicate(first, 3_000);
     library.delete(second);

@@ -345,7 +345,8 @@ impl RequestQueue {
     }
 
     fn apply(&self) {
-        let (page, pending) = (self.page, self.pending.take());
+        let page = self.page;
+        let pending = self.pending.take();
         if let Some((step, lesson)) =
             pending.step.zip(page.with_untracked(|state| state.lesson_here()))
         {
@@ -389,7 +390,8 @@ impl PendingRequest {
             (Request::Turn(false), Some(step)) => step.wrapping_sub(1),
         };
         if (first..=last).contains(&to) && step != Some(to) {
-            (self.step, self.at) = (Some(to), None);
+            self.step = Some(to);
+            self.at = None;
         }
     }
 }

@@ -42,7 +42,8 @@ impl HiddenCanvas {
 
     /// The red, green, blue and alpha values of each pixel.
     pub fn pixels(&self) -> Option<Vec<u8>> {
-        let (width, height) = (self.canvas.width(), self.canvas.height());
+        let width = self.canvas.width();
+        let height = self.canvas.height();
         let data = self.context.get_image_data(0.0, 0.0, width.into(), height.into()).ok()?;
         Some(data.data().0)
     }

@@ -58,7 +58,8 @@ impl Downloads {
     /// The path of a program of this milestone, or else of the stable version. It is downloaded
     /// only once.
     pub fn get(&self, product: Product, milestone: Option<u32>) -> Result<PathBuf> {
-        let (name, platform) = (product.name(), self.platform);
+        let name = product.name();
+        let platform = self.platform;
         let home =
             self.folder.join(milestone.map_or("stable".into(), |milestone| milestone.to_string()));
         let package = format!("{name}-{platform}");

@@ -543,7 +543,8 @@ fn a_step_s_slider_changes_the_sheet(page: &mut Page) -> Result<()> {
     page.open("#/capacity?lesson=load.1")?;
     let picture = "document.querySelector('.stage .live').ariaLabel";
     let [x, y, w, h] = page.rect(".controls [type=range]")?;
-    let (value, described) = (page.text(".controls .value")?, page.eval(picture)?);
+    let value = page.text(".controls .value")?;
+    let described = page.eval(picture)?;
     page.click_at(x + w - 2.0, y + h / 2.0)?;
     page.wait_until(&format!("{picture} !== {described}"))?;
     ensure!(page.text(".controls .value")? != value, "the slider still says {value}");

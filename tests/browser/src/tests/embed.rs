@@ -173,7 +173,8 @@ fn two_figures_are_independent(page: &mut Page) -> Result<()> {
         )
     };
     let host = Host::open(page, &html(SCRIPT, &[one("a"), one("b")].concat()))?;
-    let (a, b) = (state(page, "#a")?, state(page, "#b")?);
+    let a = state(page, "#a")?;
+    let b = state(page, "#b")?;
     equal("first steps", (&a["step"], &b["step"]), (&json!(2), &json!(2)))?;
     page.run(
         "window.heard = []; document.querySelector('#a').addEventListener('stepchange', (e) => heard.push(e.detail.step));
@@ -537,8 +538,9 @@ fn the_code_from_share_works(page: &mut Page) -> Result<()> {
         super::export::choose(page, "Where it goes", destination)?;
         figure_editor::code(page)
     };
-    let (element, frame, markdown) =
-        (code(page, "WordPress")?, code(page, "Canvas")?, code(page, "dev.to")?);
+    let element = code(page, "WordPress")?;
+    let frame = code(page, "Canvas")?;
+    let markdown = code(page, "dev.to")?;
     ensure!(!frame.contains("<script") && !markdown.contains('<'), "{frame} {markdown}");
     // A saved file has the run inside.
     for destination in DESTINATIONS.iter().filter(|it| it.form != Form::File) {

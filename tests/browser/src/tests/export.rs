@@ -145,7 +145,8 @@ fn gif_frames(bytes: &[u8]) -> Result<(usize, usize)> {
     let table = |flags: u8| if flags & 0x80 != 0 { 3usize << ((flags & 7) + 1) } else { 0 };
     let byte = |at: usize| bytes.get(at).copied().context("the file ends in the middle");
     let mut at = 13 + table(byte(10)?);
-    let (mut frames, mut hundredths) = (0, 0);
+    let mut frames = 0;
+    let mut hundredths = 0;
     loop {
         match byte(at)? {
             0x21 => {
@@ -421,8 +422,8 @@ fn exported_figures_equal_those_on_the_page(page: &mut Page) -> Result<()> {
             )?)?;
             ensure!(!shown.is_empty(), "no figures on the page");
             for (value, label) in shown {
-                let (value, label) =
-                    (value.replace(',', "").replace('−', "-"), label.replace('"', "\"\""));
+                let value = value.replace(',', "").replace('−', "-");
+                let label = label.replace('"', "\"\"");
                 let there = text.lines().any(|line| line.contains(&value) && line.contains(&label));
                 ensure!(there, "{label}: {value} is not in\n{text}");
             }

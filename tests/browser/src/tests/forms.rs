@@ -93,8 +93,8 @@ fn the_board_takes_parts_and_notes_from_pointer_and_keys(page: &mut Page) -> Res
     page.open("#/design?example=database&t=1s")?;
     page.wait_for(&control("design/add/cache"))?;
     page.settle()?;
-    let ([x, y, ..], [left, top, width, _]) =
-        (page.rect(&control("design/add/cache"))?, page.rect(".stage")?);
+    let [x, y, ..] = page.rect(&control("design/add/cache"))?;
+    let [left, top, width, _] = page.rect(".stage")?;
     page.drag((x + 20.0, y + 20.0), (left + 0.68 * width, top + 90.0))?;
     wait_in_link(page, "place cache at 68%")?;
 

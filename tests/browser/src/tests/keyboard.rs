@@ -433,7 +433,8 @@ fn every_drag_has_an_alternative(page: &mut Page) -> Result<()> {
         }
     }
     let known: Vec<&str> = DRAGS.iter().map(|it| it.on).collect();
-    let (mut unknown, mut seen) = (Vec::new(), 0);
+    let mut unknown = Vec::new();
+    let mut seen = 0;
     for entry in sample_explainers() {
         page.open(&format!("#/{}", entry.meta.slug))?;
         page.wait_for(".stage .live")?;

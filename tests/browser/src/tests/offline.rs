@@ -37,7 +37,8 @@ pub fn wait_until_stored(page: &Page) -> Result<()> {
 
 /// Moves the server to another port, and returns the address at which nothing answers any more.
 fn disconnect(page: &mut Page) -> Result<String> {
-    let (home, dist) = (page.url(), page.dist().to_path_buf());
+    let home = page.url();
+    let dist = page.dist().to_path_buf();
     page.serve(&dist, "/", 0)?;
     equal(
         "answers",

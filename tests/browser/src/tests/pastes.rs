@@ -166,10 +166,8 @@ fn a_token_is_decoded_and_kept_nowhere(page: &mut Page) -> Result<()> {
 }
 
 fn file_sync_reads_every_byte_of_a_file(page: &mut Page) -> Result<()> {
-    let (file, content) = (
-        crate::setup::shared_with_browser("version.txt")?,
-        format!("\u{feff}```\n{HEADERS}```\r\n"),
-    );
+    let file = crate::setup::shared_with_browser("version.txt")?;
+    let content = format!("\u{feff}```\n{HEADERS}```\r\n");
     std::fs::write(&file, &content)?;
     page.open("#/file-sync")?;
     page.wait_for(".stage canvas[width]")?;

@@ -52,7 +52,8 @@ fn an_article_ends_in_a_round_that_outlasts_a_reload(page: &mut Page) -> Result<
         None,
     )?;
     page.click(".ways-out .go-on")?;
-    let (question, questions) = (page.text(".exercise-question")?, page.count(".round-marks i")?);
+    let question = page.text(".exercise-question")?;
+    let questions = page.count(".round-marks i")?;
     page.press("main", "I don’t know")?;
     page.wait_text(".round-marks", &format!("1 of {}", questions + 1))?;
     page.click(".exercise-ways > a")?;

@@ -94,8 +94,9 @@ fn the_charted_slider_moves_only_the_dot(page: &mut Page) -> Result<()> {
     let curves = complete_curves(page)?;
     page.wait_text(".question-chart h2", "More virtual nodes even the load")?;
     page.settle()?;
-    let (places, value, dot) =
-        (page.eval(PLACES)?, page.text(".curve b")?, page.rect(".curve circle")?);
+    let places = page.eval(PLACES)?;
+    let value = page.text(".curve b")?;
+    let dot = page.rect(".curve circle")?;
     watch_progress(page)?;
     let [x, y, _, height] = page.rect(&slider("vnodes"))?;
     page.drag((dot[0] + dot[2] / 2.0, y + height / 2.0), (x + 2.0, y + height / 2.0))?;
@@ -119,8 +120,8 @@ fn the_dot_can_be_dragged(page: &mut Page) -> Result<()> {
     page.open(BALANCE_LINK)?;
     complete_curves(page)?;
     page.settle()?;
-    let ([x, y, width, height], [left, ..]) =
-        (page.rect(".curve circle")?, page.rect(".curve-plot")?);
+    let [x, y, width, height] = page.rect(".curve circle")?;
+    let [left, ..] = page.rect(".curve-plot")?;
     page.drag((x + width / 2.0, y + height / 2.0), (left + 1.0, y))?;
     page.wait_until("location.hash.includes('vnodes=1&')")?;
     page.wait_for(&format!("{}[aria-valuetext='1']", slider("vnodes")))?;

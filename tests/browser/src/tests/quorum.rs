@@ -122,10 +122,8 @@ fn a_history_is_checked_and_drawn(page: &mut Page) -> Result<()> {
          .live').getBoundingClientRect())",
     )?;
     for step in 0..12 {
-        let (x, y) = (
-            area[0].as_f64().unwrap_or(0.0) - 90.0 + f64::from(step) * 20.0,
-            area[1].as_f64().unwrap_or(0.0),
-        );
+        let x = area[0].as_f64().unwrap_or(0.0) - 90.0 + f64::from(step) * 20.0;
+        let y = area[1].as_f64().unwrap_or(0.0);
         page.move_to(x, y)?;
         if page
             .attribute("dialog .drawn .live", "title")?

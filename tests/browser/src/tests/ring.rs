@@ -125,7 +125,8 @@ fn compares_with_mod_n(page: &mut Page) -> Result<()> {
         "[...[...document.querySelectorAll('.strip .fig')].find(it => /moved/.test(it.textContent)).querySelectorAll('.n')]
             .map(it => parseFloat(it.childNodes[1].data))",
     )?;
-    let (ring, mod_n) = (shares[0].as_f64().unwrap_or(0.0), shares[1].as_f64().unwrap_or(0.0));
+    let ring = shares[0].as_f64().unwrap_or(0.0);
+    let mod_n = shares[1].as_f64().unwrap_or(0.0);
     ensure!(ring > 5.0 && ring < 30.0 && mod_n > 70.0, "ring {ring}%, mod N {mod_n}%");
     page.wait_until("location.hash.includes('vs.placement=mod-n')")?;
     page.reload()?;
@@ -187,7 +188,8 @@ fn a_server_is_dragged_along_the_ring_and_off_it(page: &mut Page) -> Result<()> 
         let (left, top, right, bottom) = shape.bounds();
         Ok((x + f64::from(left.midpoint(right)), y + f64::from(top.midpoint(bottom))))
     };
-    let (willow, cedar) = (place("Willow")?, place("Cedar")?);
+    let willow = place("Willow")?;
+    let cedar = place("Cedar")?;
     page.drag(willow, place("mug:9151")?)?;
     page.wait_until("location.hash.includes('move(2,1,2')")?;
     page.drag(cedar, (cedar.0.midpoint(willow.0), cedar.1))?;

@@ -152,7 +152,8 @@ impl Picture {
             .collect();
         (0..3).all(|channel| {
             let shades = around.iter().map(|pixel| pixel[channel]);
-            let (least, most) = (shades.clone().min().unwrap_or(0), shades.max().unwrap_or(0));
+            let least = shades.clone().min().unwrap_or(0);
+            let most = shades.max().unwrap_or(0);
             (least.saturating_sub(24)..=most.saturating_add(24)).contains(&colour[channel])
         })
     }
@@ -163,7 +164,8 @@ fn pointing_highlights_in_both_pictures(page: &mut Page) -> Result<()> {
     page.open("#/quorum?do=1ms:write(1,x);40ms:read(2,x)&t=55ms&follow=op-2")?;
     page.wait_caption("B asks the replicas.")?;
     page.wait_until(&format!("document.querySelectorAll('{DIAGRAM} canvas').length === 2"))?;
-    let (stage, diagram) = (pixels(page, STAGE)?, pixels(page, DIAGRAM)?);
+    let stage = pixels(page, STAGE)?;
+    let diagram = pixels(page, DIAGRAM)?;
     page.find(DIAGRAM, "read, B to C")?;
     ensure!(pixels(page, STAGE)? != stage, "nothing is highlighted in the main picture");
     let at = page.find(STAGE, "node C")?;

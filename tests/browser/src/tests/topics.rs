@@ -44,7 +44,8 @@ pub fn tests() -> Vec<Test> {
 }
 
 fn it_can_be_explored(page: &Page, entry: &Entry) -> Result<()> {
-    let (slug, meta) = (entry.meta.slug, entry.meta);
+    let slug = entry.meta.slug;
+    let meta = entry.meta;
     looks_right(page, slug)?;
     if slug == "design" {
         // The tabs move aside when the tools of the board arrive.

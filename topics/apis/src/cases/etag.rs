@@ -62,7 +62,8 @@ impl Writers {
         if !self.lists[writer].items.contains(&item) {
             self.lists[writer].items.push(item);
         }
-        let (List { items, version }, name) = (self.lists[writer].clone(), NAMES[writer]);
+        let List { items, version } = self.lists[writer].clone();
+        let name = NAMES[writer];
         let words = if settings.if_match {
             format!("PUT If-Match v{version}")
         } else {

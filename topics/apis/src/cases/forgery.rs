@@ -28,7 +28,8 @@ impl Forgery {
 
     /// Writes a user into the payload, and sends the token with its old signature.
     pub fn present(&mut self, user: u32, settings: &Settings, script: &mut Script) {
-        let (old, key) = (self.token.clone(), signing_key(1));
+        let old = self.token.clone();
+        let key = signing_key(1);
         let [header, _, signature] = jwt::parts(&old).unwrap_or_default();
         let payload = jwt::encode(payload(user).as_bytes());
         *self = Forgery {

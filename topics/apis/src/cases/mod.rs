@@ -117,7 +117,8 @@ impl Simulation for Demo {
 impl Demo {
     /// What happens by itself: the next minute of a token, or the whole of any other case.
     pub fn next_script(&mut self) -> Script {
-        let (settings, mut script) = (&self.settings, Script::new());
+        let settings = &self.settings;
+        let mut script = Script::new();
         match &mut self.case {
             Case::Tokens(case) => case.pass_minute(settings, &mut script),
             Case::Jwt(case) => case.present(settings.user, settings, &mut script),
@@ -137,7 +138,8 @@ impl Demo {
         let each = duration / script.len().max(1) as Micros;
         for (case, note) in script {
             let is_news = note != self.note;
-            (self.case, self.note) = (case, note);
+            self.case = case;
+            self.note = note;
             let mut step = Step::new(Touch::Moved, ()).lasting(each);
             if is_news {
                 step = step.saying(self.settings.show.label(), &self.note);

@@ -115,8 +115,8 @@ impl Retry {
 
     fn tell(&mut self, mut message: Message, note: &str, script: &mut Script) {
         if !self.has_told_of_key && matches!(self.shop.key, KeyState::Done(_)) {
-            (self.has_told_of_key, message.remark) =
-                (true, "first attempt done: key stored".into());
+            self.has_told_of_key = true;
+            message.remark = "first attempt done: key stored".into();
         }
         self.messages.push(message);
         script.push((Case::Retry(self.clone()), note.into()));

@@ -137,7 +137,9 @@ fn first_value(json: &str) -> Option<serde_json::Value> {
 
 /// The readable members of an object as JavaScript or Python prints it, or with comments and gaps.
 fn loose_object(text: &str) -> Option<Object> {
-    let (mut object, mut start, mut depth) = (Object::new(), 1, 0);
+    let mut object = Object::new();
+    let mut start = 1;
+    let mut depth = 0;
     for (at, sign) in text.match_indices(['{', '[', '}', ']', ',', '\n']) {
         if depth == 1 && !"{[".contains(sign) {
             let (name, value) = member(&text[start..at]);

@@ -26,7 +26,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Journey, frame: &Frame) {
     let [person, rack, drum] =
         [ada, service, disk].map(|column| column.in_row(way).fitted(0.9).scaled(0.9));
     let pipe = network.in_row(way).flattened_to(0.5 * way.h);
-    let (transit, rest) = (frame.settings.transit, frame.settings.rest);
+    let transit = frame.settings.transit;
+    let rest = frame.settings.rest;
     let look = |is_encrypted| if is_encrypted { Look::Tinted(Token::Green) } else { Look::Plain };
     let state = |is_encrypted| if is_encrypted { "encrypted" } else { "not encrypted" };
 
@@ -68,7 +69,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Journey, frame: &Frame) {
     ];
     let present = thefts.len() - usize::from(!frame.settings.leak);
     for (index, (column, source, deed)) in thefts.into_iter().take(present).enumerate() {
-        let (body, card) = (column.in_row(thieves), column.in_row(loot));
+        let body = column.in_row(thieves);
+        let card = column.in_row(loot);
         let motion = if index + 1 == case.loot.len() { frame.motion } else { 1.0 };
         signs::thief(sketch, body.middle(), body.shorter_side());
         sketch.label(Text::new(deed).shrinking(), Place::inside(column.in_row(deeds)));

@@ -26,7 +26,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Keys, frame: &Frame) {
     let has_leaked = frame.settings.leak;
     let mut spent = vec![Vec::new(); case.gate.0.len()];
     for (index, caller) in case.callers.iter().enumerate() {
-        let (cell, is_thief) = (rows.cell(index), index == REPORT && has_leaked);
+        let cell = rows.cell(index);
+        let is_thief = index == REPORT && has_leaked;
         let colour = if is_thief { Token::Red } else { CALLER_COLOURS[index] };
         let size = (0.6 * cell.shorter_side()).min(LARGEST_CALLER * sketch.em);
         match is_thief {
@@ -77,14 +78,16 @@ fn draw_calls(sketch: &mut Sketch, lane: Area, caller: &Caller, places: usize, c
     }
     let mut first = 0;
     for run in caller.calls.chunk_by(|a, b| a.1.code() == b.1.code()) {
-        let (beads, status) = (span(first, run.len()), run[0].1);
+        let beads = span(first, run.len());
+        let status = run[0].1;
         let brace = beads.padded(sketch.space.tiny, -sketch.space.small);
         sketch.line(
             brace.bottom_left(),
             brace.bottom_right(),
             Style::line(faded(Token::Soft), THIN),
         );
-        let (calls, code) = (run.len(), status.code());
+        let calls = run.len();
+        let code = status.code();
         let answer = match status.is_success() {
             true => Text::name(&format!("{calls} passed")).or("OK").ink(colour),
             false => Text::name(&format!("{calls} refused: {code}"))

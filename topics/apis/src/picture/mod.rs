@@ -50,7 +50,8 @@ impl Drawing for Demo {
     const PARTS: &'static [Part] = Extra::PARTS;
 
     fn scene(moment: &Moment<Self>, view: &View, _view_cache: &mut ()) -> Scene {
-        let (demo, motion) = (moment.after, moment.motion());
+        let demo = moment.after;
+        let motion = moment.motion();
         let arrived = if motion < 1.0 { &moment.before.case } else { &demo.case };
         let frame =
             Frame { settings: &demo.settings, motion, arrived, offers: demo.action_buttons() };

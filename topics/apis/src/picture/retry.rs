@@ -38,7 +38,9 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Retry, frame: &Frame) -> Opt
 /// `port` is the message's end at the app.
 fn draw_message(sketch: &mut Sketch, port: Point, row: Area, message: &Message, motion: f32) {
     let [way, remark] = row.rows(0.0, [Track::fixed(PILL_HEIGHT * sketch.em), sketch.lines(1)]);
-    let (left, right, colour) = (way.left_middle(), way.right_middle(), colour_of(message));
+    let left = way.left_middle();
+    let right = way.right_middle();
+    let colour = colour_of(message);
     let style = Style::line(colour, THICK);
     let route = match message.fate {
         Fate::Plain => Path::at(port).sweep_to(left).line_to(right),
@@ -79,7 +81,8 @@ fn draw_server(sketch: &mut Sketch, area: Area, case: &Retry, frame: &Frame) -> 
     };
     sketch.hit_area(area, SERVER, "The server");
     sketch.card(area, CARD_CORNER * sketch.em, Look::Plain);
-    let (gap, has_key) = (sketch.space.medium, frame.settings.keeping != Keeping::None);
+    let gap = sketch.space.medium;
+    let has_key = frame.settings.keeping != Keeping::None;
     let [name, orders, key] = area
         .inset(gap)
         .rows(gap, [sketch.lines(1), Track::share(2.0), Track::rest().only_if(has_key)]);

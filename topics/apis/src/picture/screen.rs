@@ -51,7 +51,8 @@ pub fn draw(
     for (index, trip) in case.trips.iter().enumerate() {
         let [phone, row] = [phone, wires].map(|it| it.row(index, all.len()));
         let [out, back] = row.rows(0.0, [Track::rest(); 2]);
-        let (start, end) = (phone.point(1.0, 0.3), phone.point(1.0, 0.7));
+        let start = phone.point(1.0, 0.3);
+        let end = phone.point(1.0, 0.7);
         let there =
             Path::at(start).sweep_to(out.left_middle()).line_to(server.in_row(out).left_middle());
         sketch.arrow_along(&there, Style::line(Token::Blue, THICK));
@@ -81,7 +82,8 @@ pub fn draw(
 fn draw_phone(sketch: &mut Sketch, area: Area, case: &Screen, frame: &Frame) {
     sketch.hit_area(area, CLIENT, "The app");
     frame.handle(sketch, area, &Action::Send);
-    let (screen, order) = (sketch.phone(area, Token::Ink), order(frame.settings));
+    let screen = sketch.phone(area, Token::Ink);
+    let order = order(frame.settings);
     let rows = order.products.len() + 1;
     let blank = |sketch: &mut Sketch, row: Area| {
         sketch.rect(row.scaled(0.7), CELL_CORNER * sketch.em, Style::filled(Token::Wash))
@@ -93,7 +95,8 @@ fn draw_phone(sketch: &mut Sketch, area: Area, case: &Screen, frame: &Frame) {
         }
     }
     for (index, (_, price)) in order.products.iter().enumerate() {
-        let (row, product) = (screen.row(index + 1, rows), Product::nth(index));
+        let row = screen.row(index + 1, rows);
+        let product = Product::nth(index);
         if case.is_complete {
             sketch.product(
                 row.point(0.27, 0.5),
@@ -119,7 +122,8 @@ fn draw_answers(
     trips_to_go: usize,
     products: usize,
 ) -> Point {
-    let (mut foot, each) = (area.bottom_middle(), products / trip.answers.len().max(1));
+    let mut foot = area.bottom_middle();
+    let each = products / trip.answers.len().max(1);
     for (index, answer) in trip.answers.iter().enumerate() {
         let parcel = area.column(index, trip.answers.len()).padded(sketch.space.tiny, 0.0);
         let used =

@@ -35,7 +35,8 @@ pub fn clock_face(sketch: &mut Sketch, centre: Point, radius: f32) {
 /// A card with a notch in each side.
 pub fn ticket(sketch: &mut Sketch, area: Area, colour: Token) {
     let notch = 0.09 * area.shorter_side();
-    let (left, right) = (area.left_middle(), area.right_middle());
+    let left = area.left_middle();
+    let right = area.right_middle();
     let outline = Path::through([area.top_left(), area.top_right(), right.up(notch)])
         .curve_to(right.moved(-notch, -notch), right.moved(-notch, notch), right.down(notch))
         .line_to(area.bottom_right())

@@ -23,7 +23,8 @@ pub fn bands(sketch: &Sketch) -> [Area; 2] {
 }
 
 pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag: Option<Drag>) {
-    let ([machines, history], proof) = (bands(sketch), frame.settings.proof);
+    let [machines, history] = bands(sketch);
+    let proof = frame.settings.proof;
     let questions = Track::fixed(PILL_HEIGHT * sketch.em)
         .only_if(proof != Proof::Token || frame.settings.refresh);
     let [questions, machines] = machines.rows(sketch.space.medium, [questions, Track::rest()]);
@@ -32,10 +33,8 @@ pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag:
     let has_thief = frame.settings.stolen > 0 || case.stolen.is_some();
     let height = if has_thief { 0.55 * machines.h } else { machines.h - NOTE_ROOM * sketch.em };
     let (upper, lower) = machines.split_top(height.max(LEAST_CARD * sketch.em));
-    let (login, ticket) = (
-        login.in_row(upper),
-        middle.in_row(upper).flattened_to(middle.w.min(HIGHEST_TICKET * sketch.em)),
-    );
+    let login = login.in_row(upper);
+    let ticket = middle.in_row(upper).flattened_to(middle.w.min(HIGHEST_TICKET * sketch.em));
     let seal = |key| (proof != Proof::Session).then(|| key_colour(key));
 
     draw_login(sketch, login, case, frame);

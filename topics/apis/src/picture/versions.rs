@@ -43,7 +43,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Release, frame: &Frame) {
         } else {
             (new, "new app", "cents", 1.0)
         };
-        let (address, cents) = (case.change.read_by(app), case.change.understood_by(app));
+        let address = case.change.read_by(app);
+        let cents = case.change.understood_by(app);
         let colour = if cents == Some(PRICE_CENTS) { Token::Green } else { Token::Red };
         let slot = slots.cell(addresses.iter().position(|known| *known == address).unwrap_or(0));
         let route = Path::at(slot.point(side, 0.5)).sweep_to(phone.point(1.0 - side, 0.5));

@@ -41,8 +41,8 @@ fn counted_at_end(line: &str) -> Option<(u64, &str)> {
 /// something else.
 fn quoted_pairs(line: &str) -> Option<Vec<(u64, &str)>> {
     let is_punctuation = |c: char| c.is_whitespace() || "{}[](),".contains(c);
-    let (mut rest, mut pairs) =
-        (line.trim_start_matches("Counter").trim_start_matches(is_punctuation), Vec::new());
+    let mut rest = line.trim_start_matches("Counter").trim_start_matches(is_punctuation);
+    let mut pairs = Vec::new();
     while let Some(quote) = rest.chars().next() {
         let (text, after) =
             rest.strip_prefix(['"', '\''])?.split_once(quote).filter(|it| !it.0.contains('\\'))?;
@@ -261,7 +261,8 @@ impl Rows for Searches {
         if line.number == MARKED_LINES && !matches!(self.shape, Shape::Fields(_)) {
             line.paste.end_marks(Span::whole_line(line.number));
         }
-        let (text, tally) = (line.text.trim(), &mut self.tally);
+        let text = line.text.trim();
+        let tally = &mut self.tally;
         let pairs = match &mut self.shape {
             Shape::Fields(fields) => return fields.read_line(line, tally),
             _ if text.is_empty() || records::is_margin(text) => return Ok(()),

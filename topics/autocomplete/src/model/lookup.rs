@@ -87,7 +87,9 @@ impl Walk<'_> {
             {
                 continue;
             }
-            let (mut distances, mut best, mut is_entered) = (above.clone(), limit, false);
+            let mut distances = above.clone();
+            let mut best = limit;
+            let mut is_entered = false;
             for letter in label.chars() {
                 distances = distances.after(letter, self.typed);
                 if !distances.may_stay_below(best) {

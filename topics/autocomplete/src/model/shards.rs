@@ -39,7 +39,8 @@ fn keystrokes(query: &Query) -> u64 {
 
 fn bounds_by_traffic(queries: &[Query], shards: u32) -> Vec<String> {
     let total: u64 = queries.iter().map(keystrokes).sum();
-    let (mut bounds, mut passed) = (Vec::new(), 0);
+    let mut bounds = Vec::new();
+    let mut passed = 0;
     for (query, next) in queries.iter().zip(queries.iter().skip(1)) {
         passed += keystrokes(query);
         let filled = bounds.len() as u64 + 1;
@@ -76,7 +77,8 @@ impl Shards {
     }
 
     pub fn new(whole: &Trie, shards: u32, split: Split) -> Shards {
-        let (shards, design): (u32, Design) = (shards.clamp(1, ALPHABET), whole.design);
+        let shards: u32 = shards.clamp(1, ALPHABET);
+        let design: Design = whole.design;
         let first_letter =
             |shard: u32| char::from(b'a' + (shard * ALPHABET).div_ceil(shards) as u8).to_string();
         let bounds = match split {

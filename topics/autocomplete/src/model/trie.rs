@@ -68,7 +68,8 @@ impl Trie {
     /// Adds the node of these queries and all below it. Returns their best queries if nodes have
     /// lists.
     fn add_subtree(&mut self, queries: Range<u32>, label: Range<u32>) -> Vec<u32> {
-        let (id, depth) = (self.nodes.len(), label.end as usize);
+        let id = self.nodes.len();
+        let depth = label.end as usize;
         self.nodes.push(Node::default());
         self.label_bytes += label.len();
         let is_query = !queries.is_empty() && self.text(queries.start).len() == depth;

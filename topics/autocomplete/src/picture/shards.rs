@@ -222,7 +222,8 @@ fn draw_rows<'a>(
     );
     let others = others.filter(|text| !suggested.contains(text));
     for (text, row) in suggested.iter().copied().chain(others).zip(rows.cells()) {
-        let (is_suggested, words) = (suggested.contains(&text), [text, ending].concat());
+        let is_suggested = suggested.contains(&text);
+        let words = [text, ending].concat();
         if is_suggested {
             sketch.rect(row, CELL_CORNER * sketch.em, Style::filled(tint(SUGGESTED)));
         }

@@ -16,7 +16,8 @@ const MOST_ROWS: usize = 2_000;
 const MIXING_STRIDE: usize = 10_613;
 
 pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
-    let (queries, prefix) = (moment.after.trie.queries(), moment.after.prefix());
+    let queries = moment.after.trie.queries();
+    let prefix = moment.after.prefix();
     let read = moment.cost().visited as usize;
     let drawn = queries.len().min(MOST_ROWS);
     let columns = (drawn as f32 * area.w / area.h / ROW_ASPECT).sqrt().max(1.0) as usize;

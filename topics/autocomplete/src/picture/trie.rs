@@ -294,7 +294,8 @@ fn label_root(sketch: &mut Sketch, root: Area, look: Look) {
 }
 
 fn draw_card(sketch: &mut Sketch, lattice: &Lattice, node: &Placed, service: &Service) {
-    let (list, pitch) = (service.trie.list(node.id), lattice.radius / 2.0);
+    let list = service.trie.list(node.id);
+    let pitch = lattice.radius / 2.0;
     let disc = Area::of_disc(lattice.end(node), lattice.radius);
     let entries = Area { y: disc.bottom() + THICK, h: pitch * list.len() as f32, ..disc };
     sketch.rect(

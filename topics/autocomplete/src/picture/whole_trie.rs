@@ -21,7 +21,9 @@ const NODE_RADIUS: Em = Em(0.95);
 const DOT_RADIUS: Em = Em(0.16);
 
 pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
-    let (service, trie, visits) = (moment.after, &moment.after.trie, Visits::of(moment));
+    let service = moment.after;
+    let trie = &moment.after.trie;
+    let visits = Visits::of(moment);
     let radius = NODE_RADIUS * sketch.em;
     let fan = area.split_top(2.0 * radius).1;
     let all = trie.queries().len().max(1) as u32;
@@ -60,7 +62,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
         Place::above(at(ROOT).up(radius / 2.0)),
     );
     let Some(node) = reached else { return (Text::note("Every lookup starts at the root."), None) };
-    let (disc, look) = (Area::of_disc(at(node), radius), Look::Solid(WALKED));
+    let disc = Area::of_disc(at(node), radius);
+    let look = Look::Solid(WALKED);
     sketch.line(at(ROOT), at(node), Style::line(WALKED, THICK));
     sketch.rect(disc, radius, look.style());
     sketch.label(Text::name(trie.label(node)).ink(look.text()), Place::at(at(node)));

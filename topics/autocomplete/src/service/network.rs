@@ -29,8 +29,8 @@ pub struct Network {
 
 impl Network {
     pub(super) fn new(settings: &Settings, seed: u64) -> Network {
-        let (debounce, drops_old_answers) =
-            ((settings.debounce.micros() / MS) as u32, settings.drops_old_answers);
+        let debounce = (settings.debounce.micros() / MS) as u32;
+        let drops_old_answers = settings.drops_old_answers;
         let client = Client { debounce, drops_old_answers, ..Client::default() };
         Network { client, now_ms: 0, keys: Vec::new(), is_next_slow: false, seed }
     }

@@ -90,11 +90,14 @@ impl Service {
             return Err("a replay needs shards; set “Picture” to “Shards”".into());
         };
         sharding.is_replayed = true;
-        let ((shard, load), even) = (sharding.busiest(), 1.0 / sharding.loads.len() as f64);
+        let (shard, load) = sharding.busiest();
+        let even = 1.0 / sharding.loads.len() as f64;
         let is_alike =
             sharding.loads.len() > 1 && sharding.loads.iter().all(|other| *other == load);
         let who = if is_alike { "Every shard".into() } else { format!("Shard {}", shard + 1) };
-        (self.text, self.to_type, self.suggestions) = (String::new(), String::new(), None);
+        self.text = String::new();
+        self.to_type = String::new();
+        self.suggestions = None;
         let step = free_step(Detail::Replay).lasting(2 * SECOND);
         story.tell(self, step.saying("All searches are typed again", "Each letter is a request."));
         let head = format!("{who} gets {}% of the keystrokes", percent_number(load));

@@ -75,7 +75,8 @@ impl Log {
 
     /// Adds a day's searches to the scores. Returns those for the trend's query.
     fn count_day(&mut self, is_trending: bool, kept_percent: u64) -> u64 {
-        let (mut scores, mut for_trend) = (self.scores.to_vec(), 0);
+        let mut scores = self.scores.to_vec();
+        let mut for_trend = 0;
         for (score, usual) in scores.iter_mut().zip(self.daily.iter()) {
             let mut searches = usual.count;
             if usual.text == self.trend {
@@ -98,7 +99,8 @@ impl Service {
             return Err(format!("the log ends after {LAST_DAY} days; start the run again"));
         }
         log.days_to_pass += within(days, 1..=log.days_left(), "the number of days")?;
-        (self.text, self.to_type) = (log.first_letter(), String::new());
+        self.text = log.first_letter();
+        self.to_type = String::new();
         self.pass_day(story);
         Ok(())
     }
@@ -114,8 +116,8 @@ impl Service {
             self.trie = Built::new(Trie::new(&log.scores, self.trie.design));
         }
         let offered = self.trie.lookup(&log.first_letter(), Typos::default()).suggestions;
-        let (is_suggested, is_trending) =
-            (offered.iter().any(|it| it.text == log.trend), TREND_DAYS.contains(&number));
+        let is_suggested = offered.iter().any(|it| it.text == log.trend);
+        let is_trending = TREND_DAYS.contains(&number);
         let searches = log.count_day(is_trending, self.settings.kept.0);
         let ends_with_rebuild = number.is_multiple_of(self.settings.rebuild_days);
         log.days.push(Day { searches, is_trending, is_suggested, ends_with_rebuild });

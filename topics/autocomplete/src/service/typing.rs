@@ -40,7 +40,8 @@ impl Service {
         if field != 1 {
             return Err(no_such("field", field, 1));
         }
-        let (length, end) = (self.text.chars().count(), position.saturating_add(deleted));
+        let length = self.text.chars().count();
+        let end = position.saturating_add(deleted);
         if end > length {
             return Err(format!(
                 "the search box has only {}; edit within them",
@@ -58,14 +59,16 @@ impl Service {
 
     pub fn paste(&mut self, text: &str, story: &mut Story<Service>) -> Result<(), String> {
         check(text)?;
-        (self.text, self.to_type) = (text.into(), String::new());
+        self.text = text.into();
+        self.to_type = String::new();
         self.keystroke(story);
         Ok(())
     }
 
     pub fn start_typing(&mut self, text: &str, story: &mut Story<Service>) -> Result<(), String> {
         check(text)?;
-        (self.text, self.to_type) = (String::new(), text.into());
+        self.text = String::new();
+        self.to_type = text.into();
         self.type_next(story);
         Ok(())
     }
@@ -107,7 +110,8 @@ impl Service {
     }
 
     fn tell_scan(&mut self, story: &mut Story<Service>) {
-        let (prefix, mut best) = (self.prefix(), Vec::new());
+        let prefix = self.prefix();
+        let mut best = Vec::new();
         self.tell_visits(self.trie.queries().len(), Detail::Search, SEARCH_TIME, story);
         for query in self.trie.queries().iter().filter(|query| query.text.starts_with(&prefix)) {
             best.push(Suggestion { text: query.text.clone(), count: query.count, typos: 0 });
@@ -122,7 +126,8 @@ impl Service {
     }
 
     fn tell_lookup(&mut self, story: &mut Story<Service>) {
-        let (lookup, prefix) = (self.lookup.clone(), self.prefix());
+        let lookup = self.lookup.clone();
+        let prefix = self.prefix();
         self.tell_visits(lookup.walked.len(), Detail::Walk, WALK_TIME, story);
         self.tell_visits(lookup.searched.len(), Detail::Search, SEARCH_TIME, story);
         if matches!(self.stage, Stage::Trie)

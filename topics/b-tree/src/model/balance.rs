@@ -65,7 +65,8 @@ impl Tree {
         let place = *path.last()?;
         let page = self.page(place.page);
         let bounds = if page.is_leaf() { self.format.leaf } else { self.format.inner };
-        let (keys, most) = (page.keys.len(), bounds.most as usize);
+        let keys = page.keys.len();
+        let most = bounds.most as usize;
         let [.., parent, _] = path[..] else {
             return match page.children[..] {
                 _ if keys > most => Some(self.deepen(path)),
@@ -117,7 +118,8 @@ impl Tree {
         self.page_mut(self.root).children.push(old_root);
         self.widths.push(1);
         path.insert(0, Place { page: self.root, slot: 0 });
-        let (before, after) = (Vec::new(), Vec::new());
+        let before = Vec::new();
+        let after = Vec::new();
         Change {
             kind: ChangeKind::Deepened,
             parent: self.root,
@@ -132,7 +134,8 @@ impl Tree {
         self.release(old_root);
         self.widths.pop();
         path.clear();
-        let (before, after) = (vec![old_root], Vec::new());
+        let before = vec![old_root];
+        let after = Vec::new();
         Change { kind: ChangeKind::Flattened, parent: child, before, after, signposts: Vec::new() }
     }
 
@@ -154,7 +157,9 @@ impl Tree {
             }
         }
 
-        let (mut after, mut signposts, mut start) = (Vec::new(), Vec::new(), 0);
+        let mut after = Vec::new();
+        let mut signposts = Vec::new();
+        let mut start = 0;
         for (index, count) in counts.iter().enumerate() {
             let id = before.get(index).copied().unwrap_or_else(|| self.allocate());
             let end = start + count;

@@ -37,7 +37,8 @@ impl Format {
         inner_cell_bytes: u32,
     ) -> Format {
         let bounds = |header: u32, cell: u32| {
-            let (room, cell) = (page_bytes.saturating_sub(header), cell.max(1));
+            let room = page_bytes.saturating_sub(header);
+            let cell = cell.max(1);
             let most = (room / cell).max(LEAST_CAPACITY);
             let least = match splits {
                 Splits::Textbook => most / 2,
@@ -70,13 +71,15 @@ impl Format {
     /// their capacity. This is arithmetic: no tree is built.
     pub fn levels_for(&self, keys: u64, fill_percent: u64) -> Vec<u64> {
         let filled = |bounds: Bounds| (u64::from(bounds.most) * fill_percent / 100).max(1);
-        let (mut pages, mut most) = (keys, u64::from(self.leaf.most));
+        let mut pages = keys;
+        let mut most = u64::from(self.leaf.most);
         let mut per_page = filled(self.leaf) + u64::from(self.has_inner_entries());
         let mut levels = Vec::new();
         while pages > most {
             pages = pages.div_ceil(per_page);
             levels.insert(0, pages);
-            (most, per_page) = (u64::from(self.inner.most) + 1, filled(self.inner) + 1);
+            most = u64::from(self.inner.most) + 1;
+            per_page = filled(self.inner) + 1;
         }
         levels.insert(0, 1);
         levels

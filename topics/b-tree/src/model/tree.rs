@@ -173,7 +173,8 @@ impl Tree {
         if cursor.is_found {
             return false;
         }
-        let (Place { page, slot }, most) = (cursor.end(), self.format.leaf.most as usize);
+        let Place { page, slot } = cursor.end();
+        let most = self.format.leaf.most as usize;
         let keys = &mut self.page_mut(page).keys;
         keys.reserve_exact((most + 1).saturating_sub(keys.len()));
         keys.insert(slot as usize, key);

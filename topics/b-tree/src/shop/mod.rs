@@ -112,7 +112,8 @@ impl Shop {
         let (mut orders, mut random) =
             (Orders::new(indexes, settings.cache_pages), stream(seed, "orders"));
         (0..settings.orders).for_each(|_| _ = orders.add(Row::random(&mut random)));
-        let (planned_rows, activity) = (settings.orders, Activity::default());
+        let planned_rows = settings.orders;
+        let activity = Activity::default();
         Shop { settings: settings.clone(), orders, planned_rows, activity, listed: None, random }
     }
 
@@ -231,7 +232,8 @@ impl Shop {
     pub fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         // Each statement suggests another customer for the next one.
         let turn = (sim::digest(&self.activity.statement) % u64::from(CUSTOMERS)) as u32;
-        let (customer, product) = (1 + turn, 1 + turn % PRODUCTS);
+        let customer = 1 + turn;
+        let product = 1 + turn % PRODUCTS;
         let listed = self.listed.as_ref();
         let offset = match listed {
             Some((Start::Offset(rows), _)) if rows + LIMIT < self.orders.count() => rows + LIMIT,

@@ -84,7 +84,8 @@ impl Shop {
         };
         self.tell_reads(reads, Step::new(Touch::Visited, ()).saying(head, text), story);
 
-        let (reads, rows) = (self.activity.reads(), count(self.activity.found().len(), "row"));
+        let reads = self.activity.reads();
+        let rows = count(self.activity.found().len(), "row");
         let first_match =
             |read: &&Read| !read.orders.is_empty() && read.address.index.is_some() == is_covered;
         let place = reads.iter().find(first_match).or(reads.last()).map(|read| read.address);
@@ -165,7 +166,8 @@ impl Shop {
                 .repeated
                 .extend(found.iter().filter(|order| is_next_page && shown.contains(order)));
         }
-        let (pages, rows) = (count(self.activity.reads().len(), "page"), count(found.len(), "row"));
+        let pages = count(self.activity.reads().len(), "page");
+        let rows = count(found.len(), "row");
         let mut end = Step::new(Touch::Compared, ())
             .saying(format!("The query has read {pages} for {rows}."), text);
         let mut note = match (found.first(), found.last()) {
@@ -185,7 +187,8 @@ impl Shop {
     }
 
     fn tell_reads(&mut self, reads: Vec<Read>, first_step: Step<()>, story: &mut Story<Database>) {
-        let (all, at_once) = (reads.len(), reads.len().div_ceil(MOST_STEPS).max(1));
+        let all = reads.len();
+        let at_once = reads.len().div_ceil(MOST_STEPS).max(1);
         let steps = all.div_ceil(at_once).max(1);
         let duration = (READING / steps as Micros).min(SLOWEST_READ);
         self.activity.all_reads = reads.into();

@@ -50,7 +50,8 @@ fn disk_accesses(orders: &Orders) -> u32 {
 
 impl Shop {
     pub(super) fn tell_adding(&mut self, orders: u32, story: &mut Story<Database>) {
-        let (new, first_new) = (count(orders as usize, "order"), Some(self.orders.count() + 1));
+        let new = count(orders as usize, "order");
+        let first_new = Some(self.orders.count() + 1);
         self.activity =
             Activity { statement: format!("INSERT {new}"), first_new, ..Activity::default() };
         let mut changed: Vec<Address> = Vec::new();
@@ -83,7 +84,8 @@ impl Shop {
     }
 
     pub(super) fn tell_loading(&mut self, indexing: Indexing, story: &mut Story<Database>) {
-        let (full, cache_pages) = (self.orders.clone(), self.settings.cache_pages);
+        let full = self.orders.clone();
+        let cache_pages = self.settings.cache_pages;
         let (statement, text, note) = match indexing {
             Indexing::WithEachRow => (
                 "CREATE INDEX, then load the rows",
@@ -106,7 +108,8 @@ impl Shop {
         );
         let mut first_step = Some(Step::new(Touch::Written, ()).saying(head, text));
         load(&full, cache_pages, indexing, &mut |orders, written| {
-            (self.orders, self.activity.written) = (orders.clone(), written);
+            self.orders = orders.clone();
+            self.activity.written = written;
             self.activity.tallies =
                 vec![Tally { label: "disk accesses", pages: disk_accesses(orders) }];
             self.tell(

@@ -95,7 +95,8 @@ impl CachedTree {
 
     /// Changes the page to which the cursor has led. Returns `false` if there is nothing to change.
     pub fn change(&mut self, cursor: &mut Cursor, operation: Operation) -> bool {
-        let (found_at, depth) = (cursor.end().page, cursor.path.len());
+        let found_at = cursor.end().page;
+        let depth = cursor.path.len();
         let has_changed = match operation {
             Operation::Get(_) => false,
             Operation::Delete(_) => self.tree.take(cursor),
@@ -200,8 +201,8 @@ impl LsmTree {
     }
 
     fn all_traffic(&self) -> Traffic {
-        let (counters, in_memory) =
-            (self.lsm.counters(), self.lsm.config().blocks(self.lsm.memtable().len() as u64));
+        let counters = self.lsm.counters();
+        let in_memory = self.lsm.config().blocks(self.lsm.memtable().len() as u64);
         Traffic {
             reads: counters.blocks_read() as u32,
             writes: (counters.blocks_written + in_memory) as u32,

@@ -166,7 +166,8 @@ impl Store {
         }
         if self.keys_to_load() == 0 {
             let percent = |share: explainer::Percent| (share.fraction() * 100.0).round() as u32;
-            let (reads, deletes) = (percent(self.settings.reads), percent(self.settings.deletes));
+            let reads = percent(self.settings.reads);
+            let deletes = percent(self.settings.deletes);
             self.main.feed.workload.set_shares(reads, deletes);
             if let Some(Rival::Tree(other)) = &mut self.rival {
                 other.feed.workload.set_shares(reads, deletes);
@@ -203,10 +204,8 @@ impl Store {
             self.run_on_rival(for_rival);
         }
         self.check_waits(story);
-        let (step, all) = (
-            Step::new(Touch::Written, ()).lasting(BATCH),
-            count(self.operations as usize, self.operation_noun()),
-        );
+        let step = Step::new(Touch::Written, ()).lasting(BATCH);
+        let all = count(self.operations as usize, self.operation_noun());
         let step = match self.main.feed.workload.left() {
             0 => step.saying(format!("The workload of {all} has ended."), self.result_in_words()),
             _ if is_first => step.saying(
@@ -258,8 +257,8 @@ impl Store {
 
     fn check_waits(&self, story: &mut Story<Database>) {
         if self.main.feed.workload.left() == 0 && self.main.waits > self.operations.div_ceil(10) {
-            let (waits, pages) =
-                (number(self.main.waits as usize), count(self.main.tree.page_count(), "page"));
+            let waits = number(self.main.waits as usize);
+            let pages = count(self.main.tree.page_count(), "page");
             let cached = number(self.main.cache.page_count());
             let why = format!(
                 "{waits} operations have waited for the disk. The cache holds {cached} of {pages}."

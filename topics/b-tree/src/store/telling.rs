@@ -43,7 +43,8 @@ impl Store {
         for_rival: Operation,
         story: &mut Story<Database>,
     ) {
-        let (key, reads_before) = (operation.key(), self.main.cache.traffic.reads);
+        let key = operation.key();
+        let reads_before = self.main.cache.traffic.reads;
         self.activity = Activity { task: Some(Task::One(operation)), ..Activity::default() };
         if let Some(super::Rival::Lsm(other)) = &mut self.rival {
             other.lookup = None;
@@ -63,7 +64,8 @@ impl Store {
             shrunk.extend(matches!(operation, Operation::Delete(_)).then_some(cursor.end().page));
         }
         if was_there && operation == Operation::Get(key) {
-            (self.activity.found, self.activity.last_found) = (1, Some(key));
+            self.activity.found = 1;
+            self.activity.last_found = Some(key);
         }
         self.run_on_rival(for_rival);
         let step = self.outcome(operation, was_there, cursor.end().page);
@@ -84,8 +86,8 @@ impl Store {
     pub fn tell_range(&mut self, from: Key, to: Key, story: &mut Story<Database>) {
         self.activity = Activity { task: Some(Task::Range(from, to)), ..Activity::default() };
         let tree = &self.main.tree;
-        let (visits, descent) =
-            (tree.scan(from..=to, tree.key_count()), tree.descend(from).path.len());
+        let visits = tree.scan(from..=to, tree.key_count());
+        let descent = tree.descend(from).path.len();
         for (number, visit) in visits.iter().enumerate() {
             self.activity.found += visit.keys.len() as u32;
             self.activity.last_found = visit.keys.last().copied().or(self.activity.last_found);
@@ -113,8 +115,8 @@ impl Store {
                 self.activity.seen.pop();
             }
         }
-        let (rows, pages) =
-            (count(self.activity.found as usize, "row"), count(visits.len(), "page"));
+        let rows = count(self.activity.found as usize, "row");
+        let pages = count(visits.len(), "page");
         let last = visits.last().map_or(0, |visit| visit.page);
         self.activity.note = Some((format!("The range of {rows} ends on this page."), last));
         let text = "It has descended the tree only once.";
@@ -160,7 +162,8 @@ impl Store {
     /// The comparison by which an internal page sends a key to one of its children, such as
     /// `30 ≤ 47 < 68`.
     pub fn choice(&self, id: PageId, key: Key) -> Option<String> {
-        let (tree, page) = (&self.main.tree, self.main.tree.page(id));
+        let tree = &self.main.tree;
+        let page = self.main.tree.page(id);
         let cursor = tree.descend(key);
         let slot =
             cursor.path.iter().find(|place| place.page == id && **place != cursor.end())?.slot
@@ -187,8 +190,10 @@ impl Store {
     }
 
     fn outcome(&mut self, operation: Operation, was_there: bool, page: PageId) -> Step<()> {
-        let (key, tree) = (written(operation.key()), &self.main.tree);
-        let (keys, bounds) = (tree.page(page).keys.len() as u32, tree.format.leaf);
+        let key = written(operation.key());
+        let tree = &self.main.tree;
+        let keys = tree.page(page).keys.len() as u32;
+        let bounds = tree.format.leaf;
         let cost = format!(
             "That took {} in a tree of {}.",
             count(self.activity.seen.len(), "page read"),
@@ -245,8 +250,9 @@ impl Store {
             ("internal page", "internal pages")
         };
         let signpost = change.signposts.last().map(|key| written(*key)).unwrap_or_default();
-        let (before, after, levels) =
-            (change.before.len(), change.after.len(), count(tree.depth(), "level"));
+        let before = change.before.len();
+        let after = change.after.len();
+        let levels = count(tree.depth(), "level");
         let (head, text, note): (String, String, String) = match change.kind {
             ChangeKind::Deepened => (
                 "The root is too full, so it gets a parent.".into(),
@@ -308,7 +314,8 @@ impl Store {
         self.activity
             .new_pages
             .extend((change.kind == ChangeKind::Deepened).then_some(change.parent));
-        (self.activity.note, self.activity.change) = (Some((note, page)), Some(change));
+        self.activity.note = Some((note, page));
+        self.activity.change = Some(change);
         Step::new(Touch::Moved, ())
             .saying(head, text)
             .about(subjects::page(page))

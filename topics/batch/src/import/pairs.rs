@@ -28,7 +28,8 @@ impl Pairs {
             "" => lines.iter().all(|line| line.trim_start().starts_with('(')),
             opening => lines.iter().flat_map(|line| line.matches(opening)).count() == 1,
         };
-        let (separator, mut plain) = (self.separator, Vec::new());
+        let separator = self.separator;
+        let mut plain = Vec::new();
         for line in lines.iter().take(EXAMINED_LINES) {
             // Faulty lines are reported when the whole input is read.
             let _ = self.line(line, &mut |key, _| {

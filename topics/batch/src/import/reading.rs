@@ -234,7 +234,8 @@ impl Rows for KeyReader {
     }
 
     fn finish(self: Box<Self>, _: &Text) -> Result<Imported, String> {
-        let (totals, keys) = (&self.totals, self.totals.by_key.len());
+        let totals = &self.totals;
+        let keys = self.totals.by_key.len();
         if self.has_stopped() {
             let most = if keys > MOST_KEYS {
                 count(MOST_KEYS, "different key")
@@ -297,8 +298,8 @@ impl Totals {
         if records == 0 {
             self.empty_rows += 1;
         } else if let Some(total) = self.by_key.get_mut(key) {
-            (total.records, total.count_at) =
-                (total.records.saturating_add(records), Span::default());
+            total.records = total.records.saturating_add(records);
+            total.count_at = Span::default();
         } else {
             let [key_at, count_at] = cells();
             self.by_key.insert(key.into(), Total { records, key_at, count_at });
@@ -309,7 +310,9 @@ impl Totals {
     /// Records at even distances through all keys, in a made-up order.
     fn sample(&self) -> Data {
         let size = self.sum.min(MOST_IN_RUN as u64);
-        let (mut keys, mut passed, mut random) = (Vec::new(), 0, sim::random::stream(0, "sample"));
+        let mut keys = Vec::new();
+        let mut passed = 0;
+        let mut random = sim::random::stream(0, "sample");
         for (key, total) in &self.by_key {
             passed += total.records;
             while (keys.len() as u64) < (passed * size + self.sum / 2) / self.sum {

@@ -49,7 +49,8 @@ impl Totals {
 
 fn hottest_key(totals: &Totals) -> Option<Finding> {
     let (key, total) = totals.largest()?;
-    let (name, share) = (link::shorten(key), totals.share(total));
+    let name = link::shorten(key);
+    let share = totals.share(total);
     let finding = if totals.is_hot(total) {
         Finding::risk(format!("“{name}” is a hot key, with {share} of what was read."))
             .lesson("batch/skew.1")
@@ -130,8 +131,8 @@ fn run(totals: &Totals) -> Option<Finding> {
 }
 
 fn uneven_partitions(totals: &Totals) -> Option<Finding> {
-    let (largest, smallest) =
-        (totals.largest()?.1, totals.by_key.values().min_by_key(|total| total.records)?);
+    let largest = totals.largest()?.1;
+    let smallest = totals.by_key.values().min_by_key(|total| total.records)?;
     let (least, rest) = match totals.empty_rows {
         0 => (smallest.records, format!("the smallest has {}", number(smallest.records))),
         empty => (0, format!("{} got nothing", count(empty, "partition"))),

@@ -56,7 +56,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
     let cases = row.padded(sketch.space.large, 0.0).grid(workers, 1, sketch.space.large);
     let machines = Vec::from_iter(cases.cells().map(|case| Machine::new(sketch, case)));
     for (worker, machine) in machines.iter().enumerate() {
-        let (name, is_down) = (worker_name(worker, run), run.is_down(worker, at));
+        let name = worker_name(worker, run);
+        let is_down = run.is_down(worker, at);
         sketch.hit_area(machine.case, worker_subject(worker), &["Worker ", &name].concat());
         sketch.card(
             machine.case,
@@ -100,7 +101,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
         }
     }
     for attempt in attempts {
-        let (area, input) = (machines[attempt.worker].task, run.plan.input(attempt.task));
+        let area = machines[attempt.worker].task;
+        let input = run.plan.input(attempt.task);
         pieces::task_box(sketch, area, attempt.task, Some(attempt), moment);
         let shown = if attempt.is_remote || at == 0 { attempt.fetched(at) } else { input.len() };
         pieces::records(
@@ -137,15 +139,14 @@ fn draw_route(
     reader: &Attempt,
     moment: Moment,
 ) {
-    let (start, style) = (sheet.top_middle(), Style::line(colour(reader), THICK));
+    let start = sheet.top_middle();
+    let style = Style::line(colour(reader), THICK);
     if !reader.is_remote {
         return sketch.arrow(start, Point::new(start.x, to.task.bottom()), style);
     }
-    let (side, turn, end) = (
-        from.case.x - sketch.space.large / 2.0,
-        (start.y + from.task.bottom()) / 2.0,
-        to.task.top_middle(),
-    );
+    let side = from.case.x - sketch.space.large / 2.0;
+    let turn = (start.y + from.task.bottom()) / 2.0;
+    let end = to.task.top_middle();
     let corners = [
         (start.x, start.y),
         (start.x, turn),

@@ -41,7 +41,8 @@ pub fn fits(sketch: &Sketch, area: Area, run: &Run) -> bool {
 
 /// Returns where the note points.
 pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
-    let (run, job) = (moment.run, moment.run.settings.job);
+    let run = moment.run;
+    let job = moment.run.settings.job;
     let [head, body] = moment.titled(sketch, area);
     let shuffles = !run.plan.partitions.is_empty();
     let last = Track::share(if shuffles { 1.4 } else { 0.5 })
@@ -269,7 +270,8 @@ fn reducer_boxes(sketch: &Sketch, column: Area, Moment { run, at, .. }: Moment) 
     let size = |records: &Vec<Record>| {
         1.0 - known + known * records.len() as f32 / plan.largest_partition().max(1) as f32
     };
-    let (rows, sizes) = (plan.partitions.len(), Vec::from_iter(plan.partitions.iter().map(size)));
+    let rows = plan.partitions.len();
+    let sizes = Vec::from_iter(plan.partitions.iter().map(size));
     let gap = row_gap(sketch, column, rows);
     let least = (LINE_HEIGHT * sketch.em).min(column.h / rows as f32 - gap);
     let areas = column
@@ -283,7 +285,8 @@ fn reducer_boxes(sketch: &Sketch, column: Area, Moment { run, at, .. }: Moment) 
 
 fn draw_reducer(sketch: &mut Sketch, area: Area, task: Task, moment: Moment) {
     let Moment { world, run, at, .. } = moment;
-    let (attempt, input) = (run.leading(task, at), run.plan.input(task));
+    let attempt = run.leading(task, at);
+    let input = run.plan.input(task);
     pieces::task_box(sketch, area, task, attempt, moment);
     let room = draw_worker(sketch, area, attempt, moment);
     let Some(attempt) = attempt else { return };

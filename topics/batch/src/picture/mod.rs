@@ -76,7 +76,8 @@ impl Drawing for World {
 
     fn scene(&self, at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        let (stage, run) = (sketch.stage(), &*self.run);
+        let stage = sketch.stage();
+        let run = &*self.run;
         let shows = |part| view.parts.has(part);
         if shows(Extra::Scaling) {
             scaling::draw(&mut sketch, stage, run);

@@ -132,7 +132,8 @@ fn chips(sketch: &Sketch, area: Area, all: &[Record], run: &Run) -> Option<Vec<(
         all.iter().map(|record| Some(Text::new(&text(record)?).small())).collect::<Option<_>>()?;
     let width =
         texts.iter().map(|text| sketch.width_of(text)).fold(0.0, f32::max) + sketch.space.small;
-    let (height, gap) = (LOWEST_CHIP * sketch.em, sketch.space.small);
+    let height = LOWEST_CHIP * sketch.em;
+    let gap = sketch.space.small;
     let fits_one_row = all.len() as f32 * (width.max(WIDEST_CHIP * sketch.em) + gap) <= area.w;
     let grid = if fits_one_row {
         area.grid(all.len(), 1, gap)

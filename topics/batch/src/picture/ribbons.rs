@@ -33,7 +33,8 @@ fn travelling(
     Moment { at, .. }: Moment,
 ) -> Option<Point> {
     let arrives = (nth as u64 + 1) * FETCH_TIME;
-    let (leaves, now) = (arrives.saturating_sub(IN_FLIGHT * FETCH_TIME), attempt.work_done(at));
+    let leaves = arrives.saturating_sub(IN_FLIGHT * FETCH_TIME);
+    let now = attempt.work_done(at);
     (at < attempt.end && leaves < now && now < arrives)
         .then(|| route.point_at(draw::motion::between(now, leaves, arrives)))
 }
@@ -75,7 +76,8 @@ pub fn shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], momen
         }
         let mut from = source.area.right_middle().up(strand * sent(source) as f32 / 2.0);
         for (task, area) in run.plan.tasks(Stage::Reduce).zip(reducers) {
-            let (input, attempt) = (run.plan.input(task), run.leading(task, at));
+            let input = run.plan.input(task);
+            let attempt = run.leading(task, at);
             let before = input.partition_point(|record| record.origin < source.origin);
             let mut to =
                 area.left_middle().down(strand * (before as f32 - input.len() as f32 / 2.0));
@@ -120,7 +122,8 @@ pub fn broadcast(
 ) {
     /// A table of this many rows has the widest ribbon.
     const MANY_ROWS: f32 = 24.0;
-    let (rows, gap) = (&moment.run.plan.table, sketch.space.tiny);
+    let rows = &moment.run.plan.table;
+    let gap = sketch.space.tiny;
     let width =
         MOUTH_SHARE * table.h / sources.len() as f32 * (rows.len() as f32 / MANY_ROWS).min(1.0);
     let mut travellers = Vec::new();

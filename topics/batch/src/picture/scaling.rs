@@ -38,7 +38,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, run: &Run) {
     let longest = shown.iter().map(|timing| timing.total).fold(run.time_alone(), Micros::max);
     let height = |time: Micros| plot.h * time as f32 / longest as f32;
     for (index, timing) in timings.iter().enumerate() {
-        let (column, is_chosen) = (plot.column(index, timings.len()), index + 1 == shown.len());
+        let column = plot.column(index, timings.len());
+        let is_chosen = index + 1 == shown.len();
         let text = if is_chosen { Text::name } else { Text::soft };
         sketch.label(text(&number(timing.workers)), Place::at(column.in_row(names).middle()));
         if index >= shown.len() {

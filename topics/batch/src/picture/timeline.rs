@@ -26,7 +26,8 @@ const TALL_BAR: Em = Em(2.4);
 const FIRST_SPAN: Micros = 48 * SECOND;
 
 pub fn height(sketch: &Sketch, run: &Run) -> f32 {
-    let (workers, room) = (run.settings.workers as f32, sketch.stage().h);
+    let workers = run.settings.workers as f32;
+    let room = sketch.stage().h;
     let lane =
         (USUAL_SHARE * room / workers).max(LOWEST_LANE * sketch.em).min(HIGHEST_LANE * sketch.em);
     (lane * workers).min(LARGEST_SHARE * room) + LINE_HEIGHT * sketch.em + sketch.space.medium
@@ -45,7 +46,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
     let line = sketch.lines(1);
     let [axis, area] = moment.titled(sketch, area);
     let [launches, body] = area.rows(0.0, [line.only_if(shows_launches), Track::rest()]);
-    let (title, coordinator) = (Text::soft("workers"), Text::soft("coordinator"));
+    let title = Text::soft("workers");
+    let coordinator = Text::soft("coordinator");
     let widest = if shows_launches { &coordinator } else { &title };
     let names = if is_crowd { sketch.width_of(widest) } else { NAME_WIDTH * sketch.em };
     let [names, plot, _] = body.columns(
@@ -124,8 +126,8 @@ fn draw_bar(
         return None;
     }
     sketch.rect(area.left_part(area.w - THIN), CELL_CORNER * sketch.em, style);
-    let (text, is_tall) =
-        (Text::new(words).small().ink(ink).optional(), area.h >= TALL_BAR * sketch.em);
+    let text = Text::new(words).small().ink(ink).optional();
+    let is_tall = area.h >= TALL_BAR * sketch.em;
     let (title, rest) = area.split_top(if is_tall { LINE_HEIGHT * sketch.em } else { area.h });
     let is_named = !words.is_empty()
         && area.h >= sketch.em
@@ -163,7 +165,8 @@ fn draw_pauses(
 }
 
 fn draw_worker(sketch: &mut Sketch, area: Area, worker: usize, moment: Moment) {
-    let (name, is_down) = (worker_name(worker, moment.run), moment.run.is_down(worker, moment.at));
+    let name = worker_name(worker, moment.run);
+    let is_down = moment.run.is_down(worker, moment.at);
     let (icon, label) = area.split_left(0.6 * area.w);
     sketch.hit_area(area, worker_subject(worker), &["Worker ", &name].concat());
     sketch.server(icon.scaled(0.8).fitted(1.0), if is_down { Look::Down } else { Look::Plain });
@@ -173,7 +176,8 @@ fn draw_worker(sketch: &mut Sketch, area: Area, worker: usize, moment: Moment) {
 
 fn draw_attempt(sketch: &mut Sketch, scale: TimeScale, attempt: &Attempt, moment: Moment) {
     let Moment { run, at, .. } = moment;
-    let (whole, colour) = (bar(scale, attempt, moment), pieces::task_colour(run, attempt.task));
+    let whole = bar(scale, attempt, moment);
+    let colour = pieces::task_colour(run, attempt.task);
     let name = match (attempt.reason, attempt.task.stage) {
         _ if attempt.state(at) == State::Overtaken && attempt.is_slow(at) => "slow, then stopped",
         _ if attempt.state(at) == State::Overtaken => "stopped",

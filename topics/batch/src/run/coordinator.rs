@@ -63,8 +63,8 @@ pub fn schedule(
         unfinished: tasks,
         durations: Vec::new(),
     });
-    let (workers, placement) =
-        (vec![Worker::default(); settings.workers], stream(seed, "placement"));
+    let workers = vec![Worker::default(); settings.workers];
+    let placement = stream(seed, "placement");
     let mut coordinator = Coordinator {
         plan,
         settings,
@@ -77,7 +77,8 @@ pub fn schedule(
         stages,
         attempts: Vec::new(),
     };
-    let (mut coming, mut applied) = (faults.to_vec(), Vec::new());
+    let mut coming = faults.to_vec();
+    let mut applied = Vec::new();
     loop {
         coordinator.hand_out();
         let next_backup = coordinator.start_backups();
@@ -167,7 +168,9 @@ impl Coordinator<'_> {
         let patience = durations.get(durations.len() / 2)? * BACKUP_AFTER_PERCENT / 100;
         let single =
             self.running().filter(|it| it.task.stage == stage && tries[it.task.index].running == 1);
-        let (mut late, mut next_due, workers) = (Vec::new(), None, self.workers.len());
+        let mut late = Vec::new();
+        let mut next_due = None;
+        let workers = self.workers.len();
         for attempt in single {
             let due = attempt.start + patience;
             if due > self.now {
@@ -259,8 +262,10 @@ impl Coordinator<'_> {
         let Some(index) = self.workers[worker].running.take() else { return };
         self.cancel_end(index);
         let attempt = &mut self.attempts[index];
-        (attempt.end, attempt.outcome) = (self.now, outcome);
-        let (stage, task) = (&mut self.stages[attempt.task.stage as usize], attempt.task.index);
+        attempt.end = self.now;
+        attempt.outcome = outcome;
+        let stage = &mut self.stages[attempt.task.stage as usize];
+        let task = attempt.task.index;
         stage.tries[task].running -= 1;
         if stage.tries[task].running == 0 && matches!(outcome, State::Lost | State::FetchFailed) {
             stage.waiting.insert(stage.waiting.partition_point(|other| *other < task), task);
@@ -300,11 +305,13 @@ impl Coordinator<'_> {
     fn crash(&mut self, worker: usize) {
         self.stop(worker, State::Lost);
         self.workers[worker].is_down = true;
-        let (plan, now) = (self.plan, self.now);
+        let plan = self.plan;
+        let now = self.now;
         if plan.writing_stage() == Stage::Map {
             return;
         }
-        let (maps, mut lost) = (&mut self.stages[Stage::Map as usize], Vec::new());
+        let maps = &mut self.stages[Stage::Map as usize];
+        let mut lost = Vec::new();
         for attempt in &mut self.attempts {
             if attempt.worker == worker
                 && attempt.task.stage == Stage::Map

@@ -112,7 +112,9 @@ fn faults(run: &Run) -> impl Iterator<Item = Notice> {
 
 /// Names what has mattered most in this run.
 fn ending(run: &Run) -> Notice {
-    let (plan, end, records) = (&run.plan, run.end, run.file.records.len());
+    let plan = &run.plan;
+    let end = run.end;
+    let records = run.file.records.len();
     let find =
         |matches: &dyn Fn(&Attempt) -> bool| run.attempts.iter().rfind(|attempt| matches(attempt));
     let say =
@@ -156,7 +158,8 @@ fn ending(run: &Run) -> Notice {
     if let Some(loser) = find(&|it| it.reason == Reason::Backup) {
         return say("The backup had the same work, and lost", Some(loser));
     }
-    let (moved, largest) = (number(run.moved(end)), number(plan.largest_partition()));
+    let moved = number(run.moved(end));
+    let largest = number(plan.largest_partition());
     match plan.operation {
         _ if run.settings.job == Job::Alone => {
             say(&format!("One machine read {}", count(records, "record")), None)

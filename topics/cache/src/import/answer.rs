@@ -92,7 +92,8 @@ impl Answer {
             .find(|i| missed(*i).is_some_and(|missed| missed <= 1.0 - hits + 1e-12))?;
         let size = sizes[at] as f64;
         let Some(before) = at.checked_sub(1) else { return Some(size) };
-        let (high, low) = (missed(before)?, missed(at)?);
+        let high = missed(before)?;
+        let low = missed(at)?;
         let share = (high - (1.0 - hits)) / (high - low);
         let less = sizes[before] as f64;
         Some(libm::ceil(libm::exp(libm::log(less) + libm::log(size / less) * share)).min(size))

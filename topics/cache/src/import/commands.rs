@@ -156,7 +156,8 @@ pub struct Command<'a> {
 impl<'a> Command<'a> {
     /// The arguments that are keys. With `Pairs`, the values stand between them.
     pub fn keys(&self, position: KeyPosition) -> &[&'a str] {
-        let (words, all) = (&self.arguments, self.arguments.len());
+        let words = &self.arguments;
+        let all = self.arguments.len();
         let counted = |at: usize| {
             at + 1
                 ..(at + 1).saturating_add(words.get(at).and_then(|it| it.parse().ok()).unwrap_or(0))

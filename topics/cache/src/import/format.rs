@@ -102,7 +102,8 @@ impl Format {
             return Ok(Format::Monitor(Wrapped::of(&first)));
         }
         let sample = Sample::of(lines);
-        let (format, key) = (&sample.layout.format, find::key(&sample).key);
+        let format = &sample.layout.format;
+        let key = find::key(&sample).key;
         let is_sure = format.is_json()
             || format.is_printed()
             || key.is_some_and(|key| key.place == Place::Part(Part::Path));

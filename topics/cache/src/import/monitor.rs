@@ -94,7 +94,8 @@ pub fn unescaped(word: &str) -> Cow<'_, [u8]> {
     if !word.contains('\\') {
         return word.as_bytes().into();
     }
-    let (mut bytes, mut rest) = (Vec::new(), word.as_bytes());
+    let mut bytes = Vec::new();
+    let mut rest = word.as_bytes();
     let digit = |byte: u8| char::from(byte).to_digit(16).unwrap_or(0) as u8;
     loop {
         let (byte, length) = match *rest {

@@ -108,7 +108,8 @@ impl Requests {
             };
             return Err(why.into());
         }
-        let (builder, database) = (&mut self.builder, self.database.unwrap_or(0));
+        let builder = &mut self.builder;
+        let database = self.database.unwrap_or(0);
         if (builder.reads + builder.writes) as usize >= self.most {
             self.has_more |= op != Op::Delete;
         } else if op == Op::Delete {
@@ -187,7 +188,8 @@ impl Requests {
             calls.tally.add(at);
             return calls.usage;
         }
-        let (usage, tally) = (usage(name), Tally { count: 1, first: vec![at] });
+        let usage = usage(name);
+        let tally = Tally { count: 1, first: vec![at] };
         if self.commands.len() < MOST_COMMANDS {
             self.commands.push(Calls { name: name.to_ascii_uppercase(), usage, tally });
         }

@@ -60,7 +60,8 @@ fn flush(facts: &Facts) -> Option<Finding> {
 fn varying_queries(Facts { trace, .. }: &Facts) -> Option<Finding> {
     let names = (0..trace.keys).map_while(|key| trace.name(key));
     let paths = Vec::from_iter(names.filter_map(|name| Some(name.split_once('?')?.0.to_string())));
-    let (keys, paths) = (paths.len() as u64, BTreeSet::from_iter(paths).len() as u64);
+    let keys = paths.len() as u64;
+    let paths = BTreeSet::from_iter(paths).len() as u64;
     (keys >= FEW * paths && keys * 2 > trace.reads).then(|| {
         Finding::risk("Query strings split the requests over many keys.")
             .because(format!("{} have only {}.", count(keys, "key"), count(paths, "path")))
@@ -75,7 +76,8 @@ fn varying_queries(Facts { trace, .. }: &Facts) -> Option<Finding> {
 }
 
 fn logged_outcomes(Facts { requests, trace, .. }: &Facts) -> Option<Finding> {
-    let (hits, misses) = (requests.logged_hits.count, requests.logged_misses.count);
+    let hits = requests.logged_hits.count;
+    let misses = requests.logged_misses.count;
     let logged =
         format!("The log reports {} among {}", count(hits, "hit"), count(hits + misses, "read"));
     if misses <= u64::from(trace.keys) + requests.builder.deleted + hits / 10 {

@@ -125,7 +125,9 @@ impl Protocol {
             return;
         }
         let Some(request) = self.known_request(id) else { return };
-        let (who, key, kind) = (self.naming.client(request.client), request.key, request.kind);
+        let who = self.naming.client(request.client);
+        let key = request.key;
+        let kind = request.kind;
         let home = self.cache_for(request).map_or(String::new(), |home| self.naming.cache(home));
         let text = match (kind, self.settings().write_strategy()) {
             (OpKind::Read, _) if self.nodes.is_empty() => {
@@ -182,7 +184,8 @@ impl Protocol {
             return;
         }
         let Some(request) = self.known_request(id) else { return };
-        let (who, key) = (self.naming.client(request.client), request.key);
+        let who = self.naming.client(request.client);
+        let key = request.key;
         let home =
             self.cache_for(request).map_or(String::new(), |home| self.naming.cache_head(home));
         let asks = if self.settings().cache_loads() { home.clone() } else { who.clone() };
@@ -215,7 +218,8 @@ impl Protocol {
             return;
         }
         let Some(request) = self.known_request(id) else { return };
-        let (who, key) = (self.naming.client(request.client), self.naming.key(request.key));
+        let who = self.naming.client(request.client);
+        let key = self.naming.key(request.key);
         let head = format!("{who} waits for {key}");
         let text = match leader {
             Some(leader) => {
@@ -238,10 +242,8 @@ impl Protocol {
         key: KeyId,
         request: Option<RequestId>,
     ) {
-        let (home, own) = (
-            self.naming.cache_head(id),
-            request.and_then(|id| self.request(id)).map(|it| self.naming.client(it.client)),
-        );
+        let home = self.naming.cache_head(id);
+        let own = request.and_then(|id| self.request(id)).map(|it| self.naming.client(it.client));
         let (head, text) = match (self.settings().cache_loads(), own) {
             (false, Some(who)) => (
                 format!("{home} refuses {who}’s value of {}", self.naming.key(key)),
@@ -273,7 +275,8 @@ impl Protocol {
             .map(|it| self.naming.client(it.client))
             .filter(|_| !self.settings().cache_loads());
         let is_stale = version < newest;
-        let (version, newest) = (self.naming.value(key, version), self.naming.value(key, newest));
+        let version = self.naming.value(key, version);
+        let newest = self.naming.value(key, newest);
         if is_stale {
             let head = match who {
                 Some(who) => format!(
@@ -426,11 +429,9 @@ impl Protocol {
             return;
         }
         let Some(request) = self.known_request(id) else { return };
-        let (who, key, version) = (
-            self.naming.client(request.client),
-            self.naming.key(request.key),
-            self.naming.value(request.key, request.version),
-        );
+        let who = self.naming.client(request.client);
+        let key = self.naming.key(request.key);
+        let version = self.naming.value(request.key, request.version);
         let home = self.naming.cache(self.cache_for(request).unwrap_or(0));
         let (head, text) = match kind {
             MessageKind::Delete => (
@@ -545,7 +546,8 @@ impl Protocol {
     }
 
     pub(crate) fn report_finished(&mut self, at: Micros, request: &Request) {
-        let (who, key) = (self.naming.client(request.client), self.naming.key(request.key));
+        let who = self.naming.client(request.client);
+        let key = self.naming.key(request.key);
         let took = milliseconds_number(at.saturating_sub(request.began));
         if request.freshness.0.stale {
             let age = run_time(self.age_of(at, request.key, request.version));
@@ -628,7 +630,8 @@ impl Protocol {
         let (Place::Client(who), Place::Node(id)) = (message.from, message.to) else {
             return impossible!("a cache node refuses only clients");
         };
-        let (home, who) = (self.naming.cache_head(id), self.naming.client(who));
+        let home = self.naming.cache_head(id);
+        let who = self.naming.client(who);
         let head = format!("{home} refuses a request of {who}");
         let text = match message.kind {
             MessageKind::Get | MessageKind::Put => {
@@ -663,7 +666,8 @@ impl Protocol {
 
     pub(crate) fn report_crash(&mut self, at: Micros, id: NodeId) {
         let Some(node) = self.node(id) else { return };
-        let (held, dirty) = (u64::from(node.held), node.dirty.len() as u64);
+        let held = u64::from(node.held);
+        let dirty = node.dirty.len() as u64;
         let entries = match held {
             0 => "It had no entries.".to_string(),
             1 => "It loses its entry.".to_string(),

@@ -137,11 +137,9 @@ impl Protocol {
         else {
             return;
         };
-        let (version, row, bound) = (
-            self.naming.value(key, entry.version),
-            self.row(key),
-            self.settings().staleness_bound.0,
-        );
+        let version = self.naming.value(key, entry.version);
+        let row = self.row(key);
+        let bound = self.settings().staleness_bound.0;
         let home = self.linked_node(id);
         self.observer.violations.add_with(Invariant::Bounded, at, || {
             format!(

@@ -75,10 +75,12 @@ impl Protocol {
 
     /// Records that a write was acknowledged to its client.
     fn acknowledge(&mut self, at: Micros, request: &Request) {
-        let (key, version) = (request.key, request.version);
+        let key = request.key;
+        let version = request.version;
         // The write counts as acknowledged even if it has been lost in the meantime.
         if let Some(row) = self.row_mut(key).filter(|row| version > row.history.0.acked) {
-            (row.history.0.acked, row.history.0.acked_at) = (version, at);
+            row.history.0.acked = version;
+            row.history.0.acked_at = at;
         }
         let Some(it) = self.client_mut(request.client) else { return };
         match it.wrote.0.binary_search_by_key(&key, |wrote| wrote.0) {

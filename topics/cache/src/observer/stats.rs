@@ -197,7 +197,8 @@ impl Protocol {
     /// Adds a finished request to the statistics.
     pub(super) fn count_request(&mut self, at: Micros, request: &Request) {
         let took = at.saturating_sub(request.began);
-        let (s, sample) = (&mut self.observer.stats, &mut self.observer.sample);
+        let s = &mut self.observer.stats;
+        let sample = &mut self.observer.sample;
         let failed = request.outcome == Some(Outcome::Failed);
         match request.kind {
             OpKind::Write => {
@@ -274,7 +275,8 @@ impl Protocol {
         let sorted = quantile::sorted(&std::mem::take(&mut self.observer.times));
         let p99 =
             quantile::of_sorted(&sorted, 0.99).unwrap_or(0).min(Micros::from(u32::MAX)) as u32;
-        let (queue, dirty) = (self.db.waiting.len() as u32, self.dirty());
+        let queue = self.db.waiting.len() as u32;
+        let dirty = self.dirty();
         let sample = Sample { at, p99, queue, dirty, ..std::mem::take(&mut self.observer.sample) };
         self.observer.stats.samples.push(sample);
         if at < self.work_ends() {

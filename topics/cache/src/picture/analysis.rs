@@ -104,7 +104,8 @@ fn popularity(
     let least = libm::log(ranks) / MAX_DOTS as f64;
     let far = |from: f64, to: f64| libm::log(to / from) >= least;
     for (i, (rank, count)) in corners.iter().enumerate() {
-        let (x, y) = (*rank as f64, f64::from(*count));
+        let x = *rank as f64;
+        let y = f64::from(*count);
         let before_gap = corners.get(i + 1).is_none_or(|next| far(x, next.0 as f64));
         if before_gap || dots.last().is_none_or(|last| far(last.0, x)) {
             dots.push((x, y));

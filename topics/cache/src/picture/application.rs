@@ -25,7 +25,8 @@ const LEAST_CROWD: usize = 3;
 
 pub fn draw(sketch: &mut Sketch, picture: &Picture) {
     let Picture { world, layout, .. } = picture;
-    let (area, em) = (layout.application, sketch.em);
+    let area = layout.application;
+    let em = sketch.em;
     sketch.rect(area, CARD_CORNER * em, Style::filled(GROUND).outlined(Token::Soft, MEDIUM));
     let sign = Track::share(0.3).at_least(ICON * em).at_most(SIGN_HEIGHT * em).optional();
     let [people, sign] = area.rows(0.0, [Track::rest().at_least(LEAST_PEOPLE_HEIGHT * em), sign]);

@@ -23,7 +23,8 @@ const STOCK_ALPHA: u8 = 130;
 
 /// Returns the row of `outdated`, a product that has another price in the cache.
 pub fn draw(sketch: &mut Sketch, picture: &Picture, outdated: Option<KeyId>) -> Area {
-    let (world, em) = (picture.world, sketch.em);
+    let world = picture.world;
+    let em = sketch.em;
     let inside = draw_drum(sketch, picture);
     if !world.db.up {
         sketch.cross(inside.middle(), inside.shorter_side() / 4.0);
@@ -185,7 +186,8 @@ fn draw_slots(sketch: &mut Sketch, Picture { world, at, .. }: &Picture, caption:
         );
     }
     for (index, cell) in grid.cells().take(db.slots).enumerate() {
-        let (middle, size) = (cell.middle(), cell.shorter_side());
+        let middle = cell.middle();
+        let size = cell.shorter_side();
         let job = db.serving.get(index);
         let done = job.map_or(0.0, |job| between(*at, job.begun, job.ends));
         sketch.timer_ring(

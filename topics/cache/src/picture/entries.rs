@@ -64,7 +64,8 @@ pub fn draw(
     let most = list.entries.iter().fold(1, |most, it| count(it.mark).max(most));
     let (from, progress) = latest_move(picture, node, section).unwrap_or((0, 1.0));
     for (index, (listed, cell)) in list.entries.iter().zip(cells).enumerate() {
-        let (key, disc) = (listed.key, disc_in(*cell));
+        let key = listed.key;
+        let disc = disc_in(*cell);
         let Some(entry) = node.entry(key) else {
             pieces::sign(
                 sketch,
@@ -88,8 +89,8 @@ pub fn draw(
         let cell = before.blended(*cell, progress);
         shelved.push(Shelved { key, cell });
         let is_overtaking = index == 0 && from > 0 && progress < 1.0;
-        let (disc, front) =
-            (disc_in(cell), board.filter(|_| !is_overtaking).map(|board| cell.in_row(board)));
+        let disc = disc_in(cell);
+        let front = board.filter(|_| !is_overtaking).map(|board| cell.in_row(board));
         sketch.hit_area(
             front.map_or(cell, |front| front.union(disc)),
             subjects::key(key),
@@ -203,7 +204,9 @@ fn draw_product(
     disc: Area,
     plate: Option<Plate>,
 ) {
-    let (middle, radius, alarm) = (disc.middle(), disc.w / 2.0, alarm(picture, node, key));
+    let middle = disc.middle();
+    let radius = disc.w / 2.0;
+    let alarm = alarm(picture, node, key);
     sketch.circle(middle, radius, Style::filled(Token::Card));
     if let Some(colour) = alarm.or(is_hit(picture, node, key).then_some(pieces::HIT)) {
         sketch.circle(middle, radius / IN_CELL, Style::filled(tint(colour)));

@@ -46,7 +46,8 @@ fn draw_hit_ratio(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Ar
     let [ratio_name, loads_name] =
         [RATIO_WIDTH, NAME_WIDTH].map(|width| Track::fixed(width * sketch.em));
     let [left, all, right] = area.columns(0.0, [ratio_name, Track::rest(), loads_name]);
-    let (stats, asked) = (world.stats(), world.through_cache());
+    let stats = world.stats();
+    let asked = world.through_cache();
     bar(sketch, all, Style::filled(Token::Wash));
     sketch.label(
         Text::name(&count(stats.db_reads, "load")).small().ink(MISS),
@@ -156,7 +157,8 @@ fn draw_write_steps(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: 
 
 /// The measured average times of a hit and of a miss, to one scale.
 fn draw_times(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) {
-    let (stats, is_cached) = (world.stats(), !world.nodes.is_empty());
+    let stats = world.stats();
+    let is_cached = !world.nodes.is_empty();
     let (names, bars) = area.split_left(NAME_WIDTH * sketch.em);
     let hop = if is_cached { world.settings().cache_round_trip.micros() } else { 0 };
     let miss = if is_cached {
@@ -207,7 +209,8 @@ fn draw_times(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) 
 }
 
 fn draw_history(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) {
-    let (samples, interval) = (&world.stats().samples, world.setup.sample);
+    let samples = &world.stats().samples;
+    let interval = world.setup.sample;
     let latest = samples.from(samples.len().saturating_sub(MOST_SAMPLES));
     let per_second = SECOND as f64 / interval as f64;
     let values = Vec::from_iter(

@@ -361,10 +361,8 @@ impl Lanes<'_> {
                 if matches!(party, Party::Client(_)) { row.middle().y } else { edge },
             )
         };
-        let (from, to) = (
-            end(message.from, message.to, message.sent),
-            end(message.to, message.from, message.arrives),
-        );
+        let from = end(message.from, message.to, message.sent);
+        let to = end(message.to, message.from, message.arrives);
         let is_revoked =
             message.request.and_then(|id| self.world.request(id)).is_some_and(|it| it.void);
         let price = pieces::price(self.world, self.key, message.version);

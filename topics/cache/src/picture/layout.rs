@@ -123,8 +123,11 @@ impl Layout {
     }
 
     fn of_shop(sketch: &Sketch, world: &World, view: &View) -> Layout {
-        let (em, space, stage) = (sketch.em, sketch.space, sketch.stage());
-        let (clients, nodes) = (world.clients.len(), world.nodes.len());
+        let em = sketch.em;
+        let space = sketch.space;
+        let stage = sketch.stage();
+        let clients = world.clients.len();
+        let nodes = world.nodes.len();
         let has = |part| view.parts.has(part);
         let is_phone = sketch.size == Size::Phone;
         let is_local = world.settings().is_local();

@@ -175,7 +175,8 @@ fn own_request(world: &World, request: &Request, state: Option<Note>) -> Note {
 }
 
 fn consequence(world: &World, request: &Request) -> Option<String> {
-    let (key, naming) = (request.key, &world.naming);
+    let key = request.key;
+    let naming = &world.naming;
     if request.kind == OpKind::Write {
         let cached = match world.entry(key) {
             Some(entry) if world.stale_since(entry).is_some() => "but its entry is stale",
@@ -288,7 +289,8 @@ fn chosen(sketch: &Sketch, picture: &Picture, shelved: &[Shelved]) -> Option<(St
     } else if picture.has(Extra::Way) {
         Some((story(world, latest), if latest.outcome? == Outcome::Hit { short_way } else { road }))
     } else if picture.has(Extra::Write) && !latest.open() {
-        let (stored, version) = (world.entry(latest.key)?, world.row(latest.key).version);
+        let stored = world.entry(latest.key)?;
+        let version = world.row(latest.key).version;
         let how = match world.settings().write {
             _ if version == 0 || stored.version != version => return None,
             WriteStrategy::Through => "The write went through the cache",
@@ -427,11 +429,9 @@ fn reads_sharing_a_load(world: &World, key: KeyId) -> usize {
 
 fn two_prices(world: &World, key: KeyId) -> String {
     let Some(entry) = world.entry(key) else { return String::new() };
-    let (name, cached, stored) = (
-        world.naming.brief_key(key),
-        world.naming.value(key, entry.version),
-        world.naming.value(key, world.row(key).version),
-    );
+    let name = world.naming.brief_key(key);
+    let cached = world.naming.value(key, entry.version);
+    let stored = world.naming.value(key, world.row(key).version);
     let head = world.naming.brief_key_head(key);
     let is = world.naming.value_verb();
     let flying = world.nodes.iter().find_map(|node| node.dirty(key)?.flying);
@@ -465,7 +465,8 @@ fn two_prices(world: &World, key: KeyId) -> String {
 }
 
 fn summary(picture: &Picture, shelved: &[Shelved]) -> String {
-    let (world, stats) = (picture.world, picture.world.stats());
+    let world = picture.world;
+    let stats = picture.world.stats();
     let noun = world.naming.key_noun();
     let shows_scan =
         shelved.iter().any(|it| !pieces::is_dot(it.cell) && picture.is_from_scan(it.key));

@@ -136,7 +136,8 @@ pub fn draw_node(
     area: Area,
     shelved: &mut Vec<Shelved>,
 ) {
-    let (em, is_ordered) = (sketch.em, picture.has(Extra::Order));
+    let em = sketch.em;
+    let is_ordered = picture.has(Extra::Order);
     let lists = if is_ordered { node.cache.lists() } else { vec![by_key(node)] };
     let free = match picture.world.settings().capacity_unit {
         CapacityUnit::Entries => picture.world.room.saturating_sub(node.used) as usize,
@@ -180,7 +181,8 @@ pub fn draw_node(
     for (index, part) in
         room.columns_of(sketch.space.small, tracks.collect()).into_iter().enumerate()
     {
-        let (list, size) = (&lists[index], size(index));
+        let list = &lists[index];
+        let size = size(index);
         let board = (is_priced && !list.ghost).then_some(front);
         let pack = |area: Area| {
             Vec::from_iter(area.inset(sketch.space.tiny).packed(size, 1.0, 0.0).cells().take(size))
@@ -313,7 +315,8 @@ fn draw_evicted(sketch: &mut Sketch, picture: &Picture, node: &Node, last: Optio
         None => air,
     };
     let size = (ICON * sketch.em).max(air.h / 4.0).min(air.shorter_side() / 1.5);
-    let (start, end) = (air.point(0.05, 0.3), air.point(0.62, 1.0).up(size / 2.0));
+    let start = air.point(0.05, 0.3);
+    let end = air.point(0.62, 1.0).up(size / 2.0);
     let fall = |end| Path::at(start).bend_to(air.point(0.6, 0.3), end);
     sketch.path(&fall(end.up(0.7 * size)), Style::line(WIRE, THIN).dashed());
     let middle = fall(end).point_at(between(picture.at, victim.at, victim.at + GLIDE));

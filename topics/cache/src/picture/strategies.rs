@@ -106,7 +106,8 @@ fn replay(world: &World, write: WriteStrategy, crash: Option<Micros>, until: Mic
 
 pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
     let mut sketch = Sketch::new(view);
-    let ([head, panels], scale) = (rows(&sketch), scale(&sketch, world));
+    let [head, panels] = rows(&sketch);
+    let scale = scale(&sketch, world);
     let crash = view.drag.map(|drag| moment_at(scale, drag.to.0)).or(crash_time(world));
     let writer = first_write(world).map_or(0, |it| it.client);
     let who = &world.naming.client_within(writer, NOTE_LETTERS);
@@ -172,7 +173,8 @@ fn draw_panel(
     sketch.rect(panel, CARD_CORNER * sketch.em, frame);
     let inside = panel.padded(sketch.space.medium, sketch.space.small + THIN);
     let [icons, names, plot, result] = columns(sketch, run).map(|column| column.in_row(inside));
-    let (band, gap) = (Track::share(2.5).at_most(BAND_HEIGHT * sketch.em), Track::rest());
+    let band = Track::share(2.5).at_most(BAND_HEIGHT * sketch.em);
+    let gap = Track::rest();
     let is_sparse = icons.is_empty();
     let [title, _, client, _, cache, _, database] = plot.rows(
         0.0,

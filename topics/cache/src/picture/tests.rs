@@ -49,7 +49,8 @@ pub fn fault(scene: &Scene) -> Option<String> {
             return Some(format!("“{text}” is too small"));
         }
         for (other, b) in &texts {
-            let (across, down) = (x1.min(b.2) - x0.max(b.0), y1.min(b.3) - y0.max(b.1));
+            let across = x1.min(b.2) - x0.max(b.0);
+            let down = y1.min(b.3) - y0.max(b.1);
             if across >= 1.5 && down >= 3.0 {
                 return Some(format!("“{text}” lies on “{other}”"));
             }
@@ -334,7 +335,8 @@ fn a_hit_reaches_the_product_that_it_reads() {
     let settings =
         [("rate", "0"), ("clients", "1"), ("warm", "0"), ("capacity", "3"), ("rule", "fifo")];
     let reads = [(1, 1), (2, 2), (3, 3), (40, 1)].map(|(at, key)| (at, Action::Read(1, key)));
-    let (world, view) = (world(&settings, &reads, 50), desk());
+    let world = world(&settings, &reads, 50);
+    let view = desk();
     let mut sketch = Sketch::new(&view);
     let picture = super::Picture::new(&sketch, &world, world.now, &view);
     let shelved = shelf::draw(&mut Sketch::new(&view), &picture);
@@ -362,7 +364,8 @@ fn no_way_runs_into_the_cross_of_a_miss() {
             let shelved = shelf::draw(&mut Sketch::new(&view), &picture);
             ways::draw(&mut sketch, &picture, &shelved);
             let arm = sketch::sizes::MARK_ARM * sketch.em;
-            let (mut crosses, mut lines) = (Vec::new(), Vec::new());
+            let mut crosses = Vec::new();
+            let mut lines = Vec::new();
             for shape in sketch.finish().shapes() {
                 let Shape::Path { segs, stroke: Some(stroke), .. } = shape else { continue };
                 let pieces = Vec::from_iter(
@@ -392,7 +395,8 @@ fn no_way_runs_into_the_cross_of_a_miss() {
 
 #[test]
 fn a_click_on_a_row_of_the_steady_state_chooses_its_time_to_live() {
-    let (world, view) = (world(&[("steady", "on"), ("ttl", "60000")], &[], 0), desk());
+    let world = world(&[("steady", "on"), ("ttl", "60000")], &[], 0);
+    let view = desk();
     let scene = world.scene(0, &view, &mut ());
     let hour = scene
         .shapes()
@@ -420,9 +424,11 @@ fn a_price_glides_with_its_product() {
 
 #[test]
 fn dragging_the_edge_sets_the_capacity_that_its_preview_shows() {
-    let (world, view) = (world(&[], &[], 50), desk());
+    let world = world(&[], &[], 50);
+    let view = desk();
     let shelf = Layout::new(&Sketch::new(&view), &world, &view).shelves;
-    let (from, to) = (shelf.right_middle().into(), shelf.middle().into());
+    let from = shelf.right_middle().into();
+    let to = shelf.middle().into();
     let drag = |from, to| gestures::Drags.stroke(&world, world.now, &view, from, to);
     assert_eq!(drag(from, to), Ok(Drawn::Set(vec![Setting::Capacity.to(4)])));
     assert_eq!(drag(from, (-900.0, 0.0)), Ok(Drawn::Set(vec![Setting::Capacity.to(1)])));

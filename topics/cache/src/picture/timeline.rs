@@ -101,7 +101,8 @@ fn draw_strip(
 
 fn draw_in_full(sketch: &mut Sketch, world: &World, key: KeyId, at: Micros, view: &View) {
     let shows_lifetime = view.parts.has(Extra::Lifetime);
-    let (em, gap) = (sketch.em, sketch.space.medium);
+    let em = sketch.em;
+    let gap = sketch.space.medium;
     let [head, body, _axis] = sketch
         .stage()
         .rows(sketch.space.small, [sketch.note_row(2), Track::rest(), sketch.lines(1)]);
@@ -195,7 +196,8 @@ pub(super) fn draw_icons(sketch: &mut Sketch, world: &World, key: KeyId, shelf: 
 }
 
 fn state(world: &World, key: KeyId) -> String {
-    let (name, stored) = (world.naming.brief_key_head(key), world.row(key).version);
+    let name = world.naming.brief_key_head(key);
+    let stored = world.row(key).version;
     let cached = match world.entry(key) {
         _ if world.absent(key) => return [&name, " does not exist."].concat(),
         None => "and is not in the cache".into(),

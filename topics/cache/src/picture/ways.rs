@@ -175,8 +175,10 @@ fn draw_arrow(sketch: &mut Sketch, corners: &[Point], share: f32, style: Style) 
 
 fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Option<[Point; 4]>) {
     let &Route { trip, cell, column, feet, heads } = route;
-    let (Picture { world, at, .. }, request) = (picture, trip.request);
-    let (first, last) = (lane(feet, heads, 0.0), lane(feet, heads, 1.0));
+    let Picture { world, at, .. } = picture;
+    let request = trip.request;
+    let first = lane(feet, heads, 0.0);
+    let last = lane(feet, heads, 1.0);
     let back = [last[3], last[2], last[1], last[0]];
     let colour =
         if picture.is_earlier(request) { Token::Line } else { pieces::colour_of(world, request) };

@@ -27,7 +27,10 @@ pub fn stretches(world: &World) -> Vec<Stretch> {
     let stats = world.stats();
     let least = stats.samples.len().div_ceil(MAX_POINTS).max(1);
     let mut out: Vec<Stretch> = Vec::new();
-    let (mut sum, mut joined, mut since, mut seen) = (Sample::default(), 0, 0, 0usize);
+    let mut sum = Sample::default();
+    let mut joined = 0;
+    let mut since = 0;
+    let mut seen = 0usize;
     for sample in stats.samples.iter() {
         sum.reads += sample.reads;
         sum.hits += sample.hits;
@@ -53,7 +56,9 @@ pub fn stretches(world: &World) -> Vec<Stretch> {
             duration: sample.at.saturating_sub(since),
             p99,
         });
-        (sum, joined, since) = (Sample::default(), 0, sample.at);
+        sum = Sample::default();
+        joined = 0;
+        since = sample.at;
     }
     out
 }
@@ -85,7 +90,8 @@ pub fn hits(stretches: &[Stretch]) -> Chart {
     let recent = stretches.iter().filter(|it| all(it) > 0);
     let recent = recent
         .map(|it| (ms(it.sum.at as f64), f64::from(it.sum.hits) * 100.0 / f64::from(all(it))));
-    let (mut hits, mut reads) = (0u64, 0u64);
+    let mut hits = 0u64;
+    let mut reads = 0u64;
     let mut so_far = Vec::with_capacity(stretches.len());
     for it in stretches {
         hits += u64::from(it.sum.hits);

@@ -95,7 +95,8 @@ impl Workload {
         let key = digest(&("curves", requests, rule, capacity, seed)) as u32;
         let most = requests.iter().copied().max().map_or(0, |most| most as usize + 1);
         // Renumber the keys, because `Curves` needs consecutive IDs.
-        let (mut numbers, mut keys) = (vec![Key::MAX; most], 0);
+        let mut numbers = vec![Key::MAX; most];
+        let mut keys = 0;
         let mut number = |key: &Key| {
             let Some(number) = numbers.get_mut(*key as usize) else { return 0 };
             if *number == Key::MAX {

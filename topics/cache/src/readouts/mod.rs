@@ -162,7 +162,8 @@ impl World {
     }
 
     fn add_hits(&self, add: &mut AddReadout) {
-        let (s, settings) = (self.stats(), self.settings());
+        let s = self.stats();
+        let settings = self.settings();
         let h = self.hit_ratio();
         let theory = match (settings.key_pattern, settings.capacity_unit) {
             // All keys are equally popular, so the hit ratio is the share of the keys that fit into
@@ -225,8 +226,8 @@ impl World {
         let cached = !self.nodes.is_empty();
         let (hit, load) = self.read_times();
         let formula = self.by_formula();
-        let (one, both) =
-            (one_decimal(formula.map(|it| it.0)), one_decimal(formula.map(|it| it.1)));
+        let one = one_decimal(formula.map(|it| it.0));
+        let both = one_decimal(formula.map(|it| it.1));
         let label = if cached {
             format!(
                 "average read latency; h · {hit} + (1 − h) · {load} predicts {one} ms, or {both} \
@@ -405,7 +406,8 @@ impl World {
     }
 
     fn add_database(&self, add: &mut AddReadout) {
-        let (s, settings) = (self.stats(), self.settings());
+        let s = self.stats();
+        let settings = self.settings();
         let active =
             self.messages().back().map_or(0, |it| it.arrives).max(settings.workload_length());
         let is_long_idle =

@@ -174,7 +174,8 @@ impl SettingRules for Settings {
         if self.is_steady {
             return out;
         }
-        let (simulated, length) = (self.within_limits(), self.workload_length());
+        let simulated = self.within_limits();
+        let length = self.workload_length();
         for (setting, most, wanted, what) in [
             (Setting::Keys, simulated.keys, self.keys, "keys"),
             (Setting::Rate, simulated.rate, self.rate, "requests a second"),

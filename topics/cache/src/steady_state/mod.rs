@@ -102,8 +102,8 @@ impl SteadyState {
             return Err("There is no formula for this read strategy. Choose “Cache-aside” or \
                         “Read-through”.");
         }
-        let (chosen, shortest) =
-            (settings.time_to_live().unwrap_or(Micros::MAX), shortest_ttl(settings));
+        let chosen = settings.time_to_live().unwrap_or(Micros::MAX);
+        let shortest = shortest_ttl(settings);
         if chosen < shortest {
             return Err("Entries expire before the database can return their values. Choose a \
                         longer time to live.");

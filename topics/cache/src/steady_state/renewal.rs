@@ -118,7 +118,8 @@ impl Conditions {
     /// Each read that misses during the first load begins another one, and the value of the last
     /// load stays.
     fn replica_race(&self, reads: f64) -> f64 {
-        let (load, window) = (self.load_time(), self.replica_window());
+        let load = self.load_time();
+        let window = self.replica_window();
         let none_within = |time: f64| exp(-reads * time);
         none_within((load - window).max(0.0))
             - none_within((load - window).abs()).midpoint(none_within(load + window))
@@ -152,7 +153,8 @@ impl Conditions {
 
     /// How many reads of a cycle get an old value before its last load is stored.
     fn stale_during_loads(&self, reads: f64, deletes: f64, undeleted: f64) -> f64 {
-        let (load, window) = (self.load_time(), self.replica_window());
+        let load = self.load_time();
+        let window = self.replica_window();
         let later_reads = reads * window.min(load) * (2.0 - self.replica_race(reads));
         let after_delete = chance(deletes, self.ttl) * chance(reads, window) * (1.0 + later_reads);
         let without_delete = (1.0 + reads * load) * chance(undeleted, self.replica_lag);
@@ -167,7 +169,8 @@ impl Conditions {
         if let Some(window) = self.overwrite_window {
             return storing::reads_of_key(self, window, reads, writes);
         }
-        let (deletes, undeleted) = (writes * (1.0 - self.undeleted), writes * self.undeleted);
+        let deletes = writes * (1.0 - self.undeleted);
+        let undeleted = writes * self.undeleted;
         let longest_life = self.ttl.min(MOST_DELETE_GAPS / deletes);
         if longest_life.is_infinite() {
             let (stale, ages) = if writes > 0.0 { (reads, f64::INFINITY) } else { (0.0, 0.0) };

@@ -12,7 +12,8 @@ const HARDLY_ANY_WRITES: f64 = 1e-4;
 /// A load replaces a newer value if that was stored at most `window` seconds before it. `reads`
 /// must be above 0.
 pub fn reads_of_key(conditions: &Conditions, window: f64, reads: f64, writes: f64) -> Reads {
-    let (ttl, load) = (conditions.ttl, conditions.load_time());
+    let ttl = conditions.ttl;
+    let load = conditions.load_time();
     if ttl.is_infinite() {
         return Reads { all: reads, entries: 1.0, ..Reads::default() };
     }

@@ -30,7 +30,8 @@ fn a_request_is_where_its_messages_are() {
         let (settings, actions) = parse_query(link);
         let mut world = World::new(&settings, 7, &Default::default());
         let mut actions = actions.iter().peekable();
-        let (mut open, mut at) = (0, 0);
+        let mut open = 0;
+        let mut at = 0;
         while at < 250 * MS {
             at += 317;
             while let Some((when, action)) = actions.next_if(|next| next.0 <= at) {
@@ -190,7 +191,8 @@ fn a_scan_and_what_it_does_to_others() {
 /// user's run.
 #[test]
 fn compare_begins_with_a_contrast() {
-    let (plain, other) = (run(""), run(&query_of(&Settings::versus())));
+    let plain = run("");
+    let other = run(&query_of(&Settings::versus()));
     assert!(!other.nodes.is_empty());
     assert!(readout(&plain, "write-mean") > 5.0 * readout(&other, "write-mean"));
 }

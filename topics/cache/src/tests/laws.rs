@@ -34,7 +34,8 @@ fn any_settings(picks: &[(u16, u16)]) -> Settings {
 }
 
 fn any_action(kind: u8, a: u16, b: u16) -> Action {
-    let (a, b) = (u32::from(a), u32::from(b));
+    let a = u32::from(a);
+    let b = u32::from(b);
     match kind % 14 {
         0..3 => Action::Read(a % 9, b % 60),
         3..5 => Action::Write(a % 9, b % 30),

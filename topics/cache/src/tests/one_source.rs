@@ -98,7 +98,8 @@ fn a_run_shows_each_share_with_the_base_that_its_requests_give() {
         let sum = shown(&world, "stale-age").value.unwrap_or(0.0) * ages.len() as f64;
         assert!((sum - ages.iter().sum::<f64>()).abs() < 1e-3, "{query}");
 
-        let (ratio, picture) = (shown(&world, "hits"), scene(&world, 838.0, 460.0));
+        let ratio = shown(&world, "hits");
+        let picture = scene(&world, 838.0, 460.0);
         let base = number((100.0 * hits as f64 / ratio.value.expect("reads")).round() as u64);
         assert!(ratio.label.starts_with(&format!("of {base} reads")), "{query}: {ratio:?}");
         let counters = [

@@ -63,7 +63,8 @@ fn a_time_to_live_of_a_minute_or_an_hour_is_as_stale_as_the_renewal_argument_say
         );
         let writes = f64::from(rate) / f64::from(keys) / f64::from(ratio + 1);
         let theory = by_renewal(writes * f64::from(ratio), writes, f64::from(ttl));
-        let (formula, runs) = (figures(&steady(&query)), simulated(&query, 4));
+        let formula = figures(&steady(&query));
+        let runs = simulated(&query, 4);
         assert!(
             are_close(&formula, &theory, 0.01),
             "{query}: {formula:?} by formula, {theory:?} in theory"
@@ -89,7 +90,8 @@ fn each_cause_of_stale_reads_has_the_share_that_long_runs_have() {
         "write=delete&replica=50&db=5&hop=1&way=1&late=5&ttl=60000&rate=100&keys=1&ratio=300",
         "write=log&log=500&ttl=60000&rate=10&keys=40&ratio=20",
     ] {
-        let (formula, runs) = (figures(&steady(query)), simulated(query, 3));
+        let formula = figures(&steady(query));
+        let runs = simulated(query, 3);
         if !are_close(&runs, &formula, 0.12) {
             faults.push(format!("{query}: {formula:.3?} by formula, {runs:.3?} in runs"));
         }
@@ -106,7 +108,8 @@ fn writes_that_store_their_values_have_the_shares_that_long_runs_have() {
         "write=through&db=200&replica=150&ttl=2000&rate=20&keys=4&skew=0&ratio=20",
         "write=back&late=20&flush=50&ttl=300&rate=3000&keys=500&skew=0&ratio=3",
     ] {
-        let (formula, runs) = (figures(&steady(query)), simulated(query, 3));
+        let formula = figures(&steady(query));
+        let runs = simulated(query, 3);
         if !are_close(&runs, &formula, 0.12) {
             faults.push(format!("{query}: {formula:.3?} by formula, {runs:.3?} in runs"));
         }
@@ -121,7 +124,8 @@ fn a_cache_that_loads_and_writes_by_itself_has_no_stale_read() {
             "read=through&write={write}&replica=50&flush=50&ttl=300&rate=2000&keys=300&skew=0&\
              ratio=3"
         );
-        let (formula, run) = (steady(&query), run(&format!("{ROOMY}&{query}&span=10000")));
+        let formula = steady(&query);
+        let run = run(&format!("{ROOMY}&{query}&span=10000"));
         assert_eq!((readout(&formula, "stale-share"), run.stats().stale), (0.0, 0), "{query}");
         assert!(are_close(&[readout(&run, "hits")], &[readout(&formula, "hits")], 0.03), "{query}");
     }
@@ -191,7 +195,10 @@ fn deletes_that_arrive_in_time_leave_no_stale_read() {
 
 #[test]
 fn groups_of_keys_give_the_sum_over_single_keys() {
-    let (keys, rate, ratio, ttl) = (50_000, 1_000.0, 1_000.0, 3_600.0);
+    let keys = 50_000;
+    let rate = 1_000.0;
+    let ratio = 1_000.0;
+    let ttl = 3_600.0;
     let weights: f64 = (1..=keys).map(|rank| 1.0 / f64::from(rank)).sum();
     let stale_share = |rank: u32| {
         let popularity = 1.0 / f64::from(rank) / weights;
@@ -199,7 +206,8 @@ fn groups_of_keys_give_the_sum_over_single_keys() {
         popularity * by_renewal(writes * ratio, writes, ttl)[0]
     };
     let world = steady(&format!("write=around&ttl={ttl}000&rate={rate}&ratio={ratio}&keys={keys}"));
-    let (grouped, single) = (readout(&world, "stale-share"), (1..=keys).map(stale_share).sum());
+    let grouped = readout(&world, "stale-share");
+    let single = (1..=keys).map(stale_share).sum();
     assert!(are_close(&[grouped], &[single], 0.002), "{grouped} and {single}");
 }
 

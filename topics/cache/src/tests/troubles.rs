@@ -170,8 +170,8 @@ fn a_cold_restart_loads_the_database() {
     };
     let warm = run(&format!("{busy}&warm=20000"));
     let cold = run(&format!("{busy}&warm=20000&do=1s:crash(1);1.01s:restart(1)"));
-    let (before, after) =
-        (db_reads(&warm, 1_000 * MS, 1_200 * MS), db_reads(&cold, 1_000 * MS, 1_200 * MS));
+    let before = db_reads(&warm, 1_000 * MS, 1_200 * MS);
+    let after = db_reads(&cold, 1_000 * MS, 1_200 * MS);
     assert!(after > 2 * before, "{before} against {after}");
     assert_eq!(db_reads(&warm, 0, 1_000 * MS), db_reads(&cold, 0, 1_000 * MS));
     assert!(readout(&cold, "p99") > readout(&warm, "p99"));
@@ -211,7 +211,8 @@ fn early_refresh_and_refresh_ahead_keep_a_hot_key_from_expiring() {
     // After the value expires, 22 ms pass until it is stored again. With 2,000 reads a second,
     // about forty reads miss in this time, and each loads the value.
     assert!(readout(&plain, "loads") > 20.0, "{}", readout(&plain, "loads"));
-    let (herds, few) = (plain.stats().db_reads, early.stats().db_reads);
+    let herds = plain.stats().db_reads;
+    let few = early.stats().db_reads;
     assert!(4 * few < herds, "{few} against {herds}");
     assert!(early.stats().early > 0 && readout(&early, "hits") > readout(&plain, "hits"));
     assert_eq!((readout(&ahead, "loads"), ahead.stats().expired), (1.0, 0));
@@ -234,7 +235,8 @@ fn jitter_spreads_what_was_loaded_at_once() {
             .max()
             .unwrap_or(0)
     };
-    let (same, spread) = (peak(""), peak("&jitter=50"));
+    let same = peak("");
+    let spread = peak("&jitter=50");
     assert!(same > 2 * spread, "{same} against {spread}");
 }
 
@@ -245,8 +247,9 @@ fn absent_keys_go_through_to_the_database() {
         let world = run(&format!("{attack}{more}"));
         (world.stats().db_reads, world)
     };
-    let ((plain, _), (negative, _), (bloom, filtered)) =
-        (reads(""), reads("&negative=on"), reads("&bloom=10"));
+    let (plain, _) = reads("");
+    let (negative, _) = reads("&negative=on");
+    let (bloom, filtered) = reads("&bloom=10");
     assert!(2 * negative < plain, "{negative} of {plain}");
     // The Bloom filter stops all reads of absent keys except for false positives: 0.8% in theory,
     // with ten bits per key.
@@ -289,9 +292,10 @@ fn a_change_log_that_lags_leaves_stale_entries_for_so_long() {
 fn a_cache_can_make_reads_slower() {
     let workload = "rate=300&work=uniform&keys=1000&capacity=20&db=8&slots=50&writes=0&span=3000&\
                     hop=20&warm=2000";
-    let (with, without) =
-        (run(&format!("{workload}&read=aside")), run(&format!("{workload}&read=none")));
-    let (slow, fast) = (readout(&with, "mean"), readout(&without, "mean"));
+    let with = run(&format!("{workload}&read=aside"));
+    let without = run(&format!("{workload}&read=none"));
+    let slow = readout(&with, "mean");
+    let fast = readout(&without, "mean");
     assert!((fast - 10.0).abs() < 1e-9, "{fast}");
     assert!(slow > 2.0 * fast, "{slow} against {fast}");
     // With 2% hits, nearly every read pays for both the cache and the database. There is no

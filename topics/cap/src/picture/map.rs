@@ -88,10 +88,12 @@ impl Map {
     /// The way of a message. Between the outer two of three regions, it passes north of the middle
     /// one.
     pub fn link(&self, from: NodeId, to: NodeId) -> Curve {
-        let (start, end) = (self.replica(from), self.replica(to));
+        let start = self.replica(from);
+        let end = self.replica(to);
         let (west, east) = if start.x < end.x { (start, end) } else { (end, start) };
         let curve = if self.replicas.iter().any(|it| west.x < it.x && it.x < east.x) {
-            let (from, to) = (west.point(0.95, 0.08), east.point(0.05, 0.08));
+            let from = west.point(0.95, 0.08);
+            let to = east.point(0.05, 0.08);
             Curve {
                 from,
                 control: from.along(to, 0.5).up(2.0 * (from.y - self.area.y - self.headroom)),

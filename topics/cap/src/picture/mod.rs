@@ -44,7 +44,8 @@ impl Layout {
     fn new(world: &World, view: &View, sketch: &Sketch) -> Layout {
         let has = |part| view.parts.has(part);
         let has_clients = !has(Extra::Designs) && !has(Extra::Route);
-        let (stage, em) = (sketch.stage(), sketch.em);
+        let stage = sketch.stage();
+        let em = sketch.em;
         let [heading, map, people, speech, route, _, note, history, guarantees, designs] = stage
             .rows(
                 sketch.space.small,
@@ -218,7 +219,8 @@ fn action_note(world: &World) -> Option<(Text, Option<&Call>)> {
 
 /// What has become of a request that has ended.
 fn outcome(world: &World, call: &Call) -> Text {
-    let (number, sentence) = (call.client + 1, subjects::sentence(world, call));
+    let number = call.client + 1;
+    let sentence = subjects::sentence(world, call);
     let awaited = subjects::awaited(world, call);
     let broken = world.record.verdicts.broken_by(call).filter(|_| !call.is_write());
     match call.latency() {

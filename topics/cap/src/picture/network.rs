@@ -182,10 +182,8 @@ fn draw_last_copy(sketch: &mut Sketch, world: &World, map: &Map) {
         && world.settings.design().answers_alone()
         && crate::replicas::agree(world);
     if let Some(write) = world.record.calls.iter().rfind(|call| is_shown && call.has_written()) {
-        let (link, hue) = (
-            map.link(write.request.via, write.request.via ^ 1),
-            crate::subjects::hue(write.client),
-        );
+        let link = map.link(write.request.via, write.request.via ^ 1);
+        let hue = crate::subjects::hue(write.client);
         sketch.curved_arrow(&link, 1.0, Style::line(hue, CHAIN_WIDTH));
         sketch.label(
             Text::name(&format!("{} copied", write.content())).ink(hue).optional(),

@@ -41,7 +41,8 @@ pub fn draw_replica(sketch: &mut Sketch, world: &World, map: &Map, id: NodeId, r
     let area = map.replica(id);
     sketch.hit_area(area, cluster::node(id), &world.title(id));
     sketch.database(area, if world.is_up(id) { Look::Plain } else { Look::Ghost(Token::Red) }, "");
-    let (keys, has_lid) = (world.record.keys(), area.shorter_side() > LEAST_WITH_LID * sketch.em);
+    let keys = world.record.keys();
+    let has_lid = area.shorter_side() > LEAST_WITH_LID * sketch.em;
     let body = Area::between(
         area.point(0.12, if has_lid || keys.len() == 1 { 0.36 } else { 0.12 }),
         area.point(0.88, 0.9),
@@ -49,10 +50,9 @@ pub fn draw_replica(sketch: &mut Sketch, world: &World, map: &Map, id: NodeId, r
     for (key, cell) in keys.iter().zip(body.grid(1, keys.len(), sketch.space.tiny).cells()) {
         draw_value(sketch, world, cell.flattened_to(HIGHEST_VALUE * sketch.em), *key, replica);
     }
-    let (letter, city) = (
-        world.name(id),
-        if map.has_moved && id == 0 { "moved closer" } else { world.settings.city(id).name() },
-    );
+    let letter = world.name(id);
+    let city =
+        if map.has_moved && id == 0 { "moved closer" } else { world.settings.city(id).name() };
     if has_lid {
         sketch.label(Text::name(&letter), Place::at(area.top_middle().down(0.16 * area.w)));
     }

@@ -31,9 +31,11 @@ pub fn draw(sketch: &mut Sketch, world: &World, map: &Map, area: Area) -> Option
         sketch.line(lane.top_middle(), lane.bottom_middle(), Style::line(Token::Line, THICK));
     }
     let call = world.record.calls.last()?;
-    let (begun, ended, hue) =
-        (call.begun.at, call.ended().unwrap_or(world.now), subjects::hue(call.client));
-    let (plot, span) = (area.padded(0.0, sketch.space.medium), (ended - begun).max(LEAST_SPAN));
+    let begun = call.begun.at;
+    let ended = call.ended().unwrap_or(world.now);
+    let hue = subjects::hue(call.client);
+    let plot = area.padded(0.0, sketch.space.medium);
+    let span = (ended - begun).max(LEAST_SPAN);
     let point = |id, at: Micros| {
         map.replica(id).in_row(plot).point(0.5, at.saturating_sub(begun) as f32 / span as f32)
     };
@@ -41,8 +43,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, map: &Map, area: Area) -> Option
     flights.retain(|flight| (begun..ended).contains(&flight.sent));
     let awaited = awaited(call, &flights);
     for flight in &flights {
-        let (from, until) =
-            (point(flight.from, flight.sent), flight.lost.unwrap_or(flight.arrives).min(ended));
+        let from = point(flight.from, flight.sent);
+        let until = flight.lost.unwrap_or(flight.arrives).min(ended);
         let to = from.along(point(flight.to, flight.arrives), flight.progress(until));
         if awaited.iter().any(|it| it.number == flight.number) {
             sketch.arrow(from, to, Style::line(hue, THICK));

@@ -51,7 +51,9 @@ impl Data {
 
     /// Why the loss destroys a part of this data, and what helps. `None` if it does not.
     pub fn danger(self, eval: &Eval, plan: Plan) -> Option<String> {
-        let (loss, title, fewest) = (plan.loss()?, eval.title(self.line), plan.machines_for(1));
+        let loss = plan.loss()?;
+        let title = eval.title(self.line);
+        let fewest = plan.machines_for(1);
         match self.copies {
             Some(copies) if copies < fewest as f64 => {
                 let copies = if copies == 1.0 {

@@ -140,7 +140,8 @@ impl Database {
             }
             _ => "to share its reads".into(),
         };
-        let (kept, asked) = (self.servers_per_shard, self.copies);
+        let kept = self.servers_per_shard;
+        let asked = self.copies;
         let more_copies = (kept > asked.max(1))
             .then(|| format!("The database has {kept} copies, not {asked}, {reason}."));
         more_copies.into_iter().chain(self.margin.map(|margin| margin.remark(eval))).collect()

@@ -65,11 +65,13 @@ impl Fleet {
         let [for_work, within_targets] = [bare_need, with_margins.max(bare_need / plan.target)]
             .map(|need| (round_up(need) as u64).max(1));
         let machines = plan.machines_for(within_targets).max(copies);
-        let (needed, survivors) = (for_work.max(plan.survivors(copies)), plan.survivors(machines));
-        let (headroom, spares) = (survivors - needed, machines - survivors);
+        let needed = for_work.max(plan.survivors(copies));
+        let survivors = plan.survivors(machines);
+        let headroom = survivors - needed;
+        let spares = machines - survivors;
         let limit = deciding_line(eval, bare, line);
-        let (bytes_per_machine, margin) =
-            (bare.bytes_per_machine(eval, limit), bare.margin_in(eval, line));
+        let bytes_per_machine = bare.bytes_per_machine(eval, limit);
+        let margin = bare.margin_in(eval, line);
         Ok(Fleet {
             line,
             limit,
@@ -107,8 +109,8 @@ impl Fleet {
 
     /// “101 servers”, or “36 cache servers” for a line that has this name.
     pub fn title(&self, eval: &Eval) -> String {
-        let (name, noun) =
-            (eval.written_title(self.line), eval.noun(self.line).unwrap_or("machine"));
+        let name = eval.written_title(self.line);
+        let noun = eval.noun(self.line).unwrap_or("machine");
         let kind = name.strip_suffix(&plural(noun)).unwrap_or_default();
         let noun = if self.machines() == 1 { noun.into() } else { plural(noun) };
         let words = eval

@@ -45,7 +45,8 @@ impl Order {
         if eval.hidden.contains(&true) {
             return Err("A value is hidden. Show it to see the order.".into());
         }
-        let (copies, bare) = (copies_line(eval)?, BareValues::of(eval));
+        let copies = copies_line(eval)?;
+        let bare = BareValues::of(eval);
         let database = Database::of(eval, &bare, copies, plan)?;
         let order = Order { plan, fleets: Fleet::all(eval, &bare, plan)?, database };
         if order.machines() == 0 {
@@ -201,8 +202,8 @@ pub fn reads_by_name(eval: &Eval, line: usize) -> bool {
 pub fn servers_formula(eval: &Eval) -> Option<String> {
     let is_load = |line: &usize| eval.named(*line) && eval.quantity(*line) == Quantity::Rate;
     let load = eval.largest(&Vec::from_iter((0..eval.sheet.lines.len()).filter(is_load)))?;
-    let (name, things) =
-        (eval.sheet.lines[load].name.as_ref()?, estimate::plural(eval.noun(load)?));
+    let name = eval.sheet.lines[load].name.as_ref()?;
+    let things = estimate::plural(eval.noun(load)?);
     Some(format!("ceil({name} / (1000 {things}/s/server))"))
 }
 

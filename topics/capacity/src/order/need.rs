@@ -33,7 +33,8 @@ impl Margin {
     }
 
     pub fn remark(self, eval: &Eval) -> String {
-        let (title, share) = (eval.title(self.line), whole_percent(self.share));
+        let title = eval.title(self.line);
+        let share = whole_percent(self.share);
         format!("The line “{title}” has its own target of {share}; the lower target applies.")
     }
 }

@@ -65,7 +65,8 @@ impl Painter<'_> {
 
     /// Returns a point on the largest item.
     pub fn bill(&self, sketch: &mut Sketch, body: Area, panel: &Panel) -> Option<Point> {
-        let (eval, items) = (self.eval, &panel.includes);
+        let eval = self.eval;
+        let items = &panel.includes;
         let largest = eval.largest(items)?;
         let amount = |item: usize| {
             let value = abbreviated(&eval.rounded(panel.line, eval.number(item)));
@@ -99,7 +100,8 @@ impl Painter<'_> {
             |value: f64| (value / reach).max(0.0) as f32 * self.fullness(highest, reach);
         let mut tip = None;
         for (nth, (item, text)) in items.iter().zip(texts).enumerate() {
-            let (row, colour) = (room.row(nth, items.len()), eval.colour(*item));
+            let row = room.row(nth, items.len());
+            let colour = eval.colour(*item);
             let share = share_for(eval.number(*item));
             let earlier = self.earlier(*item).map(share_for);
             let foot = if has_coins {

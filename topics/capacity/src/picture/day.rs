@@ -81,7 +81,8 @@ fn loads(factor: f64) -> Vec<f32> {
     );
     let raised =
         |power: f64| Vec::from_iter(shape.iter().map(|load| libm::pow(*load, power) as f32));
-    let (mut low, mut high) = (0.0, 512.0);
+    let mut low = 0.0;
+    let mut high = 512.0;
     for _ in 0..20 {
         let power = (low + high) / 2.0;
         let mean = raised(power).iter().sum::<f32>() / SAMPLES as f32;
@@ -222,7 +223,8 @@ pub fn dragged(world: &World, view: &View, from: (f32, f32), to: (f32, f32)) -> 
     if world.plan.is_some() || !world.is_example {
         return None;
     }
-    let (sketch, samples) = (Sketch::new(view), ViewCache::default());
+    let sketch = Sketch::new(view);
+    let samples = ViewCache::default();
     let painter = Painter::new(world, 0, view, &samples);
     painter.layout(&sketch).cells.iter().find_map(|cell| {
         let day = cell.panel.day().filter(|day| world.eval.is_known(day.peak))?;

@@ -54,7 +54,8 @@ impl Painter<'_> {
         width: f32,
         has_formula: bool,
     ) -> Heading {
-        let (eval, line) = (self.eval, panel.line);
+        let eval = self.eval;
+        let line = panel.line;
         let side = if panel.day().is_some() && self.world.is_example || panel.is_joined_pipe() {
             1.0
         } else {

@@ -69,8 +69,8 @@ impl Icon {
     pub fn draw(self, sketch: &mut Sketch, room: Area, colour: Token) {
         let area = room.fitted(self.aspect());
         let width = if area.h < sketch.em { HAIRLINE } else { THIN };
-        let (frame, solid) =
-            (Style::filled(tint(colour)).outlined(colour, width), Style::filled(colour));
+        let frame = Style::filled(tint(colour)).outlined(colour, width);
+        let solid = Style::filled(colour);
         let line = Style::line(colour, width);
         let outline = |shares: &[(f32, f32)]| Path::in_area(area, shares);
         match self {
@@ -190,9 +190,11 @@ impl Painter<'_> {
         let grid = room.packed(places.max(earlier.ceil() as usize), icon.aspect(), 0.0);
         let cell = grid.cell(0).narrowed_to(LARGEST_CELL * sketch.em).fitted(icon.aspect());
         let grey = if icon == Icon::Person { Token::Line } else { Token::Soft };
-        let (coloured, mut bottom) = (count(eval.number(line)), room.y);
+        let coloured = count(eval.number(line));
+        let mut bottom = room.y;
         for nth in 0..count(reach) {
-            let (column, row) = (nth % grid.columns, nth / grid.columns);
+            let column = nth % grid.columns;
+            let row = nth / grid.columns;
             let place = Area {
                 x: room.x + cell.w * column as f32,
                 y: room.y + cell.h * row as f32,

@@ -123,7 +123,8 @@ impl<'a> Painter<'a> {
         let (note, subject) = self.note(layout.omitted);
         let is_about_bottleneck =
             subject.is_some_and(|line| Bottleneck::of(self.eval, line).is_some());
-        let (mut racks, mut target) = (None, None);
+        let mut racks = None;
+        let mut target = None;
         self.arrows(&mut sketch, &layout.cells);
         for cell in layout.cells {
             self.make_touchable(&mut sketch, &cell);
@@ -183,7 +184,9 @@ impl<'a> Painter<'a> {
         cell: &Cell,
         racks: Option<Area>,
     ) -> (Area, Option<Point>) {
-        let (eval, line, body) = (self.eval, cell.panel.line, cell.body);
+        let eval = self.eval;
+        let line = cell.panel.line;
+        let body = cell.body;
         match &cell.panel.form {
             _ if body.shorter_side() < sketch.em => {}
             _ if !eval.is_known(line) => {
@@ -219,7 +222,8 @@ impl<'a> Painter<'a> {
 
     /// A line without a panel lights the heading of the panel that uses it.
     fn make_touchable(&self, sketch: &mut Sketch, cell: &Cell) {
-        let (eval, own) = (self.eval, cell.panel.line);
+        let eval = self.eval;
+        let own = cell.panel.line;
         let is_here = |lit: &usize| {
             *lit != own && plan::home_of(eval, self.panels, *lit).is_some_and(|it| it.line == own)
         };

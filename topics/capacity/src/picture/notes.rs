@@ -120,7 +120,8 @@ impl Painter<'_> {
 
     /// A panel's value, seen in another way.
     fn remark(&self, panel: &Panel) -> Option<String> {
-        let (eval, line) = (self.eval, panel.line);
+        let eval = self.eval;
+        let line = panel.line;
         let value = Some(eval.number(line)).filter(|_| eval.is_known(line))?;
         Some(match &panel.form {
             Form::Day(day) if day.factor == 1.0 => "The load is the same all day.".into(),

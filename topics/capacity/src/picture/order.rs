@@ -212,8 +212,8 @@ impl Painter<'_> {
         if self.eval.named(line) {
             sketch.hit_area(row, subjects::line(line), title);
         }
-        let (title, reason) =
-            (sketch.clipped(Text::name(title), row.w), Text::soft(reason).optional());
+        let title = sketch.clipped(Text::name(title), row.w);
+        let reason = Text::soft(reason).optional();
         let [title_width, parts_width, reason_width] =
             [&title, &parts, &reason].map(|text| sketch.width_of(text) + sketch.space.large);
         let (first, mut body) = row.split_top(LINE_HEIGHT * sketch.em);
@@ -295,7 +295,8 @@ fn draw_zones(sketch: &mut Sketch, area: Area, fleet: &Fleet, zones: Option<u64>
     };
     let largest = all.div_ceil(zones);
     for (zone, frame) in (0..zones).zip(area.grid(zones as usize, 1, sketch.space.medium).cells()) {
-        let (is_lost, size) = (zone + 1 == zones, (all + zone) / zones);
+        let is_lost = zone + 1 == zones;
+        let size = (all + zone) / zones;
         let outline =
             if is_lost { Style::line(SPARE, THIN).dashed() } else { Style::line(WIRE, HAIRLINE) };
         sketch.rect(frame, CARD_CORNER * sketch.em, outline);

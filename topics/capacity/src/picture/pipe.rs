@@ -41,7 +41,8 @@ impl Painter<'_> {
         }
         let pipe = room.flattened_to(room.h * self.diameter(line, self.eval.number(line)));
         let mouth = (pipe.h * MOUTH).min(pipe.w / 4.0);
-        let (back, front) = (pipe.left_part(mouth), pipe.right_part(mouth));
+        let back = pipe.left_part(mouth);
+        let front = pipe.right_part(mouth);
         if let Some(racks) = racks {
             for wire in 0..WIRES {
                 let share = (wire as f32 + 0.5) / WIRES as f32;

@@ -116,7 +116,8 @@ impl Painter<'_> {
     }
 
     fn need_words(&self, need: usize) -> Text {
-        let (limit, servers) = (resource(self.eval, need), words(round_up(self.eval.number(need))));
+        let limit = resource(self.eval, need);
+        let servers = words(round_up(self.eval.number(need)));
         let verb = if limit.ends_with('s') { " need " } else { " needs " };
         Text::soft(&[limit.trim_start_matches("the "), verb, &servers].concat())
             .ink(self.eval.colour(need))
@@ -126,7 +127,8 @@ impl Painter<'_> {
     /// The servers that each limit alone would take. Returns a point on the last bar, which is the
     /// longest.
     fn need_bars(&self, sketch: &mut Sketch, area: Area, needs: &[usize]) -> Option<Point> {
-        let (binding, area) = (*needs.last()?, area.split_top(sketch.space.medium).1);
+        let binding = *needs.last()?;
+        let area = area.split_top(sketch.space.medium).1;
         let texts = Vec::from_iter(needs.iter().map(|need| self.need_words(*need).bold()));
         let [names, bars] =
             area.columns(sketch.space.medium, [sketch.column_for(&texts), Track::rest()]);
@@ -194,7 +196,8 @@ pub fn draw_racks(
 ) -> Area {
     let count = count.max(outlined).clamp(1, MOST_DRAWN as usize);
     let slots = if count <= FEW_SERVERS { LOW_RACK_SLOTS } else { RACK_SLOTS };
-    let (racks, aspect) = (count.div_ceil(slots), SLOT_ASPECT / slots as f32);
+    let racks = count.div_ceil(slots);
+    let aspect = SLOT_ASPECT / slots as f32;
     let grid = room.packed(racks, aspect, 0.0);
     let cell = grid.cell(0).narrowed_to(WIDEST_RACK * sketch.em);
     let cell = cell

@@ -30,7 +30,8 @@ pub fn input_name(eval: &Eval, line: usize, literal: &Literal) -> String {
 
 /// `false`: the line depends on no range.
 pub fn draw(sketch: &mut Sketch, eval: &Eval, result: usize) -> bool {
-    let (swings, middle) = (eval.tornado(result), eval.number(result));
+    let swings = eval.tornado(result);
+    let middle = eval.number(result);
     if swings.is_empty() || !eval.is_known(result) {
         return false;
     }

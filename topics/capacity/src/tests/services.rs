@@ -83,7 +83,8 @@ fn the_note_points_at_the_pipe_only_while_it_is_full_and_decides() {
                 player.seek(at);
                 let scene = player.scene(&desk());
                 let is_tip = |it: &Shape| matches!(it, Shape::Circle { fill, .. } if *fill == Some(Token::Ink.into()));
-                let (points, said) = (scene.shapes().any(is_tip), words(&scene));
+                let points = scene.shapes().any(is_tip);
+                let said = words(&scene);
                 let place = format!("{preset}, {users} users, factor {factor}, at {at}: {said}");
                 let is_evening = !(DAY / 8..DAY * 7 / 8).contains(&at) || factor == 1;
                 assert!(!points || decides && is_evening, "{place}");
@@ -164,8 +165,8 @@ fn a_service_keeps_its_labels_with_extreme_inputs() {
                     )))
                     .unwrap();
                 for view in [desk(), View::sized(390.0, 340.0)] {
-                    let (scene, place) =
-                        (player.scene(&view), format!("{}: {name} × {times}", preset.word()));
+                    let scene = player.scene(&view);
+                    let place = format!("{}: {name} × {times}", preset.word());
                     assert_eq!(
                         super::pictures::first_misfit(&scene, (view.width, view.height)),
                         None,

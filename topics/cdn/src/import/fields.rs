@@ -120,7 +120,9 @@ impl Field {
 /// Splits a line that has several headers, as a printed dictionary or a text without its line
 /// breaks does.
 pub fn split_headers(line: &str) -> Vec<&str> {
-    let (mut starts, mut offset, mut has_known) = (vec![0], 0, false);
+    let mut starts = vec![0];
+    let mut offset = 0;
+    let mut has_known = false;
     for word in line.split_inclusive([' ', ',']) {
         let name =
             word.split_once(':').unwrap_or_default().0.trim_matches(QUOTES).to_ascii_lowercase();

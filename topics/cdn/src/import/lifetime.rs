@@ -118,8 +118,9 @@ pub fn verdict(exchange: &Exchange, rules: Rules) -> String {
 /// The settings under which the simulated origin sends headers with the same effect, as far as it
 /// can.
 pub fn settings(exchange: &Exchange) -> Vec<(&'static str, String)> {
-    let (headers, browser, shared) =
-        (&exchange.response, terms(exchange, BROWSER), terms(exchange, CDN));
+    let headers = &exchange.response;
+    let browser = terms(exchange, BROWSER);
+    let shared = terms(exchange, CDN);
     if !exchange.shows_lifetime() || lacks_date(exchange, &browser) {
         return Vec::new();
     }

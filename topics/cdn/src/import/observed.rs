@@ -166,7 +166,8 @@ pub fn no_lifetime(Responses { last, .. }: &Responses) -> Option<Finding> {
 
 /// The header that keeps a shared cache from reusing the response.
 fn obstacle(exchange: &Exchange) -> Option<String> {
-    let (headers, shared) = (&exchange.response, cdn_terms(exchange));
+    let headers = &exchange.response;
+    let shared = cdn_terms(exchange);
     let is_personal =
         |name: &&str| ["cookie", "user-agent"].iter().any(|known| name.eq_ignore_ascii_case(known));
     let lacks_lifetime = lacks_lifetime(exchange);

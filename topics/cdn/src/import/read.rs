@@ -64,7 +64,8 @@ impl Transcript {
         let exchange = std::mem::take(&mut self.current);
         if !exchange.is_response() {
             // The request still awaits its final response, as after `100 Continue`.
-            (self.current.request, self.current.method) = (exchange.request, exchange.method);
+            self.current.request = exchange.request;
+            self.current.method = exchange.method;
         } else if self.done.len() < MOST_RESPONSES {
             self.done.push(exchange);
         } else {
@@ -149,8 +150,10 @@ impl Transcript {
         if is_next {
             self.close_exchange();
         }
-        (self.section, self.is_announced, self.has_status_line, self.pending_name) =
-            (section, true, false, None);
+        self.section = section;
+        self.is_announced = true;
+        self.has_status_line = false;
+        self.pending_name = None;
     }
 
     fn status_line(&mut self, line: Line) {
@@ -168,7 +171,8 @@ impl Transcript {
         if line.text.to_ascii_lowercase().contains("connection established") {
             self.section = Section::Ignored;
         } else {
-            (self.current.status, self.has_status_line) = (Some(status), true);
+            self.current.status = Some(status);
+            self.has_status_line = true;
             self.current.places.push(("status".into(), line.paste.mark_at(place(line), "Status")));
         }
     }
@@ -224,7 +228,8 @@ impl Transcript {
         // After a status line, a header without a value is an empty header.
         let may_continue = !self.has_status_line || !line.contains(':') || self.has_split_lines;
         if field.value.is_empty() && may_continue {
-            (self.pending_name, self.has_split_lines) = (Some(field), true);
+            self.pending_name = Some(field);
+            self.has_split_lines = true;
         } else {
             self.field(field, part);
         }

@@ -140,7 +140,8 @@ fn deciding(exchange: &Exchange) -> Vec<Span> {
 }
 
 fn shared_lifetime(Responses { last, reports, .. }: &Responses) -> Option<Finding> {
-    let (shared, policy) = (cdn_terms(last), Policy::of(last));
+    let shared = cdn_terms(last);
+    let policy = Policy::of(last);
     let mut details = Vec::new();
     if shared.stale_if_error > 0 {
         details.push(format!(
@@ -223,7 +224,8 @@ fn earlier_responses(Responses { last, earlier, .. }: &Responses) -> Option<Find
     let describe = |(number, exchange): (usize, &Exchange)| {
         let status =
             exchange.status.map(|status| format!(" has status {status}")).unwrap_or_default();
-        let (browser, cdn) = (verdict(exchange, BROWSER), verdict(exchange, CDN));
+        let browser = verdict(exchange, BROWSER);
+        let cdn = verdict(exchange, CDN);
         let what = match report::reports(&exchange.response).first() {
             Some(report) => format!("it reports {}", report.evidence),
             None if exchange.is_kept_indefinitely() => {

@@ -85,7 +85,8 @@ fn read_cache_control(terms: &mut Terms, value: &str) -> Result<(), Reason> {
         None => {}
     }
     if let Some(grace) = time_after("stale-while-revalidate=", Reason::NoLifetime)? {
-        (terms.stale_while_revalidate, terms.stale_if_error) = (grace, grace);
+        terms.stale_while_revalidate = grace;
+        terms.stale_if_error = grace;
     }
     if let Some(grace) = time_after("stale-if-error=", Reason::NoLifetime)? {
         terms.stale_if_error = grace;

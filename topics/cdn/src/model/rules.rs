@@ -67,7 +67,9 @@ pub struct Terms {
 
 impl Terms {
     pub(super) fn stored(lifetime: Time, reason: Reason) -> Terms {
-        let (age, stale_while_revalidate, stale_if_error) = (0, 0, 0);
+        let age = 0;
+        let stale_while_revalidate = 0;
+        let stale_if_error = 0;
         Terms {
             is_stored: true,
             reason,
@@ -131,7 +133,8 @@ impl Case<'_> {
 
     /// RFC 9111, section 3.
     fn refusal(&self) -> Option<Reason> {
-        let (status, headers) = (self.response.status, &self.response.headers);
+        let status = self.response.status;
+        let headers = &self.response.headers;
         let is_for_all =
             self.says("public") || self.says("s-maxage") || self.says("must-revalidate");
         let is_understood = match self.is_library {

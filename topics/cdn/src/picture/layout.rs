@@ -167,7 +167,8 @@ impl Layout {
     pub fn route(&self, near: Station, far: Station, region: u32) -> Curve {
         let straight = |from: Point, to| Curve { from, control: from.along(to, 0.5), to };
         let edge = self.region(region).edge;
-        let (city, to) = (edge.bottom_middle(), self.frankfurt);
+        let city = edge.bottom_middle();
+        let to = self.frankfurt;
         match (near, far, self.shot) {
             (Station::User(user), Station::Edge(_), _) => {
                 straight(self.user(user, region).top_middle(), city)

@@ -51,7 +51,8 @@ pub fn draw(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
     };
     let words = words(world, visit, outcome);
     let source = outcome.source.place(world, visit);
-    let (user, region) = (layout.user(visit.user, visit.region), layout.region(visit.region));
+    let user = layout.user(visit.user, visit.region);
+    let region = layout.region(visit.region);
     let is_at_user = source == Station::User(visit.user);
     match layout.shot {
         Shot::CloseUp => {
@@ -99,7 +100,8 @@ fn draw_latest_event(sketch: &mut Sketch, world: &World, room: Area) {
 /// A note on the map, as near to its target as its room allows.
 fn write_on_map(sketch: &mut Sketch, room: Area, words: &str, target: Point) {
     let text = Text::note(words);
-    let (width, padding) = (room.w.min(WIDEST_NOTE * sketch.em), sketch.space.small);
+    let width = room.w.min(WIDEST_NOTE * sketch.em);
+    let padding = sketch.space.small;
     let height = sketch.height_of(&text, width - 2.0 * padding) + 2.0 * padding;
     let block =
         if target.x < room.right() { room.left_part(width) } else { room.right_part(width) };

@@ -37,7 +37,8 @@ fn draw_origin(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
     let [body, mut title] = layout.origin.inset(gap).rows(0.0, [Track::rest(), sketch.lines(1)]);
     let halves =
         if is_close { body.inset(gap).grid(1, 2, 2.0 * gap) } else { body.grid(2, 1, gap) };
-    let (beside, rack) = (halves.cell(0), halves.cell(1).fitted(1.1));
+    let beside = halves.cell(0);
+    let rack = halves.cell(1).fitted(1.1);
     if !is_close {
         let root = Area::around(
             Point { y: layout.origin.bottom() - HAIRLINE, ..layout.frankfurt },
@@ -82,8 +83,10 @@ fn draw_origin(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
 
 fn draw_city(sketch: &mut Sketch, stage: &Stage, region: u32) {
     let station = Station::Edge(region);
-    let (area, ground) = (stage.layout.region(region).edge, stage.layout.region(region).ground);
-    let (city, colour) = (site::region(region).name, region_colour(region));
+    let area = stage.layout.region(region).edge;
+    let ground = stage.layout.region(region).ground;
+    let city = site::region(region).name;
+    let colour = region_colour(region);
     let Some(cache) = stage.world.cache(station).filter(|_| stage.world.settings.has_edges())
     else {
         sketch.circle(area.bottom_middle(), DOT_RADIUS * sketch.em, Style::filled(colour));
@@ -139,9 +142,12 @@ fn draw_city(sketch: &mut Sketch, stage: &Stage, region: u32) {
 /// A region's copy, enlarged in a stopwatch that shows its time left.
 fn draw_stopwatch(sketch: &mut Sketch, stage: &Stage, entry: &Entry, region: u32) {
     const MARKS: u8 = 12;
-    let (sea, ink) = (stage.layout.sea, region_colour(region));
-    let (centre, radius) = (sea.point(0.22, 0.66), (0.2 * sea.h).min(0.14 * sea.w));
-    let (dial, (left, words)) = (Area::of_disc(centre, radius), time_left(entry, stage.at));
+    let sea = stage.layout.sea;
+    let ink = region_colour(region);
+    let centre = sea.point(0.22, 0.66);
+    let radius = (0.2 * sea.h).min(0.14 * sea.w);
+    let dial = Area::of_disc(centre, radius);
+    let (left, words) = time_left(entry, stage.at);
     sketch.rect(
         Area::around(dial.top_middle(), radius / 3.0, radius / 3.0),
         MEDIUM,

@@ -53,7 +53,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, now: Micros, area: Area) {
 
 /// How many have asked, and how many of their requests have reached the origin.
 pub fn draw_funnel(sketch: &mut Sketch, world: &World, area: Area) {
-    let (asked, reached) = (world.totals.begun, world.totals.origin_requests);
+    let asked = world.totals.begun;
+    let reached = world.totals.origin_requests;
     let neck = 0.25 * (1.0 - (reached as f32 / asked.max(1) as f32).min(1.0));
     let upper =
         Path::at(area.top_left()).line_to(area.point(0.4, 0.0)).sweep_to(area.point(0.5, neck));

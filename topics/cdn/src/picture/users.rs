@@ -18,7 +18,8 @@ const FAN: f32 = 0.27;
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     let visitors = crowd(stage.world) as usize / REGIONS.len();
     for user in (0..NAMED_USERS).filter(|user| stage.layout.shows(Station::User(*user))) {
-        let (station, region) = (Station::User(user), site::home_of(user));
+        let station = Station::User(user);
+        let region = site::home_of(user);
         let area = stage.layout.user(user, region);
         sketch.hit_area(area, station.subject(), &station.name());
         if stage.layout.shot == Shot::CloseUp {

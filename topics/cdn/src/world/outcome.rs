@@ -197,7 +197,8 @@ impl World {
 
     /// The user has the response.
     pub(super) fn finish(&mut self, at: Micros, visit: Visit, response: &Response, source: Source) {
-        let (totals, waited) = (&mut self.totals, at - visit.began);
+        let totals = &mut self.totals;
+        let waited = at - visit.began;
         let group = totals.by_rank.get_mut(visit.wanted.file.max(1).ilog2() as usize);
         for tally in group.into_iter().chain([&mut totals.all]) {
             tally.answers += 1;
@@ -240,8 +241,8 @@ impl World {
 
     /// Returns whether the content is the wrong one.
     fn check(&mut self, at: Micros, visit: Visit, content: Content) -> bool {
-        let (is_foreign, is_old) =
-            (content.audience != visit.wanted.audience, content.version < visit.wanted.version);
+        let is_foreign = content.audience != visit.wanted.audience;
+        let is_old = content.version < visit.wanted.version;
         self.totals.misdelivered += u32::from(is_foreign);
         self.totals.outdated += u32::from(is_old);
         let who = || capitalised(user_name(visit.user));
@@ -254,7 +255,8 @@ impl World {
             );
         }
         if is_old && self.violations.holds(CURRENT) {
-            let (old, new) = (content.version, visit.wanted.version);
+            let old = content.version;
+            let new = visit.wanted.version;
             self.violations.add(
                 CURRENT,
                 at,

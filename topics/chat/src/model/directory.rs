@@ -47,7 +47,8 @@ impl Directory {
 
 /// How many readers each server holds: its share of the ring, rounded so that the sum is right.
 pub fn spread_readers(readers: u32, servers: usize) -> Vec<u32> {
-    let (mut share_so_far, mut placed) = (0.0, 0);
+    let mut share_so_far = 0.0;
+    let mut placed = 0;
     let count = |share: f64| {
         share_so_far += share;
         let before = placed;

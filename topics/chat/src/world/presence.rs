@@ -159,8 +159,8 @@ impl Presence {
     pub fn advance(&mut self, to: Micros) {
         while let Some((at, due)) = self.agenda.pop(to.min(END)) {
             self.now = at;
-            let (before, changes_so_far) =
-                (self.tracker.status(), self.signal_changes.len() as u32);
+            let before = self.tracker.status();
+            let changes_so_far = self.signal_changes.len() as u32;
             match due {
                 Due::Beat { changes } if changes == changes_so_far => self.beat(),
                 Due::LongGap { changes }
@@ -193,7 +193,8 @@ impl Presence {
 
     fn stop_flapping(&mut self, at: Micros) {
         self.agenda.retain(|_, due| !matches!(due, Due::Signal(_)));
-        (self.now, self.flaps_until) = (at, at);
+        self.now = at;
+        self.flaps_until = at;
     }
 
     fn beat(&mut self) {

@@ -81,8 +81,8 @@ pub fn conclude(reports: usize, mut findings: Vec<Finding>, estimates: &[Estimat
     {
         let clock =
             if reports == 1 { "Your clock" } else { "The least certain synchronised clock" };
-        let (offset, most) =
-            (format!("{clock} is {} its source", distance(ahead.value)), span(*bound));
+        let offset = format!("{clock} is {} its source", distance(ahead.value));
+        let most = span(*bound);
         let finding = if findings.iter().any(|finding| finding.rank <= Rank::Risk) {
             Finding::note(offset + ", as last measured.")
                 .because(format!("It may be wrong by more than its own bound of {most}."))

@@ -109,17 +109,20 @@ impl Execution<'_> {
 
     /// Records an event with the time of each kind of clock.
     fn stamp(&mut self, Mark { id, machine, kind, .. }: Mark, arrived: Ms) {
-        let (run, at) = (&self.run, self.now);
+        let run = &self.run;
+        let at = self.now;
         let wall = run.read_clock(machine, at);
         let previous = run.events.iter().rfind(|event| event.machine == machine);
         let sender = if let Kind::Receive(from) = kind { run.event(from) } else { None };
 
-        let (mut lamport, mut vector) = (Lamport::new(machine), Vector::default());
+        let mut lamport = Lamport::new(machine);
+        let mut vector = Vector::default();
         for known in [previous, sender].into_iter().flatten() {
             lamport.observe(known.lamport);
             vector = vector.join(&known.vector);
         }
-        let (lamport, vector) = (lamport.tick(), vector.ticked(machine));
+        let lamport = lamport.tick();
+        let vector = vector.ticked(machine);
         let before = previous.map_or(Hybrid::START, |event| event.hybrid);
         // A refused timestamp leaves the clock as it was. The explainer's clocks are never wrong
         // enough for that.
@@ -204,7 +207,8 @@ impl Execution<'_> {
 
     /// Merges a write into a machine's replica. Every write stays that no other one beats.
     fn store(&mut self, machine: Machine, write: Id) {
-        let (run, at) = (&self.run, self.now);
+        let run = &self.run;
+        let at = self.now;
         let mut candidates = run.kept(machine, at).to_vec();
         if candidates.contains(&write) {
             return;
@@ -213,7 +217,8 @@ impl Execution<'_> {
         let beats = |id: Id, other: Id| {
             run.event(id).zip(run.event(other)).is_some_and(|(a, b)| run.beats(a, b))
         };
-        let (mut writes, mut discards) = (Vec::new(), Vec::new());
+        let mut writes = Vec::new();
+        let mut discards = Vec::new();
         for &candidate in &candidates {
             match candidates.iter().find(|other| beats(**other, candidate)) {
                 Some(&winner) => discards.push(Discard { machine, at, loser: candidate, winner }),
@@ -228,7 +233,9 @@ impl Execution<'_> {
     fn adjust(&mut self, Mark { id, machine, .. }: Mark, serve: Id) {
         let Ok(serve) = self.plan.mark(serve) else { return };
         let Some(Ok(ask)) = serve.kind.cause().map(|ask| self.plan.mark(ask)) else { return };
-        let (asked, served, answered) = (ask.at, serve.at, self.now);
+        let asked = ask.at;
+        let served = serve.at;
+        let answered = self.now;
         let read = |at| self.run.read_clock(machine, at);
         let sample =
             Sample { t1: read(asked), t2: served, t3: served + SERVER_TIME, t4: read(answered) };

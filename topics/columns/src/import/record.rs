@@ -60,7 +60,9 @@ pub fn read(text: &Text) -> Result<Reading, String> {
 /// Marks the names and values of valid JSON, and returns where negative whole numbers stand.
 fn mark(text: &Text, json: &str) -> Vec<Span> {
     const PUNCTUATION: [char; 6] = ['{', '}', '[', ']', ',', ':'];
-    let (mut is_quoted, mut is_escaped, mut negative) = (false, false, Vec::new());
+    let mut is_quoted = false;
+    let mut is_escaped = false;
+    let mut negative = Vec::new();
     let pieces = json.split_inclusive(|sign| {
         is_quoted ^= sign == '"' && !is_escaped;
         is_escaped = sign == '\\' && !is_escaped;
@@ -108,7 +110,8 @@ fn largest_field(record: &Record) -> Option<Finding> {
     let (length, field) = (0..fields.len())
         .filter_map(|field| Some((protobuf.span_of(field)?.len(), field)))
         .max()?;
-    let (name, size) = (brief(&fields[field].name), count(length, "byte"));
+    let name = brief(&fields[field].name);
+    let size = count(length, "byte");
     (fields.len() > 1)
         .then(|| Finding::note(format!("The largest field in Protobuf is “{name}”, with {size}.")))
 }

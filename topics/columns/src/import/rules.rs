@@ -95,7 +95,8 @@ fn digits_as_text(file: &File) -> Option<Finding> {
 }
 
 fn types(file: &File) -> Option<Finding> {
-    let (table, mut sentences) = (&file.store.table, Vec::new());
+    let table = &file.store.table;
+    let mut sentences = Vec::new();
     let mut name_columns = |what: &str, applies: &dyn Fn(&Column) -> bool| {
         let names =
             Vec::from_iter(table.columns.iter().filter(|column| applies(column)).map(quoted));

@@ -114,7 +114,8 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         .flat_map(|field| &mut field.values)
         .filter(|it| is_gap(it))
         .for_each(String::clear);
-    let (fields, mut silent_picker) = (&sample.fields, Picker::new(&sample, &Text::default()));
+    let fields = &sample.fields;
+    let mut silent_picker = Picker::new(&sample, &Text::default());
     let raw = |(index, field)| {
         RawColumn::new(
             &sample,
@@ -210,7 +211,8 @@ impl Rows for Cells {
                 brief(&empty.name)
             ));
         }
-        let (groups, filter) = (rules::groups_for(self.rows), self.filter);
+        let groups = rules::groups_for(self.rows);
+        let filter = self.filter;
         let store = Store::parquet(table.clone(), 1, groups, Packing::Dictionary);
         let mut findings = judge(&rules::File { store, filter, groups, csv_bytes }, rules::RULES);
         findings.extend(self.omissions());

@@ -29,7 +29,8 @@ pub fn plain_bytes(column: &Column) -> u64 {
 
 impl Shrunk {
     pub fn dictionary(column: &Column) -> Shrunk {
-        let (mut entries, mut codes) = (Vec::new(), Vec::new());
+        let mut entries = Vec::new();
+        let mut codes = Vec::new();
         for rank in &column.ranks {
             let code = entries.iter().position(|known| known == rank).unwrap_or(entries.len());
             if code == entries.len() {

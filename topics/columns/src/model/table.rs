@@ -105,7 +105,8 @@ impl Column {
 
     /// The ranks of the minimum and the maximum of some rows. Empty if all are null.
     pub fn bounds(&self, rows: Range<usize>) -> RangeInclusive<u32> {
-        let (mut least, mut most) = (u32::MAX, 0);
+        let mut least = u32::MAX;
+        let mut most = 0;
         for &rank in self.ranks[rows].iter().filter(|rank| **rank != NULL_RANK) {
             (least, most) = (least.min(rank), most.max(rank));
         }
@@ -130,7 +131,8 @@ impl Column {
             Cell::Text(text) => text.clone(),
             Cell::Number(number) if self.decimals == 0 => number.to_string(),
             Cell::Number(number) => {
-                let (unit, size) = (10u64.pow(self.decimals), number.unsigned_abs());
+                let unit = 10u64.pow(self.decimals);
+                let size = number.unsigned_abs();
                 let sign = if *number < 0 { "-" } else { "" };
                 format!(
                     "{sign}{}.{:0digits$}",
@@ -267,6 +269,8 @@ impl Group {
 
 /// Cuts rows into nearly equal parts, none of them empty.
 pub fn split(rows: Range<usize>, parts: usize) -> impl Iterator<Item = Range<usize>> {
-    let (first, count, parts) = (rows.start, rows.len(), parts.min(rows.len()));
+    let first = rows.start;
+    let count = rows.len();
+    let parts = parts.min(rows.len());
     (0..parts).map(move |part| first + count * part / parts..first + count * (part + 1) / parts)
 }

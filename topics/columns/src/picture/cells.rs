@@ -55,8 +55,8 @@ pub fn draw_cell(
         ),
     };
     sketch.rect(area, CELL_CORNER * sketch.em, ground);
-    let (side, number) =
-        (area.shorter_side(), table.columns[column].value(rank).number().unwrap_or(0));
+    let side = area.shorter_side();
+    let number = table.columns[column].value(rank).number().unwrap_or(0);
     let sign = area.fitted(1.0).scaled(SIGN_SIZE);
     match column {
         DAY => {

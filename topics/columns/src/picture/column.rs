@@ -131,8 +131,8 @@ impl Strip<'_> {
 
     /// The bands for the values that are kept, and for what stands below them.
     fn bands(&self, sketch: &Sketch) -> [Area; 2] {
-        let (value, extra) =
-            (Track::fixed(self.cells.cell(0).h), Track::fixed(PILL_HEIGHT * sketch.em));
+        let value = Track::fixed(self.cells.cell(0).h);
+        let extra = Track::fixed(PILL_HEIGHT * sketch.em);
         let [_, values, extras] = self.below.rows(sketch.space.tiny, [Track::rest(), value, extra]);
         [values, extras]
     }
@@ -172,7 +172,8 @@ impl Strip<'_> {
         let mut foot = None;
         let [values, counts] = self.bands(sketch);
         for run in runs.iter().filter(|run| run.start < self.done) {
-            let (first, end) = (self.cells.cell(run.start), run.end.min(self.done));
+            let first = self.cells.cell(run.start);
+            let end = run.end.min(self.done);
             let span = first.union(self.cells.cell(end - 1)).moved(0.0, sketch.space.small);
             let kept = span.narrowed_to(first.w.max(values.h)).in_row(values);
             let neck = kept.narrowed_to(kept.w / 2.0);

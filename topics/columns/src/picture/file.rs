@@ -31,7 +31,8 @@ const TILE_ASPECT: f32 = 0.85;
 const SHEET: [(f32, f32); 5] = [(0.0, 0.0), (0.62, 0.0), (1.0, 0.32), (1.0, 1.0), (0.0, 1.0)];
 
 pub fn draw(sketch: &mut Sketch, world: &World, progress: f32, detail: Detail) {
-    let (is_single, cost) = (world.settings.show == Show::File, world.store.cost(&world.query));
+    let is_single = world.settings.show == Show::File;
+    let cost = world.store.cost(&world.query);
     let lines = match detail {
         Detail::Focused => 1,
         Detail::Full if has_mixed_encodings(world) => 3,
@@ -55,7 +56,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32, detail: Detail) {
         draw_names(sketch, world, names, Some(bands(sketch, groups)[1]), detail);
         draw_footer(sketch, world, footer, phase(progress, 0, 2));
         let target = draw_groups(sketch, world, groups, phase(progress, 1, 2));
-        let (groups, read) = (count(cost.groups, "group"), bytes(cost.bytes()));
+        let groups = count(cost.groups, "group");
+        let read = bytes(cost.bytes());
         (format!("The footer leads to {groups}: {read} read in all."), target)
     } else {
         if detail == Detail::Full {
@@ -84,7 +86,8 @@ fn encoding_name(encoding: Encoding) -> Text {
 /// The filter column and the largest others, each with a line to its place in the first of the
 /// `strips`.
 fn draw_names(sketch: &mut Sketch, world: &World, row: Area, strips: Option<Area>, detail: Detail) {
-    let (store, columns) = (&world.store, &world.store.table.columns);
+    let store = &world.store;
+    let columns = &world.store.table.columns;
     let weight =
         |column| if column == world.filter { u64::MAX } else { store.column_bytes(column) };
     let by_weight = sim::order::sorted_indices(&Vec::from_iter((0..columns.len()).map(weight)));
@@ -120,8 +123,10 @@ fn bands(sketch: &Sketch, area: Area) -> [Area; 3] {
 
 /// Returns a point on the line to the last group that is read.
 fn draw_groups(sketch: &mut Sketch, world: &World, area: Area, progress: f32) -> Option<Point> {
-    let (store, [_, body, caption]) = (&world.store, bands(sketch, area));
-    let (groups, mut target) = (store.groups().count(), None);
+    let store = &world.store;
+    let [_, body, caption] = bands(sketch, area);
+    let groups = store.groups().count();
+    let mut target = None;
     let size = Text::soft(&bytes(store.bytes()));
     sketch.label(Text::name(&count(groups, "row group")).then(size), Place::inside(caption));
     // Strips that are too thin to tell apart become one block.
@@ -181,7 +186,8 @@ fn draw_chunks(sketch: &mut Sketch, world: &World, strip: Area, group: &Group, l
 /// A bar from each row group’s minimum to its maximum. The query is a line that passes down through
 /// them.
 fn draw_footer(sketch: &mut Sketch, world: &World, area: Area, progress: f32) {
-    let (store, column) = (&world.store, &world.store.table.columns[world.filter]);
+    let store = &world.store;
+    let column = &world.store.table.columns[world.filter];
     let [title, card, ends] = bands(sketch, area);
     sketch.label(
         Text::name("Footer")
@@ -197,10 +203,12 @@ fn draw_footer(sketch: &mut Sketch, world: &World, area: Area, progress: f32) {
         Style::filled(Token::Wash).outlined(Token::Line, THIN),
     );
 
-    let (plot, groups) = (card.padded(sketch.space.small, 0.0), store.groups().count());
+    let plot = card.padded(sketch.space.small, 0.0);
+    let groups = store.groups().count();
     let slot = |rank: u32| plot.column(rank as usize, column.values.len());
     for (index, group) in store.groups().enumerate() {
-        let (row, bounds) = (plot.row(index, groups), &group.chunks[world.filter].bounds);
+        let row = plot.row(index, groups);
+        let bounds = &group.chunks[world.filter].bounds;
         if bounds.is_empty() {
             continue;
         }
@@ -259,14 +267,16 @@ fn draw_footer(sketch: &mut Sketch, world: &World, area: Area, progress: f32) {
 /// Each file is a sheet with its footer at the bottom. The query opens them in turn. Returns the
 /// last one’s foot.
 fn draw_files(sketch: &mut Sketch, world: &World, area: Area, progress: f32) -> Option<Point> {
-    let (table, files) = (&world.store.table, &world.store.files);
+    let table = &world.store.table;
+    let files = &world.store.files;
     let [title, body] = area.rows(sketch.space.small, [sketch.lines(1), Track::rest()]);
-    let (mut needed, mut foot) = (0_usize, None);
+    let mut needed = 0_usize;
+    let mut foot = None;
     for (index, (file, cell)) in
         files.iter().zip(body.packed(files.len(), TILE_ASPECT, 0.0).cells()).enumerate()
     {
-        let (is_opened, tile) =
-            (index < reached(files.len(), progress), cell.fitted(TILE_ASPECT).scaled(FILLED));
+        let is_opened = index < reached(files.len(), progress);
+        let tile = cell.fitted(TILE_ASPECT).scaled(FILLED);
         let is_needed =
             is_opened && file.groups.iter().any(|group| table.needs_group(&world.query, group));
         sketch.path(

@@ -13,13 +13,14 @@ const ROOMY_LINE_BYTES: usize = 18;
 
 pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     let [stage, note] = above_note(sketch, sketch.stage());
-    let (messages, colours) =
-        (Format::ALL.map(|format| world.message(format)), world.field_colours());
+    let messages = Format::ALL.map(|format| world.message(format));
+    let colours = world.field_colours();
     let longest = messages.iter().map(|message| message.bytes.len()).max().unwrap_or(1);
     let written = reached(longest, progress);
 
     // Messages wrap if every byte can then be read. Otherwise each is one bar.
-    let (gap, heading) = (sketch.space.large, LINE_HEIGHT * sketch.em + sketch.space.tiny);
+    let gap = sketch.space.large;
+    let heading = LINE_HEIGHT * sketch.em + sketch.space.tiny;
     let room = stage.h + gap - messages.len() as f32 * (gap + heading);
     let lines_of =
         |message: &Message, per_line: usize| message.bytes.len().div_ceil(per_line).max(1);

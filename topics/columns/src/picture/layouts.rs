@@ -230,7 +230,8 @@ impl Frame<'_> {
         boxes: usize,
         scanned: usize,
     ) -> Vec<Area> {
-        let (world, per_box) = (self.world, cells.len() / boxes);
+        let world = self.world;
+        let per_box = cells.len() / boxes;
         let mut places = Vec::new();
         for (index, (frame, group)) in body
             .grid(1, boxes, CARD_CORNER * sketch.em)
@@ -296,8 +297,8 @@ impl Frame<'_> {
     /// The places of cells in some lines. Each is as wide as it has bytes.
     fn wrapped(&self, sketch: &Sketch, area: Area, cells: &[Stored], lines: usize) -> Vec<Area> {
         let line_bytes = self.world.store.bytes() / self.lines as u64;
-        let (grid, byte_width) =
-            (area.grid(1, lines, sketch.space.small), area.w / line_bytes as f32);
+        let grid = area.grid(1, lines, sketch.space.small);
+        let byte_width = area.w / line_bytes as f32;
         let mut offset = 0;
         let place = |cell: &Stored| {
             let line = grid.cell((offset / line_bytes) as usize);
@@ -313,8 +314,8 @@ impl Frame<'_> {
 
 /// A row group’s minimum and maximum, and whether the query has to read it.
 fn draw_bounds(sketch: &mut Sketch, world: &World, area: Area, group: &Group, light: Light) {
-    let (column, bounds) =
-        (&world.store.table.columns[world.filter], &group.chunks[world.filter].bounds);
+    let column = &world.store.table.columns[world.filter];
+    let bounds = &group.chunks[world.filter].bounds;
     let [least, most] =
         [bounds.start(), bounds.end()].map(|rank| column.written(column.value(*rank)));
     let (mark, words) = area.split_left(ICON * sketch.em);

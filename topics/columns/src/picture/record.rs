@@ -22,7 +22,9 @@ const PRICE: usize = Meaning::Price as usize;
 const LONGEST_SUM: usize = 3;
 
 pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
-    let (format, fields, colours) = (world.settings.format, world.record(), world.field_colours());
+    let format = world.settings.format;
+    let fields = world.record();
+    let colours = world.field_colours();
     let message = world.message(format);
     let written = reached(message.bytes.len(), progress);
     let bits =

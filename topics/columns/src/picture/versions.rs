@@ -19,7 +19,9 @@ const LOW_CODE_HEIGHT: Em = Em(5.0);
 const LARGEST_BYTE: Em = Em(2.8);
 
 pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
-    let (exchange, colours, settings) = (world.exchange(), world.field_colours(), &world.settings);
+    let exchange = world.exchange();
+    let colours = world.field_colours();
+    let settings = &world.settings;
     let message = &exchange.message;
     let [stage, note] = above_note(sketch, sketch.stage());
     let code = || {
@@ -134,7 +136,8 @@ fn draw_read_fields(sketch: &mut Sketch, world: &World, exchange: &Exchange, car
     let fates = exchange.fates();
     let lacks_defaults = world.settings.format == Format::Avro && !world.settings.has_defaults;
     for (index, field) in exchange.reader.fields.iter().enumerate() {
-        let (card, colour) = (cards.cell(index), colour_of(exchange.reader.meanings[index]));
+        let card = cards.cell(index);
+        let colour = colour_of(exchange.reader.meanings[index]);
         let slot = exchange.slots().get(index).filter(|_| world.has_ended);
         let is_sent = exchange.writer.fields.iter().any(|sent| sent.name == field.name);
         let (value, look) = match slot.map(|slot| (&slot.value, slot.source)) {

@@ -113,7 +113,8 @@ fn is_output(line: &str) -> bool {
 fn rows(text: &Text) -> Vec<Row> {
     let lines = Vec::from_iter(text.as_str().lines().filter(|line| is_output(line)));
     let labels = Labels::of(&lines);
-    let (mut rows, mut header) = (Vec::new(), Vec::new());
+    let mut rows = Vec::new();
+    let mut header = Vec::new();
     for words in lines.into_iter().map(words) {
         if words.iter().all(|word| number(word).is_none()) {
             let fields = Vec::from_iter(words.iter().map(|word| labels.field(word)));
@@ -265,8 +266,8 @@ fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
     };
     let is_quic = row.get("http_version") == Some(3.0);
     let ready = connect.max(tls.unwrap_or(0.0)).max(dns.unwrap_or(0.0));
-    let (resolved, connected) =
-        (dns.unwrap_or(0.0), if is_quic || connect == 0.0 { ready } else { connect });
+    let resolved = dns.unwrap_or(0.0);
+    let connected = if is_quic || connect == 0.0 { ready } else { connect };
     let first = first_byte.unwrap_or(total);
     if let Some(time) = row.get("time_redirect").filter(|time| *time > 0.0) {
         let finding = Finding::risk(format!("Redirects took {} of {}.", ms(time), ms(total)))

@@ -74,7 +74,8 @@ fn bad_status(all: &Requests) -> Option<Finding> {
 }
 
 fn is_unusual(request: &Request, phase: Phase) -> bool {
-    let (time, trip) = (request.time(phase), request.connect.max(SHORTEST_TELLING_TRIP_MS));
+    let time = request.time(phase);
+    let trip = request.connect.max(SHORTEST_TELLING_TRIP_MS);
     match phase {
         Phase::Connect => {
             time >= SYN_TIMEOUT_MS || time > SHORTEST_TELLING_TRIP_MS.max(2.0 * request.wait)
@@ -158,8 +159,8 @@ fn other_slow_phase(all: &Requests) -> Option<Finding> {
 fn comparison(all: &Requests) -> Option<Finding> {
     let slow = slowest(&all.answered)?;
     let others = || all.answered.iter().filter(|request| request.number != slow.number);
-    let (next, quick) =
-        (slowest(others())?, others().min_by(|one, other| one.total().total_cmp(&other.total()))?);
+    let next = slowest(others())?;
+    let quick = others().min_by(|one, other| one.total().total_cmp(&other.total()))?;
     let gaps = slow.phases().map(|(phase, time, name)| (time - quick.time(phase), phase, name));
     let (gap, phase, name) = gaps.into_iter().max_by(|one, other| one.0.total_cmp(&other.0))?;
     let head =

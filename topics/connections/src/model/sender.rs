@@ -83,7 +83,8 @@ impl Sender {
     /// The segments that may leave now. There is data up to `written`, and room for it at the
     /// receiver up to `limit`.
     pub fn send(&mut self, written: u32, limit: u32) -> Vec<u32> {
-        let (has_backlog, has_new_data) = (self.next < written, self.next < limit);
+        let has_backlog = self.next < written;
+        let has_new_data = self.next < limit;
         let is_testing = match &mut self.phase {
             Phase::TimedOut { is_doubted, .. } if self.window > 1 => {
                 std::mem::take(is_doubted) && has_new_data
@@ -169,7 +170,8 @@ impl Sender {
         self.lost.extend(self.travelling.drain(..));
         self.lost.extend(std::mem::take(&mut self.overtaken));
         self.phase = Phase::TimedOut { until: self.next, is_doubted: self.is_open() };
-        (self.window, self.acks_towards_growth) = (1, 0);
+        self.window = 1;
+        self.acks_towards_growth = 0;
     }
 
     /// Returns whether any of the overtaken segments is lost.
@@ -211,7 +213,8 @@ impl Sender {
         } else if self.usage.was_full {
             self.acks_towards_growth += 1;
             if self.acks_towards_growth >= self.window {
-                (self.window, self.acks_towards_growth) = (self.window + 1, 0);
+                self.window = self.window + 1;
+                self.acks_towards_growth = 0;
             }
         }
     }

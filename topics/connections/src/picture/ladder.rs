@@ -86,11 +86,13 @@ impl Picture<'_> {
     }
 
     fn draw_ends(&self, sketch: &mut Sketch) {
-        let (plot, line) = (self.scale.plot, LINE_HEIGHT * sketch.em);
+        let plot = self.scale.plot;
+        let line = LINE_HEIGHT * sketch.em;
         let size =
             (LARGEST_DEVICE * sketch.em).min(plot.h - 2.0 * line).min(plot.h / 3.0).max(sketch.em);
         let device = |y| Area::around(Point::new(self.names.middle().x, y), size, size);
-        let (server, phone) = (device(plot.y), device(plot.bottom()));
+        let server = device(plot.y);
+        let phone = device(plot.bottom());
         for area in [server, phone] {
             sketch.line(
                 area.middle(),
@@ -107,8 +109,9 @@ impl Picture<'_> {
     }
 
     fn draw_round_trip(&self, sketch: &mut Sketch) {
-        let (start, knob, radius) =
-            (self.phone(0), self.phone(2 * self.one_way), DOT_RADIUS * sketch.em + THIN);
+        let start = self.phone(0);
+        let knob = self.phone(2 * self.one_way);
+        let radius = DOT_RADIUS * sketch.em + THIN;
         sketch.line(start, knob, Style::line(Token::Ink, 2.0 * MEDIUM));
         sketch.circle(knob, radius, Style::filled(Token::Card).outlined(Token::Ink, MEDIUM));
     }
@@ -122,7 +125,9 @@ impl Picture<'_> {
                 .handshakes()
                 .get(trip)
                 .map_or(Token::Blue, |it| signs::colour(*it));
-            let (bar, look, nth) = (self.trip_bar(trip), Look::Solid(colour), number(trip + 1));
+            let bar = self.trip_bar(trip);
+            let look = Look::Solid(colour);
+            let nth = number(trip + 1);
             sketch.card(bar, CELL_CORNER * sketch.em, look);
             let text = Text::name(&format!("round trip {nth}"))
                 .or(&format!("trip {nth}"))
@@ -147,8 +152,8 @@ impl Picture<'_> {
         for (id, &handshake) in (1..).zip(self.world.settings.handshakes()) {
             let [begins, turns, ends] =
                 [2, 1, 0].map(|before| (2 * Micros::from(id) - before) * self.one_way);
-            let (area, colour) =
-                (self.scale.during(begins, ends, self.scale.plot), signs::colour(handshake));
+            let area = self.scale.during(begins, ends, self.scale.plot);
+            let colour = signs::colour(handshake);
             sketch.hit_area(area, Subject { kind: "handshake", id }, "A handshake");
             if self.now >= ends {
                 let tent =
@@ -303,7 +308,8 @@ impl Picture<'_> {
             self.name_all_flights(sketch);
         }
         for flight in transfer.packets.chunk_by(|one, next| one.flight == next.flight) {
-            let (first, last) = (&flight[0], &flight[flight.len() - 1]);
+            let first = &flight[0];
+            let last = &flight[flight.len() - 1];
             if let Some(acked) = earlier.filter(|_| !first.is_repeat) {
                 let words = (acked.flight == 1
                     && self.world.lost.is_empty()

@@ -123,10 +123,8 @@ impl<'a> Picture<'a> {
         let [axis, heads, ladder, funnels, strip, counts, _rule, note] =
             sketch.stage().rows(sketch.space.small, tracks);
         let (names, plot) = ladder.split_left(NAMES_WIDTH * sketch.em);
-        let (scale, one_way) = (
-            time_scale(world, view, plot.padded(PLOT_MARGIN * sketch.em, 0.0)),
-            settings.rtt.micros() / 2,
-        );
+        let scale = time_scale(world, view, plot.padded(PLOT_MARGIN * sketch.em, 0.0));
+        let one_way = settings.rtt.micros() / 2;
         let strip = if has_lower { strip } else { funnels.bottom_part(row) };
         Picture {
             world,

@@ -60,7 +60,8 @@ impl Picture<'_> {
     }
 
     fn about_progress(&self) -> String {
-        let (world, settings) = (self.world, &self.world.settings);
+        let world = self.world;
+        let settings = &self.world.settings;
         if settings.is_call() {
             return format!(
                 "A packet is played {} after it should arrive.",
@@ -99,7 +100,8 @@ impl Picture<'_> {
     }
 
     fn result(&self) -> String {
-        let (world, settings) = (self.world, &self.world.settings);
+        let world = self.world;
+        let settings = &self.world.settings;
         let packets = &world.transfer.packets;
         let dropped = packets.iter().filter(|packet| packet.fate == Fate::Dropped).count();
         let trips = count(world.round_trips(), "round trip");

@@ -95,7 +95,8 @@ fn draw_turn(sketch: &mut Sketch, world: &World, scale: TimeScale, turn: &Turn, 
             return sketch.path(&way, Style::line(colour, MEDIUM));
         }
         sketch.path(&way, Style::filled(tint(colour)).outlined(colour, MEDIUM));
-        let (middle, size) = (area.point(0.5, 0.8), (area.w / 2.2).min(area.h / 3.0));
+        let middle = area.point(0.5, 0.8);
+        let size = (area.w / 2.2).min(area.h / 3.0);
         if let Some(handshake) = handshakes.get(trip) {
             signs::handshake(sketch, Area::around(middle, size, size), *handshake);
         } else if area.shorter_side() >= NARROWEST_NUMBERED * sketch.em {

@@ -17,7 +17,8 @@ const KEY_LENGTH: Em = Em(2.2);
 const SEAL_CELLS: usize = 2;
 
 pub fn draw(sketch: &mut Sketch, world: &World) {
-    let (now, exchange) = (world.elapsed, &world.exchange);
+    let now = world.elapsed;
+    let exchange = &world.exchange;
     let is_encrypted = world.settings.tls != Tls::None;
     let [body, note] =
         sketch.stage().rows(sketch.space.medium, [Track::rest(), sketch.note_row(2)]);
@@ -56,8 +57,8 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
         (stranger, server, AT_STRANGER..AT_SERVER, at_server),
     ];
     for (from, to, time, content) in legs {
-        let (start, end) =
-            (from.top_middle().up(sketch.space.small), to.bottom_middle().down(sketch.space.small));
+        let start = from.top_middle().up(sketch.space.small);
+        let end = to.bottom_middle().down(sketch.space.small);
         let (colour, words) =
             if is_encrypted { (Token::Green, "encrypted") } else { (Token::Blue, "plain text") };
         sketch.line(start, end, Style::line(WIRE, THIN).dashed());
@@ -148,7 +149,8 @@ fn draw_papers(sketch: &mut Sketch, world: &World, column: Area) {
             );
         }
         if !is_agreed || !world.exchange.is_sent() {
-            let (start, end) = (papers(stranger).0.bottom_middle(), papers(phone).0.top_middle());
+            let start = papers(stranger).0.bottom_middle();
+            let end = papers(phone).0.top_middle();
             sketch.arrow(
                 start,
                 start.along(end, between(world.elapsed, 0, KEYS_AGREED).max(0.3)),

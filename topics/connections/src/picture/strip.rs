@@ -23,7 +23,8 @@ impl Picture<'_> {
         if settings.file_count() > 1 {
             row = row.split_left(self.names.w).1.split_right(TIMES_WIDTH * sketch.em).0;
         }
-        let (place, all) = (segment.place_in_file as usize, settings.segments_per_file() as usize);
+        let place = segment.place_in_file as usize;
+        let all = settings.segments_per_file() as usize;
         // In one row, so many narrow cells would shimmer.
         let is_folded =
             settings.file_count() == 1 && all <= MOST_CELLS && row.w < all as f32 * sketch.em;
@@ -126,7 +127,8 @@ impl Picture<'_> {
             .chunk_by(together)
             .filter(|run| run[0].arrives <= self.now && run[0].arrives <= run[0].expected);
         for run in runs.take(MOST_FUNNELS) {
-            let (first, last) = (&run[0], &run[run.len() - 1]);
+            let first = &run[0];
+            let last = &run[run.len() - 1];
             let funnel = Path::at(self.phone(first.arrives).left(HAIRLINE))
                 .sweep_upright_to(self.cell(sketch, first).in_row(self.strip).top_left())
                 .line_to(self.cell(sketch, last).in_row(self.strip).top_right())

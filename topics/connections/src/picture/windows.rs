@@ -10,7 +10,8 @@ use sketch::{Key, Path, Place, Point, Sketch, Style, Text, WIRE, tint};
 
 impl Picture<'_> {
     pub(super) fn draw_windows(&self, sketch: &mut Sketch) {
-        let (settings, all) = (&self.world.settings, &self.world.transfer.windows);
+        let settings = &self.world.settings;
+        let all = &self.world.transfer.windows;
         let plot = self.scale.plot.in_row(self.strip).padded(0.0, sketch.space.small);
         let link_holds =
             (settings.rtt.micros() * u64::from(settings.megabits) / PACKET_BITS) as u32;
@@ -39,8 +40,8 @@ impl Picture<'_> {
         };
 
         let in_flight = Style::filled(tint(Token::Blue)).outlined(WIRE, HAIRLINE);
-        let (congestion, receive) =
-            (Style::line(Token::Blue, THICK), Style::line(Token::Pink, THICK));
+        let congestion = Style::line(Token::Blue, THICK);
+        let receive = Style::line(Token::Pink, THICK);
         let shows_receive = settings.buffer <= top;
         if let Some(first) = past.first() {
             if shows_receive && settings.reading.micros() > 0 {

@@ -88,9 +88,12 @@ fn parse(text: &str) -> Result<(Pasted, LineErrors), String> {
     }
     // `rules` and `kept` have every line, perhaps empty, so that line numbers stay. Headers may
     // hold cookies.
-    let (mut rules, mut kept, mut addresses, mut faults) =
-        (String::new(), String::new(), Vec::new(), LineErrors::new());
-    let (mut status, mut is_in_head) = (None, false);
+    let mut rules = String::new();
+    let mut kept = String::new();
+    let mut addresses = Vec::new();
+    let mut faults = LineErrors::new();
+    let mut status = None;
+    let mut is_in_head = false;
     let mut lacks_value = false;
     for (number, line) in numbered_lines(text) {
         let line = match Printed::of(line) {

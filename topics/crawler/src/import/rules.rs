@@ -68,7 +68,8 @@ impl Outcome {
             let line = &robots.lines[rule.line];
             format!(" by line {}, {}", line.number, quoted(&line.text()))
         });
-        let (is_allowed, doubt) = (ruling.allows(), doubt(robots, &ruling).unwrap_or_default());
+        let is_allowed = ruling.allows();
+        let doubt = doubt(robots, &ruling).unwrap_or_default();
         let rule = ruling.winner().map(|rule| Span::whole_line(robots.lines[rule.line].number));
         Outcome {
             is_allowed,
@@ -91,7 +92,9 @@ fn doubt(robots: &Robots, ruling: &Ruling) -> Option<String> {
 }
 
 fn named_crawlers(Site { robots, general, tried, .. }: &Site) -> Option<Finding> {
-    let (mut sentences, mut examined, mut rank) = (Vec::new(), Vec::new(), Rank::Note);
+    let mut sentences = Vec::new();
+    let mut examined = Vec::new();
+    let mut rank = Rank::Note;
     for name in WELL_KNOWN.map(Agent::product_name) {
         if !robots.agents().any(|line| line.value.eq_ignore_ascii_case(name)) {
             continue;

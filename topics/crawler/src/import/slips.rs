@@ -9,11 +9,14 @@ const GROUP_WITHOUT_RULE: &str = "the group above has no Allow or Disallow, so G
 /// The file with the groups of RFC 9309, where only a rule ends a list of agents, and its slips.
 pub fn standardised(mut robots: Robots) -> (Robots, LineErrors) {
     let mut faults = LineErrors::new();
-    let (mut group, mut written_group, mut has_rule) = (0, 0, true);
+    let mut group = 0;
+    let mut written_group = 0;
+    let mut has_rule = true;
     for line in &mut robots.lines {
         faults.extend(slip(line).map(|why| (line.number, why)));
         if line.group != written_group && has_rule {
-            (group, has_rule) = (line.group, false);
+            group = line.group;
+            has_rule = false;
         } else if line.group != written_group {
             faults.push((line.number, GROUP_WITHOUT_RULE));
         }

@@ -15,7 +15,8 @@ pub fn encode(bytes: &[u8], safe: &[u8]) -> String {
 
 /// Undoes escapes. Those of the bytes in `kept` stay, in capitals.
 pub fn decode(text: &str, kept: &[u8]) -> Vec<u8> {
-    let (mut bytes, mut rest) = (Vec::new(), text.as_bytes());
+    let mut bytes = Vec::new();
+    let mut rest = text.as_bytes();
     while let Some(first) = rest.first() {
         let escaped = leading_escape(rest);
         match escaped {

@@ -110,7 +110,9 @@ impl Ruling {
 
 impl Robots {
     pub fn parse(text: &str) -> Robots {
-        let (mut lines, mut group, mut previous) = (Vec::new(), 0, Field::Unknown);
+        let mut lines = Vec::new();
+        let mut group = 0;
+        let mut previous = Field::Unknown;
         for (number, line) in numbered_lines(text) {
             let Some((field, value)) = directive(line) else { continue };
             group += u32::from(field == Field::Agent && previous != Field::Agent);

@@ -13,7 +13,8 @@ const MARGIN_WIDTH: Em = Em(5.8);
 const WORDS_IN_LINE: usize = 10;
 
 pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerprint, progress: f32) {
-    let (line, rest) = (sketch.lines(1), Track::rest());
+    let line = sketch.lines(1);
+    let rest = Track::rest();
     let [upper_title, upper, upper_bits, between, lower_bits, lower, lower_title] =
         stage.rows(sketch.space.small, [line, rest, line, line, line, rest, line]);
     let [margin, bits] =
@@ -52,7 +53,8 @@ pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerpri
     for (page, row, strip, progress) in
         [(&copies.original, upper, upper_bits, 1.0), (&copies.copy, lower, lower_bits, progress)]
     {
-        let (sheet, work) = (margin.in_row(row), bits.in_row(row));
+        let sheet = margin.in_row(row);
+        let work = bits.in_row(row);
         let counted = (progress * words as f32) as usize;
         match method {
             Fingerprint::SimHash if words == SHORT => {

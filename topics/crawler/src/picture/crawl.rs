@@ -23,7 +23,8 @@ const LOWEST_FRONTIER: Em = Em(4.0);
 const BESIDE_CAPTION: f32 = 0.85;
 
 pub fn draw(sketch: &mut Sketch, crawl: &Crawl, focus: Focus, at: Micros) {
-    let (settings, em) = (&crawl.settings, sketch.em);
+    let settings = &crawl.settings;
+    let em = sketch.em;
     let has_set = settings.memory != Memory::None && matches!(focus, Focus::All | Focus::Seen);
     let has_frontier = !matches!(focus, Focus::Seen | Focus::Host(Host::Shop));
     let is_about_timers = focus == Focus::Queues && settings.queues == Queues::Hosts;

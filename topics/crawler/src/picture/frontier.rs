@@ -40,7 +40,8 @@ pub fn draw(
         return lanes;
     }
     for (host, site) in layout.hosts() {
-        let (room, gap) = (site.in_row(body), sketch.space.medium);
+        let room = site.in_row(body);
+        let gap = sketch.space.medium;
         let [timer, lane] = match room.h >= HEIGHT_FOR_STACK * sketch.em {
             true => room.rows(gap, [Track::share(0.8), Track::rest()]),
             false => room.columns(gap, [Track::share(0.7).at_most(room.h), Track::rest()]),
@@ -82,7 +83,8 @@ fn draw_shared(
     layout: &Layout,
     at: Micros,
 ) {
-    let (fetchers, waiting) = (crawl.settings.fetchers, &crawl.frontier.waiting);
+    let fetchers = crawl.settings.fetchers;
+    let waiting = &crawl.frontier.waiting;
     let has_queue = !layout.is_close_up || !waiting.is_empty();
     let tracks =
         [Track::share(if fetchers > 1 { 0.9 } else { 0.3 }), Track::rest().only_if(has_queue)];
@@ -130,7 +132,8 @@ fn draw_fetch(
     layout: &Layout,
     at: Micros,
 ) {
-    let (page, ink) = (layout.sign(link.page), colour(link.host()));
+    let page = layout.sign(link.page);
+    let ink = colour(link.host());
     let to = if page.is_empty() {
         layout.site(link.host()).bottom_middle()
     } else {
@@ -159,7 +162,8 @@ pub fn slots(sketch: &Sketch, area: Area, count: usize) -> Vec<(Point, f32)> {
 
 /// With a budget, the box has a place for each address that it allows. Returns the caption.
 fn draw_host_queue(sketch: &mut Sketch, lane: Area, crawl: &Crawl, host: Host) -> Text {
-    let (state, waiting) = (crawl.host(host), Vec::from_iter(crawl.frontier.queue(host).copied()));
+    let state = crawl.host(host);
+    let waiting = Vec::from_iter(crawl.frontier.queue(host).copied());
     sketch.rect(lane, CARD_CORNER * sketch.em, Style::line(colour(host), THIN));
     let Some(budget) =
         state.budget.filter(|budget| (state.accepted..=MOST_SLOTS as u32).contains(budget))
@@ -201,7 +205,9 @@ fn draw_waiting(sketch: &mut Sketch, lane: Area, waiting: &[Waiting], crawl: &Cr
 }
 
 fn draw_timer(sketch: &mut Sketch, area: Area, crawl: &Crawl, host: Host, at: Micros) {
-    let (state, middle, radius) = (crawl.host(host), area.middle(), area.w / 2.0);
+    let state = crawl.host(host);
+    let middle = area.middle();
+    let radius = area.w / 2.0;
     let wait = state.ready_at.saturating_sub(at);
     let left = if wait == 0 {
         0.0

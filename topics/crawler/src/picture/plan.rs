@@ -38,7 +38,8 @@ const BRIEF: Brief = Brief {
 
 pub fn plan(world: &World) -> Plan {
     let number = |of: fn(&Crawl) -> usize| world.crawl().map_or(0, of);
-    let (waiting, busy) = (number(|it| it.frontier.waiting.len()), number(|it| it.fetching.len()));
+    let waiting = number(|it| it.frontier.waiting.len());
+    let busy = number(|it| it.fetching.len());
     let seats = &[["Frontier", "Fetchers", "The web"], ["Seen set", "", "Page store"]];
     let mut map = Map { seats, ..Map::default() };
     let mut add = |sign, name, detail: &str, door: &str, subject| {

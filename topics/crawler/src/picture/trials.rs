@@ -76,9 +76,10 @@ pub fn draw_spellings(
     let (links, set) = draw_columns(sketch, stage, titles, 1.05);
     let corner = CARD_CORNER * sketch.em;
     for (index, trial) in trials.shown.iter().enumerate() {
-        let (first, progress) = (trials.first_like(index), trials.progress_of(index, progress));
-        let (card, entry) =
-            (card_area(sketch, links, trials, index), card_area(sketch, set, trials, first));
+        let first = trials.first_like(index);
+        let progress = trials.progress_of(index, progress);
+        let card = card_area(sketch, links, trials, index);
+        let entry = card_area(sketch, set, trials, first);
         let (remark, style) = match first == index {
             _ if progress < 1.0 => ("", Style::line(WIRE, THIN)),
             true => ("new: fetched", Style::line(Token::Orange, THICK)),
@@ -173,9 +174,10 @@ pub fn draw_rules(
         );
     }
     for (index, trial) in trials.shown.iter().enumerate() {
-        let (card, progress) =
-            (card_area(sketch, paths, trials, index), trials.progress_of(index, progress));
-        let (allows, is_judged) = (trial.ruling.allows(), progress >= 1.0);
+        let card = card_area(sketch, paths, trials, index);
+        let progress = trials.progress_of(index, progress);
+        let allows = trial.ruling.allows();
+        let is_judged = progress >= 1.0;
         let is_latest = index + 1 == trials.shown.len();
         let style = Style::line(verdict_colour(allows), if is_latest { THICK } else { THIN });
         sketch.rect(

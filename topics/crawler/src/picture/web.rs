@@ -87,7 +87,9 @@ impl Layout {
                 scale * self.radius,
             );
         }
-        let (mut index, mut width, mut level) = (page - CALENDAR, 1, 0);
+        let mut index = page - CALENDAR;
+        let mut width = 1;
+        let mut level = 0;
         while index >= width {
             (index, width, level) = (index - width, width.saturating_mul(BRANCHES), level + 1);
         }
@@ -126,7 +128,8 @@ impl Layout {
 
     /// The shop's robots.txt, as a sign that points at the cart.
     fn draw_signpost(&self, sketch: &mut Sketch) {
-        let (cart, width) = (self.sign(CART), SIGN_WIDTH * sketch.em);
+        let cart = self.sign(CART);
+        let width = SIGN_WIDTH * sketch.em;
         let board = Area::around(cart.in_row(self.graph).top_middle(), width, width / 2.0)
             .moved_into(self.site(Host::Shop).inset(sketch.em));
         sketch.arrow(
@@ -149,8 +152,8 @@ impl Layout {
     fn draw_links(&self, sketch: &mut Sketch, crawl: &Crawl, page: Page) {
         let from = self.sign(page).middle();
         for link in web::links(page).into_iter().filter(|link| self.shows(link.page)) {
-            let (sign, known) =
-                (self.sign(link.page), Style::line(faded(colour(Host::of(page))), THIN));
+            let sign = self.sign(link.page);
+            let known = Style::line(faded(colour(Host::of(page))), THIN);
             let to = if link.page == CALENDAR {
                 Point::new(self.site(Host::Calendar).x, from.y)
             } else {
@@ -172,8 +175,11 @@ impl Layout {
     }
 
     fn draw_page(&self, sketch: &mut Sketch, crawl: &Crawl, page: Page) {
-        let (sign, host, state) = (self.sign(page), Host::of(page), crawl.page(page));
-        let (at, radius) = (sign.middle(), sign.w / 2.0);
+        let sign = self.sign(page);
+        let host = Host::of(page);
+        let state = crawl.page(page);
+        let at = sign.middle();
+        let radius = sign.w / 2.0;
         if crawl.fetching.iter().any(|(link, _)| link.page == page) {
             sketch.circle(at, 1.7 * radius, Style::filled(tint(colour(host))));
         }

@@ -22,7 +22,8 @@ fn turn(position: u64) -> f32 {
 pub fn draw(sketch: &mut Sketch, stage: Area, workers: &Workers, split: Split, progress: f32) {
     let [legend, body] = stage.rows(sketch.space.small, [sketch.lines(1), Track::rest()]);
     let [ring, list] = body.columns(sketch.space.large, [Track::share(1.15), Track::rest()]);
-    let (news, other) = (Style::filled(Token::Blue), Style::filled(faded(Token::Soft)));
+    let news = Style::filled(Token::Blue);
+    let other = Style::filled(faded(Token::Soft));
     let mut keys = vec![
         Key::dot(Text::soft("page of news"), news),
         Key::dot(Text::soft("of other hosts"), other),
@@ -31,7 +32,8 @@ pub fn draw(sketch: &mut Sketch, stage: Area, workers: &Workers, split: Split, p
         keys.push(Key::dot(Text::soft("moved"), Style::line(Token::Ink, THIN)));
     }
     sketch.legend(legend, keys);
-    let (centre, room) = (ring.middle(), ring.shorter_side() / 2.0);
+    let centre = ring.middle();
+    let room = ring.shorter_side() / 2.0;
     draw_ring(sketch, centre, room, workers);
     let key = if split == Split::Host { "by host" } else { "by URL" };
     sketch.label(Text::name("Hash ring").over(Text::soft(key)), Place::at(centre));

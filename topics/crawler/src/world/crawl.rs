@@ -250,7 +250,8 @@ impl Crawl {
     pub fn pause(&mut self, host: Host, length: Micros) {
         let host = &mut self.hosts[host as usize];
         if self.now + length > host.ready_at {
-            (host.paused_at, host.ready_at) = (self.now, self.now + length);
+            host.paused_at = self.now;
+            host.ready_at = self.now + length;
         }
     }
 

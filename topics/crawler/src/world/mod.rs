@@ -74,7 +74,8 @@ impl Simulation for World {
 
     fn new(settings: &Settings, seed: u64, pasted: &Pasted) -> World {
         let mechanism = Mechanism::new(settings, seed, pasted, 0);
-        let (settings, pasted) = (settings.clone(), pasted.clone());
+        let settings = settings.clone();
+        let pasted = pasted.clone();
         let mut world = World {
             settings,
             seed,

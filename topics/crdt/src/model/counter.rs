@@ -41,7 +41,8 @@ impl Counter {
 
     /// The part of the value that only this replica may subtract. The start is dealt out evenly.
     pub fn share(&self, author: Author, replicas: usize) -> i64 {
-        let (own, replicas) = (author.index(), replicas.max(1) as i64);
+        let own = author.index();
+        let replicas = replicas.max(1) as i64;
         let dealt = self.base / replicas + i64::from((own as i64) < self.base % replicas);
         dealt + self.added[own] - self.subtracted[own]
     }

@@ -170,7 +170,8 @@ impl Site {
             let follows = (0..users).filter(|other| chosen.contains(other)).collect();
             site.users.push(User { city: user % CITIES.len() as u32, follows });
         }
-        let (mut chance, mut waiting) = (stream(seed, "posts"), Vec::new());
+        let mut chance = stream(seed, "posts");
+        let mut waiting = Vec::new();
         for _ in 0..posts {
             if waiting.is_empty() {
                 waiting.extend(0..users);

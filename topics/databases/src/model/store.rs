@@ -94,7 +94,8 @@ pub struct Store {
 impl Store {
     pub fn new(layout: Layout, site: &Site, indexes: Indexes, copies: Copies) -> Store {
         use Shelf::*;
-        let (index, copy) = (indexes != Indexes::None, copies != Copies::None);
+        let index = indexes != Indexes::None;
+        let copy = copies != Copies::None;
         let wanted: &[(Shelf, bool)] = match layout {
             Layout::Tables => &[
                 (Users, true),
@@ -146,7 +147,8 @@ impl Store {
 
     /// Carries an operation out. The users and posts that it names must exist.
     pub fn run(&mut self, operation: Operation) -> Trace {
-        let (layout, has_words) = (self.layout, self.has(Shelf::ByWord));
+        let layout = self.layout;
+        let has_words = self.has(Shelf::ByWord);
         let mut run = Run::new(self);
         let answer = match (operation, layout) {
             (Operation::Word(word), _) if has_words => {
@@ -172,7 +174,8 @@ impl Store {
 fn fill(shelf: Shelf, layout: Layout, site: &Site, has_copies: bool) -> Records {
     let mut records = Records::new();
     for (id, user) in (0..).zip(&site.users) {
-        let (key, city) = (Field::User.of(id), Field::City.of(user.city));
+        let key = Field::User.of(id);
+        let city = Field::City.of(user.city);
         let follows = Vec::from_iter(user.follows.iter().map(|other| Field::Followed.of(*other)));
         let own = || site.posts_with(|post| post.author == id);
         let ids = Vec::from_iter(own().map(|(id, _)| Field::Post.of(id)));

@@ -171,7 +171,9 @@ impl Painter<'_> {
     }
 
     fn cell(&self, sketch: &mut Sketch, area: Area, cell: Cell) {
-        let (place, state, own) = (cell.0, self.state(cell), self.colour(cell));
+        let place = cell.0;
+        let state = self.state(cell);
+        let own = self.colour(cell);
         let Some(value) =
             (if state == State::Untouched { self.before } else { self.store }).value(place)
         else {

@@ -115,8 +115,9 @@ fn draw_payment(sketch: &mut Sketch, area: Area) {
             Place::inside(seat.in_row(changes)),
         );
     }
-    let (way, tie, line) =
-        (people.column(1, 3), tie.padded(tie.w / 6.0, 0.0), Style::line(Token::Ink, MEDIUM));
+    let way = people.column(1, 3);
+    let tie = tie.padded(tie.w / 6.0, 0.0);
+    let line = Style::line(Token::Ink, MEDIUM);
     sketch.arrow(way.left_middle(), way.right_middle(), line);
     sketch.circle(way.point(0.42, 0.5), way.w / 5.0, Style::filled(Token::Orange));
     sketch.path(
@@ -167,7 +168,8 @@ fn draw_candidate(sketch: &mut Sketch, row: Area, contest: &Contest, layout: Lay
     let [lane, after] = draw_name(sketch, row, layout, ink);
     let (drum, room) = lane.split_left(lane.h);
     if round == Round::Costs {
-        let (cost, most) = (contest.cost(layout), contest.costs.into_iter().fold(1, u32::max));
+        let cost = contest.cost(layout);
+        let most = contest.costs.into_iter().fold(1, u32::max);
         let (bar, free) =
             room.padded(0.0, room.h / 6.0).split_left(room.w * cost as f32 / most as f32);
         sketch.rect(

@@ -52,7 +52,8 @@ impl Drawing for Stores {
 
     fn scene(moment: &Moment<Stores>, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        let (stores, stage) = (moment.after, sketch.stage());
+        let stores = moment.after;
+        let stage = sketch.stage();
         if let Some((round, contest)) = stores.round.zip(stores.contest()) {
             choice::draw(&mut sketch, stage, &contest, round);
             return sketch.finish();

@@ -14,7 +14,8 @@ pub fn of(painter: &Painter) -> Option<(String, Place)> {
         return Some((format!("The posts take {} of work.", count(work as usize, "cell")), place));
     };
     let places = || painter.touches().iter().map(|touch| touch.place);
-    let (first, last) = (places().next()?, places().next_back()?);
+    let first = places().next()?;
+    let last = places().next_back()?;
     let index = places().find(|place| is_index(place.shelf));
     let wasted = places().filter(|place| !painter.needs(*place)).count();
     let (words, place) = match (operation, painter.store.layout) {

@@ -85,7 +85,8 @@ fn draw_upright(
     view: &View,
     note_band: Option<Area>,
 ) {
-    let (layout, em) = (painter.store.layout, sketch.em);
+    let layout = painter.store.layout;
+    let em = sketch.em;
     let [head, body, foot] =
         area.rows(0.0, [Track::fixed(DRUM_HEIGHT * em), Track::rest(), sketch.lines(1)]);
     let captions = Track::fixed(CAPTION_WIDTH * em).only_if(area.w >= sketch.stage().w - em);
@@ -134,8 +135,8 @@ fn draw_strip(
     view: &View,
 ) -> Strip {
     let tape = draw_missing_index(sketch, tape, painter);
-    let (strip, air) =
-        (Strip::new(sketch, tape, painter, &shelves(painter, view)), painter.direction.area(air));
+    let strip = Strip::new(sketch, tape, painter, &shelves(painter, view));
+    let air = painter.direction.area(air);
     strip.draw(sketch, painter);
     match painter.stores.activity {
         Activity::Mix { .. } => {
@@ -218,7 +219,9 @@ fn draw_lying(
 }
 
 fn draw_counts(sketch: &mut Sketch, row: Area, painter: &Painter) {
-    let (stores, layout, cost) = (painter.stores, painter.store.layout, painter.usage.cost);
+    let stores = painter.stores;
+    let layout = painter.store.layout;
+    let cost = painter.usage.cost;
     let cells = match cost.written {
         written if written > 0 && !painter.touches().is_empty() => {
             count(written as usize, "cell") + " written"

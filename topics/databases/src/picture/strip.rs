@@ -179,7 +179,8 @@ impl Strip {
         let room =
             if is_upright { air.h } else { (air.h - sketch.em - sketch.space.medium).max(0.0) };
         for (shelf, span) in self.shelves() {
-            let (work, colour) = (painter.work_on(shelf), shelf_colour(shelf));
+            let work = painter.work_on(shelf);
+            let colour = shelf_colour(shelf);
             let bar = span
                 .in_row(air)
                 .bottom_part(room * work as f32 / most as f32)

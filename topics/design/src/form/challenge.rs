@@ -68,10 +68,11 @@ fn why_missed(task: &Challenge, run: &Outcome) -> String {
 }
 
 pub fn task(task: &Challenge, world: &World, desk: &Desk) -> Vec<Control> {
-    let (brief, verdict) = (task.brief(), desk.trials.verdict(world));
+    let brief = task.brief();
+    let verdict = desk.trials.verdict(world);
     let load = |clients: &Part| {
-        let (rate, writes) =
-            (Unit::Count.show(clients.get(Key::Rate)), Unit::Share.show(clients.get(Key::Writes)));
+        let rate = Unit::Count.show(clients.get(Key::Rate));
+        let writes = Unit::Share.show(clients.get(Key::Writes));
         format!("Load from {}: {rate} requests a second, {writes} of them writes.", clients.name)
     };
     let mut facts =

@@ -123,7 +123,9 @@ impl Workbench<World> for DesignForm {
     }
 
     fn form(&self, world: &World, desk: &Desk, follow: Option<Subject>) -> Form {
-        let (run, page, task) = (&world.run, desk.page(world), world.challenge());
+        let run = &world.run;
+        let page = desk.page(world);
+        let task = world.challenge();
         let pages = PAGES.iter().filter(|(page, _)| task.is_some() || *page != Page::Task);
         let switch = |(it, label): &(Page, &str)| {
             Button::new(&["page/", label].concat(), label).switch(*it == page)
@@ -190,8 +192,8 @@ impl Workbench<World> for DesignForm {
         let (verb, object) = command.key.split_once('/').unwrap_or((&command.key, ""));
         if let Some(start) = Start::read(verb, object) {
             *data = Data::at(start?);
-            (desk.page, desk.shows_hint) =
-                (data.challenge().is_none().then_some(Page::Examples), false);
+            desk.page = data.challenge().is_none().then_some(Page::Examples);
+            desk.shows_hint = false;
             return Ok(play(""));
         }
         match verb {

@@ -43,7 +43,8 @@ fn progress(label: &str, analysis: &dyn Analysis) -> Control {
 /// A button that plays the run of an analysis: the reader's design, with the rate and the crash
 /// that were tried.
 pub fn play_button(world: &World, outcome: &Outcome, label: &str) -> Button {
-    let (own, tried) = (design(world), &outcome.design);
+    let own = design(world);
+    let tried = &outcome.design;
     let keeps_faults = tried.faults.starts_with(&own.faults);
     let mut actions = Vec::new();
     if !keeps_faults || tried.rate() != own.rate() {
@@ -126,8 +127,8 @@ impl Trials {
             Button::new("limit", "Find the limit"),
             Button::new("break", "Break each part"),
         ])];
-        let (limit, breaks) =
-            (current.and_then(|it| it.limit.as_ref()), current.and_then(|it| it.breaks.as_ref()));
+        let limit = current.and_then(|it| it.limit.as_ref());
+        let breaks = current.and_then(|it| it.breaks.as_ref());
         if limit.is_none() && breaks.is_none() {
             controls.push(TextStyle::Soft.text(
                 "The first raises the load until a goal is missed. The second crashes one machine \

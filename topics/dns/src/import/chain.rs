@@ -45,7 +45,8 @@ impl<'a> Chain<'a> {
             return Err("The name needs at least two labels, such as example.org".into());
         }
         let (aliases, answers, guessed) = Default::default();
-        let (target, zones) = (name.clone(), vec![zone("", TWO_DAYS)]);
+        let target = name.clone();
+        let zones = vec![zone("", TWO_DAYS)];
         let mut chain =
             Chain { output, target, name: name.clone(), kind, aliases, answers, zones, guessed };
         chain.add_zones()?;
@@ -189,7 +190,8 @@ impl<'a> Chain<'a> {
                 .unwrap_or(zones.len());
             zones.insert(place, zone.clone());
         }
-        let (name, target) = (self.name.clone(), self.target.clone());
+        let name = self.name.clone();
+        let target = self.target.clone();
         Site {
             zones: Zones { zones, records: self.aliases.clone() },
             names: vec![name.clone()],

@@ -70,7 +70,8 @@ impl<'a> Parser<'a> {
 
     /// Whether a record cannot be part of the same reply as those before it.
     fn is_of_next_lookup(&self, record: &Entry) -> bool {
-        let (current, earlier) = (&self.current, &self.current.records);
+        let current = &self.current;
+        let earlier = &self.current.records;
         if current.is_trace() || current.status.is_some() || record.kind == "RRSIG" {
             return current.is_complete;
         }
@@ -119,7 +120,8 @@ impl<'a> Parser<'a> {
         if is_open && !words.iter().any(|word| word.contains(')')) {
             return None;
         }
-        let (words, program) = (std::mem::take(&mut self.open), other_tools::program(line.text));
+        let words = std::mem::take(&mut self.open);
+        let program = other_tools::program(line.text);
         if program.is_some()
             || dig::is_bare_value(&words) && line.text.contains(char::is_alphanumeric)
         {
@@ -163,7 +165,8 @@ fn marked(record: Entry, words: &[&str], text: &Text) -> Entry {
 }
 
 fn parse(text: &Text) -> Result<Parser<'_>, String> {
-    let (mut parser, mut margin) = (Parser::default(), Margin::default());
+    let mut parser = Parser::default();
+    let mut margin = Margin::default();
     for line in text.lines() {
         let bare =
             margin.strip(line.text, |rest| rest.starts_with(";; ") || rest.starts_with("; <<>>"));

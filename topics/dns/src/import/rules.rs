@@ -115,7 +115,8 @@ fn several_mail_policies(lookup: &Lookup) -> Option<Finding> {
 }
 
 fn denial(lookup: &Lookup) -> Option<Finding> {
-    let (output, chain @ Chain { target, kind, .. }) = (lookup.output, lookup.answer()?);
+    let output = lookup.output;
+    let chain @ Chain { target, kind, .. } = lookup.answer()?;
     let finding = match chain.end() {
         End::Records if output.is_missing() => {
             let finding = Finding::fault("The server is faulty: it sends NXDOMAIN with an answer.")
@@ -154,8 +155,8 @@ fn denial(lookup: &Lookup) -> Option<Finding> {
 }
 
 fn cause_of_denial(Lookup { output, .. }: &Lookup, chain: &Chain) -> &'static str {
-    let (is_alias, is_own) =
-        (output.is_missing() && !chain.aliases.is_empty(), output.has_flag("aa"));
+    let is_alias = output.is_missing() && !chain.aliases.is_empty();
+    let is_own = output.has_flag("aa");
     match output.start_of_authority().map(|(zone, _)| &**zone) {
         zone if is_alias && is_own && !zone.is_some_and(|zone| is_within(&chain.target, zone)) => {
             "This server may know only its own zones, and not the alias’s target."
@@ -292,7 +293,8 @@ fn slow_reply(Lookup { output, .. }: &Lookup) -> Option<Finding> {
 }
 
 fn records(lookup: &Lookup) -> Option<Finding> {
-    let (output, Chain { target, answers, .. }) = (lookup.output, lookup.answer()?);
+    let output = lookup.output;
+    let Chain { target, answers, .. } = lookup.answer()?;
     let first = answers.first()?;
     let values = shortened(&listed(&Vec::from_iter(answers.iter().map(|record| &record.data))));
     let source = match output.has_flag("aa") || !output.replies.is_empty() {

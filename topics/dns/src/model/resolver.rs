@@ -133,7 +133,8 @@ impl Resolver {
 
     /// Takes a client's question, and goes as far as the cache allows.
     pub fn begin(&mut self, name: &Name, now: u32) -> Lookup {
-        let (asked, chain) = (name.clone(), Vec::new());
+        let asked = name.clone();
+        let chain = Vec::new();
         let mut lookup = Lookup { asked, question: None, answer: None, chain, expires: u32::MAX };
         if let Some(chain) = self.fresh_chain(name, now) {
             lookup.answer = Some(answer(&chain, Source::Cache, now));
@@ -155,10 +156,8 @@ impl Resolver {
         };
         let Some(record) = reply.filter(is_useful) else { return self.fail(lookup, now) };
         let heard = self.entry(record, zone, now);
-        let (expires, keep_until) = (
-            heard.expires,
-            if heard.data == Data::NameServers { now } else { lookup.horizon(now) },
-        );
+        let expires = heard.expires;
+        let keep_until = if heard.data == Data::NameServers { now } else { lookup.horizon(now) };
         let entry = self.store(heard, keep_until);
         match entry.data.clone() {
             Data::NameServers => lookup.question = Some(Question { zone: entry.name, name }),

@@ -122,7 +122,8 @@ impl Authority {
         host.streak = if host.is_down == host.is_healthy { host.streak + 1 } else { 0 };
         let changes = host.streak >= threshold;
         if changes {
-            (host.is_healthy, host.streak) = (!host.is_healthy, 0);
+            host.is_healthy = !host.is_healthy;
+            host.streak = 0;
         }
         changes
     }

@@ -100,12 +100,14 @@ impl World {
     }
 
     fn tell_reply(&mut self, at: Micros, question: &Question, reply: &Reply) {
-        let (zone, name) = (zone_name(&question.zone), &question.name);
+        let zone = zone_name(&question.zone);
+        let name = &question.name;
         let Some(record) = reply else {
             let text = format!("The resolver has nobody else to ask for {name}.");
             return self.report(at, Tone::Warn, format!("The name servers of {zone} fail"), text);
         };
-        let (what, ttl) = (value(&record.data), span(record.ttl));
+        let what = value(&record.data);
+        let ttl = span(record.ttl);
         let (head, text) = match record.data {
             Data::NameServers => (
                 format!("A referral from {zone}"),

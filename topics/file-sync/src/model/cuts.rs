@@ -23,7 +23,8 @@ pub enum Cutter {
 
 impl Cutter {
     pub fn chunks(self, file: &[u8]) -> Vec<Range<usize>> {
-        let (mut chunks, mut start) = (Vec::new(), 0);
+        let mut chunks = Vec::new();
+        let mut start = 0;
         while start < file.len() {
             let end = self.next_cut(file, start).unwrap_or(file.len()).clamp(start + 1, file.len());
             chunks.push(start..end);

@@ -57,14 +57,17 @@ pub fn delta(size: usize, old: &[u8], new: &[u8]) -> Delta {
         is_used[checksum.slot()] = true;
     }
     let window = |start: usize| &new[start..new.len().min(start + size)];
-    let (mut pieces, mut at, mut checksum) = (Vec::new(), 0, Checksum::of(window(0)));
+    let mut pieces = Vec::new();
+    let mut at = 0;
+    let mut checksum = Checksum::of(window(0));
     while at < new.len() {
         if is_used[checksum.slot()]
             && let Some(index) = signature.get(&(checksum, window(at)))
         {
             let end = at + window(at).len();
             pieces.push(Piece { bytes: at..end, source: Source::Old(*index) });
-            (at, checksum) = (end, Checksum::of(window(end)));
+            at = end;
+            checksum = Checksum::of(window(end));
             continue;
         }
         match pieces.last_mut() {

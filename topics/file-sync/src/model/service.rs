@@ -141,7 +141,8 @@ impl Service {
     }
 
     fn record(&mut self, index: usize) -> Exchange {
-        let (device, (newest, hashes)) = (&mut self.devices[index], self.newest);
+        let device = &mut self.devices[index];
+        let (newest, hashes) = self.newest;
         device.progress = Progress::Saved;
         if device.file == hashes {
             return self.tell(index);

@@ -45,7 +45,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, accounts: &Accounts) {
             Style::line(old_colour(at), MEDIUM),
         );
     }
-    let (offered, last) = (accounts.offered(), shelves.len() - 1);
+    let offered = accounts.offered();
+    let last = shelves.len() - 1;
     let theirs =
         theirs.narrowed_to(WIDEST_FILE * sketch.em * offered.len() as f32 / FILE.len() as f32);
     for (index, (area, word)) in theirs.grid(offered.len(), 1, gap).cells().zip(offered).enumerate()
@@ -81,7 +82,8 @@ fn join(sketch: &mut Sketch, from: Point, to: Point, style: Style) {
 }
 
 fn user(sketch: &mut Sketch, row: Area, words: &str) {
-    let (text, size) = (Text::name(words), row.h.min(ICON * sketch.em) - sketch.space.small);
+    let text = Text::name(words);
+    let size = row.h.min(ICON * sketch.em) - sketch.space.small;
     let area = sketch.area_of(&text, row.middle());
     sketch.person(area.left_middle().left(size), size, Token::Soft);
     sketch.label(text, Place::inside(row));
@@ -95,7 +97,8 @@ fn stores(sketch: &mut Sketch, area: Area, accounts: &Accounts) -> Vec<Area> {
         &["server: your store", "server: their store"]
     };
     sketch.hit_area(area, SERVER, "Server");
-    let (panels, mut shelves) = (area.grid(names.len(), 1, sketch.space.large), Vec::new());
+    let panels = area.grid(names.len(), 1, sketch.space.large);
+    let mut shelves = Vec::new();
     for (index, store) in accounts.stores.iter().enumerate() {
         panel(sketch, panels.cell(index));
         let inner =

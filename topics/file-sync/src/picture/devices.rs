@@ -94,7 +94,8 @@ impl Picture<'_> {
         spelt_out: bool,
     ) {
         for (slot, hash) in hashes.iter().enumerate() {
-            let (row, colour) = (area.row(slot, CHUNKS), self.colour(*hash));
+            let row = area.row(slot, CHUNKS);
+            let colour = self.colour(*hash);
             let is_coming = self.travelling.is_some_and(|(index, exchange)| {
                 exchange == Exchange::Downloaded(*hash)
                     && std::ptr::eq(store, &self.all.service.devices[index].store)
@@ -150,7 +151,8 @@ impl Picture<'_> {
     }
 
     fn wire(&self, sketch: &mut Sketch, area: Area, index: usize) {
-        let (top, bottom) = (area.top_middle(), area.bottom_middle());
+        let top = area.top_middle();
+        let bottom = area.bottom_middle();
         let Traffic { uploaded, downloaded } = self.all.traffic[index];
         let handle = area.narrowed_to(LINE_HEIGHT * sketch.em);
         let offer = switch(self.all, index);
@@ -204,7 +206,8 @@ impl Picture<'_> {
 
     /// The latest versions side by side: as files, or as hashes that point into the chunk store.
     fn versions(&self, sketch: &mut Sketch, body: Area) -> Remark {
-        let (service, space) = (&self.all.service, sketch.space);
+        let service = &self.all.service;
+        let space = sketch.space;
         let (names, body) = body.split_top(LINE_HEIGHT * sketch.em + space.small);
         let rows = self.all.latest_rows();
         let mut remark = if self.has_store { self.store(sketch, body) } else { None };

@@ -34,7 +34,8 @@ impl Drawing for Run {
 
     fn scene(moment: &Moment<Run>, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        let (run, motion) = (moment.after, moment.motion());
+        let run = moment.after;
+        let motion = moment.motion();
         let [room, note] = room_and_note(&sketch);
         match &run.state {
             State::Text(editor) => {

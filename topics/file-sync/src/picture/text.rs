@@ -222,7 +222,8 @@ impl Picture<'_> {
     }
 
     fn ribbons(&self, sketch: &mut Sketch) {
-        let (layout, delta) = (&self.layout, &self.editor.delta);
+        let layout = &self.layout;
+        let delta = &self.editor.delta;
         for piece in delta.pieces.iter().filter(|piece| piece.bytes.end <= self.editor.decided) {
             let Source::Old(index) = piece.source else { continue };
             let [from, to] = [&piece.bytes, &delta.old_chunks[index]]
@@ -269,7 +270,8 @@ impl Picture<'_> {
     }
 
     fn new_version(&self, sketch: &mut Sketch) {
-        let (editor, layout) = (self.editor, &self.layout);
+        let editor = self.editor;
+        let layout = &self.layout;
         for piece in &editor.delta.pieces {
             let is_decided = piece.bytes.end <= editor.decided;
             let look = match piece.source {

@@ -90,7 +90,8 @@ impl Devices {
         let row = self.service.metadata.iter().find(|row| row.version == Some(version));
         let row = row.ok_or_else(|| no_such("version", version, self.service.newest.0 as usize))?;
         let laptop = &mut self.service.devices[LAPTOP];
-        (laptop.file, laptop.progress) = (row.hashes, Progress::Edited);
+        laptop.file = row.hashes;
+        laptop.progress = Progress::Edited;
         self.begin(&format!("You restore version {version} on the laptop."), teller);
         self.settle(LAPTOP, teller);
         Ok(())
@@ -119,7 +120,8 @@ impl Devices {
     }
 
     fn write_next(&mut self, index: usize, slot: usize) -> &'static str {
-        let (device, words) = (&mut self.service.devices[index], WORDS[slot]);
+        let device = &mut self.service.devices[index];
+        let words = WORDS[slot];
         let current =
             words.iter().position(|word| device.store.get(device.file[slot]) == Some(word));
         let word = words[current.map_or(0, |at| at + 1) % words.len()];
@@ -169,7 +171,8 @@ impl Devices {
     fn play_exchange(&mut self, index: usize, teller: &mut Teller) -> bool {
         let Some(exchange) = self.service.exchange(index) else { return false };
         self.exchange = Some((index, exchange));
-        let (name, service) = (NAMES[index], &self.service);
+        let name = NAMES[index];
+        let service = &self.service;
         let word = |hash| service.store.get(hash).unwrap_or_default();
         let (head, note) = match exchange {
             Exchange::Asked { missing } => (
@@ -198,7 +201,8 @@ impl Devices {
                 )
             }
             Exchange::Conflicted => {
-                let (base, newest) = (service.devices[index].base, service.newest.0);
+                let base = service.devices[index].base;
+                let newest = service.newest.0;
                 (
                     "A conflict",
                     format!("The {name} has edited version {base}, but the newest is {newest}."),

@@ -89,7 +89,8 @@ fn compare_sizes(chunk: usize, file: &[u8]) -> Vec<Outcome> {
 }
 
 fn noise(seed: u64, purpose: &str, length: usize) -> Vec<u8> {
-    let (mut random, mut noise) = (stream(seed, purpose), Vec::new());
+    let mut random = stream(seed, purpose);
+    let mut noise = Vec::new();
     while noise.len() < length {
         noise.extend_from_slice(&random.next_u64().to_le_bytes());
     }

@@ -42,7 +42,8 @@ impl Editor {
     }
 
     fn of(settings: &Settings, text: &str, is_typed: &[bool]) -> Editor {
-        let (old, new) = (OLD.as_bytes(), text.as_bytes());
+        let old = OLD.as_bytes();
+        let new = text.as_bytes();
         let delta = match settings.method {
             Method::Whole => Delta::by_chunks(Cutter::Whole, old, new),
             Method::Fixed => Delta::by_chunks(Cutter::Fixed(settings.text_chunk), old, new),
@@ -70,7 +71,8 @@ impl Editor {
         let offset = |index: u32| {
             self.new.char_indices().nth(index as usize).map_or(self.new.len(), |(at, _)| at)
         };
-        let (start, end) = (offset(position), offset(position.saturating_add(deleted)));
+        let start = offset(position);
+        let end = offset(position.saturating_add(deleted));
         let text = [&self.new[..start], inserted, &self.new[end..]].concat();
         if text.len() > MOST_BYTES {
             return Err(format!(
@@ -107,11 +109,14 @@ impl Editor {
             Method::Content => "A hash below the threshold makes a cut.",
             Method::Rsync => "The window slides until it matches an old chunk.",
         };
-        (self.phase, self.decided) = (Phase::Edited, 0);
+        self.phase = Phase::Edited;
+        self.decided = 0;
         teller.say(State::Text(self.clone()), STEP, "The file is saved", note);
-        let (delta, length) = (self.delta.clone(), self.new.len());
+        let delta = self.delta.clone();
+        let length = self.new.len();
         let mut look = |window: Range<usize>, decided: usize, duration: Micros| {
-            (self.phase, self.decided) = (Phase::Comparing(window), decided);
+            self.phase = Phase::Comparing(window);
+            self.decided = decided;
             teller.show(State::Text(self.clone()), duration);
         };
         for piece in &delta.pieces {
@@ -127,12 +132,14 @@ impl Editor {
                 _ => look(start..end, end, COMPARISON),
             }
         }
-        (self.phase, self.decided) = (Phase::Uploading, length);
+        self.phase = Phase::Uploading;
+        self.decided = length;
         self.conclude(teller, STEP);
     }
 
     pub fn conclude(self, teller: &mut Teller, duration: Micros) {
-        let (sent, pieces) = (self.delta.uploaded_bytes(), &self.delta.pieces);
+        let sent = self.delta.uploaded_bytes();
+        let pieces = &self.delta.pieces;
         let note = match teller.run.settings.method {
             _ if sent == 0 => format!("{}, and nothing to upload.", count(pieces.len(), "chunk")),
             Method::Whole => format!("Uploaded: the whole file, {}.", count(sent, "byte")),

@@ -20,7 +20,8 @@ fn is_listed(state: Option<State>) -> bool {
 pub fn crash(mut cluster: Cluster) -> Samples {
     cluster.fault = Fault::Crash;
     let began = cluster.now;
-    let (mut suspected, mut declared) = (None, None);
+    let mut suspected = None;
+    let mut declared = None;
     let mut knowing = BTreeSet::new();
     let known_by_all = cluster.watch(40 * PERIOD, |cluster, holder| {
         let now = (cluster.now - began).div_duration_f64(PERIOD);

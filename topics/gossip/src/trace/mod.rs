@@ -134,7 +134,8 @@ pub fn observe(world: &mut World, id: NodeId, sighting: Sighting) {
             probes::sent(world, (id, to), probe, probes::Way::Back)
         }
         Sighting::Packet(to, Kind::StillAlive) if id == world.record.story.subject => {
-            let (flight, now) = (latest_flight(world, (id, to)), world.now);
+            let flight = latest_flight(world, (id, to));
+            let now = world.now;
             world.record.trace.refutation.retain(|earlier| earlier.sent == now && earlier.to != to);
             world.record.trace.refutation.extend(flight);
         }
@@ -198,12 +199,14 @@ pub fn observe_fault(world: &mut World, fault: &Fault) {
 }
 
 pub fn begin_story(world: &mut World) {
-    let (story, trace) = (&world.record.story, &mut world.record.trace);
+    let story = &world.record.story;
+    let trace = &mut world.record.trace;
     trace.updates = CowVec::default();
     trace.refutation.clear();
     trace.probes.keep_open_ones_of(Some(story.subject).filter(|_| story.news == UpdateKind::Dead));
     if story.news == UpdateKind::Alive {
-        let (at, node) = (world.now, story.subject);
+        let at = world.now;
+        let node = story.subject;
         trace.updates.push(Update {
             at,
             node,

@@ -142,7 +142,9 @@ pub fn sent(world: &mut World, (from, to): (NodeId, NodeId), probe: Probe, way: 
         let due = |wanted| {
             world.timers(from).find(|(timer, ..)| *timer == wanted).map_or(world.now, |(.., at)| at)
         };
-        let (began, ping_ends, ends) = (world.now, due(Timer::Ping), due(Timer::Period));
+        let began = world.now;
+        let ping_ends = due(Timer::Ping);
+        let ends = due(Timer::Period);
         let open = &mut world.record.trace.probes.open;
         if open.len() == MOST_OPEN {
             open.remove(0);

@@ -67,7 +67,8 @@ impl Ranges {
         let data_bytes = world.setup.settings.data_bytes()?;
         let mut ranges = self.cut_at_tokens(world)?;
         let mut volumes = vec![Volume::default(); world.servers.len()];
-        let (mut lost_bytes, mut bytes_before) = (0, 0);
+        let mut lost_bytes = 0;
+        let mut bytes_before = 0;
         for range in &mut ranges {
             let bytes_to_end =
                 (((u128::from(range.end) + 1) * u128::from(data_bytes)) >> 64) as u64;

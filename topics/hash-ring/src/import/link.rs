@@ -22,7 +22,8 @@ impl OwnData for Data {
     /// Encodes the imported data as URL parameters. Also returns a description of any data too
     /// large for a URL.
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
-        let (mut parts, mut out) = (Vec::new(), Vec::new());
+        let mut parts = Vec::new();
+        let mut out = Vec::new();
         if let Some(keys) = &self.keys {
             let text: Vec<String> = keys
                 .iter()

@@ -69,7 +69,8 @@ fn is_ring_row(words: &[&str]) -> bool {
     };
     // Only `dsetool ring` has more than a data centre, a rack and a status between the address and
     // the state.
-    let (is_dsetool, status) = (state == 6, words[state - 1]);
+    let is_dsetool = state == 6;
+    let status = words[state - 1];
     let has_status = status_at_end(status).is_some();
     let has_token = match after_load(&words[state + 1..]) {
         [share, last] => is_share(share) && token(last).is_some(),

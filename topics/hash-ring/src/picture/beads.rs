@@ -116,7 +116,8 @@ impl Picture<'_> {
 
     pub(super) fn draw_beads(&self, sketch: &mut Sketch, ring: &Ring) {
         for (rank, turn) in (0..).zip(&ring.beads) {
-            let (at, colour) = (ring.at(*turn, 0.0), self.key_hue(self.owner_of(ring, rank)));
+            let at = ring.at(*turn, 0.0);
+            let colour = self.key_hue(self.owner_of(ring, rank));
             let is_lost = self.world.lost.binary_search(&rank).is_ok();
             let ink = match transfer_of(self.world, rank) {
                 _ if is_lost => pale(Token::Soft),
@@ -145,7 +146,8 @@ impl Picture<'_> {
         let mut last = None;
         for (nth, transfer) in transfers(self.world).iter().enumerate() {
             let Some(flight) = self.flight(ring, transfer) else { continue };
-            let (way, colour) = (self.progress(nth), self.hue(transfer.from));
+            let way = self.progress(nth);
+            let colour = self.hue(transfer.from);
             let lane = (nth % LANES) as f32 / (LANES - 1) as f32;
             if way < 1.0 {
                 sketch.path(&flight.path(ring, lane, 0.0, way), Style::line(pale(colour), MEDIUM));

@@ -86,7 +86,8 @@ impl Picture<'_> {
     }
 
     fn draw_mod_n(&self, sketch: &mut Sketch) {
-        let (room, world) = (self.stage.comparison, self.world);
+        let room = self.stage.comparison;
+        let world = self.world;
         let has_stacks = self.stage.servers == Servers::Stacks;
         // The card is about one change, so it cannot stand beside a handover of several. It also
         // counts all keys, while the ring cannot move those that were lost earlier.
@@ -153,7 +154,8 @@ fn replicas_by_mod_n(world: &World, change: Option<&Change>) -> Vec<Replica> {
     };
     let mut all = Vec::new();
     for (rank, hash) in (0..).zip(&world.setup.mod_n_hashes) {
-        let (old, new) = (holders(*hash, before), holders(*hash, after));
+        let old = holders(*hash, before);
+        let new = holders(*hash, after);
         all.extend(
             new.iter()
                 .filter(|id| old.contains(id))

@@ -32,8 +32,9 @@ impl Picture<'_> {
         self.draw_racks(sketch);
         let most = self.world.live.iter().map(|id| self.world.burden(*id)).fold(1, u64::max) as f32;
         for id in self.stage.shown.iter().copied() {
-            let (cell, colour, is_lit) =
-                (self.stage.seat(id), self.hue(id), self.lit_server() == Some(id));
+            let cell = self.stage.seat(id);
+            let colour = self.hue(id);
+            let is_lit = self.lit_server() == Some(id);
             let ink = if is_lit { colour.into() } else { faded(colour) };
             let style = match self.world.live.binary_search(&id) {
                 Ok(_) if has_levels(self.world) => {
@@ -108,7 +109,8 @@ impl Picture<'_> {
         let words = Text::soft(&format!("{long}, {}:", self.short_name(id)))
             .or(&format!("{long}:"))
             .or(short);
-        let (unit, stored) = (self.world.unit(), self.world.stored(id));
+        let unit = self.world.unit();
+        let stored = self.world.stored(id);
         let amount = Text::name(&unit.text(stored)).small().or(&unit.short_text(stored));
         sketch.label(words.then(amount), Place::left_in(line));
     }

@@ -99,7 +99,9 @@ impl Picture<'_> {
 
     /// The keys that are not on their way. A lost key is a cross.
     pub(super) fn resting_dots(&self, sketch: &mut Sketch, picks: &mut Picks) -> Swarm {
-        let (mut swarm, mut crosses, radius) = (self.swarm(), Path::default(), self.key_radius());
+        let mut swarm = self.swarm();
+        let mut crosses = Path::default();
+        let radius = self.key_radius();
         let moved_radius = if self.stage.ring.is_some() && self.change().is_some() {
             MOVED_SCALE * radius
         } else {
@@ -146,7 +148,9 @@ impl Picture<'_> {
 
     /// The keys of a handover. Outside piles, each takes the colour of its new server halfway.
     pub(super) fn moving_dots(&self, sketch: &Sketch) -> Swarm {
-        let (mut swarm, radius, step) = (self.swarm(), self.key_radius(), self.sample_step());
+        let mut swarm = self.swarm();
+        let radius = self.key_radius();
+        let step = self.sample_step();
         let has_beads = self.stage.ring.as_ref().is_some_and(|ring| !ring.beads.is_empty());
         if !self.is_busy() || has_beads || self.stage.stacks.is_some() {
             return swarm;

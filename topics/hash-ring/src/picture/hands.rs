@@ -27,7 +27,8 @@ pub struct Held {
 
 impl Held {
     pub(super) fn new(world: &World, ring: &Ring, drag: Drag) -> Option<Held> {
-        let (press, pointer) = (Point::from(drag.from), Point::from(drag.to));
+        let press = Point::from(drag.from);
+        let pointer = Point::from(drag.to);
         let posts = ring.posts.iter().filter(|post| !post.is_gone);
         let racks = posts.map(|post| (ring.rack_of(post), post.id, Some(post.position)));
         let spare = ring.spare.map(|rack| (rack, world.servers.len() as u16, None));

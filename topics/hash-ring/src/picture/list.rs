@@ -145,7 +145,8 @@ impl Picture<'_> {
             mark.bottom_right(),
             Style::line(Token::Ink, THIN).dashed(),
         );
-        let (word, caption) = (Text::new("average").small(), self.stage.caption);
+        let word = Text::new("average").small();
+        let caption = self.stage.caption;
         let room = Area::around(mark.bottom_right(), sketch.width_of(&word) + THICK, caption.h)
             .moved_into(caption);
         sketch.label(word, Place::inside(room));
@@ -159,7 +160,8 @@ impl Picture<'_> {
         id: u16,
         server: &Server,
     ) {
-        let (first, last) = (room.row(0, lines), room.row(lines - 1, lines));
+        let first = room.row(0, lines);
+        let last = room.row(lines - 1, lines);
         let status = self.status(id, server, lines > 1);
         if lines == 1 {
             let line = Area::around(room.middle(), room.w, LINE_HEIGHT * sketch.em);

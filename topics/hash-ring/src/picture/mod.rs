@@ -307,7 +307,8 @@ pub fn hue(world: &World, id: u16) -> Token {
             _ => HUES[index],
         };
     }
-    let (load, mean) = (world.burden(id) as f32, world.mean_burden() as f32);
+    let load = world.burden(id) as f32;
+    let mean = world.mean_burden() as f32;
     LOAD_HUES
         .iter()
         .find(|(most, ..)| load == 0.0 || load < most * mean)

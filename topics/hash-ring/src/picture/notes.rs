@@ -212,7 +212,8 @@ impl Picture<'_> {
         }
         let key = shortened(&self.world.shown_key(trace.key), LONGEST_NAME);
         let names = Vec::from_iter(trace.holders.iter().map(|id| self.short_name(*id)));
-        let (all, servers) = (listed(&names), self.world.live.len() as u64);
+        let all = listed(&names);
+        let servers = self.world.live.len() as u64;
         let short = format!(
             "is on {}.",
             if names.len() == 1 { all.clone() } else { count(names.len(), "server") }
@@ -300,7 +301,8 @@ impl Picture<'_> {
             );
         }
         let settings = &self.world.setup.settings;
-        let (unit, merged) = (self.world.unit(), self.world.merged_changes(change));
+        let unit = self.world.unit();
+        let merged = self.world.merged_changes(change);
         let result = match (change.lost_keys, merged) {
             (0, None) if self.world.copied() == 0 && self.world.moved() > 0 => {
                 "but lost keys stay lost.".into()
@@ -360,7 +362,8 @@ impl Picture<'_> {
     }
 
     fn about_all_keys(&self) -> Note {
-        let (world, unit) = (self.world, self.world.unit());
+        let world = self.world;
+        let unit = self.world.unit();
         let is_crash = self.server_change().is_some_and(|change| change.cause.is_crash());
         if world.lost_amount() > 0 && (is_crash || world.copied() == 0) {
             let unit = world.unreplicated_unit();
@@ -427,8 +430,8 @@ impl Picture<'_> {
     }
 
     fn about_streams(&self) -> Note {
-        let (arrived, all) =
-            (Unit::Bytes.text(self.tally.arrived()), Unit::Bytes.text(self.world.copied()));
+        let arrived = Unit::Bytes.text(self.tally.arrived());
+        let all = Unit::Bytes.text(self.world.copied());
         if self.is_busy() {
             return Note::headline(
                 Token::Ink,
@@ -439,7 +442,8 @@ impl Picture<'_> {
         }
         let time = self.world.streaming_seconds().map(time_text).unwrap_or_default();
         let rate = self.world.inbound().map(|(_, rate)| rate_text(rate)).unwrap_or_default();
-        let (short, relief) = (format!("in ≥\u{a0}{time}"), self.relief());
+        let short = format!("in ≥\u{a0}{time}");
+        let relief = self.relief();
         let rest = vec![
             format!("streamed, in at least {time}, at {rate} into one server{relief}"),
             format!("{short}, at {rate} into one server{relief}"),
@@ -458,7 +462,8 @@ impl Picture<'_> {
 
     /// How a key finds its server without a ring.
     fn rule(&self) -> String {
-        let (settings, servers) = (&self.world.setup.settings, number(self.world.live.len()));
+        let settings = &self.world.setup.settings;
+        let servers = number(self.world.live.len());
         match settings.placement {
             _ if self.world.live.is_empty() => "No server is up".into(),
             KeyPlacement::ModN => format!("server = hash mod {servers}"),

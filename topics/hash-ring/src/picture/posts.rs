@@ -44,7 +44,8 @@ impl Picture<'_> {
             } else {
                 Text::name(&self.initials(post.id))
             };
-            let (right, down) = (rack.middle().x - ring.centre.x, rack.middle().y - ring.centre.y);
+            let right = rack.middle().x - ring.centre.x;
+            let down = rack.middle().y - ring.centre.y;
             let beside =
                 |area: Area| if right > 0.0 { Place::right_of(area) } else { Place::left_of(area) };
             let beyond =

@@ -132,7 +132,8 @@ impl Ring {
             RACK_SPAN * RACK_SHARE * self.posts.len() as f32 + 2.0 * bead * keys.len() as f32;
         let scale = self.radius
             * (0.92 * TAU / needed).min(if keys.is_empty() { SCALE_AMONG_DOTS } else { 1.0 });
-        (self.rack, self.bead) = (RACK_SHARE * scale, bead * scale);
+        self.rack = RACK_SHARE * scale;
+        self.bead = bead * scale;
 
         let positions = keys.iter().copied().chain(self.posts.iter().map(|post| post.position));
         let mut sorted = Vec::from_iter(positions.zip(0..));

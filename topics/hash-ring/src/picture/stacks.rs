@@ -110,7 +110,8 @@ impl Picture<'_> {
         if self.stage.ring.is_some() {
             let result = match self.server_change() {
                 Some(change) if change.lost_keys > 0 => {
-                    let (lost, all) = (self.world.lost.len(), self.world.setup.keys.len());
+                    let lost = self.world.lost.len();
+                    let all = self.world.setup.keys.len();
                     Text::name(&format!("{lost} of {all}"))
                         .ink(Token::Red)
                         .then(Text::soft("keys lost").or("lost").optional())
@@ -175,7 +176,8 @@ impl Picture<'_> {
                 let nth = if travels { nth } else { piles.travelling };
                 let way = progress(self.world, now, nth, piles.travelling);
                 let at = replica.start.along(replica.end, way);
-                let (key, colour) = (self.key_bytes(replica.rank), self.hue(replica.from));
+                let key = self.key_bytes(replica.rank);
+                let colour = self.hue(replica.from);
                 self.key_thing(sketch, at, 0.85 * radius, replica.rank);
                 match replica.fate {
                     Fate::Lost => sketch.cross(at, radius / 2.0),

@@ -325,7 +325,8 @@ impl Stage {
     /// Returns the room for the rack's servers. Its name gives way until that is `wanted_width`
     /// wide.
     fn add_rack(&mut self, sketch: &Sketch, rack: u16, area: Area, wanted_width: Em) -> Area {
-        let (inner, em) = (area.padded(RACK_PADDING * sketch.em, 0.0), sketch.em);
+        let inner = area.padded(RACK_PADDING * sketch.em, 0.0);
+        let em = sketch.em;
         let name_width =
             (RACK_NAME_WIDTH * em).min(inner.w - wanted_width * em).max(RACK_NUMBER_WIDTH * em);
         let (name, servers) = inner.split_left(name_width);
@@ -345,7 +346,8 @@ impl Stage {
     }
 
     fn place_cells(&mut self, sketch: &Sketch, world: &World, view: &View) {
-        let (heading, room) = (sketch.lines(heading_lines(sketch, world, view)), Track::rest());
+        let heading = sketch.lines(heading_lines(sketch, world, view));
+        let room = Track::rest();
         let cells;
         [self.heading, cells] = self.side.rows(sketch.space.small, [heading, room]);
         if !world.has_racks() {

@@ -68,7 +68,8 @@ impl<'a> Trace<'a> {
     }
 
     fn of_lookup(world: &'a World, at: Micros, lookup: &'a Lookup) -> Trace<'a> {
-        let (setup, key) = (&world.setup, lookup.key.as_bytes());
+        let setup = &world.setup;
+        let key = lookup.key.as_bytes();
         let rank = setup.position.partition_point(|position| *position < lookup.position);
         let mut holders = Vec::new();
         if at >= lookup.found_at() && lookup.owner != NONE {
@@ -154,12 +155,14 @@ impl Picture<'_> {
 
     pub(super) fn draw_walk(&self, sketch: &mut Sketch, ring: &Ring) {
         let Some(trace) = &self.trace else { return };
-        let (start, pen) = (trace.turn(ring), Style::line(Token::Ink, MEDIUM));
+        let start = trace.turn(ring);
+        let pen = Style::line(Token::Ink, MEDIUM);
         let colour = trace.holders.first().map_or(Token::Ink, |id| self.hue(*id));
-        let (source, lane) = (0.5 * ring.radius, 0.18 * ring.radius);
+        let source = 0.5 * ring.radius;
+        let lane = 0.18 * ring.radius;
         if self.shows_hashing(ring) {
-            let (tail, tip) =
-                (ring.at(start, source - 0.65 * ring.rack), ring.at(start, 1.3 * ring.bead));
+            let tail = ring.at(start, source - 0.65 * ring.rack);
+            let tip = ring.at(start, 1.3 * ring.bead);
             self.draw_shape(
                 sketch,
                 ring.at(start, source),

@@ -76,8 +76,9 @@ impl World {
                 let mut all = moved.filter(|(_, (old, new))| old != new && !fits(**old, **new));
                 let (rank, (old, new)) = all.next()?;
                 let count = 1 + all.count() as i64;
-                let (name, from, to) =
-                    (self.server_name(id), self.server_name(*old), self.server_name(*new));
+                let name = self.server_name(id);
+                let from = self.server_name(*old);
+                let to = self.server_name(*new);
                 let keys = format!("{} key{}", grouped(count), plural(count));
                 Some(format!(
                     "when {name} {did}, {keys} {whose}, such as {} from {from} to {to}",
@@ -140,7 +141,8 @@ impl World {
                 )
             })
         };
-        let (unbound, full) = (self.bound.and_then(above), setup.capacity.and_then(above));
+        let unbound = self.bound.and_then(above);
+        let full = setup.capacity.and_then(above);
         if let Some((name, load, bound)) = unbound {
             self.break_check(
                 Invariant::Bounded,

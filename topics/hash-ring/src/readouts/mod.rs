@@ -72,7 +72,8 @@ impl Readouts for World {
         if self.setup.settings.names == Names::Shop && self.unit() != Unit::Bytes {
             let most = self.live.iter().map(|id| self.stored(*id)).max().unwrap_or(0);
             let newest = self.stored(self.servers.len().saturating_sub(1) as u16);
-            let (noun, when) = (self.unit().noun(), self.when());
+            let noun = self.unit().noun();
+            let when = self.when();
             let moved = format!("{noun} {} by the last change", self.moved_verb());
             out.push(Readout::count("moved-keys", self.moved() as usize, &moved));
             out.push(Readout::count(
@@ -212,8 +213,9 @@ impl World {
     }
 
     fn movement_readouts(&self, change: Option<&Change>) -> Vec<Readout> {
-        let (noun, verb, total) =
-            (self.unit().noun(), self.moved_verb(), self.total().max(1) as f64);
+        let noun = self.unit().noun();
+        let verb = self.moved_verb();
+        let total = self.total().max(1) as f64;
         let mut out = Vec::new();
         if let Some(seconds) = self.streaming_seconds() {
             let label = format!(
@@ -265,7 +267,8 @@ impl World {
     /// The fair share of one server that has joined or left, if nothing but its weight decides
     /// that.
     fn ideal_text(&self, change: &Change) -> Option<String> {
-        let (before, after) = (change.servers_before, change.servers_after);
+        let before = change.servers_before;
+        let after = change.servers_after;
         let copies = self.setup.settings.replication_factor as u32;
         let is_free = copies == 1 || before.min(after) >= copies && !self.has_racks();
         if change.ideal_ppm == 0
@@ -275,8 +278,8 @@ impl World {
         {
             return None;
         }
-        let (share, servers) =
-            (percent_number(f64::from(change.ideal_ppm) / 1e6), before.max(after));
+        let share = percent_number(f64::from(change.ideal_ppm) / 1e6);
+        let servers = before.max(after);
         let has_equal_weights = change.ideal_ppm == 1_000_000 / servers;
         Some(if has_equal_weights {
             format!("1/{servers} = {share}%")
@@ -286,7 +289,8 @@ impl World {
     }
 
     fn balance_readouts(&self) -> Vec<Readout> {
-        let (noun, when) = (self.unit().noun(), self.when());
+        let noun = self.unit().noun();
+        let when = self.when();
         let is_weighted = self.has_weights();
         let per = if is_weighted { " per weight" } else { "" };
         let what = if self.counts_requests() { "requests" } else { noun };

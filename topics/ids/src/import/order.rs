@@ -69,7 +69,8 @@ pub fn sequential_guid_times(ids: &[Id]) -> Option<Vec<u64>> {
 
 /// Says that the ids are in order only if none is missing from the list.
 pub fn order(facts: &Ids) -> Option<Finding> {
-    let (ids, steps) = (&facts.pasted.ids, steps(&facts.pasted.ids, &facts.settings));
+    let ids = &facts.pasted.ids;
+    let steps = steps(&facts.pasted.ids, &facts.settings);
     let first = steps.first()?.ids[0];
     let unchecked = String::from_iter(
         facts.time_field.iter().map(|it| format!("Their order is not compared with {it}.")),
@@ -126,7 +127,8 @@ pub fn order(facts: &Ids) -> Option<Finding> {
 
 impl Step {
     fn explained(&self, settings: &Settings) -> String {
-        let (this, previous) = (ordinal(self.position), ordinal(self.position - 1));
+        let this = ordinal(self.position);
+        let previous = ordinal(self.position - 1);
         let (size, side) =
             if self.direction.is_lt() { ("smaller", "before") } else { ("larger", "after") };
         let is_assumed = Pasted::is_snowflake(self.ids[0]) && settings.known_layout().is_none();

@@ -170,8 +170,9 @@ impl IdReader {
             self.origin = self.picker.option("epoch", options, guess);
         }
         let (_, epoch, layout) = ORIGINS.get(self.origin).copied().unwrap_or(ORIGINS[0]);
-        let (width, machine_bits, sequence_bits) =
-            (layout.width(), layout.machine_bits(), layout.sequence_bits());
+        let width = layout.width();
+        let machine_bits = layout.machine_bits();
+        let sequence_bits = layout.sequence_bits();
         Settings { epoch, width, machine_bits, sequence_bits, ..Settings::new() }
     }
 }
@@ -229,7 +230,8 @@ impl Rows for IdReader {
         if self.ids.is_empty() {
             return Err(NO_IDS.into());
         }
-        let (settings, gap) = (self.settings(), self.gap(text));
+        let settings = self.settings();
+        let gap = self.gap(text);
         let (all, cells) = self.ids.into_iter().unzip();
         let ids =
             Ids { pasted: Pasted::new(all), cells, settings, gap, time_field: self.time_field };

@@ -51,7 +51,8 @@ impl World {
 
     /// Reports the answers that a machine has just given, from the index `first` on.
     pub(super) fn report_answers(&mut self, at: Micros, machine: usize, first: usize, tone: Tone) {
-        let (name, answers) = (letter(machine), &self.ledger.answers[first..]);
+        let name = letter(machine);
+        let answers = &self.ledger.answers[first..];
         let duplicates = answers.iter().filter(|answer| answer.repeats.is_some()).count();
         let telling = answers.iter().rfind(|answer| answer.repeats.is_some()).or(answers.last());
         let (tone, head) = match telling {
@@ -78,8 +79,8 @@ impl World {
                 (tone, format!("{name} makes {}", count(answers.len(), "id")))
             }
             Some(_) => {
-                let (ids, duplicates) =
-                    (count(answers.len(), "id"), count(duplicates, "duplicate"));
+                let ids = count(answers.len(), "id");
+                let duplicates = count(duplicates, "duplicate");
                 (Tone::Bad, format!("{name} makes {ids}, with {duplicates}"))
             }
         };
@@ -130,7 +131,8 @@ impl World {
     }
 
     fn why_refused(&self, answer: &Answer, failure: Failure) -> String {
-        let (name, layout) = (answer.letter(), self.settings.layout());
+        let name = answer.letter();
+        let layout = self.settings.layout();
         match failure {
             Failure::NoTicketServer => format!("{name} needs an id, but no ticket server answers."),
             Failure::Refused(Refusal::ClockBehind { .. }) => {
@@ -148,12 +150,13 @@ impl World {
     }
 
     fn why_equal(&self, answer: &Answer, original: &Answer) -> String {
-        let (name, other) = (answer.letter(), original.letter());
+        let name = answer.letter();
+        let other = original.letter();
         match (self.settings.scheme, answer.result) {
             (_, Ok(Id::Number(id))) if self.is_rounded_together(answer) => {
                 let lost = count(javascript::lost_bits(id) as usize, "bit");
-                let (ids, numbers) =
-                    (count(self.ledger.made(), "id"), count(self.ledger.different(), "number"));
+                let ids = count(self.ledger.made(), "id");
+                let numbers = count(self.ledger.different(), "number");
                 format!("JavaScript rounds {lost} away, so the {ids} so far become {numbers}.")
             }
             _ if self.settings.is_time_only() => "The same millisecond gives the same id.".into(),
@@ -179,7 +182,8 @@ impl World {
     }
 
     fn why_smaller(&self, answer: &Answer, larger: &Answer) -> String {
-        let (name, other) = (answer.letter(), larger.letter());
+        let name = answer.letter();
+        let other = larger.letter();
         let is_same_ms = self.stamp(answer) == self.stamp(larger);
         let reason = match self.settings.scheme {
             Scheme::Increment => format!("{other} has counted further"),
@@ -206,7 +210,8 @@ impl World {
     }
 
     fn why_largest(&self, answer: &Answer) -> String {
-        let (name, settings) = (answer.letter(), &self.settings);
+        let name = answer.letter();
+        let settings = &self.settings;
         if let (true, Ok(Id::Number(id))) = (settings.is_rounded(), answer.result) {
             let is_intact = javascript::printed(id) == u128::from(id);
             return format!(

@@ -58,7 +58,8 @@ impl Generator {
 
 impl Machine {
     pub fn new(settings: &Settings, number: u16, random: Stream) -> Machine {
-        let (generator, waiting) = (Generator::new(settings), VecDeque::new());
+        let generator = Generator::new(settings);
+        let waiting = VecDeque::new();
         let mut machine =
             Machine { generator, number, clock_error_ms: 0, waiting, wakes: None, random };
         machine.set_number(settings, number);

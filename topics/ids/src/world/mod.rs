@@ -271,7 +271,8 @@ impl World {
             Ok(id) => id.bits(),
             Err(_) => 0,
         };
-        let (clock_ms, machine) = (self.machines[machine].clock_ms(at), machine as u8);
+        let clock_ms = self.machines[machine].clock_ms(at);
+        let machine = machine as u8;
         let answer = Answer {
             at,
             machine,

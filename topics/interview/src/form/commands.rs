@@ -50,7 +50,8 @@ fn split(command: &Command) -> (&str, &str) {
 fn choose(record: &mut Record, command: &Command) -> Result<Effect, String> {
     match split(command) {
         ("start", key) => {
-            let (problem, sheet) = (Some(Problem::read(key)?), std::mem::take(&mut record.sheet));
+            let problem = Some(Problem::read(key)?);
+            let sheet = std::mem::take(&mut record.sheet);
             *record = Record {
                 format: Format::LATEST,
                 problem,

@@ -14,7 +14,8 @@ fn text_style(verdict: &Verdict) -> TextStyle {
 
 /// There is a run once the reader has chosen.
 pub fn decide(record: &Record, facts: &Facts, run: Option<&Run>) -> Vec<Control> {
-    let (matter, decision) = (record.matter, record.matter.decision(facts.problem));
+    let matter = record.matter;
+    let decision = record.matter.decision(facts.problem);
     let tab = |it: Matter| {
         Button::new(&["decision/", it.key()].concat(), it.title()).switch(it == matter)
     };

@@ -39,9 +39,11 @@ pub fn choose(record: &Record) -> Vec<Control> {
 }
 
 pub fn ask(record: &Record, facts: &Facts) -> Vec<Control> {
-    let (profile, most) = (facts.problem.profile(), Question::most(facts.format));
+    let profile = facts.problem.profile();
+    let most = Question::most(facts.format);
     let button = |question: Question| {
-        let (key, words) = (["ask/", question.key()].concat(), question.words(facts.problem));
+        let key = ["ask/", question.key()].concat();
+        let words = question.words(facts.problem);
         match record.has_asked(question) {
             true => {
                 Button::new(&key, &format!("{words} “{}”", question.answer(facts))).switch(true)

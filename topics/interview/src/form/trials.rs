@@ -31,8 +31,8 @@ pub fn build(
     follow: Option<Subject>,
 ) -> Vec<Control> {
     let mut controls = workbench::status(ended);
-    let (reads, writes) =
-        (Unit::Count.show(facts.peak_reads()), Unit::Count.show(facts.peak_writes()));
+    let reads = Unit::Count.show(facts.peak_reads());
+    let writes = Unit::Count.show(facts.peak_writes());
     controls.push(TextStyle::Soft.text(&format!(
         "This is the peak of {reads} reads and {writes} writes a second, without a fault. Faults \
          come in the next step."
@@ -91,7 +91,8 @@ pub fn predict(record: &Record, facts: &Facts, run: &Run) -> Vec<Control> {
         }));
         return controls;
     };
-    let (predicted, failed) = (prediction.harm.range(), Unit::Share.show(run.failed()));
+    let predicted = prediction.harm.range();
+    let failed = Unit::Share.show(run.failed());
     controls.push(match (run.is_over(), &prediction.earlier_design) {
         (false, None) => TextStyle::Plain
             .text(&format!("You predicted {predicted}. So far, {failed} have failed…")),

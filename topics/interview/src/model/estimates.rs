@@ -232,7 +232,8 @@ fn with_seconds(text: &str) -> Sheet {
             with_line(&text, quantity, &format!("({}) / (1 s)", sheet.lines[index].calculation()));
         let reading = Sheet::read(&changed);
         if matches!(guess(&reading, index, quantity), Guess::Value(_)) {
-            (text, sheet) = (changed, reading);
+            text = changed;
+            sheet = reading;
         }
     }
     sheet
@@ -240,7 +241,8 @@ fn with_seconds(text: &str) -> Sheet {
 
 /// A line counts as it is typed. Only if that gives no fitting unit, its implied units are tried.
 pub fn judge(text: &str, facts: &Facts) -> [Estimate; 4] {
-    let (sheet, implied) = (Sheet::read(text), with_implied_units(text));
+    let sheet = Sheet::read(text);
+    let implied = with_implied_units(text);
     let readings = [&sheet, &Sheet::read(&implied), &with_seconds(text), &with_seconds(&implied)];
     Quantity::ALL.map(|quantity| {
         let index = line_of(&sheet, quantity);

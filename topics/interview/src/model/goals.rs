@@ -181,8 +181,8 @@ impl Goal {
         Some(match self {
             Goal::Job => (Standing::Meets, "they do".into()),
             Goal::Peak => {
-                let (errors, keeps_up) =
-                    (peak.get(Metric::Errors), peak.backlog <= longest_backlog(facts));
+                let errors = peak.get(Metric::Errors);
+                let keeps_up = peak.backlog <= longest_backlog(facts);
                 let backlog = if keeps_up {
                     String::new()
                 } else {

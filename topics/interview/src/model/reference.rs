@@ -21,7 +21,9 @@ pub fn start(facts: &Facts) -> String {
 }
 
 pub fn text(facts: &Facts) -> String {
-    let (reads, writes, problem) = (facts.peak_reads(), facts.peak_writes(), facts.problem);
+    let reads = facts.peak_reads();
+    let writes = facts.peak_writes();
+    let problem = facts.problem;
     let has_cdn = matches!(problem, Problem::Photos | Problem::Video);
     let has_cache = facts.has_hot_keys() && facts.may_be_stale && !has_cdn;
     let has_queue = matches!(problem, Problem::Feed | Problem::Notifications | Problem::Video);

@@ -205,7 +205,9 @@ impl Report {
 
 /// “40 s”, “12 min 5 s”, “3 h 20 min”.
 pub fn time_taken(seconds: u64) -> String {
-    let (hours, minutes, rest) = (seconds / 3_600, seconds / 60 % 60, seconds % 60);
+    let hours = seconds / 3_600;
+    let minutes = seconds / 60 % 60;
+    let rest = seconds % 60;
     match (hours, minutes, rest) {
         (0, 0, _) => format!("{rest} s"),
         (0, _, 0) => format!("{minutes} min"),

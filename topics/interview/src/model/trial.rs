@@ -165,7 +165,8 @@ pub fn brief(facts: &Facts, trial: Option<Trial>) -> Brief {
         "{} skew={skew} distance={distance_ms}ms\n{hardware}",
         clients_line(facts)
     ));
-    let (read, write) = ((Op::Read, Kind::Database), (Op::Write, Kind::Database));
+    let read = (Op::Read, Kind::Database);
+    let write = (Op::Write, Kind::Database);
     let needs: &[(Op, Kind)] = match facts.problem {
         Problem::Shortener | Problem::Chat | Problem::Rides => &[read, write],
         Problem::Feed => &[read, write, (Op::Write, Kind::Workers)],

@@ -39,7 +39,8 @@ pub fn draw_rush(sketch: &mut Sketch, area: Area, estimate: &Estimate, facts: &F
         area.rows(sketch.space.medium, [sketch.note_row(2), Track::rest(), sketch.lines(1)]);
     let plot = plot.split_top(sketch.space.medium).1;
     let covered = covered(estimate);
-    let (peak, average) = (1.0 / covered.max(1.0), 1.0 / facts.peak_factor as f32);
+    let peak = 1.0 / covered.max(1.0);
+    let average = 1.0 / facts.peak_factor as f32;
     // Line and bars start in the middle, where their height tells nothing.
     let level = lerp(0.5, covered * peak, shown);
     let height_of = |rush: u8| lerp(0.5, peak * lerp(average, 1.0, f32::from(rush) / 100.0), shown);

@@ -271,7 +271,8 @@ fn rides(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
         let place = stage.row(block / 4, 3).column(block % 4, 4).inset(0.05 * stage.h);
         sketch.rect(place, CORNER_PX / 2.0, Style::filled(Token::Wash));
     }
-    let (upper, lower) = (1.0 / 3.0, 2.0 / 3.0);
+    let upper = 1.0 / 3.0;
+    let lower = 2.0 / 3.0;
     let route = Path::in_area(stage, &[(0.05, lower), (0.5, lower), (0.5, upper), (0.78, upper)]);
     sketch.path(&route, Style::line(colour, MEDIUM));
     sketch.person(stage.point(0.9, upper), 0.28 * stage.h, Token::Soft);

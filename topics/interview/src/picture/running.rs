@@ -69,7 +69,8 @@ fn draw_decision(
     view: &View,
 ) {
     let Some(pick) = record.shown_pick() else { return };
-    let (stage, engine) = (sketch.stage(), run.live.engine());
+    let stage = sketch.stage();
+    let engine = run.live.engine();
     // A followed request needs the room for its waterfall.
     let has_room = run.live.trace(view.follow).is_none();
     let close_up = dives::picture(facts.problem, record.matter, pick).filter(|_| has_room);

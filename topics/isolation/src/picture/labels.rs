@@ -160,7 +160,8 @@ impl StepLabel<'_> {
     }
 
     fn without_sql(&self, beat: &Beat, answer: &Answer) -> Text {
-        let (short, ink) = (&answer.short, answer.ink);
+        let short = &answer.short;
+        let ink = answer.ink;
         match beat.outcome {
             _ if answer.has_booked => booked_tag(ink),
             Outcome::Skipped => line(&["no write"], ink),

@@ -72,7 +72,8 @@ impl Run {
         if self.serial_order().is_some() {
             return None;
         }
-        let (versions, committed) = (&self.inside(self.beats.len()).versions[..], self.committed());
+        let versions = &self.inside(self.beats.len()).versions[..];
+        let committed = self.committed();
         let write = |(number, version): (u32, &Version)| {
             let origin = self.origin(number).filter(|_| version.fate == Fate::Committed)?;
             let beat = self
@@ -182,8 +183,9 @@ impl Search<'_> {
             let is_dirty =
                 |number: u32| beat.inside.versions.get(number as usize).is_some_and(is_dirty);
             let ((id, _), number) = beat.read()?.iter().find(|(_, number)| is_dirty(*number))?;
-            let (reader, row, value) =
-                (self.name(reader), self.names.row(*id), self.content(*number));
+            let reader = self.name(reader);
+            let row = self.names.row(*id);
+            let value = self.content(*number);
             finding(
                 Anomaly::DirtyRead,
                 Some(*number),
@@ -220,8 +222,9 @@ impl Search<'_> {
                 if !is_overwritten || is_kept || *number >= lost.number {
                     return None;
                 }
-                let (writer, loser, seen) =
-                    (self.name(writer), self.name(lost.by), self.content(*number));
+                let writer = self.name(writer);
+                let loser = self.name(lost.by);
+                let seen = self.content(*number);
                 let why = format!(
                     "{writer} relied on the {seen} that it had read, and overwrote {loser}’s \
                      change."
@@ -233,7 +236,8 @@ impl Search<'_> {
 
     /// A later read shows a write that an earlier read has missed.
     fn changed_read(&self, reader: u32) -> Option<Finding> {
-        let (reads, name) = (self.reads(reader), self.name(reader));
+        let reads = self.reads(reader);
+        let name = self.name(reader);
         let pairs =
             reads.iter().flat_map(|first| reads.iter().map(move |second| (*first, *second)));
         pairs.filter(|(first, second)| first.step < second.step).find_map(|(first, second)| {
@@ -244,7 +248,8 @@ impl Search<'_> {
                         .find(|(row, _)| row.0 == write.id)
                         .map(|it| self.content(it.1))
                 };
-                let (row, version) = (self.names.row(write.id), Some(write.number));
+                let row = self.names.row(write.id);
+                let version = Some(write.number);
                 let has_removed =
                     self.writes.iter().any(|own| own.by == reader && own.id == write.id);
                 match (value(first), value(second)) {
@@ -279,8 +284,10 @@ impl Search<'_> {
                 write.by == missed.by && reads.iter().any(|it| self.has_read(it, **write))
             };
             let seen = self.writes.iter().find(is_seen)?;
-            let (reader, writer) = (self.name(reader), self.name(seen.by));
-            let (old, new) = (self.names.row(missed.id), self.names.row(seen.id));
+            let reader = self.name(reader);
+            let writer = self.name(seen.by);
+            let old = self.names.row(missed.id);
+            let new = self.names.row(seen.id);
             let why = format!("{reader} saw {old} before {writer}’s change, and {new} after it.");
             finding(Anomaly::ReadSkew, Some(seen.number), why)
         })
@@ -290,7 +297,8 @@ impl Search<'_> {
     fn write_skew(&self, first: u32) -> Option<Finding> {
         let closing = |last: u32| self.missed(last).into_iter().find(|write| write.by == first);
         self.missed(first).into_iter().find_map(|write| {
-            let (a, b) = (self.name(first), self.name(write.by));
+            let a = self.name(first);
+            let b = self.name(write.by);
             let why = if closing(write.by).is_some() {
                 format!("{a} and {b} each changed what the other had read.")
             } else {
@@ -319,8 +327,9 @@ impl Search<'_> {
                     .find(|it| it.by == reader && it.id == their.id && it.number > their.number);
                 let is_in_vain = |it: &Beat| it.matched() == Some(0) && it.id() == Some(their.id);
                 let shown = own.or(self.run.beats_of(reader).any(is_in_vain).then_some(their))?;
-                let (reader, writer, row) =
-                    (self.name(reader), self.name(their.by), self.names.row(their.id));
+                let reader = self.name(reader);
+                let writer = self.name(their.by);
+                let row = self.names.row(their.id);
                 let why = format!(
                     "{writer}’s change came between {reader}’s read and {reader}’s write to {row}."
                 );

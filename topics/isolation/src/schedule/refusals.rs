@@ -59,7 +59,8 @@ impl Schedule {
             }
         }
         if product == Product::MariaDb {
-            (self.mysql_line, self.early_level_line) = (None, None);
+            self.mysql_line = None;
+            self.early_level_line = None;
         }
         self
     }

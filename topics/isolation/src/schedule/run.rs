@@ -151,7 +151,8 @@ impl Application {
     /// `:seen` and `:sum` are about the first selected column beside the key. For `*`, that is
     /// `main_column`.
     fn remember_rows(&mut self, plan: &Plan, found: &[Record], main_column: usize) {
-        let (output, result) = (&plan.query.output, plan.result(found));
+        let output = &plan.query.output;
+        let result = plan.result(found);
         let place = if output.is_empty() {
             main_column
         } else {
@@ -344,8 +345,8 @@ impl Runner {
     fn receive(&mut self, session: Session, answer: Answer, turn: u32) -> Option<Beat> {
         let application = self.applications.get_mut(usize::from(session))?;
         application.remember(&answer);
-        let (has_ended, has_failed) =
-            (!self.engine.is_in_transaction(session), matches!(answer, Answer::Failed(_)));
+        let has_ended = !self.engine.is_in_transaction(session);
+        let has_failed = matches!(answer, Answer::Failed(_));
         if let Some(transaction) =
             application.transaction.and_then(|it| self.run.transactions.get_mut(it as usize))
         {

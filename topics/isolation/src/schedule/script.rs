@@ -73,7 +73,8 @@ fn query_clauses(
     product: Product,
     spells_order: bool,
 ) -> Vec<String> {
-    let (table, schema) = (names.table(), &names.schema);
+    let table = names.table();
+    let schema = &names.schema;
     let mut clauses = match &query.verb {
         Verb::Update(assignments) => {
             let each = assignments.iter().map(|(column, value)| {
@@ -175,7 +176,8 @@ fn type_name(kind: Kind, product: Product) -> String {
 
 /// The statements that make the table and its first rows.
 fn setup(schedule: &Schedule, product: Product) -> Vec<String> {
-    let (table, schema) = (schedule.names.table(), &schedule.names.schema);
+    let table = schedule.names.table();
+    let schema = &schedule.names.schema;
     let next = schedule.numbering.serial.saturating_add(1);
     let definition = |(place, column): (usize, &Column)| {
         let serial = match product {
@@ -215,7 +217,8 @@ pub fn script(schedule: &Schedule, run: &Run, product: Product) -> String {
     lines.extend(setup(schedule, product));
     for beat in &run.beats {
         let Some(statement) = &beat.statement else { continue };
-        let (session, answer) = (letter(beat.session), crate::words::answer(beat, names));
+        let session = letter(beat.session);
+        let answer = crate::words::answer(beat, names);
         let level = schedule
             .steps
             .get(beat.step as usize)

@@ -85,7 +85,8 @@ impl Setup {
 
     fn insert(&mut self, query: &Query, names: &Names, piece: &Piece) -> Result<(), String> {
         self.admit(query, names)?;
-        let (schema, comment) = (&names.schema, piece.comments.join(","));
+        let schema = &names.schema;
+        let comment = piece.comments.join(",");
         // A comment names the rows, separated by commas.
         let has_names = !comment.is_empty() && comment.split(',').count() == query.inserted().len();
         let mut row_names =

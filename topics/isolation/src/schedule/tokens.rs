@@ -61,7 +61,8 @@ impl<'a> Tokens<'a> {
 
     /// The statement with single spaces.
     pub fn compact(&self) -> String {
-        let (mut text, mut end) = (String::new(), 0);
+        let mut text = String::new();
+        let mut end = 0;
         for (start, token) in &self.all {
             text.extend([if *start > end { " " } else { "" }, token]);
             end = start + token.len();

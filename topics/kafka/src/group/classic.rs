@@ -79,9 +79,11 @@ impl Classic {
     pub fn failover(&mut self, now: Micros) {
         let written = self.persisted.clone();
         let before = std::mem::replace(self, Classic::new(self.config.clone()));
-        (self.exists, self.ids_made, self.persisted) =
-            (before.exists, before.ids_made, written.clone());
-        (self.generation, self.protocol) = (written.generation, written.protocol.clone());
+        self.exists = before.exists;
+        self.ids_made = before.ids_made;
+        self.persisted = written.clone();
+        self.generation = written.generation;
+        self.protocol = written.protocol.clone();
         for member in &written.members {
             self.insert(Member::clone(member));
             self.renew_session(now, &member.id);
@@ -97,7 +99,8 @@ impl Classic {
             self.in_java_order().into_iter().filter_map(|place| self.members.get(place as usize));
         let members =
             members.map(|member| Rc::new(member.to_persisted(self.protocol.as_ref()))).collect();
-        let (leader, protocol) = (self.leader.clone(), self.protocol.clone());
+        let leader = self.leader.clone();
+        let protocol = self.protocol.clone();
         self.persisted =
             Rc::new(Persisted { generation: self.generation, leader, protocol, members });
     }
@@ -279,7 +282,8 @@ impl Classic {
                 token,
                 Response::SyncGroup(SyncAnswer { error, assignment: member.assignment.clone() }),
             ));
-            let (id, timeout) = (member.id.clone(), member.session_timeout);
+            let id = member.id.clone();
+            let timeout = member.session_timeout;
             self.timers.schedule(now + timeout, Timer::Heartbeat(id), 0);
         }
     }

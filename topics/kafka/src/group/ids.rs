@@ -9,9 +9,11 @@ use sim::random;
 /// generated so far.
 pub fn new_member_id(seed: u64, made: u64, named: &str) -> Id {
     let mut chance = random::stream(seed ^ made.wrapping_mul(0x9e37_79b9_7f4a_7c15), "member id");
-    let (high, low) =
-        (chance.next_u64() & !0xf000 | 0x4000, chance.next_u64() & !(3 << 62) | 1 << 63);
-    let (first, second, third) = (high >> 32, high >> 16 & 0xffff, high & 0xffff);
+    let high = chance.next_u64() & !0xf000 | 0x4000;
+    let low = chance.next_u64() & !(3 << 62) | 1 << 63;
+    let first = high >> 32;
+    let second = high >> 16 & 0xffff;
+    let third = high & 0xffff;
     format!(
         "{named}-{first:08x}-{second:04x}-{third:04x}-{:04x}-{:012x}",
         low >> 48,

@@ -63,7 +63,8 @@ struct Member {
 
 impl Member {
     fn new(id: Id) -> Member {
-        let (none, no_epochs): (Partitions, Rc<[i32]>) = (Rc::from([]), Rc::from([]));
+        let none: Partitions = Rc::from([]);
+        let no_epochs: Rc<[i32]> = Rc::from([]);
         Member {
             id,
             client: Rc::from(""),
@@ -157,7 +158,8 @@ impl Modern {
             if let Some((_, parts)) = given.iter().find(|(id, _)| *id == member.id) {
                 let member = Rc::make_mut(member);
                 member.assigned_epochs = parts.iter().map(|_| member.epoch).collect();
-                (member.assigned, member.target) = (parts.clone(), parts.clone());
+                member.assigned = parts.clone();
+                member.target = parts.clone();
             }
         }
     }
@@ -192,7 +194,8 @@ impl Modern {
     /// Restores the group from `__consumer_offsets` on another broker. Timers are not persisted, so
     /// session and rebalance timeouts restart.
     pub fn failover(&mut self, now: Micros) {
-        (self.timers, self.refresh) = (Timers::default(), true);
+        self.timers = Timers::default();
+        self.refresh = true;
         for member in &self.members {
             let session = Timer::Session(member.id.clone());
             self.timers.schedule(now + self.config.consumer_session_timeout, session, 0);
@@ -319,7 +322,8 @@ impl Modern {
             if changed || metadata != self.metadata {
                 self.epoch += 1;
             }
-            (self.metadata, self.refresh) = (metadata, false);
+            self.metadata = metadata;
+            self.refresh = false;
         }
         if self.assignment_epoch < self.epoch && self.may_assign(now) {
             self.assign(now, &mut member, place);
@@ -397,8 +401,9 @@ impl Modern {
                         return Err(Error::UnreleasedInstanceId);
                     }
                     let mut back = Member::clone(old);
-                    (back.id, back.epoch, back.previous_epoch) =
-                        (request.member.clone(), JOIN, JOIN);
+                    back.id = request.member.clone();
+                    back.epoch = JOIN;
+                    back.previous_epoch = JOIN;
                     return Ok((Rc::new(back), Some(at)));
                 }
                 if old.id != request.member {
@@ -471,7 +476,8 @@ impl Modern {
             // A static member that leaves for a while keeps its partitions until its session ends.
             let member = Rc::make_mut(member);
             member.epoch = LEAVE_TEMPORARILY;
-            (member.pending, member.pending_epochs) = (Rc::from([]), Rc::from([]));
+            member.pending = Rc::from([]);
+            member.pending_epochs = Rc::from([]);
             member.assigned_epochs = member.assigned.iter().map(|_| 0).collect();
         } else {
             self.fence(std::slice::from_ref(&request.member));

@@ -240,7 +240,8 @@ pub struct JoinAnswer {
 
 impl JoinAnswer {
     pub fn refused(error: Error, member: Id) -> JoinAnswer {
-        let (leader, members) = (Rc::from(""), Vec::new());
+        let leader = Rc::from("");
+        let members = Vec::new();
         JoinAnswer {
             error,
             member,

@@ -208,7 +208,8 @@ impl Study for WhatIfStudy {
         let one = |found: &Option<Outcome>| match found {
             None => [0.0; FIGURES],
             Some(it) => {
-                let (moved, rebalances) = (f64::from(it.moved), f64::from(it.rebalances));
+                let moved = f64::from(it.moved);
+                let rebalances = f64::from(it.rebalances);
                 let took = it.took.map_or(-1.0, |took| took as f64);
                 [1.0, moved, it.unread as f64, it.longest as f64, rebalances, took]
             }
@@ -221,7 +222,8 @@ impl Study for WhatIfStudy {
         let one = |it: &[f64]| {
             let [1.0, moved, unread, longest, rebalances, took] = *it else { return None };
             let took = (took >= 0.0).then_some(took as Micros);
-            let (unread, longest) = (unread as Micros, longest as Micros);
+            let unread = unread as Micros;
+            let longest = longest as Micros;
             Some(Outcome {
                 moved: moved as u32,
                 unread,

@@ -158,7 +158,9 @@ impl Played {
             self.left_out.push((brokers as u64, "broker"));
             self.group.coordinator = None;
             for part in self.group.topics.iter_mut().flat_map(|topic| &mut topic.partitions) {
-                (part.leader, part.replicas, part.isr) = (None, Vec::new(), Vec::new());
+                part.leader = None;
+                part.replicas = Vec::new();
+                part.isr = Vec::new();
             }
         }
     }
@@ -197,7 +199,8 @@ fn guess_subscriptions(group: &mut Described) {
     // Two topics are in the same subgroup if one member reads both.
     let mut subgroups = Vec::from_iter(0..group.topics.len());
     for pair in reads.values().flat_map(|topics| topics.windows(2)) {
-        let (kept, merged) = (subgroups[pair[0]], subgroups[pair[1]]);
+        let kept = subgroups[pair[0]];
+        let merged = subgroups[pair[1]];
         subgroups.iter_mut().filter(|it| **it == merged).for_each(|it| *it = kept);
     }
     let read = BTreeSet::from_iter(reads.values().flatten().copied());

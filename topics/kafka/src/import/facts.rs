@@ -145,7 +145,8 @@ impl Snapshot {
         let known =
             self.members.entry(member.described.id.clone()).or_insert_with(|| member.clone());
         known.partition_count = known.partition_count.or(member.partition_count);
-        let (known, new) = (&mut known.described, &member.described);
+        let known = &mut known.described;
+        let new = &member.described;
         if known.client.is_empty() {
             known.client.clone_from(&new.client);
         }

@@ -15,7 +15,8 @@ pub fn those_that_hold<'a>(all: &[(bool, &'a str)]) -> Vec<&'a str> {
 }
 
 pub fn of_paste(group: &Group) -> Vec<Finding> {
-    let (rows, now) = (group.rows(), &group.now);
+    let rows = group.rows();
+    let now = &group.now;
     let with_gaps =
         by_topic(&rows).filter(|rows| rows.iter().any(|row| row.number as usize >= rows.len()));
     let with_gaps = Vec::from_iter(with_gaps.flatten().copied());

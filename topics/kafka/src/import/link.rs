@@ -34,8 +34,8 @@ impl OwnData for Data {
         if encode_value(&text).len() <= MAX_LINK_BYTES {
             return (vec![(KEY, text)], None);
         }
-        let (members, partitions) =
-            (count(group.members.len(), "member"), count(group.parts(), "partition"));
+        let members = count(group.members.len(), "member");
+        let partitions = count(group.parts(), "partition");
         (Vec::new(), Some(format!("your group ({members}, {partitions})")))
     }
 
@@ -262,8 +262,12 @@ fn named(text: &str) -> Option<Option<String>> {
 fn read_member(text: &str, before: &DescribedMember) -> Option<DescribedMember> {
     let mut fields = text.split(',');
     let mut next = || fields.next().unwrap_or_default();
-    let (id, client, host) = (next(), next(), next());
-    let (instance, epoch, topics) = (named(next())?, natural(next())?, next());
+    let id = next();
+    let client = next();
+    let host = next();
+    let instance = named(next())?;
+    let epoch = natural(next())?;
+    let topics = next();
     let same = |text: &str, before: &str| {
         if text == "*" { Some(before.to_string()) } else { unescape(text) }
     };
@@ -293,7 +297,9 @@ fn read_part(text: &str) -> Option<DescribedPartition> {
     let mut halves = text.split('/');
     let mut fields = halves.next()?.split('.');
     let mut next = || fields.next().unwrap_or_default();
-    let (end, committed, owner) = (optional::<u64>(next())?, next(), optional(next())?);
+    let end = optional::<u64>(next())?;
+    let committed = next();
+    let owner = optional(next())?;
     let committed = match (committed.strip_prefix('@'), end) {
         (Some(at), _) => Some(at.parse().ok()?),
         (None, Some(end)) => match optional::<u64>(committed)? {
@@ -352,8 +358,11 @@ fn read(text: &str) -> Option<Described> {
     let mut parts = text.split('!');
     let mut head = parts.next()?.split(',');
     let mut next = || head.next().unwrap_or_default();
-    let (name, strategy, coordinator) = (unescape(next())?, named(next())?, natural(next())?);
-    let (state, epoch) = (next(), natural(next())?);
+    let name = unescape(next())?;
+    let strategy = named(next())?;
+    let coordinator = natural(next())?;
+    let state = next();
+    let epoch = natural(next())?;
     let state = if state.is_empty() { None } else { Some(GroupState::of(state)?) };
     let mut group =
         Described { group: name, strategy, coordinator, state, epoch, ..Described::default() };
@@ -376,7 +385,8 @@ fn read(text: &str) -> Option<Described> {
         }
         group.topics.push(one);
     }
-    let (members, topics) = (group.members.len(), group.topics.len());
+    let members = group.members.len();
+    let topics = group.topics.len();
     let mut owners =
         group.topics.iter().flat_map(|topic| &topic.partitions).filter_map(|part| part.owner);
     let owned = owners.all(|owner| owner < members);

@@ -98,7 +98,9 @@ fn kind_of_line(line: &str) -> &'static str {
     };
     let number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let mut parts = line.rsplitn(3, ':');
-    let (last, middle, first) = (parts.next(), parts.next(), parts.next());
+    let last = parts.next();
+    let middle = parts.next();
+    let first = parts.next();
     let inner = line.strip_prefix(['{', '[']).map(str::trim_start);
     if inner.is_some_and(|inner| inner.is_empty() || inner.starts_with(['{', '[', '"'])) {
         "This is JSON"

@@ -99,7 +99,8 @@ impl Parser {
                 text.mark_heading(at, column.map_or("", Column::field));
             }
         }
-        (self.table, self.has_rows) = (Some(table), false);
+        self.table = Some(table);
+        self.has_rows = false;
     }
 
     fn command(&mut self, line: Line) {
@@ -142,7 +143,8 @@ impl Parser {
     fn summary(&mut self, line: Line, field: &str, value: &str) -> Result<(), String> {
         line.mark(line.text, field);
         if field == "GROUP" {
-            (self.group, self.table) = (Some(limited(value)?), None);
+            self.group = Some(limited(value)?);
+            self.table = None;
         }
         self.has_rows = false;
         let column = column(field).unwrap_or(Column::Other);

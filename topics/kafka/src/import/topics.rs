@@ -64,7 +64,8 @@ fn pairs(line: &str) -> Vec<(&str, &str)> {
         let value = before.trim_end_matches(char::is_alphabetic);
         let value = value.trim_end_matches("Adding ").trim_end_matches("Removing ");
         all.push((key.trim(), value.trim()));
-        (key, rest) = (&before[value.len()..], after);
+        key = &before[value.len()..];
+        rest = after;
     }
     all.push((key.trim(), rest.trim()));
     all

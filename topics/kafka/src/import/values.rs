@@ -91,11 +91,13 @@ pub fn member(header: &Header, row: &Row, line: &Joined) -> Result<Option<Member
     if let Some(end) = row.get(Column::Owner).and(id.find("_/")) {
         // Kafka 0.9 and 0.10 print the client id and the host as one word, such as
         // “consumer-1_/10.0.0.1”.
-        (client, host) = (&id[..end], &id[end + 1..]);
+        client = &id[..end];
+        host = &id[end + 1..];
     } else if let Some(rest) =
         row.get(Column::Member).and_then(|it| it.get(id.len()..)).filter(|it| !it.is_empty())
     {
-        (client, host) = (if host.is_empty() { client } else { host }, rest);
+        client = if host.is_empty() { client } else { host };
+        host = rest;
     }
     let described = DescribedMember {
         id: limited(id)?,
@@ -118,7 +120,8 @@ pub fn member(header: &Header, row: &Row, line: &Joined) -> Result<Option<Member
 pub fn partition(header: &Header, row: &Row) -> Result<Option<Partition>, String> {
     let topic = if header.has(Column::Topic) { row.get(Column::Topic) } else { Some("topic") };
     let Some((topic, partition)) = topic.zip(row.get(Column::Partition)) else { return Ok(None) };
-    let (committed, end) = (offset(row.get(Column::Committed))?, offset(row.get(Column::End))?);
+    let committed = offset(row.get(Column::Committed))?;
+    let end = offset(row.get(Column::End))?;
     let has_offsets = committed.or(end).is_some();
     let lag = offset(row.get(Column::Lag)).unwrap_or_default();
     let (committed, end) = match (committed, end, lag) {

@@ -126,7 +126,9 @@ impl WhatIf {
 
     /// Resumes from results computed by a web worker.
     pub fn resume(&mut self, victim: Option<ConsumerId>, found: Vec<Option<Outcome>>) {
-        (self.victim, self.found, self.busy) = (victim, found, None);
+        self.victim = victim;
+        self.found = found;
+        self.busy = None;
     }
 
     pub fn runs(&self) -> usize {
@@ -144,7 +146,8 @@ impl WhatIf {
     /// Computes a small part of the current run. Returns `false` when all runs are done.
     pub fn step(&mut self) -> bool {
         let done = self.found.len();
-        let (plan, case) = (done / CASES.len(), done % CASES.len());
+        let plan = done / CASES.len();
+        let case = done % CASES.len();
         let (Some(plan_of), Some(case)) = (self.plans.get(plan), CASES.get(case)) else {
             return false;
         };
@@ -237,7 +240,8 @@ impl Busy {
 
     fn outcome(&self) -> Outcome {
         let end = self.quiet.unwrap_or(self.at);
-        let (mut unread, mut longest) = (0, 0);
+        let mut unread = 0;
+        let mut longest = 0;
         for part in self.parts() {
             let pauses = part.history.pauses(CHANGE_TIME, end);
             unread += pauses.total;

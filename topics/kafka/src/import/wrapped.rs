@@ -102,7 +102,8 @@ impl Table {
             if !self.continues_last_cell(&row, last, next.text) {
                 break;
             }
-            (row, last) = (row.and("", next), next);
+            row = row.and("", next);
+            last = next;
         }
         row
     }
@@ -114,7 +115,8 @@ impl Table {
             line.text.len() < MAX_WIDTH && (self.header_lines > 1 || line.text.len() >= MIN_WIDTH);
         // For each number of lines, the ways to join them with or without spaces. The first is the
         // likeliest.
-        let (mut ways, mut last) = (vec![vec![Joined::of(line)]], line);
+        let mut ways = vec![vec![Joined::of(line)]];
+        let mut last = line;
         for next in following(line).take(self.header_lines) {
             let shorter = ways.last()?;
             let is_prose = self.header_lines == 1

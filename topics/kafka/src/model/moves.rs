@@ -118,8 +118,10 @@ pub fn min_partition_moves(topics: &[Topic], members: &[Member]) -> (u32, Certai
         }
     }
     if alike {
-        let (all, count) = (search.units.len() as u32, members.len().max(1) as u32);
-        let (each, mut extra) = (all / count, all % count);
+        let all = search.units.len() as u32;
+        let count = members.len().max(1) as u32;
+        let each = all / count;
+        let mut extra = all % count;
         let mut moves = 0;
         for held in held {
             let over = held.saturating_sub(each);
@@ -129,7 +131,8 @@ pub fn min_partition_moves(topics: &[Topic], members: &[Member]) -> (u32, Certai
         }
         return (moves, Certainty::Balanced);
     }
-    let (units, members) = (search.units.len() as u64, members.len() as u64);
+    let units = search.units.len() as u64;
+    let members = members.len() as u64;
     if units * members * (units + members) > STEPS {
         return (forced, Certainty::AtLeast);
     }
@@ -241,7 +244,8 @@ mod tests {
     }
 
     fn member(place: usize, topics: &[u16], owned: &[Tp]) -> Member {
-        let (topics, owned) = (topics.to_vec(), owned.to_vec());
+        let topics = topics.to_vec();
+        let owned = owned.to_vec();
         Member { id: format!("m{place:03}"), instance: None, topics, owned, generation: 1 }
     }
 
@@ -304,7 +308,8 @@ mod tests {
         let mut best = (u32::MAX, u32::MAX);
         let mut digits = vec![0; choices.len()];
         loop {
-            let (mut loads, mut moved) = (vec![0u32; members.len()], 0);
+            let mut loads = vec![0u32; members.len()];
+            let mut moved = 0;
             for ((choice, &digit), &owner) in choices.iter().zip(&digits).zip(&before) {
                 if let Some(&to) = choice.get(digit) {
                     loads[to as usize] += 1;

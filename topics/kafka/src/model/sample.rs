@@ -29,10 +29,8 @@ pub fn large(
         let number = u64::from(place) + 1;
         // The topics' ids are multiples of two odd constants (those of SplitMix64 and PCG), so they
         // look random.
-        let (high, low) = (
-            number.wrapping_mul(0x9e37_79b9_7f4a_7c15),
-            number.wrapping_mul(0x5851_f42d_4c95_7f2d),
-        );
+        let high = number.wrapping_mul(0x9e37_79b9_7f4a_7c15);
+        let low = number.wrapping_mul(0x5851_f42d_4c95_7f2d);
         let name = ["topic-", &place.to_string()].concat();
         Topic {
             name,
@@ -63,7 +61,8 @@ pub fn large(
     }
     let lists = assign(assignor, &all, &members);
     for (owner, list) in members.iter_mut().zip(lists) {
-        (owner.owned, owner.generation) = (list, 1);
+        owner.owned = list;
+        owner.generation = 1;
     }
     let places = (0..).zip(&mut members).filter(|(place, _)| place % 10 == 9);
     places.for_each(|(place, slot)| *slot = member(MEMBERS + place));

@@ -207,7 +207,8 @@ impl Picture<'_> {
     }
 
     pub(super) fn on_records(&self) -> Option<Note> {
-        let (stats, settings) = (&self.world.observer.stats, self.world.settings());
+        let stats = &self.world.observer.stats;
+        let settings = self.world.settings();
         if stats.skipped > 0 && !self.shows(Extra::WholeLogs) {
             let commits_early =
                 settings.commits_early() || !self.world.settings().processes_in_poll_loop();
@@ -271,7 +272,8 @@ impl Picture<'_> {
     }
 
     pub(super) fn on_deploy(&self) -> Option<Note> {
-        let (world, deploy) = (self.world, &self.world.rollout);
+        let world = self.world;
+        let deploy = &self.world.rollout;
         let ended = deploy
             .ended
             .filter(|ended| world.observer.rebalances.last().is_none_or(|it| it.began < *ended))?;

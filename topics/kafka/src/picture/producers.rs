@@ -26,7 +26,8 @@ impl Picture<'_> {
         } else {
             "Producers"
         });
-        let (em, is_phone) = (sketch.em, sketch.size == Size::Phone);
+        let em = sketch.em;
+        let is_phone = sketch.size == Size::Phone;
         let width = |widths: [Em; 2]| widths[usize::from(is_phone)] * em;
         let line = LINE_HEIGHT * em;
         let heading = area.top_part(line).right_middle();

@@ -70,7 +70,8 @@ pub fn inside(scene: &Scene, what: &str) {
         let Shape::Text { text, size, .. } = shape else { continue };
         assert!(*size >= 13.0, "{what}: “{text}” is too small");
         for (other, b) in &texts {
-            let (across, down) = (x1.min(b.2) - x0.max(b.0), y1.min(b.3) - y0.max(b.1));
+            let across = x1.min(b.2) - x0.max(b.0);
+            let down = y1.min(b.3) - y0.max(b.1);
             assert!(across < 1.5 || down < 3.0, "{what}: “{text}” lies on “{other}”");
         }
         texts.push((text, shape.bounds()));
@@ -319,7 +320,9 @@ fn an_empty_group_has_a_picture_at_any_size() {
 #[test]
 fn a_backlog_from_before_the_run_is_seen() {
     use super::super::import::{Described, DescribedMember, DescribedPartition, DescribedTopic};
-    let (committed, end, owner) = (Some(1_000), Some(89_000), Some(0));
+    let committed = Some(1_000);
+    let end = Some(89_000);
+    let owner = Some(0);
     let part = DescribedPartition { committed, end, owner, ..DescribedPartition::default() };
     let topics = vec![DescribedTopic { name: "orders".into(), partitions: vec![part; 6] }];
     let members =

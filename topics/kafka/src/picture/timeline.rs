@@ -131,7 +131,8 @@ impl Picture<'_> {
         scale: TimeScale,
         lanes: usize,
     ) -> Option<Area> {
-        let (end, arm) = (self.world.producers_stopped()?, MARK_ARM * sketch.em);
+        let end = self.world.producers_stopped()?;
+        let arm = MARK_ARM * sketch.em;
         let mark =
             sketch.inside(Area::of_disc(Point::new(scale.x(end), scale.plot.y - 1.5 * arm), arm));
         sketch.rect(mark, 0.0, Style::filled(Token::Ink));
@@ -240,8 +241,8 @@ impl Picture<'_> {
                         Text::soft(&self.world.naming().with_names(&rebalance.cause)).optional();
                     let beside = mark.moved(0.0, -arm / 2.0);
                     // Between two marks, a cause always belongs to the right one.
-                    let (left, is_only) =
-                        (Place::left_of(beside), self.world.observer.rebalances.len() == 1);
+                    let left = Place::left_of(beside);
+                    let is_only = self.world.observer.rebalances.len() == 1;
                     sketch.label(
                         cause,
                         if is_only { left.or(Place::right_of(beside)) } else { left },
@@ -318,8 +319,8 @@ impl Picture<'_> {
             );
         }
         for pause in part.history.each_pause(0, self.at) {
-            let (bar, length) =
-                (scale.during(pause.start, pause.end, scale.plot), pause.end - pause.start);
+            let bar = scale.during(pause.start, pause.end, scale.plot);
+            let length = pause.end - pause.start;
             self.draw_gap(sketch, bar, "nobody", length, Token::Red);
             if length > longest.as_ref().map_or(0, |it| it.length) {
                 *longest = Some(Gap { bar, length });
@@ -328,8 +329,8 @@ impl Picture<'_> {
         // Under the play bar, the lanes go on in grey. In a young run, the readers' names stand
         // there.
         if self.view.gutters.is_some() && self.at < scale.to {
-            let (ahead, reader) =
-                (scale.during(self.at, scale.to, scale.plot), part.holder().reader());
+            let ahead = scale.during(self.at, scale.to, scale.plot);
+            let reader = part.holder().reader();
             sketch.rect(ahead, THIN, Style::filled(Token::Wash));
             if let Some(who) = reader.filter(|_| {
                 ahead.x < scale.plot.x + 2.0 * sketch.space.large && ahead.h >= sketch.em

@@ -70,8 +70,8 @@ impl World {
             ));
             let hang = self.settings().session_timeout.0 as u32 + 5;
             if it.hangs.is_none() {
-                let (label, act) =
-                    (format!("C{number} hangs for {hang} s"), Action::Hang(number, hang));
+                let label = format!("C{number} hangs for {hang} s");
+                let act = Action::Hang(number, hang);
                 out.push(offer(label, act, subject, Some('g')));
             }
             let slow = self.settings().longest_record().0 as u32 + 5;

@@ -72,7 +72,8 @@ impl Waits {
 
     /// What the pause waits for and what helps, in several wordings, the longest first.
     pub fn advice(&self, settings: &Settings) -> [String; 3] {
-        let (main, remedy) = (self.main().name(), self.main().remedy(settings));
+        let main = self.main().name();
+        let remedy = self.main().remedy(settings);
         if self.main() == Wait::Expiry {
             let since = if settings.restart_time < settings.session_timeout {
                 " from the last heartbeat"

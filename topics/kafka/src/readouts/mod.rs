@@ -112,7 +112,8 @@ fn seconds(time: Micros) -> (Option<f64>, String) {
 impl World {
     fn add_side_by_side(&self, add: &mut AddReadout) {
         for (variant, run) in self.side_by_side() {
-            let ([longest, unread], pauses) = (variant.readouts, run.pauses(0, self.now));
+            let [longest, unread] = variant.readouts;
+            let pauses = run.pauses(0, self.now);
             let name = format!(
                 "{}{}",
                 variant.name,
@@ -224,8 +225,8 @@ impl World {
         add("leaderless", value, text, "s", label.into());
         let keyless = self.keyless().len();
         let (value, text) = whole(keyless as u64);
-        let (all, keys) =
-            (count(self.cluster().sources(), "partition"), count(self.settings().keys, "key"));
+        let all = count(self.cluster().sources(), "partition");
+        let keys = count(self.settings().keys, "key");
         let label = format!("of {all} cannot get records: with {keys}, no key goes there");
         add("keyless", value, text, "", if keyless > 0 { label } else { String::new() });
     }
@@ -373,7 +374,8 @@ impl World {
         let (value, text) = whole(sizes().filter(|size| *size > 0).count() as u64);
         add("used", value, text, "", String::new());
         // The share comes with its base, because the first few records say little about the run.
-        let (all, most) = (sizes().sum::<u64>(), sizes().max().unwrap_or(0));
+        let all = sizes().sum::<u64>();
+        let most = sizes().max().unwrap_or(0);
         let share = most as f64 / all.max(1) as f64;
         let text = format!("{} of {}", whole_percent(share), grouped(all as i64));
         add("busiest", (all > 0).then_some(share * 100.0), text, "", String::new());

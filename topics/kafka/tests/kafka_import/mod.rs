@@ -35,7 +35,8 @@ fn read_in(pieces: &[&[u8]]) -> Read {
     let mut reader = Paste::of(&IMPORTS[0]);
     pieces.iter().for_each(|piece| reader.push(piece));
     let answer = reader.finish();
-    let (words, rejected) = (answer.words(), answer.text.rejected());
+    let words = answer.words();
+    let rejected = answer.text.rejected();
     let bad = rejected.lines.into_iter().map(|(line, why)| (line.into(), why)).collect();
     let instead = answer.result.as_ref().err().cloned();
     Read { found: answer.result.unwrap_or_default(), words, instead, bad, more: rejected.more }
@@ -130,7 +131,8 @@ fn members_of_one_client_id_have_names_of_their_own() {
         ("orders", 1, "5", "9", B),
     ])));
     for (member, host) in group.members.iter_mut().zip(["/10.1.0.11", "/10.1.0.12"]) {
-        (member.client, member.host) = ("consumer-billing-1".into(), host.into());
+        member.client = "consumer-billing-1".into();
+        member.host = host.into();
     }
     assert_eq!(group.names(), ["10.1.0.11", "10.1.0.12"]);
     let (parts, _) = Data { group: Some(group.into()) }.to_link();
@@ -302,7 +304,8 @@ fn members_that_share_no_topic_may_subscribe_to_different_ones() {
 fn canonical(group: &Described) -> Vec<String> {
     let name = |owner: Option<usize>| owner.map(|owner| group.members[owner].id.clone());
     let part = |(topic, i, part): (&str, usize, &DescribedPartition)| {
-        let (at, end) = (part.committed, part.end);
+        let at = part.committed;
+        let end = part.end;
         format!(
             "{topic}-{i} {at:?} {end:?} {:?} {:?} {:?} {:?}",
             name(part.owner),

@@ -274,7 +274,8 @@ pub fn topics(group: &Described, kafka: Kafka) -> String {
     let mut out = String::new();
     let ids = |list: &[i32]| list.iter().map(ToString::to_string).collect::<Vec<_>>().join(",");
     for topic in &group.topics {
-        let (name, count) = (&topic.name, topic.partitions.len());
+        let name = &topic.name;
+        let count = topic.partitions.len();
         let copies = topic.partitions[0].replicas.len();
         let _ = match kafka {
             Kafka::V2_0 | Kafka::V2_2 => {

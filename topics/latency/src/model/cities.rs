@@ -75,7 +75,8 @@ const RADIUS_KM: f64 = 6_371.008_8;
 pub fn distance_km(a: &City, b: &City) -> f64 {
     let turn = std::f64::consts::PI / 180.0;
     let half = |from: f64, to: f64| libm::sin((to - from) * turn / 2.0);
-    let (up, over) = (half(a.north, b.north), half(a.east, b.east));
+    let up = half(a.north, b.north);
+    let over = half(a.east, b.east);
     let h = up * up + libm::cos(a.north * turn) * libm::cos(b.north * turn) * over * over;
     2.0 * RADIUS_KM * libm::asin(libm::sqrt(h.min(1.0)))
 }

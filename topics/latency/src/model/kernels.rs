@@ -95,7 +95,8 @@ impl Branches {
     }
 
     pub fn run(&mut self, times: u32) -> u32 {
-        let (mut low, mut high) = (1u32, 1u32);
+        let mut low = 1u32;
+        let mut high = 1u32;
         for _ in 0..times {
             let byte = self.bytes.get(self.at).copied().unwrap_or(0);
             self.at = (self.at + 1) & (Branches::BYTES - 1);
@@ -191,12 +192,14 @@ impl Compress {
     /// of the literal that follows. Any other tag is a match length plus 124, followed by a
     /// two-byte distance.
     fn compress(&mut self) {
-        let (bytes, out) = (&self.bytes, &mut self.out);
+        let bytes = &self.bytes;
+        let out = &mut self.out;
         self.seen.fill(0);
         out.clear();
         let four =
             |at: usize| bytes.get(at..at + 4).map(|b| u32::from_le_bytes([b[0], b[1], b[2], b[3]]));
-        let (mut at, mut plain) = (0, 0);
+        let mut at = 0;
+        let mut plain = 0;
         while let Some(word) = four(at) {
             let slot = (word.wrapping_mul(0x9e37_79b1) >> 22) as usize;
             let before =
@@ -266,7 +269,8 @@ impl Default for Sort {
 
 fn sort(mut of: &mut [u32]) {
     while of.len() > 16 {
-        let (mut i, mut j) = (0, of.len() - 1);
+        let mut i = 0;
+        let mut j = of.len() - 1;
         let pivot = of[j / 2];
         loop {
             while of[i] < pivot {
@@ -346,8 +350,11 @@ impl Json {
     fn read(&mut self) {
         self.values.clear();
         let bytes = self.text.as_bytes();
-        let (mut at, mut key) = (0, "");
-        let (mut id, mut name, mut on) = (0, "", false);
+        let mut at = 0;
+        let mut key = "";
+        let mut id = 0;
+        let mut name = "";
+        let mut on = false;
         while let Some(byte) = bytes.get(at) {
             match byte {
                 b'"' => {
@@ -442,7 +449,8 @@ mod tests {
             assert!(few.is_sorted() && few.len() == n as usize);
         }
         let mut json = Json::new();
-        let (before, bytes) = (json.values.clone(), json.text().len());
+        let before = json.values.clone();
+        let bytes = json.text().len();
         assert!((950..1_050).contains(&bytes), "{bytes}");
         json.read();
         assert_eq!(json.values, before);
@@ -452,7 +460,8 @@ mod tests {
 
     #[test]
     fn branches_are_the_same_in_another_order() {
-        let (mut sorted, mut shuffled) = (Branches::new(false), Branches::new(true));
+        let mut sorted = Branches::new(false);
+        let mut shuffled = Branches::new(true);
         assert!(sorted.bytes.is_sorted() && !shuffled.bytes.is_sorted());
         let n = Branches::BYTES as u32;
         assert_eq!(sorted.run(n), shuffled.run(n), "the same sums");

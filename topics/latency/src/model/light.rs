@@ -17,7 +17,8 @@ pub fn plausibility_warning(step: &Step) -> (Option<String>, bool) {
         let back =
             ["↔", "round trip", "and back", "RTT"].iter().any(|word| step.label.contains(word));
         let ways = if back { 2.0 } else { 1.0 };
-        let (km, least) = (distance_km(a, b), ways * light_ns(distance_km(a, b)));
+        let km = distance_km(a, b);
+        let least = ways * light_ns(distance_km(a, b));
         let least_said: f64 = step
             .delays
             .iter()
@@ -81,7 +82,8 @@ pub fn fibre(text: &str) -> Result<(Distribution, String), String> {
             ["“", name.trim(), "” is not among the cities here: ", &names.join(", ")].concat()
         })
     };
-    let (a, b) = (city(a)?, city(b)?);
+    let a = city(a)?;
+    let b = city(b)?;
     let km = distance_km(a, b);
     let ns = ways * light_ns(km);
     let mut said = [&two(km), " km along the globe, light at 204,000 km/s"].concat();

@@ -150,7 +150,8 @@ pub fn normal(p: f64) -> f64 {
     } else if p > 1.0 - 0.024_25 {
         -tail(1.0 - p)
     } else {
-        let (x, square) = (p - 0.5, (p - 0.5) * (p - 0.5));
+        let x = p - 0.5;
+        let square = (p - 0.5) * (p - 0.5);
         x * of(&A, square) / of(&B, square)
     }
 }

@@ -222,7 +222,8 @@ pub fn in_one_line(text: &str) -> Option<(&str, Percentiles)> {
         std::iter::once(0).chain(text.match_indices([' ', ',', '\t']).map(|(at, _)| at + 1));
     let begins = |at: &usize| text.get(*at..).is_some_and(|rest| percentile(rest).is_some());
     let from = starts.into_iter().find(begins)?;
-    let (mut rest, mut points) = (text.get(from..)?, Vec::new());
+    let mut rest = text.get(from..)?;
+    let mut points = Vec::new();
     while !rest.is_empty() {
         let (share, behind) = percentile(rest)?;
         let (ns, behind) = amount(behind, None)?;

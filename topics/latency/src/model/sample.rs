@@ -44,7 +44,8 @@ impl Requests {
         let drawn: Vec<bool> = (0..lines).map(|line| path.own(line).is_none()).collect();
         let each = KEPT / drawn.iter().filter(|drawn| **drawn).count().max(1);
         let own = drawn.iter().map(|drawn| (if *drawn { each } else { 0 }, Vec::new())).collect();
-        let (tables, chance) = (Tables::new(), stream(seed, "requests"));
+        let tables = Tables::new();
+        let chance = stream(seed, "requests");
         Requests { path, tables, chance, spare: None, runs: Vec::new(), own, quick: false }
     }
 
@@ -118,7 +119,8 @@ impl Requests {
         let mut ends: Vec<(f64, usize, usize)> = Vec::new();
         // To find the slowest or the fastest copy, a running maximum or minimum is enough. Any
         // other rank needs the end times of all copies.
-        let (last, first) = (need == of, need == 1);
+        let last = need == of;
+        let first = need == 1;
         for _ in 0..of {
             let here = self.runs.len();
             let end = self.body(body, start);
@@ -319,7 +321,8 @@ fn inspected_requests(path: &Path) -> usize {
 /// The share of requests that take no longer than `ns`. `None` if there is no formula for the
 /// quantiles of the total time.
 fn known_within(path: &Path, ns: f64) -> Option<f64> {
-    let (mut low, mut high) = (0.0, 1.0);
+    let mut low = 0.0;
+    let mut high = 1.0;
     for _ in 0..50 {
         let p = (low + high) / 2.0;
         if path.at(p)? <= ns { low = p } else { high = p }
@@ -353,8 +356,8 @@ pub struct Sampler {
 
 impl Sampler {
     pub fn new(path: Rc<Path>, requests: usize, seed: u64) -> Sampler {
-        let (lines, inspected) =
-            (path.lines.len().min(MOST_LINES), requests.min(inspected_requests(&path)));
+        let lines = path.lines.len().min(MOST_LINES);
+        let inspected = requests.min(inspected_requests(&path));
         let draw = Requests::new(path, seed);
         let all = Vec::with_capacity(inspected * lines);
         Sampler { draw, lines, requests, inspected, totals: Vec::with_capacity(requests), all }
@@ -429,21 +432,26 @@ impl Sampler {
 
     /// The result for the requests that were sampled so far.
     pub fn outcome(&self) -> Outcome {
-        let (path, n, totals) = (&self.draw.path, self.lines, &self.totals);
+        let path = &self.draw.path;
+        let n = self.lines;
+        let totals = &self.totals;
         if totals.is_empty() {
             return Outcome::default();
         }
         let inspected = totals.len().min(self.inspected);
         let by_time = self.inspected_by_time();
         let band = |from: f64, to: f64| {
-            let (a, b) = (rank(inspected, from).unwrap_or(0), rank(inspected, to).unwrap_or(0));
+            let a = rank(inspected, from).unwrap_or(0);
+            let b = rank(inspected, to).unwrap_or(0);
             by_time.get(a..=b).unwrap_or_default().to_vec()
         };
         let mean = |of: &[u32]| {
             of.iter().filter_map(|i| totals.get(*i as usize)).sum::<f64>() / of.len().max(1) as f64
         };
-        let (middle, slow) = (band(0.45, 0.55), band(0.987_5, 0.992_5));
-        let (middle_mean, slow_mean) = (mean(&middle), mean(&slow));
+        let middle = band(0.45, 0.55);
+        let slow = band(0.987_5, 0.992_5);
+        let middle_mean = mean(&middle);
+        let slow_mean = mean(&slow);
         let ascending = sorted_floats(totals);
         let quantile =
             |p: f64| rank(totals.len(), p).and_then(|i| ascending.get(i)).copied().unwrap_or(0.0);
@@ -454,7 +462,8 @@ impl Sampler {
             (quantile(p), (quantile((p + off).min(1.0)) - quantile((p - off).max(0.0))) / 2.0)
         };
         let found = |p: f64| path.at(p).map_or_else(|| drawn(p), |ns| (ns, 0.0));
-        let ((median, median_error), (p99, p99_error)) = (found(0.5), found(0.99));
+        let (median, median_error) = found(0.5);
+        let (p99, p99_error) = found(0.99);
         let share = |of: &[u32], line: usize| {
             let cells = of.iter().filter_map(|i| self.all.get(*i as usize * n + line));
             let mut sum = Share::default();
@@ -475,7 +484,8 @@ impl Sampler {
             let averages = Vec::from_iter((0..n).map(|line| share(group, line).counts));
             Vec::from_iter(self.most_like(wanted, &averages))
         };
-        let (usual, tail) = (example_of(&middle, median), example_of(&slow, p99));
+        let usual = example_of(&middle, median);
+        let tail = example_of(&slow, p99);
         let rows = (0..n).map(|line| {
             let own =
                 self.draw.own.get(line).map(|(_, own)| sorted_floats(own)).unwrap_or_default();

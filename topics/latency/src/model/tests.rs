@@ -80,7 +80,8 @@ fn many_more_are_of_the_same_kind() {
     let text =
         "budget 60 ms\na 5 ms p99 20 ms\nb: all of 50 × 10 ms p99 60 ms\nc: first of 3 × 1..90 ms";
     let path = Rc::new(Path::read(text));
-    let (few, many) = (run(&path, 8_000, 3), run(&path, 60_000, 4));
+    let few = run(&path, 8_000, 3);
+    let many = run(&path, 60_000, 4);
     assert!(path.at(0.5).is_none() && (few.median / many.median - 1.0).abs() < 0.02);
     assert!(
         (few.p99 - many.p99).abs() < 1.5 * (few.p99_error + many.p99_error),

@@ -25,7 +25,8 @@ fn globe_in(journey: &Journey) -> Option<Lens> {
 
 /// The globe on which the user can be dragged.
 pub fn globe(frame: Frame) -> Option<Lens> {
-    let (sketch, settings) = (Sketch::new(frame.view), &frame.world.setup.settings);
+    let sketch = Sketch::new(frame.view);
+    let settings = &frame.world.setup.settings;
     if frame.form() != Form::Journey || !settings.matters(Setting::User) {
         return None;
     }
@@ -42,7 +43,8 @@ fn nearest_city(globe: Lens, point: Point) -> User {
 /// The user in the reader's hand, and the cities in which they can be put down.
 pub(super) fn draw_drag(sketch: &mut Sketch, journey: &Journey, frame: Frame) {
     let Some((drag, globe)) = frame.view.drag.zip(globe_in(journey)) else { return };
-    let (nearest, radius) = (nearest_city(globe, drag.to.into()), globe.user_radius());
+    let nearest = nearest_city(globe, drag.to.into());
+    let radius = globe.user_radius();
     sketch.begin_overlay();
     for user in User::all() {
         sketch.circle(
@@ -86,7 +88,8 @@ impl Strokes<World> for Gestures {
         from: (f32, f32),
         to: (f32, f32),
     ) -> Result<Drawn<Action>, &'static str> {
-        let (frame, settings) = (Frame { world, view, at }, &world.setup.settings);
+        let frame = Frame { world, view, at };
+        let settings = &world.setup.settings;
         if self.gesture(world, at, view, from).ok_or("")? == Gesture::Drag {
             let user = globe(frame)
                 .map(|globe| nearest_city(globe, to.into()))

@@ -38,8 +38,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
     let title_ends = head.x + sketch.width_of(&title);
     sketch.label(title, Place::left_in(head));
     for stop in &journey.stops {
-        let (room, colour) =
-            (stop.caption.in_row(signs).inset(sketch.space.tiny), stop.lens.site.colour());
+        let room = stop.caption.in_row(signs).inset(sketch.space.tiny);
+        let colour = stop.lens.site.colour();
         let Some(ns) = stop.station.ns else {
             sketch.label(Text::name("?").ink(colour), Place::inside(room));
             continue;

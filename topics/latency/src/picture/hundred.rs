@@ -17,7 +17,8 @@ const MEDIAN_OVERHANG: Em = Em(3.2);
 
 pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     let setup = &frame.world.setup;
-    let (all, outcome) = (setup.hundred(), setup.outcome());
+    let all = setup.hundred();
+    let outcome = setup.outcome();
     let [_, plot, foot] =
         area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     let slowest = all.last().copied().unwrap_or(0.0).min(HIGHEST * outcome.p99).max(1.0);

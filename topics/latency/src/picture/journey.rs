@@ -199,7 +199,8 @@ fn draw_ratio(sketch: &mut Sketch, near: &Stop, far: &Stop) {
     };
     let words =
         [if times < 1.0 { "÷ " } else { "× " }, &stations::ratio(times.max(1.0 / times))].concat();
-    let (near, far) = (near.lens, far.lens);
+    let near = near.lens;
+    let far = far.lens;
     let text = Text::name(&words).ink(far.site.colour()).optional();
     let gap = near.centre.right(near.radius).along(far.centre.left(far.radius), 0.5);
     let lowest = Area::around(

@@ -130,7 +130,8 @@ impl Lens {
     fn machine(self, sketch: &mut Sketch, motion: Motion) -> [Path; 2] {
         let colour = self.site.colour();
         let case = Style::filled(tint(colour)).outlined(colour, THIN);
-        let (part, corner) = (self.point(0.5, 0.0), 0.06 * self.radius);
+        let part = self.point(0.5, 0.0);
+        let corner = 0.06 * self.radius;
         let turn = if let Motion::At(share) | Motion::Blur(share) = motion { share } else { 0.0 };
         let is_drive = self.site >= Site::Ssd;
         if is_drive {
@@ -210,8 +211,9 @@ impl Lens {
 
     fn earth(self, sketch: &mut Sketch) -> [Path; 2] {
         sketch.globe(self.globe());
-        let (home, server, badge) =
-            (self.city(self.user.label()), self.origin(), self.user_radius());
+        let home = self.city(self.user.label());
+        let server = self.origin();
+        let badge = self.user_radius();
         server_badge(sketch, server, badge);
         user_badge(sketch, home, badge);
         round_trip(home.towards(server, badge), server.towards(home, badge), -0.3)

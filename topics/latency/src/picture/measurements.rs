@@ -21,10 +21,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, view_cache: &ViewCache) {
     }
     let line = LINE_HEIGHT * sketch.em;
     let (head, list) = area.split_top(line);
-    let (columns, rows) = (
-        ((list.w / (COLUMN_WIDTH * sketch.em)) as usize).max(1),
-        ((list.h / line).round() as usize).max(1),
-    );
+    let columns = ((list.w / (COLUMN_WIDTH * sketch.em)) as usize).max(1);
+    let rows = ((list.h / line).round() as usize).max(1);
     let rest =
         if results.len() > columns * rows { "the exported table has all results" } else { "" };
     sketch.label(

@@ -157,7 +157,8 @@ impl Frame<'_> {
     }
 
     pub fn bands(self, sketch: &Sketch, stage: Area) -> Bands {
-        let (world, is_table) = (self.world, self.form() == Form::Table);
+        let world = self.world;
+        let is_table = self.form() == Form::Table;
         let builds = world.is_journey() && !is_table;
         let is_step_lit = self.view.lit().is_some_and(|lit| step_of(world, lit).is_some());
         let has_request =

@@ -40,7 +40,8 @@ pub fn line_count(setup: &Setup, parts: &[&Leg]) -> usize {
 }
 
 pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: &[&Leg]) {
-    let (setup, outcome) = (&world.setup, world.setup.outcome());
+    let setup = &world.setup;
+    let outcome = world.setup.outcome();
     let area = area.narrowed_to(area.w.min(WIDEST * sketch.em));
     let columns = area.columns(sketch.space.small, COLUMNS.map(Track::share));
     let plain = |words: &str| Text::new(words).small();

@@ -25,7 +25,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, stations: &[Station])
     };
     let since = if frame.compares_requests() { frame.world.changed } else { frame.world.since };
     let squares = Squares::filling(field, times as f32);
-    let (all, one) = (Ink::with_alpha(long.site.colour(), 70), short.site.colour());
+    let all = Ink::with_alpha(long.site.colour(), 70);
+    let one = short.site.colour();
     squares.draw(sketch, times as f32 * between(frame.at, since, since + GROWTH_TIME), all);
     squares.draw(sketch, 1.0, one.into());
     let first = squares.corner.right(squares.side / 2.0);

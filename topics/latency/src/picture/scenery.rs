@@ -39,7 +39,8 @@ pub enum Scenery<'a> {
 
 impl<'a> Scenery<'a> {
     pub fn of(setup: &'a Setup) -> Option<Scenery<'a>> {
-        let (legs, varies) = (&setup.legs, setup.path.varies());
+        let legs = &setup.legs;
+        let varies = setup.path.varies();
         if let Some(leg) = legs.iter().find(|leg| varies && leg.depth == 0 && leg.copies.is_some())
         {
             return Some(Scenery::Servers(leg));
@@ -86,14 +87,16 @@ fn user(sketch: &mut Sketch, area: Area) -> Point {
 }
 
 fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
-    let (setup, copies) = (&frame.world.setup, leg.copies.as_ref()?);
+    let setup = &frame.world.setup;
+    let copies = leg.copies.as_ref()?;
     let inner = setup
         .legs
         .iter()
         .find(|it| it.line > leg.line)
         .filter(|it| it.depth > 0 && it.is_parallel());
     let replicas = inner.map_or(1, |it| it.count as usize);
-    let (drawn, sides) = (copies.ns.len(), replicas.min(MOST_REPLICAS));
+    let drawn = copies.ns.len();
+    let sides = replicas.min(MOST_REPLICAS);
     let awaited = *copies.ns.get(copies.need - 1)?;
     let slowest = copies
         .ns
@@ -102,7 +105,8 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
         .max(1.0);
     let now = frame.progress().map_or(f64::MAX, |share| awaited * f64::from(share));
     let [area, caption] = area.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1)]);
-    let (start, hall) = (user(sketch, area), area.right_part(0.8 * area.w));
+    let start = user(sketch, area);
+    let hall = area.right_part(0.8 * area.w);
     sketch.hit_area(hall, step(leg.line), &leg.label);
     let rows = ((drawn as f32 / 4.0).sqrt().round() as usize).max(2);
     let grid = hall.grid(drawn.div_ceil(rows), rows, sketch.space.small);
@@ -201,8 +205,10 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
         [Track::rest().at_most(LARGEST_SERVER * sketch.em), sketch.lines(2)],
     );
     let mut start = user(sketch, row);
-    let (machines, outcome) = (row.right_part(0.8 * row.w), frame.world.setup.outcome());
-    let (mut share, mut note) = (1.0, None);
+    let machines = row.right_part(0.8 * row.w);
+    let outcome = frame.world.setup.outcome();
+    let mut share = 1.0;
+    let mut note = None;
     for (index, leg) in legs.iter().enumerate() {
         let column = machines.column(index, legs.len());
         let machine = column.narrowed_to(row.h.min(column.w / 2.0));
@@ -302,7 +308,8 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
         |east: f32, north: f32| area.point((east - WEST) / MAP_WIDTH, (NORTH - north) / MAP_HEIGHT);
 
     sketch.flat_globe(area, &project);
-    let (setup, badge) = (&frame.world.setup, (0.05 * area.h).max(MARK_ARM * sketch.em));
+    let setup = &frame.world.setup;
+    let badge = (0.05 * area.h).max(MARK_ARM * sketch.em);
     let exact = |city: &City| project(city.east as f32, city.north as f32);
     let home = exact(setup.legs.iter().find_map(|leg| leg.route)?[0]);
     // A near server steps aside, so that it does not hide the user.
@@ -319,12 +326,15 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
             city.name
         }
     };
-    let (outcome, mut note, mut cities) = (setup.outcome(), None, Vec::<&City>::new());
+    let outcome = setup.outcome();
+    let mut note = None;
+    let mut cities = Vec::<&City>::new();
     for leg in setup.legs.iter() {
         let (Some([from, to]), Some(row)) = (leg.route, outcome.rows.get(leg.line)) else {
             continue;
         };
-        let (start, end) = (spot(from), spot(to));
+        let start = spot(from);
+        let end = spot(to);
         let mut ways = ways_on_map(area, start, end, badge);
         let style = if row.usual.counts > 0.0 {
             Style::line(leg.colour(), THICK)
@@ -368,8 +378,8 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
         }
     }
     for (index, city) in cities.iter().enumerate() {
-        let (disc, draw_badge) =
-            (Area::of_disc(spot(city), badge), if index == 0 { user_badge } else { server_badge });
+        let disc = Area::of_disc(spot(city), badge);
+        let draw_badge = if index == 0 { user_badge } else { server_badge };
         draw_badge(sketch, disc.middle(), badge);
         sketch.keep_clear(disc);
         let is_north = cities.iter().all(|other| other.north <= city.north);

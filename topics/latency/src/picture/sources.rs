@@ -17,14 +17,16 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     let Some(number) = frame.world.number(place).filter(|_| frame.world.shown(place)) else {
         return;
     };
-    let (trip, rule) = (Trip::of(place), area.moved(0.0, -sketch.space.small));
+    let trip = Trip::of(place);
+    let rule = area.moved(0.0, -sketch.space.small);
     sketch.line(rule.top_left(), rule.top_right(), Style::line(Token::Line, HAIRLINE));
     let head = Text::name(number.name).or(trip.name).then(Text::soft("by source"));
     sketch.label(head, Place::left_in(area.row(0, LINES)));
     let bar = Track::share(if sketch.size == Size::Phone { 0.15 } else { 0.3 });
     let values = frame.world.number_set().values(place);
     let longest = values.iter().fold(0.0, |longest, (ns, ..)| ns.max(longest));
-    let (mut line, mut spare) = (1, (LINES - 1).saturating_sub(values.len()));
+    let mut line = 1;
+    let mut spare = (LINES - 1).saturating_sub(values.len());
     for (ns, is_derived, names) in values {
         let tracks = [Track::fixed(TIME_WIDTH * sketch.em), bar, Track::rest()];
         let [value, bar, who] = area.row(line, LINES).columns(sketch.space.medium, tracks);
@@ -36,7 +38,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
         sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(ink));
         let listed = |names: &[&str], end: &str| Text::soft(&(names.join(", ") + end));
         let end = if is_derived { ", from a rate" } else { "" };
-        let (mut rest, mut room) = (names.as_slice(), who);
+        let mut rest = names.as_slice();
+        let mut room = who;
         // Many names go on in the lines that the other times leave free.
         while spare > 0 && rest.len() > 1 && sketch.width_of(&listed(rest, end)) > who.w {
             let fit = (1..rest.len())

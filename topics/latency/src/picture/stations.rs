@@ -126,7 +126,8 @@ fn of_number(frame: Frame, place: usize, role: Role) -> Station {
     let back = if trip.site == Site::Earth { "and back: " } else { "" };
     let caption =
         name.ink(trip.site.colour()).shrinking().over(Text::new(&[back, &said].concat()).or(&said));
-    let (site, subject) = (trip.site, Some(number(place)));
+    let site = trip.site;
+    let subject = Some(number(place));
     Station {
         site,
         subject,
@@ -143,7 +144,8 @@ fn of_number(frame: Frame, place: usize, role: Role) -> Station {
 fn of_request(setup: &Setup, role: Role, is_renamed: bool) -> Station {
     let site = setup.legs.iter().filter_map(|leg| leg.site()).max().unwrap_or(Site::Work);
     let title = shortened(setup.title().unwrap_or("your request"), MOST_LETTERS);
-    let (ns, total) = (setup.outcome().median, request_median_and_p99(setup));
+    let ns = setup.outcome().median;
+    let total = request_median_and_p99(setup);
     let sum = match setup.legs.as_slice() {
         [leg] if leg.count > 1 && !leg.is_parallel() && !setup.path.varies() => {
             [&words::number(leg.count), " × ", &time(ns / f64::from(leg.count)), " = ", &total]
@@ -180,7 +182,8 @@ fn of_request(setup: &Setup, role: Role, is_renamed: bool) -> Station {
 /// The longer and the shorter of the two stations that are compared, and the ratio of their times.
 pub fn compared(stations: &[Station]) -> Option<(&Station, &Station, f64)> {
     let with = |role: Role| stations.iter().find(|station| station.role == role);
-    let (current, yardstick) = (with(Role::Current)?, with(Role::Yardstick)?);
+    let current = with(Role::Current)?;
+    let yardstick = with(Role::Yardstick)?;
     let times = current.ns? / yardstick.ns?;
     Some(if times >= 1.0 { (current, yardstick, times) } else { (yardstick, current, 1.0 / times) })
 }

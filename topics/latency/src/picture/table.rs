@@ -133,12 +133,15 @@ impl<'a> Table<'a> {
 
     fn draw_row(&self, sketch: &mut Sketch, row: Area, place: usize, view_cache: &ViewCache) {
         let Some(it) = &self.frame.world.number(place) else { return };
-        let (world, trip, shift) = (self.frame.world, Trip::of(place), row.x - self.head.x);
+        let world = self.frame.world;
+        let trip = Trip::of(place);
+        let shift = row.x - self.head.x;
         let [name, time, year, bar] = [self.names, self.times, self.years, self.bars]
             .map(|part| part.moved(shift, 0.0).in_row(row));
         let at = |ns: f64| Point::new(self.x(ns) + shift, row.middle().y);
-        let (is_current, is_shown, colour) =
-            (place == world.current_number(), world.shown(place), trip.site.colour());
+        let is_current = place == world.current_number();
+        let is_shown = world.shown(place);
+        let colour = trip.site.colour();
         let (label, act) = look_button(place);
         sketch.hit_area(buttons::touchable(row), number(place), it.name);
         sketch.handle(buttons::touchable(row), &label, &act);

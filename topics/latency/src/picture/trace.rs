@@ -65,7 +65,8 @@ struct Trace<'a> {
 }
 
 pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, parts: &[&Leg]) {
-    let (world, setup) = (frame.world, &frame.world.setup);
+    let world = frame.world;
+    let setup = &frame.world.setup;
     let panel = Track::rest().at_least(LOWEST_PANEL * sketch.em);
     let is_phone = sketch.size == Size::Phone;
     let note = sketch.note_row(if is_phone { 2 } else { 1 }).optional().only_if(parts.len() > 1);
@@ -111,7 +112,8 @@ impl Trace<'_> {
 
     /// Draws the average request of a group. Returns a point on the last call of each part.
     fn panel(&self, sketch: &mut Sketch, area: Area, group: Group) -> Vec<Point> {
-        let (world, outcome) = (self.frame.world, self.frame.world.setup.outcome());
+        let world = self.frame.world;
+        let outcome = self.frame.world.setup.outcome();
         let [head, body] = area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
         let (long, short, said, stretch) = match group {
             Group::Typical => (
@@ -139,7 +141,8 @@ impl Trace<'_> {
             .parts
             .iter()
             .map(|leg| Track::share(if has_lanes(leg) { FAN_OUT_SHARE } else { 1.0 }));
-        let (mut start, mut targets) = (0.0, Vec::new());
+        let mut start = 0.0;
+        let mut targets = Vec::new();
         for (leg, row) in self.parts.iter().zip(body.rows_of(sketch.space.tiny, tracks.collect())) {
             // The group's requests lie around its percentile, so their average is stretched to end
             // exactly there.
@@ -183,7 +186,8 @@ impl Trace<'_> {
 
     /// Writes a part's name after its bars or before them, clear of the budget's line.
     fn name_beside(&self, sketch: &mut Sketch, row: Area, leg: &Leg, bars: Range<f32>) {
-        let (gap, line) = (sketch.space.small, self.budget_x().unwrap_or(row.right()));
+        let gap = sketch.space.small;
+        let line = self.budget_x().unwrap_or(row.right());
         let after = [(bars.end, line), (bars.end.max(line), row.right())];
         let before = [(line, bars.start), (row.x, bars.start.min(line))];
         let short = self.frame.world.setup.short_label(&leg.label, SHORT_NAME_LETTERS);

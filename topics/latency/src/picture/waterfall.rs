@@ -123,7 +123,8 @@ fn area_below_note(sketch: &mut Sketch, area: Area, frame: Frame) -> Area {
 }
 
 pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
-    let (world, setup) = (frame.world, &frame.world.setup);
+    let world = frame.world;
+    let setup = &frame.world.setup;
     let is_named = frame.form() == Form::Named;
     let area = if is_named { area_below_note(sketch, area, frame) } else { area };
     let tracks = [
@@ -139,7 +140,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
         return sketch
             .label(Text::soft("Each trip that it makes will be a bar here."), Place::inside(body));
     }
-    let (outcome, varies) = (setup.outcome(), setup.path.varies());
+    let outcome = setup.outcome();
+    let varies = setup.path.varies();
     let fit = ((body.h / (LOWEST_ROW * sketch.em)) as usize).max(1);
     let before = world.baseline().filter(|_| setup.legs.len() < fit);
     let legs = longest(frame, if setup.legs.len() > fit { fit - 1 } else { fit });
@@ -239,7 +241,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
 }
 
 fn draw_head(sketch: &mut Sketch, mut head: Area, frame: Frame) {
-    let (world, is_phone) = (frame.world, sketch.size == Size::Phone);
+    let world = frame.world;
+    let is_phone = sketch.size == Size::Phone;
     let selected = selected(frame);
     if has_buttons(frame)
         && !matches!(frame.form(), Form::Table | Form::Named)
@@ -305,7 +308,8 @@ fn draw_head(sketch: &mut Sketch, mut head: Area, frame: Frame) {
 
 /// At most this many steps: the highlighted one, the selected one, and those that take longest.
 fn longest(frame: Frame<'_>, most: usize) -> Vec<&Leg> {
-    let (legs, outcome) = (&frame.world.setup.legs, frame.world.setup.outcome());
+    let legs = &frame.world.setup.legs;
+    let outcome = frame.world.setup.outcome();
     let weight = |leg: &Leg| {
         let ns =
             outcome.rows.get(leg.line).map_or(0.0, |row| row.slow.counts.max(row.middle.counts));
@@ -342,7 +346,8 @@ impl Waterfall<'_> {
         said: &str,
         fill: Option<Token>,
     ) {
-        let (row, gap) = (self.plot.in_row(row), CAPTION_GAP * sketch.em);
+        let row = self.plot.in_row(row);
+        let gap = CAPTION_GAP * sketch.em;
         // The words stand clear of a budget's line that passes close to the bar.
         let budget = self.frame.world.setup.path.budget.map(|(ns, _)| self.x(ns));
         let reach = NEAR_BUDGET * sketch.em;
@@ -359,7 +364,8 @@ impl Waterfall<'_> {
             );
         }
         for name in names {
-            let (alone, both) = (Text::soft(name), with_value(Text::soft(&[name, ":"].concat())));
+            let alone = Text::soft(name);
+            let both = with_value(Text::soft(&[name, ":"].concat()));
             let width = sketch.width_of(&both);
             if width <= left.w {
                 return sketch.label(both, Place::right_in(left));
@@ -390,7 +396,8 @@ impl Waterfall<'_> {
     fn step(&self, sketch: &mut Sketch, row: Area, leg: &Leg, share: Share) -> Area {
         let bar = self.bar(sketch, row, share.start, share.took);
         paint(sketch, bar, leg, share, leg.colour());
-        let (times, mut said) = (number(leg.count), self.frame.time(share.took));
+        let times = number(leg.count);
+        let mut said = self.frame.time(share.took);
         let is_short = |form: &str| sketch.width_of(&Text::soft(form)) <= self.plot.w / 3.0;
         let short =
             ShortNames::among_alike(&leg.label, &self.frame.world.setup.labels(), &is_short);
@@ -446,7 +453,8 @@ impl Waterfall<'_> {
     }
 
     fn there_and_back(&self, sketch: &mut Sketch, row: Area, leg: &Leg, each: f64) {
-        let (total, said) = (self.frame.world.setup.outcome().median, self.frame.time(each));
+        let total = self.frame.world.setup.outcome().median;
+        let said = self.frame.time(each);
         let labels = self.frame.world.setup.labels();
         let room = self.bar(sketch, row, 0.0, each).w - sketch.em;
         let fits = |label: &str| {
@@ -548,7 +556,8 @@ impl Waterfall<'_> {
         let setup = &self.frame.world.setup;
         let Some((budget, _)) = setup.path.budget else { return };
         let colour = budget_colour(setup);
-        let (top, is_drawn) = (Point::new(self.x(budget), self.plot.y), budget <= self.end);
+        let top = Point::new(self.x(budget), self.plot.y);
+        let is_drawn = budget <= self.end;
         if is_drawn {
             sketch.line_behind_labels(
                 top,

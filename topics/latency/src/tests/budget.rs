@@ -24,8 +24,8 @@ fn the_shown_numbers_add_up_and_every_budget_gets_a_verdict() {
             let session = open(&query);
             let readouts = session.readouts();
             let of = |key: &str| readouts.iter().find(|readout| readout.key == key).unwrap();
-            let (gap, within) =
-                (shown_ms(of("p99")) - budget, of("within").text.parse::<f64>().unwrap_or(100.0));
+            let gap = shown_ms(of("p99")) - budget;
+            let within = of("within").text.parse::<f64>().unwrap_or(100.0);
             assert!(
                 (gap.abs() - shown_ms(of("over"))).abs() < 0.005 * gap.abs() + 1e-6,
                 "{query}: {gap}, {:?}",

@@ -124,7 +124,8 @@ fn every_number_can_be_added_and_has_room_for_its_sources() {
 
 #[test]
 fn the_user_is_dragged_to_another_city() {
-    let (session, view) = (open("request=trips&show=journey"), View::sized(880.0, 600.0));
+    let session = open("request=trips&show=journey");
+    let view = View::sized(880.0, 600.0);
     let settings = Settings {
         pictures: settings::Pictures::Journey,
         preset: crate::presets::Preset::Trips,

@@ -52,7 +52,8 @@ fn picture_and_words_have_the_numbers_of_the_readouts() {
     let mut chance = stream(81, "runs");
     for _ in 0..30 {
         let mut session = random_run(&mut chance);
-        let (link, readouts) = (link::write(&session.link()), session.readouts());
+        let link = link::write(&session.link());
+        let readouts = session.readouts();
         println!("{link}");
         let said = |key: &str| readouts.iter().find(|it| it.key == key && it.value.is_some());
         for (width, height) in [(838.0, 460.0), (358.0, 480.0)] {

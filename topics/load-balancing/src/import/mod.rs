@@ -63,14 +63,16 @@ struct Translation<'a> {
 
 fn read(text: &Text) -> Result<Reading, String> {
     let configuration = Configuration::marked(text)?;
-    let (product, groups) = (configuration.product, &configuration.groups);
+    let product = configuration.product;
+    let groups = &configuration.groups;
     let noun = product.group_noun();
     // There is nothing to balance in a group of one.
     let Some(group) = groups.iter().find(|group| group.servers.len() > 1).or(groups.first()) else {
         return Err(configuration.refusal(&format!(", but it has no {noun} with servers")));
     };
     if group.servers.len() > MOST_SERVERS {
-        let (name, servers) = (shorten(&group.name), count(group.servers.len(), "server"));
+        let name = shorten(&group.name);
+        let servers = count(group.servers.len(), "server");
         return Err(format!(
             "The {noun} {name} has {servers}, and the run has room for {MOST_SERVERS}. Paste \
              fewer."
@@ -298,10 +300,8 @@ impl<'a> Translation<'a> {
                 self.differences.push("all checks have the timing of the first".into());
             }
             let interval = self.set_nearest(Setting::ProbeInterval, "inter", interval_ms, 1_000);
-            let (fall, rise) = (
-                self.set_nearest(Setting::Fall, "fall", fall, 1),
-                self.set_nearest(Setting::Rise, "rise", rise, 1),
-            );
+            let fall = self.set_nearest(Setting::Fall, "fall", fall, 1);
+            let rise = self.set_nearest(Setting::Rise, "rise", rise, 1);
             let (health, what) = match asks_for_page {
                 true => (HealthChecks::Probes, "sends a request"),
                 false => (HealthChecks::Connect, "only opens a connection"),

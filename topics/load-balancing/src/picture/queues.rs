@@ -133,8 +133,8 @@ fn draw_line(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
         } else {
             in_line
         };
-        let (place, radius) =
-            (cell.middle(), radius.min((cell.shorter_side() - GAP).max(GAP) / 2.0));
+        let place = cell.middle();
+        let radius = radius.min((cell.shorter_side() - GAP).max(GAP) / 2.0);
         if request.kind == RequestKind::Internal {
             sketch.heart(place, radius);
             if queue.len() == 1 {

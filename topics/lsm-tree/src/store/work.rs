@@ -42,7 +42,8 @@ impl Store {
         let turn = (self.lsm.config().memtable_entries / TURNS_PER_FLUSH).max(1);
         let mut left = operations.min(self.workload.left());
         while left > 0 {
-            let (mut done, mut room) = (0, self.room_for_writes());
+            let mut done = 0;
+            let mut room = self.room_for_writes();
             while done < turn.min(left) && (done == 0 || !self.lsm.is_memtable_full()) {
                 done += 1;
                 match self.next_operation() {
@@ -140,8 +141,8 @@ impl Store {
     }
 
     pub fn summary(&self) -> String {
-        let (tables, stored) =
-            (count(self.lsm.tables().len(), "SSTable"), entries(self.lsm.disk_entries()));
+        let tables = count(self.lsm.tables().len(), "SSTable");
+        let stored = entries(self.lsm.disk_entries());
         format!(
             "The disk has {tables} with {stored}, for {}.",
             count(self.live() as usize, "live key")

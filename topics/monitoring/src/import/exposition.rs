@@ -29,7 +29,8 @@ impl Sample<'_> {
             quoted(labels).and_then(|(name, after)| Some((name, after.strip_prefix(',')?)));
         let (mut name, mut text) =
             inner_name.unwrap_or((if name.is_empty() { NAMELESS } else { name }, labels));
-        let (mut bound, mut other_labels) = (None, Vec::new());
+        let mut bound = None;
+        let mut other_labels = Vec::new();
         while let Some((key, value, rest)) = label(text) {
             match key {
                 "le" => bound = Some(value),

@@ -97,7 +97,8 @@ pub fn is_mention(sample: &Sample) -> bool {
 
 impl Metric {
     pub fn read(text: &Text, name: &str) -> Result<Metric, String> {
-        let (stem, mut sets) = (name.trim_end_matches(SUFFIX), BTreeMap::<String, Set>::new());
+        let stem = name.trim_end_matches(SUFFIX);
+        let mut sets = BTreeMap::<String, Set>::new();
         for line in
             text.lines().flat_map(|line| unjoined(line.text).map(move |part| line.with_text(part)))
         {

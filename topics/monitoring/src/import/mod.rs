@@ -129,7 +129,8 @@ fn read(text: &Text) -> Result<Reading, String> {
 /// The name that the user has chosen, or else that of the first histogram that has counted
 /// something.
 fn choose_histogram(text: &Text) -> Result<&str, &'static str> {
-    let (mut names, mut first_used) = (Vec::new(), None);
+    let mut names = Vec::new();
+    let mut first_used = None;
     for sample in samples(text.as_str())
         .filter(|sample| sample.bound.is_some() && !metric::is_mention(sample))
     {

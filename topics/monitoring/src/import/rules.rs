@@ -138,7 +138,8 @@ fn count_differs(metric: &Metric) -> Option<Finding> {
 }
 
 fn mean_is_impossible(metric: &Metric) -> Option<Finding> {
-    let (histogram, mean) = (metric.combined.as_ref()?, metric.mean()?);
+    let histogram = metric.combined.as_ref()?;
+    let mean = metric.mean()?;
     let lowest = histogram.cumulative.iter().position(|count| *count > 0.0)?;
     let is_below = lowest > 0 && mean < histogram.lower_bound(lowest);
     let is_above = histogram
@@ -167,7 +168,8 @@ fn bounds_too_high(metric: &Metric) -> Option<Finding> {
     } else {
         Finding::risk("The buckets are too large for these values.")
     };
-    let (bound, p99) = (figure(*bound), reported(histogram, P99));
+    let bound = figure(*bound);
+    let p99 = reported(histogram, P99);
     let reason = format!(
         "At least 99% of the values are at most {bound}, so the p99 of {p99} is an artefact."
     );
@@ -177,7 +179,8 @@ fn bounds_too_high(metric: &Metric) -> Option<Finding> {
 
 fn bounds_too_low(metric: &Metric) -> Option<Finding> {
     let histogram = metric.combined.as_ref()?;
-    let (open, mean) = (histogram.upper_bounds.len(), metric.mean().unwrap_or(0.0));
+    let open = histogram.upper_bounds.len();
+    let mean = metric.mean().unwrap_or(0.0);
     let stuck = [0.5, 0.9, 0.95, P99, metric.quantile]
         .into_iter()
         .find(|it| histogram.bucket_at(*it) == open)?;
@@ -203,7 +206,8 @@ fn bounds_too_low(metric: &Metric) -> Option<Finding> {
 fn bucket_too_wide(metric: &Metric) -> Option<Finding> {
     let histogram = metric.combined.as_ref().filter(|it| it.lower_bound(0) == 0.0)?;
     let bucket = histogram.bucket_at(metric.quantile);
-    let (lower, upper) = (histogram.lower_bound(bucket), *histogram.upper_bounds.get(bucket)?);
+    let lower = histogram.lower_bound(bucket);
+    let upper = *histogram.upper_bounds.get(bucket)?;
     let least_sum: f64 = (0..=histogram.upper_bounds.len())
         .map(|it| histogram.lower_bound(it) * histogram.count_in(it))
         .sum();
@@ -212,7 +216,8 @@ fn bucket_too_wide(metric: &Metric) -> Option<Finding> {
     let is_inflated =
         lower > 0.0 && (lower..histogram.quantile(metric.quantile)? / 2.0).contains(&highest_mean);
     let [lower, upper, mean] = [lower, upper, highest_mean].map(figure);
-    let (name, value) = (percentile(metric.quantile), reported(histogram, metric.quantile));
+    let name = percentile(metric.quantile);
+    let value = reported(histogram, metric.quantile);
     let finding = Finding::risk(format!(
         "The {name} of {value} is only interpolated, and probably too high."
     ))
@@ -233,7 +238,8 @@ fn hides_slow_set(metric: &Metric) -> Option<Finding> {
         .iter()
         .filter_map(|set| Some((set, set.histogram().filter(|it| it.total() > 0.0)?)));
     let (set, highest) = used.min_by_key(|(_, histogram)| buckets_above_p99(histogram))?;
-    let (labels, total) = (shortened(&set.labels, LONGEST_LABELS), figure(highest.total()));
+    let labels = shortened(&set.labels, LONGEST_LABELS);
+    let total = figure(highest.total());
     let finding = Finding::risk("The sum of all labels hides a higher p99.")
         .because(format!(
             "That of {{{labels}}}, with a count of {total}, is {}.",
@@ -308,7 +314,8 @@ fn estimate(metric: &Metric) -> Option<Finding> {
     let histogram =
         metric.combined.as_ref().filter(|it| it.bucket_at(0.5) < it.upper_bounds.len())?;
     let [median, value] = [0.5, metric.quantile].map(|quantile| reported(histogram, quantile));
-    let (name, range) = (percentile(metric.quantile), true_range(histogram, metric.quantile));
+    let name = percentile(metric.quantile);
+    let range = true_range(histogram, metric.quantile);
     let head =
         format!("Prometheus would report a {name} of {value}, but the true one may be {range}.");
     let reason = format!(

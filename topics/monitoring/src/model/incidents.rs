@@ -91,7 +91,9 @@ pub struct Watch {
 
 impl Watch {
     pub fn of(rule: &Rule, incidents: &[Incident]) -> Watch {
-        let (mut failed, mut all, mut failures) = (Series::default(), Series::default(), 0);
+        let mut failed = Series::default();
+        let mut all = Series::default();
+        let mut failures = 0;
         for minute in 0..=HISTORY + MINUTES {
             failed.push(minute * 60, u64::from(failures));
             all.push(minute * 60, u64::from(minute) * REQUESTS_PER_MINUTE);

@@ -30,7 +30,8 @@ fn stretches<T: Copy + PartialEq>(area: Area, values: &[T]) -> impl Iterator<Ite
 impl Picture<'_> {
     pub(super) fn draw_alerts(&mut self, body: Area, watches: &[Watch]) {
         let body = self.heading(body, "Failed requests", "over 16 hours");
-        let (em, count) = (self.sketch.em, watches.len());
+        let em = self.sketch.em;
+        let count = watches.len();
         let lanes = Track::fixed((body.h / 5.5).min(LANE_HEIGHT * em) * count as f32);
         let (names, right) = body.split_left(NAME_WIDTH * em);
         let [_, plot, lanes] =
@@ -104,7 +105,8 @@ impl Picture<'_> {
 
     /// Also points the note at the rule’s first mistake, or else at its slowest alert.
     fn draw_lane(&mut self, track: Area, words: Option<Area>, watch: &Watch) {
-        let (now, mut worst) = (self.so_far(MINUTES), 0);
+        let now = self.so_far(MINUTES);
+        let mut worst = 0;
         self.sketch.line(
             track.left_middle(),
             track.right_middle(),

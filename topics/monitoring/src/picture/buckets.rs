@@ -82,7 +82,8 @@ impl Tray<'_> {
 
 impl Picture<'_> {
     pub(super) fn draw_buckets(&mut self, body: Area, timed: &Timed) {
-        let (body, line) = (self.requests_heading(body), self.sketch.lines(1));
+        let body = self.requests_heading(body);
+        let line = self.sketch.lines(1);
         let tracks = [line, line, Track::rest(), Track::share(5.0), line];
         let [marks, exact, _, area, axis] = body.rows(self.sketch.space.tiny, tracks);
         let tray = Tray { area, end: axis_end(timed), histogram: &timed.histogram };
@@ -191,7 +192,8 @@ impl Picture<'_> {
         let released = self.arrived() * (COUNT + FALLING) as f32;
         let mut seated = vec![0; tray.histogram.cumulative.len()];
         for (nth, &time) in times.iter().enumerate().take(released as usize) {
-            let (bucket, from) = (tray.bucket_of(time), Point::new(tray.x(time), exact.bottom()));
+            let bucket = tray.bucket_of(time);
+            let from = Point::new(tray.x(time), exact.bottom());
             self.sketch.line(from, from.up(self.sketch.em), Style::line(colour_of(time), HAIRLINE));
             let fallen = ((released - nth as f32) / FALLING as f32).min(1.0);
             let seat = tray.seat(bucket, seated[bucket], pitch);
@@ -220,16 +222,18 @@ impl Picture<'_> {
 
     /// The buckets are equally wide, because real ones span several orders of magnitude.
     pub(super) fn draw_own_histogram(&mut self, body: Area, histogram: &Histogram) {
-        let (body, line) =
-            (self.heading(body, "Your buckets", "drawn equally wide"), self.sketch.lines(1));
+        let body = self.heading(body, "Your buckets", "drawn equally wide");
+        let line = self.sketch.lines(1);
         let [report, counts, tray, axis] =
             body.rows(self.sketch.space.small, [line, line, Track::rest(), line]);
-        let (buckets, lit) = (histogram.cumulative.len(), histogram.bucket_at(P99));
+        let buckets = histogram.cumulative.len();
+        let lit = histogram.bucket_at(P99);
         let fullest = (0..buckets).map(|bucket| histogram.count_in(bucket)).fold(0.0, f64::max);
         self.thing(tray, "buckets");
         // The bounds of the p99 get the room for their labels first.
         for bucket in (0..buckets).map(|nth| (nth + lit.saturating_sub(1)) % buckets) {
-            let (area, count) = (tray.column(bucket, buckets), histogram.count_in(bucket));
+            let area = tray.column(bucket, buckets);
+            let count = histogram.count_in(bucket);
             self.draw_bucket(area, bucket == lit, bucket + 1 == buckets, HAIRLINE);
             let filled = area
                 .narrowed_to(area.w * BAR_OF_BUCKET)

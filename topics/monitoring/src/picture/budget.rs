@@ -22,8 +22,8 @@ impl Picture<'_> {
         let [top, plot, axis] = body.rows(self.sketch.space.medium, tracks);
         let left_after =
             |minutes: u32| (1.0 - (minutes * fault.per_thousand) as f32 / BUDGET as f32).max(0.0);
-        let (stacks, now) =
-            (plot.grid(STACKS, 1, self.sketch.space.large), self.so_far(STACKS as u32 - 1));
+        let stacks = plot.grid(STACKS, 1, self.sketch.space.large);
+        let now = self.so_far(STACKS as u32 - 1);
         self.thing(plot, "budget");
         for (nth, stack) in (0..=now).zip(stacks.cells()) {
             self.draw_coins(stack, left_after(nth * MINUTES_PER_STACK));

@@ -34,7 +34,8 @@ impl Picture<'_> {
         let plot = plot.padded(self.sketch.em, 0.0);
         let full = counter.served_until(COUNTER_SECONDS) as f32 / HIGHEST;
         let at = |second: u32, value: u64| plot.point(share(second), 1.0 - value as f32 / full);
-        let (end, window) = (self.settings.query_second, self.settings.window_seconds);
+        let end = self.settings.query_second;
+        let window = self.settings.window_seconds;
         let now = self.so_far(end);
         self.thing(plot, "counter");
         if self.has(Extra::Window) {
@@ -42,7 +43,9 @@ impl Picture<'_> {
             self.sketch
                 .label(Text::soft("rises").ink(Token::Green).optional(), Place::left_in(rises));
             for pair in series.window(end, window).windows(2).filter(|pair| pair[1].second <= now) {
-                let (from, to, rise) = (pair[0], pair[1], pair[1].risen - pair[0].risen);
+                let from = pair[0];
+                let to = pair[1];
+                let rise = pair[1].risen - pair[0].risen;
                 let corner = at(to.second, to.value - rise);
                 self.sketch.line(
                     at(from.second, to.value - rise),
@@ -101,8 +104,8 @@ impl Picture<'_> {
 
     /// The host with its count, and Prometheus with the latest sample of it.
     fn draw_scrape(&mut self, area: Area, counter: &Counter) {
-        let (now, interval) =
-            (self.so_far(self.settings.query_second), self.settings.scrape_seconds);
+        let now = self.so_far(self.settings.query_second);
+        let interval = self.settings.scrape_seconds;
         let (icons, names) = area.split_bottom(2.0 * self.line_height());
         let [host, way, store] = [0, 1, 2].map(|nth| icons.column(nth, 3));
         let [host, store] = [host, store].map(|cell| cell.fitted(1.0));
@@ -127,7 +130,8 @@ impl Picture<'_> {
     }
 
     fn draw_window(&mut self, plot: Area, top: Area, series: &Series) {
-        let (end, value) = (self.settings.query_second, self.settings.window_seconds);
+        let end = self.settings.query_second;
+        let value = self.settings.window_seconds;
         let band = slice(plot, share(end.saturating_sub(value)), share(end));
         self.sketch.rect(band, 0.0, Style::filled(tint(Token::Green)));
         let words =

@@ -14,8 +14,9 @@ const STAIRS: [(f32, f32); 6] =
 
 impl Picture<'_> {
     pub(super) fn draw_labels(&mut self, body: Area) {
-        let (pages, hosts, each) =
-            (self.settings.pages, self.settings.hosts, self.settings.series_per_cell());
+        let pages = self.settings.pages;
+        let hosts = self.settings.hosts;
+        let each = self.settings.series_per_cell();
         let detail =
             if each > MOST_LINES { "each dot is a series" } else { "each rising line is a series" };
         let (head, rest) = self.heading(body, "One metric", detail).split_top(self.line_height());

@@ -77,7 +77,8 @@ impl Picture<'_> {
         let point = |nth: usize| plot.point(nth as f32 / (MINUTES - 1) as f32, depth(seen[nth]));
         let floor = |nth: usize| plot.point(nth as f32 / (MINUTES - 1) as f32, 1.0);
         let now = seen.len() - 1;
-        let (is_ringing, turn) = (shop::alerts(seen[now])[level], now.min(TROUBLE_BEGINS - 1));
+        let is_ringing = shop::alerts(seen[now])[level];
+        let turn = now.min(TROUBLE_BEGINS - 1);
         self.baseline(plot);
         for (from, to, colour) in
             [(0, turn, Token::Blue), (turn, now, if is_ringing { Token::Red } else { Token::Blue })]

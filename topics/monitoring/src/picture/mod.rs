@@ -61,7 +61,8 @@ struct Picture<'a> {
 
 impl<'a> Picture<'a> {
     fn of(world: &'a World, at: Micros, view: &'a View) -> Picture<'a> {
-        let (sketch, settings) = (Sketch::new(view), &world.settings);
+        let sketch = Sketch::new(view);
+        let settings = &world.settings;
         let note = sketch.note_row(if matches!(sketch.size, Size::Desk) { 1 } else { 2 });
         let [body, note] = sketch.stage().rows(NOTE_GAP * sketch.em, [Track::rest(), note]);
         let mut picture = Picture {

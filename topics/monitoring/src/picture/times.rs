@@ -45,8 +45,9 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_times(&mut self, body: Area, timed: &Timed) {
-        let (body, line, end) =
-            (self.requests_heading(body), self.sketch.lines(1), axis_end(timed));
+        let body = self.requests_heading(body);
+        let line = self.sketch.lines(1);
+        let end = axis_end(timed);
         let [marks, plot, axis] = body.rows(self.sketch.space.small, [line, Track::rest(), line]);
         self.thing(plot, "requests");
         self.draw_time_axis(axis, end);
@@ -91,7 +92,8 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_hosts(&mut self, body: Area, timed: &Timed) {
-        let ((rows, axis), end) = (body.split_bottom(self.line_height()), axis_end(timed));
+        let (rows, axis) = body.split_bottom(self.line_height());
+        let end = axis_end(timed);
         self.thing(rows, "requests");
         self.draw_time_axis(axis, end);
         for (host, row) in rows.grid(1, 3, self.sketch.space.small).cells().enumerate() {

@@ -29,8 +29,9 @@ const SPANS_OF_SIGN: [(f32, f32); 3] = [(0.0, 1.0), (0.1, 0.55), (0.55, 1.0)];
 
 impl Picture<'_> {
     pub(super) fn draw_trace(&mut self, body: Area, timed: &Timed) {
-        let (request, culprit, em) =
-            (timed.requests[timed.traced()], self.settings.culprit as usize, self.sketch.em);
+        let request = timed.requests[timed.traced()];
+        let culprit = self.settings.culprit as usize;
+        let em = self.sketch.em;
         self.thing(body, "trace");
         let body = self.heading(
             body,
@@ -110,7 +111,8 @@ impl Picture<'_> {
         self.thing(log, "log");
         let plot = self.heading(metric, "Metric", "the slowest request of each minute");
         let slowest = |times: &[u32]| times.iter().copied().fold(1, u32::max);
-        let (minutes, highest) = (COUNT / REQUESTS_PER_MINUTE, slowest(&timed.times) as f32);
+        let minutes = COUNT / REQUESTS_PER_MINUTE;
+        let highest = slowest(&timed.times) as f32;
         let columns = plot.grid(minutes, 1, self.sketch.space.small).cells();
         for (column, time) in columns.zip(timed.times.chunks(REQUESTS_PER_MINUTE).map(slowest)) {
             self.sketch.rect(
@@ -138,8 +140,8 @@ impl Picture<'_> {
             self.thing(trace, "trace");
         }
         if signals_shown >= 3 {
-            let (request, culprit) =
-                (timed.requests[timed.traced()], self.settings.culprit as usize);
+            let request = timed.requests[timed.traced()];
+            let culprit = self.settings.culprit as usize;
             let line = self.heading(log, "Log", &format!("of the {}", SERVICES[culprit].name));
             let cause = if request.is_slow() { CAUSES[culprit] } else { "ok" };
             let words = format!("{cause}, took {}", ms(request.trace(culprit)[culprit].own_ms));
@@ -162,7 +164,8 @@ impl Picture<'_> {
         let decided =
             timed.requests.iter().zip(&timed.is_kept).take(self.so_far(COUNT as u32) as usize);
         let inside = decided.filter(|it| *it.1 == is_kept);
-        let (all, slow) = (inside.clone().count(), inside.filter(|it| it.0.is_slow()).count());
+        let all = inside.clone().count();
+        let slow = inside.filter(|it| it.0.is_slow()).count();
         let (name, colour) = if is_kept { ("kept", Token::Blue) } else { ("dropped", Token::Line) };
         let bin = self.heading(area, &count(all, "trace"), name).inset(THICK);
         let walls = [bin.top_left(), bin.bottom_left(), bin.bottom_right(), bin.top_right()];

@@ -195,7 +195,8 @@ impl Service {
         {
             return 0;
         }
-        let (mut timeline, mut lists) = (Timeline::default(), 0);
+        let mut timeline = Timeline::default();
+        let mut lists = 0;
         for source in self.sources(user).filter(|source| self.is_copied(*source)) {
             timeline.merge(self.posts(source).iter().rev(), self.rules.length);
             lists += 1;
@@ -214,7 +215,8 @@ impl Service {
     pub fn page(&self, user: User, start: Start, size: usize) -> Page {
         let (skipped, before) = start.bounds();
         let wanted = skipped.saturating_add(size);
-        let (mut merged, mut lists) = (Timeline::default(), 0);
+        let mut merged = Timeline::default();
+        let mut lists = 0;
         let timeline = self.timeline(user);
         let floor = timeline.map_or(u64::MAX, Timeline::floor);
         if let Some(timeline) = timeline {

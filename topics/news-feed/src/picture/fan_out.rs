@@ -26,7 +26,9 @@ const POST_HEIGHT: Em = Em(1.1);
 
 impl Picture<'_> {
     pub(super) fn draw_fan_out(&mut self, Rooms { note, stage, phone }: Rooms) {
-        let (em, world, space) = (self.em, self.world, self.sketch.space);
+        let em = self.em;
+        let world = self.world;
+        let space = self.sketch.space;
         let stage = if self.focus == Focus::Jobs { stage.union(phone) } else { stage };
         let has_queue = self.focus != Focus::Copies;
         let is_merged = !world.service.is_copied(CELEBRITY);

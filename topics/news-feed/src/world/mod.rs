@@ -134,7 +134,8 @@ impl Simulation for World {
         let graph = people::graph(settings, seed);
         let mut ids = people::id_generator();
         let history = people::history(settings.users, seed, &mut ids);
-        let (tail, rules) = (Rc::new(Tail::of(&graph)), settings.rules());
+        let tail = Rc::new(Tail::of(&graph));
+        let rules = settings.rules();
         let mut service = Service::new(graph, &history, rules);
         let visitors = people::by_last_visit(settings.users);
         for user in visitors.iter().skip(visitors.len().saturating_sub(rules.timelines as usize)) {
@@ -202,8 +203,8 @@ impl World {
         if self.network.is_some() {
             return ("A network of friends", "Press a person to start a search.".into());
         }
-        let (users, follows) =
-            (count(self.settings.users as usize, "user"), count(self.settings.follows, "account"));
+        let users = count(self.settings.users as usize, "user");
+        let follows = count(self.settings.follows, "account");
         if self.settings.show != Show::Tail {
             return (
                 "The model is scaled down",
@@ -293,7 +294,8 @@ impl World {
             if let Some((user, post)) =
                 users.filter_map(|user| Some((user, self.wrong_post(user)?))).next()
             {
-                let (user, author) = (people::name(user), people::name(post.author));
+                let user = people::name(user);
+                let author = people::name(post.author);
                 let time = people::time_of(post);
                 let why = format!(
                     "The feed of {user} and the plain query differ in {author}’s post of {time}."

@@ -132,7 +132,8 @@ impl World {
                 format!("Person {number} is B. How is A connected to B?")
             }
         };
-        (network.began, network.hops_made) = (at, 0);
+        network.began = at;
+        network.hops_made = 0;
         self.report(at, Tone::Plain, "A search begins", text, Some(subject(person)));
         Ok(())
     }
@@ -141,8 +142,8 @@ impl World {
         while let Some(network) = &mut self.network {
             let at = network.time_after(network.hops_made + 1);
             let Some(level) = network.level_under_way().filter(|_| at <= to) else { return };
-            let (lists, found) =
-                (count(level.read.len(), "friend list"), count(level.found.len(), "new user"));
+            let lists = count(level.read.len(), "friend list");
+            let found = count(level.found.len(), "new user");
             network.hops_made += 1;
             let head = format!("Hop {}", network.hops_made);
             self.report(

@@ -30,7 +30,8 @@ impl Autoscaler {
 
     /// How many workers there are to be from now on.
     pub fn decide(&mut self, now: Micros, workers: u32, waiting: u32) -> u32 {
-        let (wanted, waiting) = (self.target.saturating_mul(workers.into()), u64::from(waiting));
+        let wanted = self.target.saturating_mul(workers.into());
+        let waiting = u64::from(waiting);
         let is_close = waiting.abs_diff(wanted).saturating_mul(100)
             <= wanted.saturating_mul(TOLERANCE_PERCENT);
         let recommended = if is_close { workers } else { waiting.div_ceil(self.target) as u32 };

@@ -26,7 +26,8 @@ pub struct Cap {
 
 impl Cap {
     pub fn new(per_minute: u32, has_digest: bool) -> Cap {
-        let (limit, window) = (per_minute.max(1).into(), WINDOW * NANOS_PER_MICRO);
+        let limit = per_minute.max(1).into();
+        let window = WINDOW * NANOS_PER_MICRO;
         let rule = Rule {
             algorithm: Algorithm::SlidingLog,
             limit,

@@ -146,7 +146,8 @@ fn with_tag(mut path: Path, middle: Point, ahead: Point) -> Path {
     const OUTLINE: &[(f32, f32)] =
         &[(0.86, 0.0), (0.36, 0.54), (-0.78, 0.54), (-0.78, -0.54), (0.36, -0.54)];
     const HOLE: &[(f32, f32)] = &[(0.5, 0.0), (0.34, -0.16), (0.18, 0.0), (0.34, 0.16)];
-    let (x, y) = (ahead.x - middle.x, ahead.y - middle.y);
+    let x = ahead.x - middle.x;
+    let y = ahead.y - middle.y;
     for corners in [OUTLINE, HOLE] {
         for (index, (along, aside)) in corners.iter().enumerate() {
             let corner = middle.moved(along * x - aside * y, along * y + aside * x);

@@ -291,7 +291,8 @@ impl World {
         self.record_sample(at);
         for channel in Channel::EACH {
             let lane = self.lane_mut(channel);
-            let (before, waiting) = (lane.workers, lane.waiting().len());
+            let before = lane.workers;
+            let waiting = lane.waiting().len();
             let after = lane.autoscaler.decide(at, before, waiting as u32);
             lane.workers = after;
             if after != before {

@@ -80,7 +80,8 @@ impl World {
     pub(super) fn reach_provider(&mut self, at: Micros, channel: Channel, worker: u32) {
         let Some(call) = self.lane(channel).calls[worker as usize] else { return };
         // One draw in 200 for each percent loses the request, and another one the answer.
-        let (draw, timeouts) = (u64::from(self.network.below(200)), self.settings.timeouts.0);
+        let draw = u64::from(self.network.below(200));
+        let timeouts = self.settings.timeouts.0;
         let mut answer =
             if draw < timeouts { Answer::RequestLost } else { self.admit(at, channel, call.job) };
         let is_chosen = answer == Answer::Accepted
@@ -113,7 +114,8 @@ impl World {
         }
         // The last of a minute's quota goes to a part of the batch, so that no scrap of it is left
         // for a login code.
-        let (messages, room) = (lane.job(id).messages, lane.provider.room(at));
+        let messages = lane.job(id).messages;
+        let room = lane.provider.room(at);
         let is_split = channel == Channel::Push && (1..messages).contains(&room);
         let refused = is_split.then(|| lane.split_off(id, messages - room));
         let delay = match lane.provider.admit(at, lane.job(id).messages) {

@@ -12,7 +12,8 @@ struct Tables {
 
 static FIELD: Tables = {
     let mut tables = Tables { powers: [0; NONZERO_BYTES], logarithms: [0; 256] };
-    let (mut exponent, mut power) = (0, 1_u16);
+    let mut exponent = 0;
+    let mut power = 1_u16;
     while exponent < NONZERO_BYTES {
         tables.powers[exponent] = power as u8;
         tables.logarithms[power as usize] = exponent as u8;

@@ -45,7 +45,8 @@ fn draw_keys(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, keys: &BTr
     {
         let [old, new] = [1, 3]
             .map(|column| row.column(column, 5).padded(sketch.space.large, 0.0).fitted(CUT_ASPECT));
-        let (old_key, new_key) = (key(OLD, file), key(NEW, file));
+        let old_key = key(OLD, file);
+        let new_key = key(NEW, file);
         if keys.contains(&old_key) {
             draw_file(sketch, old, store, file);
             sketch.label(Text::name(&old_key), Place::left_of(old));

@@ -14,7 +14,8 @@ const BAR_HEIGHT: Em = Em(2.8);
 pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
     let [legend, bars, source] =
         room.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
-    let (keeping, reading) = (Style::filled(Token::Blue), Style::filled(Token::Pink));
+    let keeping = Style::filled(Token::Blue);
+    let reading = Style::filled(Token::Pink);
     let keys = vec![
         Key::square(Text::new(&format!("keeping {} GB", number(STORED_GB))), keeping),
         Key::square(Text::new(&format!("reading {} GB", number(store.billed_gb))), reading),

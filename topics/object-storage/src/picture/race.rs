@@ -14,7 +14,8 @@ const BAR_HEIGHT: Em = Em(1.5);
 /// Returns the moment at which the photo is lost.
 pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<Point> {
     let store = moment.after;
-    let (race, now) = (store.settings.race(), store.race_hour);
+    let race = store.settings.race();
+    let now = store.race_hour;
     let [side, time, _margin] = room.columns(
         sketch.space.small,
         [Track::fixed(SIDE * sketch.em), Track::rest(), Track::fixed(sketch.em)],
@@ -41,8 +42,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
             store,
             shard,
         );
-        let (bar, colour) =
-            (lane.flattened_to(BAR_HEIGHT * sketch.em), pixels::colour(store, shard));
+        let bar = lane.flattened_to(BAR_HEIGHT * sketch.em);
+        let colour = pixels::colour(store, shard);
         let gap = race.gap(shard as u32).unwrap_or(u32::MAX..u32::MAX);
         for (from, to) in
             [(0, gap.start.min(now)), (gap.end, now)].into_iter().filter(|(from, to)| from < to)

@@ -254,7 +254,8 @@ fn draw_rack(
     rack: u32,
     has_checksums: bool,
 ) -> Area {
-    let (number, is_dead) = (rack + 1, store.object.is_rack_dead[rack as usize]);
+    let number = rack + 1;
+    let is_dead = store.object.is_rack_dead[rack as usize];
     sketch.hit_area(area, subjects::rack(rack), &format!("Rack {number}"));
     if !is_dead {
         sketch.handle(area, "Destroy this rack", &Action::Crash(number));

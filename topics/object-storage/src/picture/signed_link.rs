@@ -18,7 +18,8 @@ fn beginning(signature: &str) -> String {
 }
 
 pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
-    let (store, link) = (moment.after, &moment.after.link);
+    let store = moment.after;
+    let link = &moment.after.link;
     let fields = Track::rest().at_most(FIELD_HEIGHT * sketch.em);
     let tracks = [Track::share(2.2), sketch.lines(1), fields, sketch.lines(1), fields];
     let [actors, title, ticket, subtitle, checks] = room.rows(sketch.space.small, tracks);
@@ -89,8 +90,8 @@ fn draw_actors(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
         sketch.label(Text::name(name), Place::at(actor.in_row(names).middle()));
     }
     for holder in [server, disks] {
-        let (at, length) =
-            (holder.in_row(secrets).middle().left(sketch.space.medium), ICON * sketch.em);
+        let at = holder.in_row(secrets).middle().left(sketch.space.medium);
+        let length = ICON * sketch.em;
         sketch.key(at.left(length / 2.0 + sketch.space.small), length, Token::Gold);
         sketch.label(Text::soft("secret"), Place::starting_at(at));
     }

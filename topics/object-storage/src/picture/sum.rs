@@ -29,7 +29,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
     let parity = racks.cell(NUMBERS.len());
     mark_main_thing(sketch, parity, moment.after);
     for ((index, value), rack) in (0..).zip(NUMBERS.into_iter().chain([total])).zip(racks.cells()) {
-        let (is_lost, is_parity) = (sum.lost == Some(index), rack == parity);
+        let is_lost = sum.lost == Some(index);
+        let is_parity = rack == parity;
         // A lost rack is as high as the sum, so that its height does not give its number away.
         let levels = if is_lost { sum.recovered.unwrap_or(total) } else { value };
         let top = block(rack, levels.max(1) - 1).y - names.h;

@@ -145,8 +145,8 @@ impl Store {
         self.tick(story);
         while self.folder.files_in(OLD) > 0 {
             if self.folder.requests == most_requests {
-                let (old, new) =
-                    (count(self.folder.files_in(OLD), "photo"), self.folder.files_in(NEW));
+                let old = count(self.folder.files_in(OLD), "photo");
+                let new = self.folder.files_in(NEW);
                 let note =
                     format!("The program crashes, and leaves {old} in {OLD} and {new} in {NEW}.");
                 story.violate(TOGETHER, note.clone());

@@ -44,8 +44,8 @@ impl Store {
     }
 
     pub(super) fn space_note(&self) -> String {
-        let (shards, each) =
-            (self.settings.counted(self.object.code.total()), self.settings.shard_mb());
+        let shards = self.settings.counted(self.object.code.total());
+        let each = self.settings.shard_mb();
         format!("Disk space: {shards} × {each} MB = {} MB.", self.space_mb())
     }
 

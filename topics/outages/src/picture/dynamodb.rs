@@ -22,7 +22,8 @@ const MOST_CALLS: u64 = 450;
 pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let [storage, queue, metadata, round] =
         [STORAGE, QUEUE, METADATA, LOOP].map(|edges| replay.place(edges));
-    let (sent, beside) = (replay.figures("storage"), round.in_row(queue));
+    let sent = replay.figures("storage");
+    let beside = round.in_row(queue);
     let new = [round.top_left(), beside.point(0.0, 0.25), queue.point(0.0, 0.25)];
     let again = [
         beside.bottom_right(),
@@ -72,7 +73,8 @@ fn waiting(sketch: &mut Sketch, replay: &Replay, queue: Area, retried: f32) {
     const GOLDEN_RATIO: f32 = 0.618;
     let option = |key| replay.world.option("metadata", key);
     let longest = option(Key::Queue) * option(Key::Work) / option(Key::Slots).max(1);
-    let (wait, timeout) = (replay.world.wait(), replay.world.option("storage", Key::Timeout));
+    let wait = replay.world.wait();
+    let timeout = replay.world.option("storage", Key::Timeout);
     sketch.card(queue, CELL_CORNER * sketch.em, Look::Plain);
     let inside = queue.inset(sketch.space.small);
     let late = inside.split_right(inside.w * share(timeout, longest)).0;

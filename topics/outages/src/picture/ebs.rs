@@ -45,7 +45,8 @@ const DISKS: usize = 4;
 
 pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let pool = replay.place(POOL);
-    let (all, held) = (replay.world.threads().all as usize, held_threads(replay));
+    let all = replay.world.threads().all as usize;
+    let held = held_threads(replay);
     let cells = pool.inset(sketch.space.small);
     let [width_a, width_b] = held.map(|threads| cells.w * threads as f32 / all.max(1) as f32);
     for (zone, span) in ZONES.iter().zip([cells.left_part(width_a), cells.right_part(width_b)]) {
@@ -85,7 +86,8 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
 /// The threads that wait for each zone. The engine counts only their sum, so the zones' work
 /// divides it.
 fn held_threads(replay: &Replay) -> [usize; 2] {
-    let (used, limit) = (replay.world.threads().used, replay.world.option("control", Key::Pool));
+    let used = replay.world.threads().used;
+    let limit = replay.world.option("control", Key::Pool);
     let [work_a, work_b] = ZONES
         .map(|zone| replay.figures(zone.name).load * replay.world.option(zone.name, Key::Slots));
     let for_a = match replay.is("zone-a", Health::Slow) && replay.at >= TRIGGER + SECOND {
@@ -107,7 +109,8 @@ fn calls(sketch: &mut Sketch, threads: Area, zone: Area, colour: Token) {
 }
 
 fn users_and_disks(sketch: &mut Sketch, replay: &Replay, zone: &Zone, pool: Area) {
-    let (crowd, ground) = (replay.place(zone.crowd), replay.place(zone.disks));
+    let crowd = replay.place(zone.crowd);
+    let ground = replay.place(zone.disks);
     let way = Area::between(crowd.bottom_left(), pool.top_right()).padded(0.0, sketch.space.small);
     sketch.arrow(
         crowd.in_row(way).top_middle(),

@@ -37,7 +37,8 @@ struct Writes {
 
 impl Writes {
     fn of(world: &World) -> Writes {
-        let (totals, seconds) = (world.run.engine().totals(), world.run.engine().seconds());
+        let totals = world.run.engine().totals();
+        let seconds = world.run.engine().seconds();
         let in_first = |count: usize| seconds.iter().take(count).map(|it| it.figures.writes).sum();
         let failover = seconds.iter().position(|it| it.figures.lost > 0);
         let by_east = failover.map_or(totals.writes, |second| in_first(second + 1));
@@ -62,7 +63,8 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     }
     let [west, east] =
         [WEST, EAST].map(|edges| replay.place(edges).narrowed_to(WIDEST_DATABASE * sketch.em));
-    let (writes, has_moved) = (Writes::of(world), world.primary_region() == Region::West);
+    let writes = Writes::of(world);
+    let has_moved = world.primary_region() == Region::West;
     let cable = network(
         sketch,
         replay,
@@ -147,9 +149,10 @@ fn network(sketch: &mut Sketch, replay: &Replay, east: Point, west: Point) -> Po
 
 /// The app and its writes. Returns a point on their way if they cross the continent.
 fn app(sketch: &mut Sketch, replay: &Replay, primary: Area) -> Option<Point> {
-    let (rack, users) = (replay.place(APP).fitted(1.1), replay.figures("users"));
-    let (strength, is_far) =
-        (share(users.answered, MOST_CALLS), replay.world.primary_region() == Region::West);
+    let rack = replay.place(APP).fitted(1.1);
+    let users = replay.figures("users");
+    let strength = share(users.answered, MOST_CALLS);
+    let is_far = replay.world.primary_region() == Region::West;
     let corner = primary.in_row(rack).middle();
     let detour = (is_far && !replay.world.is_cut()).then(|| corner.along(rack.middle(), 0.5));
     if let Some(middle) = detour {
@@ -190,8 +193,8 @@ fn database(
         .close();
     sketch.path(&body, Style::filled(Token::Card).outlined(Token::Soft, MEDIUM));
     sketch.path(&Path::default().arc(lid, 0.0, 1.0), Look::Plain.style());
-    let (crown, mut name) =
-        (within(drum, CROWN), Text::name(if region == Region::East { "East" } else { "West" }));
+    let crown = within(drum, CROWN);
+    let mut name = Text::name(if region == Region::East { "East" } else { "West" });
     if region == primary {
         sketch.crown(crown.middle(), crown.w, Token::Blue);
         name = name.then(Text::soft("primary"));
@@ -252,7 +255,8 @@ fn contents(sketch: &mut Sketch, drums: [Area; 2], writes: &Writes) -> Area {
 
 /// The crown's flight.
 fn failover(sketch: &mut Sketch, replay: &Replay, east: Area, west: Area) {
-    let (from, to) = (east.point(0.22, -0.08), west.point(0.78, -0.08));
+    let from = east.point(0.22, -0.08);
+    let to = west.point(0.78, -0.08);
     let top = replay.area.top_middle();
     let flight = Path::at(from).curve_to(
         Point::new(from.along(to, 0.25).x, top.y),

@@ -19,8 +19,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World) {
     let (legend, chart) = area.split_left(LEGEND_WIDTH * sketch.em);
     let [plot, spans, names] =
         chart.rows(sketch.space.tiny, [Track::rest(), Track::fixed(THICK), sketch.lines(1)]);
-    let (script, now) = (world.incident.script(), world.run.engine().now());
-    let (answered, failed) = (Style::filled(faded(Token::Green)), Style::filled(faded(Token::Red)));
+    let script = world.incident.script();
+    let now = world.run.engine().now();
+    let answered = Style::filled(faded(Token::Green));
+    let failed = Style::filled(faded(Token::Red));
     let title =
         Text::name(if world.incident == Incident::Ebs { "users-b" } else { "Requests" }).small();
     let keys = title

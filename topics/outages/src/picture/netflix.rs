@@ -24,8 +24,8 @@ const MOST_CALLS: u64 = 280;
 
 pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let has_west = !replay.world.machines("west-app").is_empty();
-    let (east, west) =
-        (replay.place(if has_west { EAST } else { ONLY_REGION }), replay.place(WEST));
+    let east = replay.place(if has_west { EAST } else { ONLY_REGION });
+    let west = replay.place(WEST);
     region(sketch, replay, east, "east-lb", "east-app");
     if has_west {
         region(sketch, replay, west, "west-lb", "west-app");
@@ -45,7 +45,8 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
 }
 
 fn televisions(sketch: &mut Sketch, replay: &Replay) {
-    let (row, failing) = (replay.place(VIEWERS), replay.failing("viewers", TELEVISIONS));
+    let row = replay.place(VIEWERS);
+    let failing = replay.failing("viewers", TELEVISIONS);
     sketch.rect(replay.place(AUDIENCE), CARD_CORNER * sketch.em, Style::filled(Token::Wash));
     replay.part(sketch, row, "viewers");
     for (index, place) in row.grid(TELEVISIONS, 1, sketch.space.large).cells().enumerate() {
@@ -70,8 +71,9 @@ fn region(sketch: &mut Sketch, replay: &Replay, ground: Area, balancer: &str, ap
     replay.stream(sketch, &route, share(replay.figures(balancer).calls, MOST_CALLS), Token::Blue);
     sketch.rect(ground, CARD_CORNER * sketch.em, Style::filled(Token::Wash));
     let door = Area::around(ground.top_middle(), ground.w * 0.75, PILL_HEIGHT * sketch.em);
-    let (racks, machines, figures) =
-        (within(ground, RACKS), replay.world.machines(app), replay.figures(app));
+    let racks = within(ground, RACKS);
+    let machines = replay.world.machines(app);
+    let figures = replay.figures(app);
     let look = match figures.load {
         0 => Look::Plain,
         1..=WHOLE => Look::Tinted(Token::Blue),

@@ -50,7 +50,9 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
 }
 
 fn readers(sketch: &mut Sketch, replay: &Replay, cache: Area) {
-    let (users, web, gap) = (replay.place(USERS), replay.place(WEB), sketch.space.small);
+    let users = replay.place(USERS);
+    let web = replay.place(WEB);
+    let gap = sketch.space.small;
     let web = Area { w: web.w * (replay.world.machines("web").len() + 1) as f32 / 2.0, ..web };
     replay.crowd(sketch, users, "users", Token::Soft);
     replay.racks(sketch, web, "web");
@@ -119,8 +121,8 @@ fn note(sketch: &mut Sketch, replay: &Replay, gate: Point, is_late: bool, refill
 
 /// A barrier on a stopwatch. While it is closed, answers bounce off it.
 fn timeout(sketch: &mut Sketch, gate: Point, is_closed: bool) {
-    let (radius, colour) =
-        (GATE_RADIUS * sketch.em, if is_closed { Token::Red } else { Token::Green });
+    let radius = GATE_RADIUS * sketch.em;
+    let colour = if is_closed { Token::Red } else { Token::Green };
     sketch.circle(gate, radius, Style::filled(Token::Card));
     sketch.circle(gate, radius, Style::filled(tint(colour)));
     let watch = Area::of_disc(gate.right(radius), ICON * sketch.em / 2.0);
@@ -167,7 +169,8 @@ fn bubble(sketch: &mut Sketch, area: Area, style: Style) {
 /// missing.
 fn caches(sketch: &mut Sketch, replay: &Replay, area: Area) {
     const GROUPS: u32 = 15;
-    let (run, machines) = (&replay.world.run, replay.world.machines("cache"));
+    let run = &replay.world.run;
+    let machines = replay.world.machines("cache");
     let groups = run
         .design()
         .find("cache")
@@ -234,7 +237,8 @@ fn databases(sketch: &mut Sketch, replay: &Replay) {
 
 /// The database's queue, in a funnel.
 fn heap(sketch: &mut Sketch, replay: &Replay, room: Area) {
-    let (machines, funnel) = (replay.world.machines("database"), room.narrowed_to(room.h * 1.2));
+    let machines = replay.world.machines("database");
+    let funnel = room.narrowed_to(room.h * 1.2);
     let waiting = machines.iter().map(|it| it.waiting).sum();
     let filled =
         share(waiting, replay.world.option("database", Key::Queue) * machines.len() as u64);

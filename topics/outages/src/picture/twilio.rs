@@ -76,8 +76,8 @@ fn call(
     words: &str,
     colour: Token,
 ) {
-    let (start, end) =
-        (from.towards(to, sketch.space.medium), to.towards(from, sketch.space.large));
+    let start = from.towards(to, sketch.space.medium);
+    let end = to.towards(from, sketch.space.large);
     let is_failing =
         replay.world.top_ups().last().is_some_and(|it| !it.is_credited || it.is_unpaid());
     let is_called = replay.figures(part).calls > 0;
@@ -140,7 +140,8 @@ fn customers(sketch: &mut Sketch, replay: &Replay) {
         }
         let top = coin_stack(sketch, column.in_row(coins), top_up, levels);
         sketch.person(column.in_row(people).middle(), people.h.min(column.w), Token::Soft);
-        let (mark, arm) = (column.in_row(marks).middle(), MARK_ARM * sketch.em);
+        let mark = column.in_row(marks).middle();
+        let arm = MARK_ARM * sketch.em;
         if top_up.is_credited {
             sketch.tick(mark, arm)
         } else {

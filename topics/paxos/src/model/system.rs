@@ -55,7 +55,8 @@ impl System {
             Phase::Idle => self.begin(index),
             Phase::Preparing => Vec::new(),
             Phase::Leading => {
-                let (ballot, placed) = (proposer.ballot, proposer.place_wishes(&self.config));
+                let ballot = proposer.ballot;
+                let placed = proposer.place_wishes(&self.config);
                 if filled(&placed).count() == 0 {
                     Vec::new()
                 } else {

@@ -72,7 +72,8 @@ fn draw_majority(sketch: &mut Sketch, world: &World, layout: &Layout, proposer: 
     let bid = Bid::of(world, proposer);
     let group = majority(world, &bid);
     let Some(last) = group.members().last() else { return };
-    let (colour, rim) = (names::proposer_colour(proposer), RIM * sketch.em);
+    let colour = names::proposer_colour(proposer);
+    let rim = RIM * sketch.em;
     // Each outline leans towards its proposer, so that two never coincide.
     let lean = if proposer == 1 { sketch.space.small } else { -sketch.space.small };
     for start in group.members().filter(|member| *member == 0 || !group.has(member - 1)) {

@@ -62,7 +62,8 @@ impl Layout {
 
     /// The wire of a request, or of an answer.
     pub fn wire(&self, proposer: u8, acceptor: u8, is_request: bool) -> Path {
-        let (paper, disk) = (self.seat(proposer).paper, self.disk(acceptor));
+        let paper = self.seat(proposer).paper;
+        let disk = self.disk(acceptor);
         let share = f32::from(acceptor + 1) / (self.disks.rows * self.disks.columns + 1) as f32;
         let (near, far) = match (self.flow, proposer) {
             (Flow::Down, 1) => (paper.point(share, 0.0), disk.bottom_middle()),
@@ -80,7 +81,8 @@ impl Layout {
 
     /// The part of a proposer's lane in front of an acceptor.
     pub fn dock(&self, proposer: u8, acceptor: u8) -> Area {
-        let (lane, disk) = (self.seat(proposer).lane, self.disk(acceptor));
+        let lane = self.seat(proposer).lane;
+        let disk = self.disk(acceptor);
         if self.flow == Flow::Down {
             disk.in_row(lane)
         } else {
@@ -90,7 +92,8 @@ impl Layout {
 
     /// A point of a disk that the note's line reaches without crossing a proposer.
     pub fn note_target(&self, acceptor: u8) -> Option<Point> {
-        let (disk, seat) = (self.disk(acceptor), self.seat(1));
+        let disk = self.disk(acceptor);
+        let seat = self.seat(1);
         match self.flow {
             Flow::Down => [disk.point(0.06, 0.94), disk.point(0.96, 0.93)]
                 .into_iter()
@@ -101,7 +104,8 @@ impl Layout {
 }
 
 fn across(sketch: &Sketch, config: Config) -> Layout {
-    let (stage, rim) = (sketch.stage(), RIM * sketch.em);
+    let stage = sketch.stage();
+    let rim = RIM * sketch.em;
     let lane = Track::share(1.1).at_least(NARROWEST_LANE * sketch.em + 2.0 * rim);
     let [left, before, middle, after, right] =
         stage.columns(0.0, [Track::rest(), lane, Track::share(1.75), lane, Track::rest()]);
@@ -133,7 +137,8 @@ fn across(sketch: &Sketch, config: Config) -> Layout {
 }
 
 fn down(sketch: &Sketch, config: Config) -> Layout {
-    let (rim, pill) = (RIM * sketch.em, PILL_HEIGHT * sketch.em);
+    let rim = RIM * sketch.em;
+    let pill = PILL_HEIGHT * sketch.em;
     let lane = Track::share(1.4).at_least(pill + sketch.space.small + rim);
     let upper_lane =
         lane.at_least(f32::from(config.proposers - 1) * (pill + sketch.space.small) + rim);

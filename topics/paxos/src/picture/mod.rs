@@ -42,7 +42,8 @@ impl Drawing for World {
     fn scene(&self, at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
         let has = |part| view.parts.has(part);
-        let (config, finding) = (self.config(), self.fresh_safe_finding());
+        let config = self.config();
+        let finding = self.fresh_safe_finding();
         let has_table =
             !self.is_plain() && (config.is_log || finding.is_some() || has(Extra::Ballots));
         let layout = Layout::new(&sketch, config, has_table);

@@ -97,7 +97,8 @@ fn waiting_place(sketch: &Sketch, world: &World, layout: &Layout, flight: &Fligh
         |it: &Flight| layout.dock(world.config().owner(it.message.ballot), it.message.acceptor);
     let room = dock(flight);
     let stack = || world.flights.iter().filter(|it| it.dock.is_some() && dock(it) == room);
-    let (count, rank) = (stack().count(), stack().filter(|it| it.dock < flight.dock).count());
+    let count = stack().count();
+    let rank = stack().filter(|it| it.dock < flight.dock).count();
     room.flattened_to(count as f32 * (PILL_HEIGHT * sketch.em + sketch.space.small))
         .row(rank, count)
         .middle()
@@ -143,7 +144,8 @@ fn draw_flight(
     let place =
         sketch.area_of(&Text::tag(words, look), place).moved_into(room).middle().left(shift);
     let place = if look == Look::Ghost(colour) { wire.point_at(0.5) } else { place };
-    let (id, name) = (flight.id, names::addressed(message, world.is_plain()));
+    let id = flight.id;
+    let name = names::addressed(message, world.is_plain());
     // On a phone, the first of the passing messages speaks for all.
     if layout.flow == Flow::Down && flight.dock.is_none() && message.acceptor != 0 {
         let envelope = Area::around(wire.point_at(progress), PILL_HEIGHT * sketch.em, sketch.em)

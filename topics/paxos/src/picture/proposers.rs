@@ -33,8 +33,11 @@ impl Bid {
         if let Some(sale) = &world.sale {
             let buyer = sale.buyer(index);
             let report = buyer.report.map(|(server, named)| (server, wish_of(named)));
-            let (value, is_won) = (Some(wish_of(index)), sale.winners.contains(&index));
-            let (promised, voters, refused) = (buyer.checked, buyer.voters, buyer.no);
+            let value = Some(wish_of(index));
+            let is_won = sale.winners.contains(&index);
+            let promised = buyer.checked;
+            let voters = buyer.voters;
+            let refused = buyer.no;
             return Bid { ballot: 0, value, promised, voters, refused, report, is_won };
         }
         let proposer = world.proposer(index);
@@ -45,7 +48,8 @@ impl Bid {
             .members()
             .find(|it| round.reports.get(usize::from(*it)) == proposer.reports.first());
         let report = source.zip(proposer.reports[0].map(|vote| vote.value));
-        let (promised, refused) = (round.promised, round.refused_accept);
+        let promised = round.promised;
+        let refused = round.refused_accept;
         let is_won = voters.size() >= world.config().quorum();
         Bid {
             ballot: round.ballot,
@@ -61,7 +65,8 @@ impl Bid {
 
 pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, layout: &Layout) {
     for index in 0..world.config().proposers {
-        let (seat, bid) = (layout.seat(index), Bid::of(world, index));
+        let seat = layout.seat(index);
+        let bid = Bid::of(world, index);
         draw_person(sketch, world, at, seat.person, index);
         if world.is_plain() {
             draw_ticket(sketch, seat.paper, &bid, index);
@@ -88,7 +93,8 @@ fn draw_person(sketch: &mut Sketch, world: &World, at: Micros, area: Area, index
     let text = Text::name(&name).ink(colour);
     let words = Track::fixed(sketch.width_of(&text) + sketch.space.medium);
     let [figure, words] = area.columns(0.0, [Track::rest().at_most(area.h), words]);
-    let (middle, mut size) = (figure.middle(), figure.shorter_side() - sketch.space.small);
+    let middle = figure.middle();
+    let mut size = figure.shorter_side() - sketch.space.small;
     sketch.hit_area(figure, names::proposer_subject(index), &name);
     if let Some(timer) = host.timer {
         sketch.timer_ring(middle, size / 2.0, 1.0 - between(at, timer.set, timer.fires), colour);

@@ -345,7 +345,8 @@ impl World {
         let requests = self.system.deliver(answer);
         self.tell_reaction(at, owner, answer, &before);
         self.broadcast(at, owner, requests);
-        let (config, proposer) = (self.config(), self.proposer(owner));
+        let config = self.config();
+        let proposer = self.proposer(owner);
         let is_refused = proposer.phase == Phase::Idle && before.phase != Phase::Idle;
         if !proposer.has_work(&config) {
             let host = &mut self.hosts[usize::from(owner)];

@@ -47,7 +47,8 @@ impl World {
         has_chosen: bool,
     ) {
         let Message { ballot, acceptor, .. } = *answer;
-        let (name, subject) = (names::acceptor(acceptor), Some(names::acceptor_subject(acceptor)));
+        let name = names::acceptor(acceptor);
+        let subject = Some(names::acceptor_subject(acceptor));
         let (tone, head, text) = match &answer.body {
             Body::Promise(votes) => {
                 self.note_in_round(ballot, |round| {
@@ -75,8 +76,8 @@ impl World {
                 }
                 let poll =
                     filled(values).last().and_then(|(slot, _)| self.system.poll(slot, ballot));
-                let (voters, values) =
-                    (poll.map(|poll| poll.voters).unwrap_or_default(), names::values(values));
+                let voters = poll.map(|poll| poll.voters).unwrap_or_default();
+                let values = names::values(values);
                 if has_chosen {
                     let text = format!(
                         "The votes of {} in ballot {ballot} are a {}.",
@@ -124,8 +125,9 @@ impl World {
         answer: &Message,
         before: &Proposer,
     ) {
-        let (now, name, ballot) =
-            (self.proposer(owner).clone(), names::proposer(owner), answer.ballot);
+        let now = self.proposer(owner).clone();
+        let name = names::proposer(owner);
+        let ballot = answer.ballot;
         if now.promises != before.promises {
             self.note_in_round(ballot, |round| round.counted = now.promises);
         }

@@ -69,7 +69,8 @@ fn imported(
             sides[usize::from(value < 0)]
         )
     };
-    let (north, east) = (degrees(latitude, ['N', 'S']), degrees(longitude, ['E', 'W']));
+    let north = degrees(latitude, ['N', 'S']);
+    let east = degrees(longitude, ['E', 'W']);
     let summary = format!("{}, the first at {north}, {east}", count(places.len(), "place"));
     let findings = judge(&places[..], rules::RULES).into_iter().chain(omissions).collect();
     let set = vec![(Setting::Show.key(), "search".into()), (Setting::Cover.key(), "circle".into())];

@@ -100,7 +100,8 @@ fn from_point(row: &Row, place: &Place, order: Order) -> Result<Coordinates, Str
 
 impl Rows for Table {
     fn line(&mut self, line: Line) -> Result<(), String> {
-        let (text, Table { records, source, places, seen, abort }) = (line.text.trim(), self);
+        let text = line.text.trim();
+        let Table { records, source, places, seen, abort } = self;
         *abort = abort.or(reports_abort(text).then(|| line.mark(text, "remark")));
         let is_title = *seen == 0 && !text.contains(|c: char| c.is_ascii_digit());
         let mut add = |place: Result<Coordinates, String>| {

@@ -32,7 +32,8 @@ impl Cell {
 
     pub fn area(self) -> Rect {
         let (width, height) = size(self.bits);
-        let (west, south) = (self.column * width, self.row * height);
+        let west = self.column * width;
+        let south = self.row * height;
         Rect { west, south, east: west + width, north: south + height }
     }
 
@@ -64,7 +65,9 @@ impl Cell {
 
     /// The cell's number along a Hilbert curve through the smallest square that holds all cells.
     pub fn hilbert_key(self) -> u64 {
-        let (mut column, mut row, mut key) = (self.column, self.row, 0);
+        let mut column = self.column;
+        let mut row = self.row;
+        let mut key = 0;
         for level in (0..self.bits.div_ceil(2)).rev() {
             let quadrant = (column >> level & 1, row >> level & 1);
             // The curve enters the first and the last quadrant mirrored, so that its pieces join.

@@ -39,7 +39,9 @@ impl Position {
 
     /// The end of a straight walk. `heading` is in turns, clockwise from north.
     pub fn walked(self, metres: f64, heading: f64) -> Position {
-        let (angle, heading, from) = (metres / EARTH_RADIUS, heading * TAU, self.latitude());
+        let angle = metres / EARTH_RADIUS;
+        let heading = heading * TAU;
+        let from = self.latitude();
         let to =
             asin((sin(from) * cos(angle) + cos(from) * sin(angle) * cos(heading)).clamp(-1.0, 1.0));
         let east = atan2(sin(heading) * sin(angle) * cos(from), cos(angle) - sin(from) * sin(to));
@@ -130,12 +132,13 @@ impl Circle {
 
     /// The box around the circle. A circle around a pole has all longitudes.
     pub fn bounds(self) -> Rect {
-        let (angle, latitude) = (f64::from(self.metres) / EARTH_RADIUS, self.centre.latitude());
+        let angle = f64::from(self.metres) / EARTH_RADIUS;
+        let latitude = self.centre.latitude();
         let has_pole = latitude.abs() + angle >= FRAC_PI_2;
         let east = if has_pole { PI } else { asin((sin(angle) / cos(latitude)).min(1.0)) };
         // Two more units make up for rounding.
-        let (across, up) =
-            ((east / TAU * WORLD as f64) as i64 + 2, (angle / PI * WORLD as f64) as i64 + 2);
+        let across = (east / TAU * WORLD as f64) as i64 + 2;
+        let up = (angle / PI * WORLD as f64) as i64 + 2;
         let Position { x, y } = self.centre;
         Rect { west: x - across, south: y - up, east: x + across, north: y + up }
     }

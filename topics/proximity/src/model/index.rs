@@ -173,7 +173,8 @@ impl Index {
 
     /// The numbers of the cells to read, in order.
     fn covering(&self, circle: Circle, cover: Cover) -> Vec<u32> {
-        let (own, bounds) = (self.grid.cell(circle.centre), circle.bounds());
+        let own = self.grid.cell(circle.centre);
+        let bounds = circle.bounds();
         match cover {
             Cover::Own => self.number_of(own).into_iter().collect(),
             Cover::Nine => {
@@ -201,7 +202,9 @@ impl Index {
     }
 
     fn descend(&self, bounds: Rect) -> Vec<Read> {
-        let (mut reads, mut path, mut number) = (Vec::new(), Vec::new(), 0);
+        let mut reads = Vec::new();
+        let mut path = Vec::new();
+        let mut number = 0;
         while let Some(node) = self.nodes.get(number as usize) {
             if !node.area.overlaps(bounds) {
                 number += node.below + 1;

@@ -10,7 +10,8 @@ const DEEPEST: u32 = 14;
 impl Index {
     /// Adds a node, and after it all nodes below it.
     pub(super) fn grow(&mut self, ids: Vec<u32>, area: Rect, depth: u32, capacity: usize) {
-        let (number, first) = (self.nodes.len(), self.order.len() as u32);
+        let number = self.nodes.len();
+        let first = self.order.len() as u32;
         let is_leaf = ids.len() <= capacity.max(4) || depth == DEEPEST;
         self.nodes.push(Node { area, slots: first..first + ids.len() as u32, key: 0, below: 0 });
         if is_leaf {

@@ -58,12 +58,14 @@ impl Head {
             whole.mark(line, "Status");
             self.earlier_error =
                 self.status.filter(|earlier| *earlier >= 400 && *earlier != status);
-            (self.status, self.place, self.response) =
-                (Some(status), Place::Response, Headers::new());
+            self.status = Some(status);
+            self.place = Place::Response;
+            self.response = Headers::new();
         } else if let Some(method) = request_method(line) {
             whole.mark(line, "Request line");
-            (self.method, self.place, self.request) =
-                (Some(method), Place::Request, Headers::new());
+            self.method = Some(method);
+            self.place = Place::Request;
+            self.request = Headers::new();
         } else if is_stream_line(line) {
             self.place = Place::Outside;
             return false;
@@ -74,7 +76,8 @@ impl Head {
             self.response.insert("content-type".into(), line.into());
             whole.mark(line, "Content-Type");
         } else if labelled.is_some() && self.status.is_none() {
-            (self.status, self.place) = (labelled, Place::Response);
+            self.status = labelled;
+            self.place = Place::Response;
             whole.mark(line, "Status");
         } else if http::is_header_name(&name) && self.takes_header(name.clone(), value.trim()) {
             whole.mark(line, &name);

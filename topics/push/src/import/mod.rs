@@ -146,7 +146,8 @@ fn is_prose(line: &str) -> bool {
 
 impl<'a> Stream<'a> {
     fn of(text: &'a Text) -> Stream<'a> {
-        let (mut stream, mut margin) = (Stream::default(), Margin::default());
+        let mut stream = Stream::default();
+        let mut margin = Margin::default();
         for line in text.lines() {
             stream.read(line.with_text(
                 margin.strip(line.text, |rest| http::is_of_head(rest) || is_stream_line(rest)),

@@ -311,7 +311,8 @@ fn is_smaller_number(id: &str, other: &str) -> bool {
 fn resuming(Stream { head, body, .. }: &Stream) -> Option<Finding> {
     let ids = Vec::from_iter(body.messages().filter_map(|event| event.id));
     let last = head.request.get("last-event-id");
-    let (without, mut seen) = (body.messages().count() - ids.len(), BTreeSet::new());
+    let without = body.messages().count() - ids.len();
+    let mut seen = BTreeSet::new();
     Some(if !body.has_data() || !head.is_stream() {
         return None;
     } else if !body.has_ids() {

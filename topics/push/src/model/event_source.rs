@@ -58,7 +58,8 @@ impl EventSource {
 
     fn dispatch(&mut self) -> Option<Dispatched> {
         self.last_event_id.clone_from(&self.id);
-        let (kind, mut data) = (std::mem::take(&mut self.kind), std::mem::take(&mut self.data));
+        let kind = std::mem::take(&mut self.kind);
+        let mut data = std::mem::take(&mut self.data);
         data.pop()?;
         let kind = if kind.is_empty() { "message".into() } else { kind };
         Some(Dispatched { kind, data, last_event_id: self.last_event_id.clone() })

@@ -43,18 +43,21 @@ impl Herd {
             Some(wait) => wait.max(1),
             None => 1 + random.below(FIRST_WINDOW << refusals.min(MOST_DOUBLINGS)),
         };
-        let (mut clients, mut due) = (Vec::new(), BinaryHeap::new());
+        let mut clients = Vec::new();
+        let mut due = BinaryHeap::new();
         for index in 0..rules.clients {
             let dropped =
                 (u64::from(rules.drain) * u64::from(index) / u64::from(rules.clients)) as Ms;
             clients.push(Client { dropped, refusals: Vec::new(), accepted: 0 });
             due.push(Reverse((dropped + wait(0), index)));
         }
-        let (mut second, mut accepted) = (0, 0);
+        let mut second = 0;
+        let mut accepted = 0;
         while let Some(Reverse((at, index))) = due.pop() {
             let client = &mut clients[index as usize];
             if at / 1_000 > second {
-                (second, accepted) = (at / 1_000, 0);
+                second = at / 1_000;
+                accepted = 0;
             }
             if accepted < rules.capacity.max(1) {
                 accepted += 1;

@@ -179,7 +179,8 @@ struct Run<'a> {
 impl Run<'_> {
     /// Makes one request, and returns the time of the next.
     fn connect(&mut self, at: Ms) -> Ms {
-        let (way, rules) = (self.lane.way, self.rules);
+        let way = self.lane.way;
+        let rules = self.rules;
         self.breaks = self.script.next_break(at);
         let resumes = rules.resumes || way == Way::Poll;
         let after = Some(self.seen).filter(|seen| resumes && *seen > 0);
@@ -261,13 +262,15 @@ impl Run<'_> {
     }
 
     fn stream(&mut self, arrived: Ms) -> (Ms, Ending) {
-        let (is_sse, rules) = (self.lane.way == Way::Sse, self.rules);
+        let is_sse = self.lane.way == Way::Sse;
+        let rules = self.rules;
         self.send(
             Cargo::Accept,
             arrived,
             if is_sse { wire::sse_accept(rules.retry) } else { wire::ws_accept() },
         );
-        let (mut last_write, mut event) = (arrived, self.seen);
+        let mut last_write = arrived;
+        let mut event = self.seen;
         while last_write <= self.script.end {
             let event_at = self.script.time_of(event).unwrap_or(Ms::MAX).max(last_write);
             let at = event_at
@@ -298,7 +301,8 @@ impl Run<'_> {
     /// Posts an event until the receiver has acknowledged it.
     fn post(&mut self, event: u32) {
         let Some(mut at) = self.script.time_of(event) else { return };
-        let (mut wait, mut fate) = (self.rules.retry.max(1), Fate::Delivered);
+        let mut wait = self.rules.retry.max(1);
+        let mut fate = Fate::Delivered;
         while at <= self.script.end {
             self.breaks = self.script.next_break(at);
             let arrived = self.send(

@@ -67,7 +67,8 @@ pub fn threads(messages: &[Message]) -> Schedule {
         inboxes[usize::from(message.connection)].push_back(index);
     }
     let mut handled = vec![Handled::default(); messages.len()];
-    let (mut thread_free, mut core_free) = (vec![0; inboxes.len()], 0);
+    let mut thread_free = vec![0; inboxes.len()];
+    let mut core_free = 0;
     loop {
         let heads = inboxes
             .iter()
@@ -77,7 +78,8 @@ pub fn threads(messages: &[Message]) -> Schedule {
         let Some((ready, index)) = runnable.min() else {
             return Schedule { handled, wakeups: Vec::new() };
         };
-        let (message, began) = (messages[index], ready.max(core_free));
+        let message = messages[index];
+        let began = ready.max(core_free);
         core_free = began + message.work;
         handled[index] = Handled { began, answered: core_free + message.call };
         thread_free[usize::from(message.connection)] = handled[index].answered;
@@ -93,7 +95,9 @@ pub fn event_loop(messages: &[Message], readiness: Readiness, awaits: bool) -> S
         Schedule { handled: vec![Handled::default(); messages.len()], wakeups: Vec::new() };
     let mut inboxes = inboxes(messages);
     let mut upcoming = messages.iter().enumerate().peekable();
-    let (mut now, mut ready, mut calls) = (0, Vec::new(), Vec::<(Ms, usize)>::new());
+    let mut now = 0;
+    let mut ready = Vec::new();
+    let mut calls = Vec::<(Ms, usize)>::new();
     loop {
         while let Some((index, message)) = upcoming.next_if(|(_, message)| message.at <= now) {
             let connection = usize::from(message.connection);
@@ -124,7 +128,8 @@ pub fn event_loop(messages: &[Message], readiness: Readiness, awaits: bool) -> S
             .wakeups
             .push(Wakeup { at: now, batch: batch.iter().map(|index| *index as u32).collect() });
         for index in batch {
-            let (message, began) = (messages[index], now);
+            let message = messages[index];
+            let began = now;
             now += message.work;
             if awaits && message.call > 0 {
                 calls.push((now + message.call, index));

@@ -81,7 +81,8 @@ impl Lanes {
     }
 
     pub fn tell(&self, way: Way, outcome: &Outcome) -> String {
-        let (event, way) = (outcome.event + 1, readout_names(way).1);
+        let event = outcome.event + 1;
+        let way = readout_names(way).1;
         match outcome.fate {
             Fate::Delivered => {
                 format!("Event {event} arrived by {way} after {}.", seconds(self.delay(outcome)))

@@ -148,7 +148,8 @@ impl Stage for Tabs {
     }
 
     fn checks(&self, now: Ms) -> Vec<Check> {
-        let (mut violations, mut browser) = (Violations::default(), self.first.clone());
+        let mut violations = Violations::default();
+        let mut browser = self.first.clone();
         for &(at, change) in self.changes.iter().take_while(|(at, _)| *at <= now) {
             browser.change(at, change);
             if let Some(tab) = browser.pool.waiting.first() {

@@ -41,7 +41,8 @@ impl Broker {
         if !self.settings.has_limit() {
             return;
         }
-        let (limit, queue_type) = (self.settings.queue_limit, self.settings.queue_type());
+        let limit = self.settings.queue_limit;
+        let queue_type = self.settings.queue_type();
         match self.settings.overflow {
             Overflow::DropHead => {
                 while self.queues[index].ready.len() > limit

@@ -349,7 +349,8 @@ impl Broker {
         if let Some(attempt) =
             self.records.workers[worker].attempt_at(&request).filter(|it| it.ending.is_none())
         {
-            (attempt.ends, attempt.ending) = (system.now, Some(ending));
+            attempt.ends = system.now;
+            attempt.ending = Some(ending);
         }
         if ending.is_success() {
             if index == 0 {

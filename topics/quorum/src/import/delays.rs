@@ -173,7 +173,8 @@ impl Delays {
 
     /// Reads a line that is more than one delay.
     fn words(&mut self, line: Line, text: &str, is_first: bool) -> Result<(), String> {
-        let (small, within) = (text.to_lowercase(), duration::within(text));
+        let small = text.to_lowercase();
+        let within = duration::within(text);
         if let ([delay], true) = (&within[..], ping::is_reply(&small)) {
             return self.ping_reply(line, *delay);
         }

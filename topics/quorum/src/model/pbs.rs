@@ -182,7 +182,8 @@ impl Trials {
         // both requests sent at time 0.
         let mut answers = [(0.0, 0.0); MAX_N];
         let n = usize::from(*n).min(MAX_N);
-        let (acks, answers) = (&mut acks[..n], &mut answers[..n]);
+        let acks = &mut acks[..n];
+        let answers = &mut answers[..n];
         let mut local = (0, 0);
         if *far > 0.0 {
             local = (chance.below(n as u32) as usize, chance.below(n as u32) as usize);
@@ -228,11 +229,9 @@ impl Trials {
     /// How long after a write's acknowledgement a read must begin to be consistent, for one pair of
     /// R and W. `None` if R + W > N, or if R or W is not from 1 to N.
     fn pair(&self, r: u8, w: u8) -> Option<&histogram::Fine> {
-        let (n, r, w) = (
-            usize::from(self.config.n),
-            usize::from(r).checked_sub(1)?,
-            usize::from(w).checked_sub(1)?,
-        );
+        let n = usize::from(self.config.n);
+        let r = usize::from(r).checked_sub(1)?;
+        let w = usize::from(w).checked_sub(1)?;
         // The list of thresholds begins with n − 1 pairs for R = 1 and n − 2 pairs for R = 2. The
         // index skips the pairs of all smaller R.
         (r + w + 2 <= n).then(|| self.thresholds.get(r * (2 * n - 1 - r) / 2 + w))?
@@ -348,16 +347,19 @@ mod tests {
             acks.sort_by(f64::total_cmp);
             draws.sort_by(|a, b| (a.2 + a.3).total_cmp(&(b.2 + b.3)));
             for (pair, fresh) in fresh.iter_mut().enumerate() {
-                let (r, w) = (pair / 4 + 1, pair % 4);
+                let r = pair / 4 + 1;
+                let w = pair % 4;
                 for (t, fresh) in times.iter().zip(fresh) {
                     *fresh += u32::from(draws[..r].iter().any(|d| acks[w] + t + d.2 >= d.0));
                 }
             }
         }
         for (pair, fresh) in fresh.iter().enumerate() {
-            let (r, w) = (pair as u8 / 4 + 1, pair as u8 % 4 + 1);
+            let r = pair as u8 / 4 + 1;
+            let w = pair as u8 % 4 + 1;
             for (t, fresh) in times.iter().zip(fresh) {
-                let (found, expected) = (trials.consistent(r, w, *t), f64::from(*fresh) / 2_000.0);
+                let found = trials.consistent(r, w, *t);
+                let expected = f64::from(*fresh) / 2_000.0;
                 // Results may differ by the width of a histogram's bin. At t = 0 they must be
                 // equal, because values up to 0 have a bin of their own.
                 let slack = if *t == 0.0 { 1e-9 } else { 0.003 };

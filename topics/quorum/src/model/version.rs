@@ -206,7 +206,9 @@ mod tests {
     /// Sy and Sz.
     #[test]
     fn dynamo_s_example() {
-        let (x, y, z) = (0, 1, 2);
+        let x = 0;
+        let y = 1;
+        let z = 2;
         let write = |value, seen: &[Version], node| {
             let clock = context(seen).written(node, &context(seen));
             Version { value, stamp: Stamp::Vector(clock) }

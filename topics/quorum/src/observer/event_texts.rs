@@ -167,8 +167,11 @@ impl Protocol {
 
     pub(crate) fn log_coordinated(&mut self, at: Micros, id: OpId) {
         let Some(op) = self.own_op(id) else { return };
-        let (by, needed, missing) = (self.naming.node(op.coordinator), op.needed, op.missing);
-        let (n, asked) = (self.replicas(op.key).len(), op.asked.count_ones() as usize);
+        let by = self.naming.node(op.coordinator);
+        let needed = op.needed;
+        let missing = op.missing;
+        let n = self.replicas(op.key).len();
+        let asked = op.asked.count_ones() as usize;
         let level = match self.level(op.kind) {
             Level::Count(_) => String::new(),
             named => format!(" ({})", named.name()),
@@ -206,7 +209,8 @@ impl Protocol {
         else {
             return;
         };
-        let (by, level) = (self.naming.node(op.coordinator), self.level(op.kind));
+        let by = self.naming.node(op.coordinator);
+        let level = self.level(op.kind);
         let head = match (op.kind, reply.digest) {
             (OpKind::Write, _) => {
                 format!("{} acknowledges {}.", self.naming.node(from), self.written_text(op.value))
@@ -275,7 +279,8 @@ impl Protocol {
 
     pub(crate) fn log_repairing(&mut self, at: Micros, id: OpId) {
         let Some(op) = self.own_op(id) else { return };
-        let (by, versions) = (self.naming.node(op.coordinator), self.naming.versions(&op.versions));
+        let by = self.naming.node(op.coordinator);
+        let versions = self.naming.versions(&op.versions);
         let head = format!("{} must store {versions} first.", self.naming.nodes(op.repairing));
         let text = format!(
             "Blocking read repair: only then {by} answers {}.",
@@ -413,7 +418,8 @@ impl Protocol {
                 format!("{} has not answered for {took} ms.", self.naming.node(op.coordinator))
             }
             Some(Outcome::Timeout) if op.kind == OpKind::Write => {
-                let (got, value) = (self.answers_text(&op), self.written_text(op.value));
+                let got = self.answers_text(&op);
+                let value = self.written_text(op.value);
                 format!("The coordinator had only {got}. A later read may still find {value}.")
             }
             _ => format!("The client waited {took} ms."),
@@ -437,8 +443,9 @@ impl Protocol {
         key: KeyId,
         stand_in: bool,
     ) {
-        let (a, b, name) =
-            (self.naming.node(holder), self.naming.node(owner), self.naming.value_of(key));
+        let a = self.naming.node(holder);
+        let b = self.naming.node(owner);
+        let name = self.naming.value_of(key);
         let text = if stand_in {
             format!(
                 "{a} stands in for {b}, so its answer counts. When {b} is back, {a} will send it \
@@ -488,7 +495,8 @@ impl Protocol {
             self.naming.node(holder),
             self.naming.node(owner)
         );
-        let (b, name) = (self.naming.node(owner), self.naming.the_key(key));
+        let b = self.naming.node(owner);
+        let name = self.naming.the_key(key);
         let text = match fresh {
             true => format!(
                 "{b} now holds {} for {name}.",
@@ -567,8 +575,8 @@ impl Protocol {
         found: &Diff,
     ) {
         self.observer.stats.hashes = Some(found.compared.len() as u64);
-        (self.observer.stats.compared, self.observer.stats.compared_at) =
-            (Rc::new(found.compared.clone()), at);
+        self.observer.stats.compared = Rc::new(found.compared.clone());
+        self.observer.stats.compared_at = at;
         let head = format!(
             "{} and {} compare their Merkle trees.",
             self.naming.node(a),

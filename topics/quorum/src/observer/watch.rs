@@ -172,7 +172,8 @@ impl Protocol {
             self.watch_deleted(at, &op);
             Rc::make_mut(&mut op).versions = self.with_implied_tombstones(&op);
         }
-        let (client, key) = (u32::from(op.client), u32::from(op.key));
+        let client = u32::from(op.client);
+        let key = u32::from(op.key);
         let call = Call { id, client, key, invoked: op.invoked, completed: at };
         self.watch_sessions(at, &op, &call);
         match op.kind {
@@ -245,13 +246,12 @@ impl Protocol {
         let Some(entry) = newest.iter().find(|entry| self.is_resurrected(key, entry)) else {
             return;
         };
-        let (day, holders) = (self.calendar.today, self.holders_of_deleted_price(key));
+        let day = self.calendar.today;
+        let holders = self.holders_of_deleted_price(key);
         self.observer.watch.break_check(Invariant::StaysDeleted, at, || {
-            let (price, name, holders) = (
-                self.naming.value(entry.value),
-                self.naming.the_key(key),
-                self.naming.nodes(holders),
-            );
+            let price = self.naming.value(entry.value);
+            let name = self.naming.the_key(key);
+            let holders = self.naming.nodes(holders);
             format!(
                 "On day {day}, the deleted {price} for {name} is on {holders}, and its tombstone \
                  is purged"
@@ -349,7 +349,8 @@ impl Protocol {
         let value = kept.version.value;
         let winner = self.on_disk(key).find(|held| held.covers(&kept.version)).copied();
         self.observer.watch.lost += 1;
-        let (name, lost) = (self.naming.the_key(key), self.written_text(value));
+        let name = self.naming.the_key(key);
+        let lost = self.written_text(value);
         let winner_text = winner.map(|winner| self.written_text(winner.value));
         let fresh = self.observer.watch.break_check(Invariant::Durable, at, || match winner_text {
             Some(winner) => format!(
@@ -379,7 +380,8 @@ impl Protocol {
         if let Some(missed) = self.missed(op) {
             self.observer.stats.stale += 1;
             if let Some(op) = self.live_op_mut(op.id) {
-                (op.freshness.0.stale, op.freshness.0.missed) = (true, missed);
+                op.freshness.0.stale = true;
+                op.freshness.0.missed = missed;
             }
         }
         self.watch_zones(at, op);
@@ -387,12 +389,11 @@ impl Protocol {
             self.record(op.freshness.0.newest).is_some_and(|newest| newest.held & op.counted == 0);
         if missed {
             let held = self.record(op.freshness.0.newest).map_or(0, |newest| newest.held);
-            let (name, newest, read) = (
-                self.naming.the_key(op.key),
-                self.written_text(op.freshness.0.newest),
-                self.call_name(op.id),
-            );
-            let (by, took) = (self.naming.nodes(op.counted), self.naming.nodes(held));
+            let name = self.naming.the_key(op.key);
+            let newest = self.written_text(op.freshness.0.newest);
+            let read = self.call_name(op.id);
+            let by = self.naming.nodes(op.counted);
+            let took = self.naming.nodes(held);
             self.observer.watch.break_check(Invariant::Overlap, at, || {
                 format!(
                     "{read} was answered by {by}, but {newest} for {name} had been acknowledged \
@@ -578,7 +579,8 @@ impl World {
     /// The replicas that have missed the key's latest delete, and the day on which its tombstone
     /// will be purged. `None` if no replica has missed it, or if a repair is due before that day.
     pub fn coming_resurrection(&self, key: KeyId) -> Option<(NodeSet, u32)> {
-        let (settings, today) = (&self.setup.settings, self.calendar.today);
+        let settings = &self.setup.settings;
+        let today = self.calendar.today;
         let tombstone = *self.watch().newest_acked(key).iter().find(|entry| entry.is_tombstone)?;
         let deleted_on = self.record(tombstone.value)?.day;
         let purged_on = deleted_on + settings.grace_days;

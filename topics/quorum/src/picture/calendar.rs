@@ -16,7 +16,8 @@ const MOST_DAYS: u32 = 60;
 
 pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
     let Some(deleted_on) = shown.day_of_delete().filter(|_| !area.is_empty()) else { return };
-    let (calendar, settings) = (&shown.world.calendar, &shown.world.setup.settings);
+    let calendar = &shown.world.calendar;
+    let settings = &shown.world.setup.settings;
     let (name, plot) = if area.w < SIDE_BY_SIDE_FROM * sketch.em {
         let (plot, name) = area.split_bottom(LINE_HEIGHT * sketch.em);
         (name, plot)
@@ -25,7 +26,8 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
     };
     sketch.label(Text::name(&format!("Day {}", calendar.today)).shrinking(), Place::left_in(name));
 
-    let (purged_on, every) = (deleted_on + settings.grace_days, settings.repair_interval_days);
+    let purged_on = deleted_on + settings.grace_days;
+    let every = settings.repair_interval_days;
     let first_repair = settings.next_repair_day(deleted_on);
     let last_day = calendar.today.max(purged_on).max(first_repair.unwrap_or(0)) + 1;
     let first_day = deleted_on.max(last_day.saturating_sub(MOST_DAYS));

@@ -162,7 +162,8 @@ fn draw_client(sketch: &mut Sketch, shown: &Shown, desk: &Desk) {
     let figure = draw_person(sketch, shown, desk.client, desk.person, desk.name_row);
     if desk.client == 0 || shown.key == 0 {
         let verb = kind_text(desk.kind);
-        let (client, key) = (u32::from(desk.client) + 1, subjects::key_name(shown.key));
+        let client = u32::from(desk.client) + 1;
+        let key = subjects::key_name(shown.key);
         let act = match desk.kind {
             OpKind::Read => Action::Read(client, key),
             OpKind::Write => Action::Write(client, key),
@@ -227,7 +228,8 @@ fn draw_person(
 fn draw_exchange(sketch: &mut Sketch, shown: &Shown, desk: &Desk, op: &Op) {
     let both =
         desk.line.padded(sketch.space.tiny, 0.0).flattened_to(2.6 * (PILL_HEIGHT * sketch.em));
-    let (request, answer) = (both.row(0, 2), both.row(1, 2));
+    let request = both.row(0, 2);
+    let answer = both.row(1, 2);
     // Returns the room on the arrow's shaft.
     let arrow = |sketch: &mut Sketch, row: Area, is_request: bool, colour: Token| {
         let tip = f32::from(is_request == (desk.person.x < desk.card.x));
@@ -279,7 +281,8 @@ fn draw_exchange(sketch: &mut Sketch, shown: &Shown, desk: &Desk, op: &Op) {
 /// All clients, and a dot for each finished operation. Those that went wrong lie in a pile of their
 /// own.
 fn draw_crowd(sketch: &mut Sketch, shown: &Shown, desk: &Desk, title: Area, tray: Area) {
-    let (world, stats) = (shown.world, shown.world.stats());
+    let world = shown.world;
+    let stats = shown.world.stats();
     let people = desk.person.packed(world.clients.len(), 1.0, sketch.space.tiny);
     for (cell, client) in people.cells().zip(0..world.clients.len() as ClientId) {
         sketch.hit_area(cell, subjects::client(client), &world.naming.client(client));

@@ -52,12 +52,13 @@ impl explainer::Diagram<World> for Waterfall {
 }
 
 fn draw(sketch: &mut Sketch, world: &World, at: Micros, op: &Op) {
-    let (em, colour, name) =
-        (sketch.em, looks::colour(op.kind, op.client), world.naming.client(op.client));
+    let em = sketch.em;
+    let colour = looks::colour(op.kind, op.client);
+    let name = world.naming.client(op.client);
     let nodes = world.replicas(op.key).iter().fold(op.asked, |set, node| set | 1 << node);
     let lanes = 1 + nodes.count_ones() as usize;
-    let (line, body) =
-        (|| sketch.lines(1), Track::rest().at_most(HIGHEST_LANE * em * lanes as f32));
+    let line = || sketch.lines(1);
+    let body = Track::rest().at_most(HIGHEST_LANE * em * lanes as f32);
     let [title, body, _axis, legend] =
         sketch.stage().rows(sketch.space.small, [line(), body, line(), line()]);
     let own_names = &world.naming.own_nodes;

@@ -93,7 +93,8 @@ pub struct Layout<'a> {
 
 impl<'a> Layout<'a> {
     pub fn new(sketch: &Sketch, shown: &Shown<'a>) -> Layout<'a> {
-        let (em, gap) = (sketch.em, sketch.space.small);
+        let em = sketch.em;
+        let gap = sketch.space.small;
         let stage =
             sketch.stage().flattened_to(HIGHEST_PICTURE * em).narrowed_to(WIDEST_PICTURE * em);
         if shown.form == Form::Tree {
@@ -177,7 +178,8 @@ impl<'a> Layout<'a> {
         let beside = bottom.left_part(
             desks.last().map_or(0.0, |it| it.card.x - bottom.x - sketch.space.large).max(0.0),
         );
-        let (note, rule) = (beside.split_bottom(rule_with_gap).0, beside.bottom_part(rule_height));
+        let note = beside.split_bottom(rule_with_gap).0;
+        let rule = beside.bottom_part(rule_height);
         let stands = stands(
             sketch,
             shown,
@@ -218,7 +220,8 @@ fn needs_footer_for_names(sketch: &Sketch, shown: &Shown) -> bool {
 }
 
 fn stands(sketch: &Sketch, shown: &Shown, band: Area) -> Vec<Stand> {
-    let (nodes, em) = (shown.nodes(), sketch.em);
+    let nodes = shown.nodes();
+    let em = sketch.em;
     let band =
         band.padded(sketch.space.small, 0.0).narrowed_to(WIDEST_COLUMN * em * nodes.len() as f32);
     let share = if nodes.len() == 1 || shown.form == Form::Tree { 0.9 } else { 0.56 };

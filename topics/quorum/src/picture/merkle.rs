@@ -41,7 +41,8 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
     };
     let radius = 0.36 * cell(LEAVES).shorter_side();
     for hash in (1..2 * LEAVES).rev() {
-        let (disc, found) = (Area::of_disc(cell(hash).middle(), radius), differs(hash));
+        let disc = Area::of_disc(cell(hash).middle(), radius);
+        let found = differs(hash);
         if hash > 1 {
             let style = found.map_or(Style::line(Token::Line, THIN), |_| {
                 Style::line(look(found).colour(), THICK)

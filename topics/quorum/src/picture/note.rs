@@ -53,7 +53,8 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     let (Some(disk), Some(reader)) = (disk, layout.desks.last()) else {
         return sketch.label(text, Place::aligned_in(layout.note, 0.0, 0.0));
     };
-    let (is_phone, foot) = (sketch.size == Size::Phone, disk.point(0.0, FOOT_OF_WALL));
+    let is_phone = sketch.size == Size::Phone;
+    let foot = disk.point(0.0, FOOT_OF_WALL);
     let mut answering =
         members(reader.op.map_or(0, |read| read.counted)).filter_map(|node| layout.disk(node));
     let is_behind_wires =
@@ -76,8 +77,8 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
         sketch.label(text, Place::aligned_in(layout.note, 0.0, 0.0));
     } else {
         // The names of the sets make way for the line.
-        let (top, bottom) =
-            (disk.bottom_left().down(sketch.space.huge), band.y - sketch.space.medium);
+        let top = disk.bottom_left().down(sketch.space.huge);
+        let bottom = band.y - sketch.space.medium;
         if !is_phone && top.y < bottom && shown.world.setup.settings.data_centres == 1 {
             sketch.keep_clear(Area::between(top, Point::new(top.x + HAIRLINE, bottom)));
         }
@@ -291,7 +292,8 @@ fn of_operations(shown: &Shown) -> Note {
 
 /// What is left of a delete after its grace period.
 fn of_purged_tombstone(shown: &Shown, op: &Op) -> Option<Note> {
-    let (world, key) = (shown.world, shown.key);
+    let world = shown.world;
+    let key = shown.key;
     shown
         .write
         .filter(|write| world.watch().purged(key).iter().any(|it| it.value == write.value))?;
@@ -340,7 +342,8 @@ fn of_coming_resurrection(shown: &Shown, op: &Op) -> Option<Note> {
 
 /// The reader has moved to a data centre, and nothing has begun since.
 fn of_move(shown: &Shown) -> Option<Note> {
-    let (world, reader) = (shown.world, shown.idle_client(OpKind::Read));
+    let world = shown.world;
+    let reader = shown.idle_client(OpKind::Read);
     let has_just_moved =
         shown.read.is_none() && world.has_moved_since(reader, world.ops.back()?.id);
     let head = format!(
@@ -358,7 +361,8 @@ fn of_move(shown: &Shown) -> Option<Note> {
 
 /// An operation that another data centre than the client's own has served.
 fn of_failover(shown: &Shown, op: &Op) -> Option<Note> {
-    let (world, dc) = (shown.world, shown.world.dc(op.coordinator));
+    let world = shown.world;
+    let dc = shown.world.dc(op.coordinator);
     let is_away = world.dc(world.clients.get(usize::from(op.client))?.home) != dc;
     let is_failover = is_away
         && !world.has_moved_since(op.client, op.id)
@@ -562,7 +566,8 @@ fn of_repair(shown: &Shown, op: &Op) -> Option<Note> {
         _ => None,
     };
     if let Some((message, by)) = messages.find_map(|it| Some((it, bringer(it)?))) {
-        let (node, carried) = (message.replica()?, shown.world.naming.versions(&message.versions));
+        let node = message.replica()?;
+        let carried = shown.world.naming.versions(&message.versions);
         return Some(Note(
             format!("{} had missed {carried}.", shown.node_name(node)),
             format!("{by} brings it there."),
@@ -603,11 +608,9 @@ fn of_earlier_read(shown: &Shown, read: &Op, fits: &dyn Fn(&Op) -> bool) -> Opti
 
 fn of_read(shown: &Shown, read: &Op) -> Note {
     let &Freshness { newest, stale, missed, .. } = shown.world.freshness(read);
-    let (reader, got, both) = (
-        shown.client_name(read.client),
-        shown.world.naming.versions(&read.versions),
-        shown.in_both(),
-    );
+    let reader = shown.client_name(read.client);
+    let got = shown.world.naming.versions(&read.versions);
+    let both = shown.in_both();
     let write = shown.write.filter(|write| write.value == newest && shown.has_sets());
     let has_its_price = write.is_some_and(|write| write.versions == read.versions);
     let has_caught_up = members(read.counted).all(|node| {
@@ -618,8 +621,8 @@ fn of_read(shown: &Shown, read: &Op) -> Note {
     };
     let overlap = shown.overlap();
     let apart = "No replica is in both quorums,";
-    let (writer_dc, reader_dc) =
-        (shown.dc_at_desk(OpKind::Write, write), shown.world.dc(read.coordinator));
+    let writer_dc = shown.dc_at_desk(OpKind::Write, write);
+    let reader_dc = shown.world.dc(read.coordinator);
     let is_sure_at_home = shown.world.overlap(read.key, writer_dc, writer_dc).is_sure();
     let promised_elsewhere = write.filter(|_| is_sure_at_home && !overlap.is_sure() && both == 0);
     let overtaken = shown.write.filter(|write| {

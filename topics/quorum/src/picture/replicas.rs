@@ -111,7 +111,8 @@ fn draw_cut_before(sketch: &mut Sketch, shown: &Shown, layout: &Layout, desk: &D
 
 /// Returns the room on its front.
 fn draw_disk(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node) -> Area {
-    let (disk, name) = (stand.disk, shown.world.naming.node(stand.node));
+    let disk = stand.disk;
+    let name = shown.world.naming.node(stand.node);
     sketch.hit_area(disk, subjects::node(stand.node), &["node ", &name].concat());
     sketch.keep_clear(disk.padded(0.0, sketch.em / 2.0));
     let outline = match () {
@@ -137,7 +138,8 @@ fn draw_disk(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node) -> 
 /// does not store the product shows another that it does.
 fn draw_contents(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node, front: Area) {
     let held = node.store.get(usize::from(shown.key)).map_or(&[][..], |held| held);
-    let (upper, lower) = (front.row(0, 2), front.row(1, 2));
+    let upper = front.row(0, 2);
+    let lower = front.row(1, 2);
     let is_replica = shown.world.replicas(shown.key).contains(&stand.node);
     let is_compared = shown.read.is_some_and(|read| has(read.counted, stand.node));
     if !node.hints.is_empty() {

@@ -32,7 +32,8 @@ pub struct Rule {
 
 impl Rule {
     pub fn new(sketch: &Sketch, shown: &Shown, area: Area) -> Rule {
-        let (em, overlap) = (sketch.em, shown.overlap());
+        let em = sketch.em;
+        let overlap = shown.overlap();
         let largest_quorum = shown.world.replicas(shown.key).len().min(LARGEST_QUORUM);
         let (bars, sum) = if overlap.refused.is_some() || shown.is_sparse() {
             (Area::default(), area)
@@ -85,8 +86,9 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
             shown.view.drag.filter(|drag| rule.bar_at(world, drag.from.into()) == Some(kind));
         drag.map_or(now.into(), |drag| rule.quorum_at(kind, drag.to.0))
     };
-    let (w, r, n) =
-        (quorum(OpKind::Write, overlap.w), quorum(OpKind::Read, overlap.r), overlap.n.into());
+    let w = quorum(OpKind::Write, overlap.w);
+    let r = quorum(OpKind::Read, overlap.r);
+    let n = overlap.n.into();
     draw_sum(sketch, rule.sum, (w, r, n), overlap.pool);
     if rule.bars.is_empty() {
         return;
@@ -102,7 +104,8 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
         let cell = rule.bars.column(nth, n).padded(MEDIUM, thickness + sketch.space.small);
         sketch.database(cell.fitted(0.9), look, "");
     }
-    let (write, read) = (rule.bars.top_part(thickness), rule.bars.bottom_part(thickness));
+    let write = rule.bars.top_part(thickness);
+    let read = rule.bars.bottom_part(thickness);
     for (set, (kind, row, end)) in
         [(OpKind::Write, write, 1.0), (OpKind::Read, read, 0.0)].into_iter().enumerate()
     {

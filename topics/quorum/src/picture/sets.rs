@@ -48,14 +48,16 @@ impl Oval {
 
     fn shared_with(self, other: Oval) -> Path {
         const STEPS: u8 = 32;
-        let (top, bottom) =
-            (self.area.y.max(other.area.y), self.area.bottom().min(other.area.bottom()));
+        let top = self.area.y.max(other.area.y);
+        let bottom = self.area.bottom().min(other.area.bottom());
         let mut corners = Vec::new();
         for step in 0..=STEPS {
             let turn = 0.5 * f32::from(step) / f32::from(STEPS);
             let y = Point::new(0.0, top.midpoint(bottom)).on_circle((bottom - top) / 2.0, turn).y;
-            let (own, others) = (self.edges_at(y), other.edges_at(y));
-            let (left, right) = (own.0.max(others.0), own.1.min(others.1));
+            let own = self.edges_at(y);
+            let others = other.edges_at(y);
+            let left = own.0.max(others.0);
+            let right = own.1.min(others.1);
             if left <= right {
                 corners.insert(0, Point::new(left, y));
                 corners.push(Point::new(right, y));

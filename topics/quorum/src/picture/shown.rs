@@ -134,7 +134,9 @@ impl<'a> Shown<'a> {
             self.latest(&|it| it.id < write.id)
                 .filter(|it| it.kind == write.kind && it.own && it.client != write.client)
         });
-        (self.write, self.read, self.rival) = (write, read, rival);
+        self.write = write;
+        self.read = read;
+        self.rival = rival;
     }
 
     /// The latest operation on the shown key that fits.
@@ -145,7 +147,8 @@ impl<'a> Shown<'a> {
     /// The messages of hints and anti-entropy that are on their way, or were sent since the latest
     /// operation began.
     pub fn background(&self) -> impl Iterator<Item = &'a Message> {
-        let (since, at) = (self.world.ops.back().map_or(0, |op| op.invoked), self.at);
+        let since = self.world.ops.back().map_or(0, |op| op.invoked);
+        let at = self.at;
         self.world
             .background
             .iter()
@@ -226,8 +229,8 @@ impl<'a> Shown<'a> {
         if self.form == Form::Crowd {
             return self.world.overlap_of_clients(self.key);
         }
-        let (writer_dc, reader_dc) =
-            (self.dc_at_desk(OpKind::Write, self.write), self.dc_at_desk(OpKind::Read, self.read));
+        let writer_dc = self.dc_at_desk(OpKind::Write, self.write);
+        let reader_dc = self.dc_at_desk(OpKind::Read, self.read);
         self.world.overlap(self.key, writer_dc, reader_dc)
     }
 

@@ -24,7 +24,9 @@ impl Wire {
     /// The part from the start up to a share.
     fn until(self, share: f32) -> Wire {
         let [a, b, c, d] = self.0;
-        let (first, middle, last) = (a.along(b, share), b.along(c, share), c.along(d, share));
+        let first = a.along(b, share);
+        let middle = b.along(c, share);
+        let last = c.along(d, share);
         let second = first.along(middle, share);
         Wire([a, first, second, second.along(middle.along(last, share), share)])
     }
@@ -59,7 +61,8 @@ pub struct Traveller<'a> {
 /// The wire from a coordinator to the nth node. Wires leave the card in the order of the nodes, so
 /// that none cross.
 fn wire(shown: &Shown, layout: &Layout, desk: &Desk, nth: usize, disk: Area) -> Wire {
-    let (card, count) = (desk.card, layout.stands.len());
+    let card = desk.card;
+    let count = layout.stands.len();
     let is_far = |disk: Area| {
         desk.kind == OpKind::Write
             && shown.rival.is_none()

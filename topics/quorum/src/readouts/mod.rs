@@ -123,7 +123,8 @@ impl World {
         let at = |p: f64| quantile::of_sorted(&latencies, p).unwrap_or(0);
         let of = if list.len() > WINDOW { " of the latest 10,000" } else { "" };
         for (i, (key, p)) in keys.into_iter().zip([0.5, 0.99, 0.999]).enumerate() {
-            let (p99, p999) = (milliseconds_number(at(0.99)), milliseconds_number(at(0.999)));
+            let p99 = milliseconds_number(at(0.99));
+            let p999 = milliseconds_number(at(0.999));
             let tile = format!(
                 "median {noun}{of} with {quorum}; 99th percentile {p99} ms, 99.9th {p999} ms"
             );

@@ -152,7 +152,8 @@ impl SettingRules for Settings {
                 ),
             ));
         } else if far > 0 && self.delays == MessageDelays::Plain {
-            let (longest, timeout) = ((round_trip + 2 * LONGEST_PLAIN_DELAY) / MS, self.timeout.0);
+            let longest = (round_trip + 2 * LONGEST_PLAIN_DELAY) / MS;
+            let timeout = self.timeout.0;
             let why = format!(
                 "An answer from another data centre takes up to {longest} ms, and the timeout is \
                  {timeout} ms: operations that need such an answer can fail."

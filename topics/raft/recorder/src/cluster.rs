@@ -211,7 +211,8 @@ impl Cluster {
     fn receive(&mut self, mut message: Message) {
         use MessageType::*;
         let receiver = &self.nodes[&message.to];
-        let (term, commit) = (receiver.term, receiver.raft_log.committed);
+        let term = receiver.term;
+        let commit = receiver.raft_log.committed;
         match message.msg_type {
             // As in the paper, a request of an older term is refused, which tells its sender the
             // newer term.
@@ -241,7 +242,8 @@ impl Cluster {
             MsgAppend => {
                 while message.index < commit && !message.entries.is_empty() {
                     let known = message.entries.remove(0);
-                    (message.index, message.log_term) = (known.index, known.term);
+                    message.index = known.index;
+                    message.log_term = known.term;
                 }
             }
             // As in the paper, votes do not carry the commit index.

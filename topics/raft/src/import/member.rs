@@ -24,7 +24,8 @@ pub struct Member {
 
 impl Member {
     pub fn read(row: &Row) -> Option<Member> {
-        let (is_json, own_id) = (row.has("member_id"), &row.cell("member_id").text);
+        let is_json = row.has("member_id");
+        let own_id = &row.cell("member_id").text;
         // JSON leaves out each field whose value is 0, false or empty.
         let follows_nobody = is_json && (row.is("leader", "") || row.is("leader", "0"));
         let committed = row.read("RAFT INDEX", integer)?;

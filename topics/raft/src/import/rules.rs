@@ -137,7 +137,8 @@ fn no_leader(status: &Status) -> Option<Finding> {
 
 fn data_differs(status: &Status) -> Option<Finding> {
     let (gap, lower, higher) = status.revision_gap()?;
-    let (low, high) = (lower.revision()?, higher.revision()?);
+    let low = lower.revision()?;
+    let high = higher.revision()?;
     let is_sure = gap > SMALL_GAP && lower.row.has("RAFT APPLIED INDEX");
     let (rank, verb) = if is_sure { (Rank::Fault, "differs") } else { (Rank::Risk, "may differ") };
     let [one, other] = [(lower, low), (higher, high)]
@@ -253,8 +254,8 @@ fn nearly_full(status: &Status) -> Option<Finding> {
 
 fn sizes_differ(status: &Status) -> Option<Finding> {
     let sizes = status.members.iter().filter_map(|member| member.bytes("DB SIZE"));
-    let (least, most) =
-        (sizes.clone().min_by_key(|size| size.value)?, sizes.max_by_key(|size| size.value)?);
+    let least = sizes.clone().min_by_key(|size| size.value)?;
+    let most = sizes.max_by_key(|size| size.value)?;
     let finding = Finding::risk(format!(
         "The databases have from {} to {}.",
         bytes(least.value),
@@ -287,7 +288,8 @@ fn free_space(status: &Status) -> Option<Finding> {
 }
 
 fn not_all_asked(status: &Status) -> Option<Finding> {
-    let (listed, asked) = (status.listed.len(), status.members.len() + status.silent.len());
+    let listed = status.listed.len();
+    let asked = status.members.len() + status.silent.len();
     let finding = if listed > asked {
         Finding::risk(format!(
             "The cluster lists {listed} members, but the status covers only {asked}."
@@ -348,8 +350,8 @@ fn between_runs(status: &Status) -> Option<Finding> {
 }
 
 fn majority(status: &Status) -> Option<Finding> {
-    let (voters, newest) =
-        (status.voters(), status.newest().filter(|_| status.strangers().is_none())?);
+    let voters = status.voters();
+    let newest = status.newest().filter(|_| status.strangers().is_none())?;
     let working = status
         .members
         .iter()

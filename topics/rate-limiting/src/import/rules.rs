@@ -142,7 +142,8 @@ fn described(limit: &Limit) -> [String; 2] {
             let gap_ms = f64::from(per_seconds) * 1e3 / f64::from(requests);
             let gap =
                 if gap_ms < 10.0 { format!("{gap_ms:.2}") } else { grouped(gap_ms.round() as i64) };
-            let (key, at_once) = (&limit.key, grouped(i64::from(undelayed) + 1));
+            let key = &limit.key;
+            let at_once = grouped(i64::from(undelayed) + 1);
             let rest = match burst - undelayed {
                 0 => "and the rest is refused (a token bucket)".into(),
                 waiting => {

@@ -110,7 +110,9 @@ impl Console {
             first_commands(settings, seed).iter().filter(|line| server.run(line).is_ok()).count()
                 as u32;
         server.keys.rehash_all();
-        (server.now_ms, server.most_packed, server.moved) = (START_MS, most_packed, Vec::new());
+        server.now_ms = START_MS;
+        server.most_packed = most_packed;
+        server.moved = Vec::new();
         Console {
             sessions: server.expiring_keys().into(),
             server: Rc::new(server),

@@ -39,7 +39,8 @@ impl Locking {
 
     /// The label and the action of what a client can do next.
     pub fn button(&self, client: usize) -> (String, Action) {
-        let (name, number) = (CLIENTS[client], client as u32 + 1);
+        let name = CLIENTS[client];
+        let number = client as u32 + 1;
         if self.lock.is_working[client] {
             (format!("{name} releases"), Action::Release(number))
         } else {

@@ -29,7 +29,8 @@ impl Lab {
                 format!("{PIPELINE_COMMANDS} commands are ready. A round trip takes 1 ms.")
             }
             Stage::Pipeline => {
-                let (time, mut trips) = (self.pipeline_time(), self.trips());
+                let time = self.pipeline_time();
+                let mut trips = self.trips();
                 trips.retain(|trip| trip.returns <= time);
                 let done = count(trips.iter().map(|trip| trip.commands).sum::<u32>(), "command");
                 format!(
@@ -78,7 +79,8 @@ impl Lab {
 }
 
 fn console_note(console: &Console, chosen: Show) -> String {
-    let (server, set) = (&console.server, console.sorted_set());
+    let server = &console.server;
+    let set = console.sorted_set();
     let is_unpacked = set.is_some_and(|set| set.is_unpacked);
     if let Some((cursor, keys)) = console.scanned() {
         let found = count(keys.len(), "key");

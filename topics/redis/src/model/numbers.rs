@@ -40,7 +40,8 @@ pub fn float(bytes: &[u8]) -> Option<(f64, bool)> {
     if whole.is_empty() && fraction.is_empty() {
         return None;
     }
-    let (mut mantissa, mut places) = (0u128, -(fraction.len() as i32));
+    let mut mantissa = 0u128;
+    let mut places = -(fraction.len() as i32);
     for digit in whole.chars().chain(fraction.chars()) {
         let digit = digit.to_digit(radix)?;
         if mantissa < 1 << 118 {
@@ -63,7 +64,8 @@ fn grisu2(value: f64) -> (u64, i32) {
     const HIDDEN_BIT: u64 = 1 << 52;
     let biased = (value.to_bits() >> 52) as i32;
     let mantissa = value.to_bits() % HIDDEN_BIT + if biased == 0 { 0 } else { HIDDEN_BIT };
-    let (middle, gap_below) = (4 * mantissa, if mantissa == HIDDEN_BIT { 1 } else { 2 });
+    let middle = 4 * mantissa;
+    let gap_below = if mantissa == HIDDEN_BIT { 1 } else { 2 };
     let spare = (middle + 2).leading_zeros();
     let exponent = biased.max(1) - 1077 - spare as i32;
     // Every eighth power of ten is a candidate. The right one leaves 32 to 60 bits after the point.
@@ -79,8 +81,11 @@ fn grisu2(value: f64) -> (u64, i32) {
     };
     let scaled = |bits: u64| (u128::from(bits << spare) * factor + (1 << 63)) >> 64;
     let mut rest = scaled(middle + 2) - 1;
-    let (mut slack, mut target) = (rest - scaled(middle - gap_below) - 1, rest - scaled(middle));
-    let (mut digits, mut place, mut unit) = (0, 9, 1_000_000_000u128 << point);
+    let mut slack = rest - scaled(middle - gap_below) - 1;
+    let mut target = rest - scaled(middle);
+    let mut digits = 0;
+    let mut place = 9;
+    let mut unit = 1_000_000_000u128 << point;
     loop {
         digits = digits * 10 + (rest / unit) as u64;
         rest %= unit;
@@ -146,7 +151,8 @@ fn scaled_and_rounded(value: f64, power: i32) -> u128 {
     let (fraction, exponent) = libm::frexp(value);
     let (bits, twos) = times_power_of_ten(libm::scalbn(fraction, MANTISSA_BITS) as u128, power);
     let point = MANTISSA_BITS - exponent - twos;
-    let (half, odd) = (1 << (point - 1), (bits >> point) % 2);
+    let half = 1 << (point - 1);
+    let odd = (bits >> point) % 2;
     (bits + half - 1 + odd) >> point
 }
 

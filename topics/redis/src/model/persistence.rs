@@ -63,7 +63,8 @@ impl Writes {
         if crash == Crash::Power {
             self.in_file = self.on_disk;
         }
-        (self.in_memory, self.crash) = (self.in_file, Some(crash));
+        self.in_memory = self.in_file;
+        self.crash = Some(crash);
     }
 
     pub fn lost(&self) -> u32 {

@@ -67,7 +67,8 @@ pub fn printable(bytes: &[u8]) -> String {
 
 /// The words of a line. `None` if a quotation does not end, or ends within a word.
 pub fn split(line: &str) -> Option<Vec<Bytes>> {
-    let (mut words, mut rest) = (Vec::new(), line.as_bytes().trim_ascii_start());
+    let mut words = Vec::new();
+    let mut rest = line.as_bytes().trim_ascii_start();
     while !rest.is_empty() {
         let length = rest.iter().take_while(|byte| !b" \t\r\n\"'".contains(byte)).count();
         let mut word = rest[..length].to_vec();

@@ -65,7 +65,8 @@ impl SkipList {
 
     /// For each level, the last node before a member, and its place.
     fn predecessors(&self, score: f64, member: &[u8]) -> Vec<(usize, usize)> {
-        let (mut node, mut place) = (HEAD, 0);
+        let mut node = HEAD;
+        let mut place = 0;
         let mut found = vec![(node, place); self.head().links.len()];
         for (level, last) in found.iter_mut().enumerate().rev() {
             while let Link { next: Some(next), span } = self.nodes[node].links[level]
@@ -80,7 +81,9 @@ impl SkipList {
 
     /// The way to a member. A link that leads nowhere ends one place after the last member.
     pub fn search(&self, score: f64, member: &[u8]) -> Vec<Probe> {
-        let (mut node, mut from, mut probes) = (self.head(), 0, Vec::new());
+        let mut node = self.head();
+        let mut from = 0;
+        let mut probes = Vec::new();
         for level in (0..node.links.len()).rev() {
             while from == 0 || node.member != member {
                 let Link { next, span } = node.links[level];
@@ -96,7 +99,8 @@ impl SkipList {
     }
 
     pub fn insert(&mut self, score: f64, member: &[u8], height: usize) {
-        let (levels, span) = (self.head().links.len().max(height), self.count() + 1);
+        let levels = self.head().links.len().max(height);
+        let span = self.count() + 1;
         self.nodes[HEAD].links.resize(levels, Link { next: None, span });
         let before = self.predecessors(score, member);
         let place = before.first().map_or(0, |(_, place)| *place) + 1;

@@ -40,7 +40,8 @@ impl<V: Clone> Table<V> {
     }
 
     fn chains_mut(&mut self, key: &[u8]) -> impl Iterator<Item = &mut Bucket<V>> + use<'_, V> {
-        let (old, new) = (index(key, self.old.len()), index(key, self.buckets.len()));
+        let old = index(key, self.old.len());
+        let new = index(key, self.buckets.len());
         self.old.get_mut(old).into_iter().chain(self.buckets.get_mut(new))
     }
 
@@ -88,7 +89,8 @@ impl<V: Clone> Table<V> {
     /// the same side of it, so a table that grows between two calls hides no key.
     pub fn scan(&self, mut cursor: u64, count: u64) -> (u64, Bucket<V>) {
         let smaller_size = if self.old.is_empty() { self.buckets.len() } else { self.old.len() };
-        let (mask, mut found) = (smaller_size as u64 - 1, Vec::new());
+        let mask = smaller_size as u64 - 1;
+        let mut found = Vec::new();
         for _ in 0..=count.saturating_mul(SCAN_VISITS_PER_KEY) {
             for table in [&self.old, &self.buckets] {
                 found.extend(
@@ -122,7 +124,8 @@ impl<V: Clone> Table<V> {
             self.cursor += 1;
         }
         if self.old.iter().skip(self.cursor).all(Vec::is_empty) {
-            (self.old, self.cursor) = (Vec::new(), 0);
+            self.old = Vec::new();
+            self.cursor = 0;
         }
         moved
     }

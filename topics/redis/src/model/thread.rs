@@ -29,8 +29,11 @@ pub struct Progress {
 
 /// The progress at each of some rising moments.
 pub fn serve(request_time: u32, mut job: Job, moments: impl Iterator<Item = u32>) -> Vec<Progress> {
-    let (mut state, mut begun, mut free_at, mut calls_begun, mut was_job) =
-        (Progress::default(), 0, 0, 0, false);
+    let mut state = Progress::default();
+    let mut begun = 0;
+    let mut free_at = 0;
+    let mut calls_begun = 0;
+    let mut was_job = false;
     let observe = |at: u32| {
         loop {
             let arrives = begun * ARRIVAL_GAP;
@@ -50,7 +53,8 @@ pub fn serve(request_time: u32, mut job: Job, moments: impl Iterator<Item = u32>
                 (free_at, begun) = (begins + request_time, begun + 1);
             }
         }
-        let (arrived, is_in_job) = (at.div_ceil(ARRIVAL_GAP), was_job && free_at >= at);
+        let arrived = at.div_ceil(ARRIVAL_GAP);
+        let is_in_job = was_job && free_at >= at;
         let job_time = calls_begun * job.call_time - if is_in_job { free_at - at } else { 0 };
         let answered = begun - u32::from(!was_job && free_at > at);
         Progress { at, arrived, answered, waiting: arrived - begun, job_time, is_in_job, ..state }
@@ -69,7 +73,8 @@ pub struct Trip {
 pub fn pipeline(batch: u32, request_time: u32) -> Vec<Trip> {
     let mut now = 0;
     let trip = |sent: u32| {
-        let (commands, leaves) = (batch.min(PIPELINE_COMMANDS - sent), now);
+        let commands = batch.min(PIPELINE_COMMANDS - sent);
+        let leaves = now;
         now += ROUND_TRIP + commands * request_time;
         Trip { commands, leaves, returns: now }
     };

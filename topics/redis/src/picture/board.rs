@@ -61,7 +61,9 @@ impl Towers {
 
 pub fn draw(sketch: &mut Sketch, body: Area, board: &Board, motion: f32) -> Lit {
     let Board { console, set, .. } = *board;
-    let (em, count, levels) = (sketch.em, set.list.count(), set.list.head().links.len());
+    let em = sketch.em;
+    let count = set.list.count();
+    let levels = set.list.head().links.len();
     let column_width = (body.w - HEAD_WIDTH * em) / count as f32;
     let is_detailed = column_width >= NARROWEST_COLUMN * em;
     let bands = (0..levels)

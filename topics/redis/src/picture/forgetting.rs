@@ -80,7 +80,8 @@ pub fn draw_eviction(
         .columns(sketch.space.medium, [Track::rest(), Track::fixed(NEW_KEY_WIDTH * sketch.em)]);
     sketch.hit_area(bars, MEMORY, "The memory");
     let bars = chip(sketch, bars);
-    let (longest, mut target) = (memory.idle.iter().copied().max().unwrap_or(1), None);
+    let longest = memory.idle.iter().copied().max().unwrap_or(1);
+    let mut target = None;
     for ((slot, idle), column) in
         (0..).zip(&memory.idle).zip(bars.grid(memory.idle.len(), 1, THICK).cells())
     {

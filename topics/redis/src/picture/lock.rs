@@ -20,7 +20,8 @@ pub fn draw(
     items: &[Item],
     motion: f32,
 ) -> Point {
-    let (servers, is_wide) = (&locking.lock.servers, sketch.size != Size::Phone);
+    let servers = &locking.lock.servers;
+    let is_wide = sketch.size != Size::Phone;
     let footer = if is_wide { sketch.lines(4) } else { Track::fixed(PILL_HEIGHT * sketch.em) };
     let [field, footer] = body.rows(sketch.space.large, [Track::rest(), footer]);
     let middle = field.narrowed_to(0.46 * field.w);
@@ -33,7 +34,8 @@ pub fn draw(
         draw_padlock(sketch, padlock(index), server, robbed);
     }
     for (index, side) in [0.0, 1.0].into_iter().enumerate() {
-        let (rim, keyhole) = (field.in_row(locks).point(side, 0.7), locks.point(side, 0.7));
+        let rim = field.in_row(locks).point(side, 0.7);
+        let keyhole = locks.point(side, 0.7);
         let height = (field.w / if is_wide { 9.0 } else { 6.0 }).min(field.h / 4.0);
         let (seat, hand) = if is_wide {
             (rim.towards(keyhole, 0.6 * height), rim.towards(keyhole, 1.3 * height))
@@ -65,7 +67,8 @@ fn draw_command(
     index: usize,
     motion: f32,
 ) {
-    let (middle, length) = (hand.along(keyhole, 0.5), hand.distance_to(keyhole));
+    let middle = hand.along(keyhole, 0.5);
+    let length = hand.distance_to(keyhole);
     let words = if locking.releaser == Some(index) {
         sketch.arrow(hand, hand.along(keyhole, motion), Style::line(hue(index), THICK).dashed());
         "DEL lock".into()
@@ -100,7 +103,8 @@ fn draw_client(sketch: &mut Sketch, seat: Area, locking: &Locking, index: usize)
 /// A padlock whose face is a timer, with the holder's name. `robbed` is a client that works on
 /// after another's release.
 fn draw_padlock(sketch: &mut Sketch, area: Area, server: &Server, robbed: Option<usize>) {
-    let (case, holder) = (area.bottom_part(0.6 * area.h), owner(server));
+    let case = area.bottom_part(0.6 * area.h);
+    let holder = owner(server);
     let bow = Area::around(
         area.point(0.5, if holder.is_some() { 0.3 } else { 0.25 }),
         0.6 * area.w,

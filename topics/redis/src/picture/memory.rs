@@ -143,8 +143,8 @@ pub fn draw_tables(
     }
     for key in console.server.moved.iter().filter(|_| keys.buckets.len() <= MOST_BUCKETS) {
         let home = |table: Area, size: usize| bucket(table, hash(key) as usize % size, size);
-        let (from, to) =
-            (home(old, old_size).bottom_middle(), home(new, keys.buckets.len()).top_middle());
+        let from = home(old, old_size).bottom_middle();
+        let to = home(new, keys.buckets.len()).top_middle();
         sketch.arrow(from, from.along(to, moment.motion()), Style::line(Token::Orange, THIN));
     }
 }

@@ -40,8 +40,10 @@ impl Drawing for Lab {
     const PARTS: &'static [Part] = Extra::PARTS;
 
     fn scene(moment: &Moment<Lab>, view: &View, _view_cache: &mut ()) -> Scene {
-        let (mut canvas, lab) = (Sketch::new(view), moment.after);
-        let (sketch, items) = (&mut canvas, &lab.items());
+        let mut canvas = Sketch::new(view);
+        let lab = moment.after;
+        let sketch = &mut canvas;
+        let items = &lab.items();
 
         let prompt =
             Track::fixed(PILL_HEIGHT * sketch.em).only_if(matches!(lab.stage, Stage::Console(_)));
@@ -133,10 +135,8 @@ fn draw_prompt(sketch: &mut Sketch, row: Area, console: &Console) -> Option<Text
     let lines = if sketch.size == Size::Phone { 2.4 } else { 2.0 };
     let words = shortened(&reply.text(), (lines * row.w / (LETTER_WIDTH * sketch.em)) as usize);
     let ink = if matches!(reply, Reply::Error(_)) { Token::Red } else { Token::Ink };
-    let (text, room) = (
-        Text::soft("reply").then(Text::name(&words).ink(ink)),
-        rest.padded(sketch.space.medium, 0.0),
-    );
+    let text = Text::soft("reply").then(Text::name(&words).ink(ink));
+    let room = rest.padded(sketch.space.medium, 0.0);
     if sketch.width_of(&text) > room.w {
         return Some(
             Text::new(&words)

@@ -51,8 +51,9 @@ pub fn draw_writes(sketch: &mut Sketch, body: Area, writes: &Writes, saving: Sav
 
 /// Writes pile up from the bottom, with a row for each second.
 fn slot(room: Area, write: u32) -> Area {
-    let (write, columns, rows) =
-        (write as usize, WRITES_A_SECOND as usize, WRITES.div_ceil(WRITES_A_SECOND) as usize);
+    let write = write as usize;
+    let columns = WRITES_A_SECOND as usize;
+    let rows = WRITES.div_ceil(WRITES_A_SECOND) as usize;
     room.row(rows.saturating_sub(1 + write / columns), rows)
         .column(write % columns, columns)
         .inset(MEDIUM)
@@ -83,7 +84,8 @@ fn draw_way(sketch: &mut Sketch, way: Area, writes: &Writes, saving: Saving) {
         Saving::EverySecond => ("fsync", "each second"),
         Saving::Always => ("fsync", "each write"),
     };
-    let (style, mut from) = (Style::line(Token::Green, THICK), way.point(0.0, 0.78));
+    let style = Style::line(Token::Green, THICK);
+    let mut from = way.point(0.0, 0.78);
     if saving.appends() {
         let buffer = Area::between(way.point(0.18, 0.52), way.point(0.96, 0.66));
         sketch.arrow(

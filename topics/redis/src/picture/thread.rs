@@ -19,7 +19,8 @@ const ACTOR_WIDTH: Em = Em(3.6);
 const TRAVEL_TICKS: u32 = 9;
 
 pub fn draw_queue(sketch: &mut Sketch, body: Area, lab: &Lab, trace: &[Progress]) -> Lit {
-    let (now, end) = (trace.get(lab.tick as usize)?, trace.last()?);
+    let now = trace.get(lab.tick as usize)?;
+    let end = trace.last()?;
     let [machine, back] = body.rows(sketch.space.small, [Track::rest(), sketch.lines(2)]);
     let [clients, queue, thread, memory] =
         machine.columns(sketch.space.small, [0.9, 3.9, 3.1, 2.1].map(Track::share));
@@ -102,8 +103,10 @@ fn travelled(tick: u32, dot: u32, dots: u32) -> f32 {
 
 /// Requests run from the clients towards the thread, and jam in front of it.
 fn draw_requests(sketch: &mut Sketch, clients: Area, queue: Area, waiting: u32, tick: u32) {
-    let (across, down) = (0.85 * queue.w / WEDGE as f32, 0.72 * queue.h / WEDGE as f32);
-    let (tip, radius) = (queue.right_middle().left(across / 2.0), (0.5 * across).min(0.43 * down));
+    let across = 0.85 * queue.w / WEDGE as f32;
+    let down = 0.72 * queue.h / WEDGE as f32;
+    let tip = queue.right_middle().left(across / 2.0);
+    let radius = (0.5 * across).min(0.43 * down);
     let mut dots = Vec::new();
     for column in 0..WEDGE {
         dots.extend((0..=column).map(|row| {
@@ -148,15 +151,16 @@ pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> Lit {
     let [field, bar] = body
         .rows(0.0, [Track::rest(), Track::fixed(PILL_HEIGHT * sketch.em + sketch.space.medium)]);
     let (actors, lanes) = field.split_left(ACTOR_WIDTH * sketch.em);
-    let (redis, client) =
-        (actors.top_part(actors.w).scaled(0.9), actors.bottom_part(actors.w).scaled(0.7));
+    let redis = actors.top_part(actors.w).scaled(0.9);
+    let client = actors.bottom_part(actors.w).scaled(0.7);
     let lanes = lanes.padded(sketch.space.medium, actors.w / 2.0);
     sketch.person(client.middle(), client.h, Token::Soft);
     sketch.label(Text::name("client"), Place::below(client));
     sketch.hit_area(redis, THREAD, "The thread");
     sketch.gear(redis.middle(), redis.w / 2.0, 0.0, Look::Tinted(Token::Blue));
     sketch.label(Text::name("Redis"), Place::below(redis));
-    let (now, dot) = (lab.pipeline_time(), DOT_RADIUS * sketch.em);
+    let now = lab.pipeline_time();
+    let dot = DOT_RADIUS * sketch.em;
     let at = |time: u32, depth: f32| lanes.point(time as f32 / lab.pipeline_window() as f32, depth);
     for depth in [0.0, 1.0] {
         sketch.line(
@@ -165,7 +169,8 @@ pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> Lit {
             Style::line(Token::Soft, THIN),
         );
     }
-    let (one_way, trips) = (ROUND_TRIP / 2, lab.trips());
+    let one_way = ROUND_TRIP / 2;
+    let trips = lab.trips();
     for trip in &trips {
         for (leaves, depth, ink) in
             [(trip.leaves, 1.0, Token::Blue), (trip.returns - one_way, 0.0, Token::Green)]

@@ -33,10 +33,8 @@ pub fn draw_keys(sketch: &mut Sketch, body: Area, console: &Console, touchable: 
         touch(sketch, area, touchable, key);
         let [head, room] =
             area.rows(sketch.space.medium, [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest()]);
-        let (tag, colour) = (
-            head.left_part((0.55 * head.w).min(4.0 * head.h)),
-            if *key == console.key { Token::Blue } else { Token::Soft },
-        );
+        let tag = head.left_part((0.55 * head.w).min(4.0 * head.h));
+        let colour = if *key == console.key { Token::Blue } else { Token::Soft };
         sketch.price_tag(tag, &shortened(&printable(key), 8), Look::Solid(colour));
         let lifetime = console
             .server
@@ -130,7 +128,8 @@ pub fn draw_sets(sketch: &mut Sketch, body: Area, console: &Console, items: &[It
         let title = format!("{name}: {}", console.members(name).len());
         sketch.label(Text::name(&title).ink(colour), Place::inside(side.in_row(titles)));
     }
-    let (online, friends) = (console.members("online"), console.members("friends"));
+    let online = console.members("online");
+    let friends = console.members("friends");
     for (area, set, other, is_shared) in [
         (left, online, friends, false),
         (both, online, friends, true),
@@ -147,8 +146,8 @@ pub fn draw_sets(sketch: &mut Sketch, body: Area, console: &Console, items: &[It
         for (seat, member) in seats.cells().zip(people) {
             touch(sketch, seat, items, member);
             let is_replied = matches!(&console.reply, Some(Reply::List(items)) if items.contains(&Reply::Bulk(member.clone())));
-            let (ink, line) =
-                (if is_replied { Token::Blue } else { Token::Soft }, LINE_HEIGHT * sketch.em);
+            let ink = if is_replied { Token::Blue } else { Token::Soft };
+            let line = LINE_HEIGHT * sketch.em;
             let [figure, label] =
                 seat.rows(0.0, [Track::rest().at_most(PERSON * sketch.em), Track::fixed(line)]);
             let name = shortened(&printable(member), 6);

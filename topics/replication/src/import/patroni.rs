@@ -252,7 +252,8 @@ fn pending(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn level(cluster: &Cluster) -> Option<Finding> {
-    let (leader, replica) = (name(cluster.leaders.first()?), cluster.replicas.first()?);
+    let leader = name(cluster.leaders.first()?);
+    let replica = cluster.replicas.first()?;
     let is_level = cluster.replicas.iter().all(|it| lag_bytes(it) == Some(0))
         && cluster.strays().next().is_none();
     let doubt = "“running” does not show that a replica is connected: newer versions of Patroni \

@@ -293,8 +293,8 @@ fn primary_unknown(view: &View) -> Option<Finding> {
 fn about_run(view: &View) -> Option<Finding> {
     let shown = view.standbys.len().min(MOST_FOLLOWERS);
     let delay = straggler(&view.standbys).map(|(standby, lag)| {
-        let (letter, lag) =
-            (cluster::letter(shown as cluster::NodeId), time(lag.min(MOST_APPLY_DELAY)));
+        let letter = cluster::letter(shown as cluster::NodeId);
+        let lag = time(lag.min(MOST_APPLY_DELAY));
         format!("Follower {letter} stands for {}, and applies each write {lag} late.", standby.name)
     });
     let finding = Finding::limit(format!("The run shows {}.", count(shown, "replica")));

@@ -147,7 +147,8 @@ fn draw_alone(sketch: &mut Sketch, lane: Lane, spots: &mut Spots) -> Area {
     let has_details =
         (lane.shows(Extra::Timeline) || lane.shows(Extra::Ledger)) && !lane.shows(Extra::Tree);
     if has_details && lane.shows(Extra::OnePanel) {
-        let (row, is_below) = (sketch.note_row(2), lane.shows(Extra::Ledger));
+        let row = sketch.note_row(2);
+        let is_below = lane.shows(Extra::Ledger);
         let [above, details, below] = sketch
             .stage()
             .rows(space.large, [row.only_if(!is_below), Track::rest(), row.only_if(is_below)]);

@@ -47,7 +47,8 @@ impl Tree {
     /// them tiny.
     fn leaf(&self, path: &CallPath) -> Area {
         const SMALLEST_IN_ROW_PX: f32 = 5.0;
-        let (caller, radius) = (self.levels.saturating_sub(1), self.radius(self.levels));
+        let caller = self.levels.saturating_sub(1);
+        let radius = self.radius(self.levels);
         if radius >= SMALLEST_IN_ROW_PX {
             return Area::of_disc(self.place(path, self.levels), radius);
         }

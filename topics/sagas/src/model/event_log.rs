@@ -226,7 +226,10 @@ impl EventLog {
 
     /// Empties the read model, so that a correct projector replays the whole log.
     pub fn rebuild(&mut self) {
-        (self.shown, self.position, self.worked, self.has_bug) = (0, 0, 0, false);
+        self.shown = 0;
+        self.position = 0;
+        self.worked = 0;
+        self.has_bug = false;
     }
 
     pub fn crash_projector(&mut self) -> Result<(), String> {
@@ -253,7 +256,8 @@ impl EventLog {
             return None;
         }
         self.shown += if self.has_bug { amount.max(0) } else { amount };
-        (self.position, self.worked) = (self.position + 1, 0);
+        self.position = self.position + 1;
+        self.worked = 0;
         Some(Happening::Applied(self.position))
     }
 
@@ -267,7 +271,8 @@ impl EventLog {
                 format!("A query after event {version} got the balance after event {position}."),
             ));
         }
-        let (shown, applied) = (self.shown, self.balance_at(self.position));
+        let shown = self.shown;
+        let applied = self.balance_at(self.position);
         if shown != applied {
             breaches.push((
                 FAITHFUL,

@@ -420,7 +420,8 @@ impl Saga {
             {
                 order.failed_step = Some(step);
             }
-            (order.status, order.timer) = (status, TIMEOUT);
+            order.status = status;
+            order.timer = TIMEOUT;
         }
         match status {
             Status::Doing(step) => self.send(number, Node::Orders, Node::Step(step), Content::Do),

@@ -59,7 +59,8 @@ pub fn draw_stock(sketch: &mut Sketch, saga: &Saga) {
     let books = services::draw_database(sketch, stock, saga, step);
     let mut newest = stock;
     for (place, line) in latest(&saga.book(Service::Stock).lines, PLACES).iter().enumerate() {
-        let (cell, colour) = (books.column(place, PLACES), colour(line.order));
+        let cell = books.column(place, PLACES);
+        let colour = colour(line.order);
         let deed = if line.outcome == Outcome::Undone { "fails" } else { "asks" };
         sketch.label(
             Text::name(&format!("order {} {deed}", line.order)).ink(colour),

@@ -50,7 +50,8 @@ pub fn draw_database(sketch: &mut Sketch, column: Area, saga: &Saga, step: u8) -
 
 /// Returns the lower edge of the latest entry.
 pub fn draw(sketch: &mut Sketch, column: Area, saga: &Saga, step: u8) -> Option<Point> {
-    let (service, books) = (saga.service(step), draw_database(sketch, column, saga, step));
+    let service = saga.service(step);
+    let books = draw_database(sketch, column, saga, step);
     let shown = latest(&saga.book(service).lines, MOST_ENTRIES);
     let is_phone = sketch.size == Size::Phone;
     if shown.is_empty() {

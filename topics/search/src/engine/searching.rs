@@ -39,7 +39,8 @@ impl Search {
 
 impl Engine {
     fn run(&self, text: &str) -> Result<Search, String> {
-        let (settings, top) = (&self.settings, self.settings.top as usize);
+        let settings = &self.settings;
+        let top = self.settings.top as usize;
         let query = Query::parse(text, settings.tokenizer())?;
         let segments: Vec<&Segment> = self.segments.iter().map(|segment| &**segment).collect();
         let options = Options {
@@ -131,7 +132,8 @@ impl Engine {
         if let Some((here, overall)) =
             pairs.find(|(here, overall)| here.document != overall.document)
         {
-            let (here, overall) = (here.document, overall.document);
+            let here = here.document;
+            let overall = overall.document;
             faults.push((
                 SAME_ORDER,
                 format!("Document {here} stands where one index would put document {overall}."),

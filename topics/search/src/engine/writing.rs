@@ -120,7 +120,8 @@ impl Engine {
     }
 
     pub fn merge(&mut self, story: &mut Story<Engine>) {
-        let (mut merged, mut written) = (Vec::new(), 0);
+        let mut merged = Vec::new();
+        let mut written = 0;
         for shard in self.segments.chunk_by(|one, other| one.shard == other.shard) {
             match shard {
                 [only] if !self.tombstones.iter().any(|it| only.lengths.contains_key(it)) => {
@@ -135,7 +136,9 @@ impl Engine {
                 [] => {}
             }
         }
-        (self.segments, self.tombstones, self.focus) = (merged, Vec::new(), Focus::Index);
+        self.segments = merged;
+        self.tombstones = Vec::new();
+        self.focus = Focus::Index;
         let step = Step::new(Touch::Written, ()).times(written as u32);
         let text = match self.settings.shards {
             1 => "At most one segment is left, without tombstones.",
@@ -154,7 +157,8 @@ impl Engine {
             ),
             (true, false) => ("The link to the index is back", "Changes reach the buffer again."),
         };
-        (self.is_cut, self.focus) = (is_cut, Focus::Index);
+        self.is_cut = is_cut;
+        self.focus = Focus::Index;
         for (_, place) in self.unseen.iter_mut().filter(|(_, place)| *place == Place::Outbox) {
             *place = Place::Buffer;
         }

@@ -53,7 +53,8 @@ pub fn is_only_a_header(lines: &[&str]) -> bool {
 
 /// The first records. `None`: each line is a document.
 pub fn records<'a>(lines: &'a [&'a str]) -> Option<Sample<'a>> {
-    let (sample, first) = (Sample::of(lines), lines.first()?);
+    let sample = Sample::of(lines);
+    let first = lines.first()?;
     let format = &sample.layout.format;
     let is_table = matches!(format, Format::Table(_))
         && (format.has_separator(b'\t') || lines.iter().all(|line| has_bare_separator(line)));

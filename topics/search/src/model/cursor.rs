@@ -45,7 +45,8 @@ impl<'a> Walk<'a> {
     fn seek(&mut self, word: usize, target: u32) -> Option<u32> {
         let cursor = self.cursors.get_mut(word)?;
         loop {
-            let (mut next, mut skipped_from) = (0, None);
+            let mut next = 0;
+            let mut skipped_from = None;
             if let Some(at) = cursor.at {
                 let here = cursor.posting()?.document;
                 if here >= target {

@@ -85,8 +85,8 @@ impl Counts {
 
     fn score(&self, phrase: usize, occurrences: u32, length: u32, options: &Options) -> f64 {
         let penalty = options.length_penalty;
-        let (times, average) =
-            (f64::from(occurrences), self.words as f64 / f64::from(self.documents));
+        let times = f64::from(occurrences);
+        let average = self.words as f64 / f64::from(self.documents);
         let damping = SATURATION * (1.0 - penalty + penalty * f64::from(length) / average);
         self.weight(phrase, options.weighting) * (times * (SATURATION + 1.0) / (times + damping))
     }

@@ -17,7 +17,8 @@ pub type Marker<'a> = &'a dyn Fn(&str) -> Option<Token>;
 
 pub fn draw_paper(sketch: &mut Sketch, page: Area, document: u32, style: Style) {
     let fold = (page.w.min(page.h) / 4.0).min(LARGEST_FOLD * sketch.em);
-    let (top, side) = (page.top_right().left(fold), page.top_right().down(fold));
+    let top = page.top_right().left(fold);
+    let side = page.top_right().down(fold);
     sketch.hit_area(page, document_subject(document), &format!("Document {document}"));
     sketch.path(
         &Path::through([page.bottom_left(), page.top_left(), top, side, page.bottom_right()])

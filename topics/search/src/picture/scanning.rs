@@ -20,7 +20,8 @@ pub fn draw(sketch: &mut Sketch, engine: &Engine, scan: &Scan) {
     let rows = (stored as f32 * desk.h / desk.w).sqrt().ceil().max(1.0) as usize;
     let columns = stored.div_ceil(rows);
     let page_at = |index: usize| {
-        let (row, along) = (index / columns, index % columns);
+        let row = index / columns;
+        let along = index % columns;
         let column = if row % 2 == 0 { along } else { columns - 1 - along };
         desk.row(row, stored.div_ceil(columns)).column(column, columns).scaled(PAGE_SHARE)
     };

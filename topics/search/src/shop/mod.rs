@@ -49,7 +49,8 @@ impl Lookup {
             !matches!(origin, Origin::Product(own) if own == *product)
                 && (!settings.filters() || is_on_sale(*product))
         };
-        let (query, most) = (vector(position), settings.top as usize);
+        let query = vector(position);
+        let most = settings.top as usize;
         let exact = INDEX.exact(&query, most, &passes);
         let without_cells = |results| Neighbours { cells: Vec::new(), results };
         let found = match (settings.show, &origin) {
@@ -112,7 +113,8 @@ impl Lookup {
 
     /// The decisive fact of the moment.
     pub fn note(&self) -> String {
-        let (results, wanted) = (self.results().len(), self.exact.len());
+        let results = self.results().len();
+        let wanted = self.exact.len();
         match (self.progress, self.show) {
             (Progress::Done, Show::Names) if results == 0 => {
                 format!("No product is called {}.", self.title())

@@ -38,7 +38,8 @@ pub fn unescaped(word: &str) -> String {
 
 /// Turns `{{ name }}` into `${name}`.
 fn with_placeholders(word: String, (opens, closes): (&str, &str)) -> String {
-    let (mut done, mut rest) = (String::new(), word.as_str());
+    let mut done = String::new();
+    let mut rest = word.as_str();
     while let Some((before, tag)) = rest.split_once(opens)
         && let Some((content, after)) = tag.split_once(closes)
     {
@@ -185,7 +186,8 @@ pub fn all_servers(
     if let Some(line) = open_quote {
         return Err((line, "this quote is never closed".into()));
     }
-    let (mut servers, mut kinds) = (vec![Server::default()], Vec::new());
+    let mut servers = vec![Server::default()];
+    let mut kinds = Vec::new();
     for block in blocks {
         let kind = match kinds.get(block.parent) {
             Some(within) => statement(&mut servers, *within, &block.opening.words, true)

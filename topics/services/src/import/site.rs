@@ -135,7 +135,8 @@ impl Route {
 
 impl Site {
     pub fn new(text: &Text, mut blocks: Vec<NginxBlock>, mistake: Option<(u64, String)>) -> Site {
-        let (mut code_lines, mut is_shortened) = (BTreeSet::new(), false);
+        let mut code_lines = BTreeSet::new();
+        let mut is_shortened = false;
         for block in &mut blocks {
             for directive in block.directives.iter_mut().chain([&mut block.opening]) {
                 code_lines.extend(directive.spans.iter().map(|at| at.line));
@@ -153,7 +154,8 @@ impl Site {
             .take(MOST_ROUTES)
             .filter_map(|index| Route::new(text, &blocks, index))
             .collect();
-        let (unread, asked) = (locations.count(), asked_paths(text, &code_lines));
+        let unread = locations.count();
+        let asked = asked_paths(text, &code_lines);
         Site {
             blocks,
             routes,

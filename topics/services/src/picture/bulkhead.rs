@@ -20,7 +20,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, bulkhead: &Bulkhead) -> Note {
         Track::fixed(SERVICE_WIDTH * sketch.em),
     ];
     let [roads, gateway, _, services] = frame.area.columns(0.0, tracks);
-    let (limit, pool) = (frame.world.settings.limit, panel_rooms(sketch, gateway).1);
+    let limit = frame.world.settings.limit;
+    let pool = panel_rooms(sketch, gateway).1;
     let wall_height = if limit < THREADS { LINE_HEIGHT * sketch.em } else { 0.0 };
     let slot = |thread: usize| {
         pool.top_part(pool.h - wall_height)
@@ -28,7 +29,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, bulkhead: &Bulkhead) -> Note {
             .moved(0.0, if thread < limit { 0.0 } else { wall_height })
     };
     let racks = [PHOTOS, ORDERS].map(|service| {
-        let (row, colour) = (pool.row(service, SERVICES.len()), SERVICE_COLOURS[service]);
+        let row = pool.row(service, SERVICES.len());
+        let colour = SERVICE_COLOURS[service];
         let road = roads
             .in_row(row)
             .flattened_to(traffic::LANE_WIDTH * sketch.em)
@@ -63,13 +65,12 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, bulkhead: &Bulkhead) -> Note {
     handle(sketch, racks[PHOTOS], &toggle_photos(bulkhead.photos_hangs));
     panel(sketch, gateway, Text::name("Gateway’s threads").or("Threads"));
     for (thread, call) in bulkhead.threads.iter().enumerate() {
-        let (bar, corner) = (
-            slot(thread).padded(sketch.space.small, slot(thread).h / 7.0),
-            CELL_CORNER * sketch.em,
-        );
+        let bar = slot(thread).padded(sketch.space.small, slot(thread).h / 7.0);
+        let corner = CELL_CORNER * sketch.em;
         sketch.rect(bar, corner, Style::filled(Token::Card).outlined(Token::Line, HAIRLINE));
         let Some(call) = call else { continue };
-        let (colour, wait) = (SERVICE_COLOURS[call.service], bulkhead.wait(call.service));
+        let colour = SERVICE_COLOURS[call.service];
+        let wait = bulkhead.wait(call.service);
         sketch.card(bar, corner, Look::Tinted(colour));
         sketch.rect(
             bar.right_part(bar.w * share_left(call.since + wait, frame.at, wait)),

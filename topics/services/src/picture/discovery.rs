@@ -45,7 +45,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, discovery: &Discovery) -> Note {
     let list = panel_rooms(sketch, gateway).1;
     let mut routes = Vec::new();
     for (index, instance) in discovery.instances.iter().enumerate() {
-        let (row, is_dead) = (rows.cell(index), instance.crashed_at.is_some());
+        let row = rows.cell(index);
+        let is_dead = instance.crashed_at.is_some();
         let rack = racks.in_row(row).flattened_to((RACK * sketch.em).min(0.8 * row.h));
         let from = gateway.in_row(list.row(index, INSTANCES)).right_middle();
         let route = traffic::sweep(from, rack.left_middle().left(THIN));
@@ -117,10 +118,8 @@ fn draw_retries(sketch: &mut Sketch, frame: Frame, routes: &[Path]) {
             );
             if number == 0 {
                 let under = |share: f32| routes[dead].point_at(share).down(sketch.em);
-                let (back, words) = (
-                    Path::through([0.7, 0.6, 0.5, 0.4, 0.3, 0.15].map(under)),
-                    under(0.7).moved(-sketch.em, sketch.em),
-                );
+                let back = Path::through([0.7, 0.6, 0.5, 0.4, 0.3, 0.15].map(under));
+                let words = under(0.7).moved(-sketch.em, sketch.em);
                 sketch.arrow_along(&back, Style::line(Token::Blue, MEDIUM));
                 sketch.label(
                     Text::soft("retry").ink(Token::Blue).optional(),
@@ -158,8 +157,9 @@ fn draw_updates(
 }
 
 fn draw_heartbeat(sketch: &mut Sketch, area: Area, instance: &Instance, index: usize, at: Micros) {
-    let (from, to, size) =
-        (area.left_middle(), area.right_middle(), (PULSE * sketch.em).min(area.w / 3.0));
+    let from = area.left_middle();
+    let to = area.right_middle();
+    let size = (PULSE * sketch.em).min(area.w / 3.0);
     if instance.crashed_at.is_some() {
         return;
     }

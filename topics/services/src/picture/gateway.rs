@@ -109,7 +109,8 @@ pub(super) fn draw(
     gateway: &Gateway,
     drag: Option<Drag>,
 ) -> Note {
-    let (layout, tls) = (Layout::new(sketch, frame.area), frame.world.settings.tls);
+    let layout = Layout::new(sketch, frame.area);
+    let tls = frame.world.settings.tls;
     let mut shares = shares(&frame.world.settings);
     if let Some((route, percent)) = drag.and_then(|drag| layout.dragged(drag)) {
         shares[route] = percent;
@@ -133,7 +134,8 @@ pub(super) fn draw(
     let parts = panel(sketch, layout.monolith, Text::name("Monolith"));
     for (route, share) in shares.into_iter().enumerate() {
         draw_route(sketch, &layout, route, share);
-        let (part, colour) = (parts.in_row(layout.cards[route]), ROUTE_COLOURS[route]);
+        let part = parts.in_row(layout.cards[route]);
+        let colour = ROUTE_COLOURS[route];
         let corner = CELL_CORNER * sketch.em;
         sketch.card(
             part,
@@ -159,8 +161,8 @@ pub(super) fn draw(
         Tls::End => "TLS ends here: with the key, the gateway reads the path.".into(),
         Tls::Again => "The gateway decrypts, reads the path, and encrypts again.".into(),
         Tls::Off => {
-            let (old, all) =
-                (gateway.total(false), count(frame.world.log.requests.len(), "request"));
+            let old = gateway.total(false);
+            let all = count(frame.world.log.requests.len(), "request");
             return (
                 format!("The monolith has answered {old} of {all}."),
                 Some(layout.monolith.top_middle()),
@@ -200,8 +202,10 @@ fn draw_request(sketch: &mut Sketch, at: Point, colour: Option<Token>) {
 }
 
 fn draw_lanes(sketch: &mut Sketch, frame: Frame, layout: &Layout, route: usize, share: u64) {
-    let (row, colour) = (layout.between.in_row(layout.cards[route]), ROUTE_COLOURS[route]);
-    let (tls, widest) = (frame.world.settings.tls, traffic::LANE_WIDTH * sketch.em);
+    let row = layout.between.in_row(layout.cards[route]);
+    let colour = ROUTE_COLOURS[route];
+    let tls = frame.world.settings.tls;
+    let widest = traffic::LANE_WIDTH * sketch.em;
     let (upper, lower) = row
         .split_bottom((row.h / 3.0).min(row.h - LEAST_SERVICE_LINES * (LINE_HEIGHT * sketch.em)));
     let service = upper.right_part(row.w * 0.62).left_part(row.w * 0.52);
@@ -235,7 +239,8 @@ fn draw_lanes(sketch: &mut Sketch, frame: Frame, layout: &Layout, route: usize, 
 }
 
 fn draw_route(sketch: &mut Sketch, layout: &Layout, route: usize, share: u64) {
-    let (card, colour) = (layout.cards[route], ROUTE_COLOURS[route]);
+    let card = layout.cards[route];
+    let colour = ROUTE_COLOURS[route];
     let outline = Style::filled(Token::Card).outlined(colour, MEDIUM);
     sketch.hit_area(card, nth(ROUTE, route), &format!("Route {}", ROUTES[route]));
     sketch.rect(card, CARD_CORNER * sketch.em, outline);
@@ -246,8 +251,8 @@ fn draw_route(sketch: &mut Sketch, layout: &Layout, route: usize, share: u64) {
     let name =
         if (1..100).contains(&share) { name.then(Text::soft(&format!("{share}%"))) } else { name };
     sketch.label(name, Place::aligned_in(card.row(0, 2), 0.5, 0.8));
-    let (track, share) =
-        (layout.slider(route).flattened_to(SLIDER_HEIGHT * sketch.em), share as f32 / 100.0);
+    let track = layout.slider(route).flattened_to(SLIDER_HEIGHT * sketch.em);
+    let share = share as f32 / 100.0;
     sketch.meter(track, share, colour);
     sketch.circle(track.point(share, 0.5), BADGE_RADIUS * sketch.em, outline);
 }

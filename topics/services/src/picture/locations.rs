@@ -26,8 +26,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, locations: &Locations) -> Note {
     let first = locations.chosen().unwrap_or(0).saturating_sub(shown / 2).min(all - shown);
     let body = body.top_part(body.h.min(HIGHEST_ROW * sketch.em * shown as f32));
     for (index, row) in (first..).zip(body.grid(1, shown, sketch.space.medium).cells()) {
-        let (block, card) =
-            (&locations.blocks[index], blocks.in_row(row).flattened_to(1.4 * (ICON * sketch.em)));
+        let block = &locations.blocks[index];
+        let card = blocks.in_row(row).flattened_to(1.4 * (ICON * sketch.em));
         let chosen = locations.lookup.as_ref().filter(|_| locations.chosen() == Some(index));
         let is_passed =
             chosen.is_some_and(|lookup| matches!(lookup.routed, Some((_, Outcome::Passed(_)))));
@@ -40,7 +40,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, locations: &Locations) -> Note {
         traffic::lane(sketch, &route, chosen.map(|_| Token::Blue));
         if let Some(lookup) = chosen {
             if matches!(lookup.routed, Some((_, Outcome::Redirected))) {
-                let (from, to) = (card.point(0.0, 0.1), entry.middle().up(0.6 * entry.w));
+                let from = card.point(0.0, 0.1);
+                let to = entry.middle().up(0.6 * entry.w);
                 let bend = entry.in_row(card).top_middle();
                 sketch.arrow_along(
                     &Path::at(from).curve_to(bend, bend, to),

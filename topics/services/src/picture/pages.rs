@@ -44,7 +44,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, pages: &Pages) -> Note {
     draw_field(sketch, field, pages);
 
     if !pages.loaded.is_empty() {
-        let (hit, all) = (number(pages.unlucky()), count(pages.loaded.len(), "page"));
+        let hit = number(pages.unlucky());
+        let all = count(pages.loaded.len(), "page");
         let fate = if is_slow { "slow" } else { "failed" };
         sketch.label(alarming(&format!("{hit} of {all} {fate}")), Place::left_in(counts));
         sketch.label(Text::soft("1 sheet = 10 pages").optional(), Place::right_in(counts));
@@ -63,7 +64,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, pages: &Pages) -> Note {
 
 /// Returns the top of the first service whose call is unlucky.
 fn draw_calls(sketch: &mut Sketch, area: Area, settings: &Settings, page: Page) -> Option<Point> {
-    let (person, is_chain) = (PERSON * sketch.em, settings.shape == Shape::Chain);
+    let person = PERSON * sketch.em;
+    let is_chain = settings.shape == Shape::Chain;
     let (user, row) =
         if is_chain { area.split_left(person) } else { (area.bottom_part(person), area) };
     sketch.person(user.middle(), person, Token::Soft);

@@ -35,7 +35,8 @@ fn draw_way(
     index: usize,
     at: Micros,
 ) -> Option<Point> {
-    let (way, elapsed) = (&race.ways[index], race.elapsed(index, at));
+    let way = &race.ways[index];
+    let elapsed = race.elapsed(index, at);
     sketch.hit_area(area, nth(WAY, index), way.name);
     let [title, body] = area.rows(sketch.em / 2.0, [sketch.lines(1), Track::rest()]);
     let time = Text::name(&milliseconds(elapsed)).ink(Token::Blue);
@@ -70,7 +71,8 @@ fn draw_way(
         let beside = plot.split_left(between.w + sketch.em).1;
         sketch.label(Text::soft("inside one program").optional(), Place::left_in(beside));
     }
-    let (mut head, mut lookup) = (point(0, 0), None);
+    let mut head = point(0, 0);
+    let mut lookup = None;
     for leg in way.trace.legs.iter().filter(|leg| elapsed > 0 && leg.begins <= elapsed) {
         let share = if leg.ends <= elapsed {
             1.0

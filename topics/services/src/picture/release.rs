@@ -24,7 +24,8 @@ fn colour(instance: usize) -> Token {
 }
 
 pub fn draw(sketch: &mut Sketch, frame: Frame, release: &Release) -> Note {
-    let (settings, is_wide) = (&frame.world.settings, sketch.size != Size::Phone);
+    let settings = &frame.world.settings;
+    let is_wide = sketch.size != Size::Phone;
     let [users, gateway, _, versions] = frame.area.columns(
         0.0,
         [
@@ -94,7 +95,8 @@ fn draw_instance(
     release: &Release,
     index: usize,
 ) {
-    let (instance, colour) = (release.instances[index], colour(index));
+    let instance = release.instances[index];
+    let colour = colour(index);
     let rack = Track::fixed((RACK * sketch.em).min(area.h * 1.2));
     let [rack, words] =
         area.padded(sketch.space.small, 0.0).columns(sketch.space.medium, [rack, Track::rest()]);

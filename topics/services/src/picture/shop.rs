@@ -13,7 +13,8 @@ const MOUNTAINS: [(f32, f32); 5] =
     [(0.12, 0.85), (0.38, 0.35), (0.56, 0.66), (0.68, 0.52), (0.88, 0.85)];
 
 pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
-    let (settings, build) = (&frame.world.settings, frame.world.settings.build);
+    let settings = &frame.world.settings;
+    let build = frame.world.settings.build;
     let tracks = [
         Track::share(1.4).only_if(build == Build::Coupled),
         Track::share(3.0 + 1.5 * settings.copies as f32),
@@ -26,10 +27,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
     let users = users.narrowed_to(1.2 * users.h * PARTS.len() as f32);
     sketch.label(Text::soft("users"), Place::left_of(users));
     for (part, colour) in PART_COLOURS.into_iter().enumerate() {
-        let (user, door) = (
-            users.column(part, PARTS.len()),
-            grid.at(part, copies(part, settings) - 1).bottom_middle(),
-        );
+        let user = users.column(part, PARTS.len());
+        let door = grid.at(part, copies(part, settings) - 1).bottom_middle();
         let clearance = traffic::LANE_WIDTH * sketch.em / 2.0;
         let route = Path::at(user.top_middle().up(clearance)).sweep_upright_to(door);
         sketch.person(user.middle(), user.h, colour);
@@ -69,10 +68,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
         }
         if build == Build::Coupled && part != ACCOUNTS {
             let nearness = part as f32 / ACCOUNTS as f32;
-            let (from, to) = (
-                grid.cell(part).top_middle(),
-                grid.cell(ACCOUNTS).point(0.6 - 0.6 * nearness, 0.0),
-            );
+            let from = grid.cell(part).top_middle();
+            let to = grid.cell(ACCOUNTS).point(0.6 - 0.6 * nearness, 0.0);
             let rise = calls.h * (1.0 - 0.8 * nearness);
             sketch.arrow_along(
                 &Path::rounded(&[from, from.up(rise), to.up(rise), to], sketch.space.medium),
@@ -146,7 +143,8 @@ pub fn draw_named_sign(
 ) -> Area {
     let tracks = [Track::rest().at_most(0.7 * area.w), sketch.lines(1).only_if(name.is_some())];
     let [sign, caption] = area.inset(sketch.space.tiny).rows(0.0, tracks);
-    let (sign, style) = (sign.fitted(1.0).scaled(0.75), Style::line(colour, THICK));
+    let sign = sign.fitted(1.0).scaled(0.75);
+    let style = Style::line(colour, THICK);
     if let Some(name) = name {
         sketch.label(name, Place::at(caption.middle()));
     }

@@ -121,7 +121,8 @@ impl Discovery {
     }
 
     fn update_list(&mut self, change: Change, now: Micros, list: List, log: &mut Log) {
-        let (instance, number) = (&mut self.instances[change.instance], change.instance + 1);
+        let instance = &mut self.instances[change.instance];
+        let number = change.instance + 1;
         if std::mem::replace(&mut instance.is_listed, change.is_listed) == change.is_listed {
             return;
         }

@@ -62,8 +62,8 @@ impl Lookup {
         let Some((index, outcome)) = &self.routed else {
             return format!("{request} matches no location");
         };
-        let (heading, (host, _)) =
-            (quote(&blocks[*index].heading()), blocks[*index].target().unwrap_or_default());
+        let heading = quote(&blocks[*index].heading());
+        let (host, _) = blocks[*index].target().unwrap_or_default();
         match outcome {
             Outcome::Passed(path) => {
                 format!("{request} reaches “{}” as {}", quote(host), quote(path))

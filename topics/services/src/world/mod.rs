@@ -70,7 +70,9 @@ impl Simulation for World {
     fn advance(&mut self, to: Micros) {
         while self.last_tick + TICK <= to.min(LATEST + AFTERMATH) {
             self.last_tick += TICK;
-            let (now, settings, log) = (self.last_tick, &self.settings, &mut self.log);
+            let now = self.last_tick;
+            let settings = &self.settings;
+            let log = &mut self.log;
             match &mut self.mechanism {
                 Mechanism::Shop(shop) => shop.tick(now, settings, log),
                 Mechanism::Race(race) => race.tick(now, log),

@@ -106,7 +106,8 @@ impl Release {
 
     fn enter(&mut self, index: usize, phase: Phase, now: Micros) {
         let instance = &mut self.instances[index];
-        (instance.phase, instance.since) = (phase, now);
+        instance.phase = phase;
+        instance.since = now;
         if phase == Phase::Draining {
             instance.listed_until = now + LIST_DELAY;
         }

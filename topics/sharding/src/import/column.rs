@@ -75,7 +75,8 @@ impl Column {
 
     /// At most this many rows, evenly spaced.
     pub fn sample(&self, most: usize) -> Column {
-        let (rows, taken) = (self.values.len(), self.values.len().min(most));
+        let rows = self.values.len();
+        let taken = self.values.len().min(most);
         let picked = || (0..taken).map(|index| index * rows / taken);
         Column {
             name: self.name.clone(),

@@ -49,7 +49,8 @@ impl Totals {
         const STRIDE: usize = 100_003;
         let total = self.rows();
         let wanted = total.min(crate::table::MOST_ROWS.into());
-        let (mut sorted, mut passed) = (Vec::new(), 0);
+        let mut sorted = Vec::new();
+        let mut passed = 0;
         for (value, rows) in &self.rows_by_value {
             passed += rows;
             sorted.resize((passed as f64 / total as f64 * wanted as f64 + 0.5) as usize, value);

@@ -143,7 +143,8 @@ impl Store {
                     return Written::LeftBehind;
                 }
                 (Phase::OldMap, _, OldOwner::Redirects) => {
-                    (moving.phase, moving.was_redirected) = (Phase::Done, true);
+                    moving.phase = Phase::Done;
+                    moving.was_redirected = true;
                     written = Written::Redirected;
                 }
             }

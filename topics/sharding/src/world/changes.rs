@@ -28,7 +28,8 @@ impl World {
 
     pub fn plan_move(&mut self, at: Micros, shard: ShardId, to: MachineId) -> Result<(), String> {
         if self.planned_machines().get(shard as usize) == Some(&to) {
-            let (number, letter) = (shard + 1, machine_letter(to));
+            let number = shard + 1;
+            let letter = machine_letter(to);
             return Err(format!(
                 "shard {number} is already on machine {letter} or on its way; choose another \
                  machine"
@@ -47,7 +48,8 @@ impl World {
                 text.into(),
             );
         } else {
-            (self.moved, self.moves_in_a_row) = (Some(Vec::new()), 0);
+            self.moved = Some(Vec::new());
+            self.moves_in_a_row = 0;
             self.begin_next_move(at);
         }
         Ok(())
@@ -58,7 +60,8 @@ impl World {
         let Some((shard, to)) = self.planned_moves.pop_front() else { return };
         self.announced = None;
         self.store.begin_move(shard, to, self.settings.procedure);
-        (self.query, self.next_move_step) = (None, Some(at + COPY_A_ROW));
+        self.query = None;
+        self.next_move_step = Some(at + COPY_A_ROW);
         let text = match self.settings.procedure {
             Procedure::Locked => "Its writes wait while its rows are copied.",
             _ => "Its rows are copied while the old machine goes on taking writes.",
@@ -156,7 +159,8 @@ impl World {
     }
 
     pub fn grow(&mut self, at: Micros) -> Result<(), String> {
-        let (new, shards) = (self.machines(), self.router.shards());
+        let new = self.machines();
+        let shards = self.router.shards();
         if new == MOST_MACHINES {
             return Err(format!(
                 "the picture has room for {MOST_MACHINES} machines; start with fewer"
@@ -236,7 +240,8 @@ impl World {
         }
         let router =
             Router::new(self.router.table.clone(), cut, machines.len() as u32, self.router.salt);
-        let (mut store, mut moved) = (Store::new(machines), Vec::new());
+        let mut store = Store::new(machines);
+        let mut moved = Vec::new();
         for shard in &self.store.shards {
             for &row in &shard.rows {
                 store.write(row, router.home(row), self.settings.old_owner);
@@ -251,8 +256,10 @@ impl World {
             count(moved.len(), "row")
         );
         self.totals.rows_moved += moved.len() as u32;
-        (self.router, self.store, self.moved, self.query) =
-            (Rc::new(router), store, Some(moved), None);
+        self.router = Rc::new(router);
+        self.store = store;
+        self.moved = Some(moved);
+        self.query = None;
         self.writes.clear();
         self.announce(at, head, text);
         Ok(())

@@ -123,12 +123,14 @@ impl Simulation for World {
         let mut settings = settings.clone();
         let table = own.unwrap_or_else(|| Rc::new(Table::shop(&settings, seed)));
         if settings.method == Method::Function || !table.is_shop() {
-            (settings.index, settings.products) = (Index::Local, Products::Sharded);
+            settings.index = Index::Local;
+            settings.products = Products::Sharded;
         }
         let salt =
             if table.is_shop() && settings.matters(Setting::Salt) { settings.salt } else { 1 };
         let router = Router::fitted(table, settings.method, settings.shards, salt);
-        let (shards, loaded) = (router.shards(), router.table.loaded());
+        let shards = router.shards();
+        let loaded = router.table.loaded();
         let mut store =
             Store::new((0..shards).map(|shard| shard * settings.machines.min(shards) / shards));
         for row in 0..loaded {
@@ -298,7 +300,8 @@ impl World {
         if let Some((machine, load)) =
             self.violations.holds(EVEN).then(|| self.hot_machine()).flatten()
         {
-            let (name, writes) = (machine_name(machine), self.recent_rows().len());
+            let name = machine_name(machine);
+            let writes = self.recent_rows().len();
             let why = format!("{name} took {} of the last {writes} writes.", whole_percent(load));
             self.violations.add(EVEN, at, why);
             let text = "It takes more than twice its share of the writes.";

@@ -91,7 +91,8 @@ impl World {
     }
 
     fn find(&self, ranks: Option<Range<u32>>, matches: &dyn Fn(RowId) -> bool) -> Plan {
-        let (mut rows, mut round) = (Vec::new(), Vec::new());
+        let mut rows = Vec::new();
+        let mut round = Vec::new();
         for shard in self.router.shards_for(ranks.clone()) {
             let before = rows.len();
             rows.extend(self.store.rows(shard).iter().filter(|row| matches(**row)));

@@ -74,7 +74,8 @@ impl World {
         self.store.last_move.take_if(|it| it.phase == Phase::Done && it.left_behind.is_empty());
         let mut plan = self.plan(request);
         plan.rounds.retain(|round| !round.is_empty());
-        let (mut visits, mut ends) = (Vec::new(), at);
+        let mut visits = Vec::new();
+        let mut ends = at;
         for round in &plan.rounds {
             let begins = ends;
             for &(shard, work) in round {
@@ -101,7 +102,8 @@ impl World {
         let Some(query) = &mut self.query else { return };
         query.is_answered = true;
         let query = query.clone();
-        let (head, text) = (words::request(self, query.request), words::outcome(self, &query));
+        let head = words::request(self, query.request);
+        let text = words::outcome(self, &query);
         if matches!(query.request, Request::User(_)) && query.shards() > 1 {
             self.violations.add(
                 TARGETED,
@@ -129,7 +131,8 @@ impl World {
             return;
         }
         let mut chance = stream(self.seed.wrapping_add(self.turns.into()), "queries");
-        let (user, product) = (chance.below(USERS) + 1, chance.below(PRODUCTS) + 1);
+        let user = chance.below(USERS) + 1;
+        let product = chance.below(PRODUCTS) + 1;
         let column = chance.below(self.table().columns());
         let kind = match self.settings.queries {
             Queries::Mixed => [Queries::Join, Queries::User, Queries::Latest, Queries::Product]

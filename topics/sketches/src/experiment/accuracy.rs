@@ -169,7 +169,8 @@ impl Experiment {
     /// A filter that is sized for a rate breaks its promise when it has too many items, and clearly
     /// errs more often.
     pub(super) fn check_planned_rate(&self, story: &mut Story<Self>) {
-        let (distinct, capacity) = (self.truth.distinct(), self.settings.capacity);
+        let distinct = self.truth.distinct();
+        let capacity = self.settings.capacity;
         if let (Some((measured, _)), Some(wanted)) =
             (self.false_positive_rates(), self.settings.wanted_error())
             && distinct > capacity as usize

@@ -67,15 +67,16 @@ impl Experiment {
         if let (Some(filter), Some((rate, _))) =
             (self.summary.filter(), self.false_positive_rates())
         {
-            let (ones, size) = (number(filter.ones()), size_in_words(&self.summary));
+            let ones = number(filter.ones());
+            let size = size_in_words(&self.summary);
             return format!(
                 "Of {size}, {ones} are set. Of items that never came, {} get a “maybe”.",
                 percent(rate)
             );
         }
         if let Summary::Lossy(table) = &*self.summary {
-            let (kept, distinct) =
-                (number(table.entries().len()), count(self.truth.distinct(), "distinct item"));
+            let kept = number(table.entries().len());
+            let distinct = count(self.truth.distinct(), "distinct item");
             return format!("The table holds {kept} of {distinct}.");
         }
         let (estimate, truth) = self.estimate_and_truth();
@@ -213,8 +214,10 @@ impl Experiment {
     }
 
     pub(super) fn answer_in_words(&self, focus: &Focus) -> Caption {
-        let (name, is_there) = (brief(&focus.item), self.truth.count(&focus.item) > 0);
-        let (noun, others) = (self.cell_noun(), focus.others_in_words());
+        let name = brief(&focus.item);
+        let is_there = self.truth.count(&focus.item) > 0;
+        let noun = self.cell_noun();
+        let others = focus.others_in_words();
         if self.settings.is_filter() {
             let clear = self
                 .summary

@@ -167,7 +167,8 @@ impl Simulation for Experiment {
 
     /// Adds the next item or batch of the stream.
     fn work(&mut self, story: &mut Story<Self>) {
-        let (fed, length) = (self.truth.fed, self.length());
+        let fed = self.truth.fed;
+        let length = self.length();
         if fed >= length {
             return;
         }
@@ -189,7 +190,8 @@ impl Simulation for Experiment {
     }
 
     fn work_left(&self) -> Micros {
-        let (mut fed, mut left) = (self.truth.fed, 0);
+        let mut fed = self.truth.fed;
+        let mut left = 0;
         while fed < self.length() {
             let batch = if self.is_told(fed) { 1 } else { batch_after(fed, self.length()) };
             left += if self.is_told(fed) { 2 * STEP } else { batch_duration(batch) };
@@ -234,7 +236,8 @@ impl Experiment {
     }
 
     fn feed(&mut self, count: u32) {
-        let (stream, from) = (self.truth.stream.clone(), self.truth.fed);
+        let stream = self.truth.stream.clone();
+        let from = self.truth.fed;
         for position in from..from + count {
             self.insert(
                 &stream.item(position).unwrap_or_default(),

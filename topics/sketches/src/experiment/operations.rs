@@ -58,7 +58,8 @@ impl Experiment {
         }
         let mut focus = Focus::new(Verb::Ask, item);
         self.find(&focus, story);
-        let (name, is_there) = (brief(item), self.truth.count(item) > 0);
+        let name = brief(item);
+        let is_there = self.truth.count(item) > 0;
         let mut tone = Tone::Plain;
         match self.summary.filter().map(|filter| filter.may_contain(item.as_bytes())) {
             Some(true) if !is_there => {
@@ -77,7 +78,8 @@ impl Experiment {
         }
         if let Some(reading) = self.reading().filter(|reading| reading.is_out_of_bounds()) {
             tone = Tone::Bad;
-            let (estimate, truth) = (number(reading.estimate), number(reading.truth));
+            let estimate = number(reading.estimate);
+            let truth = number(reading.truth);
             let why = format!(
                 "The estimate was {estimate}, and the truth {truth}. The bound is likely, not \
                  certain."
@@ -97,7 +99,8 @@ impl Experiment {
 
     /// For each bit of an item, the first of the added items that has set it.
     fn setters(&self, item: &str) -> Vec<(u32, Rc<str>)> {
-        let (mut open, mut setters) = (self.summary.places(item), Vec::new());
+        let mut open = self.summary.places(item);
+        let mut setters = Vec::new();
         for (other, _) in self.truth.items() {
             for place in self.summary.places(&other) {
                 if open.contains(&place) {
@@ -169,7 +172,8 @@ impl Experiment {
         }
         let mut focus = Focus::new(Verb::Remove, item);
         self.find(&focus, story);
-        let (before, places) = (self.clone(), self.summary.places(item));
+        let before = self.clone();
+        let places = self.summary.places(item);
         let is_accepted =
             self.summary.filter().is_some_and(|filter| filter.may_contain(item.as_bytes()));
         match Rc::make_mut(&mut self.summary) {

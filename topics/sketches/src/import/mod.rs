@@ -94,7 +94,8 @@ fn from_link(text: &str) -> Result<Stream, String> {
             number(LONGEST_IN_LINK)
         ));
     }
-    let (mut list, has_times) = (List::default(), text.contains('\t'));
+    let mut list = List::default();
+    let has_times = text.contains('\t');
     for line in text.split('\n') {
         let (item, time) = line.split_once('\t').unwrap_or((line, ""));
         let time = has_times.then(|| time.parse::<u16>()).transpose();

@@ -21,7 +21,8 @@ pub const RULES: &[Rule<Items>] =
     &[different, most_frequent, left_out, made_up_order, missing_times, capped_times];
 
 fn different(Items { stream, .. }: &Items) -> Option<Finding> {
-    let (length, mut registers) = (stream.length(), HyperLogLog::new(HyperLogLog::REDIS_PRECISION));
+    let length = stream.length();
+    let mut registers = HyperLogLog::new(HyperLogLog::REDIS_PRECISION);
     stream.different(length).for_each(|item| _ = registers.add(item.as_bytes()));
     let head = format!(
         "You have {} among {}.",

@@ -26,7 +26,8 @@ pub struct CountMin {
 
 impl CountMin {
     pub fn new(width: u32, depth: u32, family: Family, update: Update) -> Self {
-        let (width, depth) = (width.clamp(1, 1 << 20), depth.clamp(1, 64));
+        let width = width.clamp(1, 1 << 20);
+        let depth = depth.clamp(1, 64);
         CountMin {
             width,
             depth,
@@ -57,7 +58,8 @@ impl CountMin {
 
     /// The item's counter in each row, as row × width + column.
     pub fn places<'a>(&self, item: &'a [u8]) -> impl Iterator<Item = u32> + use<'a> {
-        let (width, family) = (self.width, self.family);
+        let width = self.width;
+        let family = self.family;
         (0..self.depth).map(move |row| row * width + family.place(item, row, width))
     }
 

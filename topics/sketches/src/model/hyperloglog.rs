@@ -104,7 +104,9 @@ fn sigma(share: f64) -> f64 {
     if share == 1.0 {
         return f64::INFINITY;
     }
-    let (mut sum, mut power, mut weight) = (share, share, 1.0);
+    let mut sum = share;
+    let mut power = share;
+    let mut weight = 1.0;
     loop {
         power *= power;
         let next = sum + power * weight;
@@ -121,7 +123,9 @@ fn tau(share: f64) -> f64 {
     if share == 0.0 {
         return 0.0;
     }
-    let (mut sum, mut root, mut weight) = (1.0 - share, share, 0.5);
+    let mut sum = 1.0 - share;
+    let mut root = share;
+    let mut weight = 0.5;
     loop {
         root = libm::sqrt(root);
         let next = sum - (1.0 - root) * (1.0 - root) * weight;

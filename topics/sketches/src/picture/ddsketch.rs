@@ -15,7 +15,8 @@ const LEAST_TOP: u32 = 4;
 const NARROWEST_WITH_GAP_PX: f32 = 2.0;
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, buckets: &DdSketch) -> Note {
-    let (line, numbers) = (sketch.lines(1), Track::fixed(CHIP_HEIGHT * sketch.em));
+    let line = sketch.lines(1);
+    let numbers = Track::fixed(CHIP_HEIGHT * sketch.em);
     let [truth, pile, numbers, _, bars] =
         stage.area.rows(0.0, [line, Track::share(2.0), numbers, line, Track::share(3.0)]);
     let chosen = buckets.bucket_at(stage.now.settings.percentile);

@@ -63,7 +63,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
             plot.in_row(hash).bottom_middle().down(THICK),
             Style::line(OWN, THIN),
         );
-        let (all, memory) = (size_in_words(&stage.now.summary), bytes(stage.now.used_bytes()));
+        let all = size_in_words(&stage.now.summary);
+        let memory = bytes(stage.now.used_bytes());
         let words = match cells.stride {
             1 => format!("These {all} take {memory}."),
             _ => format!("{} of {all}. All fit in {memory}.", cells.drawn),

@@ -43,7 +43,8 @@ fn disorder(events: &[Times]) -> Vec<Ms> {
 
 /// The lag that is enough in whichever order the events with the same arrival time came.
 pub fn lag_for_any_tie_order(events: &[Times]) -> Ms {
-    let (mut newest, mut lag) = (Ms::MIN, 0);
+    let mut newest = Ms::MIN;
+    let mut lag = 0;
     for tied in events.chunk_by(|one, next| one.arrived == next.arrived) {
         newest = tied.iter().map(|it| it.happened).fold(newest, Ms::max);
         lag = tied.iter().map(|it| newest - it.happened).fold(lag, Ms::max);
@@ -85,7 +86,8 @@ impl Log {
             return Err("Both fields have the same times, so no delay can be seen: choose a \
                         field that the receiver writes.");
         }
-        let (delays, behind) = (delays(&events), disorder(&events));
+        let delays = delays(&events);
+        let behind = disorder(&events);
         if percentile(&delays, 50) < 0 {
             return Err("Most events seem to arrive before they happen: swap the two fields, or \
                         check their clocks and time zones.");
@@ -106,7 +108,8 @@ impl Log {
 
     /// The windows around the worst event, and sentences about what the run leaves out.
     pub fn excerpt(&self) -> (Excerpt, String) {
-        let (events, worst) = (&self.events, self.events[self.worst()]);
+        let events = &self.events;
+        let worst = self.events[self.worst()];
         let size = window_size(events, &self.delays);
         let first = events.iter().map(|it| it.happened / size).min().unwrap_or(0);
         let start = (worst.happened / size - 1).max(first) * size;

@@ -123,7 +123,8 @@ fn pick_times<'s>(
 
 pub fn read(text: &Text) -> Result<Reading, String> {
     let lines = &records::first_lines(text)?;
-    let (console, texts) = (Console::of(lines), Console::of(lines).records(lines));
+    let console = Console::of(lines);
+    let texts = Console::of(lines).records(lines);
     let lines = &Vec::from_iter(texts.iter().map(|text| &**text));
     let sample = Sample::of(lines);
     let mut picker = Picker::new(&sample, text);

@@ -39,8 +39,8 @@ fn time_zone(log: &Log) -> Option<Finding> {
 fn growing_delay(log: &Log) -> Option<Finding> {
     let third = Some(log.delays.len() / 3).filter(|third| *third > 0)?;
     let late = log.delays.len() - third;
-    let (first, last) =
-        (percentile(&log.delays[..third], 50).max(0), percentile(&log.delays[late..], 10));
+    let first = percentile(&log.delays[..third], 50).max(0);
+    let last = percentile(&log.delays[late..], 10);
     (last > 2 * first + 5 * SECOND_MS && last - first > 2 * log.behind[log.worst()]).then(|| {
         Finding::risk("The pipeline is falling behind.")
             .because(format!(
@@ -54,8 +54,8 @@ fn growing_delay(log: &Log) -> Option<Finding> {
 }
 
 fn needed_lag(log: &Log) -> Option<Finding> {
-    let (all, overtaken) =
-        (number(log.behind.len()), log.behind.iter().filter(|it| **it > 0).count());
+    let all = number(log.behind.len());
+    let overtaken = log.behind.iter().filter(|it| **it > 0).count();
     if overtaken == 0 {
         let head = format!("These {all} events arrived in order, so they need no watermark lag.");
         let check = "If a window does not close, look for a silent partition: only newer events \

@@ -26,7 +26,8 @@ enum Change {
 
 fn change(run: &Windowing, plot: &Plot, drag: Drag) -> Option<Change> {
     let [from, to] = [drag.from, drag.to].map(|(x, y)| Point::new(x, y));
-    let (pressed, released) = (plot.times_at(from), plot.times_at(to));
+    let pressed = plot.times_at(from);
+    let released = plot.times_at(to);
     let rounded = |time: Ms, most: Ms| ((time + SECOND_MS / 2) / SECOND_MS).clamp(0, most);
     let moment = pressed.arrived.min(run.now).min(END_MS - 1);
     let height = run.stairs.iter().rfind(|(at, _)| *at <= moment).map_or(0, |(_, height)| *height);

@@ -77,7 +77,8 @@ impl Plot {
 
     /// The corners of a watermark's stairs, up to `now`.
     pub fn corners(&self, stairs: &Stairs, now: Ms) -> Vec<Point> {
-        let (mut corners, mut height) = (vec![self.at(0, 0)], 0);
+        let mut corners = vec![self.at(0, 0)];
+        let mut height = 0;
         for &(at, next) in stairs {
             corners.extend([self.at(at, height), self.at(at, next)]);
             height = next;
@@ -102,7 +103,8 @@ impl Plot {
             line,
         );
         for second in (0..=self.limits.happened / SECOND_MS).step_by(TICK_SECONDS) {
-            let (below, beside) = (self.at(second * SECOND_MS, 0), self.at(0, second * SECOND_MS));
+            let below = self.at(second * SECOND_MS, 0);
+            let beside = self.at(0, second * SECOND_MS);
             let number = Text::soft(&second.to_string());
             sketch.line(below, below.down(sketch.space.tiny), line);
             if sketch.size != Size::Phone || second > 0 {

@@ -93,8 +93,10 @@ impl Picture<'_> {
             let Some((origin, views)) = self.storage.served(window) else { continue };
             let inner =
                 |origin| self.cell(origin, window).padded(CARD_CORNER * self.sketch.em, 0.0);
-            let (log, first, served, colour) =
-                (inner(Origin::Log), inner(Origin::Stream), inner(origin), hue(window));
+            let log = inner(Origin::Log);
+            let first = inner(Origin::Stream);
+            let served = inner(origin);
+            let colour = hue(window);
             let to = self.page.padded(self.sketch.em, 0.0).column(window, WINDOWS);
             if origin == Origin::Log {
                 let share = views as f32 / self.most_views() as f32;
@@ -122,7 +124,8 @@ impl Picture<'_> {
     }
 
     fn draw_log(&mut self) {
-        let (storage, em) = (self.storage, self.sketch.em);
+        let storage = self.storage;
+        let em = self.sketch.em;
         add_thing(self.sketch, self.log, LOG);
         let name = match storage.keep {
             Keep::Counts => Text::name("Views").over(Text::soft("not kept")),
@@ -130,8 +133,9 @@ impl Picture<'_> {
         };
         self.sketch.label(name, Place::left_in(self.names.in_row(self.log)));
         for window in 0..WINDOWS {
-            let (cell, steps, colour) =
-                (self.cell(Origin::Log, window), steps_of(window), hue(window));
+            let cell = self.cell(Origin::Log, window);
+            let steps = steps_of(window);
+            let colour = hue(window);
             let is_kept = storage.is_in_log(window);
             let ground = if is_kept {
                 Style::filled(tint(colour))
@@ -190,7 +194,9 @@ impl Picture<'_> {
 
     /// A job's name and counts. `position` is where it reads the log, if it does so now.
     fn draw_job(&mut self, origin: Origin, name: &str, position: Option<u32>) {
-        let (storage, em, row) = (self.storage, self.sketch.em, self.row(origin));
+        let storage = self.storage;
+        let em = self.sketch.em;
+        let row = self.row(origin);
         let ink = if storage.has_bug && position.is_some() { Token::Red } else { Token::Ink };
         let mut title = self.names.in_row(row);
         if self.sketch.size != Size::Phone {
@@ -226,7 +232,8 @@ impl Picture<'_> {
     }
 
     fn draw_page(&mut self) {
-        let (page, storage) = (self.page, self.storage);
+        let page = self.page;
+        let storage = self.storage;
         add_thing(self.sketch, page, PAGE);
         self.sketch
             .label(Text::name("Page"), Place::ending_at(page.left_middle().left(self.sketch.em)));

@@ -84,7 +84,8 @@ impl Pointer {
     }
 
     fn places(&self, sketch: &Sketch, text: &Text) -> Option<Place> {
-        let (em, step) = (sketch.em, SEARCH_STEP * sketch.em);
+        let em = sketch.em;
+        let step = SEARCH_STEP * sketch.em;
         let whole = sketch.width_of(text);
         let w =
             if whole > LONGEST_SINGLE_LINE * em { TWO_LINES_SHARE * whole } else { whole + 1.0 }

@@ -102,7 +102,8 @@ impl Picture<'_> {
     }
 
     fn draw_bands(&mut self) {
-        let (run, em) = (self.run, self.sketch.em);
+        let run = self.run;
+        let em = self.sketch.em;
         for Pane { window, .. } in self.panes.clone() {
             let colour = self.colour(window);
             let closed = run.reached(window.end).unwrap_or(self.now);
@@ -241,7 +242,8 @@ impl Picture<'_> {
         self.sketch.label_then(text, place, move |sketch, pill| {
             if let Some(pill) = pill.filter(|_| !is_open) {
                 let tip = pill.left_middle();
-                let (neck, style) = (tip.left(COUNT_ARROW * em), Style::line(look.colour(), THIN));
+                let neck = tip.left(COUNT_ARROW * em);
+                let style = Style::line(look.colour(), THIN);
                 if neck.x > edge.x + THICK {
                     sketch.line_behind_labels(Point { x: edge.x, ..tip }, neck, style);
                 }
@@ -270,7 +272,8 @@ impl Picture<'_> {
     }
 
     fn draw_guides(&mut self) {
-        let (plot, top) = (self.plot, self.plot.limits.happened.min(self.now));
+        let plot = self.plot;
+        let top = self.plot.limits.happened.min(self.now);
         self.sketch.line_behind_labels(
             plot.at(0, 0),
             plot.at(top, top),
@@ -288,9 +291,11 @@ impl Picture<'_> {
     fn draw_views(&mut self) {
         for (index, view) in self.run.views.iter().enumerate() {
             let Some(at) = self.plot.of_view(*view, self.now) else { continue };
-            let (identity, fate, subject) =
-                (self.identity(view.happened), self.run.fate(index), nth("view", index));
-            let (colour, area) = (hue(identity), Area::of_disc(at, self.radius));
+            let identity = self.identity(view.happened);
+            let fate = self.run.fate(index);
+            let subject = nth("view", index);
+            let colour = hue(identity);
+            let area = Area::of_disc(at, self.radius);
             add_thing(self.sketch, area, subject);
             self.sketch.keep_clear(if fate > Some(Fate::OnTime) {
                 area.scaled(RING)
@@ -340,9 +345,10 @@ impl Picture<'_> {
 
     /// The name stands beside the highest step that has room, or else above the end.
     fn name_stairs(&mut self, stairs: &Stairs, name: &str, colour: Token) {
-        let (corners, gap) = (self.plot.corners(stairs, self.now), NAME_GAP * self.sketch.em);
-        let (text, floor) =
-            (Text::name(name).small().ink(colour).optional(), self.plot.field.bottom() - 2.0 * gap);
+        let corners = self.plot.corners(stairs, self.now);
+        let gap = NAME_GAP * self.sketch.em;
+        let text = Text::name(name).small().ink(colour).optional();
+        let floor = self.plot.field.bottom() - 2.0 * gap;
         let feet = corners
             .iter()
             .skip(1)

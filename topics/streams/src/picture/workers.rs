@@ -38,7 +38,8 @@ struct Picture<'a> {
 }
 
 pub fn draw(sketch: &mut Sketch, world: &World, flow: &Dataflow, at: Micros, view: &View) {
-    let (em, is_phone) = (sketch.em, sketch.size == Size::Phone);
+    let em = sketch.em;
+    let is_phone = sketch.size == Size::Phone;
     let checkpoint = if is_phone { sketch::sizes::PILL_HEIGHT } else { CHECKPOINT_HEIGHT };
     let checkpoints = Track::fixed(2.0 * (checkpoint * em) + sketch.space.small)
         .only_if(flow.saves != Saves::Nothing);
@@ -154,8 +155,11 @@ impl Picture<'_> {
 
     /// Views that have been read are hollow, and those that are read twice have a ring.
     fn draw_partition(&mut self, partition: usize) {
-        let (area, flow, em) = (self.partition(partition), self.flow, self.sketch.em);
-        let (subject, position) = (nth("partition", partition), flow.positions[partition]);
+        let area = self.partition(partition);
+        let flow = self.flow;
+        let em = self.sketch.em;
+        let subject = nth("partition", partition);
+        let position = flow.positions[partition];
         add_thing(self.sketch, area, subject);
         self.sketch.card(area, CARD_CORNER * em, Look::Plain);
         let name_line = self.sketch.lines(1).only_if(self.sketch.size != Size::Phone);
@@ -168,8 +172,8 @@ impl Picture<'_> {
         self.sketch.label(Text::name(&format!("read {position}")).small(), Place::inside(footer));
         let cells = views.grid(LOG_COLUMNS, LOG_LENGTH as usize / LOG_COLUMNS, 0.0).cells();
         for ((index, video), cell) in (0..).zip(flow.appended(partition)).zip(cells) {
-            let (video, radius) =
-                (usize::from(*video), self.radius.min(cell.shorter_side() / PITCH));
+            let video = usize::from(*video);
+            let radius = self.radius.min(cell.shorter_side() / PITCH);
             if flow.rewound[partition].contains(&index) {
                 self.sketch.circle(cell.middle(), cell.shorter_side() / 2.0, hollow(Token::Ink));
             }
@@ -183,7 +187,9 @@ impl Picture<'_> {
     }
 
     fn draw_worker(&mut self, worker: usize) {
-        let (area, flow, em) = (self.worker(worker), self.flow, self.sketch.em);
+        let area = self.worker(worker);
+        let flow = self.flow;
+        let em = self.sketch.em;
         add_thing(self.sketch, area, nth("worker", worker));
         add_handle(self.sketch, area, crash_offer(flow, worker));
         self.sketch.card(
@@ -215,7 +221,8 @@ impl Picture<'_> {
     }
 
     fn draw_database(&mut self, batch: Area) {
-        let (flow, area) = (self.flow, self.database);
+        let flow = self.flow;
+        let area = self.database;
         add_thing(self.sketch, area, DATABASE);
         // A flatter lid than that of `Sketch::database` leaves room for the first row.
         let lid = area.top_part(area.h / 18.0);
@@ -224,8 +231,10 @@ impl Picture<'_> {
         self.sketch.path(&body, Look::Plain.style());
         self.sketch.path(&Path::default().arc(lid, 0.25, 0.75), Style::line(Token::Soft, THIN));
         for (video, wanted) in flow.batch().into_iter().enumerate() {
-            let (row, stored) = (self.video_row(video), flow.database[video]);
-            let (from, to) = (row.right_middle(), area.in_row(row).left_middle());
+            let row = self.video_row(video);
+            let stored = flow.database[video];
+            let from = row.right_middle();
+            let to = area.in_row(row).left_middle();
             self.sketch.arrow(from, to, Style::line(hue(video), THIN));
             let write =
                 Text::soft(if flow.sink == Sink::Overwrite { "set" } else { "+1" }).optional();

@@ -44,7 +44,8 @@ impl Job {
     fn take_step(&mut self) -> Vec<Caption> {
         match self {
             Job::Windows(run) => {
-                let (arrived, sent) = (run.fates.len(), run.sent.len());
+                let arrived = run.fates.len();
+                let sent = run.sent.len();
                 run.take_step();
                 let arrivals = run.fates[arrived..]
                     .iter()

@@ -11,7 +11,8 @@ const MINUTE_MS: u64 = 60_000;
 const ORPHAN_MS: u64 = 10 * MINUTE_MS;
 
 fn holds_locks(view: &View) -> Option<Finding> {
-    let (oldest, newest) = (view.transactions.first()?, view.transactions.last()?);
+    let oldest = view.transactions.first()?;
+    let newest = view.transactions.last()?;
     let orphans = Vec::from_iter(
         view.transactions.iter().filter(|it| newest.time_ms - it.time_ms >= ORPHAN_MS),
     );
@@ -63,7 +64,8 @@ fn lacks_rows(view: &View) -> Option<Finding> {
 }
 
 fn is_gone_later(view: &View) -> Option<Finding> {
-    let (gid, last) = (&view.transactions.first()?.gid, view.results.last()?);
+    let gid = &view.transactions.first()?.gid;
+    let last = view.results.last()?;
     let finding = Finding::note(format!("The last result does not list “{}”.", gid.brief()))
         .because("If it is the same query on the same server, that transaction has ended.");
     last.rows.iter().all(|row| row.cell("gid").text != gid.text).then(|| finding.on([gid.at]))

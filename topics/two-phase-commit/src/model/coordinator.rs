@@ -16,8 +16,8 @@ pub struct Coordinator {
 impl Coordinator {
     pub fn new(log: &[Entry]) -> Coordinator {
         let state = State::of(log);
-        let (votes, has_precommitted) =
-            (Votes { yes: 0, decision: state.outcome() }, state == State::Precommitted);
+        let votes = Votes { yes: 0, decision: state.outcome() };
+        let has_precommitted = state == State::Precommitted;
         Coordinator { votes, has_precommitted, has_restarted: false, precommitted: 0, done: 0 }
     }
 

@@ -48,7 +48,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
 
     // A crash loses a change that was not prepared, and its lock.
     let is_locked = stage.setup.holds_lock(node.state()) && (is_up || node.state().is_in_doubt());
-    let (now, new) = (money::balance(stage, id), stage.setup.new_balance(id));
+    let now = money::balance(stage, id);
+    let new = stage.setup.new_balance(id);
     let vault = hall.padded(pillar, sketch.space.small);
     money::draw_stack(sketch, vault, now, is_locked.then_some(new));
     let balance = if is_locked { format!("{BALANCE} → {new}") } else { now.to_string() };

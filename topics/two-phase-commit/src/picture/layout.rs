@@ -75,7 +75,8 @@ impl Layout {
             sketch.space.small,
             [Track::rest().at_least(run.h.min(LOWEST_ABOVE_TIMELINE * sketch.em)), timeline],
         );
-        let (note, is_above) = (sketch.note_row(note_lines), has(Extra::Decision));
+        let note = sketch.note_row(note_lines);
+        let is_above = has(Extra::Decision);
         let [above, body, below] = run.rows(
             ABOVE_NOTE * sketch.em,
             [note.only_if(is_above), Track::rest(), note.only_if(!is_above)],

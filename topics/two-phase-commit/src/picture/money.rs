@@ -25,7 +25,8 @@ pub fn balance(stage: &Stage, id: NodeId) -> u32 {
 /// With a `pending` balance, the stack is locked, and the coins that may leave or come are dashed.
 pub fn draw_stack(sketch: &mut Sketch, vault: Area, balance: u32, pending: Option<u32>) {
     let stack = vault.narrowed_to((0.62 * vault.w).min(vault.h));
-    let (thickness, other) = (vault.h / VAULT_COINS, pending.unwrap_or(balance));
+    let thickness = vault.h / VAULT_COINS;
+    let other = pending.unwrap_or(balance);
     for coin in 0..balance.max(other) / COIN_VALUE {
         let foot = stack
             .bottom_part(3.0 * thickness)

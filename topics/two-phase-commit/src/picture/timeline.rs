@@ -9,7 +9,8 @@ use sketch::sizes::{DOT_RADIUS, THIN};
 use sketch::{Area, Place, Sketch, Style, Text, Track, WIRE, faded};
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
-    let (world, area) = (stage.world, stage.layout.timeline);
+    let world = stage.world;
+    let area = stage.layout.timeline;
     if area.is_empty() {
         return;
     }

@@ -73,7 +73,8 @@ impl KeyMaker {
         let mut counter = AutoIncrement::new(1, 1);
         counter.insert(design.first_number.saturating_sub(1));
         let Design { scheme, alphabet, length, .. } = *design;
-        let (length, random) = (length.clamp(2, 10), stream(seed, "keys"));
+        let length = length.clamp(2, 10);
+        let random = stream(seed, "keys");
         let mut maker = KeyMaker { scheme, alphabet, length, counter, random, stock: Vec::new() };
         maker.restock(&Table::default());
         maker

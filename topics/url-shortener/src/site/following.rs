@@ -154,7 +154,8 @@ impl Site {
         trip: &mut Following,
         story: &mut Story<Site>,
     ) -> Option<Rc<str>> {
-        let (key, redirect) = (trip.key, self.settings.redirect());
+        let key = trip.key;
+        let redirect = self.settings.redirect();
         let answerer = self.service.answerer(key, self.now);
         let mut after = self.service.clone();
         let address = after.follow(key, self.now);

@@ -56,7 +56,8 @@ impl Making {
 
 impl Site {
     pub(super) fn make_first_link(&mut self) {
-        let (address, stock) = (self.example_address(), self.service.maker().stock().to_vec());
+        let address = self.example_address();
+        let stock = self.service.maker().stock().to_vec();
         let filter = self.service.filter().clone();
         let mut earlier = self.service.shorten(&address, self.now).unwrap_or_default();
         if let Some(attempt) = earlier.pop() {
@@ -146,7 +147,8 @@ impl Site {
 
     fn tell_verdict(&mut self, making: Making, story: &mut Story<Site>) {
         let key = making.attempt.candidate.key;
-        let (key, address) = (key.text(), brief(&making.address));
+        let key = key.text();
+        let address = brief(&making.address);
         let caption = match making.attempt.verdict {
             Verdict::Stored => say(
                 Tone::Plain,

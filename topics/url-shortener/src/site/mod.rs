@@ -156,8 +156,8 @@ impl Site {
     }
 
     pub fn example_address(&mut self) -> String {
-        let (round, example) =
-            (self.examples_used / EXAMPLES.len(), EXAMPLES[self.examples_used % EXAMPLES.len()]);
+        let round = self.examples_used / EXAMPLES.len();
+        let example = EXAMPLES[self.examples_used % EXAMPLES.len()];
         self.examples_used += 1;
         if round == 0 { example.into() } else { format!("{example}&v={}", round + 1) }
     }

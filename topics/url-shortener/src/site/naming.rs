@@ -102,7 +102,8 @@ impl Site {
                 self.adopt(name);
             }
             naming.exchanges.push(Exchange { user, is_write: true, verdict: Some(verdict) });
-            let (user, name) = (USERS[user], name.text());
+            let user = USERS[user];
+            let name = name.text();
             let caption = match verdict {
                 Verdict::Stored | Verdict::Known => {
                     say(Tone::Plain, format!("{user} gets “{name}”"), "The database has the row.")

@@ -72,8 +72,8 @@ impl OwnData for OwnLadder {
 
 fn read(text: &Text) -> Result<Reading, String> {
     let playlist = Playlist::read(text)?;
-    let (mut limits, mut set) =
-        (vec!["The video files themselves were not examined.".to_string()], Vec::new());
+    let mut limits = vec!["The video files themselves were not examined.".to_string()];
+    let mut set = Vec::new();
     let mut ladder = Vec::from_iter(playlist.ladder().iter().map(|variant| variant.bitrate));
     if !ladder.is_empty() {
         limits.push(

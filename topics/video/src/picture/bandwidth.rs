@@ -34,7 +34,8 @@ pub fn range(sketch: &Sketch, plot: Area) -> Area {
 
 /// Returns the x of the train.
 pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> f32 {
-    let (plot, peak) = (range(sketch, rooms.plot), peak_kbps(world));
+    let plot = range(sketch, rooms.plot);
+    let peak = peak_kbps(world);
     let scale = TimeScale { plot, from: 0, to: RIDE };
     let point = |at, kbps: u32| {
         Point::new(scale.x(at), plot.bottom() - plot.h * kbps.min(peak) as f32 / peak as f32)

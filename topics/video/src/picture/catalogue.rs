@@ -31,7 +31,8 @@ pub struct Rooms {
 impl Rooms {
     pub fn new(sketch: &Sketch, view: &View) -> Rooms {
         let has_bill = view.parts.has(Extra::Bill);
-        let (line, rest) = (sketch.lines(1), Track::rest());
+        let line = sketch.lines(1);
+        let rest = Track::rest();
         let tracks = [
             sketch.lines(2),
             line,
@@ -54,7 +55,8 @@ impl Rooms {
 
 pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
     let rooms = Rooms::new(sketch, view);
-    let (kept, films) = (world.settings.kept, rooms.films);
+    let kept = world.settings.kept;
+    let films = rooms.films;
     draw_sources(sketch, world, &rooms);
     let name = count(FILMS, "video");
     title(
@@ -103,7 +105,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
         Place::aligned_in(above_bars, 0.5, 1.0),
     );
     sketch.line(hits.right_middle(), hits.bottom_right(), Style::line(Token::Ink, MEDIUM));
-    let (grip, radius) = (hits.right_middle(), BADGE_RADIUS * sketch.em);
+    let grip = hits.right_middle();
+    let radius = BADGE_RADIUS * sketch.em;
     sketch.circle(grip, radius, Style::filled(Token::Card).outlined(Token::Ink, MEDIUM));
     sketch.chevron(grip.left(radius / 2.5), radius / 3.5, 0.75, Token::Ink);
     sketch.chevron(grip.right(radius / 2.5), radius / 3.5, 0.25, Token::Ink);
@@ -114,7 +117,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
 
 /// The CDN and the origin, above a bar that the month's views fill from both ends.
 fn draw_sources(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
-    let (hit_ratio, kept) = (world.bill().hit_ratio, world.settings.kept);
+    let hit_ratio = world.bill().hit_ratio;
+    let kept = world.settings.kept;
     let words = |name: &str, films: &str, share: f64, colour: Token| {
         let share = if world.is_over() { whole_percent(share) } else { "?".into() };
         let views = Text::new(&format!("{share} of views"));
@@ -135,7 +139,8 @@ fn draw_sources(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
     sketch
         .label(words("Origin", "the rest", 1.0 - hit_ratio, Token::Orange), Place::right_in(name));
 
-    let (bar, corner) = (rooms.shares, CELL_CORNER * sketch.em);
+    let bar = rooms.shares;
+    let corner = CELL_CORNER * sketch.em;
     let filled = bar.w * between(world.now, 0, MONTH);
     sketch.rect(bar, corner, Style::filled(Token::Wash));
     sketch.rect(bar.left_part(filled * hit_ratio as f32), corner, Style::filled(Token::Blue));
@@ -147,7 +152,9 @@ fn draw_sources(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
 }
 
 fn draw_bill(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
-    let (bills, bill, plot) = (world.bills(), world.bill(), rooms.bill);
+    let bills = world.bills();
+    let bill = world.bill();
+    let plot = rooms.bill;
     let highest = bills.iter().map(Bill::total).fold(LEAST_SCALE_DOLLARS, u32::max);
     let per_dollar = plot.h * HIGHEST_BILL * between(world.now, 0, MONTH) / highest as f32;
     let point = |kept: u32, amount: u32| {

@@ -52,13 +52,15 @@ fn change_of_ride(
             seconds: seconds.clamp(LEAST_ROOM_SECONDS, MOST_ROOM_SECONDS),
         });
     }
-    let (plot, peak) = (bandwidth::range(sketch, rooms.plot), bandwidth::peak_kbps(world));
+    let plot = bandwidth::range(sketch, rooms.plot);
+    let peak = bandwidth::peak_kbps(world);
     let second = |point: Point| {
         (((point.x - plot.x) / plot.w * RIDE_SECONDS as f32) as u32).min(RIDE_SECONDS - 1)
     };
     let steps = (plot.bottom() - to.y) / plot.h * peak as f32 / STEP_KBPS as f32;
     let kbps = (steps.round() as u32).saturating_mul(STEP_KBPS).min(peak);
-    let (start, end) = (second(from).min(second(to)), second(from).max(second(to)) + 1);
+    let start = second(from).min(second(to));
+    let end = second(from).max(second(to)) + 1;
     let margin = STRETCH_SECONDS.saturating_sub(end - start).div_ceil(2);
     let start = start.saturating_sub(margin).min(RIDE_SECONDS - STRETCH_SECONDS);
     let line = Change::Line { from: start, to: end.max(start + STRETCH_SECONDS), kbps };

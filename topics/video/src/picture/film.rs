@@ -34,7 +34,8 @@ const CAMERA: [(f32, f32); 8] = [
 
 /// Returns the x of the next segment to load.
 pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool) -> f32 {
-    let (playback, length) = (&world.playback, world.settings.segment_length());
+    let playback = &world.playback;
+    let length = world.settings.segment_length();
     let is_live = world.settings.is_live();
     let is_close = rooms.focus == Focus::Segments && !world.settings.is_one_file();
     let [head, live, body] =
@@ -170,15 +171,18 @@ fn draw_segment(
     rung: usize,
     segment: u64,
 ) {
-    let (playback, length) = (&world.playback, world.settings.segment_length());
-    let (begins, ends) = (segment * length, (segment + 1) * length);
+    let playback = &world.playback;
+    let length = world.settings.segment_length();
+    let begins = segment * length;
+    let ends = (segment + 1) * length;
     let recorded_until = if world.settings.is_live() { ends.min(playback.camera()) } else { ends };
     if recorded_until <= begins {
         return;
     }
     let slot = scale.during(begins, recorded_until, row);
     let cell = slot.padded((slot.w / 14.0).min(sketch.space.tiny), 0.0);
-    let (colour, corner) = (world.colour(rung), CELL_CORNER * sketch.em);
+    let colour = world.colour(rung);
+    let corner = CELL_CORNER * sketch.em;
     let download = playback
         .download
         .filter(|download| download.rung == rung && begins == playback.loaded_until());

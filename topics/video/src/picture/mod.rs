@@ -66,7 +66,8 @@ fn has_ladder(world: &World, view: &View) -> bool {
 
 impl Rooms {
     fn new(sketch: &Sketch, world: &World, view: &View) -> Rooms {
-        let (em, space) = (sketch.em, sketch.space);
+        let em = sketch.em;
+        let space = sketch.space;
         let has = |part| view.parts != Parts::ALL && view.parts.has(part);
         let has_tank = !has(Extra::Simple);
         let is_roomy =
@@ -87,8 +88,9 @@ impl Rooms {
             true => Track::share(0.8).at_least(LOWEST_LADDER * em + live_row),
             false => Track::share(if world.settings.is_live() { 0.7 } else { 0.5 }),
         };
-        let (note, pipe, line) =
-            (sketch.note_row(1).only_if(!is_roomy), Track::fixed(space.huge), sketch.lines(1));
+        let note = sketch.note_row(1).only_if(!is_roomy);
+        let pipe = Track::fixed(space.huge);
+        let line = sketch.lines(1);
         let [note, film, pipe, lower, names, room_name, score] = sketch.stage().rows(
             space.tiny,
             [
@@ -129,7 +131,8 @@ impl Rooms {
     }
 
     fn close_up(sketch: &Sketch, focus: Focus, has_tank: bool, upper_share: f32) -> Rooms {
-        let (rest, gap) = (Track::rest(), CLOSE_UP_GAP * sketch.em);
+        let rest = Track::rest();
+        let gap = CLOSE_UP_GAP * sketch.em;
         let [film, pipe, lower, names] = sketch.stage().rows(
             sketch.space.tiny,
             [Track::share(upper_share), Track::fixed(2.0 * gap), rest, sketch.lines(1)],
@@ -144,10 +147,8 @@ impl Rooms {
         );
         let screen = right.bottom_part(right.h.min(right.w / NARROWEST_SCREEN));
         let (bandwidth_title, chart) = film.split_top(LINE_HEIGHT * sketch.em);
-        let (plot, none) = (
-            chart.split_left(sketch.width_of(&Text::soft("30")) + sketch.space.medium).1,
-            names.top_part(0.0),
-        );
+        let plot = chart.split_left(sketch.width_of(&Text::soft("30")) + sketch.space.medium).1;
+        let none = names.top_part(0.0);
         Rooms {
             focus,
             is_roomy: true,
@@ -213,7 +214,8 @@ fn draw_ride(sketch: &mut Sketch, world: &World, view: &View) {
 /// The pipe from the next segment to the tank, with the download in it.
 fn draw_pipe(sketch: &mut Sketch, world: &World, rooms: &Rooms, source_x: f32) {
     let target = if rooms.has_tank { tank::walls(world, rooms) } else { rooms.screen };
-    let (band, spout) = (rooms.pipe, target.top_middle());
+    let band = rooms.pipe;
+    let spout = target.top_middle();
     let level = band.middle().y;
     let corners = [
         Point::new(source_x, band.y),

@@ -20,7 +20,8 @@ const SLOPES_IN_SIGHT: f32 = 4.0;
 const SLOPE_TIME: Micros = 8 * SECOND;
 
 pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
-    let (playback, screen) = (&world.playback, rooms.screen);
+    let playback = &world.playback;
+    let screen = rooms.screen;
     sketch.hit_area(screen, PLAYER, "The player");
     match playback.shown() {
         Some(rung) => draw_landscape(sketch, screen, world.grade(rung), playback.position),
@@ -66,7 +67,8 @@ pub fn draw_frames(sketch: &mut Sketch, strip: Area, grade: usize, share: f32) {
 
 pub fn draw_landscape(sketch: &mut Sketch, screen: Area, grade: usize, position: Micros) {
     let (columns, rows) = BLOCKS[grade];
-    let (across, down) = (f32::from(columns), f32::from(rows));
+    let across = f32::from(columns);
+    let down = f32::from(rows);
     sketch.rect(screen, 0.0, Style::filled(tint(Token::Sky)));
     let sun = Area::of_disc(screen.point(0.82, 0.2), screen.h / 10.0);
     sketch.rect(

@@ -22,7 +22,8 @@ pub fn walls(world: &World, rooms: &Rooms) -> Area {
 
 /// Returns the point of the wall at which the note ends.
 pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> Point {
-    let (playback, length) = (&world.playback, world.settings.segment_length());
+    let playback = &world.playback;
+    let length = world.settings.segment_length();
     let walls = walls(world, rooms);
     let inner = walls.padded(2.0 * THICK, 0.0).moved(0.0, -THICK);
     let filled_to = |level: Micros| inner.bottom_part(height_of(world, rooms, level));

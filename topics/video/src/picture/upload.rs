@@ -125,7 +125,8 @@ fn draw_worker(sketch: &mut Sketch, world: &World, index: usize, name: Area, sca
 
 fn draw_job(sketch: &mut Sketch, world: &World, job: &Job, lane: Area, scale: TimeScale) {
     let [set_up, ends] = [job.begins + SETUP, job.ends].map(|at| at.min(world.now));
-    let (bar, colour) = (scale.during(set_up, ends, lane), world.colour(job.rung));
+    let bar = scale.during(set_up, ends, lane);
+    let colour = world.colour(job.rung);
     sketch.rect(scale.during(job.begins, set_up, lane), 0.0, Style::filled(faded(Token::Soft)));
     sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(colour));
     if job.piece == 0 && job.ends <= world.now {

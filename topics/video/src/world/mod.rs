@@ -64,7 +64,8 @@ impl Simulation for World {
         let end = self.end();
         let to = to.min(end);
         while self.settings.has_player() && self.playback.now + TICK <= to {
-            let (state, rung) = (self.playback.state, self.playback.rung);
+            let state = self.playback.state;
+            let rung = self.playback.rung;
             self.playback.tick(&self.line);
             self.report_changes(state, rung);
         }
@@ -117,8 +118,8 @@ impl World {
     pub fn summary(&self) -> String {
         match self.settings.show {
             Show::Film | Show::Live => {
-                let (buffer, stalled) =
-                    (span(self.playback.buffer()), span(self.playback.stalled()));
+                let buffer = span(self.playback.buffer());
+                let stalled = span(self.playback.stalled());
                 format!("The buffer holds {buffer}. The picture has stalled for {stalled} in all.")
             }
             Show::Upload => {

@@ -112,8 +112,8 @@ impl Playback {
         let Some(download) = &mut self.download else { return };
         download.received = download.bits.min(download.received + bits);
         let missing = download.bits - download.received;
-        let (took, bytes) =
-            (self.now - download.measured_at, (download.received - download.measured_bits) / 8);
+        let took = self.now - download.measured_at;
+        let bytes = (download.received - download.measured_bits) / 8;
         if missing > 0 && (took < MEASURE_EVERY || bytes < LEAST_SAMPLE_BYTES) {
             return;
         }

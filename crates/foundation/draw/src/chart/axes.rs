@@ -36,7 +36,8 @@ impl Axes {
         mut x: Scale,
         mut y: Scale,
     ) -> Option<Axes> {
-        let (width, height) = (right - left, bottom - top);
+        let width = right - left;
+        let height = bottom - top;
         // A one-character unit, such as %, is appended to the tick labels instead of being shown as
         // the axis title.
         let short = y.ticks.is_empty() && y.label.chars().count() == 1;
@@ -44,7 +45,8 @@ impl Axes {
         let row = |label: &str, least: f32| {
             if label.is_empty() || height < least { 0.0 } else { NAME_ROW }
         };
-        let (over, under) = (row(&y.label, 90.0), row(&x.label, 110.0));
+        let over = row(&y.label, 90.0);
+        let under = row(&x.label, 110.0);
         let mut frame = (left, top + 7.0 + above.max(over), right - beside, bottom - 22.0 - under);
         let tall = frame.3 - frame.1;
         choose_ticks(&mut y, tall / 32.0, &unit);
@@ -163,8 +165,10 @@ fn choose_ticks(scale: &mut Scale, wanted: f32, unit: &str) {
         return;
     }
     let values = if scale.log {
-        let (from, to) = (libm::log10(scale.min) - 1e-6, libm::log10(scale.max) + 1e-6);
-        let (from, to) = (from.ceil() as i32, to.floor() as i32);
+        let from = libm::log10(scale.min) - 1e-6;
+        let to = libm::log10(scale.max) + 1e-6;
+        let from = from.ceil() as i32;
+        let to = to.floor() as i32;
         let step = ((to - from) / (wanted as i32).clamp(1, 8)).max(1);
         (from..=to).step_by(step as usize).map(|power| libm::pow(10.0, f64::from(power))).collect()
     } else {
@@ -182,7 +186,8 @@ fn round_values(min: f64, max: f64, wanted: usize) -> Vec<f64> {
     let step =
         [1.0, 2.0, 2.5, 5.0, 10.0].map(|m| m * power).into_iter().find(|s| *s >= rough * 0.999);
     let step = step.unwrap_or(power * 10.0);
-    let (first, last) = ((min / step - 1e-6).ceil(), (max / step + 1e-6).floor());
+    let first = (min / step - 1e-6).ceil();
+    let last = (max / step + 1e-6).floor();
     let count = (last - first + 1.0).clamp(0.0, 50.0) as usize;
     (0..count).map(|i| (first + i as f64) * step).collect()
 }

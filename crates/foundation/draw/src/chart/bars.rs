@@ -61,7 +61,8 @@ pub(super) fn draw(
         let up = beyond(high, values.iter().flatten().any(|v| *v >= 0.0));
         let down = beyond(low, values.iter().flatten().any(|v| *v < 0.0));
         let pixel = (high - low) / (tall - up - down).max(1.0);
-        (scale.min, scale.max) = (low - down * pixel, high + up * pixel);
+        scale.min = low - down * pixel;
+        scale.max = high + up * pixel;
     } else {
         scale.label = unit.to_string();
     }
@@ -105,13 +106,15 @@ pub(super) fn draw(
     if let Some(labels) = &labels {
         for (i, (bar, value)) in bars.iter().zip(&values).enumerate() {
             let Some(value) = *value else { continue };
-            let (x, tip) = (slot * (i as f32 + 0.5), y(value));
+            let x = slot * (i as f32 + 0.5);
+            let tip = y(value);
             let faded = alpha(bar) < 255;
             value_label(layer, &labels[i], x, bar_width, (zero, tip), &lines, bar.ink, faded);
         }
     }
     if let Some(mean) = mean {
-        let (y, stroke) = (y(mean), Stroke::dashed(Token::Ink, 1.3, 2.0, 3.0));
+        let y = y(mean);
+        let stroke = Stroke::dashed(Token::Ink, 1.3, 2.0, 3.0);
         layer.add(Shape::Line { x1: left, y1: y, x2: right, y2: y, stroke });
     }
     if let Some((at, label)) = limit {
@@ -156,12 +159,14 @@ fn column(x: f32, w: f32, zero: f32, tip: f32, fill: Ink) -> Shape {
     let tip = if (tip - zero).abs() < 1.0 { zero - 1.0 } else { tip };
     let r = 3.0f32.min(w / 3.0).min((tip - zero).abs());
     if r < 1.0 {
-        let (y, h) = (tip.min(zero), (tip - zero).abs());
+        let y = tip.min(zero);
+        let h = (tip - zero).abs();
         return Shape::Rect { x, y, w, h, r: 0.0, fill: Some(fill), stroke: None };
     }
     // Control points at 0.448 of the radius from the corner make a quarter of a circle.
     let inward = if tip < zero { r } else { -r };
-    let (c, right) = (0.448, x + w);
+    let c = 0.448;
+    let right = x + w;
     let segs = [
         Seg::Move(x, zero),
         Seg::Line(x, tip + inward),
@@ -252,7 +257,8 @@ fn value_label(
 /// Draws the dashed limit line, and its legend entry above the plot.
 fn limit_line(layer: &mut Layer, axes: &Axes, at: f64, label: &str, taken: f32) {
     let (left, _, right, _) = axes.frame;
-    let (y, stroke) = (axes.place(0.0, at).1, Stroke::dashed(Token::Red, 1.6, 6.0, 3.0));
+    let y = axes.place(0.0, at).1;
+    let stroke = Stroke::dashed(Token::Red, 1.6, 6.0, 3.0);
     layer.add(Shape::Line { x1: left, y1: y, x2: right, y2: y, stroke });
     let label = fit(label, right - taken - 24.0, 400);
     if label.is_empty() {

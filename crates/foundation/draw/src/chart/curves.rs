@@ -35,7 +35,8 @@ impl Curve {
     pub fn at(&self, x: f64, log: bool) -> Option<f64> {
         let along = |x: f64| if log { libm::log(x.max(1e-300)) } else { x };
         self.points.windows(2).find_map(|pair| {
-            let ((x0, y0), (x1, y1)) = (pair[0], pair[1]);
+            let (x0, y0) = pair[0];
+            let (x1, y1) = pair[1];
             let share = (along(x) - along(x0)) / (along(x1) - along(x0));
             (x0 <= x && x <= x1 && share.is_finite()).then_some(y0 + (y1 - y0) * share)
         })
@@ -108,8 +109,10 @@ pub fn draw(layer: &mut Layer, rect: Box4, x: &Axis, y: &Axis, cut: f64, curves:
         if beside { ((bottom - start - 8.0) / rows.max(1.0)).clamp(14.0, 18.0) } else { ROW };
     for (n, ((i, _), figure)) in entries.iter().zip(&figures).enumerate() {
         let curve = &curves[*i];
-        let (column, row) = (n / rows as usize, n % rows as usize);
-        let (x, y) = (from + column as f32 * (entry + 14.0), start + (row as f32 + 1.0) * step);
+        let column = n / rows as usize;
+        let row = n % rows as usize;
+        let x = from + column as f32 * (entry + 14.0);
+        let y = start + (row as f32 + 1.0) * step;
         let stroke = curve.stroke();
         layer.add(Shape::Line { x1: x, y1: y - 4.0, x2: x + SAMPLE - 6.0, y2: y - 4.0, stroke });
         let weight = if curve.bold { 600 } else { 400 };

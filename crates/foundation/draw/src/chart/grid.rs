@@ -32,9 +32,11 @@ const LEADING: f32 = 15.0;
 
 /// Draws the table; `cells` are in order, row by row.
 pub(super) fn draw(layer: &mut Layer, (width, height): (f32, f32), heads: &Heads, cells: &[Cell]) {
-    let (columns, rows) = (heads.across.len().max(1), heads.down.len().max(1));
+    let columns = heads.across.len().max(1);
+    let rows = heads.down.len().max(1);
     let left = heads.down.iter().map(|label| label_width(label)).fold(0.0, f32::max) + 8.0;
-    let (w, h) = ((width - left - 1.0) / columns as f32, (height - TOP - 1.0) / rows as f32);
+    let w = (width - left - 1.0) / columns as f32;
+    let h = (height - TOP - 1.0) / rows as f32;
     for (i, label) in heads.across.iter().enumerate() {
         let x = left + (i as f32 + 0.5) * w;
         layer.add(text(x, TOP - 7.0, Anchor::Middle, 400, Token::Soft, &fit(label, w - 2.0, 400)));
@@ -44,7 +46,8 @@ pub(super) fn draw(layer: &mut Layer, (width, height): (f32, f32), heads: &Heads
         layer.add(text(left - 8.0, y, Anchor::End, 400, Token::Soft, label));
     }
     for (i, cell) in cells.iter().enumerate().take(columns * rows) {
-        let (x, y) = (left + (i % columns) as f32 * w, TOP + (i / columns) as f32 * h);
+        let x = left + (i % columns) as f32 * w;
+        let y = TOP + (i / columns) as f32 * h;
         let heat = if cell.heat.is_finite() { cell.heat.clamp(0.0, 1.0) } else { 0.0 };
         // The shade stays light enough for the figures to be read.
         let fill = Ink::with_alpha(Token::Orange, (heat * 130.0) as u8);

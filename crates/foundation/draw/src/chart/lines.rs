@@ -20,8 +20,8 @@ pub(super) fn draw(
     let points = || {
         series.iter().flat_map(|s| s.points.iter().copied()).chain(marks.iter().map(|m| (m.x, m.y)))
     };
-    let (x, y) =
-        (Scale::new(x, &mut points().map(|p| p.0)), Scale::new(y, &mut points().map(|p| p.1)));
+    let x = Scale::new(x, &mut points().map(|p| p.0));
+    let y = Scale::new(y, &mut points().map(|p| p.1));
     let (top, beside, named) = legend(layer, series, (width, height));
     let Some(mut axes) = Axes::new(layer, (0.0, top, width, height), (0.0, beside), x, y) else {
         return;
@@ -63,7 +63,8 @@ fn legend<'a>(
     if widest <= width * 0.3 && named.len() as f32 * 16.0 <= height - 64.0 {
         return (0.0, widest, named);
     }
-    let (mut x, mut top) = (0.0, 0.0);
+    let mut x = 0.0;
+    let mut top = 0.0;
     for one in named {
         let label = fit(&one.name, width - 20.0, 400);
         let wanted = label_width(&label) + 20.0;
@@ -125,7 +126,8 @@ fn draw_marks(
     let mut taken: Vec<Box4> = Vec::new();
     for (mark, (x, y)) in &shown {
         let r = if focused(mark) { 6.0 } else { 4.5 };
-        let (x, y) = (x.max(r + 1.0).min(right + 1.0), y.max(r + 1.0));
+        let x = x.max(r + 1.0).min(right + 1.0);
+        let y = y.max(r + 1.0);
         let ink =
             Ink::with_alpha(mark.ink, if any_focused && !focused(mark) { FADED } else { 255 });
         let stroke = Stroke::new(
@@ -153,15 +155,19 @@ fn draw_marks(
             let b = shape.bounds();
             if far {
                 // A label far from its mark is joined to it by a line.
-                let (x2, y2) = (at.0.max(b.0).min(b.2), if b.1 > at.1 { b.1 } else { b.3 });
+                let x2 = at.0.max(b.0).min(b.2);
+                let y2 = if b.1 > at.1 { b.1 } else { b.3 };
                 let stroke = Stroke::new(Token::Soft, 1.0);
                 layer.add(Shape::Line { x1: at.0, y1: at.1, x2, y2, stroke });
             }
             if covered {
                 let fill = Some(Ink::with_alpha(Token::Card, 215));
                 // Pad the label's background by two pixels on each side, without leaving the chart.
-                let (x, right) = (b.0.max(2.0) - 2.0, (b.2 + 2.0).min(right + 8.0));
-                let (y, w, h) = (b.1, right - x, b.3 - b.1);
+                let x = b.0.max(2.0) - 2.0;
+                let right = (b.2 + 2.0).min(right + 8.0);
+                let y = b.1;
+                let w = right - x;
+                let h = b.3 - b.1;
                 layer.add(Shape::Rect { x, y, w, h, r: 3.0, fill, stroke: None });
             }
             taken.push(b);
@@ -239,7 +245,8 @@ fn crosses(a: (f32, f32), b: (f32, f32), rect: Box4) -> bool {
     !apart
         && (0..=24).any(|i| {
             let t = i as f32 / 24.0;
-            let (x, y) = (a.0 + (b.0 - a.0) * t, a.1 + (b.1 - a.1) * t);
+            let x = a.0 + (b.0 - a.0) * t;
+            let y = a.1 + (b.1 - a.1) * t;
             x >= rect.0 && x <= rect.2 && y >= rect.1 && y <= rect.3
         })
 }

@@ -101,7 +101,8 @@ pub fn describe(chart: &Chart) -> String {
 fn of_bars(bars: &[Bar], mean: Option<f64>, limit: Option<&(f64, String)>, unit: &str) -> String {
     let known: Vec<&Bar> = bars.iter().filter(|bar| bar.value.is_finite()).collect();
     let by_height = |a: &&&Bar, b: &&&Bar| a.value.total_cmp(&b.value);
-    let (least, most) = (known.iter().min_by(by_height), known.iter().max_by(by_height));
+    let least = known.iter().min_by(by_height);
+    let most = known.iter().max_by(by_height);
     let (Some(least), Some(most)) = (least, most) else {
         return "nothing measured yet.".to_string();
     };
@@ -178,7 +179,8 @@ fn trend(one: &Series, points: &[(f64, f64)], x: &Axis, y: &Axis) -> String {
     let by_height = |a: &&(f64, f64), b: &&(f64, f64)| a.1.total_cmp(&b.1);
     let low = points.iter().min_by(by_height).unwrap_or(first);
     let high = points.iter().max_by(by_height).unwrap_or(first);
-    let (rise, range) = (last.1 - first.1, high.1 - low.1);
+    let rise = last.1 - first.1;
+    let range = high.1 - low.1;
     if range == 0.0 {
         return format!("{name} stays at {}", format_like_axis(y, first.1));
     }
@@ -188,8 +190,10 @@ fn trend(one: &Series, points: &[(f64, f64)], x: &Axis, y: &Axis) -> String {
         _ => "falls",
     };
     let across = if x.label.is_empty() { "x" } else { &x.label };
-    let (from, to) = (format_like_axis(y, first.1), format_like_axis(y, last.1));
-    let (start, end) = (format_like_axis(x, first.0), format_like_axis(x, last.0));
+    let from = format_like_axis(y, first.1);
+    let to = format_like_axis(y, last.1);
+    let start = format_like_axis(x, first.0);
+    let end = format_like_axis(x, last.0);
     let mut out =
         format!("{name} {verb} from {from} to {to} while {across} goes from {start} to {end}");
     let place = |v: f64| format!("at {}", format_like_axis(x, v));

@@ -14,7 +14,8 @@ const PLAYS_SECONDS: u64 = 6;
 /// A step that ends at the player's moment. It begins just before the latest action, so that a
 /// question can ask what that action does. `parts` are the optional parts that the picture shows.
 pub fn step_of_run(player: &dyn Player, parts: Parts) -> DraftStep {
-    let (now, meta) = (player.now(), player.meta());
+    let now = player.now();
+    let meta = player.meta();
     let mut link = player.link();
     link.actions.retain(|(at, _)| *at <= now);
     let begins = match &link.actions[..] {
@@ -53,10 +54,14 @@ impl DraftStep {
     /// Takes the run and its moments from another step, and keeps the words.
     pub fn take_run(&mut self, of: DraftStep) {
         if of.topic != self.topic {
-            (self.charts, self.picture) = (of.charts, of.picture);
+            self.charts = of.charts;
+            self.picture = of.picture;
         }
-        (self.topic, self.state, self.until) = (of.topic, of.state, of.until);
-        (self.breaks, self.parts) = (of.breaks, of.parts);
+        self.topic = of.topic;
+        self.state = of.state;
+        self.until = of.until;
+        self.breaks = of.breaks;
+        self.parts = of.parts;
     }
 }
 

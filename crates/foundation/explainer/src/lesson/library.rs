@@ -68,7 +68,8 @@ pub fn add(
     bundle: &'static str,
     guess: Option<&'static Guess>,
 ) -> Vec<FileError> {
-    let (mut lessons, mut mistakes) = (Vec::new(), Vec::new());
+    let mut lessons = Vec::new();
+    let mut mistakes = Vec::new();
     for lesson in read_bundle(slug, bundle, guess) {
         match lesson {
             Ok(lesson) => lessons.push(lesson),
@@ -169,7 +170,8 @@ mod files {
     pub fn mistakes(topic: &Registration, only: Option<&str>) -> io::Result<Vec<FileError>> {
         let slug = topic.entry.meta.slug;
         crate::lesson::glossary::file()?;
-        let (mut all, mut slugs) = (Vec::new(), Vec::new());
+        let mut all = Vec::new();
+        let mut slugs = Vec::new();
         for lesson in read_bundle(slug, bundle(slug)?.leak(), topic.guess) {
             let lesson = match lesson {
                 Ok(lesson) => lesson,

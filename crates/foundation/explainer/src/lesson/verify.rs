@@ -134,7 +134,8 @@ fn fault_of_early_end(task: &Task, solved: &dyn Player) -> Option<String> {
     let (mut later, _) = solved.open_beside(&solved.link());
     later.seek(later.settled_at().max(solved.now()));
     task.is_solved(&*later).then(|| {
-        let (ends, rests) = (time::with_unit(solved.now()), time::with_unit(later.now()));
+        let ends = time::with_unit(solved.now());
+        let rests = time::with_unit(later.now());
         format!(
             "the step ends at {ends}, before the solution meets the task’s goal; set Until to \
              {rests}"
@@ -311,7 +312,8 @@ impl StepRun {
     }
 
     fn faults_of_run(&self, step: &DraftStep) -> Vec<String> {
-        let (player, link) = (&self.player, step.link());
+        let player = &self.player;
+        let link = step.link();
         let mut all = Vec::from_iter(
             self.complaints.iter().map(|it| format!("in the run, {}: {}", it.part, it.why)),
         );
@@ -328,7 +330,8 @@ impl StepRun {
             ));
         }
         if let Some((at, action)) = link.actions.iter().find(|(at, _)| *at > player.now()) {
-            let (action, at) = (link::shorten(action), time::with_unit(*at));
+            let action = link::shorten(action);
+            let at = time::with_unit(*at);
             all.push(format!(
                 "the step ends before its action {action}; set Until to {at} or later"
             ));

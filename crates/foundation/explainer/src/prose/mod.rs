@@ -51,7 +51,8 @@ pub enum Piece<'a> {
 
 pub fn pieces(text: &str) -> Vec<Piece<'_>> {
     let mut out = Vec::new();
-    let (mut rest, mut searched) = (text, 0);
+    let mut rest = text;
+    let mut searched = 0;
     while let Some(at) = rest[searched..].find(['[', '{', '\\', '`', '*']).map(|at| searched + at) {
         let (before, here) = rest.split_at(at);
         let single = [bracketed, placeholder, escaped, code].iter().find_map(|read| read(here));
@@ -64,7 +65,8 @@ pub fn pieces(text: &str) -> Vec<Piece<'_>> {
             Some((found, after)) => {
                 out.push(Piece::Plain(before));
                 out.extend(found);
-                (rest, searched) = (after, 0);
+                rest = after;
+                searched = 0;
             }
             None => searched = at + 1,
         }
@@ -113,7 +115,8 @@ fn stressed(text: &str) -> Option<(Vec<Piece<'_>>, &str)> {
 
 /// Escapes a text whose only markup is links and readouts: one of format 1, or a model's own.
 pub fn with_links_only(text: &str) -> String {
-    let (mut out, mut rest) = (String::new(), text);
+    let mut out = String::new();
+    let mut rest = text;
     while let Some(letter) = rest.chars().next() {
         let after = bracketed(rest).map_or(&rest[letter.len_utf8()..], |(_, after)| after);
         if matches!(letter, '\\' | '`' | '*' | '|') {
@@ -136,7 +139,8 @@ pub fn bracketed(text: &str) -> Option<(Piece<'_>, &str)> {
         depth += i32::from(letter == '(') - i32::from(letter == ')');
         depth == 0 || letter == ' '
     })?;
-    let (target, after) = (&after[..end], after[end..].strip_prefix(')')?);
+    let target = &after[..end];
+    let after = after[end..].strip_prefix(')')?;
     let is_address = ["#/", "https://", "http://"].iter().any(|start| target.starts_with(start));
     let piece = match target.strip_prefix("term:") {
         Some(name) => Piece::Term(words, name),

@@ -71,7 +71,8 @@ impl<E: Explainer> Session<E> {
     fn begin_action(&mut self, action: &str) -> Result<(), String> {
         let action = call::read::<E::Action>(action)?;
         self.finish();
-        let (now, done) = (self.now, self.actions_by(self.now));
+        let now = self.now;
+        let done = self.actions_by(self.now);
         // Skipped actions count, because they may come back.
         if self.history.actions().get(MAX_ACTIONS - 1).is_some_and(|(at, _)| *at <= now) {
             return Err(format!(
@@ -108,7 +109,8 @@ impl<E: Explainer> Session<E> {
         }
         // Going on from the current world is cheaper than cloning a checkpoint, unless there was an
         // action in between or a checkpoint is much nearer.
-        let (to, near) = (to.min(self.end()), self.now.saturating_add(STRIDE * E::META.pace));
+        let to = to.min(self.end());
+        let near = self.now.saturating_add(STRIDE * E::META.pace);
         let is_onward =
             (self.now..=near).contains(&to) && self.actions_by(self.now) == self.actions_by(to);
         if self.pending.is_some() || !is_onward {
@@ -150,7 +152,8 @@ impl<E: Explainer> Session<E> {
                     self.pending =
                         Some(Pending { to, stage: Stage::Seek { world, from, at, done } });
                 } else {
-                    (self.world, self.now) = (world, to);
+                    self.world = world;
+                    self.now = to;
                     if std::mem::take(&mut self.is_follow_unchecked) {
                         self.follow = self.follow.filter(|subject| self.has(*subject));
                     }

@@ -70,7 +70,8 @@ impl<E: Explainer> Checkpoints<E> {
     /// and the last stay.
     fn remove_least_useful(&mut self) -> bool {
         let gap = |index: &usize| {
-            let (before, after) = (&self.0[index - 1], &self.0[index + 1]);
+            let before = &self.0[index - 1];
+            let after = &self.0[index + 1];
             // One action in a gap costs little. Counting it would keep all checkpoints beside
             // actions, and no others.
             ((after.done - before.done).saturating_sub(1), after.at - before.at)

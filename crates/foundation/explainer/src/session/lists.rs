@@ -44,11 +44,14 @@ impl<E: Explainer> Session<E> {
         let mut times: Vec<Micros> = self.all_events().iter().map(|event| event.at).collect();
         times.dedup();
         let mut story: Vec<(Micros, String)> = Vec::new();
-        let (mut reached, mut done, mut world) = (0, 0, self.checkpoints.first().world.clone());
+        let mut reached = 0;
+        let mut done = 0;
+        let mut world = self.checkpoints.first().world.clone();
         for at in times {
             let nearest = self.checkpoints.before(at);
             if nearest.at > reached {
-                (done, world) = (nearest.done, nearest.world.clone());
+                done = nearest.done;
+                world = nearest.world.clone();
             }
             self.apply_recorded_actions(&mut world, &mut done, at);
             world.advance(at);

@@ -53,7 +53,8 @@ impl<E: Explainer> Player for Session<E> {
         }
     }
     fn begin_beside(&self, link: &Link) -> Box<dyn Opening> {
-        let (mut data, mut link) = (self.data.clone(), link.clone());
+        let mut data = self.data.clone();
+        let mut link = link.clone();
         // Treat each setting that differs in the comparison run as a user's choice, which may
         // discard user-supplied data in that run.
         for (i, spec) in E::Settings::SCHEMA.iter().enumerate() {
@@ -62,7 +63,8 @@ impl<E: Explainer> Player for Session<E> {
                 data.setting_chosen(spec);
             }
         }
-        let (own, left) = (self.data.to_link().0, data.to_link().0);
+        let own = self.data.to_link().0;
+        let left = data.to_link().0;
         let gone = |(key, value): &(String, String)| {
             own.iter().any(|it| it.0 == key && it.1 == *value) && left.iter().all(|it| it.0 != key)
         };

@@ -92,7 +92,9 @@ fn is_sentence(words: &str) -> bool {
 
 /// Every line is shown whole or counted, and something is explained.
 fn unaccounted_lines(answer: &Answer) -> Vec<String> {
-    let (mut faults, mut counted, mut explains) = (Vec::new(), 0, false);
+    let mut faults = Vec::new();
+    let mut counted = 0;
+    let mut explains = false;
     for shown in Echo::new(answer, &answer.findings()).shown() {
         match shown {
             Shown::Gap(lines) => counted += lines,

@@ -36,7 +36,8 @@ fn links(topic: &Registration) -> Vec<String> {
 /// A value may change only together with a `Correction` that touches its link, so that the page
 /// tells the reader. `UPDATE_GOLDEN` alone approves no changed value.
 pub fn released_links_open_and_show_the_same_values(topic: &Registration) {
-    let (links, corrections) = (links(topic), topic.entry.meta.corrections);
+    let links = links(topic);
+    let corrections = topic.entry.meta.corrections;
     let recorded = Record::read(&files::read(topic, RUNS));
     let mut current = Record { corrections: corrections.len(), ..Record::default() };
     let new_corrections =

@@ -192,7 +192,8 @@ impl Scanner {
         let Some(Layout::Headed(separator) | Layout::Implied(separator)) = self.layout else {
             return;
         };
-        let (values, Table { header, rows, gaps }) = (separator.split(line.text), &mut self.table);
+        let values = separator.split(line.text);
+        let Table { header, rows, gaps } = &mut self.table;
         // Editors trim the tabs before empty cells at the end.
         let is_trimmed =
             separator == Separator::Byte(b'\t') && (2..header.len()).contains(&values.len());

@@ -108,7 +108,8 @@ impl<'a> Echo<'a> {
 
     /// Every line is among them, or counted in a gap.
     pub fn shown(&self) -> Vec<Shown> {
-        let (mut all, mut last) = (Vec::new(), 0);
+        let mut all = Vec::new();
+        let mut last = 0;
         for line in self.numbers().into_iter().filter_map(|number| self.answer.text.line(number)) {
             all.extend((line.number > last + 1).then(|| Shown::Gap(line.number - last - 1)));
             all.push(self.line(line.number, line.text));
@@ -206,8 +207,8 @@ impl<'a> Echo<'a> {
             borders.map(|at| text.floor_char_boundary(at as usize)).chain([0, shown, text.len()]);
         let mut pieces: Vec<Piece> = Vec::new();
         for pair in Vec::from_iter(BTreeSet::from_iter(borders)).windows(2) {
-            let (at, words) =
-                (Span { line, from: pair[0] as u32, to: pair[1] as u32 }, &text[pair[0]..pair[1]]);
+            let at = Span { line, from: pair[0] as u32, to: pair[1] as u32 };
+            let words = &text[pair[0]..pair[1]];
             let lights = Vec::from_iter(lights.iter().copied().filter(|light| light.at.covers(at)));
             if pair[0] < shown || !lights.is_empty() && words.len() < LINE_BYTES {
                 pieces.extend(without_margins(self.piece(at, words, &lights)));

@@ -135,7 +135,8 @@ impl Paste {
         };
         let others = (0..self.imports.len()).filter(|index| *index != self.chosen);
         let certain = std::iter::once(self.chosen).chain(others).find(is_certain);
-        (self.chosen, self.returns) = (certain.unwrap_or(self.chosen), returns);
+        self.chosen = certain.unwrap_or(self.chosen);
+        self.returns = returns;
         let Some(import) = self.imports.get(self.chosen) else { return };
         let feed = self.feed.insert(Feed::new(import, wrapping, &self.choices));
         if text.trim().is_empty() && bytes.len() < HEAD {

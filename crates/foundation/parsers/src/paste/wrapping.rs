@@ -161,7 +161,8 @@ fn is_command(line: &str) -> bool {
         return true;
     }
     let Some(end) = line.find(['$', '#', '%', '>']) else { return false };
-    let (prompt, rest) = (&line[..end], &line[end + 1..]);
+    let prompt = &line[..end];
+    let rest = &line[end + 1..];
     if !(rest.is_empty() || rest.starts_with(' ')) || prompt.len() > 80 {
         return false;
     }
@@ -220,7 +221,8 @@ impl Wrapping {
         }
         let mut found = Wrapping { marks, ..Wrapping::default() };
         found.around = fenced || lines.iter().any(|line| found.inner(line) != Ok(*line));
-        (found.asked, found.goes_on) = (false, false);
+        found.asked = false;
+        found.goes_on = false;
         found
     }
 

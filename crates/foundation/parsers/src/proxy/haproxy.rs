@@ -75,8 +75,11 @@ pub fn is_configuration(lines: &[&str]) -> bool {
 
 /// Splits a line into words without their quotes, up to its comment.
 pub fn directive(text: &str, line: u32) -> Directive {
-    let (mut directive, mut word, mut quote) = (Directive::default(), String::new(), None);
-    let (mut from, mut end) = (0, text.len());
+    let mut directive = Directive::default();
+    let mut word = String::new();
+    let mut quote = None;
+    let mut from = 0;
+    let mut end = text.len();
     let mut add = |word: String, from: usize, to: usize| {
         if !word.is_empty() {
             directive.push(
@@ -230,11 +233,15 @@ pub fn read(text: &str) -> Configuration {
     // An excerpt without `defaults` does not say its mode, and most are about HTTP. In a whole file
     // the default is TCP.
     let mut sections = vec![Section::new(false), Section::new(false)];
-    let (mut latest_defaults, mut named_defaults) = (0, BTreeMap::new());
-    let (mut is_in_proxy, mut room, mut mistakes) = (true, MOST_SERVERS, Vec::new());
+    let mut latest_defaults = 0;
+    let mut named_defaults = BTreeMap::new();
+    let mut is_in_proxy = true;
+    let mut room = MOST_SERVERS;
+    let mut mistakes = Vec::new();
     for (text, line) in text.lines().zip(1..) {
         let directive = directive(text, line);
-        let (words, line) = (&directive.words, directive.line);
+        let words = &directive.words;
+        let line = directive.line;
         let Some(keyword) = words.first().map(String::as_str) else { continue };
         if PROXIES.contains(&keyword) {
             if sections.len() > MOST_GROUPS {

@@ -209,7 +209,8 @@ impl Group {
 impl Directive {
     fn push(&mut self, word: String, at: Span) {
         if self.words.is_empty() {
-            (self.line, self.at) = (at.line.into(), at);
+            self.line = at.line.into();
+            self.at = at;
         } else if self.at.line == at.line {
             self.at.to = at.to;
         }

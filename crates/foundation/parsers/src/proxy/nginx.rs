@@ -91,7 +91,8 @@ pub fn read(text: &str) -> Configuration {
     let tree = Tree::new(blocks);
     let mut mistakes =
         Vec::from_iter(open_quote.map(|line| (line, "this quote is never closed".into())));
-    let (groups, limits) = (groups(&tree, &mut mistakes), limits(&tree, &mut mistakes));
+    let groups = groups(&tree, &mut mistakes);
+    let limits = limits(&tree, &mut mistakes);
     Configuration { product: Product::Nginx, groups, limits, mistakes }
 }
 
@@ -160,7 +161,8 @@ fn server(words: &[String]) -> Result<Server, String> {
     let (address, options) = words.split_first().ok_or("a server needs an address")?;
     let mut server =
         Server { name: address.clone(), address: address.clone(), weight: 1, ..Server::default() };
-    let (mut max_fails, mut fail_timeout_ms) = (1, 10_000);
+    let mut max_fails = 1;
+    let mut fail_timeout_ms = 10_000;
     for option in options {
         match option.split_once('=').unwrap_or((option, "")) {
             (name @ "weight", value) => server.weight = number(name, value)?,
@@ -197,7 +199,8 @@ fn limits(tree: &Tree, mistakes: &mut Vec<(u64, String)>) -> Vec<Limit> {
     let mut zones = BTreeMap::new();
     let mut uses = BTreeMap::new();
     for (block, directive) in tree.directives() {
-        let (keyword, words) = (directive.words[0].as_str(), &directive.words[1..]);
+        let keyword = directive.words[0].as_str();
+        let words = &directive.words[1..];
         match keyword {
             "limit_req_zone" | "limit_conn_zone" => {
                 _ = zones.insert(zone_name(words), (block, directive))
@@ -214,7 +217,8 @@ fn limits(tree: &Tree, mistakes: &mut Vec<(u64, String)>) -> Vec<Limit> {
     let mut limits = Vec::new();
     let mut used = BTreeSet::new();
     for (block, directive) in uses.into_values() {
-        let (keyword, words) = (directive.words[0].as_str(), &directive.words[1..]);
+        let keyword = directive.words[0].as_str();
+        let words = &directive.words[1..];
         let name = if keyword == "limit_req" {
             zone_name(words)
         } else {
@@ -276,8 +280,8 @@ fn limit(
                 format!("limit_req has no option “{}”; is a semicolon missing?", shorten(unknown)),
             ));
         }
-        let (burst, delay) =
-            (count("burst", option(words, "burst"))?, count("delay", option(words, "delay"))?);
+        let burst = count("burst", option(words, "burst"))?;
+        let delay = count("delay", option(words, "delay"))?;
         let undelayed =
             if words.iter().any(|word| word == "nodelay") { burst } else { delay.min(burst) };
         LimitKind::Rate { requests, per_seconds, burst, undelayed }

@@ -49,14 +49,16 @@ impl Scanner {
     }
 
     fn end_statement(&mut self, lacks_semicolon: bool) {
-        let (statement, block) = (std::mem::take(&mut self.statement), self.current());
+        let statement = std::mem::take(&mut self.statement);
+        let block = self.current();
         if !statement.words.is_empty() {
             self.blocks[block].directives.push(Directive { lacks_semicolon, ..statement });
         }
     }
 
     fn begin_block(&mut self) {
-        let (opening, parent) = (std::mem::take(&mut self.statement), self.current());
+        let opening = std::mem::take(&mut self.statement);
+        let parent = self.current();
         if self.open.len() >= DEEPEST {
             return self.open.push(parent);
         }
@@ -118,7 +120,9 @@ fn begins_like_code(text: &str) -> bool {
 fn split_word(text: &str) -> (&str, &str) {
     let quote = text.chars().next().filter(|first| matches!(first, '"' | '\''));
     let text = &text[usize::from(quote.is_some())..];
-    let (mut before, mut is_in_variable, mut end_of_tag) = (' ', false, 0);
+    let mut before = ' ';
+    let mut is_in_variable = false;
+    let mut end_of_tag = 0;
     for (at, letter) in text.char_indices() {
         if quote.is_none()
             && let Some(length) = tag_length(&text[at..])
@@ -148,7 +152,9 @@ fn split_word(text: &str) -> (&str, &str) {
 /// the whole text.
 pub fn blocks(mut text: &str) -> (Vec<Block>, Option<u64>) {
     let mut scanner = Scanner { blocks: vec![Block::default()], ..Scanner::default() };
-    let (mut line, mut column, mut open_quote) = (1, 0, None);
+    let mut line = 1;
+    let mut column = 0;
+    let mut open_quote = None;
     let mut is_code = ends_like_code(first_line(text));
     while let Some(first) = text.chars().next() {
         let mut rest = &text[first.len_utf8()..];
@@ -180,7 +186,8 @@ pub fn blocks(mut text: &str) -> (Vec<Block>, Option<u64>) {
         column += passed.len();
         if let Some((_, last)) = passed.rsplit_once('\n') {
             line += passed.matches('\n').count() as u32;
-            (column, is_code) = (last.len(), ends_like_code(first_line(rest)));
+            column = last.len();
+            is_code = ends_like_code(first_line(rest));
         }
         text = rest;
     }

@@ -33,8 +33,8 @@ struct Candidate {
 
 impl Candidate {
     fn of(path: &str, lines: &[&str], is_line_a_document: bool) -> Candidate {
-        let (mut json, mut found) =
-            (Json::new(path), Candidate { path: path.into(), ..Candidate::default() });
+        let mut json = Json::new(path);
+        let mut found = Candidate { path: path.into(), ..Candidate::default() };
         for line in lines {
             if is_line_a_document {
                 json.reset();

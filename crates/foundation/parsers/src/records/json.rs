@@ -291,7 +291,8 @@ mod tests {
     /// The values of one member in each record.
     fn read(text: &str, path: &str) -> Vec<String> {
         let lines: Vec<&str> = text.lines().collect();
-        let (mut json, mut out) = (Json::new(&records_in(&lines, false)), Vec::new());
+        let mut json = Json::new(&records_in(&lines, false));
+        let mut out = Vec::new();
         for line in lines {
             json.read(line, &mut |members| {
                 out.push(members.all(path).collect::<Vec<_>>().join("+"))

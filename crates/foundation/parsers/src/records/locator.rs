@@ -49,7 +49,8 @@ impl Locator {
     /// Marks the headings, if a line without a record is the header.
     pub fn mark_header(&mut self, line: Line) {
         let Some((_, end)) = bounds(line).filter(|_| !self.header.is_empty()) else { return };
-        let (mut rest, mut headings) = (line.text, Vec::new());
+        let mut rest = line.text;
+        let mut headings = Vec::new();
         for name in &self.header {
             let Some(at) = find_word(rest, name) else { return };
             headings.push(line.span(&rest[at..at + name.len()]));
@@ -60,7 +61,8 @@ impl Locator {
                 line.paste.mark_heading(at, role);
             }
         }
-        (self.cursor, self.has_seen_header) = (end, true);
+        self.cursor = end;
+        self.has_seen_header = true;
     }
 
     /// Marks the record that ends in this line, and returns where its fields stand.
@@ -75,7 +77,9 @@ impl Locator {
             paste.end_marks(span(paste, self.cursor..self.cursor));
             return Vec::new();
         }
-        let (mut spans, mut names, mut message_start) = (Vec::new(), Vec::new(), start);
+        let mut spans = Vec::new();
+        let mut names = Vec::new();
+        let mut message_start = start;
         let values = self.values(row);
         self.ends.resize(values.len(), self.cursor);
         for (index, (place, name, value)) in values.into_iter().enumerate() {

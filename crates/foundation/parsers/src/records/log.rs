@@ -224,7 +224,8 @@ fn addresses(line: &str) -> impl Iterator<Item = &str> {
 fn addresses_by_form(line: &str) -> impl Iterator<Item = &str> {
     starts(line).filter_map(move |text| {
         let word = value(text);
-        let (before, after) = (&line[..line.len() - text.len()], &text[word.len()..]);
+        let before = &line[..line.len() - text.len()];
+        let after = &text[word.len()..];
         // The Common Log Format may have a host's name in place of its address.
         let found = address(word).or(after.starts_with(" - - [").then_some(word))?;
         let is_upstream = before.ends_with('"')

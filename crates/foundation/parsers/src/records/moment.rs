@@ -154,7 +154,8 @@ impl<'a> Cursor<'a> {
         let second = self.number(1, 2)?;
         self.sign("-/.").filter(|sign| *sign == separator)?;
         let year = self.year().filter(|_| !self.0.starts_with(separator))?;
-        let (month_first, day_first) = (days(year, first, second), days(year, second, first));
+        let month_first = days(year, first, second);
+        let day_first = days(year, second, first);
         match separator {
             '.' => day_first.map(Day::Known),
             _ => month_first.or(day_first).map(|_| Day::Either { month_first, day_first }),

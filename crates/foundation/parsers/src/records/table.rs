@@ -108,7 +108,8 @@ impl Splitter {
         let trimmed = line.trim_ascii();
         if self.open_lines == 0 {
             if trimmed == self.table.header {
-                (self.is_above_header, self.moved) = (false, None);
+                self.is_above_header = false;
+                self.moved = None;
                 return Ok(None);
             }
             if let Some(now) = declared_names(trimmed) {
@@ -170,7 +171,8 @@ impl Splitter {
             return Ok(false);
         }
         let ends_used = std::mem::take(&mut self.ends_used);
-        (self.bytes_used, self.open_lines) = (0, 0);
+        self.bytes_used = 0;
+        self.open_lines = 0;
         if !is_complete {
             self.csv.reset();
             return Err("a quotation mark is opened but not closed".into());
@@ -196,8 +198,8 @@ impl Splitter {
     /// Passes bytes to the CSV reader. Returns whether they end a record.
     fn feed(&mut self, mut input: &[u8]) -> bool {
         while !input.is_empty() {
-            let (bytes, ends) =
-                (&mut self.bytes[self.bytes_used..], &mut self.ends[self.ends_used..]);
+            let bytes = &mut self.bytes[self.bytes_used..];
+            let ends = &mut self.ends[self.ends_used..];
             let (result, read, written, ended) = self.csv.read_record(input, bytes, ends);
             input = &input[read..];
             self.bytes_used += written;
@@ -435,7 +437,8 @@ impl Table {
     }
 
     pub(super) fn printed(printed: Printed) -> Table {
-        let (names, printed) = (printed.names(), Some(Box::new(printed)));
+        let names = printed.names();
+        let printed = Some(Box::new(printed));
         Table {
             separator: Separator::None,
             names,

@@ -75,7 +75,8 @@ impl Timeline {
             }
         };
         let gaps_us = (unit_us.is_some() && are_gaps(field, picker)).then_some(0.0);
-        let (times_ms, swapped) = (Vec::new(), Vec::new());
+        let times_ms = Vec::new();
+        let swapped = Vec::new();
         Timeline {
             unit_us,
             notation,
@@ -225,8 +226,9 @@ fn swap(times_ms: &mut [i64], swapped: &[(u32, i32)]) {
 
 /// Guesses the size in µs of the unit of some sorted numbers. `None`: they are Unix times.
 fn guess_unit(field: &Field, numbers: &[f64]) -> Option<Guess<f64>> {
-    let (first, last, median) =
-        (*numbers.first()?, *numbers.last()?, sim::quantile::upper(numbers, 0.5)?);
+    let first = *numbers.first()?;
+    let last = *numbers.last()?;
+    let median = sim::quantile::upper(numbers, 0.5)?;
     let named = names::unit(&field.name);
     // Nanoseconds since a start can be as large as a Unix time in seconds, but they differ more
     // from each other.

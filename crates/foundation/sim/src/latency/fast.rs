@@ -195,9 +195,11 @@ mod tests {
         };
         for delay in all().into_iter().filter(same) {
             let sampler = Sampler::new(&delay, &tables);
-            let (mut one, mut other) = (stream(4, "draws"), stream(4, "draws"));
+            let mut one = stream(4, "draws");
+            let mut other = stream(4, "draws");
             for _ in 0..20_000 {
-                let (a, b) = (delay.sample_ms(&mut one), sampler.sample_ms(&mut other));
+                let a = delay.sample_ms(&mut one);
+                let b = sampler.sample_ms(&mut other);
                 assert!((a - b).abs() <= 1e-9 * (1.0 + a), "{delay:?}: {a} {b}");
             }
         }

@@ -54,7 +54,8 @@ struct Measured {
 /// the tail alone. All this takes about a tenth of a second in a browser, for any number of delays.
 pub fn fit(sorted: &[u32]) -> Option<Fit> {
     let at = |p: f64| sorted.get(rank(sorted.len(), p)?).map(|delay| ms(Micros::from(*delay)));
-    let (least, most) = (at(0.0)?, at(1.0)?);
+    let least = at(0.0)?;
+    let most = at(1.0)?;
     if sorted.len() < 10 || most <= least {
         return None;
     }
@@ -89,13 +90,15 @@ pub fn fit(sorted: &[u32]) -> Option<Fit> {
         Some(best.as_ref().map_or(f64::INFINITY, |best| best.0))
     };
     const STARTS: [(f64, f64); 3] = [(0.9, 0.99), (0.5, 0.9), (0.5, 0.3)];
-    let (mut middle, mut least): (f64, f64) = (0.0, f64::INFINITY);
+    let mut middle: f64 = 0.0;
+    let mut least: f64 = f64::INFINITY;
     let mut step = 0.05;
     for i in 0..17 {
         let from = f64::from(i) * step;
         let found = attempt(from, &STARTS)?;
         if found < least {
-            (middle, least) = (from, found);
+            middle = from;
+            least = found;
         }
     }
     for _ in 0..5 {
@@ -103,7 +106,8 @@ pub fn fit(sorted: &[u32]) -> Option<Fit> {
         for from in [middle - step, middle + step] {
             let found = attempt(from.max(0.0), &STARTS)?;
             if found < least {
-                (middle, least) = (from.max(0.0), found);
+                middle = from.max(0.0);
+                least = found;
             }
         }
     }
@@ -116,7 +120,10 @@ fn maximise_likelihood(mut fit: Fit, measured: &Measured) -> Fit {
     for _ in 0..EM_ROUNDS {
         // The expectation step. With r as the probability that a delay v comes from the Pareto
         // component, the four sums are Σ r, Σ r · ln(v / xm), Σ (1 − r) and Σ (1 − r) · v.
-        let (mut pareto, mut log, mut exponential, mut delay) = (0.0, 0.0, 0.0, 0.0);
+        let mut pareto = 0.0;
+        let mut log = 0.0;
+        let mut exponential = 0.0;
+        let mut delay = 0.0;
         for (v, ln) in &measured.points {
             let mut share = 0.0;
             if *v >= fit.xm {
@@ -146,7 +153,8 @@ fn maximise_likelihood(mut fit: Fit, measured: &Measured) -> Fit {
 /// ratios to the measured ones. The sum weights p99.9 tenfold, because it alone represents the tail
 /// above p99.
 fn errors(delay: &Delay, percentiles: &[(f64, f64)]) -> (f64, f64) {
-    let (mut squares, mut ratios) = (0.0, 0.0);
+    let mut squares = 0.0;
+    let mut ratios = 0.0;
     for (p, measured) in percentiles {
         let found = delay.quantile(*p);
         squares += (found - measured) * (found - measured);
@@ -199,7 +207,8 @@ mod tests {
             let expected = (squares / 100.0).sqrt() / (at(0.999) - at(0.01));
             assert!((fit.n_rmse - expected).abs() < 1e-9);
             for p in [0.1, 0.5, 0.9, 0.99] {
-                let (found, expected) = (fit.delay().quantile(p), delay.quantile(p));
+                let found = fit.delay().quantile(p);
+                let expected = delay.quantile(p);
                 assert!((found / expected - 1.0).abs() < 0.1, "{p}: {found} {expected} {fit:?}");
             }
         }

@@ -222,8 +222,8 @@ impl FindLimit {
 
     /// The next design to try, if another can tell more.
     fn next(&self) -> Option<Design> {
-        let (low, high) =
-            (self.limit.rate(), self.limit.missed.as_ref().map(|missed| missed.design.rate()));
+        let low = self.limit.rate();
+        let high = self.limit.missed.as_ref().map(|missed| missed.design.rate());
         let rate = match high {
             None => low * 3,
             Some(high) if low == 0 => {
@@ -333,8 +333,8 @@ fn awaits_failover(design: &Design, part: usize) -> bool {
 
 fn breakage(part: usize, outcome: &Outcome, whole: &Outcome) -> Breakage {
     let figures = &outcome.figures;
-    let (keeps_failing, awaits_failover) =
-        (keeps_failing(outcome, whole), awaits_failover(&outcome.design, part));
+    let keeps_failing = keeps_failing(outcome, whole);
+    let awaits_failover = awaits_failover(&outcome.design, part);
     let piles_up =
         share(figures.backlog.saturating_sub(whole.figures.backlog), figures.writes) > WHOLE / 20;
     let errors = figures.errors.saturating_sub(whole.figures.errors);
@@ -409,7 +409,8 @@ fn neglect(run: &Outcome) -> Option<String> {
         let succeeded = share(done, sent);
         let is_neglected = succeeded < usual * 2 / 3;
         (sent >= FEWEST && is_neglected).then(|| {
-            let (succeeded, requests) = (Unit::Share.show(succeeded), op.plural());
+            let succeeded = Unit::Share.show(succeeded);
+            let requests = op.plural();
             format!(
                 "The goals are met, but only about {succeeded} of the {requests} succeed. Serve \
                  the {requests} too."
@@ -448,7 +449,8 @@ fn stays_broken(run: &Outcome, whole: &Outcome) -> Option<String> {
     let loses_keys = part.kind == Kind::Database && part.get(Key::Replicas) == 0;
     let is_grave = loses_keys || run.last_errors > whole.last_errors + GRAVE_ERRORS;
     (is_grave && keeps_failing(run, whole) && !awaits_failover(&run.design, index)).then(|| {
-        let (name, errors) = (&part.name, Unit::Share.show(run.last_errors));
+        let name = &part.name;
+        let errors = Unit::Share.show(run.last_errors);
         let victim = run.bottleneck.as_ref().filter(|it| it.matter == Matter::Overloaded);
         let advice = victim.map_or("Let another take over.", |it| &it.sentence);
         format!(
@@ -559,8 +561,8 @@ impl Judge {
         let goals = Vec::from_iter(
             asked.iter().map(|goal| goal.metric).chain([Metric::Growth]).filter_map(worst),
         );
-        let (mut objections, meets_goals) =
-            (self.objections.clone(), goals.iter().all(|goal| goal.is_met));
+        let mut objections = self.objections.clone();
+        let meets_goals = goals.iter().all(|goal| goal.is_met);
         if meets_goals {
             objections.extend(objection(&runs));
         }

@@ -118,8 +118,8 @@ impl Brief {
                 if sense::sends(&design, index, need.op)
                     && !meets(&ways::as_seen_by(&design, index), need)[index]
                 {
-                    let (requests, kind) =
-                        (need.op.plural(), need.kind.label().to_ascii_lowercase());
+                    let requests = need.op.plural();
+                    let kind = need.kind.label().to_ascii_lowercase();
                     objections.push(format!(
                         "All {requests} of “{}” need a way to the {kind}.",
                         part.name
@@ -198,7 +198,8 @@ fn reads_what_it_writes(design: &Design, clients: usize) -> bool {
         }
         reached
     };
-    let (read, written) = (always_reached(Op::Read), always_reached(Op::Write));
+    let read = always_reached(Op::Read);
+    let written = always_reached(Op::Write);
     let uses = |op: Op| {
         sense::sends(design, clients, op)
             && sense::reach(design, clients, &|it| it.carries(op)) & databases != 0

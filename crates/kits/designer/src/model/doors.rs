@@ -42,10 +42,12 @@ impl Door {
 
     /// The machines of a part, at the load that `rate` puts on them.
     fn pool(self, part: &Part, rate: u64, most_machines: u64) -> Door {
-        let (machines, slots, work) =
-            (part.machines(), part.get(Key::Slots).max(1), part.get(Key::Work));
-        let (fewer_machines, fewer_slots, work_ms) =
-            (machines.min(most_machines), slots.min(100), work.div_ceil(MS).max(1));
+        let machines = part.machines();
+        let slots = part.get(Key::Slots).max(1);
+        let work = part.get(Key::Work);
+        let fewer_machines = machines.min(most_machines);
+        let fewer_slots = slots.min(100);
+        let work_ms = work.div_ceil(MS).max(1);
         let same_load =
             rate * work * fewer_machines * fewer_slots / (machines * slots * work_ms * MS);
         let door =

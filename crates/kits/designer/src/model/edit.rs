@@ -123,7 +123,8 @@ pub fn add_between(
     to: &str,
 ) -> Result<(String, String), String> {
     let mut draft = Draft::of(text)?;
-    let (source, target) = (draft.find(from)?, draft.find(to)?);
+    let source = draft.find(from)?;
+    let target = draft.find(to)?;
     let wire = draft.design.wires_from(source).find(|wire| wire.to == target).copied();
     let wire = wire.ok_or_else(|| format!("“{from}” is not joined to “{to}”."))?;
     let is_aside = kind == Kind::Cache
@@ -274,7 +275,8 @@ pub fn set(text: &str, name: &str, option: &str, value: &str) -> Result<String, 
 
 pub fn rename(text: &str, name: &str, new_name: &str) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
-    let (index, new_name) = (draft.find(name)?, new_name.trim());
+    let index = draft.find(name)?;
+    let new_name = new_name.trim();
     check_name(new_name)?;
     if draft.design.find(new_name).is_some_and(|other| other != index) {
         return Err(format!("Another part is called “{new_name}”."));

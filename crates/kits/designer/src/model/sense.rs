@@ -81,7 +81,8 @@ pub fn check_way(design: &Design, from: usize, to: usize, way: Way) -> Result<()
 }
 
 pub fn check_join(design: &Design, from: usize, to: usize, way: Way) -> Result<(), String> {
-    let (source, target) = (&design.parts[from], &design.parts[to]);
+    let source = &design.parts[from];
+    let target = &design.parts[to];
     if !source.kind.may_join(target.kind) {
         let kinds: Vec<&str> =
             Kind::ALL.into_iter().filter(|to| source.kind.may_join(*to)).map(Kind::word).collect();
@@ -102,7 +103,8 @@ pub fn check_join(design: &Design, from: usize, to: usize, way: Way) -> Result<(
                 source.name
             ));
         }
-        let (from, to) = (&source.name, &target.name);
+        let from = &source.name;
+        let to = &target.name;
         return Err(format!(
             "Requests from “{from}” to “{to}” would go round in a circle. Remove one of its \
              arrows."
@@ -154,7 +156,9 @@ pub fn visits(design: &Design, op: Op) -> Vec<u64> {
 /// Why requests of this sort cannot go on from a part that they reach, and whether that stops the
 /// design.
 fn dead_end(design: &Design, index: usize, op: Op) -> Option<(bool, String)> {
-    let (name, kind, requests) = (&design.parts[index].name, design.parts[index].kind, op.plural());
+    let name = &design.parts[index].name;
+    let kind = design.parts[index].kind;
+    let requests = op.plural();
     let onward = || design.wires_from(index).filter(|wire| wire.carries(op));
     if kind.keeps_writes()
         || is_aside(design, index)
@@ -196,11 +200,12 @@ fn odd_split(design: &Design, index: usize, op: Op) -> Option<String> {
     let targets = || {
         design.wires_from(index).filter(|wire| wire.carries(op)).map(|wire| &design.parts[wire.to])
     };
-    let (store, other) = (
-        targets().find(|it| it.kind == Kind::Store)?,
-        targets().find(|it| it.kind != Kind::Store)?,
-    );
-    let (name, requests, store, other) = (&part.name, op.plural(), &store.name, &other.name);
+    let store = targets().find(|it| it.kind == Kind::Store)?;
+    let other = targets().find(|it| it.kind != Kind::Store)?;
+    let name = &part.name;
+    let requests = op.plural();
+    let store = &store.name;
+    let other = &other.name;
     Some(format!(
         "“{name}” sends some of its {requests} straight to “{store}”, past “{other}”. Choose \
          which of the two gets them."

@@ -37,7 +37,8 @@ fn usual_spot(note: usize) -> Spot {
 }
 
 pub fn command(run: &Run, words: &[&str], value: &str) -> Result<Change, String> {
-    let (text, notes) = (run.text(), &run.arrangement().notes);
+    let text = run.text();
+    let notes = &run.arrangement().notes;
     let opening = |note| Effect {
         select: Select::Subject(note_subject(note)),
         reveal: Reveal::Options,

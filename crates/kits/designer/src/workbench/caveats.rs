@@ -70,7 +70,8 @@ fn stale_reads(run: &Run) -> String {
 
 /// Clients so quiet that a sampled run has none of their requests.
 fn unsampled_clients(run: &Run) -> String {
-    let (scale, seconds) = (run.engine().scale(), run.engine().seconds());
+    let scale = run.engine().scale();
+    let seconds = run.engine().seconds();
     let is_left_out = |(index, part): &(usize, &Part)| {
         part.get(Key::Rate) > 0 && seconds.iter().all(|second| second.parts[*index].calls == 0)
     };

@@ -45,7 +45,8 @@ impl Run {
         if !self.can_run() {
             return Vec::new();
         }
-        let (goals, mut violations) = (self.goals(), Violations::default());
+        let goals = self.goals();
+        let mut violations = Violations::default();
 
         for missed in goals
             .iter()
@@ -81,7 +82,8 @@ impl Run {
 
     /// Whether a missed goal stays missed if all further requests go well, at the same rate.
     fn is_beyond_repair(&self, result: &GoalResult) -> bool {
-        let (most, totals) = (result.goal.most, self.engine.totals());
+        let most = result.goal.most;
+        let totals = self.engine.totals();
         let of_whole_run = |share: u64| share * self.engine.now() / self.end();
         let beyond =
             [(Metric::P50, WHOLE / 2), (Metric::P95, WHOLE / 20), (Metric::P99, WHOLE / 100)];

@@ -38,7 +38,8 @@ pub fn owns(command: &Command) -> bool {
 
 /// `follow` is the selected thing. A changed design plays from its start.
 pub fn command(run: &Run, follow: Option<Subject>, command: &Command) -> Result<Change, String> {
-    let (design, value) = (run.written(), command.value.as_str());
+    let design = run.written();
+    let value = command.value.as_str();
     let words = Vec::from_iter(command.key.strip_prefix(PREFIX).unwrap_or_default().split('/'));
     if let ["board", rest @ ..] = &words[..] {
         return arranging::command(run, rest, value);

@@ -61,7 +61,8 @@ fn goals_and_faults(run: &Run, is_locked: bool) -> Vec<Control> {
     if is_locked {
         return Vec::new();
     }
-    let (goals, faults) = (run.written().goals_or_usual(), run.faults());
+    let goals = run.written().goals_or_usual();
+    let faults = run.faults();
     let field = |&Goal { metric, most }: &Goal| {
         Input::field(&key(&["goal", metric.word()]), metric.label(), &metric.unit().write(most))
     };
@@ -105,7 +106,8 @@ fn option(part: &Part, spec: &Spec) -> Input {
 }
 
 fn inspector(run: &Run, index: usize) -> Vec<Control> {
-    let (design, is_locked) = (run.written(), run.brief().is_some());
+    let design = run.written();
+    let is_locked = run.brief().is_some();
     let part = &design.parts[index];
     let is_clients = part.kind == Kind::Clients;
     let mut controls =

@@ -95,7 +95,8 @@ fn is_dead_end(design: &Design, part: usize) -> bool {
 /// The wire into which a part of this kind is put, if it is one that stands between two others.
 fn wire_for(design: &Design, kind: Kind, selected: Option<usize>) -> Option<&Wire> {
     let fits = |wire: &&Wire| {
-        let (from, to) = (design.parts[wire.from].kind, design.parts[wire.to].kind);
+        let from = design.parts[wire.from].kind;
+        let to = design.parts[wire.to].kind;
         match kind {
             Kind::Cdn => from == Kind::Clients && to != Kind::Cdn,
             Kind::Balancer | Kind::Limiter => {

@@ -75,8 +75,8 @@ pub const KINDS: [&str; 4] = ["part", "request", "note", "wire"];
 /// The design with the rates of its clients changed in proportion, so that they add up to about
 /// `rate`.
 pub fn with_rate(design: &Design, rate: u64) -> Design {
-    let (mut changed, most) =
-        (design.clone(), Kind::Clients.spec(Key::Rate).map_or(1, |spec| spec.most));
+    let mut changed = design.clone();
+    let most = Kind::Clients.spec(Key::Rate).map_or(1, |spec| spec.most);
     for part in changed.parts.iter_mut().filter(|part| part.kind == Kind::Clients) {
         part.set(Key::Rate, (part.get(Key::Rate) * rate / design.rate().max(1)).clamp(1, most));
     }
@@ -112,8 +112,8 @@ impl Run {
         let (head, text, tone) = match stop {
             Some(problem) => ("The design is not finished", problem.sentence.clone(), Tone::Warn),
             None => {
-                let (rate, machines) =
-                    (Unit::Count.show(design.rate()), count(design.machines() as usize, "machine"));
+                let rate = Unit::Count.show(design.rate());
+                let machines = count(design.machines() as usize, "machine");
                 (
                     "The run begins",
                     format!("The clients send {rate} requests a second to {machines}."),
@@ -246,8 +246,8 @@ impl Run {
 
     fn tell_second(&mut self, at: Micros) {
         let Some(second) = self.engine.seconds().last().cloned() else { return };
-        let (figures, trouble) =
-            (second.figures, self.engine.bottleneck().filter(|it| it.is_trouble));
+        let figures = second.figures;
+        let trouble = self.engine.bottleneck().filter(|it| it.is_trouble);
         let outcome = match figures.get(Metric::Errors) {
             _ if figures.errors == 0 => "No request fails",
             errors if errors < WHOLE * 9 / 10 => "Some requests fail",
@@ -368,7 +368,8 @@ impl Run {
     }
 
     pub fn describe(&self) -> String {
-        let (design, recent) = (self.design(), self.engine.recent());
+        let design = self.design();
+        let recent = self.engine.recent();
         let mut sentences =
             vec![format!("The picture shows a design of {}.", count(design.parts.len(), "part"))];
         for (index, part) in design.parts.iter().enumerate() {
@@ -422,10 +423,12 @@ impl Run {
 }
 
 fn summary(figures: &Figures) -> String {
-    let (answered, failed) = (figures.reads + figures.writes, Unit::Count.show(figures.errors));
+    let answered = figures.reads + figures.writes;
+    let failed = Unit::Count.show(figures.errors);
     if answered == 0 {
         return format!("no request succeeded, and {failed} failed.");
     }
-    let (answered, p99) = (count(answered as usize, "request"), Unit::Time.show(figures.p99));
+    let answered = count(answered as usize, "request");
+    let p99 = Unit::Time.show(figures.p99);
     format!("{answered} succeeded, 99% of them within {p99}, and {failed} failed.")
 }

@@ -50,7 +50,8 @@ pub fn verdict(run: &Run) -> Vec<Control> {
     if let Some(close) =
         goals.iter().find(|it| it.is_close).filter(|_| Standing::of(&goals) == Standing::TooClose)
     {
-        let (goal, scale) = (close.describe(), engine.scale());
+        let goal = close.describe();
+        let scale = engine.scale();
         return vec![TextStyle::Doubtful.text(&format!(
             "Too close to call. {goal}. This run simulates one request in {scale}, so leave more \
              headroom."
@@ -130,7 +131,8 @@ fn remedies(run: &Run, bottleneck: &Bottleneck) -> Vec<Button> {
 }
 
 fn figures(run: &Run) -> Control {
-    let (engine, time) = (run.engine(), Unit::Time.show(run.engine().now()));
+    let engine = run.engine();
+    let time = Unit::Time.show(run.engine().now());
     let totals = engine.totals();
     let show = |metric: Metric| metric.unit().show(totals.get(metric));
     let mut figures = format!(

@@ -55,7 +55,8 @@ impl Requests {
             .min()
             .unwrap_or(1_000);
         let scale = if is_rate { step_ms as f64 / 1e3 } else { 1.0 };
-        let (mut all, mut sum) = (Vec::new(), 0.0);
+        let mut all = Vec::new();
+        let mut sum = 0.0;
         for (row, requests) in rows.into_iter().zip(counts) {
             // Fractions add up from row to row.
             sum += requests * scale;

@@ -8,7 +8,8 @@ use proptest::prelude::*;
 #[test]
 fn nothing_is_larger_than_nothing() {
     for rule in Policy::ALL {
-        let (mut cache, mut out) = (Cache::new(rule, 0, 1), Vec::new());
+        let mut cache = Cache::new(rule, 0, 1);
+        let mut out = Vec::new();
         assert!(!cache.request(3) && !cache.insert(3, 1, &mut out) && cache.is_empty());
         assert_eq!(out, [(3, EvictionReason::TooLarge)]);
         out.clear();

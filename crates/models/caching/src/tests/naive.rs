@@ -249,7 +249,8 @@ impl Naive {
                 (Some(old), None) => old,
                 (None, Some(new)) => new,
                 (Some(old), Some(new)) => {
-                    let (its, other) = (self.sketch.frequency(old), self.sketch.frequency(new));
+                    let its = self.sketch.frequency(old);
+                    let other = self.sketch.frequency(new);
                     if other > its || other > 5 && drawn.get(gone.len()) == Some(&old) {
                         old
                     } else {
@@ -277,7 +278,8 @@ impl Naive {
     }
 
     pub fn insert(&mut self, key: Key, bytes: u64, drawn: &[Key]) -> Vec<Key> {
-        let (need, cap) = (bytes as f64, self.cap);
+        let need = bytes as f64;
+        let cap = self.cap;
         if need > cap {
             self.remove(key);
             return vec![key];

@@ -351,7 +351,8 @@ impl Recorder {
         self.spans.push((begin, end));
         let op = self.push(client, key, kind, place);
         if let Some(op) = self.read.history.ops.get_mut(op as usize) {
-            (op.completed, op.outcome) = (end.map(|_| place), outcome);
+            op.completed = end.map(|_| place);
+            op.outcome = outcome;
         }
         Ok(())
     }

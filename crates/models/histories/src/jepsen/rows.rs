@@ -50,7 +50,8 @@ fn event(text: &str) -> Option<Form> {
         if is_phase && !before.is_empty() {
             return Some(record(before, word, next, value));
         }
-        (before, rest) = (word, after);
+        before = word;
+        rest = after;
     }
     None
 }

@@ -50,7 +50,9 @@ pub fn date(text: &str) -> Option<Time> {
     let (time, zone) = time.split_at(time.find(['+', '-', ' ']).unwrap_or(time.len()));
     let time = time.replace(',', ".");
     let mut parts = time.split(':');
-    let (hour, minute, second) = (parts.next()?, parts.next()?, parts.next()?);
+    let hour = parts.next()?;
+    let minute = parts.next()?;
+    let second = parts.next()?;
     let hours: i64 = hour.parse().ok().filter(|hour| (0..24).contains(hour))?;
     let minutes: i64 = minute.parse().ok().filter(|minute| (0..60).contains(minute))?;
     let seconds = decimal::parse(second).filter(|second| (0.0..61.0).contains(second))?;
@@ -60,7 +62,9 @@ pub fn date(text: &str) -> Option<Time> {
         Some(day) => {
             let mut parts =
                 day.split(['-', '/']).map(|part| part.parse::<u16>().ok().map(i64::from));
-            let (year, month, day) = (parts.next()??, parts.next()??, parts.next()??);
+            let year = parts.next()??;
+            let month = parts.next()??;
+            let day = parts.next()??;
             let fits =
                 (1..10_000).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
             // To count the days, years begin in March here, so that a leap day is the last day of

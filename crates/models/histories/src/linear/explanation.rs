@@ -27,7 +27,9 @@ pub fn violation(history: &History, places: &[u32], stuck: Stuck, any_start: boo
     let Some(op) = at(&stuck.op) else { return violation };
     let (against, words) = Case { history, all: &all, op, any_start }.explain(&violation.could);
     let beside = |other: &&&Op| other.id != op.id && !other.before(op) && !op.before(other);
-    (violation.key, violation.stuck, violation.at) = (op.key, op.id, op.ends());
+    violation.key = op.key;
+    violation.stuck = op.id;
+    violation.at = op.ends();
     violation.concurrent = all.iter().filter(beside).map(|op| op.id).collect();
     violation.against = against.iter().map(|op| op.id).collect();
     violation.words = words;
@@ -57,7 +59,9 @@ impl<'a> Case<'a> {
     }
 
     fn explain(&self, could: &[u32]) -> (Vec<&'a Op>, String) {
-        let (history, all, op) = (self.history, self.all, self.op);
+        let history = self.history;
+        let all = self.all;
+        let op = self.op;
         let value = op.needs().unwrap_or(NIL);
         let wanted = history.value(value);
         let described = history.describe_op(op);

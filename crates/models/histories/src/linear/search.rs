@@ -317,7 +317,8 @@ impl Search {
     /// `kind` is the cursor for `Waiting::next_kind`.
     fn list_choice(&mut self, kind: u64) {
         let Some(frame) = self.frames.last() else { return };
-        let (first, state) = (frame.first, frame.state);
+        let first = frame.first;
+        let state = frame.state;
         let Some(goal) = self.task(frame.forced) else { return };
         if state == NONE {
             // Ranks the possible initial values of the register: the value that `forced` needs

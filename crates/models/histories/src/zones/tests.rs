@@ -143,7 +143,8 @@ fn both_answers_come_up() {
 
 #[test]
 fn a_stale_read_in_words() {
-    let (op, value) = (|id: u32| format!("operation {id}"), |write: u32| format!("v{write}"));
+    let op = |id: u32| format!("operation {id}");
+    let value = |write: u32| format!("v{write}");
     let mut watch = Watch::default();
     watch.begin(1, 0);
     watch.acknowledge(1, 10);

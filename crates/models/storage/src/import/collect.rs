@@ -35,7 +35,8 @@ fn number(text: &str) -> Option<(i128, u64)> {
     const FRACTION_DIGITS: u32 = 18;
     let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
     let scale = 10u64.pow(FRACTION_DIGITS.checked_sub(fraction.len() as u32)?);
-    let (whole, fraction) = (whole.parse::<i128>().ok()?, fraction.parse::<u64>().ok()? * scale);
+    let whole = whole.parse::<i128>().ok()?;
+    let fraction = fraction.parse::<u64>().ok()? * scale;
     match text.starts_with('-') && fraction > 0 {
         true => Some((whole.checked_sub(1)?, 10u64.pow(FRACTION_DIGITS) - fraction)),
         false => Some((whole, fraction)),
@@ -79,7 +80,8 @@ impl Collected {
                 Kind::Read => Operation::Get(rank),
                 Kind::Delete => Operation::Delete(rank),
             }));
-        let (writes, summary) = (Writes::of(&ranked, distinct), contents(&ranked, distinct));
+        let writes = Writes::of(&ranked, distinct);
+        let summary = contents(&ranked, distinct);
         let list = if keys == Keys::Small {
             let own_key = |(operation, (_, key)): (&Operation, &(Kind, Box<str>))| {
                 operation.with_key(number(key).map_or(0, |(whole, _)| whole as u64))
@@ -98,7 +100,8 @@ impl Collected {
     /// and their count.
     fn drop_words_among_numbers(&mut self) -> Option<(String, usize)> {
         let mut words = self.operations.iter().filter(|(_, key)| number(key).is_none());
-        let (example, dropped) = (link::shorten(&words.next()?.1), 1 + words.count());
+        let example = link::shorten(&words.next()?.1);
+        let dropped = 1 + words.count();
         if (dropped as f64) > (1.0 - MOSTLY) * self.operations.len() as f64 {
             return None;
         }
@@ -125,7 +128,8 @@ impl Collected {
         let mut sorted =
             Vec::from_iter(self.operations.iter().map(|(_, key)| sortable(key)).zip(0..));
         sorted.sort_unstable();
-        let (mut ranks, mut distinct) = (vec![0; sorted.len()], 0);
+        let mut ranks = vec![0; sorted.len()];
+        let mut distinct = 0;
         for equal in sorted.chunk_by(|one, other| one.0 == other.0) {
             distinct += 1;
             equal.iter().for_each(|(_, place): &(_, usize)| ranks[*place] = distinct as u64);

@@ -30,8 +30,10 @@ pub struct Writes {
 
 impl Writes {
     pub fn of(ranked: &[Operation], distinct: usize) -> Writes {
-        let (mut writes, mut is_written) = (Writes::default(), vec![false; distinct + 1]);
-        let (mut smallest, mut largest) = (u64::MAX, 0);
+        let mut writes = Writes::default();
+        let mut is_written = vec![false; distinct + 1];
+        let mut smallest = u64::MAX;
+        let mut largest = 0;
         for key in ranked.iter().filter(|it| matches!(it, Operation::Put(_))).map(|it| it.key()) {
             writes.all += 1;
             if std::mem::replace(&mut is_written[key as usize], true) {

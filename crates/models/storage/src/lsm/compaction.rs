@@ -155,7 +155,9 @@ impl Lsm {
         let to_read = total_size(merged);
         let table_size =
             if plan.level == 0 { to_read as usize } else { self.config.memtable_entries as usize };
-        let (mut outputs, mut kept, mut purged) = (Vec::new(), Vec::with_capacity(table_size), 0);
+        let mut outputs = Vec::new();
+        let mut kept = Vec::with_capacity(table_size);
+        let mut purged = 0;
         for entry in Merge::new(merged.iter().map(|table| table.entries())) {
             match self.can_purge(&entry, &others) {
                 true => purged += 1,
@@ -189,8 +191,8 @@ impl Lsm {
     /// Lets the running compaction read up to this many entries. Returns how many it has read.
     pub fn continue_compaction(&mut self, entries: u64) -> u64 {
         let Some(compaction) = &mut self.compaction else { return 0 };
-        let (read, written_before) =
-            (entries.min(compaction.to_read - compaction.read), compaction.written());
+        let read = entries.min(compaction.to_read - compaction.read);
+        let written_before = compaction.written();
         compaction.read += read;
         self.counters.compaction_entries_read += read;
         self.counters.compaction_entries_written += compaction.written() - written_before;

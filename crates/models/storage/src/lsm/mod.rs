@@ -125,8 +125,10 @@ impl Lsm {
     /// empty.
     pub fn flush(&mut self) -> Option<Rc<Table>> {
         let table = self.new_table(0, self.memtable.values().copied().collect())?;
-        (self.log, self.synced, self.memtable, self.writes_since_flush) =
-            (Rc::default(), 0, Rc::default(), 0);
+        self.log = Rc::default();
+        self.synced = 0;
+        self.memtable = Rc::default();
+        self.writes_since_flush = 0;
         self.counters.flushes += 1;
         self.counters.entries_flushed += table.size();
         self.add_table(table.clone());
@@ -138,12 +140,15 @@ impl Lsm {
     /// running compaction. Call `replay_log` next.
     pub fn crash(&mut self) {
         Rc::make_mut(&mut self.log).truncate(self.synced);
-        (self.memtable, self.writes_since_flush, self.compaction) = (Rc::default(), 0, None);
+        self.memtable = Rc::default();
+        self.writes_since_flush = 0;
+        self.compaction = None;
     }
 
     /// Builds the memtable from the log.
     pub fn replay_log(&mut self) {
-        (self.memtable, self.writes_since_flush) = (Rc::default(), 0);
+        self.memtable = Rc::default();
+        self.writes_since_flush = 0;
         self.log.clone().iter().for_each(|entry| self.remember(*entry));
     }
 

@@ -57,7 +57,8 @@ impl Lsm {
     /// out if all its entries are older than one that is already found.
     pub fn get(&mut self, key: u64) -> Lookup {
         let in_memtable = self.memtable.get(&key).copied();
-        let (mut newest, mut probes) = (in_memtable, Vec::new());
+        let mut newest = in_memtable;
+        let mut probes = Vec::new();
         for (table, reads) in self.tables.iter().zip(&mut self.table_reads) {
             if !table.covers(key)
                 || newest.is_some_and(|found| found.version >= table.newest_version)

@@ -11,7 +11,9 @@ fn small(strategy: Strategy) -> Config {
 /// plain map.
 fn wrong_reads(config: Config, seed: u64) -> usize {
     let mut random = sim::random::stream(seed, "operations");
-    let (mut lsm, mut latest, mut wrong) = (Lsm::new(config), BTreeMap::new(), 0);
+    let mut lsm = Lsm::new(config);
+    let mut latest = BTreeMap::new();
+    let mut wrong = 0;
     let speed = 1 + random.below(20);
     for _ in 0..1500 {
         let key = u64::from(random.below(KEYS));
@@ -46,8 +48,8 @@ fn wrong_reads(config: Config, seed: u64) -> usize {
 fn every_read_returns_the_latest_write() {
     for strategy in STRATEGIES {
         for seed in 0..12 {
-            let (purge, ttl_days) =
-                (Purge::AfterDays(seed % 3), Some(seed % 4 * 2).filter(|days| *days > 0));
+            let purge = Purge::AfterDays(seed % 3);
+            let ttl_days = Some(seed % 4 * 2).filter(|days| *days > 0);
             let config = Config { purge, ttl_days, ..small(strategy) };
             assert_eq!(wrong_reads(config, u64::from(seed)), 0, "{config:?}");
         }

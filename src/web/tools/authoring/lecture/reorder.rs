@@ -65,7 +65,8 @@ impl Reorder {
 
     fn follow(self, event: &ev::PointerEvent) {
         let Some(drag) = self.drag.get_untracked() else { return };
-        let (x, y) = (event.page_x() - drag.start.0, event.page_y() - drag.start.1);
+        let x = event.page_x() - drag.start.0;
+        let y = event.page_y() - drag.start.1;
         if drag.offset.is_none() && x.abs().max(y.abs()) < LEAST_DRAG {
             return;
         }

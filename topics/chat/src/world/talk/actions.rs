@@ -100,15 +100,18 @@ impl Talk {
                 "a conversation has at most {MOST_MESSAGES} messages here; start again"
             ));
         }
-        let (client, message) = (&self.clients[index], self.messages.len() as MessageId);
-        let (user, has_signal) = (client.user, client.has_signal);
+        let client = &self.clients[index];
+        let message = self.messages.len() as MessageId;
+        let user = client.user;
+        let has_signal = client.has_signal;
         let answers = client
             .device
             .entries()
             .map(|it| it.message)
             .filter(|it| self.message(*it).user != user)
             .last();
-        let (text, written) = (text.into(), self.now);
+        let text = text.into();
+        let written = self.now;
         self.messages.push(Message {
             text,
             user,
@@ -132,7 +135,8 @@ impl Talk {
     }
 
     fn read(&mut self, client: usize) -> Result<(), String> {
-        let (name, unread) = (self.clients[client].name, self.clients[client].unread.len());
+        let name = self.clients[client].name;
+        let unread = self.clients[client].unread.len();
         if unread == 0 {
             return Err(format!("{name} has no unread message; send one first"));
         }
@@ -189,8 +193,8 @@ impl Talk {
             client.is_attached = false;
         }
         self.agenda.schedule(self.now + DETECTION, Due::Detection);
-        let (head, text) =
-            (server_name(server) + " crashes", "It stays on the ring until the crash is noticed.");
+        let head = server_name(server) + " crashes";
+        let text = "It stays on the ring until the crash is noticed.";
         self.journal.tell(self.now, Tone::Bad, Some(server_subject(server)), &head, text);
         Ok(())
     }

@@ -108,7 +108,8 @@ impl Talk {
                 let clock_ms = ID_LAYOUT.epoch_ms + self.clock(server, self.now) / MS;
                 // If the generator refuses, no ack comes, and the device tries again.
                 let Ok(stamp) = self.servers[server].ids.generate(clock_ms) else { return };
-                let (caller, entry) = (self.caller(client), Entry { message, stamp, number: None });
+                let caller = self.caller(client);
+                let entry = Entry { message, stamp, number: None };
                 match self.settings.has_log() {
                     true => self.send(here, Place::Log, Packet::Append(caller, entry)),
                     false => self.accept(server, caller, entry),
@@ -285,7 +286,8 @@ impl Talk {
     /// Shows the entries that are new, and sends receipts for those of other users. Returns how
     /// many were new.
     fn take(&mut self, index: usize, entries: &[Entry]) -> usize {
-        let (mut shown, mut receipts) = (0, Vec::new());
+        let mut shown = 0;
+        let mut receipts = Vec::new();
         let client = &mut self.clients[index];
         for entry in entries {
             if !client.device.receive(*entry) {

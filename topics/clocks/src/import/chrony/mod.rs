@@ -57,7 +57,8 @@ fn reports(text: &Text) -> Vec<Row> {
 }
 
 pub fn read(text: &Text) -> Result<Reading, String> {
-    let (reports, lists) = (reports(text), sources::lists(text));
+    let reports = reports(text);
+    let lists = sources::lists(text);
     let failure = text.lines().find(|line| line.text.to_ascii_lowercase().contains(NO_DAEMON));
     if reports.is_empty() && lists.is_empty() {
         return Err(if failure.is_some() { DAEMON_IS_SILENT } else { NO_REPORT }.into());

@@ -48,7 +48,8 @@ fn source(line: Line) -> Option<Source> {
 }
 
 pub fn lists(text: &Text) -> Vec<Vec<Source>> {
-    let (mut all, mut list) = (Vec::new(), Vec::new());
+    let mut all = Vec::new();
+    let mut list = Vec::new();
     for line in text.lines() {
         if line.text.to_ascii_lowercase().contains(HEADER) {
             COLUMNS.iter().for_each(|column| _ = text.mark_heading(line.span(column), column));
@@ -65,8 +66,8 @@ fn selected(sources: &[Source]) -> Option<&Row> {
 
 fn selection(sources: &[Source]) -> Option<Finding> {
     if let Some(row) = selected(sources) {
-        let (name, offset) =
-            (row.cell("Name/IP address").brief(), row.read("Last sample", micros)?);
+        let name = row.cell("Name/IP address").brief();
+        let offset = row.read("Last sample", micros)?;
         let error = row.read("+/-", micros)?;
         let rank =
             if offset.value.abs() + error.value >= LARGE_ERROR { Rank::Risk } else { Rank::Note };

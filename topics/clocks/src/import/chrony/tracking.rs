@@ -68,8 +68,9 @@ pub fn estimate(report: &Row) -> Result<Estimate, String> {
             )
         })
     };
-    let (offset, delay, dispersion) =
-        (required("System time")?, required("Root delay")?, required("Root dispersion")?);
+    let offset = required("System time")?;
+    let delay = required("Root delay")?;
+    let dispersion = required("Root dispersion")?;
     // The CSV has the correction that is still to be made, which is positive for a slow clock.
     let is_fast = report.cell("System time").text.to_ascii_lowercase().contains("fast");
     let ahead = if is_fast { offset.value } else { -offset.value };

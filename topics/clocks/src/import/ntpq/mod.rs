@@ -53,7 +53,8 @@ fn machines(text: &Text) -> Result<Vec<Machine>, String> {
 }
 
 pub fn read(text: &Text) -> Result<Reading, String> {
-    let (machines, failure) = (machines(text)?, text.lines().find(|line| is_failure(line.text)));
+    let machines = machines(text)?;
+    let failure = text.lines().find(|line| is_failure(line.text));
     if machines.is_empty() {
         return Err(failure.map_or("No table of “ntpq -p” was found.", |_| NO_DAEMON).into());
     }

@@ -133,8 +133,8 @@ fn disagreement(machine: &Machine) -> Option<Finding> {
         peer.gives_time() && gap(peer) > tolerance(peer).max(peer.delay.midpoint(source.delay))
     };
     let others = machine.peers.iter().filter(disagrees);
-    let (widest, servers) =
-        (others.clone().map(gap).reduce(f64::max)?, count(others.clone().count(), "other server"));
+    let widest = others.clone().map(gap).reduce(f64::max)?;
+    let servers = count(others.clone().count(), "other server");
     let finding =
         Finding::risk(format!("The source differs from {servers} by up to {}.", span(widest)));
     Some(finding.check(CHECK_UPSTREAM).on(others.chain([source]).map(|peer| peer.at("offset"))))

@@ -30,7 +30,8 @@ pub fn plain(cell: &Cell, kind: Kind, out: &mut Vec<u8>) {
 /// eight.
 fn pack(numbers: &[u64], slots: usize, width: u32, out: &mut Vec<u8>) {
     let end = out.len() + slots * width as usize / 8;
-    let (mut held, mut bits) = (0u128, 0);
+    let mut held = 0u128;
+    let mut bits = 0;
     for number in numbers {
         held |= u128::from(*number) << bits;
         bits += width;

@@ -89,7 +89,8 @@ pub fn page_header(
     level_bytes: usize,
     value_bytes: usize,
 ) -> Vec<u8> {
-    let (bytes, nulls) = (level_bytes + value_bytes, column.nulls_in(rows.clone()));
+    let bytes = level_bytes + value_bytes;
+    let nulls = column.nulls_in(rows.clone());
     let is_compressed = false;
     let details = Struct::default()
         .i32(1, rows.len())

@@ -58,12 +58,15 @@ impl<'a> Writer<'a> {
     /// Writes some rows as one file, and returns its outline and its bytes.
     pub fn file(&mut self, rows: Range<usize>, group_count: usize) -> (File, Vec<u8>) {
         let mut out = MAGIC.to_vec();
-        let (mut groups, mut group_entries) = (Vec::new(), Vec::new());
+        let mut groups = Vec::new();
+        let mut group_entries = Vec::new();
         for rows in split(rows.clone(), group_count) {
             let start = out.len();
-            let (mut chunks, mut chunk_entries) = (Vec::new(), Vec::new());
+            let mut chunks = Vec::new();
+            let mut chunk_entries = Vec::new();
             for writer in &mut self.columns {
-                let (pages, offset) = (writer.chunk(rows.clone()), out.len());
+                let pages = writer.chunk(rows.clone());
+                let offset = out.len();
                 let bounds = writer.column.bounds(rows.clone());
                 chunk_entries.push(metadata::chunk(
                     writer.column,

@@ -62,7 +62,8 @@ impl<'a> ColumnWriter<'a> {
                 );
                 continue;
             }
-            let (mut body, mut taken) = (Vec::new(), 0);
+            let mut body = Vec::new();
+            let mut taken = 0;
             for batch in ranks.chunks(BATCH_ROWS) {
                 batch.iter().for_each(|rank| {
                     encodings::plain(self.column.value(*rank), self.column.kind, &mut body)
@@ -79,9 +80,11 @@ impl<'a> ColumnWriter<'a> {
 
     /// Takes rows from the front until none is left or the dictionary is full.
     fn write_coded(&mut self, rows: &mut Range<usize>, pages: &mut Pages) {
-        let (mut entries, mut dictionary) = (Vec::new(), Vec::new());
+        let mut entries = Vec::new();
+        let mut dictionary = Vec::new();
         while rows.start < rows.end && dictionary.len() < PAGE_BYTES {
-            let (mut codes, mut taken) = (Vec::new(), 0);
+            let mut codes = Vec::new();
+            let mut taken = 0;
             for batch in next_page(self.column, rows).chunks(BATCH_ROWS) {
                 taken += batch.len();
                 for &rank in batch.iter().filter(|rank| **rank != NULL_RANK) {

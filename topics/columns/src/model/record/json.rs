@@ -183,7 +183,8 @@ fn unify(mut values: Vec<&mut Value>) -> bool {
     if values.windows(2).any(|pair| discriminant(&*pair[0]) != discriminant(&*pair[1])) {
         return false;
     }
-    let (mut items, mut records) = (Vec::new(), Vec::new());
+    let mut items = Vec::new();
+    let mut records = Vec::new();
     for value in values {
         match value {
             Value::List(list) => items.extend(list),

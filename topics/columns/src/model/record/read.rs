@@ -96,7 +96,8 @@ fn is_text(field: &Field) -> bool {
 }
 
 fn protobuf_field(cursor: &mut Cursor) -> Option<Field> {
-    let (tag, first) = (cursor.unsigned()?, cursor.unsigned()?);
+    let tag = cursor.unsigned()?;
+    let first = cursor.unsigned()?;
     let value = if tag & 7 == WIRE_VARINT {
         Value::Number(first as i64)
     } else {

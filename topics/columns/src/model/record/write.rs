@@ -35,7 +35,8 @@ impl Message {
         }
         let mut previous = 0;
         for index in order.into_iter().map(|index| index as usize) {
-            let (Field { number, name, value }, first_piece) = (&fields[index], self.pieces.len());
+            let Field { number, name, value } = &fields[index];
+            let first_piece = self.pieces.len();
             let value = match value {
                 _ if self.format == Format::Avro => value,
                 Value::Optional(None) => continue,

@@ -51,7 +51,8 @@ fn a_released_step_runs_the_design_that_it_was_released_with() {
         let (name, query) = line.split_once(' ').expect(line);
         let step = laws::steps::steps(&crate::REGISTRATION)
             .find(|at| format!("{}.{}", at.lesson.slug, at.number) == name);
-        let (shown, mut released) = (step.expect(name).ended(), open(query));
+        let shown = step.expect(name).ended();
+        let mut released = open(query);
         released.seek(shown.now());
         assert_eq!(figures(&*shown), figures(&*released), "{name}");
     }

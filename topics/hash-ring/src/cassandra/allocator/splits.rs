@@ -51,7 +51,8 @@ impl JavaRandom {
     }
 
     fn next_double(&mut self) -> f64 {
-        let (high, low) = (self.next_bits(26), self.next_bits(27));
+        let high = self.next_bits(26);
+        let low = self.next_bits(27);
         ((high << 27) + low) as f64 / (1u64 << 53) as f64
     }
 }

@@ -46,7 +46,9 @@ pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer) -> Vec<i64> {
 /// The fullest nodes, as long as each has more than the mean share of them and the newcomer.
 /// Returns that mean, too.
 fn choose_givers(owned: &[f64], most: usize) -> (Vec<usize>, f64) {
-    let (mut givers, mut sum, mut mean) = (Vec::new(), 0.0, 0.0);
+    let mut givers = Vec::new();
+    let mut sum = 0.0;
+    let mut mean = 0.0;
     for node in largest_first(owned).into_iter().take(most) {
         sum += owned[node];
         let mean_with_it = sum / (givers.len() + 2) as f64;

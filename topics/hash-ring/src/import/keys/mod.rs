@@ -101,7 +101,8 @@ impl Keys {
             if named.is_some() || (is_underlined && is_first) {
                 let column = named.unwrap_or(0);
                 line.paste.mark_heading(line.span(cells[column]), "Key");
-                (self.header, self.column) = (line.number, sign.map(|sign| (column, sign)));
+                self.header = line.number;
+                self.column = sign.map(|sign| (column, sign));
                 break;
             }
         }

@@ -34,7 +34,8 @@ pub fn without_number(line: &str) -> Option<&str> {
 /// The string in double quotes at the start of a text, and what follows it. Escapes are those of
 /// redis-cli.
 fn unquoted(text: &str) -> Option<(Vec<u8>, &[u8])> {
-    let (mut bytes, mut key) = (text.strip_prefix('"')?.as_bytes().iter(), Vec::new());
+    let mut bytes = text.strip_prefix('"')?.as_bytes().iter();
+    let mut key = Vec::new();
     let digit = |byte: Option<&u8>| char::from(*byte?).to_digit(16);
     loop {
         key.push(match *bytes.next()? {

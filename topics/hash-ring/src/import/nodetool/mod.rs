@@ -124,7 +124,8 @@ fn playing(mut imported: Imported, cluster: &Cluster, centre: &Centre) -> Import
         {
             server.rack =
                 racks.iter().position(|(rack, _)| *rack == node.rack.value).unwrap_or(0) as u16;
-            (server.tokens, server.down) = (tokens, node.is_down());
+            server.tokens = tokens;
+            server.down = node.is_down();
         }
     }
     if list.servers.is_empty() {

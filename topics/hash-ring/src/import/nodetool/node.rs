@@ -145,7 +145,8 @@ impl<'a> Node<'a> {
     fn of_status(row: &'a Row, words: &[&'a str]) -> Option<Node<'a>> {
         let [code, address, rest @ ..] = words else { return None };
         let (status, state) = code.trim_matches(['*', '`']).split_at_checked(1)?;
-        let (status, state) = (status_of(status)?, state_of(state)?);
+        let status = status_of(status)?;
+        let state = state_of(state)?;
         let is_load =
             |word: &&str| word.starts_with(|c: char| c.is_ascii_digit() || "?*".contains(c));
         let rest = match rest.iter().take(2).position(is_load) {
@@ -155,7 +156,8 @@ impl<'a> Node<'a> {
         };
         let at = row.mark(code, "Status and state");
         let mut node = Node { address: row.cell(address, "Address"), ..Node::default() };
-        (node.status, node.state) = (Located { value: status, at }, Located { value: state, at });
+        node.status = Located { value: status, at };
+        node.state = Located { value: state, at };
         let mut rest = node.take_load(row, rest);
         node.has_tablets = matches!(rest, ["?", share, ..] if is_share(share));
         if let [count, after @ ..] = rest {
@@ -237,7 +239,8 @@ impl<'a> Node<'a> {
 
     /// The cell that shows a sign of `states.tsv`.
     pub fn showing(&self, sign: &str) -> Option<Span> {
-        let (status, state) = (self.status.value, self.state.value);
+        let status = self.status.value;
+        let state = self.state.value;
         match sign {
             "unknown status" => {
                 (status == Status::Unknown || state == "?").then_some(self.status.at)

@@ -151,7 +151,9 @@ pub fn name_of(address: &str, id: &str) -> String {
 impl<'a> Cluster<'a> {
     pub fn parse(text: &Text, rows: &'a [Row]) -> Result<Cluster<'a>, String> {
         let mut cluster = Cluster { owners: vec![None; SLOTS as usize], ..Cluster::default() };
-        let (mut listed, mut rejected, mut reply) = (Vec::new(), BTreeMap::new(), Reply::default());
+        let mut listed = Vec::new();
+        let mut rejected = BTreeMap::new();
+        let mut reply = Reply::default();
         for row in rows {
             // Some clients print the whole list as one string, with `\n` in place of line ends.
             for line in row.text.trim().trim_matches('"').split("\\n") {
@@ -162,7 +164,8 @@ impl<'a> Cluster<'a> {
             reply.add(row);
         }
         if listed.is_empty() {
-            (listed, cluster.is_report) = (reply.nodes().unwrap_or_default(), true);
+            listed = reply.nodes().unwrap_or_default();
+            cluster.is_report = true;
         }
         if listed.len() > MOST_NODES {
             return Err("This lists thousands of nodes. Paste one listing of one cluster.".into());
@@ -248,7 +251,8 @@ impl<'a> Cluster<'a> {
                 listed.push(node);
             }
             ([role @ ("M:" | "S:"), id, address, ..], _) => {
-                (self.is_report, self.waiting) = (true, None);
+                self.is_report = true;
+                self.waiting = None;
                 listed.push(Node {
                     flags: vec![if *role == "M:" { "master" } else { "slave" }],
                     ..node(id, address, role)

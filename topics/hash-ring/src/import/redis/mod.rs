@@ -87,7 +87,8 @@ fn host_totals(cluster: &Cluster) -> Vec<Vec<String>> {
 }
 
 fn servers(text: &Text, cluster: &Cluster) -> ImportedData {
-    let (mut list, mut slots) = (ServerList::default(), vec![NO_SERVER; cluster.owners.len()]);
+    let mut list = ServerList::default();
+    let mut slots = vec![NO_SERVER; cluster.owners.len()];
     for master in cluster.masters() {
         let index = list.servers.len() as u16;
         match list.add(&master.name, 100) {

@@ -25,7 +25,8 @@ fn without_numbers(mut text: &str) -> (&str, bool) {
         if digits == 0 || !(rest.is_empty() || rest.starts_with(' ')) {
             break;
         }
-        (text, numbered) = (rest, true);
+        text = rest;
+        numbered = true;
     }
     (text.trim(), numbered)
 }
@@ -115,7 +116,9 @@ impl<'a> Reply<'a> {
     /// Each node has pairs of names and values, of which the first is its ID.
     fn nodes_of_shard(&mut self) -> Option<Vec<Node<'a>>> {
         self.take_if("", |name| name == "nodes")?;
-        let (mut nodes, mut host, mut port) = (Vec::new(), "", "");
+        let mut nodes = Vec::new();
+        let mut host = "";
+        let mut port = "";
         while let Some(&(name, _)) = self.0.front().filter(|(name, _)| *name != "slots") {
             self.take_if(name, |_| true);
             let Located { value, at } = self.take_if(name, |_| true)?;

@@ -130,7 +130,9 @@ fn modulo_line(text: &Text) -> Option<Span> {
 }
 
 fn summary(ring: &[OwnServer]) -> Option<String> {
-    let (servers, first, last) = (count(ring.len(), "server"), ring.first()?, ring.last()?);
+    let servers = count(ring.len(), "server");
+    let first = ring.first()?;
+    let last = ring.last()?;
     if ring.len() > 8 {
         return Some(format!(
             "{servers}, from {} to {}",

@@ -112,7 +112,8 @@ impl Parser {
             self.end_entry(line.paste);
         }
         let Some((name, value)) = property(text) else { return Ok(false) };
-        let (key, value) = (name.to_lowercase(), unquoted(value));
+        let key = name.to_lowercase();
+        let value = unquoted(value);
         let is_name = NAMES.contains(&key.as_str());
         if is_name && value.contains(',') {
             self.begin_group();
@@ -371,8 +372,9 @@ impl Parser {
             // A list such as `"servers": [` or an object such as `"10": {`. Its entries follow.
             self.end_entry(line.paste);
             self.entry.is_listed = text.ends_with('{');
-            (self.is_new_group, self.is_configuration, self.is_list) =
-                (true, true, text.ends_with('['));
+            self.is_new_group = true;
+            self.is_configuration = true;
+            self.is_list = text.ends_with('[');
             return Ok(());
         }
         let words: Vec<&str> = text.split_whitespace().collect();

@@ -24,7 +24,8 @@ const STAGE_SIZE: f32 = 0.32;
 /// leaves empty.
 pub fn draw(sketch: &mut Sketch, area: Area, totals: &Figures, filled: f32) -> Area {
     let area = area.fitted(ASPECT);
-    let (centre, radius) = (area.bottom_middle(), area.h);
+    let centre = area.bottom_middle();
+    let radius = area.h;
     let stage = Area::of_disc(centre, STAGE_SIZE * radius);
     let walls = Path::at(area.point(0.2, 1.0)).line_to(centre.on_circle(radius, -OPENING));
     let walls =
@@ -42,7 +43,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, totals: &Figures, filled: f32) -> A
         );
     }
 
-    let (mut seat, mut close_up) = (0, area);
+    let mut seat = 0;
+    let mut close_up = area;
     for (distance, count) in ROWS {
         for place in 0..count {
             let turn = 0.96 * OPENING * ((2 * place + 1) as f32 / count as f32 - 1.0);

@@ -64,7 +64,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, notes_guard, .. 
     let [note, top, hall, race] = area.rows(sketch.space.medium, [note, Track::rest(), hall, race]);
     let top = top.split_top(sketch.space.small + THICK).1;
     let guard = mark_part(sketch, race, engine, "db").map_or(Guard::None, |db| db.chosen());
-    let (outcome, now) = (outcome(guard), progress(at));
+    let outcome = outcome(guard);
+    let now = progress(at);
     let is_done = now >= outcome.reads_at + HOLD;
     let lens = top.narrowed_to(0.27 * top.w).fitted(1.0);
     let tickets = [(now >= SOLD_AT).then_some("Seat 9"), is_done.then_some(outcome.ticket)];
@@ -76,7 +77,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, notes_guard, .. 
         let look = if is_valid { Look::Tinted(colour) } else { Look::Ghost(colour) };
         draw_ticket(sketch, place, side, look, ticket.unwrap_or("?"));
         if is_valid && ticket == tickets[0] {
-            let (from, to) = (place.point(1.0 - side, 0.5), lens.point(side, 0.5));
+            let from = place.point(1.0 - side, 0.5);
+            let to = lens.point(side, 0.5);
             sketch.arrow(from.along(to, 0.12), from.along(to, 0.88), Style::line(colour, THICK));
         }
         let size = (0.45 * hall.h).min(0.12 * hall.w);
@@ -183,7 +185,9 @@ fn draw_race(sketch: &mut Sketch, area: Area, guard: Guard, now: f32) {
         if now < comes {
             continue;
         }
-        let (side, writes, style) = (index as f32, reads + HOLD, Style::line(colour, THICK));
+        let side = index as f32;
+        let writes = reads + HOLD;
+        let style = Style::line(colour, THICK);
         let at = |time: f32| area.point(time.min(now), 0.1 + 0.8 * side);
         sketch.line(at(comes), at(reads), Style::line(colour, MEDIUM).dashed());
         if now >= reads {

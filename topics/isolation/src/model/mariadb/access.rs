@@ -46,7 +46,8 @@ enum Granted {
 /// from `EXPLAIN`.
 fn ranges(plan: &Plan, rows: usize) -> Vec<Range> {
     const FEWEST_ROWS_FOR_THREE_LOOKUPS: usize = 5;
-    let (query, schema) = (&plan.query, &plan.schema);
+    let query = &plan.query;
+    let schema = &plan.schema;
     let needs_only_key = !query.output.is_empty()
         && (0..schema.columns.len()).all(|it| schema.key == Some(it) || !query.names(it));
     let most_ranges = match query.is_in_key_order {
@@ -149,7 +150,8 @@ impl MariaDb {
         }
         while work.passed < work.ranges.len() && !work.has_enough() {
             self.scan(session, work)?;
-            (work.passed, work.cursor) = (work.passed + 1, Id::MIN);
+            work.passed = work.passed + 1;
+            work.cursor = Id::MIN;
         }
         Ok(work.answer())
     }

@@ -21,14 +21,15 @@ impl MariaDb {
     /// The ring to which the waits lead from `start`, in the order in which InnoDB weighs it. It
     /// follows only the first lock in each waiter's way, and finds the ring by Brent's method.
     pub(super) fn ring_from(&self, start: Session) -> Option<Vec<Weight>> {
-        let (mut tortoise, mut stride) = (start, 1);
+        let mut tortoise = start;
+        let mut stride = 1;
         loop {
             let mut hare = tortoise;
             let mut path = Vec::new();
             for _ in 0..stride {
                 hare = self.locks.behind(hare)?;
-                let (lock_structs, changes) =
-                    (self.locks.structs_of(hare), self.table.changes(hare));
+                let lock_structs = self.locks.structs_of(hare);
+                let changes = self.table.changes(hare);
                 path.push(Weight { session: hare, lock_structs, changes });
                 if hare == tortoise {
                     return Some(path);

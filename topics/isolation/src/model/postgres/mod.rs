@@ -154,7 +154,8 @@ impl Postgres {
             for (holder, mode) in
                 tuple.lockers.iter().copied().chain(writer.filter(|_| !is_waiting_insert))
             {
-                let (session, target) = (self.heap.session(holder), Target::Row(tuple.id));
+                let session = self.heap.session(holder);
+                let target = Target::Row(tuple.id);
                 match locks.iter_mut().find(|lock| (lock.session, lock.target) == (session, target))
                 {
                     _ if !self.heap.is_open(holder) => {}

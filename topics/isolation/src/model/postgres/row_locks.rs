@@ -62,7 +62,8 @@ impl Postgres {
             if !claim.awaited.is_empty() {
                 return Err(Stop::Waits);
             }
-            let (version, successor) = (claim.version, self.heap.successor(claim.version));
+            let version = claim.version;
+            let successor = self.heap.successor(claim.version);
             let lockers = &self.heap.tuple(version).lockers;
             match successor.and_then(|next| Some((next, self.heap.tuple(next).writer?))) {
                 Some((_, writer)) if writer == me => return Ok(None),

@@ -128,7 +128,8 @@ impl Postgres {
     /// Queries then sort the rows, but updates take them as they lie in the table.
     fn begin_scan(&mut self, running: &Running) -> Result<Vec<Found>, Failure> {
         let plan = &running.plan;
-        let (ranges, has_key) = (plan.ranges(), plan.schema.key.is_some());
+        let ranges = plan.ranges();
+        let has_key = plan.schema.key.is_some();
         let walks_index = plan.wanted_id().is_some()
             || has_key && plan.query.order.is_empty() && plan.most_rows() < usize::MAX;
         let is_scan = ranges.is_none() && !walks_index;

@@ -76,7 +76,8 @@ impl fmt::Display for Datum {
             Datum::Boolean(truth) => write!(out, "{truth}"),
             Datum::Text(text) => out.write_str(if text.is_empty() { "''" } else { text }),
             Datum::Number(number) => {
-                let (sign, places) = (if *number < 0 { "-" } else { "" }, DECIMALS as usize);
+                let sign = if *number < 0 { "-" } else { "" };
+                let places = DECIMALS as usize;
                 let digits =
                     format!("{sign}{}.{:0places$}", (number / ONE).abs(), (number % ONE).abs());
                 out.write_str(digits.trim_end_matches('0').trim_end_matches('.'))

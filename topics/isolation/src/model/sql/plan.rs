@@ -132,7 +132,8 @@ impl Plan {
     pub fn order(&self, left: &Record, right: &Record) -> Ordering {
         let is_late = |datum: &Datum| (*datum == Datum::Null) != self.is_for_mariadb;
         let by = |sort: &Sort| {
-            let (left, right) = (left.1.get(sort.column)?, right.1.get(sort.column)?);
+            let left = left.1.get(sort.column)?;
+            let right = right.1.get(sort.column)?;
             let order = left.compare(right).unwrap_or(is_late(left).cmp(&is_late(right)));
             Some(if sort.is_descending { order.reverse() } else { order })
         };

@@ -34,8 +34,8 @@ impl Kind {
     /// A value as a column of this kind stores it. `None` if it does not fit.
     pub fn stored(self, datum: &Datum) -> Option<Datum> {
         let rounded = |places: u32| {
-            let (number, unit) =
-                (datum.millionths()?, 10_i128.pow(DECIMALS.saturating_sub(places)));
+            let number = datum.millionths()?;
+            let unit = 10_i128.pow(DECIMALS.saturating_sub(places));
             Some(number.checked_add(number.signum() * (unit / 2))? / unit * unit)
         };
         match (self, datum) {

@@ -128,7 +128,8 @@ impl Parser<'_> {
     }
 
     fn column_definition(&mut self) -> Result<(), ParseError> {
-        let (name, place) = (self.name("the name of a column")?, self.names.schema.columns.len());
+        let name = self.name("the name of a column")?;
+        let place = self.names.schema.columns.len();
         if place == MOST_COLUMNS
             || self.names.schema.columns.iter().any(|column| column.name == name)
         {

@@ -197,7 +197,8 @@ impl Parser<'_> {
 
     /// Adds a text to those of the schedule.
     fn text(&mut self, text: &str) -> Result<Datum, ParseError> {
-        let (new, texts) = (Datum::Text(text.into()), &mut self.names.schema.texts);
+        let new = Datum::Text(text.into());
+        let texts = &mut self.names.schema.texts;
         let place =
             texts.partition_point(|known| known.compare(&new).is_some_and(|order| order.is_lt()));
         match texts

@@ -218,7 +218,8 @@ impl Parser<'_> {
     }
 
     fn value_for(&mut self, column: usize) -> Result<Expression, ParseError> {
-        let (value, kind) = (self.scalar()?, self.names.schema.kind(column));
+        let value = self.scalar()?;
+        let kind = self.names.schema.kind(column);
         let value = self.converted(value, kind)?;
         let needs_int = kind == Kind::INT || self.names.schema.key == Some(column);
         if needs_int
@@ -342,7 +343,8 @@ impl Parser<'_> {
 
     /// Without AS, a word is an alias only before a clause, so that no keyword is taken for one.
     fn skip_alias(&mut self) {
-        let (word, next) = (self.tokens.peek(), self.tokens.ahead(1));
+        let word = self.tokens.peek();
+        let next = self.tokens.ahead(1);
         let is_name = word.starts_with(char::is_alphabetic) && !is_one_of(word, CLAUSES);
         if self.tokens.take("AS")
             || is_name && (next == "," || is_one_of(next, CLAUSES) || word.len() == 1)

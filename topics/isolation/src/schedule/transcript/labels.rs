@@ -132,7 +132,8 @@ pub struct Prompt {
 pub fn prompt(line: &str) -> Option<Prompt> {
     let is_bracketed = line.trim_start().starts_with('[');
     let (head, rest) = line.split_once(if is_bracketed { &[']'][..] } else { &[':', '>', '#'] })?;
-    let (bytes, sign) = (head.len() + 1, line.as_bytes().get(head.len()).copied());
+    let bytes = head.len() + 1;
+    let sign = line.as_bytes().get(head.len()).copied();
     let head = head.trim_start().trim_start_matches('[');
     let without_state = head.trim_end_matches(['*', '!']);
     let database = without_state.strip_suffix(['=', '-', '(']).filter(|_| sign != Some(b':'));

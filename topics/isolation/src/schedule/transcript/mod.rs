@@ -97,7 +97,8 @@ fn is_output(line: &str) -> bool {
 
 impl<'a> Transcript<'a> {
     pub fn new(text: &'a str) -> Transcript<'a> {
-        let (mut transcript, mut start) = (Transcript::default(), 0);
+        let mut transcript = Transcript::default();
+        let mut start = 0;
         let mut lines = text.split('\n').enumerate().peekable();
         while let Some((number, line)) = lines.next() {
             if start + line.len() >= MOST_BYTES {
@@ -150,7 +151,8 @@ impl<'a> Transcript<'a> {
         if line.contains('|') && self.table_row(number, start, line) {
             return self.decoration.push(number);
         }
-        let (mut rest, mut label) = (line, None);
+        let mut rest = line;
+        let mut label = None;
         while let Some(prompt) = labels::prompt(rest) {
             self.is_open &= prompt.continues;
             (rest, label) = (rest.get(prompt.bytes..).unwrap_or(""), label.or(prompt.label));
@@ -254,7 +256,9 @@ impl<'a> Transcript<'a> {
         self.remarks.push(text);
         let mentioned = labels::mentioned(text);
         if let Some(label) = labels::heading(text) {
-            (self.heading, self.is_heading_new, self.is_open) = (Some(label), true, false);
+            self.heading = Some(label);
+            self.is_heading_new = true;
+            self.is_open = false;
             self.decoration.extend((!text.contains(": ")).then_some(number));
         } else if !self.is_heading_new
             && mentioned.iter().any(|label| Some(label) != self.heading.as_ref())
@@ -269,7 +273,9 @@ impl<'a> Transcript<'a> {
     fn code(&mut self, number: usize, start: usize, line: &'a str, prefix: Option<Label>) {
         self.is_open &= !begins_statement(line) || self.goes_on_with(line);
         let first_piece = self.pieces.len() - usize::from(self.is_open);
-        let (mut rest, mut comments, mut has_code) = (line, Vec::new(), false);
+        let mut rest = line;
+        let mut comments = Vec::new();
+        let mut has_code = false;
         while let Some(first) = rest.chars().next() {
             let at = start + line.len() - rest.len();
             if self.open_comment.is_some() || rest.starts_with("/*") {
@@ -282,7 +288,9 @@ impl<'a> Transcript<'a> {
                 comments.push(rest.trim_start_matches(['-', '#', '/']).trim());
                 break;
             } else if let Some(after) = rest.strip_prefix(';').or(rest.strip_prefix("\\G")) {
-                (rest, self.is_open, has_code) = (after, false, true);
+                rest = after;
+                self.is_open = false;
+                has_code = true;
             } else {
                 let length = if first == '\'' {
                     quoted_length(rest).unwrap_or(rest.len())

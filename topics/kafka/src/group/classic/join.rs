@@ -170,8 +170,10 @@ impl Classic {
             out.push((token, Response::SyncGroup(answer)));
         }
         let mut after = Member::clone(&before);
-        (after.id, after.awaiting_join, after.awaiting_sync, after.is_new) =
-            (id.clone(), None, None, false);
+        after.id = id.clone();
+        after.awaiting_join = None;
+        after.awaiting_sync = None;
+        after.is_new = false;
         self.members.push(Rc::new(after));
         if self.leader.as_ref() == Some(old) {
             self.leader = Some(id.clone());
@@ -211,7 +213,8 @@ impl Classic {
     }
 
     pub(super) fn set_state(&mut self, state: ClassicState) {
-        (self.previous, self.state) = (self.state, state);
+        self.previous = self.state;
+        self.state = state;
     }
 
     fn prepare_or_complete(&mut self, now: Micros, out: &mut Vec<Answer>) {

@@ -202,7 +202,8 @@ impl Classic {
             Some(own.subscription.clone())
         };
         let joined = |member: &Rc<Member>| {
-            let (id, instance) = (member.id.clone(), member.instance.clone());
+            let id = member.id.clone();
+            let instance = member.instance.clone();
             Some(Joined { member: id, instance, subscription: chosen(member)? })
         };
         members.filter_map(joined).collect()

@@ -501,7 +501,8 @@ fn what_is_refused_at_once() {
 
     let (mut fixture, ids) = Fixture::stable(Config::default(), &[("a", "range")]);
     let sync = |generation, protocol: &str| {
-        let (member, protocol) = (ids[0].clone(), Some(protocol.into()));
+        let member = ids[0].clone();
+        let protocol = Some(protocol.into());
         Request::SyncGroup(SyncGroup {
             member,
             instance: None,

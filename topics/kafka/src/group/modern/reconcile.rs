@@ -35,7 +35,8 @@ impl Member {
     }
 
     fn set_epoch(&mut self, epoch: i32) {
-        (self.previous_epoch, self.epoch) = (self.epoch, epoch);
+        self.previous_epoch = self.epoch;
+        self.epoch = epoch;
     }
 }
 

@@ -45,8 +45,8 @@ pub fn is_rebalancing(group: &Group) -> Option<Finding> {
             describe_group(group, " --state")
         ));
     let Some(rows) = group.rows_where(is_unread) else { return Some(finding) };
-    let (members, unread) =
-        (count(group.now.consumers(), "member"), count(rows.len(), "partition"));
+    let members = count(group.now.consumers(), "member");
+    let unread = count(rows.len(), "partition");
     let with = if lag(&rows) > 0 {
         format!(", with a lag of {}", number(lag(&rows)))
     } else {
@@ -125,7 +125,8 @@ fn explain_assignment(finding: Finding, group: &Group, difference: u64) -> Findi
 }
 
 pub fn idle(group: &Group) -> Option<Finding> {
-    let (loads, all) = (group.loads(), group.now.consumers());
+    let loads = group.loads();
+    let all = group.now.consumers();
     let busy = loads.values().filter(|load| **load > 0).count() as u64;
     if loads.is_empty() || busy >= all || group.now.rebalance().is_some() {
         return None;
@@ -185,7 +186,8 @@ pub fn whole_topics(group: &Group) -> Option<Finding> {
 
 pub fn uneven_load(group: &Group) -> Option<Finding> {
     let loads = group.loads();
-    let (least, most) = (*loads.values().filter(|load| **load > 0).min()?, *loads.values().max()?);
+    let least = *loads.values().filter(|load| **load > 0).min()?;
+    let most = *loads.values().max()?;
     if most - least <= 1 || group.now.has_cut_ids || group.now.rebalance().is_some() {
         return None;
     }

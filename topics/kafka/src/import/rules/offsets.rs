@@ -106,7 +106,8 @@ fn lag_outliers(group: &Group) -> Vec<&Partition> {
 }
 
 pub fn uneven_lag(group: &Group) -> Option<Finding> {
-    let (all, rows) = (group.rows(), Some(lag_outliers(group)).filter(|rows| !rows.is_empty())?);
+    let all = group.rows();
+    let rows = Some(lag_outliers(group)).filter(|rows| !rows.is_empty())?;
     let slow = readers(&rows);
     let of_slow =
         all.iter().filter(|row| row.reader.as_deref().is_some_and(|id| slow.contains(id))).count();

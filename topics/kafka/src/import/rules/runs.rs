@@ -63,7 +63,8 @@ pub fn shows_trend(group: &Group) -> bool {
 }
 
 fn trend(finding: Finding, (old, new): &Change) -> Finding {
-    let (before, now) = (lag(old), lag(new));
+    let before = lag(old);
+    let now = lag(new);
     let (verb, way, only) =
         if now > before { ("grew", "up", "only ") } else { ("fell", "down", "") };
     let moved = |offset: fn(&Partition) -> Option<u64>| {

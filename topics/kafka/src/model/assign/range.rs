@@ -17,7 +17,8 @@ impl Group<'_> {
     /// the first subscribers get one partition more.
     pub(super) fn ranges(&self, topic: u16, subscribers: &[Vec<u32>], assigned: &mut [Vec<Tp>]) {
         let members = subscribers.get(usize::from(topic)).map_or(&[][..], |members| members);
-        let (partitions, count) = (self.partitions(topic), members.len() as u32);
+        let partitions = self.partitions(topic);
+        let count = members.len() as u32;
         let (Some(each), Some(extra)) =
             (partitions.checked_div(count), partitions.checked_rem(count))
         else {

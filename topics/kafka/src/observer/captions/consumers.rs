@@ -213,7 +213,8 @@ impl Observation<'_> {
             ));
         }
         if !taken.is_empty() {
-            let (parts, number) = (self.naming().parts_named(&taken), who + 1);
+            let parts = self.naming().parts_named(&taken);
+            let number = who + 1;
             text.push(format!(
                 "Other members read {parts} already, since the group had removed C{number}."
             ));

@@ -124,7 +124,8 @@ impl Observation<'_> {
         copies: u64,
         known: usize,
     ) {
-        let (name, number) = (self.naming().part_name(part), u32::from(id) + 1);
+        let name = self.naming().part_name(part);
+        let number = u32::from(id) + 1;
         let (head, text, tone) = match copies {
             0 => (
                 format!("P{number}’s retries are recognised"),

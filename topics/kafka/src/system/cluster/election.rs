@@ -94,7 +94,9 @@ impl Partition {
             .unwrap_or_default();
         for (place, (follower, end)) in self.followers.iter_mut().zip(&mut self.ends).enumerate() {
             // Reset the follower's fetch state, which referred to the old leader.
-            (follower.fetch_offset, follower.caught_up, follower.is_queued) = (0, false, false);
+            follower.fetch_offset = 0;
+            follower.caught_up = false;
+            follower.is_queued = false;
             if place == me || *end < cut {
                 continue;
             }

@@ -256,7 +256,8 @@ fn too_soon_is_too_late() {
 
 /// The numbers of lost records and of duplicates, over many runs with crashes at different moments.
 fn lost_and_duplicated(change: impl Fn(&mut Settings)) -> (u64, u64) {
-    let (mut lost, mut copies) = (0, 0);
+    let mut lost = 0;
+    let mut copies = 0;
     for i in 0..25 {
         let mut world = world(7, |it| {
             it.rate = 100;
@@ -279,10 +280,8 @@ fn lost_and_duplicated(change: impl Fn(&mut Settings)) -> (u64, u64) {
 
 #[test]
 fn the_fewer_acknowledge_the_more_is_lost() {
-    let (none, one) = (
-        lost_and_duplicated(|it| it.acks = Acks::None),
-        lost_and_duplicated(|it| it.acks = Acks::Leader),
-    );
+    let none = lost_and_duplicated(|it| it.acks = Acks::None);
+    let one = lost_and_duplicated(|it| it.acks = Acks::Leader);
     assert_eq!(lost_and_duplicated(|_| {}), (0, 0));
     assert!(none.0 > one.0 && one.0 > 0, "{none:?} {one:?}");
     let lagging = lost_and_duplicated(|it| {
@@ -506,7 +505,8 @@ fn more_partitions_move_keys() {
         .flat_map(|it| it.log.iter().map(|record| (record, it.tp.index)));
     for (record, index) in early {
         let made = world.observer.fates.get(record.id as usize).unwrap().made;
-        let (before, after) = (partition_of_key(record.key, 4), partition_of_key(record.key, 7));
+        let before = partition_of_key(record.key, 4);
+        let after = partition_of_key(record.key, 7);
         let right =
             if made < 21 * SECOND { index == before } else { made < 26 * SECOND || index == after };
         assert!(right, "{record:?} in {index}");

@@ -78,7 +78,8 @@ pub fn draw(sketch: &mut Sketch, settings: &Settings, network: &Network, at: Mic
 
 /// What the search has come to, in a sentence or two.
 pub fn summary(settings: &Settings, network: &Network) -> String {
-    let (hops, lists) = (network.levels().len(), count(network.lists(), "list"));
+    let hops = network.levels().len();
+    let lists = count(network.lists(), "list");
     let is_running = network.level_under_way().is_some();
     let is_waiting = !is_running && hops == 0;
     match settings.query {

@@ -78,7 +78,8 @@ impl NetworkPicture<'_> {
 
     /// The shortest path, or the paths through each mutual friend to the best suggestion.
     fn answer(&self) -> Vec<Vec<User>> {
-        let (graph, start) = (&self.network.graph, self.network.start);
+        let graph = &self.network.graph;
+        let start = self.network.start;
         let Some(best) = self.network.best_suggestion().filter(|_| self.shows_suggestions()) else {
             return vec![self.network.path().to_vec()];
         };
@@ -94,7 +95,8 @@ impl NetworkPicture<'_> {
         let stands_out = self.moved > 0.0 && self.network.crossing_share() < FEW_CROSSING;
         let mut quiet = Path::default();
         for (one, other) in self.network.graph.edges().filter(|(one, other)| one < other) {
-            let (from, to) = (self.place(one), self.place(other));
+            let from = self.place(one);
+            let to = self.place(other);
             if self.moved > 0.0 && placement.shard(one) == placement.shard(other) {
                 self.sketch.line(from, to, Style::line(faded(hue(community(one) as usize)), THIN));
             } else {
@@ -134,7 +136,8 @@ impl NetworkPicture<'_> {
     }
 
     fn draw_person(&mut self, person: User, is_in_answer: bool) {
-        let (network, centre) = (self.network, self.place(person));
+        let network = self.network;
+        let centre = self.place(person);
         let end = self.end(person);
         let read_by =
             lists_read(network.levels()).find(|(_, user)| *user == person).map(|(side, _)| side);
@@ -142,7 +145,8 @@ impl NetworkPicture<'_> {
             .levels()
             .iter()
             .filter(|level| level.found.iter().any(|found| found.user == person));
-        let (found_in, is_meeting) = (finders.next(), finders.next().is_some());
+        let found_in = finders.next();
+        let is_meeting = finders.next().is_some();
         let colour = match self.settings.has_shards() {
             true => Some(hue(community(person) as usize)),
             false => end

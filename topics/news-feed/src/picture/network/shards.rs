@@ -22,7 +22,8 @@ const LIST_RADIUS: f32 = 0.3;
 impl NetworkPicture<'_> {
     /// Also moves the people from the map to their shards, which they reach in the first second.
     pub(super) fn draw_shards(&mut self, area: Area, below: Area) {
-        let (network, em) = (self.network, self.sketch.em);
+        let network = self.network;
+        let em = self.sketch.em;
         let moved = self.moved;
         let app = below.bottom_part(LINE_HEIGHT * em).narrowed_to(APP_WIDTH * em);
         self.radius *= SHRUNK;

@@ -46,7 +46,8 @@ impl Canvas<'_> {
 
     /// What travels, and what has arrived. Goals that arrive together queue up in their pipe.
     pub(super) fn draw_flights(&mut self) {
-        let (radius, width) = (self.plan.radius, self.pipe_width());
+        let radius = self.plan.radius;
+        let width = self.pipe_width();
         let mut empty = Some(Text::soft("empty"));
         let mut queue = (0, 0.0);
         for flight in &self.lane.flights {

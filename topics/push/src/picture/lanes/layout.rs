@@ -115,7 +115,8 @@ impl Plan {
         let client = ends.left_part(server.w);
         let lead = SHORT_LEAD * em;
         let start = server.bottom_middle().down(lead);
-        let (length, depth) = (band.bottom() - start.y - sketch.space.medium, server.x - client.x);
+        let length = band.bottom() - start.y - sketch.space.medium;
+        let depth = server.x - client.x;
         Plan {
             flow: Flow::Down,
             whole,

@@ -53,7 +53,9 @@ impl Canvas<'_> {
     }
 
     fn draw_connection(&mut self, Connection { open, ending }: &Connection) {
-        let (plan, width, latency) = (self.plan, self.pipe_width(), self.stage.rules.latency);
+        let plan = self.plan;
+        let width = self.pipe_width();
+        let latency = self.stage.rules.latency;
         if open.is_empty() {
             self.sketch.arrow(
                 self.point(open.start, 1.0),
@@ -142,7 +144,8 @@ impl Canvas<'_> {
 
     /// The poll that is due next, and the time from the last one to it.
     pub(super) fn draw_next_poll(&mut self) {
-        let (plan, interval) = (self.plan, self.stage.rules.poll_interval);
+        let plan = self.plan;
+        let interval = self.stage.rules.poll_interval;
         let next = self.lane.connections.iter().map(|it| it.open.start).find(|at| *at > self.now);
         let Some(next) =
             next.filter(|at| self.lane.way == Way::Poll && plan.is_alone && *at <= self.span)
@@ -174,7 +177,8 @@ impl Canvas<'_> {
     }
 
     fn draw_cut(&mut self, at: Ms) {
-        let (plan, width) = (self.plan, self.pipe_width());
+        let plan = self.plan;
+        let width = self.pipe_width();
         let along = self.along(at);
         let size = (1.25 * width).min(plan.depth / 6.0);
         let gap = Area::between(
@@ -197,7 +201,8 @@ impl Canvas<'_> {
     /// The proxy's timer, as a ramp that begins again with every write and closes the connection at
     /// the limit.
     pub(super) fn draw_silences(&mut self) {
-        let (lane, plan) = (self.lane, self.plan);
+        let lane = self.lane;
+        let plan = self.plan;
         let Some(timeout) =
             self.stage.rules.idle_timeout.filter(|_| Ways::Held.list().contains(&lane.way))
         else {

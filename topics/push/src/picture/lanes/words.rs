@@ -29,7 +29,8 @@ impl Canvas<'_> {
 
     /// The server, and the browser with the score that it knows.
     pub(super) fn draw_ends(&mut self) {
-        let (server, client) = (self.plan.server, self.plan.client);
+        let server = self.plan.server;
+        let client = self.plan.client;
         if server.is_empty() {
             let hint = Text::soft("server above, client below").or("server on top").optional();
             if self.stage.lanes.first().is_some_and(|first| first.way == self.lane.way) {

@@ -110,8 +110,9 @@ fn draw_key<'a>(
     let body = sheet
         .next_row(plan.rows.len() as f32 * (ROW_GAP + if plan.stacked { STACKED } else { BAR }));
     sheet.next_row(EDGE + if broken.is_some() { LINE } else { 0.0 });
-    let (sketch, lanes, rule) =
-        (&mut sheet.sketch, body.right_part(room), Style::line(Token::Line, HAIRLINE));
+    let sketch = &mut sheet.sketch;
+    let lanes = body.right_part(room);
+    let rule = Style::line(Token::Line, HAIRLINE);
     sketch.label(Text::soft("Client"), Place::left_in(head));
     sketch.line(body.bottom_left(), body.bottom_right(), rule);
     for (nth, client) in plan.rows.iter().enumerate() {
@@ -120,7 +121,8 @@ fn draw_key<'a>(
         sketch.label(name(*client), Place::left_in(row));
     }
     for (x, count) in plan.gaps.iter().filter(|gap| gap.1 > 0) {
-        let (text, top) = (Text::soft(&format!("+{}", number(*count))), lanes.top_left().right(*x));
+        let text = Text::soft(&format!("+{}", number(*count)));
+        let top = lanes.top_left().right(*x);
         let area = sketch.area_of(&text, top).moved_into(lanes.in_row(head));
         sketch.line(top, top.down(lanes.h), Style::line(Token::Soft, HAIRLINE).dashed());
         sketch.label(text, Place::at(area.middle()));
@@ -135,8 +137,8 @@ fn draw_key<'a>(
         );
     }
     for bar in &plan.bars {
-        let (x, end) =
-            (x_of(bar.from), bar.to.map_or(lanes.x + plan.right.max(plan.width - 2.0), x_of));
+        let x = x_of(bar.from);
+        let end = bar.to.map_or(lanes.x + plan.right.max(plan.width - 2.0), x_of);
         let area = Area {
             x,
             w: end - x,
@@ -186,7 +188,8 @@ fn draw_bar(sketch: &mut Sketch, bar: &Bar, area: Area, is_stacked: bool) {
             Style::filled(Token::Card),
         );
     }
-    let (text, number) = (Text::new(&bar.text), Text::new(&bar.number));
+    let text = Text::new(&bar.text);
+    let number = Text::new(&bar.number);
     let text = if is_stacked { text.over(number) } else { text.then(number) };
     sketch.label(text.small(), Place::left_in(words));
 }

@@ -119,7 +119,8 @@ pub fn fitted<'a>(
     stacked: bool,
 ) -> (Plan<'a>, bool) {
     let mut chosen: Vec<&Op> = Vec::new();
-    let (mut best, mut whole) = (None, true);
+    let mut best = None;
+    let mut whole = true;
     for op in ranked(ops, broken) {
         chosen.push(op);
         match plan(history, ops, &chosen, broken, room, stacked) {

@@ -182,7 +182,8 @@ pub fn machine_is_small(report: &Report) -> Option<Finding> {
 }
 
 pub fn swapping(report: &Report) -> Option<Finding> {
-    let (used, resident) = (report.above("used_memory", 0)?, report.above("used_memory_rss", 0)?);
+    let used = report.above("used_memory", 0)?;
+    let resident = report.above("used_memory_rss", 0)?;
     let finding = Finding::risk("A part of Redis may be swapped out.")
         .because(format!("Only {} of its {} is in RAM.", bytes(resident.value), bytes(used.value)))
         .check(
@@ -203,8 +204,8 @@ pub fn fragmentation(report: &Report) -> Option<Finding> {
             at: ratio.at,
         })
     })?;
-    let (ratio, excess) =
-        (resident.value as f64 / used.value as f64, resident.value.checked_sub(used.value)?);
+    let ratio = resident.value as f64 / used.value as f64;
+    let excess = resident.value.checked_sub(used.value)?;
     let waste = Finding::risk(format!("The process holds {} more than Redis uses.", bytes(excess)))
         .check(
             "In `INFO memory`, allocator_frag_bytes counts gaps between values, and \
@@ -236,8 +237,8 @@ pub fn fragmentation(report: &Report) -> Option<Finding> {
 }
 
 pub fn keys(report: &Report) -> Option<Finding> {
-    let (keys, expiring) =
-        (report.keyspace("keys").filter(|keys| *keys > 0)?, report.keyspace("expires")?);
+    let keys = report.keyspace("keys").filter(|keys| *keys > 0)?;
+    let expiring = report.keyspace("expires")?;
     let finding = Finding::note(format!(
         "It has {}, {} of them with a TTL.",
         count(keys, "key"),

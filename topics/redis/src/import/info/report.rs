@@ -153,7 +153,8 @@ fn family(word: &str) -> Option<&'static str> {
 /// The value in what follows a name. `None` if a sentence only mentions the field.
 fn value_after<'a>(name: &str, rest: &'a str) -> Option<&'a str> {
     let rest = &rest[..rest.floor_char_boundary(LONGEST_VALUE)];
-    let (word, next) = (words(rest).next()?, words(rest).nth(1));
+    let word = words(rest).next()?;
+    let next = words(rest).nth(1);
     let (gap, value) = rest.split_at(offset_in(rest, word)?);
     let has_thousands = next.is_some_and(|group| group.len() == 3 && group.parse::<u32>().is_ok());
     if family(name).is_some() || has_thousands {
@@ -178,7 +179,8 @@ fn with_subcommand(text: &str) -> &str {
 
 pub fn fields(text: &Text) -> Vec<Field> {
     let field = |line: &str, name: &str| {
-        let (start, is_section) = (offset_in(line, name)?, is_section(name));
+        let start = offset_in(line, name)?;
+        let is_section = is_section(name);
         let kind = family(name).or_else(|| KINDS.get(name.trim_end_matches("_human")).copied())?;
         let name = if kind == "cmdstat" { with_subcommand(&line[start..]) } else { name };
         let value = if is_section { name } else { value_after(name, &line[start + name.len()..])? };
@@ -211,7 +213,8 @@ pub fn fields(text: &Text) -> Vec<Field> {
 
 /// A field that comes again begins the next report, together with the heading of its section.
 pub fn reports(fields: Vec<Field>) -> Vec<Report> {
-    let (mut reports, mut open) = (Vec::new(), Vec::<Field>::new());
+    let mut reports = Vec::new();
+    let mut open = Vec::<Field>::new();
     for field in fields {
         if let Some(earlier) = open.iter().position(|it| it.name == field.name) {
             let is_heading = |it: &Field| is_section(it.kind);

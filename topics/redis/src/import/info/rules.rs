@@ -102,7 +102,8 @@ fn commands(report: &Report) -> Option<Finding> {
     let mean = |field: &Field| field.part("usec")?.checked_div(field.part("calls")?);
     let worst =
         report.all("cmdstat").max_by_key(|it| (mean(it) >= Some(SLOW_MICROS), it.part("usec")))?;
-    let (name, mean) = (command_name(worst.name.trim_start_matches("cmdstat_")), mean(worst)?);
+    let name = command_name(worst.name.trim_start_matches("cmdstat_"));
+    let mean = mean(worst)?;
     let reason = format!(
         "Its {} took about {} each.",
         count(worst.part("calls")?, "call"),
@@ -131,10 +132,8 @@ fn errors(report: &Report) -> Option<Finding> {
         );
     }
     let commonest = report.all("errorstat").max_by_key(|it| it.part("count"))?;
-    let (name, times) = (
-        shortened(commonest.name.trim_start_matches("errorstat_"), 30),
-        count(commonest.part("count")?, "time"),
-    );
+    let name = shortened(commonest.name.trim_start_matches("errorstat_"), 30);
+    let times = count(commonest.part("count")?, "time");
     Some(
         Finding::note(format!("The most frequent error is {name}, sent {times}."))
             .on([commonest.at]),
@@ -142,7 +141,8 @@ fn errors(report: &Report) -> Option<Finding> {
 }
 
 fn hit_ratio(report: &Report) -> Option<Finding> {
-    let (hits, misses) = (report.number("keyspace_hits")?, report.above("keyspace_misses", 0)?);
+    let hits = report.number("keyspace_hits")?;
+    let misses = report.above("keyspace_misses", 0)?;
     let ratio = hits.value as f64 / (hits.value as f64 + misses.value as f64);
     let head = format!("{} of the lookups found their key.", whole_percent(ratio));
     let finding = match report.number("evicted_keys").zip(report.number("expired_keys")) {

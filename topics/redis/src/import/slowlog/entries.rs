@@ -91,7 +91,8 @@ fn read_named(text: &Text) -> Option<Log> {
 /// The text before, within and after the first pair of quotation marks.
 fn next_quotation(text: &str) -> Option<(&str, &str, &str)> {
     let (before, rest) = text.split_once(['"', '\''])?;
-    let (mark, mut is_escaped) = (text.as_bytes()[before.len()], false);
+    let mark = text.as_bytes()[before.len()];
+    let mut is_escaped = false;
     let end = rest.bytes().position(|byte| {
         let is_end = byte == b'\n' || byte == mark && !is_escaped;
         is_escaped = byte == b'\\' && !is_escaped;
@@ -105,7 +106,8 @@ fn read_in_order(paste: &Text) -> Log {
     let is_position =
         |word: &str| word.strip_suffix(')').is_some_and(|digits| digits.parse::<u32>().is_ok());
     let is_numbered = text.contains("(integer)");
-    let (mut values, mut begun) = (Vec::new(), 0);
+    let mut values = Vec::new();
+    let mut begun = 0;
     for line in text.split(['\n', '\r']) {
         // If the line breaks are lost, what looks like a comment holds the other entries.
         let can_have_comment = is_numbered && line.matches("(integer)").count() <= 1;

@@ -49,7 +49,8 @@ pub fn list(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
         }
         ("llen", []) => on_list(&|items| Ok(Reply::count(items.len()))),
         ("lrange" | "ltrim", [first, last]) => {
-            let (first, last) = (integer(first)?, integer(last)?);
+            let first = integer(first)?;
+            let last = integer(last)?;
             on_list(&|items| {
                 let part = &items[indices(first, last, items.len())];
                 if name == "lrange" {

@@ -122,11 +122,15 @@ pub fn matches(mut pattern: &[u8], mut key: &[u8]) -> bool {
     let mut last_star = None;
     while let [byte, rest @ ..] = key {
         if let [b'*', after @ ..] = pattern {
-            (pattern, last_star) = (after, Some((after, key)));
+            pattern = after;
+            last_star = Some((after, key));
         } else if let Some(after) = match_byte(pattern, *byte) {
-            (pattern, key) = (after, rest);
+            pattern = after;
+            key = rest;
         } else if let Some((after, [_, later @ ..])) = last_star {
-            (pattern, key, last_star) = (after, later, Some((after, later)));
+            pattern = after;
+            key = later;
+            last_star = Some((after, later));
         } else {
             return false;
         }

@@ -57,7 +57,8 @@ fn scan_value(
     cursor: u64,
     options: &[Bytes],
 ) -> Outcome<(u64, Vec<Bytes>)> {
-    let (mut next, mut members) = (0, members(value, name)?);
+    let mut next = 0;
+    let mut members = members(value, name)?;
     let options = read_options(name, options)?;
     // A packed value has no buckets, so it comes in one piece.
     if matches!(value.encoding(), "hashtable" | "skiplist") {

@@ -122,12 +122,14 @@ fn add(server: &mut Server, name: &str, key: &[u8], words: &[Bytes]) -> Outcome 
         let Some((score, true)) = float(&pair[0]) else { return Err(NOT_A_FLOAT.into()) };
         scored.push((score, &pair[1]));
     }
-    let (most_packed, mut chance) = (server.most_packed, server.chance.clone());
+    let most_packed = server.most_packed;
+    let mut chance = server.chance.clone();
     let outcome = edit(server, key, &mut |set| {
         if scored.len() > most_packed {
             set.unpack(&mut chance);
         }
-        let (mut counted, mut last) = (0, None);
+        let mut counted = 0;
+        let mut last = None;
         for &(score, member) in &scored {
             let old = set.score(member);
             let new = old.filter(|_| increments).map_or(score, |old| old + score);
@@ -195,8 +197,11 @@ fn range(
     mut ends: [&Bytes; 2],
     mut options: &[Bytes],
 ) -> Outcome {
-    let (mut is_reversed, mut is_by_score) = (name.starts_with("zrev"), name.ends_with("score"));
-    let (mut has_scores, mut offset, mut limit) = (false, 0, -1);
+    let mut is_reversed = name.starts_with("zrev");
+    let mut is_by_score = name.ends_with("score");
+    let mut has_scores = false;
+    let mut offset = 0;
+    let mut limit = -1;
     while let [option, rest @ ..] = options {
         options = rest;
         match (&*lower(option), rest) {

@@ -57,7 +57,8 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
         }
         ("strlen", [key]) => Reply::count(get(server, key)?.map_or(0, Vec::len)),
         ("getrange", [key, first, last]) => {
-            let (first, last) = (integer(first)?, integer(last)?);
+            let first = integer(first)?;
+            let last = integer(last)?;
             let bytes = get(server, key)?.cloned().unwrap_or_default();
             // Unlike in a list, an end before the start of the string means its first byte.
             let range = indices(first, last.max(-(bytes.len() as i64)), bytes.len());

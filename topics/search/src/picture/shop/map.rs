@@ -27,7 +27,8 @@ fn nearer_part(corners: &[Point], own: Point, other: Point) -> Vec<Point> {
     };
     let mut kept = Vec::new();
     for (from, to) in corners.iter().zip(corners.iter().cycle().skip(1)) {
-        let (start, end) = (beyond(*from), beyond(*to));
+        let start = beyond(*from);
+        let end = beyond(*to);
         kept.extend((start <= 0.0).then_some(*from));
         kept.extend(
             ((start <= 0.0) != (end <= 0.0)).then(|| from.along(*to, start / (start - end))),
@@ -203,7 +204,8 @@ impl ShopPicture<'_> {
         text: &Text,
         distances: &[Em],
     ) -> impl Iterator<Item = Place> {
-        let (away, em) = (crowd.turn_to(at), self.sketch.em);
+        let away = crowd.turn_to(at);
+        let em = self.sketch.em;
         let room = self.layout.map.padded(self.sketch.width_of(text) / 2.0, em / 2.0);
         let turns =
             (0..=NAME_DIRECTIONS / 2).map(|step| f32::from(step) / f32::from(NAME_DIRECTIONS));

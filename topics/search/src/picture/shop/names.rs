@@ -27,7 +27,8 @@ pub fn draw(sketch: &mut Sketch, layout: &Layout, lookup: Option<&Lookup>) {
         }
     }
     let query = words.iter().position(|word| Some(*word) == wanted);
-    let (rows, em) = (words.len().div_ceil(COLUMNS), sketch.em);
+    let rows = words.len().div_ceil(COLUMNS);
+    let em = sketch.em;
     let pages = layout.map.union(layout.storage).grid(COLUMNS, 1, sketch.space.small);
     pages.cells().for_each(|page| sketch.rect(page, CARD_CORNER * em, Style::filled(Token::Wash)));
     let gap = Style::filled(Token::Card).outlined(Token::Ink, THIN).dashed();

@@ -62,7 +62,8 @@ impl ShopPicture<'_> {
             ))
             .small();
         };
-        let (total, products) = (count(lookup.comparisons(), "comparison"), self.compared.len());
+        let total = count(lookup.comparisons(), "comparison");
+        let products = self.compared.len();
         match lookup.centres_compared() {
             0 => Text::name(&total).small(),
             centres => Text::name(&format!("{centres} centroids + {products} products = {total}"))

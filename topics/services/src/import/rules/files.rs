@@ -32,7 +32,8 @@ pub fn root_for_alias(site: &Site, route: &Route) -> Option<Finding> {
 }
 
 pub fn alias_slashes(site: &Site, route: &Route) -> Option<Finding> {
-    let (alias, folder) = (route.get("alias")?, route.folder()?);
+    let alias = route.get("alias")?;
+    let folder = route.folder()?;
     let finding = match (route.location.pattern.ends_with('/'), alias.word(1).ends_with('/')) {
         (true, false) => Finding::fault("The alias lacks its last slash.")
             .because(lookup(site, route)?)
@@ -113,10 +114,12 @@ pub fn two_fallbacks(_: &Site, route: &Route) -> Option<Finding> {
 }
 
 pub fn fallback_leaves(_: &Site, route: &Route) -> Option<Finding> {
-    let (folder, tries) = (route.subfolder()?, route.get("try_files")?);
+    let folder = route.subfolder()?;
+    let tries = route.get("try_files")?;
     let fallback =
         tries.words.last().filter(|it| it.starts_with("/index") && !it.starts_with(folder))?;
-    let (folder, fallback) = (shown(folder), shown(fallback));
+    let folder = shown(folder);
+    let fallback = shown(fallback);
     let finding = Finding::risk(format!("The fallback of try_files leaves {}.", route.name()))
         .because(format!(
             "nginx chooses a location again for {fallback}, so deep links get another page or a \

@@ -168,7 +168,8 @@ pub fn file_taken_by_expression(site: &Site, route: &Route) -> Option<Finding> {
 }
 
 pub fn earlier_expression(site: &Site, route: &Route) -> Option<Finding> {
-    let (regex, sample) = (route.regex.as_ref()?, route.sample.as_ref()?);
+    let regex = route.regex.as_ref()?;
+    let sample = route.sample.as_ref()?;
     let is_for_folder = !sample.contains('.') && sample.len() > "/a".len();
     let endings = ["", "/app.js", "/a.png", "/index.php"]
         .into_iter()

@@ -53,7 +53,8 @@ pub fn variable_drops_path(_: &Site, route: &Route) -> Option<Finding> {
 }
 
 pub fn wrong_slashes(_: &Site, route: &Route) -> Option<Finding> {
-    let ((path, sent), (_, start)) = (example(route)?, route.location.target()?);
+    let (path, sent) = example(route)?;
+    let (_, start) = route.location.target()?;
     let is_replaced = !has_variable(route)
         && !start.is_empty()
         && untouched_path(route).is_some_and(|it| it == path);
@@ -83,7 +84,8 @@ pub fn tries_files_first(_: &Site, route: &Route) -> Option<Finding> {
 }
 
 pub fn rewrite_leaves(site: &Site, route: &Route) -> Option<Finding> {
-    let (rewrite, path) = (route.pass().and(route.get("rewrite"))?, route.sample.as_ref()?);
+    let rewrite = route.pass().and(route.get("rewrite"))?;
+    let path = route.sample.as_ref()?;
     let Rewritten::Restarts(new) = rewritten(&route.directives, path) else { return None };
     let finding = Finding::risk(format!("A rewrite takes requests out of {}.", route.name()))
         .because(format!(
@@ -218,7 +220,8 @@ fn reached_folder<'a>(site: &Site, route: &'a Route) -> Option<&'a str> {
 }
 
 pub fn prefix_kept(site: &Site, route: &Route) -> Option<Finding> {
-    let (folder, (path, sent)) = (reached_folder(site, route)?, example(route)?);
+    let folder = reached_folder(site, route)?;
+    let (path, sent) = example(route)?;
     let means = if has_variable(route) {
         "a rewrite with break"
     } else {

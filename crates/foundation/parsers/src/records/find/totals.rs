@@ -23,7 +23,8 @@ pub fn totals<'s>(sample: &'s Sample) -> Option<&'s Field> {
                 .any(|other| other.place != field.place && other.distinct() == sample.len())
     };
     let counts = |field: &&Field| {
-        let (name, words) = (&field.name, names::words(&field.name));
+        let name = &field.name;
+        let words = names::words(&field.name);
         let is_counting =
             |word: &String| names::has_word(word, COUNTING) || names::has_word(word, FILLERS);
         let is_named = COUNT.fits_well(name)

@@ -83,7 +83,9 @@ fn word_ends(line: &str) -> Vec<usize> {
 
 /// `None`: a word lies across one of the positions.
 fn cut_at<'a>(line: &'a str, positions: &[usize]) -> Option<Vec<&'a str>> {
-    let (mut cells, mut rest, mut passed) = (Vec::new(), line, 0);
+    let mut cells = Vec::new();
+    let mut rest = line;
+    let mut passed = 0;
     for position in positions {
         let (cell, after) = rest.split_at(
             rest.char_indices().nth(position.checked_sub(passed)?).map_or(rest.len(), |it| it.0),
@@ -92,7 +94,8 @@ fn cut_at<'a>(line: &'a str, positions: &[usize]) -> Option<Vec<&'a str>> {
             return None;
         }
         cells.push(cell);
-        (rest, passed) = (after, *position);
+        rest = after;
+        passed = *position;
     }
     cells.push(rest);
     Some(cells)
@@ -192,7 +195,8 @@ impl Grid {
         {
             return None;
         }
-        let (rows, gaps) = (rows(below), word_ends(rule));
+        let rows = rows(below);
+        let gaps = word_ends(rule);
         let are_indented = rows.iter().all(|row| row.starts_with(' '));
         let cut = if header.contains(BARS) {
             if header.trim_start().starts_with(BARS) && !rule.starts_with('-') {
@@ -352,7 +356,8 @@ impl Grid {
     }
 
     pub fn line(&mut self, line: &str, take: &mut dyn FnMut(&Texts)) -> Result<(), String> {
-        let (trimmed, cells) = (line.trim_ascii(), self.cells(line));
+        let trimmed = line.trim_ascii();
+        let cells = self.cells(line);
         let may_be_renamed = self.stage == Stage::Below || self.names.len() > 1;
         let has_names = may_be_renamed && cells.iter().map(|cell| bare(cell)).eq(&self.names);
         if has_names || self.header.iter().any(|header| header == trimmed) {

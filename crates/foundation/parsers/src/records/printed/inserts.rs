@@ -60,7 +60,8 @@ fn around<'a>(text: &'a str, keyword: &str) -> Option<(&'a str, &'a str)> {
     let mut splits = text.as_bytes().windows(keyword.len()).enumerate();
     splits.find_map(|(at, word)| {
         word.eq_ignore_ascii_case(keyword.as_bytes()).then_some(())?;
-        let (before, after) = (text.get(..at)?, text.get(at + keyword.len()..)?);
+        let before = text.get(..at)?;
+        let after = text.get(at + keyword.len()..)?;
         (!before.ends_with(is_in_name) && !after.starts_with(is_in_name)).then_some((before, after))
     })
 }
@@ -137,7 +138,8 @@ impl Inserts {
         if count(&CHANGES) + count(&["select "]) > count(&STARTS) + count(&["select pg_catalog."]) {
             return None;
         }
-        let (mut trial, mut has_rows) = (Inserts::default(), false);
+        let mut trial = Inserts::default();
+        let mut has_rows = false;
         for line in lines[first..].iter().take(2 * MOST_COLUMNS) {
             _ = trial.line(line, &mut |_| has_rows = true);
         }
@@ -156,7 +158,8 @@ impl Inserts {
         let names: Vec<String> =
             list.split_terminator(',').map(unquoted).take(MOST_COLUMNS).collect();
         if self.table.is_empty() {
-            (self.table, self.names) = (target.clone(), names.clone());
+            self.table = target.clone();
+            self.names = names.clone();
         }
         self.order.clear();
         if !names.is_empty() && names != self.names {
@@ -166,7 +169,8 @@ impl Inserts {
                     .map(|name| names.iter().position(|it| it.eq_ignore_ascii_case(name))),
             );
         }
-        (self.target, self.is_mysql) = (target, head.contains('`'));
+        self.target = target;
+        self.is_mysql = head.contains('`');
         if self.is_first_table() {
             return Ok(());
         }
@@ -199,10 +203,11 @@ impl Inserts {
     }
 
     pub fn line(&mut self, line: &str, take: &mut dyn FnMut(&Texts)) -> Result<(), String> {
-        let (mut rest, mut result) = (line, Ok(()));
+        let mut rest = line;
+        let mut result = Ok(());
         if matches!(self.stage, Stage::Row(_) | Stage::Head(_)) && begins(line, &["insert into "]) {
-            (self.stage, result) =
-                (Stage::Outside, Err("the statement above this line is cut off".into()));
+            self.stage = Stage::Outside;
+            result = Err("the statement above this line is cut off".into());
         }
         while !rest.is_empty() {
             let after_statement = move || rest.split_once(';').map_or("", |it| it.1);

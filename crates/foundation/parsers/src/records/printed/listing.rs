@@ -20,9 +20,11 @@ pub enum Listing {
 
 /// A line of redis-cli: how many numbers such as `2)` begin it, and the value after them.
 fn element(line: &str) -> (usize, &str) {
-    let (mut depth, mut rest) = (0, line.trim());
+    let mut depth = 0;
+    let mut rest = line.trim();
     while let Some((_, after)) = rest.split_once(") ").filter(|it| it.0.parse::<u32>().is_ok()) {
-        (depth, rest) = (depth + 1, after.trim_start());
+        depth = depth + 1;
+        rest = after.trim_start();
     }
     (depth, rest.strip_prefix('"').and_then(|it| it.strip_suffix('"')).unwrap_or(rest))
 }

@@ -51,7 +51,8 @@ impl State {
         call.attempt =
             Attempt { number: caller.attempt, to, span, is_chosen_by_load, ..Attempt::default() };
         call.sent = now;
-        let (from, timeout) = (call.part, plan.parts[call.part].timeout);
+        let from = call.part;
+        let timeout = plan.parts[call.part].timeout;
         if let Some(breaker) = &mut self.breakers[to.wire] {
             let Admission::Runs { is_trial } = breaker.call(now / MS) else {
                 return self.fail(plan, caller, Ending::BreakerOpen);
@@ -91,8 +92,9 @@ impl State {
         let way = if plan.parts[to.part].kind == Kind::Cdn { 0 } else { distance };
         let mut call =
             Call::new(Origin::Caller { caller, wire: to.wire }, request, to.part, self.now);
-        (call.machine, call.span, call.is_chosen_by_load) =
-            (to.machine, attempt.span, attempt.is_chosen_by_load);
+        call.machine = to.machine;
+        call.span = attempt.span;
+        call.is_chosen_by_load = attempt.is_chosen_by_load;
         call.distance = distance - way;
         // The time on the network must not keep a thread busy.
         let is_delayed = plan.parts[to.part].threads > 0 && way + between_regions > 0;

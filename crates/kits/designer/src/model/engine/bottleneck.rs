@@ -57,7 +57,9 @@ pub fn find(
     before: Option<&Second>,
 ) -> Option<Finding> {
     let gravity = |part: usize| {
-        let (own, node, figures) = (&plan.parts[part], &nodes[part], &second.parts[part]);
+        let own = &plan.parts[part];
+        let node = &nodes[part];
+        let figures = &second.parts[part];
         let is_workers = own.kind == Kind::Workers;
 
         let cannot_keep_up = figures.load >= NEARLY_FULL * 9 / 10 || node.running() == 0;
@@ -107,7 +109,8 @@ pub fn find(
     let holder = nodes[part].held_by.filter(|_| gravity.0 == Matter::OutOfThreads);
     let part =
         is_held_up.then(|| holds_up(plan, part, second)).flatten().or(holder).unwrap_or(part);
-    let (name, figures) = (&plan.design.parts[part].name, &second.parts[part]);
+    let name = &plan.design.parts[part].name;
+    let figures = &second.parts[part];
     let count = Unit::Count.show(gravity.1);
     let sentence = match gravity.0 {
         Matter::Down if nodes[part].running() == 0 => {
@@ -184,15 +187,16 @@ pub fn find(
 }
 
 fn load_sentence(plan: &Plan, node: &Node, part: usize, second: &Second, matter: Matter) -> String {
-    let (name, figures) = (&plan.design.parts[part].name, &second.parts[part]);
+    let name = &plan.design.parts[part].name;
+    let figures = &second.parts[part];
     let percent =
         |load: u64| format!("{}%", Unit::Count.show((load + WHOLE / 200) / (WHOLE / 100)));
     let verdict = if matter == Matter::Busy { "the busiest part" } else { "the bottleneck" };
     let is_one_machine = matter != Matter::Busy && figures.load < NEARLY_FULL;
     let is_uneven =
         figures.busiest * 4 > figures.load * 5 && plan.parts[part].kind != Kind::Workers;
-    let (megabits, bandwidth) =
-        (figures.bytes / 125_000, plan.parts[part].bandwidth * node.running());
+    let megabits = figures.bytes / 125_000;
+    let bandwidth = plan.parts[part].bandwidth * node.running();
     let load = if bandwidth > 0 && share(megabits, bandwidth) >= NEARLY_FULL {
         format!(
             "it has to move {}, and its network carries {}",
@@ -202,7 +206,8 @@ fn load_sentence(plan: &Plan, node: &Node, part: usize, second: &Second, matter:
     } else if is_one_machine || is_uneven {
         let machine =
             node.machines.iter().position(|machine| machine.load == figures.busiest).unwrap_or(0);
-        let (busiest, mean) = (percent(figures.busiest), percent(figures.load));
+        let busiest = percent(figures.busiest);
+        let mean = percent(figures.load);
         format!(
             "its machine {} gets {busiest} of its capacity, while the average is {mean}",
             machine + 1

@@ -49,7 +49,8 @@ impl Answer {
     /// Adds what another part has answered to the same request.
     pub fn include(&mut self, other: Answer) {
         if self.value.source.is_none() {
-            (self.value, self.behind) = (other.value, other.behind);
+            self.value = other.value;
+            self.behind = other.behind;
         }
         self.is_stale |= other.is_stale;
         self.is_kept |= other.is_kept;
@@ -186,7 +187,8 @@ impl State {
 
     fn branch(&mut self, plan: &Plan, id: u32, wires: &[usize]) {
         let call = &mut self.calls[id as usize];
-        (call.branches, call.sent) = (wires.len() as u8, self.now);
+        call.branches = wires.len() as u8;
+        call.sent = self.now;
         let mut branch = Call { origin: Origin::Branch(id), ..*call };
         for wire in wires {
             branch.attempt.to.wire = *wire;
@@ -198,7 +200,8 @@ impl State {
     /// A call has the answer to its step.
     pub(super) fn finish_step(&mut self, plan: &Plan, id: u32) {
         let call = &mut self.calls[id as usize];
-        (call.step, call.retries) = (call.step + 1, 0);
+        call.step = call.step + 1;
+        call.retries = 0;
         if let Origin::Branch(_) = call.origin {
             self.end(plan, id, Ending::Done)
         } else {
@@ -225,7 +228,8 @@ impl State {
 
     /// Decides whether a part that keeps writes takes this one, and counts the harm that it does.
     fn check_write(&mut self, plan: &Plan, call: &Call) -> Result<(), Ending> {
-        let (node, figures) = (&mut self.nodes[call.part], &mut self.tally.second.figures);
+        let node = &mut self.nodes[call.part];
+        let figures = &mut self.tally.second.figures;
         if let Some(data) = &node.data {
             if data
                 .awaited(call.machine, &node.machines)
@@ -240,8 +244,10 @@ impl State {
         }
         figures.clashes += plan.scale * u64::from(call.work.overlaps);
         let Origin::Caller { wire, .. } = call.origin else { return Ok(()) };
-        let (done, version) = (&mut self.written[wire], call.request.version);
-        let (word, bit) = ((version / u64::BITS) as usize, 1 << (version % u64::BITS));
+        let done = &mut self.written[wire];
+        let version = call.request.version;
+        let word = (version / u64::BITS) as usize;
+        let bit = 1 << (version % u64::BITS);
         done.resize(done.len().max(word + 1), 0);
         if done[word] & bit != 0
             && plan.design.parts[call.part].chosen::<Idempotent>() == Idempotent::Off
@@ -258,15 +264,18 @@ impl State {
         if self.has_crashed(id) {
             return self.end(plan, id, Ending::Down);
         }
-        let (request, part, now) = (call.request, call.part, self.now);
+        let request = call.request;
+        let part = call.part;
+        let now = self.now;
         if request.op == Op::Write
             && plan.parts[part].kind.keeps_writes()
             && let Err(ending) = self.check_write(plan, &call)
         {
             return self.refuse(plan, id, ending);
         }
-        let (own, node, figures) =
-            (&plan.parts[part], &mut self.nodes[part], &mut self.tally.second.parts[part]);
+        let own = &plan.parts[part];
+        let node = &mut self.nodes[part];
+        let figures = &mut self.tally.second.parts[part];
         let answer = &mut self.calls[id as usize].answer;
         answer.is_kept = own.kind.keeps_writes() || own.kind == Kind::Queue;
         if let Some((rule, limiter)) = &mut node.limiter {

@@ -45,7 +45,8 @@ impl State {
     /// each is an average.
     pub(super) fn send_request(&mut self, plan: &Plan, part: usize) {
         let Some(clients) = &plan.parts[part].clients else { return };
-        let (node, is_sampled) = (&mut self.nodes[part], plan.scale > 1);
+        let node = &mut self.nodes[part];
+        let is_sampled = plan.scale > 1;
         let earlier =
             if is_sampled { node.write_credit } else { self.arrivals.below(WHOLE as u32).into() };
         let op = if earlier + clients.writes >= WHOLE { Op::Write } else { Op::Read };

@@ -95,8 +95,8 @@ impl Copies {
         let Some(clients) = self.clients.and_then(|part| plan.parts[part].clients.as_ref()) else {
             return;
         };
-        let (room, all) =
-            (self.room.capacity(), u64::from(clients.popularity.keys().div_ceil(self.width)));
+        let room = self.room.capacity();
+        let all = u64::from(clients.popularity.keys().div_ceil(self.width));
         for entry in (0..room.min(all) as u32).rev() {
             self.room.request(entry);
         }
@@ -186,7 +186,8 @@ impl Copies {
         let Some(clients) = self.clients.and_then(|part| plan.parts[part].clients.as_ref()) else {
             return Vec::new();
         };
-        let (zipf, count) = (&clients.popularity, count.min(clients.popularity.keys()));
+        let zipf = &clients.popularity;
+        let count = count.min(clients.popularity.keys());
         let start = |group: u32| {
             zipf.quantile((u64::from(zipf.keys()) * u64::from(group) / u64::from(count)) as u32)
         };
@@ -196,7 +197,8 @@ impl Copies {
                 && matches!(copy, Some(Held::Warm | Held::Valid { .. }))
         };
         let group = |group: u32| {
-            let (from, reads) = (start(group), start(group + 1) - start(group));
+            let from = start(group);
+            let reads = start(group + 1) - start(group);
             let probes = (0..PROBES)
                 .map(|probe| zipf.key(from + reads * (f64::from(probe) + 0.5) / f64::from(PROBES)));
             let held = probes.filter(is_held).count() as u64 * WHOLE / u64::from(PROBES);

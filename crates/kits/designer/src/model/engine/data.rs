@@ -150,14 +150,16 @@ impl Data {
     }
 
     pub fn read(&self, plan: &Plan, now: Micros, record: u32, behind: Micros) -> u32 {
-        let (versions, index) = (&self.versions, record as usize);
+        let versions = &self.versions;
+        let index = record as usize;
         let has_arrived = self.commit.waits_for_followers()
             || now >= versions.written_at[index] + plan.stretched(behind, record);
         if has_arrived { versions.newest[index] } else { versions.previous[index] }
     }
 
     pub fn write(&mut self, plan: &Plan, now: Micros, request: &Request, machine: usize) {
-        let (versions, index) = (&mut self.versions, request.record as usize);
+        let versions = &mut self.versions;
+        let index = request.record as usize;
         if request.version > versions.newest[index] && !plan.is_immutable(request) {
             versions.previous[index] = versions.newest[index];
             versions.newest[index] = request.version;
@@ -196,7 +198,8 @@ impl Data {
             }
             (None, None) => 0,
         };
-        let (behind, remembered) = (behind.min(now), self.lag.max(COUNTING_TIME).min(now));
+        let behind = behind.min(now);
+        let remembered = self.lag.max(COUNTING_TIME).min(now);
         let window = if scale == 1 { behind.min(remembered) } else { remembered };
         let shard = &mut self.shards[shard];
         let recent = shard.commits.drain(..).filter(|at| at + window > now).count() as u64;

@@ -26,7 +26,8 @@ pub struct Fill {
 impl State {
     pub(super) fn fill(&mut self, plan: &Plan, cache: usize, call: u32) {
         let call = &self.calls[call as usize];
-        let (record, taken) = (call.request.record, self.now - call.sent);
+        let record = call.request.record;
+        let taken = self.now - call.sent;
         let delay = plan.stretched(taken, record).min(LONGEST_DELAY).saturating_sub(taken);
         let is_emptied =
             self.nodes[cache].copies.as_ref().is_some_and(|copies| copies.is_emptied(record));

@@ -74,7 +74,8 @@ impl State {
     }
 
     fn add_demand(&self, plan: &Plan, part: usize, mut traffic: Traffic, demands: &mut [Demand]) {
-        let (request, node) = (traffic.request, &self.nodes[part]);
+        let request = traffic.request;
+        let node = &self.nodes[part];
         let spawn = plan.design.parts[part].get(Key::Spawn);
         if spawn < WHOLE {
             traffic.rate /= fraction(WHOLE - spawn);
@@ -138,7 +139,8 @@ impl State {
 
     /// `None` if no machine of the part runs, or if autoscaling can still add one.
     fn foreseen_load(&self, plan: &Plan, index: usize, demand: &Demand) -> Option<f64> {
-        let (part, node) = (&plan.design.parts[index], &self.nodes[index]);
+        let part = &plan.design.parts[index];
+        let node = &self.nodes[index];
         if node.running() == 0 || part.most_machines() > node.machines.len() as u64 {
             return None;
         }

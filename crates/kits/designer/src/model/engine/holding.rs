@@ -37,8 +37,8 @@ impl State {
     fn take(&mut self, plan: &Plan, id: u32, resource: Resource, limit: u64) -> (StockId, bool) {
         let Call { part, machine, life, .. } = self.calls[id as usize];
         let owner = if plan.scale == 1 { (machine as u16, life) } else { (0, 0) };
-        let (id, limit) =
-            (StockId { part: part as u8, resource, owner }, self.in_calls(plan, part, limit));
+        let id = StockId { part: part as u8, resource, owner };
+        let limit = self.in_calls(plan, part, limit);
         let stock = self.stocks.entry(id).or_default();
         let is_free = stock.taken < limit;
         stock.taken += u64::from(is_free);

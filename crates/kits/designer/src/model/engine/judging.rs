@@ -87,7 +87,8 @@ impl Engine {
     /// `Design::goals_or_usual`, judged by the run so far. Work that keeps piling up misses one
     /// more goal.
     pub fn goals(&self) -> Vec<GoalResult> {
-        let (design, totals) = (self.design(), self.totals());
+        let design = self.design();
+        let totals = self.totals();
         let mut goals = design.goals_or_usual();
         goals.extend((totals.growth > 0).then_some(Goal { metric: Metric::Growth, most: 0 }));
         let judge = |goal: Goal| {
@@ -132,7 +133,8 @@ impl Engine {
             Metric::Errors | Metric::Backlog => 125,
             Metric::Stale | Metric::Lost | Metric::Duplicates | Metric::Clashes => 200,
         };
-        let (low, high) = (result.value.min(result.goal.most), result.value.max(result.goal.most));
+        let low = result.value.min(result.goal.most);
+        let high = result.value.max(result.goal.most);
         self.scale() > 1 && high * 100 < low * factor
     }
 }

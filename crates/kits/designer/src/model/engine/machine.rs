@@ -159,7 +159,8 @@ impl Machine {
         let memory = (20 * time).max(200 * MS) as f64;
         let load = (flow.load as f64 * memory + time as f64 * WHOLE as f64)
             / (memory + (now - flow.last_arrival) as f64);
-        (flow.load, flow.last_arrival) = (load as u64, now);
+        flow.load = load as u64;
+        flow.last_arrival = now;
         if is_full {
             flow.full_until = now + CHANCE_SAMPLES * time;
             flow.owed_refusals = (flow.owed_refusals + 1).min(2 * CHANCE_SAMPLES);
@@ -194,9 +195,10 @@ impl Machine {
             self.flow.owed_refusals -= 1;
             return None;
         }
-        let (slots, longest) = (plan.slots as f64, self.longest_wait(work, plan));
-        let (load, work) =
-            ((self.flow.load as f64 / WHOLE as f64).min(MOST_STEADY_LOAD), self.slowed(work));
+        let slots = plan.slots as f64;
+        let longest = self.longest_wait(work, plan);
+        let load = (self.flow.load as f64 / WHOLE as f64).min(MOST_STEADY_LOAD);
+        let work = self.slowed(work);
         let mut wait = if now < self.flow.full_until { longest } else { self.pile(now) };
         let chance = random.unit();
         if chance < load && chance < libm::pow(load, libm::sqrt(2.0 * (slots + 1.0)) - 1.0) {

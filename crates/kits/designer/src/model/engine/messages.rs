@@ -88,7 +88,8 @@ impl State {
 
     /// Returns whether there was room.
     pub(super) fn enqueue(&mut self, plan: &Plan, queue: usize, request: Request) -> bool {
-        let (lines, limit) = (&self.nodes[queue].lines, plan.design.parts[queue].get(Key::Limit));
+        let lines = &self.nodes[queue].lines;
+        let limit = plan.design.parts[queue].get(Key::Limit);
         let is_full = |line: &MessageLine| {
             line.backlog(plan) >= limit
                 || line.messages.ready.len() * lines.len() >= plan.most_messages
@@ -127,7 +128,8 @@ impl State {
     }
 
     fn deliver_one(&mut self, plan: &Plan, wire: usize) -> Option<()> {
-        let (queue, workers) = (plan.design.wires[wire].from, plan.design.wires[wire].to);
+        let queue = plan.design.wires[wire].from;
+        let workers = plan.design.wires[wire].to;
         self.messages_for(plan, wire)?.ready.front()?;
         let own = &plan.parts[workers];
         let way = self.network.round_trip((plan.parts[queue].regions[0], own.regions[0]))?;

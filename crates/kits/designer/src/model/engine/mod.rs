@@ -228,7 +228,8 @@ impl Engine {
         if to < self.now() {
             return;
         }
-        let (plan, state) = (&*self.plan, Rc::make_mut(&mut self.state));
+        let plan = &*self.plan;
+        let state = Rc::make_mut(&mut self.state);
         while let Some((at, event)) = state.events.pop(to) {
             state.now = at;
             match event {

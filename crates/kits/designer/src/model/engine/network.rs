@@ -27,7 +27,8 @@ impl State {
     /// Tells each replica of a database how far its primary is, after a change of the network or of
     /// a primary.
     pub(super) fn link_replicas(&mut self, plan: &Plan, part: usize) {
-        let (node, regions) = (&mut self.nodes[part], &plan.parts[part].regions);
+        let node = &mut self.nodes[part];
+        let regions = &plan.parts[part].regions;
         let Some(data) = &node.data else { return };
         for (index, machine) in node.machines.iter_mut().enumerate() {
             let primary = data.shards[index / data.copies].primary;

@@ -78,7 +78,8 @@ impl Node {
 
     /// The next machine in turn that is usable.
     pub fn next_machine(&mut self, op: Op, is_usable: impl Fn(&Machine) -> bool) -> Option<usize> {
-        let (turn, count) = (&mut self.machine_turns[op as usize], self.machines.len());
+        let turn = &mut self.machine_turns[op as usize];
+        let count = self.machines.len();
         let found = (1..=count)
             .map(|ahead| (*turn as usize + ahead) % count)
             .find(|it| is_usable(&self.machines[*it]))?;

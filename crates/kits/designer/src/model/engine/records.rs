@@ -15,7 +15,8 @@ impl Records {
     const FINENESS: u32 = 32;
 
     pub fn new(keys: u32, width: u32) -> Records {
-        let (mut starts, mut next) = (vec![0], 0);
+        let mut starts = vec![0];
+        let mut next = 0;
         let end = if width == 1 { 0 } else { width * Self::FINENESS };
         while next < end {
             next = (next + (next / Self::FINENESS).max(1)).min(end);

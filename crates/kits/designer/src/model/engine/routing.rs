@@ -113,7 +113,8 @@ impl State {
     /// Where a call is passed on to, and whether that was chosen by its load.
     pub(super) fn forward(&mut self, plan: &Plan, id: u32, wires: &[usize]) -> (Member, bool) {
         let Call { part, request, .. } = self.calls[id as usize];
-        let (route, op) = (plan.parts[part].route(&request), request.op as usize);
+        let route = plan.parts[part].route(&request);
+        let op = request.op as usize;
         let mut pools = std::mem::take(&mut self.nodes[part].pools);
         let chosen = pools.get_mut(route).and_then(|pools| {
             Some((pools[op].choose(&self.nodes, &mut self.random)?, pools[op].looks_at_load()))
@@ -143,9 +144,12 @@ impl State {
     }
 
     fn machine_for(&mut self, plan: &Plan, id: u32, part: usize) -> usize {
-        let (call, own) = (&self.calls[id as usize], &plan.parts[part]);
-        let (request, region) = (call.request, plan.parts[call.part].regions[call.machine]);
-        let (node, now) = (&mut self.nodes[part], self.now);
+        let call = &self.calls[id as usize];
+        let own = &plan.parts[part];
+        let request = call.request;
+        let region = plan.parts[call.part].regions[call.machine];
+        let node = &mut self.nodes[part];
+        let now = self.now;
         let count = node.machines.len();
         if count == 1 {
             return 0;

@@ -15,7 +15,8 @@ impl State {
     pub(super) fn order_machines(&mut self, plan: &Plan) {
         let Some(second) = self.tally.seconds.last() else { return };
         for (index, part) in plan.design.parts.iter().enumerate() {
-            let (node, load) = (&mut self.nodes[index], second.parts[index].load.min(WHOLE));
+            let node = &mut self.nodes[index];
+            let load = second.parts[index].load.min(WHOLE);
             let lacking = (node.running() * load)
                 .div_ceil(TARGET_LOAD)
                 .saturating_sub(node.running() + node.starting);

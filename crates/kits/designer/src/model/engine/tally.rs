@@ -66,7 +66,9 @@ impl Tally {
     }
 
     pub fn count_call(&mut self, plan: &Plan, wire: usize, request: &Request) {
-        let (part, op, scale) = (plan.design.wires[wire].to, request.op, plan.scale);
+        let part = plan.design.wires[wire].to;
+        let op = request.op;
+        let scale = plan.scale;
         let bytes = &mut self.second.parts[part].bytes;
         *bytes = bytes.saturating_add(scale * plan.bytes(part, request));
         let wire = &mut self.second.wires[wire];
@@ -121,7 +123,8 @@ impl Tally {
 impl State {
     fn with_state(&self, plan: &Plan, figures: Figures) -> Figures {
         let backlog = (0..self.nodes.len()).map(|part| self.backlog(plan, part)).sum();
-        let (mut machines, mut cost) = (plan.design.machines(), plan.cost_of_bytes);
+        let mut machines = plan.design.machines();
+        let mut cost = plan.cost_of_bytes;
         for (part, node) in plan.design.parts.iter().zip(&self.nodes) {
             machines += node.machines.len() as u64 - part.machines();
             cost += node.machines.len() as u64 * part.get(Key::Price);
@@ -146,7 +149,8 @@ impl State {
         let rates = combined(&second.figures, &second.figures, &|count, _| as_rate(count));
         second.figures = self.with_state(plan, with_latencies(rates, &self.tally.latencies));
         for (index, part) in second.parts.iter_mut().enumerate() {
-            let (own, node) = (&plan.parts[index], &self.nodes[index]);
+            let own = &plan.parts[index];
+            let node = &self.nodes[index];
             for count in [
                 &mut part.calls,
                 &mut part.refused,
@@ -185,7 +189,8 @@ impl State {
         machine: usize,
         elapsed: Micros,
     ) -> u64 {
-        let (own, machine) = (&plan.parts[part], &self.nodes[part].machines[machine]);
+        let own = &plan.parts[part];
+        let machine = &self.nodes[part].machines[machine];
         let capacity = own.slots * elapsed;
         let load = if machine.is_running() {
             share(machine.offered.min(MOST_LOAD * capacity), capacity)
@@ -231,7 +236,8 @@ impl State {
         tally.last_finding = finding;
         tally.earlier = combined(&tally.earlier, &second.figures, &|a, b| a + b);
         tally.seconds.push(second);
-        (tally.second, tally.latencies, tally.simulated_calls) =
-            (empty_second(&plan.design), histogram::Counts::default(), 0);
+        tally.second = empty_second(&plan.design);
+        tally.latencies = histogram::Counts::default();
+        tally.simulated_calls = 0;
     }
 }

@@ -84,7 +84,8 @@ impl Tracing {
 
     pub fn work(&mut self, id: Option<SpanId>, started: Micros, worked: Micros) {
         if let Some(span) = id.and_then(|id| self.spans(id)?.get_mut(usize::from(id.span))) {
-            (span.started, span.worked) = (started, worked);
+            span.started = started;
+            span.worked = worked;
         }
     }
 

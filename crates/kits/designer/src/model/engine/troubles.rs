@@ -53,7 +53,8 @@ impl State {
     pub(super) fn apply_faults(&mut self, plan: &Plan) {
         let active: Vec<Trouble> =
             self.active_faults.iter().map(|id| self.faults[*id as usize].trouble.clone()).collect();
-        let (mut hot, mut load) = (0, WHOLE);
+        let mut hot = 0;
+        let mut load = WHOLE;
         self.network.cut_off.clear();
         self.changed_at = self.now;
         let mut changes = BTreeMap::new();
@@ -76,7 +77,8 @@ impl State {
                 .iter_mut()
                 .for_each(|line| (line.arrivals, line.demand) = (0, 0));
             for machine in 0..self.nodes[part].machines.len() {
-                let (mut is_running, mut slowness) = (true, WHOLE);
+                let mut is_running = true;
+                let mut slowness = WHOLE;
                 for trouble in active
                     .iter()
                     .filter(|it| it.target().is_some_and(|it| plan.design.hits(it, part, machine)))
@@ -114,10 +116,8 @@ impl State {
     /// The work on the machine fails at once, or in format 1 when it would have ended at the usual
     /// speed.
     fn crash(&mut self, plan: &Plan, part: usize, machine: usize) -> Option<SpeedChange> {
-        let (crashing, slowness) = (
-            &mut self.nodes[part].machines[machine],
-            if plan.design.format() > 1 { 0 } else { WHOLE },
-        );
+        let crashing = &mut self.nodes[part].machines[machine];
+        let slowness = if plan.design.format() > 1 { 0 } else { WHOLE };
         let change =
             (crashing.slowness != slowness).then(|| crashing.set_slowness(self.now, slowness));
         crashing.crash(self.now);
@@ -155,7 +155,8 @@ impl State {
     }
 
     pub(super) fn fail_over(&mut self, plan: &Plan, part: usize, primary: usize) {
-        let (node, own) = (&mut self.nodes[part], &plan.design.parts[part]);
+        let node = &mut self.nodes[part];
+        let own = &plan.design.parts[part];
         let Some(data) = &mut node.data else { return };
         let shard = primary / data.copies;
         let Some(successor) = data.successor(self.now, shard, &node.machines) else { return };

@@ -39,7 +39,8 @@ impl State {
     }
 
     pub(super) fn schedule_work(&mut self, id: u32, work: Work) {
-        let (call, end) = (&mut self.calls[id as usize], work.end + work.replication + work.way);
+        let call = &mut self.calls[id as usize];
+        let end = work.end + work.replication + work.way;
         call.work = work;
         self.tracing.work(call.span, work.start + work.way, end);
         self.events.schedule(end, Event::Worked(id));
@@ -82,14 +83,17 @@ impl State {
     fn admit(&mut self, plan: &Plan, id: u32) -> Option<Work> {
         let Call { part, machine, request, work: planned, is_chosen_by_load, .. } =
             self.calls[id as usize];
-        let (own, now, work) = (&plan.parts[part], self.now, plan.work(part, &request));
+        let own = &plan.parts[part];
+        let now = self.now;
+        let work = plan.work(part, &request);
         let reads_row = request.op == Op::Write && !plan.is_immutable(&request);
         let row = self.nodes[part]
             .data
             .as_ref()
             .filter(|it| reads_row && it.hold > 0)
             .map(|it| (it.guard, it.hold));
-        let (mut loaded, mut meeting) = (machine, Meeting::default());
+        let mut loaded = machine;
+        let mut meeting = Meeting::default();
         let times = if plan.scale == 1 {
             let machine = &mut self.nodes[part].machines[machine];
             let row = row.map(|(guard, hold)| (guard, machine.slowed(hold)));
@@ -124,7 +128,8 @@ impl State {
             let loaded = &mut node.machines[loaded];
             loaded.offered = loaded.offered.saturating_sub(loaded.slowed(work) * plan.scale);
         }
-        let ((start, end), mut replication) = (times?, 0);
+        let (start, end) = times?;
+        let mut replication = 0;
         if let Some(data) = node.data.as_ref().filter(|_| request.op == Op::Write) {
             for replica in data.replicas_of(loaded / data.copies) {
                 match &mut node.machines[replica] {
@@ -147,7 +152,8 @@ impl Node {
     /// The machine that does the work of the requests that a sample stands for. Taking machines in
     /// turn keeps the chance of sampling out of their loads.
     fn machine_to_charge(&mut self, own: usize, request: &Request) -> usize {
-        let (op, is_popular) = (request.op, request.key < POPULAR_KEYS);
+        let op = request.op;
+        let is_popular = request.key < POPULAR_KEYS;
         let Some(data) = &mut self.data else {
             let stays = is_popular && self.copies.is_some();
             return if stays {
@@ -156,7 +162,8 @@ impl Node {
                 self.next_machine(op, Machine::is_running).unwrap_or(own)
             };
         };
-        let (machines, turn) = (&self.machines, &mut self.machine_turns[op as usize]);
+        let machines = &self.machines;
+        let turn = &mut self.machine_turns[op as usize];
         for _ in 0..data.shards.len() {
             let mut shard = own / data.copies;
             if !is_popular && !data.is_by_range {

@@ -127,7 +127,8 @@ fn spot(words: &mut Words) -> Result<Spot, Slip> {
 
 fn place(words: &mut Words) -> Result<Line, Slip> {
     words.take();
-    let (name_at, spot) = (words.last(), spot(words)?);
+    let name_at = words.last();
+    let spot = spot(words)?;
     words.end().map(|()| Line::Place(spot, name_at))
 }
 
@@ -318,7 +319,8 @@ fn joins(words: &mut Words, slips: &mut Vec<Slip>) -> Vec<Join> {
         let clients = if words.skip(&["for"]) { words.take() } else { None };
         let (clients, clients_at) = clients.map_or(("", 0..0), |word| (word.text, word.range()));
         words.take();
-        let (arrow, before) = (words.last(), joins.len());
+        let arrow = words.last();
+        let before = joins.len();
         if is_chain {
             let advice = "Arrows do not chain. List this part’s targets with commas, and give \
                           each its own line.";

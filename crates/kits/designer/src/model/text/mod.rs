@@ -145,7 +145,9 @@ pub fn read(text: &str) -> Reading {
         );
         return reading;
     }
-    let (mut part_lines, mut faults, mut format) = (Vec::new(), Vec::new(), 1);
+    let mut part_lines = Vec::new();
+    let mut faults = Vec::new();
+    let mut format = 1;
     let mut places = Vec::new();
     for (number, line) in text.lines().enumerate() {
         let mut slips = Vec::new();

@@ -68,7 +68,8 @@ impl Table {
 
     /// A card gives way to its neighbours and to the edges.
     fn squeezed(&self, middles: &[Point], part: usize) -> Area {
-        let (middle, area) = (middles[part], self.area);
+        let middle = middles[part];
+        let area = self.area;
         let mut share = Extent {
             w: 2.0 * (middle.x - area.x).min(area.right() - middle.x) / self.card.w,
             h: 2.0 * (middle.y - area.y).min(area.bottom() - middle.y) / self.card.h,
@@ -86,7 +87,8 @@ impl Table {
     /// The ends of a wire, and between them both ends of each lane in which it passes a card or
     /// runs back.
     pub fn stations(&self, places: &[Area], from: Area, to: Area) -> Vec<Point> {
-        let (start, end) = (from.right_middle(), to.left_middle());
+        let start = from.right_middle();
+        let end = to.left_middle();
         if end.x < start.x {
             let lane = self.lane_back(places, start, end);
             let turns = [
@@ -131,7 +133,8 @@ impl Table {
 
     /// The side of an obstacle that is nearer to `wish`, if the table has room there.
     fn lane_past(&self, obstacle: Area, wish: f32) -> f32 {
-        let (above, below) = (obstacle.y - self.clearance, obstacle.bottom() + self.clearance);
+        let above = obstacle.y - self.clearance;
+        let below = obstacle.bottom() + self.clearance;
         let is_above =
             above > self.area.y && (wish < obstacle.middle().y || below > self.area.bottom());
         if is_above { above } else { below.min(self.area.bottom()) }

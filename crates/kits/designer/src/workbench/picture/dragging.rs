@@ -82,7 +82,8 @@ impl<'a> Surface<'a> {
 
     /// The selected thing can be taken even where another covers it.
     fn held(&self, point: Point) -> Option<Held> {
-        let (run, places) = (self.run, &self.plan.places);
+        let run = self.run;
+        let places = &self.plan.places;
         let has_plug_there = |part: &usize| {
             let reach = (PLUG_REACH * self.view.text).min(places[*part].shorter_side() / 3.0);
             self.view

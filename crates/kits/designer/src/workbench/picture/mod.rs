@@ -279,7 +279,8 @@ impl Picture<'_> {
                 format!("The cache answers {hits}% of the reads from memory."),
             ));
         };
-        let (design, machines) = (self.run.design(), self.machines(part));
+        let design = self.run.design();
+        let machines = self.machines(part);
         let is_balanced = design
             .wires
             .iter()

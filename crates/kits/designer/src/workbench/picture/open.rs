@@ -50,7 +50,8 @@ pub fn height(part: &Part, width: f32, room: f32) -> f32 {
 
 impl Picture<'_> {
     pub(super) fn draw_open(&self, sketch: &mut Sketch, index: usize, is_trouble: bool) {
-        let (body, part) = (self.plan.places[index], &self.run.design().parts[index]);
+        let body = self.plan.places[index];
+        let part = &self.run.design().parts[index];
         let figures = self.recent.parts.get(index).copied().unwrap_or_default();
         sketch.hit_area(body, part_subject(index), &part.name);
         if is_stacked(part) {
@@ -104,7 +105,8 @@ impl Picture<'_> {
     pub(super) fn shoulder(&self, sketch: &Sketch, index: usize) -> Point {
         /// As a share of the part's width.
         const OFF_MIDDLE: f32 = 0.37;
-        let (body, part) = (self.plan.places[index], &self.run.design().parts[index]);
+        let body = self.plan.places[index];
+        let part = &self.run.design().parts[index];
         if !is_stacked(part)
             || sketch.width_of(&Text::name(&part.name)) / 2.0 + THICK > OFF_MIDDLE * body.w
         {
@@ -121,7 +123,8 @@ impl Picture<'_> {
 
     /// The stretch of a part from its first running machine to its last.
     pub(super) fn running(&self, index: usize) -> Area {
-        let (body, machines) = (self.plan.places[index], self.machines(index));
+        let body = self.plan.places[index];
+        let machines = self.machines(index);
         let rows = (0..machines.len())
             .filter(|row| !machines[*row].is_down)
             .map(|row| body.row(row, machines.len()));
@@ -129,7 +132,8 @@ impl Picture<'_> {
     }
 
     fn draw_stack(&self, sketch: &mut Sketch, index: usize) {
-        let (body, kind) = (self.plan.places[index], self.run.design().parts[index].kind);
+        let body = self.plan.places[index];
+        let kind = self.run.design().parts[index].kind;
         let machines = self.machines(index);
         if machines.len() > 1 && kind != Kind::Database {
             sketch.rect(body, CARD_CORNER * sketch.em, Style::filled(Token::Line));
@@ -192,17 +196,17 @@ impl Picture<'_> {
     /// have given up.
     fn draw_heap(&self, sketch: &mut Sketch, index: usize, figures: &PartFigures) {
         let Some(oval) = self.heap(index, sketch.em) else { return };
-        let (body, pitch) = (self.running(index), HEAP_PITCH * sketch.em);
+        let body = self.running(index);
+        let pitch = HEAP_PITCH * sketch.em;
         let ink = if self.recent.wires.iter().any(|wire| wire.reads > 0) { READ } else { WRITE };
-        let (depth, half) = (oval.w, oval.h / 2.0);
+        let depth = oval.w;
+        let half = oval.h / 2.0;
         let given_up = 1.0 - self.still_wanted(index, figures) as f32 / figures.waiting as f32;
         let rows = (half / pitch) as i32;
         for row in -rows..=rows {
             for column in 0..=(depth / pitch) as i32 {
-                let (x, y) = (
-                    pitch * (column as f32 + if row % 2 == 0 { 0.5 } else { 1.0 }),
-                    pitch * row as f32,
-                );
+                let x = pitch * (column as f32 + if row % 2 == 0 { 0.5 } else { 1.0 });
+                let y = pitch * row as f32;
                 let rank = (x * x) / (depth * depth) + (y * y) / (half * half);
                 if rank <= 1.0 {
                     let style = Style::filled(if rank < given_up { Token::Card } else { ink })

@@ -183,7 +183,8 @@ impl Plan {
 
     /// The spot of an area's middle, once the area is on the sheet.
     pub fn spot_of(&self, area: Area) -> Spot {
-        let (middle, sheet) = (area.moved_into(self.sheet).middle(), self.sheet);
+        let middle = area.moved_into(self.sheet).middle();
+        let sheet = self.sheet;
         let share = self
             .direction
             .turned(Point::new((middle.x - sheet.x) / sheet.w, (middle.y - sheet.y) / sheet.h));

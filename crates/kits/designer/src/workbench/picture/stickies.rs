@@ -32,7 +32,8 @@ pub fn area(sketch: &Sketch, plan: &Plan, note: &StickyNote) -> Area {
 pub fn draw(sketch: &mut Sketch, plan: &Plan, notes: &[StickyNote]) {
     for (index, note) in notes.iter().enumerate() {
         sketch.begin_overlay();
-        let (area, corner) = (area(sketch, plan, note), CELL_CORNER * sketch.em);
+        let area = area(sketch, plan, note);
+        let corner = CELL_CORNER * sketch.em;
         sketch.hit_area(area, note_subject(index), "Note");
         sketch.rect(area, corner, Style::filled(Token::Card));
         sketch.rect(

@@ -153,7 +153,8 @@ impl Picture<'_> {
 
     pub(super) fn draw_streams(&self, sketch: &mut Sketch, view: &View) {
         let em = sketch.em;
-        let (direction, lit) = (self.plan.direction, self.run.part(view.lit()));
+        let direction = self.plan.direction;
+        let lit = self.run.part(view.lit());
         for (index, wire) in self.run.design().wires.iter().enumerate() {
             let traffic = self.traffic(index);
             // A part may have been put at the very edge.
@@ -210,8 +211,8 @@ impl Picture<'_> {
     /// How much of a part's side the streams that arrive there span.
     pub(super) fn inflow(&self, part: usize, em: f32) -> f32 {
         let wires = self.run.design().wires.iter().enumerate().filter(|(_, wire)| wire.to == part);
-        let (width, machines) =
-            (wires.map(|(it, _)| self.whole_width(it, em)).sum::<f32>(), self.machines(part).len());
+        let width = wires.map(|(it, _)| self.whole_width(it, em)).sum::<f32>();
+        let machines = self.machines(part).len();
         let height = self.plan.places[part].h;
         height + (width - height) / machines.max(1) as f32
     }
@@ -245,7 +246,9 @@ impl Picture<'_> {
 
     /// The reads and writes of a wire. They fork, where machines stand above each other.
     fn draw_lanes(&self, sketch: &mut Sketch, index: usize, stations: &[Point]) {
-        let (em, traffic, to) = (sketch.em, self.traffic(index), self.run.design().wires[index].to);
+        let em = sketch.em;
+        let traffic = self.traffic(index);
+        let to = self.run.design().wires[index].to;
         let forks = self.plan.is_open
             && stations.len() == 2
             && open::is_stacked(&self.run.design().parts[to]);
@@ -259,7 +262,8 @@ impl Picture<'_> {
                     let rate = if self.reaches(index, op, machine, &machines) { rate } else { 0 };
                     (op, rate / takers(op) as u64, self.width(index, rate, em) / takers(op) as f32)
                 });
-            let (whole, mut points) = (streams[0].2 + streams[1].2, stations.to_vec());
+            let whole = streams[0].2 + streams[1].2;
+            let mut points = stations.to_vec();
             if let ([start, end], 2..) = (&mut points[..], machines.len()) {
                 start.y += edge + whole / 2.0;
                 end.y = self.plan.places[to].row(row, machines.len()).middle().y;
@@ -288,7 +292,8 @@ impl Picture<'_> {
 
     /// Says what the colours mean, at a first stream that runs straight and has no heap.
     fn name_streams(&self, sketch: &mut Sketch, index: usize, stations: &[Point]) {
-        let (traffic, to) = (self.traffic(index), self.run.design().wires[index].to);
+        let traffic = self.traffic(index);
+        let to = self.run.design().wires[index].to;
         let is_clear = self.heap(to, sketch.em).is_none() && traffic.failed == 0;
         let is_plain =
             is_clear && self.machines(to).len() == 1 && self.run.design().clients().count() == 1;

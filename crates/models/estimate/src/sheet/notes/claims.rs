@@ -126,7 +126,9 @@ impl Checker {
         {
             let (text, aside) = wording::split_aside(link);
             let Some(side) = Side::read(text, before.as_ref()) else {
-                (self.claim.is_unchecked, before, label) = (true, None, link);
+                self.claim.is_unchecked = true;
+                before = None;
+                label = link;
                 continue;
             };
             let correction = match &before {
@@ -139,10 +141,12 @@ impl Checker {
             if begins_new_chain {
                 let is_complete =
                     |it: &Side| !it.is_amount && !wording::lacks_first_operand(&aside[1..]);
-                (before, label) = (Side::read(&aside[1..], None).filter(is_complete), aside);
+                before = Side::read(&aside[1..], None).filter(is_complete);
+                label = aside;
             } else {
                 self.check_aside(&side, aside);
-                (before, label) = (Some(side.clone()), text);
+                before = Some(side.clone());
+                label = text;
             }
             sides.push(side);
         }
@@ -258,7 +262,8 @@ fn lend_unit(sheet: &mut Sheet, i: usize, own: &Side, claim: &Side) -> Option<()
     let claim = with_noun.as_ref().unwrap_or(claim);
     let unit = claim.unit().filter(|_| !own.is_amount)?;
     let factor = claim.readings[0] * own.times(claim) / own.readings[0];
-    let ((time, data), (claimed_time, claimed_data)) = (own.kind(), claim.kind());
+    let (time, data) = own.kind();
+    let (claimed_time, claimed_data) = claim.kind();
     let dim = own.dim.without_counts();
     let nouns = dim.parts().iter().filter(|it| matches!(it.0, Base::Thing(_)) && it.1 > 0).count();
     let counts_machines = ["servers", "nodes", "pods", "machines", "instances"]
@@ -289,7 +294,8 @@ fn lend_unit(sheet: &mut Sheet, i: usize, own: &Side, claim: &Side) -> Option<()
     let line = &mut sheet.lines[i];
     line.program.extend([Op::Size(factor.to_bits()), Op::Mul]);
     let outcome = line.outcome.as_mut()?.as_mut().ok()?;
-    (outcome.value, outcome.dim) = (outcome.value * factor, claim.dim.clone());
+    outcome.value = outcome.value * factor;
+    outcome.dim = claim.dim.clone();
     line.parsed.as_mut()?.shown_in = Some(unit.clone()).filter(|unit| !unit.words.is_empty());
     Some(())
 }

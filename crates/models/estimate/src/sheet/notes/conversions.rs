@@ -21,7 +21,8 @@ fn factors<'a>(expr: &'a mut Expr, sign: i16, all: &mut Vec<(&'a mut Literal, i1
 /// If a product has a time too many, takes out each unit that another factor spells out. Returns
 /// whether there was one.
 pub fn apply(expr: &mut Expr, dim: &Dim) -> bool {
-    let (time, mut all) = (Dim::of(Base::Time), Vec::new());
+    let time = Dim::of(Base::Time);
+    let mut all = Vec::new();
     if !(-1..=0).contains(&dim.exponent(&Base::Time)) && dim.without_counts() != time {
         factors(expr, 1, &mut all);
     }

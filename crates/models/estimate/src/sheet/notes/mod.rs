@@ -185,9 +185,12 @@ impl Sheet {
         };
         let line = &mut self.lines[i];
         line.why_unread = why_unread;
-        (line.name, line.parsed, line.outcome) = (name, None, None);
+        line.name = name;
+        line.parsed = None;
+        line.outcome = None;
         if let Some((place, parsed)) = found {
-            (line.parts.calculation, line.parsed) = (place, Some(parsed));
+            line.parts.calculation = place;
+            line.parsed = Some(parsed);
         }
     }
 
@@ -290,7 +293,8 @@ fn parts_of_note(line: &str) -> Parts {
     let found =
         if has_split_in_label(line) { parts(&plain.replacen('/', "_", 1)) } else { parts(&plain) };
     let Some(name) = found.name.clone() else { return found };
-    let (before, text) = (&line[..name.start], &line[name.clone()]);
+    let before = &line[..name.start];
+    let text = &line[name.clone()];
     let is_rate = text.contains('/') || text.contains(" per ");
     let next = &line[found.calculation.clone()];
     if !is_figure(text)

@@ -85,9 +85,12 @@ fn is_in_own_case(all: &[Stated], at: usize) -> bool {
 /// The quantities from which `all[at]` may follow. Later ones are only multiplied, so that no two
 /// confirm each other.
 fn operands(all: &[Stated], at: usize) -> Vec<Operand> {
-    let (result, span, mut pool) = (&all[at], span(all, at), Vec::<Operand>::new());
+    let result = &all[at];
+    let span = span(all, at);
+    let mut pool = Vec::<Operand>::new();
     for (place, it) in all.iter().enumerate().take(at + AFTER + 1).skip(at.saturating_sub(BEFORE)) {
-        let (dim, is_beside) = (&it.unit.dim, it.line == result.line);
+        let dim = &it.unit.dim;
+        let is_beside = it.line == result.line;
         let is_calendar = dim.is_plain() && it.unit.factor < 1e-4 && is_rounded(it.value());
         let is_usable = if is_calendar {
             result.unit.factor == 1.0 && result.unit.dim.exponent(&Base::Time) < 0
@@ -118,7 +121,8 @@ fn operands(all: &[Stated], at: usize) -> Vec<Operand> {
 /// The way that comes nearest to `all[at]`, its result divided by the stated one, and whether all
 /// ways agree.
 fn best_way(all: &[Stated], at: usize) -> Option<(Vec<Operand>, f64, bool)> {
-    let (result, mut pool) = (&all[at], operands(all, at));
+    let result = &all[at];
+    let mut pool = operands(all, at);
     let count = pool.iter().filter(|it| !it.divides).count();
     pool[..count].reverse();
     if result.unit.words.first().is_some_and(|it| is_among(&it.0, "query request")) {
@@ -132,8 +136,11 @@ fn best_way(all: &[Stated], at: usize) -> Option<(Vec<Operand>, f64, bool)> {
             }
         }
     }
-    let (mut best, mut least, mut is_only) = (None::<(Vec<Operand>, f64)>, f64::INFINITY, true);
-    let (wanted, has_span) = (key(&result.unit.dim), span(all, at).is_some());
+    let mut best = None::<(Vec<Operand>, f64)>;
+    let mut least = f64::INFINITY;
+    let mut is_only = true;
+    let wanted = key(&result.unit.dim);
+    let has_span = span(all, at).is_some();
     search(&pool, wanted, &mut Vec::new(), &mut |way| {
         let is_alike =
             |it: &Operand| it.key == wanted && (has_span || !converts(&all[it.place], result));
@@ -147,7 +154,8 @@ fn best_way(all: &[Stated], at: usize) -> Option<(Vec<Operand>, f64, bool)> {
             is_rounded(corrected(all, &best.0, best.1) / corrected(all, way, times))
         });
         if distance < least {
-            (best, least) = (Some((way.to_vec(), times)), distance);
+            best = Some((way.to_vec(), times));
+            least = distance;
         }
     });
     best.map(|(way, times)| (way, times, is_only))
@@ -216,7 +224,8 @@ fn judge(all: &mut [Stated], at: usize, is_input: bool, claim: &mut Claim) -> Op
         working += &it.scaled(it.correction);
     }
     let correction = corrected(all, &way, times);
-    let (right, said) = (result.scaled(correction), result.as_said());
+    let right = result.scaled(correction);
+    let said = result.as_said();
     let is_beside = way.iter().any(|it| all[it.place].line == result.line);
     let has_digits = (to_digits(result.number, 1) / result.number - 1.0).abs() > 0.01;
     let is_result = is_concluded(result.lead)

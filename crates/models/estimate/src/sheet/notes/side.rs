@@ -38,7 +38,9 @@ fn unit_of_time(unit: &Unit) -> f64 {
 
 impl Side {
     pub fn of(sheet: &Sheet, i: usize) -> Option<Side> {
-        let (outcome, line, among) = (sheet.outcome(i)?, &sheet.lines[i], sheet.dependencies(i));
+        let outcome = sheet.outcome(i)?;
+        let line = &sheet.lines[i];
+        let among = sheet.dependencies(i);
         let without = |size: fn(&Unit) -> f64| {
             sheet.value_with(&among, &|id| {
                 sheet.literals[id].1.at(0.5) / size(&sheet.literals[id].1.unit)
@@ -115,7 +117,8 @@ impl Side {
             return (1.0 - self.readings[0]) / claim.readings[0];
         }
         let [exact, timeless, bare] = [0, 1, 2].map(|i| self.readings[i] / claim.readings[i]);
-        let ((time, data), (claimed_time, claimed_data)) = (self.kind(), claim.kind());
+        let (time, data) = self.kind();
+        let (claimed_time, claimed_data) = claim.kind();
         if let Some((used, needed)) = self.wrong_period(claim) {
             return if needed > 1.0 { exact / used } else { exact * used };
         }
@@ -155,7 +158,8 @@ impl Side {
             .literals
             .iter()
             .find(|it| it.unit.words.is_empty() && [1440.0, 3600.0, 86_400.0].contains(&it.low))?;
-        let (are_rates, needed) = (self.kind().0 == -1 && claim.kind().0 == -1, exact / timeless);
+        let are_rates = self.kind().0 == -1 && claim.kind().0 == -1;
+        let needed = exact / timeless;
         (are_rates && is_rounded(timeless) && !self.converts_by(needed))
             .then_some((used.low, needed))
     }
@@ -242,7 +246,9 @@ impl Side {
     }
 
     pub fn objection(&self, claim: &Side) -> Option<String> {
-        let (times, value, claimed) = (self.times(claim), self.readings[0], claim.readings[0]);
+        let times = self.times(claim);
+        let value = self.readings[0];
+        let claimed = claim.readings[0];
         let is_rounded_up = claim.kind() == (0, 0) && libm::ceil(value) == claimed;
         let has_other_nines =
             claim.text.starts_with("99.") && claimed < 1.0 && (value - claimed).abs() > 0.000_51;

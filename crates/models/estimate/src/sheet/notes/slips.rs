@@ -105,6 +105,7 @@ pub fn changed_size(above: &[Line], sides: &[Side]) -> Option<String> {
     if is_rounded(times) || !has(count.low) || has(1.0 / times) {
         return None;
     }
-    let (used, right) = (assumed.scaled(1.0 / times), claim.scaled(product.times(claim) * times));
+    let used = assumed.scaled(1.0 / times);
+    let right = claim.scaled(product.times(claim) * times);
     Some(format!("this uses {used}, but the text above says {}: that gives {right}", assumed.text))
 }

@@ -61,8 +61,8 @@ fn take_number(words: &mut &[&str]) -> Option<[f64; 2]> {
     if let [sign @ ("-" | "–" | "to" | "^"), second, rest @ ..] = *words
         && let Some(second) = figure(second)
     {
-        (ends, *words) =
-            (if *sign == "^" { [libm::pow(ends[0], second); 2] } else { [ends[0], second] }, rest);
+        ends = if *sign == "^" { [libm::pow(ends[0], second); 2] } else { [ends[0], second] };
+        *words = rest;
     }
     let scale = match *words {
         ["B", next, ..] if singular(next) != *next => Some(1e9),
@@ -91,7 +91,8 @@ pub struct Stated<'a> {
 
 impl<'a> Stated<'a> {
     pub fn all_in(line: usize, sentence: &'a [&'a str]) -> Vec<Stated<'a>> {
-        let (mut all, mut words) = (Vec::<Stated>::new(), sentence);
+        let mut all = Vec::<Stated>::new();
+        let mut words = sentence;
         while let Some(at) =
             words.iter().position(|it| figure(it).is_some()).filter(|_| all.len() < MOST_IN_LINE)
         {
@@ -227,7 +228,8 @@ fn shown_in(value: f64, unit: &Unit) -> String {
             number::to_digits(value / unit.factor * size.factor, 4),
             &Dim::of(Base::Data),
         );
-        (shown.number, *first) = (bytes.number, bytes.units.remove(0));
+        shown.number = bytes.number;
+        *first = bytes.units.remove(0);
     }
     shown.text()
 }

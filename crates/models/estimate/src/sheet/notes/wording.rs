@@ -108,7 +108,8 @@ fn is_unit(word: &str) -> bool {
 pub fn bare(text: &str, names: &Names) -> String {
     let mut kept = String::new();
     while let Some(rest) = text.get(kept.len()..).filter(|rest| !rest.is_empty()) {
-        let (before, word) = (kept.trim_end(), first_word(rest));
+        let before = kept.trim_end();
+        let word = first_word(rest);
         let follows_value = before.ends_with(|it: char| it.is_alphanumeric() || ")%".contains(it));
         let name =
             names.phrase(rest).map(|it| it.1).or(names.find_in_any_case(word).map(|_| word.len()));

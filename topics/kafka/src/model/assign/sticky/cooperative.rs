@@ -22,7 +22,8 @@ fn transfers(claims: &Claims, lists: &[Vec<u32>]) -> Vec<(u32, u32)> {
     let mut added = vec![NONE; claims.partitions.len()];
     let mut revoked = vec![false; claims.partitions.len()];
     // For each partition, the last member that claims it, and the last member that gets it.
-    let (mut claims_it, mut gets_it) = (added.clone(), added.clone());
+    let mut claims_it = added.clone();
+    let mut gets_it = added.clone();
     for &member in &claims.members {
         let claimed = claims.claimed.get(member as usize).map_or(&[][..], |claimed| claimed);
         let assigned = lists.get(member as usize).map_or(&[][..], |list| list);

@@ -22,7 +22,8 @@ pub(super) fn assign(claims: &Claims) -> Result<Assignment, KafkaThrows> {
     let mut lists = vec![Vec::new(); members];
     let mut revoked = vec![false; claims.partitions.len()];
     let mut assigned = Vec::new();
-    let (mut below, mut at_least) = (Vec::new(), Vec::new());
+    let mut below = Vec::new();
+    let mut at_least = Vec::new();
     for &member in &claims.members {
         // If a member has to give up partitions, it keeps those with the lowest numbers, whatever
         // their topic.

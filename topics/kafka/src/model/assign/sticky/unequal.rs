@@ -315,7 +315,8 @@ impl Builder<'_> {
     fn rebalance(&mut self, numbers: &[u32]) -> Result<bool, KafkaThrows> {
         // To find out whether the assignment repeats itself, the loop keeps the states after 1, 2,
         // 4, 8 … rounds. This finds a cycle of any length (Brent 1980).
-        let (mut round, mut keep_at) = (0u32, 1);
+        let mut round = 0u32;
+        let mut keep_at = 1;
         let mut before = (Vec::new(), Vec::new());
         loop {
             let mut moved = false;
@@ -400,7 +401,8 @@ impl Builder<'_> {
         let open = loads.iter().zip(&self.fixed).filter(|(_, fixed)| !**fixed);
         let mut loads: Vec<(u64, u32)> = open.map(|(&load, _)| (load as u64, 0)).collect();
         order::sort(&mut loads);
-        let (mut sum, mut before) = (0i64, 0i64);
+        let mut sum = 0i64;
+        let mut before = 0i64;
         for ((load, _), place) in loads.into_iter().zip(0..) {
             sum += load as i64 * place - before;
             before += load as i64;

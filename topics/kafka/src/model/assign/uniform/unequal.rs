@@ -33,7 +33,8 @@ impl Balancer {
             pairs.iter().map(|pair| ((pair.0 >> 32) as u32, pair.0 as u32)).collect();
         let end = sorted.len();
         let of = |pair: Option<&(u32, u32)>| pair.map_or(0, |pair| i64::from(pair.0));
-        let (least_load, most_load) = (of(sorted.first()) - 1, of(sorted.last()) + 1);
+        let least_load = of(sorted.first()) - 1;
+        let most_load = of(sorted.last()) + 1;
         Balancer {
             sorted,
             least_end: 0,
