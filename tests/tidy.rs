@@ -189,8 +189,8 @@ fn has_bare_length(line: &str) -> bool {
     let is_number = |word: &str| word.contains('.') && word.parse::<f32>().is_ok();
     words.windows(3).any(|it| {
         it[1] == "*"
-            && (is_number(it[0]) && is_em(it[2])
-                || is_em(it[0]) && is_number(it[2].trim_end_matches(')')))
+            && ((is_number(it[0]) && is_em(it[2]))
+                || (is_em(it[0]) && is_number(it[2].trim_end_matches(')'))))
     })
 }
 

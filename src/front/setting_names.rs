@@ -27,6 +27,6 @@ pub fn asks_for(query: &str, name: &str) -> bool {
     let typed = normalised(query.split(['=', ':']).next().unwrap_or_default());
     let has_name = |word: &str| is_compound(word) && normalised(word).ends_with(&wanted);
     typed == wanted
-        || typed.len() >= SHORTEST_PREFIX && wanted.starts_with(&typed)
-        || is_compound(name) && query.split([' ', '=', ':']).any(has_name)
+        || (typed.len() >= SHORTEST_PREFIX && wanted.starts_with(&typed))
+        || (is_compound(name) && query.split([' ', '=', ':']).any(has_name))
 }

@@ -263,7 +263,7 @@ impl Visit {
     /// have passed, since the reader has just seen the answer.
     pub fn answered(&mut self, question: &str, is_right: bool, now: Minutes) {
         let step = self.step;
-        self.missed.retain(|missed| missed.step != step || is_right && missed.due > now);
+        self.missed.retain(|missed| missed.step != step || (is_right && missed.due > now));
         if !is_right {
             let due = now.saturating_add(DAYS_UNTIL_ASKED_AGAIN * DAY);
             self.missed.push(Missed { step, question: question.into(), due });

@@ -176,7 +176,7 @@ fn ticks(chart: &Chart) -> Html {
     // A label at an end reaches inwards by its whole width, and its neighbour by half.
     let stride = (last * (longest * 3 / 2 + TICK_GAP)).div_ceil(TICK_LETTERS);
     let has_room = |index: usize| {
-        index == 0 || index == last || index.is_multiple_of(stride) && index + stride <= last
+        index == 0 || index == last || (index.is_multiple_of(stride) && index + stride <= last)
     };
     let labelled = stops.iter().enumerate().filter(|(index, _)| has_room(*index));
     let labels = labelled.map(|(index, stop)| label(&stop.label, x_of(index, stops.len()), 80.0));

@@ -61,7 +61,7 @@ fn reports_failure(line: &str) -> bool {
 }
 
 fn is_stack_frame(line: &str) -> bool {
-    line.starts_with("at ") && line.contains(['(', ':'])
+    (line.starts_with("at ") && line.contains(['(', ':']))
         || line.starts_with("File \"")
         || line.contains(" +0x")
 }

@@ -168,7 +168,7 @@ impl PageState {
                 }
             }
         } else if !self.chosen_settings.is_empty()
-            || !self.is_first_view() && suggestion_misfits(self.run())
+            || (!self.is_first_view() && suggestion_misfits(self.run()))
         {
             // The user's own question is compared with itself, until they say what is to differ.
             self.compare(unchanged(self.run()));

@@ -184,7 +184,7 @@ impl PageState {
         foreign.extend(leftovers.map(|it| (it.spec, it.value)));
         let is_own = |&(index, (spec, value)): &(usize, (&'static SettingSpec, i64))| {
             self.chosen_settings.contains(&index)
-                || value != spec.default && !foreign.contains(&(spec, value))
+                || (value != spec.default && !foreign.contains(&(spec, value)))
         };
         self.settings().enumerate().filter(is_own).map(|(index, _)| index).collect()
     }

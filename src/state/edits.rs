@@ -183,7 +183,7 @@ impl PageState {
     }
 
     pub(super) fn restore(&mut self, wanted: Snapshot) {
-        let keeps_moment = self.has_form() || wanted.edit == Edit::Settings && !self.has_text();
+        let keeps_moment = self.has_form() || (wanted.edit == Edit::Settings && !self.has_text());
         self.question = wanted.question;
         let plays_on =
             if keeps_moment { self.playback.is_playing } else { self.has_moving_question() };

@@ -31,7 +31,7 @@ pub fn instead_of(entry: &Entry, link: &Link, environment: &Environment) -> Opti
     }
     let first = entry.meta.first_link();
     Some(Link {
-        play: link.play || first.play && environment.allows_motion(),
+        play: link.play || (first.play && environment.allows_motion()),
         back: link.back.clone(),
         ..first
     })

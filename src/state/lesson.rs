@@ -232,7 +232,7 @@ impl PageState {
     pub fn has_leaf(&self, leaf: Leaf) -> bool {
         let Some(Place { lesson, step }) = self.lesson.place else { return false };
         let is_whole = !self.environment.is_embedded()
-            || lesson.own.is_some() && self.environment.shows(Show::LESSON);
+            || (lesson.own.is_some() && self.environment.shows(Show::LESSON));
         match leaf {
             Leaf::Opening => {
                 is_whole && lesson.position_of(step) == 0 && !lesson.opening.is_empty()

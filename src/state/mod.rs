@@ -147,7 +147,7 @@ impl PageState {
 
     pub fn is_diagram_hidden(&self) -> bool {
         let is_asked_for = self.question().is_some_and(|it| it.has_diagram);
-        self.is_diagram_offered || self.run().is_diagram_hidden() && !is_asked_for
+        self.is_diagram_offered || (self.run().is_diagram_hidden() && !is_asked_for)
     }
 
     pub fn has_settings(&self) -> bool {

@@ -44,7 +44,7 @@ pub fn take_question(
     let run = Link {
         // With a moment, even a run at the defaults opens as it is.
         at: question.run.at.or(Some(0)),
-        play: link.play || question.run.play && environment.allows_motion(),
+        play: link.play || (question.run.play && environment.allows_motion()),
         back: link.back.take(),
         ..question.run.clone()
     };

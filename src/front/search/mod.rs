@@ -266,7 +266,9 @@ fn errors<'a>(index: &'a Index<'a>, query: &str) -> Vec<Hit<'a>> {
 fn is_name(typed: &str, phrase: &str) -> bool {
     let name = normalised(phrase);
     typed == name
-        || typed.len() >= SHORTEST_ERROR_PREFIX && !phrase.contains(' ') && name.starts_with(typed)
+        || (typed.len() >= SHORTEST_ERROR_PREFIX
+            && !phrase.contains(' ')
+            && name.starts_with(typed))
 }
 
 fn settings<'a>(index: &'a Index<'a>, query: &str) -> Vec<Hit<'a>> {

@@ -93,5 +93,5 @@ fn is_typo(typed: &str, known: &str) -> bool {
     known.len() >= SHORTEST_CORRECTED
         && known.get(..1) == typed.get(..1)
         && (differs_by_one_letter(known, typed)
-            || typed.len() == known.len() && (1..typed.len()).any(is_swapped_at))
+            || (typed.len() == known.len() && (1..typed.len()).any(is_swapped_at)))
 }

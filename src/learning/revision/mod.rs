@@ -94,7 +94,7 @@ impl<'a> Library<'a> {
         for slug in slugs {
             let is_wanted = |it: &Recap| {
                 it.depth == Depth::Main
-                    || !it.is_retired && progress.of(&ours(slug, it.lesson)).is_some()
+                    || (!it.is_retired && progress.of(&ours(slug, it.lesson)).is_some())
             };
             sheet.add(self.group(slug, &is_wanted, &|_| true));
         }

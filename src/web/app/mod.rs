@@ -111,7 +111,7 @@ fn screen(
     let own_text = own::take_text(&mut link);
     // The link of a teacher's own lesson need not name an explainer, because its steps do.
     let has_explainer =
-        topics::find(&link.slug).is_some() || own_text.is_some() && link.slug.is_empty();
+        topics::find(&link.slug).is_some() || (own_text.is_some() && link.slug.is_empty());
     if let Some(slugs) = site::only_figures()
         && !(has_explainer
             && (link.slug.is_empty() || slugs.split(' ').any(|slug| slug == link.slug)))

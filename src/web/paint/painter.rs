@@ -128,7 +128,7 @@ impl Painter {
         // An empty lower layer need not be painted, because the card behind the canvas has the same
         // colour. But if both layers share a canvas, the lower one must be painted, because copying
         // it is what clears the canvas.
-        let below = (repaint_all || !is_as_before) && self.base.begin(&scene.base, repaint_all)
+        let below = ((repaint_all || !is_as_before) && self.base.begin(&scene.base, repaint_all))
             || (repaint_all && self.one_canvas);
         if below {
             self.base.paint(&scene.base, scene, dpr, inks, pixels, None);

@@ -36,7 +36,7 @@ pub(super) fn request(page: PageContext) {
         let is_figure = page.host == Host::Article || state.environment.is_embedded();
         if !state.playback.is_playing()
             || painting.is_tab_hidden
-            || painting.is_off_screen && is_figure
+            || (painting.is_off_screen && is_figure)
         {
             return None;
         }

@@ -19,7 +19,7 @@ fn has_authors_words(run: &dyn Player) -> bool {
 pub fn AuthorshipNotice() -> impl IntoView {
     let page = use_page();
     let is_at_authors =
-        frame::embedded() && host::window().is_some() || site::only_figures().is_some();
+        (frame::embedded() && host::window().is_some()) || site::only_figures().is_some();
     let is_needed = move || {
         !is_at_authors
             && page.sides().any(|side| page.run_on(side).with(has_authors_words) == Some(true))

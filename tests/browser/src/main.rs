@@ -70,7 +70,7 @@ impl Arguments {
         let is_in_suite = self.suite.contains(&test.name);
         let Some(topics) = &self.topics else { return is_in_suite };
         let is_their_own = topics.iter().any(|topic| test.name == format!("topics::{topic}"));
-        is_their_own || is_in_suite && loaded::may_see(test, topics)
+        is_their_own || (is_in_suite && loaded::may_see(test, topics))
     }
 }
 

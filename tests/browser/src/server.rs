@@ -106,7 +106,7 @@ impl Shared {
             // not read here, because they could lead to files outside the folder.
             if !name.ends_with(".html")
                 || name.contains('/')
-                || lock(&shared.first).is_empty() && lock(&shared.policy_origin).is_empty()
+                || (lock(&shared.first).is_empty() && lock(&shared.policy_origin).is_empty())
             {
                 return None;
             }

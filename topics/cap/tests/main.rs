@@ -24,7 +24,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
         "available" => answers_alone && !facts.did(&["crash", "pause"]),
         _ if facts.did(&["wipe"]) => false,
         "eventual" => facts.is("resend", &["on"]),
-        "causal" => is_linearizable || is_sticky && facts.is("design", &["causal"]),
+        "causal" => is_linearizable || (is_sticky && facts.is("design", &["causal"])),
         "monotonic-reads" | "read-your-writes" => is_linearizable || is_sticky,
         _ if facts.is("design", &["majority"]) && facts.did(&["claim"]) => false,
         _ => is_linearizable,

@@ -330,7 +330,7 @@ pub fn lacks_unit(sheet: &Sheet, result: usize, wanted: &str) -> bool {
         .is_some_and(|it| !it.units.is_empty() && estimate::unit_size(&it) != 1.0);
     let is_rescaled =
         sheet.outcome(result).is_some_and(|it| has_other_prefix(sheet, result, it.value));
-    is_bare && (is_scaled && !has_fixed_unit || is_rescaled)
+    is_bare && ((is_scaled && !has_fixed_unit) || is_rescaled)
 }
 
 /// Whether the picture shows this value of a line with another prefix than the line asks for.

@@ -166,7 +166,7 @@ pub fn note_with_steps(world: &World, view_cache: &ViewCache, i: usize) -> Note 
         || note.result == UNUSED_BY_NAME
         || !eval.is_known(i)
         || has_lent_unit()
-        || note.result == checked(eval, i, "") && eval.is_input(i)
+        || (note.result == checked(eval, i, "") && eval.is_input(i))
     {
         return note;
     }

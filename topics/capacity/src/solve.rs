@@ -308,7 +308,7 @@ fn is_practical(before: &Eval, after: &Eval, input: usize) -> bool {
     let is_factor = before.quantity(input) == Quantity::Plain && before.number(input) > 1.0;
     let is_part_of_copy =
         before.is_called(input, &["copies", "replicas"]) && quantity::whole(value).is_none();
-    !is_factor || value >= 1.0 && !is_part_of_copy
+    !is_factor || (value >= 1.0 && !is_part_of_copy)
 }
 
 /// Reads “60” or “60 servers”.

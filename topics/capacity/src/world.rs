@@ -104,7 +104,7 @@ impl Eval {
             let is_about_claim =
                 kind == WarningKind::ReadAsBits && !sheet.lines[line].calculation().contains('b');
             let is_settled =
-                |claim: &Claim| claim.lends_unit || is_about_claim && !claim.results.is_empty();
+                |claim: &Claim| claim.lends_unit || (is_about_claim && !claim.results.is_empty());
             if !claims[line].as_ref().is_some_and(is_settled) || kind == WarningKind::UnusuallyHigh
             {
                 doubts[line] = Some(why);

@@ -84,11 +84,11 @@ fn is_common_ground(script: &Value) -> bool {
         || ["must-revalidate", "proxy-revalidate", "immutable"]
             .iter()
             .any(|word| control.contains(word))
-        || may_be_stale && (control.contains("no-cache") || control.contains("s-maxage"))
+        || (may_be_stale && (control.contains("no-cache") || control.contains("s-maxage")))
         || headers.has("set-cookie")
         || headers.has("pragma")
         || [403, 500].contains(&script.u64("status"))
-        || [302, 307].contains(&script.u64("status")) && control.contains("private");
+        || ([302, 307].contains(&script.u64("status")) && control.contains("private"));
     !is_departure
 }
 

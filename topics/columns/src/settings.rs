@@ -164,7 +164,7 @@ impl SettingRules for Settings {
         match name {
             "seed" => {
                 self.show.is_parquet()
-                    || self.matters(Setting::Order) && self.order == Order::Shuffled
+                    || (self.matters(Setting::Order) && self.order == Order::Shuffled)
             }
             "find" => self.show.has_query(),
             _ => self.show.has_record(),

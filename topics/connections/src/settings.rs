@@ -159,7 +159,7 @@ impl Settings {
     pub fn handshakes(&self) -> &'static [Handshake] {
         match self.tls {
             _ if self.is_call()
-                || self.show == Show::Page && self.connection == Connection::Kept =>
+                || (self.show == Show::Page && self.connection == Connection::Kept) =>
             {
                 &[]
             }

@@ -11,11 +11,11 @@ laws::suite!(walk_steps: 2_000, must_hold: must_hold, features: [agreement, reco
 /// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let counts_exactly = facts.is("counter", &["pn", "bounded"])
-        || facts.is("counter", &["g"]) && !facts.did(&["subtract"]);
-    let converges = facts.is("type", &["text"]) && facts.is("text", &["crdt", "ot"])
-        || facts.is("type", &["counter"]) && counts_exactly
-        || facts.is("type", &["register"]) && facts.is("register", &["lww", "mv"])
-        || facts.is("type", &["set"]) && facts.is("set", &["or", "2p"]);
+        || (facts.is("counter", &["g"]) && !facts.did(&["subtract"]));
+    let converges = (facts.is("type", &["text"]) && facts.is("text", &["crdt", "ot"]))
+        || (facts.is("type", &["counter"]) && counts_exactly)
+        || (facts.is("type", &["register"]) && facts.is("register", &["lww", "mv"]))
+        || (facts.is("type", &["set"]) && facts.is("set", &["or", "2p"]));
     !facts.did(&["forget"])
         && match check {
             "agree" => converges,

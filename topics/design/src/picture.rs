@@ -30,7 +30,7 @@ pub fn shown(world: &World, view: &View) -> Shown {
     let has = |part| view.parts.has(part);
     Shown {
         figures: has(Extra::Figures),
-        chart: has(Extra::History) || view.camera.is_some() && !world.run.faults().is_empty(),
+        chart: has(Extra::History) || (view.camera.is_some() && !world.run.faults().is_empty()),
         slowest: has(Extra::Slowest),
     }
 }

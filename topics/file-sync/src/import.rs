@@ -121,8 +121,8 @@ fn has_diff(text: &[u8]) -> bool {
     lines(text).zip(lines(text).skip(1)).any(|(line, next)| {
         line.starts_with(b"diff --git ")
             || line.starts_with(b"@@ -")
-            || line.starts_with(b"*** ") && next.starts_with(b"--- ")
-            || (next.starts_with(b"< ") || next.starts_with(b"> ")) && is_command(line)
+            || (line.starts_with(b"*** ") && next.starts_with(b"--- "))
+            || ((next.starts_with(b"< ") || next.starts_with(b"> ")) && is_command(line))
     })
 }
 

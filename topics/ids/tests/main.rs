@@ -35,7 +35,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
             facts.n("monotonic") == 1 && !facts.did(&["restart"])
         }
         "growing" => {
-            is_guarded || is(&["increment"]) || is(&["ticket"]) && facts.n("ticket-servers") == 1
+            is_guarded || is(&["increment"]) || (is(&["ticket"]) && facts.n("ticket-servers") == 1)
         }
         _ => is(&["ticket"]) && !facts.did(&["crash"]),
     }

@@ -174,7 +174,7 @@ impl World {
     /// Whether a consumer's `client.id` adds something to its name.
     fn has_telling_client_id(&self, who: &Consumer) -> bool {
         let is_replaced =
-            self.setup.names.has(CONSUMERS) || self.naming().is_plain() && !self.setup.is_pasted;
+            self.setup.names.has(CONSUMERS) || (self.naming().is_plain() && !self.setup.is_pasted);
         !is_replaced
             && !who.name.starts_with('C')
             && self

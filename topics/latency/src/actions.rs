@@ -94,7 +94,7 @@ impl Actions for World {
         numbers().for_each(|place| offer(look_button(place), Some(number(place)), None));
         if self.is_table_open {
             offer(("Close the table".into(), Action::Table), None, None);
-        } else if self.has_rows() || self.shows_numbers() && !self.setup.settings.table() {
+        } else if self.has_rows() || (self.shows_numbers() && !self.setup.settings.table()) {
             offer(("All numbers and sources".into(), Action::Table), None, None);
         }
 

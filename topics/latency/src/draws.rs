@@ -77,7 +77,7 @@ impl RequestSamples {
     /// Samples the next batch of requests. Returns `false` if that cannot change the results any
     /// more.
     pub fn refine(&self) -> bool {
-        self.has_unreported_samples.take() || !self.needs_all.get() && self.sample_slice()
+        self.has_unreported_samples.take() || (!self.needs_all.get() && self.sample_slice())
     }
 
     /// Samples all batches that are left. The next `refine` reports that, so that the page shows

@@ -180,7 +180,7 @@ pub fn step_with_trip(setup: &Setup, place: usize) -> Option<&Leg> {
         let has_line = setup.text.lines().nth(leg.line).is_some_and(|line| line.ends_with(&trip));
         leg.depth == 0
             && leg.is_countable
-            && (has_line || place != OCEAN && leg.number == Some(place))
+            && (has_line || (place != OCEAN && leg.number == Some(place)))
     })
 }
 

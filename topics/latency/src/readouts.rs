@@ -67,7 +67,7 @@ impl Readouts for World {
         all.extend(self.budget_readouts());
         let has_only_trips = setup.legs.iter().all(|leg| leg.depth == 0 && leg.site().is_some());
         let is_meaningful =
-            |it: &Readout| it.key == "trips" && has_only_trips || it.key == "share" && !varies;
+            |it: &Readout| (it.key == "trips" && has_only_trips) || (it.key == "share" && !varies);
         all.extend(self.step_readouts().into_iter().filter(is_meaningful));
         // A request does not become faster because one of its lines is not understood.
         if unread_lines(self).is_some() || setup.legs.is_empty() {

@@ -303,7 +303,7 @@ impl Settings {
     /// Whether the numbers stand in a table. Only that has an axis, so a shortened axis asks for
     /// it, too.
     pub fn table(&self) -> bool {
-        self.pictures == Pictures::Table || self.numbers() && *self != self.whole()
+        self.pictures == Pictures::Table || (self.numbers() && *self != self.whole())
     }
 
     /// The ends of the axis that the settings ask for, in ns.

@@ -386,7 +386,7 @@ impl World {
     /// it. A journey begins with the reader's own request.
     fn announce(&mut self, at: Micros) {
         let is_about_request =
-            !self.shows_numbers() || self.events.is_empty() && self.is_own_journey();
+            !self.shows_numbers() || (self.events.is_empty() && self.is_own_journey());
         let event = if is_about_request {
             story::path_given(&self.setup, at)
         } else {

@@ -8,7 +8,7 @@ fn assert_close(ours: Option<f64>, real: &Value, case: &Value) {
     let is_close = ours
         .zip(real.as_f64())
         .is_some_and(|(ours, real)| (ours - real).abs() <= 1e-9 * real.abs());
-    assert!(is_close || ours.is_none() && real.is_null(), "{ours:?} is not {real} in {case}");
+    assert!(is_close || (ours.is_none() && real.is_null()), "{ours:?} is not {real} in {case}");
 }
 
 fn compare_quantiles(file: &str, model: fn(&Value, f64) -> Option<f64>) -> usize {

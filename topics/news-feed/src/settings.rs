@@ -176,7 +176,9 @@ impl SettingRules for Settings {
             }
             Setting::Design => self.show != Show::Friends,
             Setting::Threshold => self.design == Design::Mixed && self.show != Show::Friends,
-            Setting::Workers => self.show == Show::Tail || self.has_posts() && self.has_timelines(),
+            Setting::Workers => {
+                self.show == Show::Tail || (self.has_posts() && self.has_timelines())
+            }
             Setting::Paging | Setting::HasTraffic => self.has_posts(),
             Setting::HasPriority
             | Setting::CachedPercent

@@ -21,7 +21,8 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
             facts.is("await", &["on"]) || facts.is("design", &["threads"]) || !facts.did(&["slow"])
         }
         "relayed" => {
-            facts.is("relay", &["stream"]) || facts.is("relay", &["pubsub"]) && !facts.did(&["cut"])
+            facts.is("relay", &["stream"])
+                || (facts.is("relay", &["pubsub"]) && !facts.did(&["cut"]))
         }
         _ => false,
     }

@@ -142,8 +142,8 @@ impl Incident {
     fn yields_to(&self, later: &Incident) -> bool {
         !self.is_fresh(later.at)
             || self.request.id == later.request.id
-            || later.mishap.is_grave() && !self.mishap.is_grave()
-            || later.mishap == Mishap::ChargedTwice && self.mishap != Mishap::ChargedTwice
+            || (later.mishap.is_grave() && !self.mishap.is_grave())
+            || (later.mishap == Mishap::ChargedTwice && self.mishap != Mishap::ChargedTwice)
     }
 }
 

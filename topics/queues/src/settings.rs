@@ -194,7 +194,7 @@ impl Settings {
     }
 
     pub fn survives_restart(&self) -> bool {
-        self.queue_type() == QueueType::Quorum || self.durable_queue && self.persistent_messages
+        self.queue_type() == QueueType::Quorum || (self.durable_queue && self.persistent_messages)
     }
 
     /// Whether the length of the queue is limited.

@@ -20,7 +20,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
     }
     let drops_after_deliveries = facts.is("quorum", &["on"]) && facts.n("deliveries") == 0;
     let may_drop = facts.n("limit") > 0 || drops_after_deliveries || facts.did(&["restart-broker"]);
-    check != "processed" || facts.is("ack", &["after"]) && !may_drop
+    check != "processed" || (facts.is("ack", &["after"]) && !may_drop)
 }
 
 #[test]

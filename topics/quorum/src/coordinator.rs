@@ -597,7 +597,7 @@ impl Protocol {
         // A crash has taken the timer with it.
         if matches!(op.phase, Phase::Orphaned)
             || !self.is_up(by)
-            || kind == OpKind::Write && op.is_forgotten
+            || (kind == OpKind::Write && op.is_forgotten)
         {
             return;
         }

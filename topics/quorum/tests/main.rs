@@ -39,7 +39,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
     // With siblings, or with timestamps from clocks that agree, no acknowledged write is replaced
     // by an older one.
     let keeps_order =
-        facts.is("resolve", &["vector"]) || facts.is("resolve", &["lww"]) && clocks_agree;
+        facts.is("resolve", &["vector"]) || (facts.is("resolve", &["lww"]) && clocks_agree);
     // ANY reports success at its timeout, when only a hint for another node can have saved the
     // write.
     let may_store_nothing = facts.is("wl", &["any"]) && (facts.is("hints", &["off"]) || n == 1);

@@ -85,7 +85,7 @@ fn assert_model(model: &str, trials: u32) -> usize {
         let mc = &row["mc"];
         let what = |of: &str| format!("{model} R={r} W={w} {of}");
         // The tolerances are those that `truth/pbs.json` recommends under `how_to_test`.
-        let tail = w == 3 || model == "WAN" && w == 1;
+        let tail = w == 3 || (model == "WAN" && w == 1);
         assert_near(trials.read_latency(r, 0.999), mc.f64("Lr"), 0.03, &what("Lr"));
         assert_near(
             trials.write_latency(w, 0.999),

@@ -141,13 +141,13 @@ fn picture_words_and_readouts_agree_with_a_count_of_all_sets() {
         assert_eq!(u32::from(overlap.shared()), least, "{context}");
         assert_eq!(picture.contains("R >"), least > 0, "{context}");
         assert!(
-            least > 0 || !picture.contains("so the read meets") && !described.contains("always"),
+            least > 0 || (!picture.contains("so the read meets") && !described.contains("always")),
             "{context}"
         );
         let theory =
             world.readouts().into_iter().find(|it| it.key == "stale").expect("a readout").label;
         assert!(least > 0 || !theory.contains("there are none"), "{theory} {context}");
-        assert!(least == 0 || !world.is_stale(read) && !picture.contains("by luck"), "{context}");
+        assert!(least == 0 || (!world.is_stale(read) && !picture.contains("by luck")), "{context}");
         sure += u32::from(least > 0);
         stale += u32::from(world.is_stale(read));
     }

@@ -19,7 +19,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
         }
         "once" => !facts.is("move", &["no-snapshot"]),
         "targeted" => {
-            facts.is("by", &["function"]) || facts.is("key", &["user"]) && facts.n("salt") == 1
+            facts.is("by", &["function"]) || (facts.is("key", &["user"]) && facts.n("salt") == 1)
         }
         _ => false,
     }

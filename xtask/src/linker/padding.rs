@@ -27,7 +27,7 @@ pub fn padded_type(of: &FuncType) -> FuncType {
 /// Whether JavaScript can call or implement such a function without noticing the padding. A
 /// function that returns nothing counts as one that returns 0.
 pub fn is_invisible(of: &FuncType) -> bool {
-    count(of) == 0 || count(of) == 1 && of.results().is_empty()
+    count(of) == 0 || (count(of) == 1 && of.results().is_empty())
 }
 
 /// Opens a block around a function's instructions, so that branches to the function's end reach the

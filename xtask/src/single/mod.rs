@@ -143,7 +143,9 @@ fn packed_files(files: &Files) -> Vec<(&String, Vec<u8>)> {
     for (name, bytes) in files {
         let is_picture =
             ["thumbnails/", "charts/", "front/"].iter().any(|folder| name.starts_with(folder));
-        if is_picture || name.ends_with(".wasm") || name.ends_with(".txt") && name != licences::NAME
+        if is_picture
+            || name.ends_with(".wasm")
+            || (name.ends_with(".txt") && name != licences::NAME)
         {
             packed.push((name, bytes.clone()));
         } else if name.ends_with(".html") {

@@ -117,7 +117,7 @@ pub fn run_all(mut programs: Vec<TestProgram>, sweeps: Sweeps) -> Tally {
 fn is_routine(line: &str) -> bool {
     line.is_empty()
         || line.starts_with("running ")
-        || line.starts_with("test ") && line.ends_with(" ... ok")
+        || (line.starts_with("test ") && line.ends_with(" ... ok"))
 }
 
 /// Reads a line such as `test result: ok. 3 passed; 0 failed; …`.

@@ -21,8 +21,9 @@ pub fn after_note(note: &str, details: &str) -> String {
 /// Whether a word looks like “Cedar” or “cache-5”, and not like “the mug” or “partition 2”.
 pub fn is_proper_name(word: &str) -> bool {
     let is_numbered = word.ends_with(|it: char| it.is_ascii_digit());
-    let begins_as_name = word
-        .starts_with(|it: char| it.is_ascii_uppercase() || it.is_ascii_lowercase() && is_numbered);
+    let begins_as_name = word.starts_with(|it: char| {
+        it.is_ascii_uppercase() || (it.is_ascii_lowercase() && is_numbered)
+    });
     begins_as_name && !word.contains(' ')
 }
 

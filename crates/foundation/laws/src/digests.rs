@@ -62,7 +62,7 @@ fn choices(player: &dyn Player) -> Vec<String> {
             .collect();
         // In explainers built on `flow`, traffic does not depend on the first `Choice` setting, so
         // only its first option is paired with the other settings.
-        if rest.is_empty() || nth > 0 && !player.shared_parameters().is_empty() {
+        if rest.is_empty() || (nth > 0 && !player.shared_parameters().is_empty()) {
             out.push(head);
             continue;
         }

@@ -167,7 +167,7 @@ fn has_word(text: &str, word: &str) -> bool {
     let is_sign = !word.contains(char::is_alphanumeric);
     text.match_indices(word).any(|(at, _)| {
         is_sign
-            || !text[..at].ends_with(char::is_alphanumeric)
-                && !text[at + word.len()..].starts_with(char::is_alphanumeric)
+            || (!text[..at].ends_with(char::is_alphanumeric)
+                && !text[at + word.len()..].starts_with(char::is_alphanumeric))
     })
 }

@@ -106,7 +106,7 @@ impl<S: SettingRules> Product<S> {
         let shows_client =
             self.clients.as_ref().is_some_and(|clients| (clients.detect)(text).is_some());
         let has_settings = before.iter().chain([&after]).any(|it| it.taken_count() > 0)
-            || errors.is_empty() && shows_client;
+            || (errors.is_empty() && shows_client);
         let zeros = known_errors::metrics_at_zero(text, self.errors);
         if errors.is_empty() && zeros.is_empty() && !has_settings && !after.is_recognised(true) {
             return Err(UNKNOWN.into());

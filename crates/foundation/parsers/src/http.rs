@@ -46,7 +46,7 @@ impl<'a> Printed<'a> {
         let is_remark =
             CURLS_REMARKS.iter().chain(&WGETS_REMARKS).any(|start| text.starts_with(start))
                 || text.ends_with(" [following]")
-                || text.is_empty() && line.len() < whole.len()
+                || (text.is_empty() && line.len() < whole.len())
                 || is_command(text);
         if let Some(error) = text.strip_prefix("curl: ") {
             Printed::Failure(error)
@@ -137,7 +137,7 @@ pub fn concerns_event_stream(text: &str) -> bool {
             let names_type = ["accept", "content-type"]
                 .iter()
                 .any(|known| name.trim().eq_ignore_ascii_case(known));
-            name == "data" || names_type && value.contains(EVENT_STREAM)
+            name == "data" || (names_type && value.contains(EVENT_STREAM))
         },
     )
 }

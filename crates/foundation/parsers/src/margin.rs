@@ -15,7 +15,7 @@ fn is_prefix(text: &str) -> bool {
     let is_timed = text.trim_start_matches('[').starts_with(|first: char| first.is_ascii_digit());
     let is_logcat = ["V/", "D/", "I/"].iter().any(|level| text.starts_with(level));
     let is_progress_meter = text.contains("--:--");
-    is_comment || (is_timed || is_logcat) && text.contains(':') && !is_progress_meter
+    is_comment || ((is_timed || is_logcat) && text.contains(':') && !is_progress_meter)
 }
 
 impl Margin {
@@ -27,8 +27,9 @@ impl Margin {
 
     fn after_known<'a>(&self, line: &'a str) -> Option<&'a str> {
         let (start, rest) = line.split_at_checked(self.prefix.len())?;
-        let is_alike =
-            |(one, other): (u8, u8)| one == other || one.is_ascii_digit() && other.is_ascii_digit();
+        let is_alike = |(one, other): (u8, u8)| {
+            one == other || (one.is_ascii_digit() && other.is_ascii_digit())
+        };
         let is_known = !start.is_empty() && start.bytes().zip(self.prefix.bytes()).all(is_alike);
         is_known.then(|| rest.strip_prefix(' ').unwrap_or(rest))
     }

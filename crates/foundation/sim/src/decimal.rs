@@ -30,7 +30,7 @@ pub fn fixed(v: f64, decimals: u32) -> String {
             let whole = scaled >> -power;
             let rest = scaled & ((1 << -power) - 1);
             let half = 1 << (-power - 1);
-            whole + u128::from(rest > half || rest == half && whole & 1 == 1)
+            whole + u128::from(rest > half || (rest == half && whole & 1 == 1))
         }
         _ => 0,
     };

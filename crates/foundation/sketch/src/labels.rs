@@ -53,7 +53,7 @@ impl Sketch {
 
     fn add_label(&mut self, text: Text, place: Place, then: Option<Then>) {
         let is_hidden =
-            text.is_note() && (self.hides_note || !self.has_note_room() && !text.is_heading);
+            text.is_note() && (self.hides_note || (!self.has_note_room() && !text.is_heading));
         if !text.is_empty() && !is_hidden {
             self.labels.push(Label { text, place, depth: self.items.len(), then });
         } else if let Some(then) = then {
@@ -152,7 +152,7 @@ impl Sketch {
                         phrases: text.phrase_count(),
                     };
                     let can_give_way = label.place.spots.len() > 1
-                        || is_optional && spot.relation != Relation::Inside;
+                        || (is_optional && spot.relation != Relation::Inside);
                     let minds_lines =
                         can_give_way && matches!(text.ground, Ground::None | Ground::Box(_));
                     if !minds_lines || obstacles.in_way_of(area.into(), label.depth).is_none() {

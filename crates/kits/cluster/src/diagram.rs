@@ -261,7 +261,8 @@ impl Diagram<'_> {
     fn label(&self, sketch: &mut Sketch, flight: &Flight) {
         let emphasis = self.emphasis(flight);
         let nodes = self.traffic.nodes.len();
-        if emphasis == Emphasis::Faint || emphasis == Emphasis::Routine && nodes <= MOST_LETTERED {
+        if emphasis == Emphasis::Faint || (emphasis == Emphasis::Routine && nodes <= MOST_LETTERED)
+        {
             return;
         }
         let mut text = flight.label.text(nodes);

@@ -343,7 +343,7 @@ mod tests {
         // With room for all keys, a read misses if its key was never stored or has been deleted.
         let mut held = [false; 24];
         let missed = |(op, key): (Op, Key)| {
-            op == Op::Read && !std::mem::replace(&mut held[key as usize], true) || {
+            (op == Op::Read && !std::mem::replace(&mut held[key as usize], true)) || {
                 held[key as usize] = op != Op::Delete;
                 false
             }

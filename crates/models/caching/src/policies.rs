@@ -209,7 +209,7 @@ impl Cache {
                 // S3-FIFO: until the first eviction, keys that do not fit into the small queue go
                 // to the main queue.
                 let full = self.arena.size(list::IN) >= self.limits.first;
-                let main = ghost.is_some() || !self.evicted && full;
+                let main = ghost.is_some() || (!self.evicted && full);
                 self.put(if main { list::MAIN } else { list::IN }, key, size);
             }
             Policy::TinyLfu => self.enter(key, size, out),
@@ -432,7 +432,8 @@ impl Cache {
         let t1 = self.arena.size(list::T1);
         let once = t1 as f64;
         let target = self.target();
-        let first = self.arena.tail(list::T1).filter(|_| once > target || once == target && second);
+        let first =
+            self.arena.tail(list::T1).filter(|_| once > target || (once == target && second));
         let room = u64::MAX;
         match (first, self.arena.tail(list::T2), self.arena.tail(list::T1)) {
             (Some(slot), ..) | (None, None, Some(slot)) => {

@@ -164,7 +164,7 @@ impl Parser<'_> {
             let is_operand = self.operators > 0 || self.rest().contains(['*', '×']);
             let changes_meaning = shorthand::is_arithmetic(word)
                 || is_among(word, "more less fewer off smaller larger");
-            if !is_operand || changes_meaning || self.is_name_next() && !is_among(word, FACTORS) {
+            if !is_operand || changes_meaning || (self.is_name_next() && !is_among(word, FACTORS)) {
                 let why = format!("a share is written with “of” or ×, such as 10% of {word}");
                 return Err(Fault { from, to, why });
             }
@@ -248,10 +248,10 @@ impl Parser<'_> {
                 let is_alone =
                     self.depth == 0 && self.operators == 0 && self.rest().trim().is_empty();
                 let meant = ends_range
-                    || base == 10.0 && is_alone
+                    || (base == 10.0 && is_alone)
                     || self.range_sign(value).is_some()
                     || self.period_ahead().is_some()
-                    || self.word().is_some() && !self.is_joining_word_next();
+                    || (self.word().is_some() && !self.is_joining_word_next());
                 if meant && value.is_finite() {
                     self.at = end;
                     return Ok(value);
@@ -300,7 +300,7 @@ impl Parser<'_> {
         }
         let percent = ahead.rest().trim_start().starts_with('%');
         let amount = ahead.period_ahead().is_some()
-            || ahead.word().is_some() && !ahead.is_joining_word_next();
+            || (ahead.word().is_some() && !ahead.is_joining_word_next());
         (amount && high > low && !(percent && low <= 1.0)).then_some(dash)
     }
 
@@ -345,7 +345,9 @@ impl Parser<'_> {
                 || self.context.names.phrase(self.rest()).is_some()
         };
         let is_name = !even_names && named(word);
-        if self.is_joining_word_next() || is_name || self.context.reading.continues && word == "for"
+        if self.is_joining_word_next()
+            || is_name
+            || (self.context.reading.continues && word == "for")
         {
             return Ok(None);
         }
@@ -440,12 +442,12 @@ impl Parser<'_> {
             // In `a / 4 s / user`, the divisor is `4 s`, not `4 s / user`.
             let time = self.is_divisor && !tight && unit.dim == Dim::of(Base::Time);
             let slash = !time && self.eat(&["/"]);
-            if time || !slash && !self.eat_word("per") {
+            if time || (!slash && !self.eat_word("per")) {
                 return Ok(unit);
             }
             // `per million requests` and `/ seconds per day` divide by an amount.
             let mut ahead = *self;
-            if slash && !tight && ahead.units_in_unit().is_some()
+            if (slash && !tight && ahead.units_in_unit().is_some())
                 || self.word().is_some_and(|(.., word)| {
                     quantity::magnitude(word).is_some() || shorthand::number(word).is_some()
                 })

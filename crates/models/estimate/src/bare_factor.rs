@@ -52,7 +52,7 @@ pub fn warning(sheet: &Sheet, i: usize) -> Option<String> {
                 _ => false,
             };
         let converts_period = result.time == -1 && is_among(text, CALENDAR) && changes_period();
-        let advice = if converts_size || converts_period && divides {
+        let advice = if converts_size || (converts_period && divides) {
             [
                 "values keep their units: leave out ",
                 text,
@@ -78,8 +78,8 @@ pub fn warning(sheet: &Sheet, i: usize) -> Option<String> {
                 "720" | "730" | "8760" if has_unit("h hr hour") => " hours",
                 "3600" | "3,600" | "86400" | "86,400" => " s",
                 _ if converts_period
-                    || says(text, "retention seconds hours days months years")
-                        && (!says(text, "per") || number >= 24.0) =>
+                    || (says(text, "retention seconds hours days months years")
+                        && (!says(text, "per") || number >= 24.0)) =>
                 {
                     " with its unit of time"
                 }

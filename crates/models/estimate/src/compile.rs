@@ -72,7 +72,7 @@ pub fn compile(
         let whole = |why: String| Fault { from: parsed.expr.from, to: parsed.expr.to, why };
         if let Some(unit) = &mut parsed.shown_in {
             let suits =
-                unit.dim.is_comparable_to(&dim) || unit.is_percent() && dim.is_ratio_of_counts();
+                unit.dim.is_comparable_to(&dim) || (unit.is_percent() && dim.is_ratio_of_counts());
             if !suits {
                 let fault =
                     whole(format!("{} cannot be shown in {}", dim.words(), unit.dim.words()));

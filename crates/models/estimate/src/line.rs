@@ -88,7 +88,7 @@ pub fn after_bullet(line: &str, from: usize) -> usize {
         .is_some_and(|next| {
             next.starts_with(' ') && is_figure(next.trim_start_matches([' ', '(', '-']))
         });
-    if (numbered && !is_operand || bullet) && word.len() < rest.len() {
+    if ((numbered && !is_operand) || bullet) && word.len() < rest.len() {
         return after_bullet(line, trimmed(line, from + word.len()..line.len()).start);
     }
     // Signs such as `•` are always bullets, even without a space after them.
@@ -131,7 +131,7 @@ pub fn colon(text: &str) -> Option<usize> {
         let after = text[at + 1..].chars().next();
         let figure = |letter: char| letter.is_ascii_digit() || "~$€*".contains(letter);
         after.is_none_or(|after| {
-            after.is_whitespace() || figure(after) && !before.is_some_and(|b| b.is_ascii_digit())
+            after.is_whitespace() || (figure(after) && !before.is_some_and(|b| b.is_ascii_digit()))
         })
     };
     text.match_indices(':').find(stands).map(|(at, _)| at)
@@ -259,7 +259,7 @@ fn cells(text: &str) -> Option<Parts> {
     });
     let is_value = |cell: &str| {
         is_figure(cell)
-            || between == "|" && [" * ", " × ", " / ", " + "].iter().any(|it| cell.contains(it))
+            || (between == "|" && [" * ", " × ", " / ", " + "].iter().any(|it| cell.contains(it)))
     };
     match amount.filter(|amount| is_value(&text[amount.clone()])) {
         Some(amount) if named && !joined && !calculates => {
@@ -278,7 +278,7 @@ fn cells(text: &str) -> Option<Parts> {
 fn without_markup(line: &str, range: Range<usize>) -> Range<usize> {
     let range = trimmed(line, range);
     let text = line.get(range.clone()).unwrap_or_default();
-    let marked = line.contains("**") && line.matches("**").count().is_multiple_of(2)
+    let marked = (line.contains("**") && line.matches("**").count().is_multiple_of(2))
         || line.matches('`').count() > 1;
     let signs = |letter: char| marked && (letter == '*' || letter == '`');
     let start = text.trim_start_matches(signs);

@@ -188,7 +188,7 @@ pub fn split_label<'a>(text: &'a str, names: &Names) -> Option<(&'a str, &'a str
         });
         let is_call =
             value.split_once('(').is_some_and(|(name, _)| crate::call::named(name).is_some());
-        is_figure(value) && !value.starts_with('*') || is_operand || is_call
+        (is_figure(value) && !value.starts_with('*')) || is_operand || is_call
     })?;
     let label = text[..start].trim_end_matches([' ', '.', '-', '–', '—']);
     let label = [" is", " are"].iter().find_map(|verb| label.strip_suffix(verb)).unwrap_or(label);

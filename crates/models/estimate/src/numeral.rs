@@ -128,7 +128,7 @@ pub fn fraction(text: &str) -> Option<(f64, usize)> {
     let denominator = below.parse::<u8>().ok()?;
     let dimension = unit.dim.dimension();
     let is_part = dimension.data == 1
-        || dimension.time == 1 && unit.factor >= 1.0 && denominator <= 4 && rest.starts_with(' ');
+        || (dimension.time == 1 && unit.factor >= 1.0 && denominator <= 4 && rest.starts_with(' '));
     if is_part && numerator < denominator {
         Some((f64::from(numerator) / f64::from(denominator), text.len() - rest.len()))
     } else {

@@ -82,7 +82,7 @@ impl Parser<'_> {
             self.at = to;
             if let Kind::Literal(literal) = &left.kind {
                 let dim = &literal.unit.dim;
-                let is_share = literal.percent || literal.high <= 1.0 && dim.is_plain();
+                let is_share = literal.percent || (literal.high <= 1.0 && dim.is_plain());
                 let counts_sizes = dim.is_count() && !dim.is_plain() && self.is_size_next();
                 if !is_share && !counts_sizes {
                     let why = "“of” takes a share, such as 20% of users: to multiply, write ×";

@@ -157,9 +157,9 @@ pub fn bad_name(name: &str) -> Option<String> {
     }
     // A name of several words may begin with a number: `5 year storage`.
     let begins = |letter: char| {
-        letter.is_alphabetic() || letter == '_' || letter.is_numeric() && name.contains('_')
+        letter.is_alphabetic() || letter == '_' || (letter.is_numeric() && name.contains('_'))
     };
-    if !name.starts_with(begins) || !name.contains(char::is_alphabetic) && !name.contains('_') {
+    if !name.starts_with(begins) || (!name.contains(char::is_alphabetic) && !name.contains('_')) {
         return Some("a name begins with a letter, such as “users”".into());
     }
     if units::is_reserved(name) && name.len() > 1 {

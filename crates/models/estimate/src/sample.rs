@@ -90,7 +90,7 @@ impl Sampler {
                 }
             }
             let column = sampler.columns[line].len() == samples;
-            if sampler.spreads[line].is_none() || asked[line] && !column {
+            if sampler.spreads[line].is_none() || (asked[line] && !column) {
                 left.push(line);
                 sheet.lines[line].uses.iter().for_each(|used| asked[*used] = true);
             }

@@ -456,7 +456,7 @@ impl Scope for Sheet {
 fn is_no_data(outcome: &Outcome) -> bool {
     let size = outcome.value.abs();
     outcome.dim.exponent(&Base::Data) > 1
-        || outcome.dim == Dim::of(Base::Data) && size > 0.0 && size < 0.125
+        || (outcome.dim == Dim::of(Base::Data) && size > 0.0 && size < 0.125)
 }
 
 #[cfg(test)]

@@ -34,7 +34,7 @@ pub fn solve(sheet: &Sheet, line: usize, wanted: f64, literal: usize) -> Result<
     let far = if share { 1.0 / written } else { MAX_FACTOR };
     let low = result(1.0 / MAX_FACTOR);
     let high = result(far);
-    if low.is_nan() || high.is_nan() || low == high && result(1.0) == low {
+    if low.is_nan() || high.is_nan() || (low == high && result(1.0) == low) {
         return Err("the result does not depend on this input".into());
     }
     // The search begins with the input that gives the smallest result. If the result grows with the

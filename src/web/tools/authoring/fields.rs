@@ -109,7 +109,7 @@ pub fn focused_if_new<E: ElementType<Output: JsCast + Clone> + 'static>(
 pub fn named_readouts(run: &StepRun, also: &str) -> Vec<Readout> {
     let mut all = run.player.readouts();
     all.retain(|readout| {
-        readout.value.is_some() && !readout.label.is_empty() || readout.key == also
+        (readout.value.is_some() && !readout.label.is_empty()) || readout.key == also
     });
     all
 }

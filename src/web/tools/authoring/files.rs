@@ -45,7 +45,7 @@ pub fn open_files(picked: Vec<Picked>) {
         }
         let has_archive = listed.iter().any(|file| is_archive(&file.path));
         let has_hand_in = received.iter().any(|it| it.content.is_ok() || it.file.ends_with(ENDING));
-        if has_hand_in || exam_files::is_marking() || has_archive && exam_files::is_exam_open() {
+        if has_hand_in || exam_files::is_marking() || (has_archive && exam_files::is_exam_open()) {
             exam_files::open_hand_ins(received)
         } else {
             open_listed(listed, received).await

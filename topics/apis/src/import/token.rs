@@ -228,7 +228,7 @@ fn unwrapped(text: &str) -> String {
             Some(dots) if last_word == line => Some(dots + line.matches('.').count()),
             _ => starts(last_word).next().map(|rest| rest.matches('.').count()),
         };
-        open = dots.filter(|dots| *dots < 2 || *dots == 2 && line.ends_with('.'));
+        open = dots.filter(|dots| *dots < 2 || (*dots == 2 && line.ends_with('.')));
     }
     joined
 }

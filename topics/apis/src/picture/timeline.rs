@@ -197,7 +197,7 @@ pub fn draw(
         .or(Place::starting_at(middle.left(sketch.em)));
         let is_edge = sketch.size == Size::Phone && matches!(word, "login" | "end");
         let name = if is_edge { Text::soft(&clock(minute)) } else { Text::name(word).small() };
-        let is_crowded = sketch.size == Size::Phone || sketch.size == Size::Post && has_thief;
+        let is_crowded = sketch.size == Size::Phone || (sketch.size == Size::Post && has_thief);
         sketch.label(
             if is_crowded { name } else { name.then(Text::soft(&clock(minute))) }.optional(),
             place,

@@ -63,7 +63,7 @@ pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag:
     }
     let is_short = !has_thief
         && (proof == Proof::Session
-            || proof == Proof::Token && upper.h > 2.0 * (LEAST_CARD * sketch.em));
+            || (proof == Proof::Token && upper.h > 2.0 * (LEAST_CARD * sketch.em)));
     let services = if is_short { services.in_row(upper) } else { services };
     draw_services(
         sketch,
@@ -87,7 +87,7 @@ pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag:
         band.w = body.x - band.x - sketch.space.medium;
     }
     let is_about_login = proof == Proof::Session
-        || case.revoked.is_some() && case.outcome() != Some(Outcome::Expired);
+        || (case.revoked.is_some() && case.outcome() != Some(Outcome::Expired));
     let target = if is_about_login { login.bottom_middle() } else { ticket.point(0.25, 1.0) };
     sketch.note(band.split_top(sketch.em).1, note, target);
     timeline::draw(sketch, history, case, frame.settings, drag);

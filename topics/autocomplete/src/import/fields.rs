@@ -159,8 +159,8 @@ pub fn count<'s>(sample: &'s Sample, query: &Field) -> Guess<Option<&'s Field>> 
         let has_equal = named.iter().filter(|it| it.0 == rank).count() > 1;
         let is_doubtful = is_log
             || has_equal
-            || repeats && has_times
-            || is_weak && !names::has_word(&best.name, "total score clicks");
+            || (repeats && has_times)
+            || (is_weak && !names::has_word(&best.name, "total score clicks"));
         return Guess::asking_if(is_doubtful, (!is_log).then_some(best), QUESTION);
     }
     let may_count = |field: &&Field| {

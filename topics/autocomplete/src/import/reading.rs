@@ -173,7 +173,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let format = &sample.layout.format;
     let has_columns = matches!(format, Format::Table(_))
         && (fields::whole(&sample).count() > 1
-            || !format.header().is_empty() && fields::whole(&sample).all(fields::is_numeric));
+            || (!format.header().is_empty() && fields::whole(&sample).all(fields::is_numeric)));
     let mut picker = Picker::new(&sample, text);
     if matches!(lines[..], [line] if is_header(line)) {
         return Err("This seems to be only the header of a table: paste its rows too.".into());

@@ -98,7 +98,7 @@ impl Lattice {
     }
 
     fn shows(&self, node: &Placed) -> bool {
-        node.id == ROOT || node.last_column > self.skipped && node.first_column <= self.last
+        node.id == ROOT || (node.last_column > self.skipped && node.first_column <= self.last)
     }
 
     fn area(&self, node: &Placed) -> Area {

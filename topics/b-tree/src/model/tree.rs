@@ -139,7 +139,7 @@ impl Tree {
             let page = self.page(id);
             let slot = page.keys.partition_point(|other| *other < key);
             let is_equal = page.keys.get(slot) == Some(&key);
-            if page.is_leaf() || is_equal && self.format.has_inner_entries() {
+            if page.is_leaf() || (is_equal && self.format.has_inner_entries()) {
                 path.push(Place { page: id, slot: slot as u32 });
                 return Cursor { path, is_found: is_equal, pending: Pending::Nothing };
             }

@@ -33,7 +33,7 @@ pub fn counts<'s>(sample: &'s Sample, fields: &[&'s Field]) -> Guess<Option<&'s 
 fn are_sizes(sample: &Sample, field: &Field) -> bool {
     field.name.is_empty()
         && (sample.layout.format.is_json()
-            || field.distinct() == sample.len() && !field.is_counter())
+            || (field.distinct() == sample.len() && !field.is_counter()))
 }
 
 /// The sizes in a line such as `Array(0, 5000, 12)` or `Partition 3: 120 records`.

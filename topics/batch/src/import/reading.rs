@@ -213,7 +213,7 @@ impl Rows for KeyReader {
                     Some((key, count)) => add(key, count)?,
                     None if guess::is_counting_call(text) => line.skip("a command"),
                     None if text.contains("dtype: ")
-                        || self.totals.sum == 0 && !text.contains([' ', '\t']) =>
+                        || (self.totals.sum == 0 && !text.contains([' ', '\t'])) =>
                     {
                         line.skip("a label of pandas")
                     }

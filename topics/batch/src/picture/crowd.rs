@@ -25,7 +25,7 @@ impl Kind {
 
     pub fn of(attempt: &Attempt, at: Micros) -> Kind {
         match attempt.task.stage {
-            _ if attempt.has_failed(at) || attempt.is_slow(at) && at > attempt.start => {
+            _ if attempt.has_failed(at) || (attempt.is_slow(at) && at > attempt.start) => {
                 Kind::Troubled
             }
             _ if attempt.reason == Reason::Backup => Kind::Backup,

@@ -139,7 +139,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
 fn is_decisive(task: Task, Moment { world, run, at, has_note_below, .. }: Moment) -> bool {
     let has_hottest = run.plan.input(task).iter().any(|record| record.key == HOTTEST);
     world.is_done()
-        && (surplus(run, task, &run.results(task, at)) > 0 || has_hottest && !has_note_below)
+        && (surplus(run, task, &run.results(task, at)) > 0 || (has_hottest && !has_note_below))
 }
 
 /// Each split has a box for its leading attempt, and for the latest other one.

@@ -201,7 +201,7 @@ pub fn harm_handle(
 
 /// A click slows a running task down. After the job, it does so to a first task of the next run.
 pub fn slow_handle(sketch: &mut Sketch, area: Area, attempt: &Attempt, moment: Moment) {
-    if moment.at < attempt.end || moment.world.is_done() && attempt.assigned == 0 {
+    if moment.at < attempt.end || (moment.world.is_done() && attempt.assigned == 0) {
         harm_handle(sketch, area, attempt.worker, Harm::Slow, moment);
     }
 }

@@ -135,7 +135,7 @@ fn draw_bar(
     if is_named {
         sketch.label(text, Place::starting_at(title.left_middle().right(sketch.space.small)));
     }
-    ((is_tall || !is_named && area.h > HIGHEST_LANE * sketch.em) && area.w > sketch.em)
+    ((is_tall || (!is_named && area.h > HIGHEST_LANE * sketch.em)) && area.w > sketch.em)
         .then(|| if is_named { rest } else { area }.inset(sketch.space.small))
 }
 

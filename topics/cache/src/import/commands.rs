@@ -242,7 +242,7 @@ impl<'a> Command<'a> {
                     return false;
                 };
                 let new = self.expiry(self.name, 1);
-                has("NX") || has("GT") && new <= old || has("LT") && new >= old
+                has("NX") || (has("GT") && new <= old) || (has("LT") && new >= old)
             }
             _ => false,
         }

@@ -63,7 +63,7 @@ fn is_command(line: &str) -> bool {
     // A sentence such as “Add some salt and pepper” is not a command.
     let is_prose = words.len() > 3 && words.iter().all(is_plain);
     let is_sql = is_among(second, &["from", "into", "*"])
-        || words.len() > 3 && is_among(first, &["select", "update"]);
+        || (words.len() > 3 && is_among(first, &["select", "update"]));
     (usage(first).is_some() || Operation::named(first).is_some()) && !is_prose && !is_sql
 }
 
@@ -112,13 +112,13 @@ impl Format {
         }
         if !is_sure
             && (are_counted(&first)
-                || format.header().is_empty() && find::totals(&sample).is_some())
+                || (format.header().is_empty() && find::totals(&sample).is_some()))
         {
             return Err(COUNTS.into());
         }
         // The first of some keys that are numbers is no header.
         let is_list = matches!(format.header(), [name] if !records::names::KEY.fits(name));
-        if is_sure || !is_list && (key.is_some() || !format.header().is_empty()) {
+        if is_sure || (!is_list && (key.is_some() || !format.header().is_empty())) {
             return Ok(Format::Tabular(Box::new(Tabular::open(&sample, text)?)));
         }
         Ok(Format::keys(&first)?)
@@ -159,10 +159,10 @@ impl Format {
             line.trim().get(..7).is_some_and(|start| start.eq_ignore_ascii_case("select "))
         };
         let is_code = |line: &str| {
-            line.trim() == "}" || (line.ends_with(';') || line.ends_with(" {")) && !is_query(line)
+            line.trim() == "}" || ((line.ends_with(';') || line.ends_with(" {")) && !is_query(line))
         };
         if share(lines, |line| line.trim().starts_with('<')) >= 0.5
-            || lines.len() > 2 && share(lines, is_code) >= 0.5
+            || (lines.len() > 2 && share(lines, is_code) >= 0.5)
         {
             return Err(SITE);
         }

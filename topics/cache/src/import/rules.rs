@@ -137,7 +137,7 @@ fn busiest_command(Facts { requests, trace, .. }: &Facts) -> Option<Finding> {
         percent(tally.count as f64 / all as f64),
         count(all, "call")
     );
-    (tally.count >= FEW && name != "GET" || trace.reads == 0)
+    ((tally.count >= FEW && name != "GET") || trace.reads == 0)
         .then(|| Finding::note(head).because(reason).on(tally.first.clone()))
 }
 

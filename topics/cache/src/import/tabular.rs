@@ -48,11 +48,11 @@ fn has_totals(sample: &Sample, key: &Field) -> bool {
         field.is_numeric() && find::is_rate(field) && names::has_word(&field.name, "requests")
     });
     has_rates
-        || sample.len() > 1
+        || (sample.len() > 1
             && key.distinct() == sample.len()
             && (sample.fields.iter().any(is_count) || find::totals(sample).is_some())
             && sample.named("opcount").is_none()
-            && !sample.fields.iter().any(|field| TIME.fits(&field.name))
+            && !sample.fields.iter().any(|field| TIME.fits(&field.name)))
 }
 
 impl Tabular {

@@ -240,8 +240,9 @@ impl Lanes<'_> {
         let latest = self.at.min(miss.sent + self.world.lease_time());
         let cancels = |it: &Message| matches!(it.kind, Kind::Delete | Kind::Invalidate);
         let mut later = messages.iter().filter(|it| it.arrives > miss.sent && it.arrives <= latest);
-        let end = later
-            .find(|it| cancels(it) || it.kind == Kind::Set && [0, miss.token].contains(&it.token));
+        let end = later.find(|it| {
+            cancels(it) || (it.kind == Kind::Set && [0, miss.token].contains(&it.token))
+        });
         let row = Area {
             y: self.cache.bottom() + sketch.space.tiny,
             h: LINE_HEIGHT * sketch.em,

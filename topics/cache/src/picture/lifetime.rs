@@ -32,7 +32,7 @@ pub fn draw(sketch: &mut Sketch, lanes: &Lanes) {
                 );
             }
             EntryState::Stored(..)
-                if has_expired || change.before == 0 && !settings.write.deletes() =>
+                if has_expired || (change.before == 0 && !settings.write.deletes()) =>
             {
                 let row =
                     Area { y: cache.bottom() + sketch.space.tiny, h: sketch.space.small, ..cache };

@@ -115,7 +115,7 @@ impl Drawing for World {
             || self.messages().iter().rev().any(|it| at <= it.arrives + GLIDE)
             || self.entry_changes().last().is_some_and(|it| at <= it.at + GLIDE)
             || !self.db.serving.is_empty()
-            || !self.settings().ttl.is_zero() && self.nodes.iter().any(|node| node.held > 0)
+            || (!self.settings().ttl.is_zero() && self.nodes.iter().any(|node| node.held > 0))
             || self.clients.iter().any(|client| client.paused.is_some());
         if moves { at } else { self.queue.next_at().unwrap_or(Micros::MAX).max(at) }
     }

@@ -39,7 +39,7 @@ pub fn latest_errand<'a>(picture: &Picture<'a>) -> Option<&'a Message> {
     let keeps_write = picture.has(Extra::Write);
     let latest = errands
         .next()
-        .filter(|it| keeps_write && it.kind == Kind::Write || it.request.is_none_or(is_shown));
+        .filter(|it| (keeps_write && it.kind == Kind::Write) || it.request.is_none_or(is_shown));
     latest.or_else(|| errands.find(|it| it.request.is_some_and(is_shown)))
 }
 

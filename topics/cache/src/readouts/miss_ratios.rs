@@ -55,8 +55,8 @@ pub fn lines(curves: &Curves, own: Option<Policy>) -> Vec<Curve> {
             name: line_name(line).into(),
             ink,
             dash,
-            bold: own.is_some() && Policy::ALL.get(line).copied() == own
-                || line == OPTIMAL && own.is_none(),
+            bold: (own.is_some() && Policy::ALL.get(line).copied() == own)
+                || (line == OPTIMAL && own.is_none()),
             points: curves.sizes().iter().enumerate().filter_map(point).collect(),
         }
     };

@@ -522,7 +522,7 @@ impl Settings {
     /// How long the clients send requests. It is shorter than `duration` if the run would take too
     /// long to compute.
     pub fn workload_length(&self) -> Micros {
-        if self.is_steady || self.rate == 0 && self.burst_interval.is_zero() {
+        if self.is_steady || (self.rate == 0 && self.burst_interval.is_zero()) {
             return 0;
         }
         let mut longest =

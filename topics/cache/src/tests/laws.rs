@@ -74,7 +74,7 @@ fn sound(world: &World) {
             assert!(!world.absent(key) || world.setup.settings.negative_caching);
         }
         assert!(node.loads.iter().all(|load| node.up && load.began <= world.now));
-        assert!(node.up || node.held == 0 && node.dirty.is_empty() && node.leases.is_empty());
+        assert!(node.up || (node.held == 0 && node.dirty.is_empty() && node.leases.is_empty()));
     }
     let db = &world.db;
     assert!(db.serving.len() <= db.slots && db.waiting.len() <= world.setup.settings.queue_limit);

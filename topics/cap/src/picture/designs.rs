@@ -30,7 +30,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
     let names = DESIGNS.map(|design| {
         let name = subjects::design_name(design);
         let text = Text::new(name).or(&subjects::short_name(name)).small();
-        if design == chosen || design.answers_alone() && chosen.answers_alone() {
+        if design == chosen || (design.answers_alone() && chosen.answers_alone()) {
             text.bold()
         } else {
             text

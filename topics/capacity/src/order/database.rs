@@ -96,7 +96,7 @@ impl Database {
 
     /// The demand that fills the servers most, unless no database could have fewer.
     pub fn limit(&self) -> &'static str {
-        if self.machines() == self.copies || self.shards == 1 && self.survivors_per_shard == 1 {
+        if self.machines() == self.copies || (self.shards == 1 && self.survivors_per_shard == 1) {
             "its copies"
         } else if self.disk_utilisation() >= self.utilisation_after_loss() {
             "the disks"

@@ -56,7 +56,7 @@ impl Painter<'_> {
     ) -> Heading {
         let eval = self.eval;
         let line = panel.line;
-        let side = if panel.day().is_some() && self.world.is_example || panel.is_joined_pipe() {
+        let side = if (panel.day().is_some() && self.world.is_example) || panel.is_joined_pipe() {
             1.0
         } else {
             0.0

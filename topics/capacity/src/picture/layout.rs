@@ -66,7 +66,7 @@ impl<'a> Painter<'a> {
             rows.iter().map(|it| Track::share(weight(it)).at_most(HIGHEST_ROW * sketch.em)),
         );
         let is_low = stage.h < LOWEST_ROW * sketch.em * (rows.len() + 1) as f32;
-        let is_brief = is_low || is_whole_service && sketch.size == Size::Phone && omitted == 0;
+        let is_brief = is_low || (is_whole_service && sketch.size == Size::Phone && omitted == 0);
         let lines = if stage.w >= WIDE_NOTE * sketch.em || is_brief { 1 } else { 2 };
         // An author's note does not replace the warning that lines are faulty or left out.
         let is_faulty = !self.eval.faults().is_empty() || self.eval.impossible_ratio.is_some();
@@ -76,7 +76,7 @@ impl<'a> Painter<'a> {
             if is_warning_only { sketch.lines(1) } else { sketch.note_row(lines) },
         );
         let mut bands = stage.rows_of(
-            if is_low || is_whole_service && stage.h < ROOMY_SERVICE * sketch.em {
+            if is_low || (is_whole_service && stage.h < ROOMY_SERVICE * sketch.em) {
                 sketch.space.medium
             } else {
                 sketch.space.large
@@ -85,7 +85,7 @@ impl<'a> Painter<'a> {
         );
         let note = bands.remove(note_index);
         let has_formulas = !is_whole_service
-            && (fleet.is_none() && !self.view.parts.has(Extra::Result)
+            && ((fleet.is_none() && !self.view.parts.has(Extra::Result))
                 || sketch.size != Size::Phone);
         let mut cells = Vec::new();
         for (row, band) in rows.iter().zip(bands) {
@@ -178,7 +178,8 @@ impl<'a> Painter<'a> {
         let most_rows = (((stage.h - sketch.em) / (LOWEST_ROW * sketch.em)) as usize).max(1);
         let most_columns = ((stage.w / (NARROWEST_PANEL * sketch.em)) as usize).clamp(2, 5);
         let ends_in_racks = matches!(self.panels, [_, _, Panel { form: Form::Racks { .. }, .. }]);
-        let usual_columns = if ends_in_racks || sketch.size == Size::Phone && self.day().is_none() {
+        let usual_columns = if ends_in_racks || (sketch.size == Size::Phone && self.day().is_none())
+        {
             2
         } else {
             most_columns.min(3)

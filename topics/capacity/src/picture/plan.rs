@@ -115,7 +115,7 @@ impl Panel {
 
 /// Whether a line is an input, or a ratio that is calculated from numbers alone.
 pub fn is_given(eval: &Eval, line: usize) -> bool {
-    eval.is_input(line) || eval.quantity(line) == Quantity::Ratio && eval.uses(line).is_empty()
+    eval.is_input(line) || (eval.quantity(line) == Quantity::Ratio && eval.uses(line).is_empty())
 }
 
 /// The line of which this one is a multiple or a share.
@@ -140,7 +140,7 @@ pub fn panels(eval: &Eval) -> Vec<Panel> {
         && all.iter().all(|it| it.day().is_none());
     all.retain(|it| {
         is_result(it)
-            || has_room && matches!(eval.quantity(it.line), Quantity::Count | Quantity::Rate)
+            || (has_room && matches!(eval.quantity(it.line), Quantity::Count | Quantity::Rate))
     });
     for racks in 0..all.len() {
         let Form::Racks { pipe: Some(line) } = all[racks].form else { continue };

@@ -73,7 +73,7 @@ impl Painter<'_> {
             .unwrap_or(0.0);
         let unit = machines_per_slot(body, servers.max(earlier));
         let has_key = unit > 1.0
-            || groups.len() + in_key.len() > 1 && body.h > LOWEST_RACK * sketch.em + sketch.em;
+            || (groups.len() + in_key.len() > 1 && body.h > LOWEST_RACK * sketch.em + sketch.em);
         let bars = Track::fixed(BARS_HEIGHT * sketch.em).only_if(has_bars);
         let [room, key, bars] =
             body.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1).only_if(has_key), bars]);

@@ -59,7 +59,7 @@ fn every_row_has_a_price_a_date_and_a_source() {
                 "{place}: bad price"
             );
             assert!(
-                row.from.is_empty() || row.from.ends_with('B') && amount(row.from).is_some(),
+                row.from.is_empty() || (row.from.ends_with('B') && amount(row.from).is_some()),
                 "{place}: bad tier"
             );
             let date = row.date.replace(|it: char| it.is_ascii_digit(), "0");

@@ -87,7 +87,7 @@ fn the_note_points_at_the_pipe_only_while_it_is_full_and_decides() {
                 let said = words(&scene);
                 let place = format!("{preset}, {users} users, factor {factor}, at {at}: {said}");
                 let is_evening = !(DAY / 8..DAY * 7 / 8).contains(&at) || factor == 1;
-                assert!(!points || decides && is_evening, "{place}");
+                assert!(!points || (decides && is_evening), "{place}");
                 assert!(points || !decides || at > 0, "{place}");
                 assert!(is_evening || !decides || said.contains("% of the peak"), "{place}");
                 assert!(users != "100" || said.contains("no bottleneck yet"), "{place}");

@@ -83,8 +83,8 @@ impl Exchange {
     pub fn is_excerpt(&self) -> bool {
         let is_of_cdn = |name: &str| {
             ["age", "via"].contains(&name)
-                || ["x-", "cf-", "fastly-"].iter().any(|start| name.starts_with(start))
-                    && name != "x-accel-expires"
+                || (["x-", "cf-", "fastly-"].iter().any(|start| name.starts_with(start))
+                    && name != "x-accel-expires")
                 || is_status_header(name)
                 || targeted::is_header(name)
         };
@@ -92,9 +92,9 @@ impl Exchange {
         let is_filtered =
             self.status.is_none() && !DECIDING_HEADERS.iter().any(|name| headers.has(name));
         // Servers often leave the lifetime out of a 304.
-        let may_lack_policy = self.is_cut || self.status == Some(304) && !headers.has("expires");
+        let may_lack_policy = self.is_cut || (self.status == Some(304) && !headers.has("expires"));
         is_filtered
-            || may_lack_policy && !headers.has("cache-control")
+            || (may_lack_policy && !headers.has("cache-control"))
             || headers.iter().all(|(name, _)| is_of_cdn(name))
     }
 

@@ -139,7 +139,7 @@ pub fn split_headers(line: &str) -> Vec<&str> {
     let is_start = |part: &&str| {
         status_line(part).is_some()
             || *part == "{"
-            || part.contains(':') && Field::of(part).is_some()
+            || (part.contains(':') && Field::of(part).is_some())
     };
     if parts.first().is_some_and(is_start) && (has_known || line.starts_with('{')) {
         parts

@@ -128,7 +128,7 @@ pub fn settings(exchange: &Exchange) -> Vec<(&'static str, String)> {
     let restriction = match (browser.is_stored, browser.reason) {
         (false, _) => "no-store",
         (_, Reason::NoCache) => "no-cache",
-        _ if !shared.is_stored || shared.lifetime == 0 && browser.lifetime > 0 => "private",
+        _ if !shared.is_stored || (shared.lifetime == 0 && browser.lifetime > 0) => "private",
         _ => "none",
     };
     let vary = if exchange.varies_by("cookie") {

@@ -40,8 +40,8 @@ fn fit(text: &str) -> Fit {
     let has_json_body = lines().any(|line| line.starts_with(['{', '[']));
     if http::concerns_event_stream(text) {
         Fit::Possible.only_if(has_status)
-    } else if has_status && !has_json_body
-        || is_about_caching && (has_status || has_field(Field::is_label))
+    } else if (has_status && !has_json_body)
+        || (is_about_caching && (has_status || has_field(Field::is_label)))
     {
         Fit::Certain
     } else {

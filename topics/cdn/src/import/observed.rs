@@ -267,7 +267,8 @@ fn with_cause(
 /// What the caches did, and why.
 pub fn caching(Responses { last, earlier, reports, .. }: &Responses) -> Option<Finding> {
     let serving = reports.iter().position(|report| report.outcome.is_copy());
-    if !last.is_read() || last.is_beside_the_point() && serving.is_none() && last.age().is_none() {
+    if !last.is_read() || (last.is_beside_the_point() && serving.is_none() && last.age().is_none())
+    {
         return None;
     }
     // The reports of caches behind the one with the copy were stored with that copy.

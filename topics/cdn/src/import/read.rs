@@ -90,7 +90,7 @@ impl Transcript {
             self.section = block.iter().find_map(section_of).unwrap_or(self.section);
             let is_repeated = |it: &Field| self.current.response.has(&it.name) && it.is_known();
             let is_same_list =
-                self.is_double_spaced || block.len() == 1 && self.current.status.is_some();
+                self.is_double_spaced || (block.len() == 1 && self.current.status.is_some());
             if self.section == Section::Response && !is_same_list && block.iter().any(is_repeated) {
                 self.close_exchange();
             }
@@ -305,7 +305,7 @@ impl Transcript {
                     && text.trim() == self.last_marked => {}
             Printed::Plain(text)
                 if !self.is_verbose
-                    || http::status_line(text).is_some() && self.follows_blank_line =>
+                    || (http::status_line(text).is_some() && self.follows_blank_line) =>
             {
                 self.is_verbose = false;
                 self.message_line(whole, text.trim());

@@ -145,7 +145,8 @@ pub struct Report {
 
 pub fn is_status_header(name: &str) -> bool {
     let endings = ["-cache", "cache-status", "cachestatus", "-cached", "-cache-result"];
-    name != "no-cache" && endings.iter().any(|end| name.ends_with(end)) || name == "x-cache-remote"
+    (name != "no-cache" && endings.iter().any(|end| name.ends_with(end)))
+        || name == "x-cache-remote"
 }
 
 /// The caches that a header lists, the nearest first. Each has appended its status to those that it

@@ -239,8 +239,9 @@ fn earlier_responses(Responses { last, earlier, .. }: &Responses) -> Option<Find
     // A 304 may leave headers out, but those that it has must be those of the 200.
     let confirms =
         |it: &Exchange, name: &str| matches!(it.status, Some(200 | 304)) && it.response.has(name);
-    let is_comparable =
-        |name: &str| before.status == last.status || confirms(before, name) && confirms(last, name);
+    let is_comparable = |name: &str| {
+        before.status == last.status || (confirms(before, name) && confirms(last, name))
+    };
     let differs =
         |name: &&str| is_comparable(name) && !before.response.all(name).eq(last.response.all(name));
     let changed = Vec::from_iter(

@@ -199,8 +199,8 @@ impl<T: PartialEq> Cache<T> {
                 || request.headers.all("pragma").any(|pragma| pragma.contains("no-cache"))
                 || asked.time("max-age").is_some_and(|most| entry.age(now) > most)
                 || asked.time("min-fresh").is_some_and(|least| left < least)
-                || is_library
-                    && Directives::read(&entry.response.headers, true).has("must-revalidate");
+                || (is_library
+                    && Directives::read(&entry.response.headers, true).has("must-revalidate"));
             if is_refused {
                 return Usability::AfterRevalidating;
             }

@@ -120,7 +120,7 @@ impl Case<'_> {
         let is_never_stale = !self.is_library
             && (self.says("must-revalidate")
                 || self.says("no-cache")
-                || self.is_shared && binds_shared_caches);
+                || (self.is_shared && binds_shared_caches));
         let grace = |name| self.directives.time(name).filter(|_| !is_never_stale).unwrap_or(0);
         Terms {
             age: self.response.headers.get("age").map_or(0, |age| leading_seconds(age).0),

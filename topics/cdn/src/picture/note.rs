@@ -40,7 +40,7 @@ pub fn draw(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
         return write_on_map(sketch, layout.note, &words, origin);
     }
     if layout.shot == Shot::Shelves
-        || layout.shot == Shot::World && (world.settings.has_edges() || answered(world).is_none())
+        || (layout.shot == Shot::World && (world.settings.has_edges() || answered(world).is_none()))
     {
         return draw_latest_event(sketch, world, layout.note);
     }

@@ -102,7 +102,7 @@ impl Device {
 
     fn has(&self, entry: Entry) -> bool {
         self.entries().any(|known| {
-            known.stamp == entry.stamp || self.knows_ids && known.message == entry.message
+            known.stamp == entry.stamp || (self.knows_ids && known.message == entry.message)
         })
     }
 

@@ -91,9 +91,9 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         return Err(about_metadata(&sample));
     }
     let mut picker = Picker::new(&sample, text);
-    sample
-        .fields
-        .retain(|it| is_column(it) || matches!(it.place, Place::Column(_)) && !it.name.is_empty());
+    sample.fields.retain(|it| {
+        is_column(it) || (matches!(it.place, Place::Column(_)) && !it.name.is_empty())
+    });
     let has_more_columns = sample.fields.len() > MOST_COLUMNS;
     sample.fields.truncate(MOST_COLUMNS);
     let fields = &sample.fields;
@@ -149,7 +149,8 @@ impl Rows for Cells {
         self.records.line(line, &mut |row| {
             let should_have_digits =
                 |column: &RawColumn| column.is_numeric && !is_gap(row.get(Some(&column.place)));
-            if row.is_total(None) || row.is_heading() && self.columns.iter().any(should_have_digits)
+            if row.is_total(None)
+                || (row.is_heading() && self.columns.iter().any(should_have_digits))
             {
                 return Err("this seems to be a heading or a row of sums, and is left out".into());
             }

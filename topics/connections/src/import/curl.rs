@@ -291,9 +291,10 @@ fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
     // Continue”.
     let is_instant = row.get("time_pretransfer").is_some_and(|asked| first - asked < INSTANT_MS);
     let has_upload = has_body || is_instant;
-    let is_undivided = first_byte.is_none() || has_upload && total - first > first - ready;
+    let is_undivided = first_byte.is_none() || (has_upload && total - first > first - ready);
     let answered = if is_undivided { total } else { first };
-    let is_reused = connect == 0.0 && !is_quic || connected == resolved && connected < REUSED_MS;
+    let is_reused =
+        (connect == 0.0 && !is_quic) || (connected == resolved && connected < REUSED_MS);
     let [queue_at, dns_at, connect_at, tls_at, first_at, total_at] =
         fields.map(|field| row.at(field));
     Ok(Request {

@@ -93,7 +93,7 @@ impl Entry {
         // By the specification, `connect` includes `ssl`. Some writers keep them apart, which their
         // total reveals.
         let is_apart = tls > connect
-            || total_is_sound && self.time.is_some_and(|total| (total - sum).abs() < tls / 2.0);
+            || (total_is_sound && self.time.is_some_and(|total| (total - sum).abs() < tls / 2.0));
         let handshakes = if is_apart { connect + tls } else { connect };
         let version = self.response.http_version.as_deref().unwrap_or("").to_ascii_lowercase();
         let is_quic = version.starts_with("h3") || version.starts_with("http/3");

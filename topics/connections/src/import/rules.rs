@@ -55,7 +55,7 @@ fn unit(all: &Requests) -> Option<Finding> {
 
 fn bad_status(all: &Requests) -> Option<Finding> {
     let is_bad = |status| {
-        !(100..400).contains(&status) || all.count == 1 && matches!(status, 301..=303 | 307 | 308)
+        !(100..400).contains(&status) || (all.count == 1 && matches!(status, 301..=303 | 307 | 308))
     };
     let bad = Vec::from_iter(all.statuses.iter().filter(|(_, status, _)| is_bad(*status)));
     let head = match bad.first()? {

@@ -103,8 +103,8 @@ impl Sender {
         }
         let was_full = self.in_flight() >= self.window;
         let is_record = !self.usage.was_full && self.outstanding() > self.usage.most_outstanding;
-        if has_backlog && was_full
-            || has_new_data && (is_record || self.first_unacked >= self.usage.until)
+        if (has_backlog && was_full)
+            || (has_new_data && (is_record || self.first_unacked >= self.usage.until))
         {
             self.usage = Usage { was_full, most_outstanding: self.outstanding(), until: self.next };
         }

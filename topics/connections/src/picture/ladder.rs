@@ -228,7 +228,7 @@ impl Picture<'_> {
             false => segment.in_order > segment.arrives && self.now >= segment.arrives,
         };
         if packet.is_repeat
-            || packet.fate != Fate::Arrives && self.progress(packet.leaves) >= reach(packet)
+            || (packet.fate != Fate::Arrives && self.progress(packet.leaves) >= reach(packet))
         {
             Token::Red
         } else if packet.fate == Fate::Arrives && has_waited {

@@ -67,7 +67,7 @@ impl Picture<'_> {
 
     pub(super) fn is_held(&self, segment: &Segment) -> bool {
         let state = self.world.state_of(segment);
-        state == State::Waiting || state == State::Missed && segment.arrives == segment.expected
+        state == State::Waiting || (state == State::Missed && segment.arrives == segment.expected)
     }
 
     fn draw_cell(&self, sketch: &mut Sketch, id: u32, segment: &Segment) {

@@ -101,7 +101,7 @@ fn parse(text: &str) -> Result<(Pasted, LineErrors), String> {
             _ => "",
         };
         status = status_line(line).or(status);
-        is_in_head = status_line(line).is_some() || is_in_head && !line.is_empty();
+        is_in_head = status_line(line).is_some() || (is_in_head && !line.is_empty());
         let line = if is_in_head || line.starts_with('#') { "" } else { line };
         match read_line(line) {
             Ok(Content::Address) => {

@@ -40,7 +40,8 @@ fn wire(from: Point, to: Point) -> Path {
 pub fn draw_flows(sketch: &mut Sketch, world: &World, phones: &[Tray], slip: &Tray) {
     let is_noted =
         world.note.as_ref().is_some_and(|(site, _)| slip.surface == Surface::Slip(*site));
-    let has_arrows = (slip.surface == Surface::SharedSlip || is_noted && world.network.is_quiet())
+    let has_arrows = (slip.surface == Surface::SharedSlip
+        || (is_noted && world.network.is_quiet()))
         && slip.is_one_row()
         && phones.iter().all(Tray::is_one_row);
     for phone in phones {

@@ -165,9 +165,9 @@ impl Painter<'_> {
         let is_low = self.direction.area(area).h < LOWEST_CELL * sketch.em * cells.len() as f32;
         let is_idle = state == State::Untouched && !self.has_all_values;
         let is_alike =
-            |cell: &Cell| cell.1.field == Field::Followed && is_low || self.state(*cell) == state;
+            |cell: &Cell| (cell.1.field == Field::Followed && is_low) || self.state(*cell) == state;
         let is_mix = matches!(self.stores.activity, Activity::Mix { .. });
-        (is_mix || (is_low || is_idle) && cells.iter().all(is_alike)).then_some(main)
+        (is_mix || ((is_low || is_idle) && cells.iter().all(is_alike))).then_some(main)
     }
 
     fn cell(&self, sketch: &mut Sketch, area: Area, cell: Cell) {
@@ -192,13 +192,13 @@ impl Painter<'_> {
             return;
         }
         let text = Text::name(&value.label()).small().ink(colour).optional();
-        let is_name = value.field == Field::Word
-            && self.touches().iter().any(|it| Place { cell: 0, ..it.place } == place)
-            || value.field == Field::User && self.store.layout == Layout::Graph;
+        let is_name = (value.field == Field::Word
+            && self.touches().iter().any(|it| Place { cell: 0, ..it.place } == place))
+            || (value.field == Field::User && self.store.layout == Layout::Graph);
         let is_wanted = is_name
             || self.has_all_values
             || state == State::Stale
-            || state != State::Untouched && self.needs(place);
+            || (state != State::Untouched && self.needs(place));
         let has_words =
             is_wanted && area.h >= sketch.em && sketch.width_of(&text) + 2.0 * MEDIUM <= area.w;
         let large = area.scaled(SIGN_SHARE);

@@ -250,7 +250,7 @@ fn can_stack(painter: &Painter, tile: &[Cell], is_crowded: bool) -> bool {
         Activity::Mix { .. } => true,
         _ => {
             meaning::is_stacked(first.shelf)
-                || is_crowded && !painter.touches().iter().any(|touch| touch.place == *first)
+                || (is_crowded && !painter.touches().iter().any(|touch| touch.place == *first))
         }
     }
 }

@@ -18,7 +18,7 @@ pub fn add_verdict(
 ) {
     // A run that is too close to call is settled by the verdict's full run.
     let is_good = matches!(status.first(), Some(Control::Text(words)) if words.text_style == TextStyle::Good)
-        || run.problems().is_empty() && Standing::of(&run.goals()) == Standing::TooClose;
+        || (run.problems().is_empty() && Standing::of(&run.goals()) == Standing::TooClose);
     match verdict {
         Some(verdict) if verdict.passes => {
             let next = CHALLENGES.iter().skip_while(|it| it.slug != task.slug).nth(1);

@@ -132,7 +132,7 @@ impl<'a> Chain<'a> {
         let has_name_servers =
             self.output.records.iter().any(|it| matches!(it.content, Content::NameServer));
         let is_answer = record.kind == "CNAME"
-            || !has_name_servers && matches!(record.content, Content::Address(_));
+            || (!has_name_servers && matches!(record.content, Content::Address(_)));
         is_answer
             && record.name != self.target
             && self.aliases.iter().all(|alias| alias.name != record.name)

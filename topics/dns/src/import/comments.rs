@@ -96,7 +96,7 @@ impl Output {
             self.unresolved_server = Some(shortened(server.trim_matches(['\'', '‘', '’'])));
         } else if has(&MALFORMED) {
             self.is_malformed = true;
-        } else if text.starts_with("BAD") && text.ends_with("REFERRAL")
+        } else if (text.starts_with("BAD") && text.ends_with("REFERRAL"))
             || text == "dig: too many lookups"
         {
             self.has_bad_referral = true;

@@ -107,7 +107,7 @@ pub fn name(word: &str) -> Result<Name, String> {
         (1..=63).contains(&label.len())
             && label.bytes().all(|it| it.is_ascii_alphanumeric() || b"-_*".contains(&it))
     };
-    match word == "." || bare.len() <= LONGEST_NAME && bare.split('.').all(is_label) {
+    match word == "." || (bare.len() <= LONGEST_NAME && bare.split('.').all(is_label)) {
         true => Ok(bare.to_ascii_lowercase().into()),
         false => Err("expected a domain name in ASCII, such as “www.example.org.”".into()),
     }
@@ -135,7 +135,7 @@ pub fn is_bare_value(words: &[&str]) -> bool {
     let is_text =
         words.first().is_some_and(|first| first.starts_with('"') && !first.ends_with(':'))
             && last.ends_with('"');
-    is_text || is_target && before.iter().all(|word| word.parse::<u16>().is_ok())
+    is_text || (is_target && before.iter().all(|word| word.parse::<u16>().is_ok()))
 }
 
 impl Output {

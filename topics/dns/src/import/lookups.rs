@@ -87,7 +87,7 @@ impl<'a> Parser<'a> {
         };
         let starts_again = record.is_answer()
             && earlier.first().is_some_and(|it| it.is_answer() && it.name == record.name);
-        earlier.iter().any(conflicts) || self.follows_gap && starts_again
+        earlier.iter().any(conflicts) || (self.follows_gap && starts_again)
     }
 
     fn line(&mut self, line: Line<'a>) -> Result<(), String> {
@@ -123,7 +123,7 @@ impl<'a> Parser<'a> {
         let words = std::mem::take(&mut self.open);
         let program = other_tools::program(line.text);
         if program.is_some()
-            || dig::is_bare_value(&words) && line.text.contains(char::is_alphanumeric)
+            || (dig::is_bare_value(&words) && line.text.contains(char::is_alphanumeric))
         {
             self.other_program = self.other_program.or(program);
             self.uncompared.push(line.whole());
@@ -131,7 +131,7 @@ impl<'a> Parser<'a> {
         }
         let record = Entry::of(&words);
         if let Err(why) = &record
-            && (words.contains(&"IN") || words.contains(&"CNAME") && words[0].contains('.'))
+            && (words.contains(&"IN") || (words.contains(&"CNAME") && words[0].contains('.')))
         {
             line.reject(why);
             self.current.broken.get_or_insert_with(|| {
@@ -176,7 +176,7 @@ fn parse(text: &Text) -> Result<Parser<'_>, String> {
         }
     }
     let last = std::mem::take(&mut parser.current);
-    if last.has_result() || parser.uncompared.is_empty() && diagnosis::failure(&last).is_some() {
+    if last.has_result() || (parser.uncompared.is_empty() && diagnosis::failure(&last).is_some()) {
         parser.done.push(last);
     } else if let Some(why) = last.broken.filter(|_| parser.done.is_empty()) {
         return Err(why + ".");

@@ -43,10 +43,10 @@ fn fit(text: &str) -> Fit {
         (line.starts_with(";;") || line.starts_with("dig:")) && Output::default().read_error(line)
     };
     let is_marked = |line: &str| {
-        is_error(line) || line.starts_with(';') && MARKS.iter().any(|mark| line.contains(mark))
+        is_error(line) || (line.starts_with(';') && MARKS.iter().any(|mark| line.contains(mark)))
     };
     let has_record = lines().any(|line| is_record(line) && line.contains('.'));
-    if lines().any(is_marked) || has_record && lines().all(is_record) {
+    if lines().any(is_marked) || (has_record && lines().all(is_record)) {
         Fit::Certain
     } else if has_record || text.contains("->>HEADER<<-") {
         Fit::Likely

@@ -25,7 +25,7 @@ pub fn program(line: &str) -> Option<&'static str> {
     let address = line
         .strip_prefix("Address")
         .and_then(|rest| rest.split_once(':')?.1.trim().split(['#', ' ']).next());
-    if has(&OF_HOST) || line.starts_with("Host ") && line.contains(" not found: ") {
+    if has(&OF_HOST) || (line.starts_with("Host ") && line.contains(" not found: ")) {
         Some("host")
     } else {
         (has(&OF_NSLOOKUP) || address.is_some_and(|it| it.parse::<std::net::IpAddr>().is_ok()))

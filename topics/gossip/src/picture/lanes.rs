@@ -83,7 +83,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, timeline: &Timeline) -> Point {
             target = to.in_row(lane(subject)).top_middle();
         }
         // An objection reaches all at almost the same moment, so its arrows would cover each other.
-        let has_arrow = is_noted || noted.is_none() && !matches!(update.belief, Belief::Alive(_));
+        let has_arrow = is_noted || (noted.is_none() && !matches!(update.belief, Belief::Alive(_)));
         let Some(from) = update.teller.filter(|_| has_arrow).map(|teller| to.in_row(lane(teller)))
         else {
             continue;

@@ -76,7 +76,7 @@ fn wanted_panels(world: &World, view: &View) -> Vec<Panel> {
     let all = [
         (Panel::Phi, shows(Extra::Phi)),
         (Panel::Load, shows(Extra::Load)),
-        (Panel::Lists, shows(Extra::Table) || shows(Extra::History) && !has_news),
+        (Panel::Lists, shows(Extra::Table) || (shows(Extra::History) && !has_news)),
         (Panel::History { has_axis: true }, shows(Extra::History) && has_news),
         (Panel::Curve, shows(Extra::Curve) && has_news),
     ];

@@ -141,7 +141,7 @@ impl Traffic<'_> {
         let world = self.world;
         let ring = self.ring;
         let is_busy = !ring.close_up.is_empty()
-            || ring.formation == Formation::Mesh && focus(world) == Focus::Member;
+            || (ring.formation == Formation::Mesh && focus(world) == Focus::Member);
         let stride = world.count().div_ceil(SAMPLED_NODES) as u32;
         let is_recent =
             |flight: &&Flight| flight.lost.unwrap_or(flight.arrives) + AFTERGLOW >= world.now;
@@ -159,14 +159,14 @@ impl Traffic<'_> {
             let route = ring.route(flight.from, flight.to);
             let (share, is_lost) = self.progress(flight, &route);
             // Where links are drawn, the line of a delivered message would only double one.
-            if share < 1.0 || ring.formation != Formation::Mesh && ring.hub.is_none() {
+            if share < 1.0 || (ring.formation != Formation::Mesh && ring.hub.is_none()) {
                 lines = route.added_to(lines, share);
             }
             match flight.label.hue {
                 _ if is_lost => losses.push(route.at(share)),
                 _ if share >= 1.0
-                    || ring.formation == Formation::Circle
-                        && world.settings.method == Method::AllToAll => {}
+                    || (ring.formation == Formation::Circle
+                        && world.settings.method == Method::AllToAll) => {}
                 RUMOUR if focus(world) == Focus::Rumour => with_news.push(route.at(share)),
                 _ => plain.push(route.at(share)),
             }
@@ -371,7 +371,7 @@ impl Traffic<'_> {
         let is_named = |flight: &&Flight| {
             let is_in_the_air = flight.lost.is_none() && flight.arrives > world.now;
             let is_lit = lit.is_some_and(|lit| [flight.from, flight.to].contains(&lit));
-            is_in_the_air && (is_lit || is_small_talk && flight.label.hue == RUMOUR)
+            is_in_the_air && (is_lit || (is_small_talk && flight.label.hue == RUMOUR))
         };
         for flight in flights.iter().filter(is_named).take(4) {
             let at = self.ring.route(flight.from, flight.to).at(flight.progress(world.now));

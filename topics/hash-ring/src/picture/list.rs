@@ -223,7 +223,7 @@ impl Picture<'_> {
                 let traffic = self.tally.of(id);
                 let amount = unit.short_text(self.held_by(id));
                 // Without a handover, no headline says that the numbers are replicas.
-                let keys = if has_own_line || unit == Unit::Replicas && self.world.copied() == 0 {
+                let keys = if has_own_line || (unit == Unit::Replicas && self.world.copied() == 0) {
                     Text::soft(&unit.text(self.held_by(id))).or(&amount)
                 } else {
                     Text::soft(&amount)

@@ -403,7 +403,7 @@ fn form(world: &World, view: &View, shown: usize) -> Servers {
     let has_side =
         [Extra::Counts, Extra::ModN, Extra::Average].into_iter().any(|part| shows(view, part));
     let is_narrow = Size::of(view) == Size::Phone
-        || view.width < NARROWEST_WITH_CARD * view.text && !shows(view, Extra::ModN);
+        || (view.width < NARROWEST_WITH_CARD * view.text && !shows(view, Extra::ModN));
     match (world.setup.settings.ring_like(), world.has_few_points()) {
         _ if world.servers.len() > MOST_NAMED => Servers::Cells,
         _ if world.counts_requests() || world.has_racks() || world.unit() == Unit::Bytes => {

@@ -42,7 +42,7 @@ impl<'a> Trace<'a> {
             let owner = world.placement.owner_at(lookup.position).map(|index| world.id_of(index));
             let is_still_true =
                 world.has_few_points() && lookup.replicas.is_empty() && owner == Some(lookup.owner);
-            is_latest || is_still_true && at < lookup.ends_at()
+            is_latest || (is_still_true && at < lookup.ends_at())
         });
         match view.lit().filter(|lit| SubjectKind::Key.includes(*lit)) {
             Some(key) if lookup.is_none_or(|lookup| at >= lookup.ends_at()) => {

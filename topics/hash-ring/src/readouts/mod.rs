@@ -270,7 +270,7 @@ impl World {
         let before = change.servers_before;
         let after = change.servers_after;
         let copies = self.setup.settings.replication_factor as u32;
-        let is_free = copies == 1 || before.min(after) >= copies && !self.has_racks();
+        let is_free = copies == 1 || (before.min(after) >= copies && !self.has_racks());
         if change.ideal_ppm == 0
             || before.abs_diff(after) != 1
             || change.changes_in_handover > 1

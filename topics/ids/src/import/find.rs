@@ -107,8 +107,8 @@ pub fn likeliest<'a>(sample: &'a Sample) -> Guess<Option<&'a Field>> {
         let is_long = has_long_ids(best);
         let is_alone =
             candidates.iter().filter(|field| has_long_ids(field) == is_long).count() == 1;
-        let is_plausible = is_long || has_id_name(&best.name) && is_unique(best);
-        is_own(best) || sample.fields.len() == 1 || !has_own && is_alone && is_plausible
+        let is_plausible = is_long || (has_id_name(&best.name) && is_unique(best));
+        is_own(best) || sample.fields.len() == 1 || (!has_own && is_alone && is_plausible)
     });
     Guess::asking_if(!is_sure, best, "Is this the field with the ids?")
 }
@@ -137,7 +137,9 @@ pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
             let is_counter =
                 field.is_counter() && (sample.fields.len() == 1 || has_id_name(&field.name));
             Fit::Possible.only_if(
-                has_long_ids(field) || sample.len() > 1 && own_rank(field).is_some() || is_counter,
+                has_long_ids(field)
+                    || (sample.len() > 1 && own_rank(field).is_some())
+                    || is_counter,
             )
         }
         None => Fit::Possible.only_if(

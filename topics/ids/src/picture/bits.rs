@@ -328,7 +328,7 @@ impl Picture<'_> {
             vec![if area.w < NARROWEST_BOLD_BOX * em { heading } else { heading.bold() }];
         let has_three_lines = self.bands.panel != Panel::Top && area.h >= 3.0 * (LINE_HEIGHT * em);
         // The cards show a made id's fields, but nothing else shows those of a pasted id.
-        let prefers_contents = !has_limits || self.world.pasted.is_some() && !self.is_dragging;
+        let prefers_contents = !has_limits || (self.world.pasted.is_some() && !self.is_dragging);
         if has_three_lines || prefers_contents {
             lines.push(worded(&contents(role, dissection)));
         }

@@ -95,7 +95,7 @@ impl Picture<'_> {
     pub(super) fn draw_stream(&mut self) {
         let world = self.world;
         let has_piles = world.machines.iter().any(|machine| machine.waiting.len() > 2)
-            || world.servers.is_empty() && world.waiting() > 0;
+            || (world.servers.is_empty() && world.waiting() > 0);
         let piles_width = if has_piles { self.bands.widths.piles * self.sketch.em } else { 0.0 };
         let (plot, piles) = self.bands.stream.in_row(self.bands.lanes).split_right(piles_width);
         let seats = self.moving_seats(plot);

@@ -83,7 +83,7 @@ impl Picture<'_> {
         let lines = machine_lines(world, index).unwrap_or_default();
         let is_wrong_clock = |line: usize| error_ms != 0 && line + 1 == lines.len();
         let shows_shared_identity = world.shares_identity(index) && !world.settings.is_time_only();
-        let is_wrong = |line: usize| line == 0 && shows_shared_identity || is_wrong_clock(line);
+        let is_wrong = |line: usize| (line == 0 && shows_shared_identity) || is_wrong_clock(line);
         let line_height = STATE_LINE * self.sketch.em;
         let mut shown = 0..lines.len();
         if area.h + HAIRLINE < line_height * lines.len() as f32 {

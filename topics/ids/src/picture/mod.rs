@@ -123,7 +123,7 @@ impl Drawing for World {
 
     fn still_until(&self, at: Micros) -> Micros {
         let is_gliding = self.ledger.answers.last().is_some_and(|answer| at < answer.at + GLIDE);
-        if at == 0 || is_gliding || self.waiting() > 0 && self.next_moment().is_some() {
+        if at == 0 || is_gliding || (self.waiting() > 0 && self.next_moment().is_some()) {
             at
         } else {
             self.next_moment().unwrap_or(sim::time::MAX).max(at)

@@ -143,9 +143,10 @@ impl Reader {
     fn is_setup(&self, piece: &Piece) -> bool {
         let verb =
             Tokens::new(&piece.code).take_any(&["CREATE", "DROP", "TRUNCATE", "ALTER", "INSERT"]);
-        let is_step = piece.label.as_ref().is_some_and(|label| *label != Label::Setup)
-            && !self.setup.is_by(piece)
-            || piece.heading.is_some() && self.sessions.iter().any(|state| state.is_autocommit_off);
+        let is_step = (piece.label.as_ref().is_some_and(|label| *label != Label::Setup)
+            && !self.setup.is_by(piece))
+            || (piece.heading.is_some()
+                && self.sessions.iter().any(|state| state.is_autocommit_off));
         self.schedule.steps.is_empty() && verb.is_some_and(|verb| verb != "INSERT" || !is_step)
     }
 
@@ -325,7 +326,7 @@ impl Reader {
             step.level = state.next_level.take().or(state.level);
         }
         state.is_in_transaction =
-            is_begin(&step.command) || state.is_in_transaction && !is_end(&step.command);
+            is_begin(&step.command) || (state.is_in_transaction && !is_end(&step.command));
         if let Command::Begin(level) = &mut step.command {
             *level = level.or(step.level);
         }

@@ -23,7 +23,7 @@ fn refusal(
             "MariaDB’s locks are modelled only in the order of the primary key; change the ORDER BY"
         }
         // Otherwise, a statement gets the same rows and locks with any index.
-        _ if is_serializable || locks && product == Product::MariaDb => {
+        _ if is_serializable || (locks && product == Product::MariaDb) => {
             let search =
                 query.filter.as_ref().filter(|_| query.wanted_key(&names.schema).is_none());
             let is_used = |column: &usize| {

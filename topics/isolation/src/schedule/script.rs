@@ -40,7 +40,7 @@ pub fn sql(expression: &Expression, schema: &Schema) -> String {
         Expression::Apply(operator, operands) => (operator, operands),
     };
     let operand = |(nth, operand): (usize, &Expression)| match (infix(operand), infix(expression)) {
-        (Some((_, inner)), Some((_, outer))) if inner < outer || inner == outer && nth > 0 => {
+        (Some((_, inner)), Some((_, outer))) if inner < outer || (inner == outer && nth > 0) => {
             format!("({})", sql(operand, schema))
         }
         _ => sql(operand, schema),
@@ -102,9 +102,9 @@ fn query_clauses(
     };
     clauses.extend(query.filter.iter().map(|filter| format!("WHERE {}", sql(filter, schema))));
     let lists_rows = !query.writes() && !query.aggregates() && query.wanted_key(schema).is_none();
-    let key = schema
-        .key
-        .filter(|_| query.is_in_key_order || spells_order && lists_rows && query.order.is_empty());
+    let key = schema.key.filter(|_| {
+        query.is_in_key_order || (spells_order && lists_rows && query.order.is_empty())
+    });
     let sorts = query
         .order
         .iter()

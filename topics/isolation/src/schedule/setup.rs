@@ -131,7 +131,7 @@ impl Setup {
             let may_equal = |other: &[Expression], column: usize| {
                 let pair = row.get(column).zip(other.get(column));
                 pair.is_some_and(|(new, old)| {
-                    new == old && *new != Expression::NULL
+                    (new == old && *new != Expression::NULL)
                         || new.has_variable()
                         || old.has_variable()
                 })

@@ -99,8 +99,8 @@ impl Case<'_> {
     fn hidden_duplicates(&self) -> Option<String> {
         let settings = self.settings;
         // The model has duplicates only while a leader waits for its followers.
-        let answers_at_once =
-            settings.acks == Acks::Leader || settings.acks == Acks::All && settings.replicas() == 1;
+        let answers_at_once = settings.acks == Acks::Leader
+            || (settings.acks == Acks::All && settings.replicas() == 1);
         if settings.client == Client::Streams && settings.commit != Commit::Transaction {
             Some(
                 "after a crash, Streams writes its output again, and the model has no output topic"

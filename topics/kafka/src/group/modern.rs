@@ -422,7 +422,7 @@ impl Modern {
             && request.owned.as_ref().is_some_and(|owned| {
                 owned.iter().all(|tp| member.assigned.binary_search(tp).is_ok())
             });
-        if joins || request.epoch == member.epoch || request.epoch < member.epoch && repeats {
+        if joins || request.epoch == member.epoch || (request.epoch < member.epoch && repeats) {
             Ok((member, place))
         } else {
             Err(Error::FencedMemberEpoch)
@@ -540,7 +540,7 @@ impl Modern {
         let had =
             |tp: &Tp| member.assigned_since(*tp).is_some_and(|since| since <= request.generation);
         let current = request.generation == member.epoch;
-        if current || request.generation < member.epoch && request.partitions.iter().all(had) {
+        if current || (request.generation < member.epoch && request.partitions.iter().all(had)) {
             Error::None
         } else {
             Error::StaleMemberEpoch

@@ -89,7 +89,7 @@ impl Played {
         );
         let topics = BTreeSet::from_iter(own.iter().map(|(_, key)| &key.0));
         let is_read = |topic: &String| {
-            topics.contains(topic) || topics.is_empty() && !topic.starts_with("__")
+            topics.contains(topic) || (topics.is_empty() && !topic.starts_with("__"))
         };
         let described = cluster.counts.iter().chain(cluster.partitions.keys()).map(|it| &it.0);
         self.left_out.push((

@@ -183,7 +183,7 @@ impl Header {
         let other_words =
             cells.iter().filter(|cell| column(cell).is_none() && !is_heading(cell)).count();
         let is_prose = other_words > 0
-            && (known < 3 || separator == Separator::Spaces && other_words * 3 > known);
+            && (known < 3 || (separator == Separator::Spaces && other_words * 3 > known));
         if is_prose || cells.len() > MAX_COLUMNS {
             return None;
         }

@@ -112,9 +112,9 @@ impl Snapshot {
             .assigned
             .iter()
             .any(|(key, id)| self.assigned.get(key).is_some_and(|it| it.value != id.value));
-        is_said_empty && !self.members.is_empty()
+        (is_said_empty && !self.members.is_empty())
             || table.partitions.iter().any(has_new_reader)
-            || self.lists_members() && table.lists_members() && (has_new_member || is_reassigned)
+            || (self.lists_members() && table.lists_members() && (has_new_member || is_reassigned))
     }
 
     /// Adds what is not known yet.

@@ -135,7 +135,7 @@ fn bits(packed: &str) -> Option<u128> {
         let digit = DIGITS.iter().position(|digit| *digit == byte)? as u128;
         // 22 base-64 digits hold 132 bits and a UUID only 128, so the last digit must be less than
         // 4.
-        if i >= 22 || i == 21 && digit > 3 {
+        if i >= 22 || (i == 21 && digit > 3) {
             return None;
         }
         bits |= digit << (6 * i);

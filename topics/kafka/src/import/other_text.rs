@@ -135,7 +135,7 @@ fn names_tool(line: &str) -> bool {
 }
 
 pub fn is_command(line: &str) -> bool {
-    names_tool(line) && line.contains(" -") || line.contains("--group")
+    (names_tool(line) && line.contains(" -")) || line.contains("--group")
 }
 
 pub fn is_error(line: &str) -> bool {

@@ -137,7 +137,7 @@ impl Parser {
             !key.contains(char::is_lowercase) && !value.trim().contains(char::is_whitespace);
         let field = is_pair.then(|| line.paste.field(key))??.name();
         let is_in_summary = self.group.is_some() && self.table.is_none() && field != "ERROR";
-        (is_in_summary || field == "GROUP" && !value.is_empty()).then_some((field, value.trim()))
+        (is_in_summary || (field == "GROUP" && !value.is_empty())).then_some((field, value.trim()))
     }
 
     fn summary(&mut self, line: Line, field: &str, value: &str) -> Result<(), String> {
@@ -163,7 +163,7 @@ impl Parser {
         }
         if let Some(mut table) = Table::without_header(line)
             && (self.table.is_none()
-                || table.header.has(Column::Group) && table.header.has(Column::Host))
+                || (table.header.has(Column::Group) && table.header.has(Column::Host)))
         {
             let result = self.row(&mut table, line);
             self.table.get_or_insert(table);
@@ -257,7 +257,7 @@ impl Parser {
         let own = [&member.host, &member.client]
             .map(|it| it.split(' ').next().unwrap_or_default().to_string());
         let is_cut = |part: &str, whole: &str| {
-            part.is_empty() || whole.starts_with(part) && is_complete_id(&member.id)
+            part.is_empty() || (whole.starts_with(part) && is_complete_id(&member.id))
         };
         let agrees = |other: &[String; 2]| {
             own.iter().zip(other).all(|(a, b)| a == b || is_cut(a, b) || is_cut(b, a))
@@ -273,7 +273,7 @@ impl Parser {
     /// The current table, or a new one if the next fact cannot belong to it.
     fn snapshot(&mut self, group: Option<String>, repeats: bool) -> &mut Snapshot {
         let tables = &mut self.output.tables;
-        let is_open = |it: &Snapshot| it.listing.is_none() || self.has_rows && !repeats;
+        let is_open = |it: &Snapshot| it.listing.is_none() || (self.has_rows && !repeats);
         if !tables.last().is_some_and(|it| is_open(it) && (group.is_none() || it.group == group)) {
             tables.push(Snapshot {
                 group: group.clone(),

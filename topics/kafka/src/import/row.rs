@@ -173,7 +173,7 @@ impl Header {
             let may_be_blank =
                 matches!(column, Column::Instance | Column::Client | Column::Strategy);
             let starts_late = field.starts_with(char::is_whitespace) && !field.trim().is_empty();
-            if starts_late || field.trim().is_empty() && !may_be_blank {
+            if starts_late || (field.trim().is_empty() && !may_be_blank) {
                 return None;
             }
             // If the header line was truncated, a last field that reaches the same width may be

@@ -146,12 +146,12 @@ impl Table {
 
     fn begins_row(&self, line: &str) -> bool {
         self.header.exact_row(line).is_some()
-            || self.header.listing == Listing::Offsets && self.header.row(line).is_ok()
+            || (self.header.listing == Listing::Offsets && self.header.row(line).is_ok())
     }
 
     fn continues_last_cell(&self, row: &Joined, last: Line, next: &str) -> bool {
         let is_list = next.split_whitespace().rev().skip(1).all(|word| word.ends_with(','));
-        if !is_list || self.header_lines == 1 && row.text.len() < MIN_WIDTH {
+        if !is_list || (self.header_lines == 1 && row.text.len() < MIN_WIDTH) {
             return false;
         }
         if self.header.ends_with(Column::Assignment) {
@@ -165,7 +165,7 @@ impl Table {
                 .is_some_and(|it| row.get(Column::Client) == Some(it))
         };
         row.parts.len() < MAX_PARTS
-            && (self.header_lines > 1 && last.text.len() >= self.width
-                || self.header.ends_with(Column::Client) && completes_client())
+            && ((self.header_lines > 1 && last.text.len() >= self.width)
+                || (self.header.ends_with(Column::Client) && completes_client()))
     }
 }

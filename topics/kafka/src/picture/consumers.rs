@@ -294,8 +294,8 @@ impl Picture<'_> {
     /// The time until a consumer has to poll again. It always shows once half of it is gone.
     fn poll_timer(&self, who: &Consumer) -> Option<Timer> {
         let length = self.world.settings().max_poll_interval.micros();
-        let is_kept_from_polling = who.busy.is_some()
-            && self.world.settings().processes_in_poll_loop()
+        let is_kept_from_polling = (who.busy.is_some()
+            && self.world.settings().processes_in_poll_loop())
             || who.phase == Phase::Revoking;
         let left = if is_kept_from_polling {
             (who.last_poll + length).saturating_sub(self.at)

@@ -119,7 +119,7 @@ impl<'a> Picture<'a> {
         let shows_whole = self.shows(Extra::WholeLogs) || self.has_second_group();
         let is_roomy = row_height >= ROOMY_ROW * sketch.em;
         let has_long_names = self.world.cluster().topics.len() > 1
-            || sketch.size != Size::Phone && area.w > sketch.frame().w / 2.0;
+            || (sketch.size != Size::Phone && area.w > sketch.frame().w / 2.0);
         let name_width =
             if is_roomy { 0.0 } else { NAME_WIDTH[usize::from(has_long_names)] * sketch.em };
         let (names, area) = area.split_left(name_width.min(area.w / 2.0));

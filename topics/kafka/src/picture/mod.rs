@@ -280,7 +280,7 @@ impl<'a> Picture<'a> {
         let topic = self.world.naming().topic_heading();
         let above_logs = if !brokers.is_empty() {
             brokers::HEAD_HEIGHT * sketch.em
-        } else if topic.is_some() || is_phone && !producers.is_empty() {
+        } else if topic.is_some() || (is_phone && !producers.is_empty()) {
             HEADING_HEIGHT * sketch.em
         } else {
             0.0

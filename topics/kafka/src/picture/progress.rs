@@ -153,7 +153,7 @@ impl Picture<'_> {
     pub(super) fn silent_member(&self) -> Option<&MemberView> {
         let is_silent = |who: &Consumer| {
             who.phase == Phase::Hung
-                || !who.up() && (who.instance.is_some() || !self.world.has_closed(who.id))
+                || (!who.up() && (who.instance.is_some() || !self.world.has_closed(who.id)))
         };
         let members = self.group.members.iter();
         let silent = members.filter(|it| {

@@ -109,8 +109,8 @@ impl Picture<'_> {
             .and_then(|record| self.world.observer.fates.get(record.id as usize));
         fate.is_some_and(|it| {
             it.poison
-                || it.processed > 1 && self.shows(Extra::WholeLogs)
-                || it.processed == 0 && offset < log.head
+                || (it.processed > 1 && self.shows(Extra::WholeLogs))
+                || (it.processed == 0 && offset < log.head)
         })
     }
 

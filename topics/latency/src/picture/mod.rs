@@ -105,7 +105,7 @@ impl Frame<'_> {
             .any(|it| self.has(*it));
         if world.is_table_open
             || world.setup.settings.table()
-            || self.has(Extra::All) && world.shows_numbers()
+            || (self.has(Extra::All) && world.shows_numbers())
         {
             Form::Table
         } else if world.shows_numbers() && self.has(Extra::Ruler) {
@@ -172,9 +172,9 @@ impl Frame<'_> {
             && !self.has(Extra::Sources);
         let has_room =
             !self.has(Extra::LargePlaces) && (!has_request || stage.h >= THREE_BANDS * sketch.em);
-        let has_human = self.has(Extra::Human) || is_plain && has_room && !self.is_places_only();
+        let has_human = self.has(Extra::Human) || (is_plain && has_room && !self.is_places_only());
         let is_table_chosen = world.is_table_open || world.setup.settings.table();
-        let has_sources = self.has(Extra::Sources) || is_table_chosen && !world.answers_edit();
+        let has_sources = self.has(Extra::Sources) || (is_table_chosen && !world.answers_edit());
         let band = |share: f32| Track::share(share).at_least(LOWEST_BAND * sketch.em).optional();
         let gap = if builds && stage.h >= THREE_BANDS * sketch.em {
             sketch.space.large

@@ -70,7 +70,7 @@ pub fn scene(frame: Frame) -> Scene {
     }
     let has_steps = !has_hundred
         || scenery.is_none()
-        || setup.title().is_none() && stage.h >= THREE_BANDS * sketch.em;
+        || (setup.title().is_none() && stage.h >= THREE_BANDS * sketch.em);
     let lowest_hundred = if has_hundred { LOWEST_HUNDRED * sketch.em } else { 0.0 };
     let least = (SQUEEZED * waterfall::height(&sketch, frame))
         .min(stage.h - lowest_hundred - sketch.space.large);

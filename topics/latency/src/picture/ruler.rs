@@ -66,7 +66,7 @@ fn flagged(frame: Frame) -> impl Iterator<Item = (usize, Number)> {
         if *place == current {
             return frame.world.shown(current);
         }
-        [L1, MEMORY].contains(place) || turn(*place).is_some() && turn(*place) < turn(current)
+        [L1, MEMORY].contains(place) || (turn(*place).is_some() && turn(*place) < turn(current))
     };
     frame
         .world

@@ -88,7 +88,7 @@ fn places(frame: Frame) -> Vec<usize> {
         .iter()
         .any(|place| !JOURNEY.contains(place) && Trip::of(*place).name.len() > SHORT_NAME);
     let is_tight = has_long_name
-        || !world.is_journey() && (frame.has(Extra::Human) || frame.has(Extra::Request));
+        || (!world.is_journey() && (frame.has(Extra::Human) || frame.has(Extra::Request)));
     while places.len()
         > JOURNEY.len() - usize::from(is_tight && Size::of(frame.view) == Size::Phone)
     {

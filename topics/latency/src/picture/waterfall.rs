@@ -150,7 +150,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     let rows = if world.is_journey() { rows.max(JOURNEY_ROWS.min(fit)) } else { rows };
     let user =
         Track::fixed(ICON * sketch.em).only_if(!varies && !is_named && sketch.size != Size::Phone);
-    let has_name_column = varies || is_named && body.h < STACKED_ROW * sketch.em * rows as f32;
+    let has_name_column = varies || (is_named && body.h < STACKED_ROW * sketch.em * rows as f32);
     let [asks, names, plot, gets] = body.columns(
         sketch.space.medium,
         [user, Track::share(0.85).only_if(has_name_column), Track::rest(), user],

@@ -207,7 +207,7 @@ impl Planner<'_> {
         let titles = if is_below { below } else { above };
         let servers = self.pool.servers.len();
         let has_rows = servers <= ALWAYS_IN_ROWS
-            || servers <= MOST_ROWS && body.h / servers as f32 >= TIGHT_LINE * em;
+            || (servers <= MOST_ROWS && body.h / servers as f32 >= TIGHT_LINE * em);
         let has_shelves = self.pool.settings.has_local_sessions();
         let machines = self.pool.balancers.len() + usize::from(shown.standby);
         // The policy, its result, a line for the picks, and the legend.

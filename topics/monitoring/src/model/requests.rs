@@ -79,7 +79,7 @@ impl Request {
     /// Head sampling knows only the id. Tail sampling also `knows_duration`, and keeps every slow
     /// trace.
     pub fn is_kept(&self, percent: u32, knows_duration: bool) -> bool {
-        self.trace_id % 100 < percent || knows_duration && self.is_slow()
+        self.trace_id % 100 < percent || (knows_duration && self.is_slow())
     }
 
     /// A span for each of `SERVICES`. The culprit takes all the time beyond the usual.

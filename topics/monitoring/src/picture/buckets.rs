@@ -144,7 +144,7 @@ impl Picture<'_> {
         let is_fixed = self.settings.show == Show::Buckets;
         for bucket in 0..tray.histogram.cumulative.len() {
             let is_open = bucket == tray.histogram.upper_bounds.len();
-            if is_fixed || !is_open && tray.bucket(bucket).w > THIN {
+            if is_fixed || (!is_open && tray.bucket(bucket).w > THIN) {
                 self.draw_bucket(
                     tray.bucket(bucket),
                     lit == Some(bucket),

@@ -311,7 +311,7 @@ fn draw_shards(sketch: &mut Sketch, origins: &[Area], slots: &[Area], moment: &M
         let Some(bytes) = &shard.bytes else { continue };
         let mut area = slots[shard.rack as usize];
         let is_new = matches!(store.flow, Flow::Rebuild { rack, .. } if rack == shard.rack);
-        if matches!(store.flow, Flow::Cut) || is_new && moment.motion() < 1.0 {
+        if matches!(store.flow, Flow::Cut) || (is_new && moment.motion() < 1.0) {
             pixels::draw_empty(sketch, area);
             continue;
         }

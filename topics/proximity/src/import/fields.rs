@@ -72,7 +72,7 @@ fn point_fields<'s>(sample: &'s Sample) -> Vec<&'s Field> {
 
 fn are_points(lines: &[&str]) -> bool {
     let is_point = |line: &str| {
-        is_pair(line) && line.starts_with('(')
+        (is_pair(line) && line.starts_with('('))
             || point::read(line).is_ok_and(|it| it.order.is_some())
     };
     let is_whole = |line: &&&str| !line.starts_with('{') && is_point(line);
@@ -86,7 +86,7 @@ pub fn has_places(sample: &Sample) -> bool {
 pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
     // A position is often a rank.
     let is_evident = |field: &&Field| {
-        names::has_word(&field.name, POINT) && !names::has_word(&field.name, "position pos")
+        (names::has_word(&field.name, POINT) && !names::has_word(&field.name, "position pos"))
             || field.is_mostly(point::is_geometry)
     };
     if has_axes(sample, [LATITUDE, LONGITUDE])

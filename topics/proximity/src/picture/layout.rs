@@ -43,7 +43,7 @@ impl Layout {
         let is_close = has_strip
             && town.settings.sharding == Sharding::None
             && view.parts != Parts::ALL
-            && (has(Extra::Close) || has(Extra::Centre) && town.index.method.is_tree());
+            && (has(Extra::Close) || (has(Extra::Centre) && town.index.method.is_tree()));
         let is_fitted = has_strip && !is_close;
         let map = if is_fitted {
             Track::share(MAP_TO_STRIP).at_most(page.w / aspect)

@@ -207,7 +207,7 @@ impl Picture<'_> {
             if town.index.method == Method::RTree { tint(Token::Card) } else { faded(Token::Card) };
         self.sketch.path(&outline, Style::filled(veil).outlined(Token::Ink, MEDIUM));
         let has_box = town.index.method.is_tree()
-            || town.index.method.has_cells() && town.settings.cover == Cover::Circle;
+            || (town.index.method.has_cells() && town.settings.cover == Cover::Circle);
         if has_box && layout.is_whole() {
             self.sketch.rect(
                 layout.area(circle.bounds()),

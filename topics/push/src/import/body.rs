@@ -45,11 +45,11 @@ pub fn is_error(data: &str) -> bool {
         .any(|start| json.starts_with(start));
     let has_member =
         [r#""error":{"code""#, r#""error":{"message""#].iter().any(|member| json.contains(member));
-    begins_so && !json.starts_with(r#"{"error":"""#) || has_member
+    (begins_so && !json.starts_with(r#"{"error":"""#)) || has_member
 }
 
 pub fn is_whole_message(line: &str) -> bool {
-    line.starts_with('{') && line.trim_end().ends_with('}') || line.trim() == "[DONE]"
+    (line.starts_with('{') && line.trim_end().ends_with('}')) || line.trim() == "[DONE]"
 }
 
 impl Block<'_> {

@@ -72,9 +72,9 @@ fn fit(text: &str) -> Fit {
         lines().any(|line| line.strip_prefix(start).is_some_and(|it| !it.trim().is_empty()))
     };
     let has_gaps = text.trim().lines().any(str::is_empty);
-    let has_events = has_data("data: ") || has_data("data:{") || has_data("data:") && has_gaps;
+    let has_events = has_data("data: ") || has_data("data:{") || (has_data("data:") && has_gaps);
     if lines().any(|line| http::status_line(line).is_some())
-        || has_events && lines().all(is_stream_line)
+        || (has_events && lines().all(is_stream_line))
     {
         Fit::Certain
     } else {
@@ -141,7 +141,9 @@ struct Stream<'a> {
 
 fn is_prose(line: &str) -> bool {
     line.starts_with("# ")
-        || line.starts_with(char::is_uppercase) && line.trim().contains(' ') && !line.contains(": ")
+        || (line.starts_with(char::is_uppercase)
+            && line.trim().contains(' ')
+            && !line.contains(": "))
 }
 
 impl<'a> Stream<'a> {
@@ -228,7 +230,7 @@ impl<'a> Stream<'a> {
             }
         }
         let may_be_head = begins_head || self.head.is_open() || !self.body.has_data();
-        if may_be_head && self.head.takes(line) || !self.has_begun() && is_prose(line.text) {
+        if (may_be_head && self.head.takes(line)) || (!self.has_begun() && is_prose(line.text)) {
             return;
         }
         let is_chunked = self.head.response.contains_key("transfer-encoding");

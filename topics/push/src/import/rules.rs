@@ -111,7 +111,7 @@ fn second_response(stream: &Stream) -> Option<Finding> {
 
 fn written_line_ends(Stream { body, .. }: &Stream) -> Option<Finding> {
     let is_glued = |it: &str| {
-        it.contains("\\ndata:") && !is_whole_message(it)
+        (it.contains("\\ndata:") && !is_whole_message(it))
             || it.contains("}data:")
             || it.ends_with("}\\n\\n")
     };

@@ -14,7 +14,7 @@ const RESUME_PERCENT: usize = 80;
 impl Broker {
     pub fn is_full(&self, queue: &Queue) -> bool {
         queue.is_refusing
-            || self.settings.has_limit() && queue.ready.len() >= self.settings.queue_limit
+            || (self.settings.has_limit() && queue.ready.len() >= self.settings.queue_limit)
     }
 
     pub(super) fn refuses(&self, queue: &Queue) -> bool {

@@ -54,11 +54,12 @@ fn latest_ack<'a>(moment: Moment, log: &'a WorkerLog) -> Option<(&'a Attempt, Ac
     let is_overdue = moment.now > attempt.ends + moment.settings.ack_delay.micros();
     let state = match attempt.acked_at {
         Some(at)
-            if is_latest && !is_down || moment.is_easy_to_follow() && moment.now < at + FLIGHT =>
+            if (is_latest && !is_down)
+                || (moment.is_easy_to_follow() && moment.now < at + FLIGHT) =>
         {
             AckState::SentAt(at)
         }
-        None if is_down || is_overdue && is_latest => AckState::NeverSent,
+        None if is_down || (is_overdue && is_latest) => AckState::NeverSent,
         None if !is_overdue => AckState::NotSentYet,
         _ => return None,
     };

@@ -171,7 +171,7 @@ impl Planner<'_> {
     fn has_inboxes(&self) -> bool {
         let settings = self.moment.settings;
         settings.batch_size > 1
-            || !settings.is_sqs() && (settings.prefetch != 1 || settings.ack == Ack::OnDelivery)
+            || (!settings.is_sqs() && (settings.prefetch != 1 || settings.ack == Ack::OnDelivery))
     }
 
     /// `None` if the rows would be too low.

@@ -50,7 +50,7 @@ impl Moment<'_> {
 
     /// Whether a panel is asked for. The time to drain stands in the panel of the rates.
     fn shows_panel(&self, panel: Panel) -> bool {
-        self.shows(panel.part()) || panel == Panel::Rates && self.shows(Extra::Drain)
+        self.shows(panel.part()) || (panel == Panel::Rates && self.shows(Extra::Drain))
     }
 
     /// Whether jobs are long enough for the eye to follow single messages and acks.

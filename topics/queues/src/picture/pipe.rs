@@ -90,26 +90,27 @@ fn draw_walls(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
     let depth = (bore / 4.0).min(sketch.em);
     let upright = |at: Point| Area::around(at, depth, bore + THIN);
     let end = queue.route.last().copied().unwrap_or_default();
-    let far_opening =
-        if moment.is_close_up() || queue.arrangement == Arrangement::Columns && !queue.shows_acks {
-            // Without ghosts to hold, the pipe ends at its head, and a wire leads on to the
-            // workers.
-            let head = queue.run.left_middle().left(depth / 2.0);
-            sketch.wire(&Path::rounded(&queue.route, CARD_CORNER * sketch.em));
-            sketch.rect(
-                upright(head).union(upright(queue.mouth())).padded(depth / 2.0, 0.0),
-                0.0,
-                Style::filled(Token::Wash).outlined(WIRE, THIN),
-            );
-            upright(head)
+    let far_opening = if moment.is_close_up()
+        || (queue.arrangement == Arrangement::Columns && !queue.shows_acks)
+    {
+        // Without ghosts to hold, the pipe ends at its head, and a wire leads on to the
+        // workers.
+        let head = queue.run.left_middle().left(depth / 2.0);
+        sketch.wire(&Path::rounded(&queue.route, CARD_CORNER * sketch.em));
+        sketch.rect(
+            upright(head).union(upright(queue.mouth())).padded(depth / 2.0, 0.0),
+            0.0,
+            Style::filled(Token::Wash).outlined(WIRE, THIN),
+        );
+        upright(head)
+    } else {
+        draw_bent_pipe(sketch, queue, bore);
+        if queue.arrangement == Arrangement::Rows {
+            Area::around(end, bore + THIN, depth)
         } else {
-            draw_bent_pipe(sketch, queue, bore);
-            if queue.arrangement == Arrangement::Rows {
-                Area::around(end, bore + THIN, depth)
-            } else {
-                upright(end)
-            }
-        };
+            upright(end)
+        }
+    };
     for opening in [upright(queue.mouth()), far_opening] {
         sketch.path(
             &Path::default().arc(opening, 0.0, 1.0).close(),

@@ -42,7 +42,7 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
 
 fn guarantees(settings: &Settings) -> Vec<Guarantee> {
     let is_cassandra =
-        settings.driver != Driver::None || settings.has_named_level() && !is_sloppy(settings);
+        settings.driver != Driver::None || (settings.has_named_level() && !is_sloppy(settings));
     let (remedies, monotonic_remedies) = if is_cassandra {
         (cassandra::remedies(settings), cassandra::monotonic_remedies(settings))
     } else {

@@ -97,11 +97,12 @@ impl Delays {
                 let has_unit = !it.is_numeric() || names::unit(&it.name).is_some();
                 let is_among_words = sample.layout.format == Format::Log
                     && lines.iter().any(|line| line.contains(char::is_alphabetic));
-                let is_plain = it.is_positional() && !is_among_words || sample.fields.len() == 1;
+                let is_plain = (it.is_positional() && !is_among_words) || sample.fields.len() == 1;
                 sample.len() > 1 && (is_plain || has_unit || names::DELAY.fits(&it.name))
             });
-            Fit::Possible
-                .only_if(may_be_delay || !sample.layout.format.is_json() && Delays::is_list(lines))
+            Fit::Possible.only_if(
+                may_be_delay || (!sample.layout.format.is_json() && Delays::is_list(lines)),
+            )
         }
     }
 
@@ -118,7 +119,7 @@ impl Delays {
         let is_of_tool = |line: &str| {
             TOOLS.iter().any(|(words, _)| line.contains(words))
                 || PARTS.iter().chain(&["time_total:"]).any(|part| line.starts_with(part))
-                || ping::is_reply(&line.to_lowercase()) && !duration::within(line).is_empty()
+                || (ping::is_reply(&line.to_lowercase()) && !duration::within(line).is_empty())
         };
         let is_delay =
             |line: &&str| duration::read(line.trim_end_matches(','), MILLISECOND).is_some();
@@ -131,7 +132,7 @@ impl Delays {
         let lost = self.measured.lost_percent;
         let mean = self.ping_mean_us.map(|mean| format!("a mean of {} ms", grouped_ms(mean)));
         let loss = (lost > 0.0).then(|| format!("{}% loss", quantity(lost)));
-        if mean.is_some() || lost > 0.0 && lost < 100.0 {
+        if mean.is_some() || (lost > 0.0 && lost < 100.0) {
             let figures = Vec::from_iter(mean.into_iter().chain(loss)).join(" and ");
             return Some(format!(
                 "This is only the summary of ping, with {figures}. Paste the single replies, \

@@ -146,8 +146,8 @@ impl HistoryCheck {
         let ops = || self.history.ops.iter().filter(|op| op.key == violation.key);
         let needs = ops().find(|op| op.id == violation.stuck).and_then(Op::needs);
         self.read.lost > 0
-            || (self.read.missing > 0 || self.is_midway())
-                && !ops().any(|op| op.id != violation.stuck && op.gives() == needs)
+            || ((self.read.missing > 0 || self.is_midway())
+                && !ops().any(|op| op.id != violation.stuck && op.gives() == needs))
     }
 
     fn linearizable(&self, condition: &str) -> Finding {

@@ -33,8 +33,8 @@ pub fn is_unmistakable(line: &str) -> bool {
         "rtt min/avg/max",
     ];
     signs.iter().any(|sign| line.contains(sign))
-        || line.contains(" bytes from ") && line.contains("seq=")
-        || line.starts_with("reply from ") && line.contains("ttl=")
+        || (line.contains(" bytes from ") && line.contains("seq="))
+        || (line.starts_with("reply from ") && line.contains("ttl="))
 }
 
 pub fn is_remark(line: &str) -> bool {

@@ -27,7 +27,7 @@ pub fn evident_delay<'s>(sample: &'s Sample, lines: &[&str]) -> Guess<Option<&'s
                 .iter()
                 .filter(|column| column.is_mostly(|it| it.starts_with(char::is_alphabetic)));
             sample.part(Part::Path).is_some()
-                || sample.len() > 1 && !columns.is_empty() && words.count() <= 1
+                || (sample.len() > 1 && !columns.is_empty() && words.count() <= 1)
         }
         Place::Part(Part::Duration(_)) => {
             let timed =
@@ -57,10 +57,10 @@ pub fn read(text: &Text, wants_fit: bool) -> Result<Reading, String> {
         && all.positional().is_empty()
         && all.fields.iter().all(|it| it.is_numeric());
     let is_framed = lines.iter().any(|line| line.starts_with('|'));
-    let has_one_field = format.header().len() == 1 && !is_framed
-        || *format == Format::Log && all.positional().len() == 1;
-    if are_pings(lines) && !format.is_json()
-        || !has_names && (Delays::is_list(lines) || is_ragged || has_one_field)
+    let has_one_field = (format.header().len() == 1 && !is_framed)
+        || (*format == Format::Log && all.positional().len() == 1);
+    if (are_pings(lines) && !format.is_json())
+        || (!has_names && (Delays::is_list(lines) || is_ragged || has_one_field))
     {
         return Delays::open(lines, delays);
     }
@@ -76,7 +76,7 @@ pub fn read(text: &Text, wants_fit: bool) -> Result<Reading, String> {
         .value
         .is_some_and(|field| names::DELAY.fits_well(&field.name) && !is_summary(&field.name));
     let has_summaries = !is_named && sample.fields.iter().any(|field| is_summary(&field.name));
-    if (has_summaries || guess.value.is_none() && guess.question.is_none())
+    if (has_summaries || (guess.value.is_none() && guess.question.is_none()))
         && text.choices.is_empty()
         && !has_names
     {

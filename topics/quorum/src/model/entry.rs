@@ -65,7 +65,7 @@ impl Entry {
     /// Whether the entries have the same digest. Tombstones have no value that could tell them
     /// apart.
     pub(crate) fn looks_like(&self, other: &Entry) -> bool {
-        self == other || self.is_tombstone && other.is_tombstone && self.has_timestamp_of(other)
+        self == other || (self.is_tombstone && other.is_tombstone && self.has_timestamp_of(other))
     }
 
     fn has_timestamp_of(&self, other: &Entry) -> bool {

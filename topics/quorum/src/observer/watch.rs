@@ -336,7 +336,7 @@ impl Protocol {
         let gone = kept.iter().position(|kept| {
             let answers = |held: &Entry| {
                 *held == kept.version
-                    || held.covers(&kept.version) && !self.before(held.value, kept.invoked)
+                    || (held.covers(&kept.version) && !self.before(held.value, kept.invoked))
             };
             !self.on_disk(key).chain(self.observer.watch.purged(key)).any(answers)
         });

@@ -150,7 +150,7 @@ impl<'a> Layout<'a> {
         } else {
             add(
                 top.left_part(
-                    if is_phone || shown.form == Form::Crowd && shown.has_part(Extra::Waits) {
+                    if is_phone || (shown.form == Form::Crowd && shown.has_part(Extra::Waits)) {
                         top.w
                     } else {
                         0.6 * top.w

@@ -64,9 +64,9 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     } else if is_phone && reader.op.is_some_and(|read| shown.world.is_stale(read)) {
         sketch.note(band, text, reader.line.bottom_middle());
     } else if is_behind_wires
-        || layout.has_footer
+        || (layout.has_footer
             && foot.x <= reader.card.x
-            && !(layout.rule.is_empty() && layout.calendar.is_empty())
+            && !(layout.rule.is_empty() && layout.calendar.is_empty()))
     {
         sketch.label(text, Place::aligned_in(layout.note, 0.0, 0.0));
     } else if layout.has_footer && foot.x > reader.card.x {
@@ -182,7 +182,7 @@ fn countdown(shown: &Shown, op: &Op) -> Option<String> {
     let is_doomed = |it: &Message| {
         it.lost.is_some()
             || it.replica().is_some_and(|node| {
-                !world.is_up(op.coordinator) || !it.is_reply() && !world.is_up(node)
+                !world.is_up(op.coordinator) || (!it.is_reply() && !world.is_up(node))
             })
     };
     if op.completed.is_some() || !moving.all(is_doomed) {

@@ -90,7 +90,8 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
 /// If a client stands beside nodes of the other side, the cut turns a corner, and passes between it
 /// and them.
 fn draw_cut_before(sketch: &mut Sketch, shown: &Shown, layout: &Layout, desk: &Desk) {
-    let is_hidden = desk.kind == OpKind::Read && shown.hides_reader() || shown.form != Form::Single;
+    let is_hidden =
+        (desk.kind == OpKind::Read && shown.hides_reader()) || shown.form != Form::Single;
     let has_moved = desk.op.is_some_and(|op| shown.world.has_moved_since(op.client, op.id));
     let Some(side) = shown.world.partition.side.filter(|_| !is_hidden && !has_moved) else {
         return;

@@ -71,7 +71,7 @@ impl<'a> Shown<'a> {
         let own =
             shown.latest(&|op| op.own).filter(|op| op.pending > 0 || op.id + 1 == world.next_op);
         let is_busy = world.setup.settings.total_load() > MOST_SINGLE_LOAD;
-        if shown.has_part(Extra::Tree) || pointed.is_none() && shown.has_just_compared() {
+        if shown.has_part(Extra::Tree) || (pointed.is_none() && shown.has_just_compared()) {
             shown.form = Form::Tree;
         } else if is_busy && pointed.or(own).is_none() {
             shown.form = Form::Crowd;
@@ -253,8 +253,8 @@ impl<'a> Shown<'a> {
     /// A single replica needs no sets, and they would distract from two writes' stamps, or their
     /// merge.
     pub fn has_sets(&self) -> bool {
-        let is_about_stamps =
-            self.rival.is_some() && self.has_part(Extra::Stamps) || self.has_part(Extra::NoteMerge);
+        let is_about_stamps = (self.rival.is_some() && self.has_part(Extra::Stamps))
+            || self.has_part(Extra::NoteMerge);
         self.world.replicas(self.key).len() > 1 && !is_about_stamps
     }
 
@@ -302,7 +302,7 @@ impl<'a> Shown<'a> {
             let is_implied =
                 is_large && !world.nodes.iter().any(|other| other.up && other.dc == node.dc);
             let has_fault =
-                !node.up && !is_implied || node.slow > 1 || node.skew > 0 || node.wiped.is_some();
+                (!node.up && !is_implied) || node.slow > 1 || node.skew > 0 || node.wiped.is_some();
             let is_lit = [self.view.focus, self.view.follow].contains(&Some(subjects::node(id)));
             set |= NodeSet::from(has_fault || is_lit || !node.hints.is_empty()) << id;
         }
@@ -310,7 +310,7 @@ impl<'a> Shown<'a> {
             world.partition.side.is_some_and(|side| set & side == 0 || set & !side == 0);
         let side = world.partition.side.unwrap_or(0);
         if self.has_part(Extra::Others)
-            || !is_large && (hides_a_side || world.setup.settings.sloppy_quorum)
+            || (!is_large && (hides_a_side || world.setup.settings.sloppy_quorum))
         {
             set = (1 << world.nodes.len()) - 1;
         } else if hides_a_side {

@@ -31,7 +31,7 @@ pub const IMPORTS: &[Import] = &[Import {
 fn fit(text: &str) -> Fit {
     let is_own = |line: &str| {
         let cells = Vec::from_iter(line.trim().trim_matches('|').split([',', '|']).map(str::trim));
-        line.contains("ENDPOINT") && line.contains("DB SIZE")
+        (line.contains("ENDPOINT") && line.contains("DB SIZE"))
             || member::status_header(&cells).is_some()
     };
     let has_any = |words: [&str; 4]| words.iter().any(|word| text.contains(word));

@@ -184,8 +184,8 @@ impl Status {
     /// Whether the leader, or every voter, is among endpoints that were not asked.
     pub fn lacks_members(&self) -> bool {
         self.voters() == 0
-            || self.silent.is_empty()
-                && !self.members.iter().any(|it| it.is_leader || it.knows_no_leader)
+            || (self.silent.is_empty()
+                && !self.members.iter().any(|it| it.is_leader || it.knows_no_leader))
     }
 
     pub fn is_cut_off(&self, member: &Member) -> bool {
@@ -215,10 +215,11 @@ impl Status {
         self.pairs().find(|(one, other)| {
             let ids = one.row.get("cluster_id").zip(other.row.get("cluster_id"));
             ids.is_some_and(|(a, b)| a.text != b.text)
-                || one.id.is_some() && one.id == other.id
-                || one.is_leader
+                || (one.id.is_some() && one.id == other.id)
+                || (one.is_leader
                     && other.is_leader
-                    && (one.term.value == other.term.value || self.lead_separate_groups(one, other))
+                    && (one.term.value == other.term.value
+                        || self.lead_separate_groups(one, other)))
         })
     }
 

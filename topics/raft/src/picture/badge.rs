@@ -181,7 +181,7 @@ fn lines(sketch: &Sketch, frame: &Frame, id: NodeId, server: &Server) -> Vec<Lin
         }
         Role::Follower => {
             let is_crowded =
-                world.count() > MOST_WITH_ROLES || is_in_ring && !has_term_inside(sketch, frame);
+                world.count() > MOST_WITH_ROLES || (is_in_ring && !has_term_inside(sketch, frame));
             if frame.shown.votes && !is_crowded {
                 lines.push(Line::soft(Rank::Role, "follower"));
             }

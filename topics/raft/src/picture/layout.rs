@@ -89,7 +89,7 @@ impl Layout {
         let ring_height =
             LOWEST_RING * em + RING_HEIGHT_PER_SERVER * em * servers as f32 + for_clients;
         let fits_ring = service.w >= NARROWEST_RING_WITH_TABLES * em && service.h >= ring_height;
-        let arrange = if fits_ring && shown.form != Form::Timers || !shown.has_tables() {
+        let arrange = if (fits_ring && shown.form != Form::Timers) || !shown.has_tables() {
             ring
         } else {
             rows

@@ -292,7 +292,8 @@ impl<'a> Fleet<'a> {
     /// How far the write after a verdict has come, if there is one.
     fn write_progress(&self, verdict: &Verdict) -> Option<f32> {
         let settings = self.counter.settings;
-        let writes = verdict.refusal.is_none() || settings.counts_refused && !settings.is_bucket();
+        let writes =
+            verdict.refusal.is_none() || (settings.counts_refused && !settings.is_bucket());
         writes.then(|| {
             between(self.counter.now, verdict.at, verdict.at + settings.write_delay.micros())
         })

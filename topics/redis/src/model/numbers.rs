@@ -160,7 +160,7 @@ fn with_point(mut digits: String, power: i32) -> String {
     let before_point = digits.len() as i32 + power;
     if (0..8).contains(&power) {
         digits + &"0".repeat(power as usize)
-    } else if power > 0 || power <= -7 && (before_point - 1).abs() >= 4 {
+    } else if power > 0 || (power <= -7 && (before_point - 1).abs() >= 4) {
         digits.insert(1, '.');
         format!("{}e{:+}", digits.trim_end_matches('.'), before_point - 1)
     } else if before_point > 0 {

@@ -159,7 +159,7 @@ fn draw_tower(sketch: &mut Sketch, towers: &Towers, place: usize, node: &Node, b
         let mut on_level = board.console.probes.iter().filter(|probe| probe.level == level);
         let is_probed = on_level.clone().any(|probe| probe.from == place);
         let is_visited = is_probed || on_level.any(|probe| probe.is_taken && probe.to == place);
-        let is_lit = is_visited || board.lights_first_player && node.member == FIRST_PLAYER;
+        let is_lit = is_visited || (board.lights_first_player && node.member == FIRST_PLAYER);
         tile(
             sketch,
             towers.block(place, level),
@@ -182,8 +182,8 @@ fn draw_member(
 ) {
     let console = board.console;
     touch(sketch, tower.union(name), board.items, &node.member);
-    let is_found =
-        console.place() == Some(place) || board.lights_first_player && node.member == FIRST_PLAYER;
+    let is_found = console.place() == Some(place)
+        || (board.lights_first_player && node.member == FIRST_PLAYER);
     let look = match console.jumps().any(|jump| jump.to == place) {
         _ if is_found => Look::Solid(Token::Blue),
         true => Look::Tinted(Token::Blue),
@@ -208,7 +208,9 @@ fn draw_member(
     } else {
         Token::Soft
     });
-    if board.has_names && sketch.size != Size::Phone || is_found || console.line.ends_with(&member)
+    if (board.has_names && sketch.size != Size::Phone)
+        || is_found
+        || console.line.ends_with(&member)
     {
         sketch.label(text.optional(), Place::at(name.middle()));
     }

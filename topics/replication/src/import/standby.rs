@@ -138,7 +138,7 @@ impl Standby {
             text.mark_at(cell.at, "sync_state");
         } else if text.field(&column).is_none()
             || column == "lag"
-            || column.ends_with("_lag") && amount(&cell.text).is_some()
+            || (column.ends_with("_lag") && amount(&cell.text).is_some())
         {
             self.computed.push(cell.clone());
         }

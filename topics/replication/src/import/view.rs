@@ -35,7 +35,7 @@ pub fn fit(text: &str) -> Fit {
         own_columns().filter(|column| column.names().any(|name| words.contains(name))).count();
     let is_row =
         |line| Separator::SIGNS.iter().any(|sign| implied_header(&sign.split(line)).is_some());
-    let is_view = own > 0 && own + found(&["application_name", "client_addr"]) > 1
+    let is_view = (own > 0 && own + found(&["application_name", "client_addr"]) > 1)
         || head.lines().any(is_row);
     let has_heading = own_columns().any(|column| head.contains(&column.name().replace('_', " ")));
     let is_likely =

@@ -119,7 +119,7 @@ pub fn draw_ok_trails(sketch: &mut Sketch, stage: &Stage, strips: &Strips) {
         let is_latest = !std::mem::replace(&mut has_trail[write.client], true);
         let Some(leader) = stage
             .server(write.leader)
-            .filter(|it| it.is_leading() || it.has_led() && write.is_lost)
+            .filter(|it| it.is_leading() || (it.has_led() && write.is_lost))
         else {
             continue;
         };

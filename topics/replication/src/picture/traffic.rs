@@ -39,8 +39,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
         stage.world.recent_flights(if stage.is_quiet() { 2 * NEWS_FOR } else { LOSS_SHOWN_FOR });
     let is_drawn = |id| client_of(id).is_some() || !network::branch(stage, id).is_empty();
     flights.retain(|flight| {
-        is_drawn(flight.from) && is_drawn(flight.to)
-            || is(flight, FENCED) && !is_flying(flight, now)
+        (is_drawn(flight.from) && is_drawn(flight.to))
+            || (is(flight, FENCED) && !is_flying(flight, now))
     });
     draw_decisive(sketch, stage, &flights);
     draw_candidates(sketch, stage);
@@ -69,8 +69,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
         } else {
             // A confirmation passes between the entries of a log as a dot, and a stream passes the
             // crown as dots.
-            let is_dot = is(flight, CONFIRM) && is_over_log(sketch, stage, at)
-                || !stage.is_quiet() && at.x < stage.layout.logs.x;
+            let is_dot = (is(flight, CONFIRM) && is_over_log(sketch, stage, at))
+                || (!stage.is_quiet() && at.x < stage.layout.logs.x);
             draw_pill(sketch, stage.world, flight, at, if is_dot { "" } else { &words }, look);
         }
     }

@@ -111,7 +111,7 @@ pub fn draw(
     let usual = wire_height(sketch, area);
     let is_bare = budget.is_empty() && breaker.is_empty() && services.is_empty();
     let y = match spots.servers.as_slice() {
-        [only] if (only.mouth.y - usual).abs() < sketch.em || is_bare && !lane.has_names() => {
+        [only] if (only.mouth.y - usual).abs() < sketch.em || (is_bare && !lane.has_names()) => {
             only.mouth.y
         }
         [only] if is_bare && only.mouth.y > usual => only.mouth.y,

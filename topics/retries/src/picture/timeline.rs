@@ -257,7 +257,7 @@ fn draw_clients(
         let Some((word, colour)) = treatment(last) else { continue };
         // Low rows have room only for the trial's word, and for one that stands for the calls
         // beside the trial.
-        let is_needed = last.is_trial || has_trial && index == latest.len() / 2;
+        let is_needed = last.is_trial || (has_trial && index == latest.len() / 2);
         let start = axis.point(last.sent, *row).left(arm);
         let text = Text::new(word).small().ink(colour).optional_if(!is_needed);
         sketch.label(text, Place::left_of(start).within(start.x - rows.x));

@@ -239,7 +239,7 @@ impl Picture<'_> {
             self.sketch.failure_badge(busiest.middle(), BADGE_RADIUS * self.em);
         }
         let spot = self.busiest_load(excess);
-        if !(is_down || self.layout.is_zoomed() && excess.is_empty()) {
+        if !(is_down || (self.layout.is_zoomed() && excess.is_empty())) {
             let right_edge = self.layout.site.right() - self.sketch.space.small;
             self.limit_line(plan.primaries, right_edge, Text::soft("limit").optional());
         }

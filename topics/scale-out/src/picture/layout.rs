@@ -102,7 +102,7 @@ fn wanted_parts(view: &View) -> Parts {
         let is_lit = homes
             .iter()
             .any(|(component, home)| *home == part && view.lit() == Some(subject(*component)));
-        is_lit || view.parts.has(part) || part == Extra::Ocean && view.parts.has(Extra::Trips)
+        is_lit || view.parts.has(part) || (part == Extra::Ocean && view.parts.has(Extra::Trips))
     };
     Extra::ALL.iter().fold(Parts::NONE, |parts, part| parts.with(*part, is_wanted(*part)))
 }

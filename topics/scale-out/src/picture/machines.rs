@@ -124,7 +124,7 @@ impl Picture<'_> {
     pub(super) fn cylinder(&mut self, area: Area, machine: Machine) {
         const NARROWEST_CYLINDER_PX: f32 = 8.0;
         if area.shorter_side() < NARROWEST_CYLINDER_PX
-            || machine.load.is_none() && !self.holds_badge(area)
+            || (machine.load.is_none() && !self.holds_badge(area))
         {
             self.sketch.rect(
                 area,

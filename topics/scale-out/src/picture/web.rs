@@ -261,7 +261,7 @@ impl Picture<'_> {
         let first = field.grid.cell(0);
         if field.count > MOST_RACKS
             || first.w < self.em
-            || self.layout.is_zoomed() && self.has(Component::Cache)
+            || (self.layout.is_zoomed() && self.has(Component::Cache))
         {
             self.tiles(field, machine);
             if has_crash {

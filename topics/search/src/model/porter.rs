@@ -47,7 +47,7 @@ pub fn stem(word: String) -> String {
         replace(&mut word, ENDINGS, |stem| measure(stem) > 1);
     }
     replace(&mut word, &[("e", "")], |stem| {
-        measure(stem) > 1 || measure(stem) == 1 && !ends_short(stem)
+        measure(stem) > 1 || (measure(stem) == 1 && !ends_short(stem))
     });
     replace(&mut word, &[("l", "")], |stem| stem.ends_with(b"l") && measure(stem) > 1);
     String::from_utf8_lossy(&word).into()
@@ -92,7 +92,8 @@ fn replace(word: &mut Vec<u8>, rules: Rules, allows: fn(&[u8]) -> bool) -> bool 
 fn vowels(stem: &[u8]) -> Vec<bool> {
     let mut vowels = Vec::with_capacity(stem.len());
     for letter in stem {
-        vowels.push(b"aeiou".contains(letter) || *letter == b'y' && vowels.last() == Some(&false));
+        vowels
+            .push(b"aeiou".contains(letter) || (*letter == b'y' && vowels.last() == Some(&false)));
     }
     vowels
 }

@@ -69,7 +69,7 @@ impl Server {
             return Err(UNFILLED.into());
         }
         let is_same_kind =
-            |other: Modifier| other == modifier || other.is_prefix() && modifier.is_prefix();
+            |other: Modifier| other == modifier || (other.is_prefix() && modifier.is_prefix());
         if !modifier.is_regex()
             && self.locations.iter().any(|it| it.pattern == pattern && is_same_kind(it.modifier))
         {

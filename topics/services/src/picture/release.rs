@@ -51,7 +51,7 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, release: &Release) -> Note {
             let route = traffic::sweep(from, area.in_row(row).left_middle());
             let is_used = release.gets_requests(index, frame.world.last_tick, settings.strategy);
             let fails = release.instances[index].phase == Phase::Stopped
-                || version == NEW && settings.has_bug;
+                || (version == NEW && settings.has_bug);
             traffic::lane(
                 sketch,
                 &route,

@@ -46,7 +46,7 @@ pub fn empty_column(field: &Field) -> Column {
 
 /// Adds a time or a bare date, and returns whether the value is one.
 fn push_moment(timeline: &mut Timeline, value: &str) -> bool {
-    timeline.push("", value).is_ok() || !value.is_empty() && timeline.push(value, "00:00").is_ok()
+    timeline.push("", value).is_ok() || (!value.is_empty() && timeline.push(value, "00:00").is_ok())
 }
 
 pub fn unread_rows() -> Finding {
@@ -63,7 +63,7 @@ fn is_column(field: &Field) -> bool {
 pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
     let columns = || sample.fields.iter().filter(|field| is_column(field));
     // The examined lines hold few rows if each field has a line of its own.
-    let has_rows = sample.len() > 1 && sample.len().max(lines.len()) >= FEWEST_ROWS
+    let has_rows = (sample.len() > 1 && sample.len().max(lines.len()) >= FEWEST_ROWS)
         || find::totals(sample).is_some();
     let has_owner =
         columns().any(|field| names::has_word(&field.name, "tenant customer account org shard"));

@@ -113,7 +113,7 @@ fn fields_of_items(all: &Sample, mut picker: Picker) -> Result<Fields, String> {
     // Only one sketch needs times, so a doubtful field is left alone.
     let is_other_number = |field: &Field| {
         let is_named = names::DELAY.fits(&field.name) || names::unit(&field.name).is_some();
-        field.is_counter() && !is_named
+        (field.is_counter() && !is_named)
             || names::has_word(&field.name, "id price amount qty quantity age year score")
     };
     let sure_delay =
@@ -144,7 +144,7 @@ fn is_list(sample: &Sample, lines: &[&str]) -> bool {
         _ if format.is_json() => false,
         _ => {
             lines.iter().all(is_one_word)
-                || sample.part(Part::Path).is_none() && !has_named_fields(sample)
+                || (sample.part(Part::Path).is_none() && !has_named_fields(sample))
         }
     }
 }

@@ -204,7 +204,7 @@ fn draw_items(
     };
     for Shown { item, colour, area } in shown.iter().filter(|it| {
         has_all_lines
-            || it.colour == Some(OWN) && stage.now.summary.cell_count() <= MOST_WITH_ALL_LINES
+            || (it.colour == Some(OWN) && stage.now.summary.cell_count() <= MOST_WITH_ALL_LINES)
     }) {
         let style = Style::line(Ink { token: colour.unwrap_or(Token::Soft), ..QUIET }, THIN);
         stage
@@ -273,7 +273,7 @@ fn draw_cell(sketch: &mut Sketch, stage: &Stage, cell: Area, place: u32, colour:
         (_, Some(colour)) => Style::filled(colour).outlined(Token::Card, HAIRLINE),
     };
     sketch.rect(cell, CELL_CORNER * sketch.em, style);
-    if colour.is_some() || value > 0 && stage.now.settings.method == Method::Counting {
+    if colour.is_some() || (value > 0 && stage.now.settings.method == Method::Counting) {
         let ink = if value == 0 { Token::Ink } else { colour.map_or(Token::Card, Token::text_on) };
         sketch.label(
             Text::name(&number(value)).small().ink(ink).optional(),

@@ -107,7 +107,7 @@ fn pick_times<'s>(
     {
         std::mem::swap(&mut event, &mut arrival);
     }
-    let is_doubtful = fields.len() > 2 || arrival.is_some() && !is_named;
+    let is_doubtful = fields.len() > 2 || (arrival.is_some() && !is_named);
     let event = picker.field(
         "happened",
         sample,

@@ -229,7 +229,7 @@ impl Picture<'_> {
         };
         let is_open = matches!(look, Look::Ghost(_));
         // The name of the stairs and the note need the rest of the band.
-        let height = if is_open && self.plot.limits.arrived == END_MS || self.run.is_silent() {
+        let height = if (is_open && self.plot.limits.arrived == END_MS) || self.run.is_silent() {
             0.17
         } else {
             0.7

@@ -241,7 +241,7 @@ impl Picture<'_> {
             if video == 0 {
                 self.sketch.label(write, Place::above(from.along(to, 0.5)).within(to.x - from.x));
             }
-            let is_wrong = stored > wanted || flow.is_done && stored != wanted;
+            let is_wrong = stored > wanted || (flow.is_done && stored != wanted);
             let mut text =
                 Text::name(&stored.to_string()).ink(if is_wrong { Token::Red } else { Token::Ink });
             if flow.uncommitted(video) > 0 {

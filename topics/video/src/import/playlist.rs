@@ -220,7 +220,7 @@ impl Playlist {
         {
             let repeats = |other: &&Variant| {
                 let has_same_size = variant.pixels.is_some() && other.pixels == variant.pixels;
-                other.bitrate == variant.bitrate || has_same_size && other.sound != variant.sound
+                other.bitrate == variant.bitrate || (has_same_size && other.sound != variant.sound)
             };
             if !kept.iter().any(repeats) {
                 kept.insert(kept.partition_point(|lower| lower.bitrate < variant.bitrate), variant);

@@ -300,6 +300,6 @@ pub fn needs_extras(link: &Link) -> bool {
     link.parts.iter().any(|(key, target)| {
         key == READOUT_KEY
             || key == CHART_KEY
-            || key == CONTROL_KEY && target.starts_with(Control::SHEET)
+            || (key == CONTROL_KEY && target.starts_with(Control::SHEET))
     })
 }

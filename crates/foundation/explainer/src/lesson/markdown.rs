@@ -63,7 +63,7 @@ pub fn read(
         }
         let is_misspelt =
             lines::lines_of(&draft.opening).iter().any(|line| line.after("Retired").is_some());
-        if is_misspelt || !draft.successors.is_empty() && draft.depth == Depth::Main {
+        if is_misspelt || (!draft.successors.is_empty() && draft.depth == Depth::Main) {
             return Err((1, HOW_TO_RETIRE.into()));
         }
         match draft.unfinished().into_iter().next() {

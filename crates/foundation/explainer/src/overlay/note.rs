@@ -71,7 +71,7 @@ pub fn note_of(scene: &Scene) -> Option<String> {
                 note += number;
             }
             let needs_no_space =
-                note.is_empty() || note.ends_with(is_wide) && text.starts_with(is_wide);
+                note.is_empty() || (note.ends_with(is_wide) && text.starts_with(is_wide));
             note += if needs_no_space { "" } else { " " };
             note += text;
         }

@@ -39,7 +39,7 @@ impl<'a> Pattern<'a> {
     fn stands_alone(&self) -> bool {
         let is_letter = |letter: char| letter.is_ascii_alphabetic() || !letter.is_ascii();
         matches!(self.counter, Counter::Number(_))
-            || !self.before.ends_with(is_letter) && !self.after.starts_with(is_letter)
+            || (!self.before.ends_with(is_letter) && !self.after.starts_with(is_letter))
     }
 
     fn count_in(&self, name: &str) -> Option<u64> {

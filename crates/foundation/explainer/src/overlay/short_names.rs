@@ -123,7 +123,7 @@ fn words(name: &str) -> Vec<&str> {
     let mut start = 0;
     for (before, (at, letter)) in name.chars().zip(name.char_indices().skip(1)) {
         let changes_kind = before.is_ascii_digit() != letter.is_ascii_digit()
-            || before.is_ascii_lowercase() && letter.is_ascii_uppercase();
+            || (before.is_ascii_lowercase() && letter.is_ascii_uppercase());
         if !is_separator(letter) && (is_separator(before) || is_wide(letter) || changes_kind) {
             words.push(&name[start..at]);
             start = at;

@@ -174,9 +174,9 @@ pub fn keep_formulas(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut before = "";
     for (index, word) in text.split(' ').enumerate() {
-        let joined = signs.contains(&word) && short(before)
-            || signs.contains(&before) && short(word)
-            || number(before) && unit(word);
+        let joined = (signs.contains(&word) && short(before))
+            || (signs.contains(&before) && short(word))
+            || (number(before) && unit(word));
         match index {
             0 => {}
             _ if joined => out.push('\u{a0}'),

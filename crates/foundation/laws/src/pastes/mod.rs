@@ -104,7 +104,7 @@ fn unaccounted_lines(answer: &Answer) -> Vec<String> {
                 let shown = String::from_iter(pieces.iter().map(|piece| &*piece.text));
                 let is_whole = shown.ends_with(answer.text.line(counted).expect("kept").text);
                 if number != counted
-                    || !is_whole && pieces.iter().all(|piece| piece.sense != Sense::Omitted)
+                    || (!is_whole && pieces.iter().all(|piece| piece.sense != Sense::Omitted))
                 {
                     faults.push(format!("line {counted} is not shown as it was pasted"));
                 }

@@ -66,7 +66,7 @@ impl Scanner {
             line.skip("a line of the tool’s log");
         } else if self.json.is_open() || json::begins(text) {
             self.read_json(line);
-        } else if self.is_query(text) || is_remark(text) && !text.contains('|') {
+        } else if self.is_query(text) || (is_remark(text) && !text.contains('|')) {
             line.skip("a query, or a remark of the client");
             self.begin(None);
         } else if let Some(stated) = row_count(text) {
@@ -103,7 +103,8 @@ impl Scanner {
     }
 
     fn read_json(&mut self, line: Line) {
-        if self.layout != Some(Layout::Json) || !self.json.is_open() && line.text.starts_with('[') {
+        if self.layout != Some(Layout::Json) || (!self.json.is_open() && line.text.starts_with('['))
+        {
             self.begin(Some(Layout::Json));
         }
         if self.json.read(line, &mut self.table).is_none() {
@@ -197,7 +198,7 @@ impl Scanner {
         // Editors trim the tabs before empty cells at the end.
         let is_trimmed =
             separator == Separator::Byte(b'\t') && (2..header.len()).contains(&values.len());
-        let is_prose = values.len() < 2 || separator != Separator::Bar && values[0].contains(' ');
+        let is_prose = values.len() < 2 || (separator != Separator::Bar && values[0].contains(' '));
         if values.len() == header.len() || is_trimmed {
             let row = Row::marked(line, header, &values);
             // A long cell goes on in a framed row whose first cell is empty.

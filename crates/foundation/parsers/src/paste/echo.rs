@@ -210,7 +210,7 @@ impl<'a> Echo<'a> {
             let at = Span { line, from: pair[0] as u32, to: pair[1] as u32 };
             let words = &text[pair[0]..pair[1]];
             let lights = Vec::from_iter(lights.iter().copied().filter(|light| light.at.covers(at)));
-            if pair[0] < shown || !lights.is_empty() && words.len() < LINE_BYTES {
+            if pair[0] < shown || (!lights.is_empty() && words.len() < LINE_BYTES) {
                 pieces.extend(without_margins(self.piece(at, words, &lights)));
             } else if pieces.last().is_none_or(|last| last.sense != Sense::Omitted) {
                 pieces.push(Piece::new(" … ", Sense::Omitted));

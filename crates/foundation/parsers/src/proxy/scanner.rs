@@ -113,7 +113,7 @@ fn begins_like_code(text: &str) -> bool {
         name.contains('_') && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
     let is_short = head.split_whitespace().count() <= MOST_WORDS_WITHOUT_END;
     let is_plain = is_short && PLAIN_NAMES.split(' ').any(|known| known == name);
-    tag_length(text).is_some() || (is_name || is_plain) && !head.ends_with([':', '.'])
+    tag_length(text).is_some() || ((is_name || is_plain) && !head.ends_with([':', '.']))
 }
 
 /// Splits off the first word, and returns it without its quotes.

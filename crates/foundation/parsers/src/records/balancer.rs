@@ -57,7 +57,7 @@ impl Balancer {
                 address(words.nth(1)?)?;
                 let times = [words.nth(1)?, words.next()?, words.next()?];
                 let is_time = |it: &&str| {
-                    *it == "-1" || it.contains('.') && sim::decimal::parse(it).is_some()
+                    *it == "-1" || (it.contains('.') && sim::decimal::parse(it).is_some())
                 };
                 times.iter().all(is_time).then_some(times[1])
             }

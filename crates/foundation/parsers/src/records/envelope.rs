@@ -140,7 +140,7 @@ impl Candidate {
             (true, _) if inner.path == ELEMENT => true,
             (true, 1) => is_list || are_many,
             (false, 1) => is_list && are_many,
-            _ => is_list && are_many && (is_reply() || inner.is_promising && !self.is_promising),
+            _ => is_list && are_many && (is_reply() || (inner.is_promising && !self.is_promising)),
         }
     }
 }

@@ -111,8 +111,8 @@ impl Filter {
                     && row.members.is_none_or(|it| it.all("type").next() != Some("Metric"))
             }
             Filter::Having { marker, skips_notices, skips_ends } => {
-                let is_skipped = *skips_notices && is_notice(row.text)
-                    || *skips_ends && has_any(row.text, &ENDS);
+                let is_skipped = (*skips_notices && is_notice(row.text))
+                    || (*skips_ends && has_any(row.text, &ENDS));
                 !is_skipped && (row.find(marker).is_some() || is_garbled_request(row.text))
             }
         }

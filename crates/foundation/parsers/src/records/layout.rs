@@ -56,7 +56,7 @@ impl Format {
         });
         let is_log = lines.iter().filter(|line| json::object_start(line) == Some(0)).count() * 5
             >= lines.len();
-        if !is_array && (objects.len() * 2 > lines.len() || is_log && objects.len() > 1) {
+        if !is_array && (objects.len() * 2 > lines.len() || (is_log && objects.len() > 1)) {
             return Some(Format::JsonLines { records: records_in(&objects, true) });
         }
         let is_document = is_array || json::object_start(first) == Some(0);

@@ -78,7 +78,7 @@ pub fn fit(text: &str, judge: impl Fn(&Sample, &[&str]) -> Fit) -> Fit {
 
 pub(crate) fn is_binary(head: &[u8]) -> bool {
     let control = |byte: &&u8| {
-        **byte < b' ' && !matches!(**byte, b'\n' | b'\t' | b'\r' | 0x1b) || **byte == 0x7f
+        (**byte < b' ' && !matches!(**byte, b'\n' | b'\t' | b'\r' | 0x1b)) || **byte == 0x7f
     };
     let broken: usize = head.utf8_chunks().map(|chunk| chunk.invalid().len()).sum();
     (head.iter().filter(control).count() + broken) as f64 > MAX_INVALID_SHARE * head.len() as f64

@@ -97,7 +97,7 @@ pub fn words(name: &str) -> Vec<String> {
     let mut words = vec![String::new()];
     let mut after_lower = false;
     for c in name.chars().take(200) {
-        if !c.is_alphanumeric() || c.is_uppercase() && after_lower {
+        if !c.is_alphanumeric() || (c.is_uppercase() && after_lower) {
             words.push(String::new());
         }
         after_lower = c.is_lowercase();

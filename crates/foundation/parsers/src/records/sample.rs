@@ -156,7 +156,7 @@ impl<'a> Sample<'a> {
     fn add(&mut self, row: &Row, filter: &Filter) {
         if self.len() == MOST_RECORDS
             || !filter.keeps(row)
-            || !self.is_empty() && row.is_total(None)
+            || (!self.is_empty() && row.is_total(None))
         {
             return;
         }
@@ -212,7 +212,7 @@ impl<'a> Sample<'a> {
     fn message(&self) -> Option<Place> {
         let is_line = |value: &str| {
             json::object_start(value) == Some(0)
-                || log::request(value).is_some() && value.split(' ').count() > 3
+                || (log::request(value).is_some() && value.split(' ').count() > 3)
                 || log::pairs(value).nth(2).is_some()
         };
         let is_named = |field: &Field| {

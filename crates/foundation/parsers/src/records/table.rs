@@ -324,8 +324,8 @@ impl<'a> Trial<'a> {
         let is_data =
             |cell: &String| is_figure(cell) || log::address(cell).is_some() || log::is_path(cell);
         let has_time = |cell: &String| log::Part::Time(0).find(cell).is_some();
-        if cells.iter().filter(|cell| !cell.is_empty()).count() < 2
-            && cells.first().is_none_or(|it| !it.is_empty())
+        if (cells.iter().filter(|cell| !cell.is_empty()).count() < 2
+            && cells.first().is_none_or(|it| !it.is_empty()))
             || cells.iter().any(|cell| is_data(cell) || has_time(cell))
         {
             return None;
@@ -347,10 +347,10 @@ impl<'a> Trial<'a> {
                 is_regular
                     && !is_repeated
                     && known * 2 >= cells.len()
-                    && (has_figures || has_key && known > 1)
+                    && (has_figures || (has_key && known > 1))
             }
             false if is_regular => {
-                has_figures || is_above_uuids || has_key || known > 1 && !is_repeated
+                has_figures || is_above_uuids || has_key || (known > 1 && !is_repeated)
             }
             false => has_figures && known > 1 && known * 2 >= cells.len(),
         };

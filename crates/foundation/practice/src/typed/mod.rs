@@ -170,7 +170,7 @@ fn may_swap_separators(text: &str, field: &Field) -> bool {
         let is_ambiguous =
             Number::parse(number, Separators::Typed).is_ok_and(|it| it.alternative.is_some());
         let has_thousands =
-            number.contains(',') && (number.ends_with("00") || is_count && number == text);
+            number.contains(',') && (number.ends_with("00") || (is_count && number == text));
         is_ambiguous && !has_thousands
     })
 }

@@ -152,7 +152,7 @@ impl Tally {
             Ok(requests) => self.counts.extend(requests),
             Err(_)
                 if row.is_total(None)
-                    || self.users.is_empty() && self.faulty == 0 && row.is_heading() =>
+                    || (self.users.is_empty() && self.faulty == 0 && row.is_heading()) =>
             {
                 row.skip("a heading or a total");
                 return Ok(());

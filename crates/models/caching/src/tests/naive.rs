@@ -187,7 +187,8 @@ impl Naive {
             }
             Policy::Arc => {
                 let once = size(a);
-                if b.is_empty() || !a.is_empty() && (once > self.p || once == self.p && second) {
+                if b.is_empty() || (!a.is_empty() && (once > self.p || (once == self.p && second)))
+                {
                     let item = a.remove(0);
                     self.ghosts[0].push(item);
                     item.key
@@ -251,7 +252,7 @@ impl Naive {
                 (Some(old), Some(new)) => {
                     let its = self.sketch.frequency(old);
                     let other = self.sketch.frequency(new);
-                    if other > its || other > 5 && drawn.get(gone.len()) == Some(&old) {
+                    if other > its || (other > 5 && drawn.get(gone.len()) == Some(&old)) {
                         old
                     } else {
                         new

@@ -293,7 +293,7 @@ impl Sheet {
     fn terms(&self, i: usize, sum: Reference) -> Vec<usize> {
         let above = &self.lines[..i];
         let ends = |line: &Line| {
-            line.layout == Layout::Blank || sum == Reference::Subtotal && line.is_only_sum()
+            line.layout == Layout::Blank || (sum == Reference::Subtotal && line.is_only_sum())
         };
         let is_grand = sum == Reference::Total && above.last().is_some_and(Line::is_only_sum);
         let start = above
@@ -373,7 +373,7 @@ impl Sheet {
                 .value;
         }
         let is_meant = says_only(name, "grand total subtotal sum")
-            || !dim.is_plain() && NEAR.contains(&(stated.value / sum));
+            || (!dim.is_plain() && NEAR.contains(&(stated.value / sum)));
         if is_meant && terms.len() > 1 { Some((terms, sum)) } else { None }
     }
 

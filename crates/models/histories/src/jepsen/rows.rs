@@ -142,7 +142,7 @@ pub fn read(text: &str, columns: &mut Columns) -> Line {
     // Ignores prose around the history, such as the text of an email.
     let is_prose = text.contains(' ')
         && !text.contains(|c: char| c.is_ascii_digit() || "{}[]=|<>…".contains(c));
-    if text.split_whitespace().take(5).any(level) || is_prose && !text.contains("...") {
+    if text.split_whitespace().take(5).any(level) || (is_prose && !text.contains("...")) {
         return Line::Aside;
     }
     let cut = text

@@ -267,7 +267,7 @@ impl Rules {
                 0 if !at_first => true,
                 0 => {
                     since > 0
-                        || self.any_start && *self.first.get_or_insert(task.needs) != task.needs
+                        || (self.any_start && *self.first.get_or_insert(task.needs) != task.needs)
                 }
                 _ => since > sources.end.saturating_add(1),
             };

@@ -272,7 +272,7 @@ impl Search {
     fn decide(&mut self, forced: u32, goal: &Task) {
         self.remember_furthest();
         self.phase = Phase::Undo;
-        if self.repeats() || !self.dead.is_empty() && self.is_dead() {
+        if self.repeats() || (!self.dead.is_empty() && self.is_dead()) {
             return;
         }
         let first = match () {

@@ -47,7 +47,7 @@ pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
     let are_commands = are_most(|line| {
         command(line).is_some() && !is_sql(line) && records::log::request(line).is_none()
     });
-    if are_commands || sample.named("key").is_some() && find::key(sample).operation.is_some() {
+    if are_commands || (sample.named("key").is_some() && find::key(sample).operation.is_some()) {
         return Fit::Likely;
     }
     let is_list = sample.layout.format == Format::Log
@@ -119,7 +119,8 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let found = find::key(&sample);
     let guess = match row_key(&sample) {
         Some(key) => Guess::sure(Some(key)),
-        None if (found.key.is_none() || is_printed && sample.layout.format.header().is_empty())
+        None if (found.key.is_none()
+            || (is_printed && sample.layout.format.header().is_empty()))
             && matches!(sample.layout.format, Format::Table(_)) =>
         {
             Guess::asking_if(
@@ -130,10 +131,10 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         }
         None => Guess::asking_if(
             found.is_doubtful
-                || sample.fields.len() > 1
+                || (sample.fields.len() > 1
                     && found.key.is_some_and(|key| {
                         !key.name.is_empty() && !names::KEY.fits_well(&key.name)
-                    }),
+                    })),
             found.key,
             "No column has a name such as “key” or “id”. Is this one the key?",
         ),
@@ -169,7 +170,7 @@ fn has_header(lines: &[&str]) -> bool {
         ROW_KEY.fits(bare_key(first)) || names::has_word(first, "id uuid key email username");
     !rest.is_empty()
         && !has_digits(first)
-        && (is_name && !first.contains([':', '@', '/']) || rest.iter().all(has_digits))
+        && ((is_name && !first.contains([':', '@', '/'])) || rest.iter().all(has_digits))
 }
 
 fn are_numbers(sample: &Sample) -> bool {
@@ -184,8 +185,8 @@ fn is_sql(line: &str) -> bool {
     let start = line.trim_ascii_start().get(..12).unwrap_or_default().to_ascii_lowercase();
     let has = |word: &str| line.to_ascii_lowercase().contains(word);
     matches!(&*start, "insert into " | "delete from " | "create table")
-        || start.starts_with("select ") && has(" from ")
-        || start.starts_with("update ") && has(" set ")
+        || (start.starts_with("select ") && has(" from "))
+        || (start.starts_with("update ") && has(" set "))
 }
 
 /// `1339518083.107412 [0 127.0.0.1:60866] "set" "a" "1"`

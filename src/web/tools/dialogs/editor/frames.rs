@@ -157,7 +157,7 @@ impl Buffers {
         let is_quiet = std::mem::replace(&mut self.back.is_quiet, true);
         let has_painted =
             self.back.is_ready && matches!(document.query_selector("canvas[width]"), Ok(Some(_)));
-        if has_painted && is_quiet || browser::now_ms() - since_ms > PATIENCE_MS {
+        if (has_painted && is_quiet) || browser::now_ms() - since_ms > PATIENCE_MS {
             self.swap();
         }
     }

@@ -79,7 +79,7 @@ const SPELLINGS: &[&str] = &[
 /// no such report.
 fn fit(text: &str) -> Fit {
     let is_info =
-        text.contains("used_memory") || text.contains("maxmemory_policy:") && !text.contains(OOM);
+        text.contains("used_memory") || (text.contains("maxmemory_policy:") && !text.contains(OOM));
     CACHES.fit(text).only_if(!is_info)
 }
 
@@ -213,8 +213,8 @@ fn is_for_success(arguments: &str, all: &[Statement]) -> bool {
     let names_it =
         |it: &str| !it.contains([' ', '\t']) || it.split_whitespace().any(|status| status == "200");
     names_it(arguments)
-        || arguments.starts_with("any")
-            && !all.iter().any(|it| it.name == "proxy_cache_valid" && names_it(&it.value))
+        || (arguments.starts_with("any")
+            && !all.iter().any(|it| it.name == "proxy_cache_valid" && names_it(&it.value)))
 }
 
 /// The run is long enough for entries to expire, and its traffic light enough for that.

@@ -65,7 +65,7 @@ pub fn product(text: &str) -> Option<Product> {
     let has = |signs: &[&str]| signs.iter().any(|sign| code.contains(sign));
     let is_spring =
         has(&["spring.cache", "spring_cache", "@cache", "cachemanager", "rediscacheconfiguration"])
-            || has(&["spring:"]) && has(&["cache:"]);
+            || (has(&["spring:"]) && has(&["cache:"]));
     let is_chosen = |name: &str| has(&[&format!("type={name}"), &format!("type:{name}")]);
     let [caffeine, redis] = match ["caffeine", "redis"].map(is_chosen) {
         [false, false] => [has(&["caffeine"]), has(&["redis", "valkey", "maxmemory"])],

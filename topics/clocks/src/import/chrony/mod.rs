@@ -27,13 +27,13 @@ fn csv_values(line: &str) -> Option<Vec<&str>> {
 
 pub fn fit(text: &str) -> Fit {
     let is_own = |line: &str| {
-        line.starts_with("system time") && line.ends_with("of ntp time")
+        (line.starts_with("system time") && line.ends_with("of ntp time"))
             || [NO_DAEMON, sources::HEADER, "ref time (utc)", "leap status "]
                 .iter()
                 .any(|start| line.starts_with(start))
-            || ["normal", " second", "synchronised"].iter().any(|leap| line.contains(leap))
-                && csv_values(line).is_some()
-            || line.starts_with('^') && line.contains("] +/- ")
+            || (["normal", " second", "synchronised"].iter().any(|leap| line.contains(leap))
+                && csv_values(line).is_some())
+            || (line.starts_with('^') && line.contains("] +/- "))
     };
     Fit::Certain.only_if(text.to_ascii_lowercase().lines().map(str::trim).any(is_own))
 }

@@ -126,7 +126,10 @@ impl Rows for Keys {
         }
         let entry =
             std::iter::successors(Some(text), |it| without_number(it)).last().unwrap_or(text);
-        if is_message(entry) || is_footer(text) || is_cursor(line) || self.is_dump && text == "END"
+        if is_message(entry)
+            || is_footer(text)
+            || is_cursor(line)
+            || (self.is_dump && text == "END")
         {
             line.skip("a message of the client");
             return Ok(());

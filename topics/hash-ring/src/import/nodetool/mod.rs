@@ -34,13 +34,13 @@ pub fn fit(text: &str) -> Fit {
             is_host_id(node.host_id.value) || node.load_bytes.is_some() || !node.tokens.is_empty()
         };
         SIGNS.iter().any(|sign| row.text.trim_start().starts_with(sign))
-            || words.first() == Some(&"Address")
+            || (words.first() == Some(&"Address")
                 && words.contains(&"Status")
-                && words.contains(&"State")
+                && words.contains(&"State"))
             || Node::of(&row, &words).is_some_and(is_whole)
     };
-    let has_frame =
-        text.contains("Status=Up/Down") || text.contains("Datacenter: ") && text.contains("=====");
+    let has_frame = text.contains("Status=Up/Down")
+        || (text.contains("Datacenter: ") && text.contains("====="));
     Fit::Certain.only_if(has_frame || Text::new(text, "").lines().map(Row::of).any(is_own))
 }
 

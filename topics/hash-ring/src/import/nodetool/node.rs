@@ -134,7 +134,7 @@ impl<'a> Node<'a> {
         let rest = node.take_load(row, rest);
         let rest = node.take_share(row, rest);
         let is_bytes = |it: &&str| {
-            it.starts_with("Token(") || it.len() > 7 && it.chars().all(|c| c.is_ascii_hexdigit())
+            it.starts_with("Token(") || (it.len() > 7 && it.chars().all(|c| c.is_ascii_hexdigit()))
         };
         node.is_byte_ordered = node.take_token(row, rest).first().is_some_and(is_bytes);
         Some(node)
@@ -234,7 +234,7 @@ impl<'a> Node<'a> {
         (self.address.value, self.rack.value, self.load.value)
             == (row.address.value, row.rack.value, row.load.value)
             && (!self.is_masked()
-                || self.centre.is_none() && self.owns_percent.value == row.owns_percent.value)
+                || (self.centre.is_none() && self.owns_percent.value == row.owns_percent.value))
     }
 
     /// The cell that shows a sign of `states.tsv`.

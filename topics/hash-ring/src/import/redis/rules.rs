@@ -296,7 +296,7 @@ fn unreachable(cluster: &Cluster) -> Option<Finding> {
             && !node.has(&["noaddr"])
     };
     let nodes =
-        nodes_with(cluster, |node| is_suspect(node) || node.is_replica() && node.is_troubled())?;
+        nodes_with(cluster, |node| is_suspect(node) || (node.is_replica() && node.is_troubled()))?;
     let finding =
         nodes.finding(Risk, "The node that printed this cannot reach WHO.").check(CHECK_PROCESS);
     Some(if cluster.serving().any(is_suspect) { with_restart(finding) } else { finding })
@@ -471,7 +471,7 @@ fn few_masters(cluster: &Cluster) -> Option<Finding> {
     let masters = cluster.serving().count();
     let sharing = |node: &Node| cluster.serving().filter(|it| it.host() == node.host()).count();
     let is_vital =
-        |node: &Node| masters < 3 || node.has_known_host() && 2 * sharing(node) >= masters;
+        |node: &Node| masters < 3 || (node.has_known_host() && 2 * sharing(node) >= masters);
     let nodes = nodes_with(cluster, |node| !node.slots.is_empty() && is_vital(node))?;
     cluster.nodes.iter().find(|node| node.is_replica() && !cluster.has_outage())?;
     let finding =

@@ -107,8 +107,8 @@ pub fn read(text: &Text) -> Result<Reading, String> {
 /// Hash mod N, or ketama as twemproxy and nginx have it.
 fn stated_placement(text: &Text, servers: &Servers) -> Vec<(&'static str, String)> {
     let is_ketama = |line: &str| {
-        line.starts_with("distribution") && line.contains("ketama")
-            || line.starts_with("hash ") && line.contains("consistent")
+        (line.starts_with("distribution") && line.contains("ketama"))
+            || (line.starts_with("hash ") && line.contains("consistent"))
     };
     let placement = match servers.modulo {
         Some(_) => "mod-n",

@@ -126,7 +126,7 @@ impl Parser {
         self.entry.is_listed |=
             is_item && (is_name || is_port(&key) || WEIGHTS.contains(&key.as_str()));
         let is_own = self.entry.is_listed || is_name || is_port(&key);
-        if is_own && self.entry.set(line, &key, value)
+        if (is_own && self.entry.set(line, &key, value))
             || self.entry.is_listed
             || self.is_configuration
         {
@@ -173,14 +173,14 @@ impl Parser {
         };
         let known = names.iter().filter(is_known).count();
         // Command-line tools print extra columns, so a header may include unknown column names.
-        let is_header = known > 1 && known == names.len()
-            || self.servers.all.is_empty()
+        let is_header = (known > 1 && known == names.len())
+            || (self.servers.all.is_empty()
                 && (place(&WEIGHTS).is_some()
                     || known == names.len()
-                    || separator != Separator::Words
+                    || (separator != Separator::Words
                         && place(&NAMES).is_some()
-                        && !text.contains(char::is_numeric)
-                    || (separator == Separator::Gap || place(&STATUSES).is_some()) && known > 1);
+                        && !text.contains(char::is_numeric))
+                    || ((separator == Separator::Gap || place(&STATUSES).is_some()) && known > 1)));
         if !is_header {
             return false;
         }
@@ -278,7 +278,7 @@ impl Parser {
         let is_aligned = sign.is_none() && text.contains("  ");
         let sign = sign.unwrap_or(Separator::Words);
         if may_be_header
-            && (is_aligned && self.take_header(line, text, Separator::Gap)
+            && ((is_aligned && self.take_header(line, text, Separator::Gap))
                 || self.take_header(line, text, sign))
         {
             return Ok(());
@@ -327,7 +327,7 @@ impl Parser {
             return self.add(line, second, 1.0);
         }
         if words.iter().all(|word| is_address(word))
-            || text.contains(',') && words.iter().all(|word| weight(word).is_none())
+            || (text.contains(',') && words.iter().all(|word| weight(word).is_none()))
         {
             return words.iter().try_for_each(|word| self.add(line, word, 1.0));
         }
@@ -403,9 +403,9 @@ impl Parser {
             self.begin_group();
             return self.add(line, name, 1.0);
         }
-        let is_item = is_item || self.is_list && !self.entry.is_listed;
-        if self.columns.is_none() && self.property(line, text, is_item)?
-            || self.is_configuration && !is_item
+        let is_item = is_item || (self.is_list && !self.entry.is_listed);
+        if (self.columns.is_none() && self.property(line, text, is_item)?)
+            || (self.is_configuration && !is_item)
         {
             return Ok(());
         }

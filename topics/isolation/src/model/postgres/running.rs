@@ -131,7 +131,7 @@ impl Postgres {
         let ranges = plan.ranges();
         let has_key = plan.schema.key.is_some();
         let walks_index = plan.wanted_id().is_some()
-            || has_key && plan.query.order.is_empty() && plan.most_rows() < usize::MAX;
+            || (has_key && plan.query.order.is_empty() && plan.most_rows() < usize::MAX);
         let is_scan = ranges.is_none() && !walks_index;
         self.watch
             .lock(running.transaction, if is_scan { Granule::Table } else { Granule::IndexPage });

@@ -347,7 +347,7 @@ impl Parser<'_> {
         let next = self.tokens.ahead(1);
         let is_name = word.starts_with(char::is_alphabetic) && !is_one_of(word, CLAUSES);
         if self.tokens.take("AS")
-            || is_name && (next == "," || is_one_of(next, CLAUSES) || word.len() == 1)
+            || (is_name && (next == "," || is_one_of(next, CLAUSES) || word.len() == 1))
         {
             self.tokens.skip(1);
         }

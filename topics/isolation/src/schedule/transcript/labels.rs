@@ -143,7 +143,7 @@ pub fn prompt(line: &str) -> Option<Prompt> {
         leading(name).filter(|(_, rest)| rest.is_empty() && name.starts_with(is_word_letter));
     let label = label.map(|(label, _)| label);
     let is_mysql = sign == Some(b'>') && is_one_of(name.split(' ').next()?, "mysql mariadb sql");
-    if is_mysql || database.is_some() && is_word {
+    if is_mysql || (database.is_some() && is_word) {
         return Some(Prompt {
             label,
             bytes,

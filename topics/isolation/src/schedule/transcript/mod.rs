@@ -169,8 +169,8 @@ impl<'a> Transcript<'a> {
         let is_row = self.is_in_result && start > self.line_start;
         let is_heading = may_be_heading && !is_row && labels::heading(line).is_some();
         let has_statement = line.split([':', ')', '-', '.']).any(begins_statement)
-            || line.ends_with(';') && has_verb(line);
-        if is_heading && !has_statement || rest.is_empty() && label.is_some() {
+            || (line.ends_with(';') && has_verb(line));
+        if (is_heading && !has_statement) || (rest.is_empty() && label.is_some()) {
             return self.remark(number, line);
         }
         let is_result = !is_code
@@ -179,14 +179,14 @@ impl<'a> Transcript<'a> {
             && !line.contains(';')
             && (self.is_in_result || is_underlined);
         self.is_in_result =
-            is_result && !line.starts_with('(') || self.is_in_result && is_rule(line);
+            (is_result && !line.starts_with('(')) || (self.is_in_result && is_rule(line));
         let is_printed = !has_prompt
             && !self.is_open
             && (is_result || is_output(line) || self.is_echo(number, line));
         if is_printed || is_rule(line) || line.starts_with("```") {
             return self.decoration.push(number);
         }
-        self.was_prompted = has_prompt || self.was_prompted && self.is_open;
+        self.was_prompted = has_prompt || (self.was_prompted && self.is_open);
         self.code(number, start + line.len() - rest.len(), rest, label);
     }
 
@@ -233,7 +233,7 @@ impl<'a> Transcript<'a> {
         }
         let is_short_row =
             heads.len() < self.columns.len() && line.split('|').any(begins_statement);
-        if heads.len() != self.columns.len() && !is_short_row || is_rule(line) {
+        if (heads.len() != self.columns.len() && !is_short_row) || is_rule(line) {
             return false;
         }
         for (cell, label) in line.split('|').zip(self.columns.clone()) {

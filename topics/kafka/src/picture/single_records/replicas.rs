@@ -164,7 +164,7 @@ impl Picture<'_> {
             };
             self.draw_record(sketch, cell, record, shade);
             let mark = cell.in_row(replica.marks);
-            if fate.lost || is_duplicate && !has_acks {
+            if fate.lost || (is_duplicate && !has_acks) {
                 let words = if fate.lost { lost } else { "duplicates" };
                 faulty = Some((faulty.map_or(mark, |(marks, _)| marks.union(mark)), words));
             } else if has_acks {

@@ -24,12 +24,12 @@ impl Parser<'_> {
         // After a single time, the last word is meant as it is: “log in 5 ms”.
         let connects = |word: &str| {
             is_among(word, CONNECTING)
-                && (self.operands.len() > 1 && word != "A" || !word.contains(char::is_alphabetic))
+                && ((self.operands.len() > 1 && word != "A") || !word.contains(char::is_alphabetic))
         };
         while let Some((shorter, _)) = name.rsplit_once(' ').filter(|(_, last)| connects(last)) {
             name = shorter.trim_end_matches([' ', ',']);
         }
-        if name.is_empty() || name != "a" && connects(name) {
+        if name.is_empty() || (name != "a" && connects(name)) {
             self.line.into()
         } else {
             name.into()
@@ -100,7 +100,7 @@ impl Parser<'_> {
             words.extend([" · ", &self.numbers.citation(*row).unwrap_or_default()]);
         }
         if has_named_number
-            && (value.known.is_none() || self.described_sizes.is_empty() && named(name).is_none())
+            && (value.known.is_none() || (self.described_sizes.is_empty() && named(name).is_none()))
         {
             words.extend([", named “", name, "”"]);
         }

@@ -184,7 +184,7 @@ pub fn named(text: &str) -> Option<usize> {
 /// has their remarks.
 fn lookup(line: &str, name: &[Token], term: &[Token], numbers: NumberSet) -> Option<Value> {
     let find = |tokens: &[Token], with_remarks: bool| {
-        let is_word = |it: &&Token| it.is_word() || with_remarks && it.kind == Kind::Name;
+        let is_word = |it: &&Token| it.is_word() || (with_remarks && it.kind == Kind::Name);
         let text =
             Vec::from_iter(tokens.iter().filter(is_word).map(|it| it.text)).join(" ").lowercase();
         meant(&meaningful_words(&text), name, numbers)
@@ -225,7 +225,7 @@ fn meant(words: &[&str], tokens: &[Token], numbers: NumberSet) -> Option<Value> 
         return measured(named("zone send"));
     }
     if has(tokens, "random randomly")
-        || is_among(key, "ssd-mb disk-mb") && size < SMALLEST_SEQUENTIAL_READ
+        || (is_among(key, "ssd-mb disk-mb") && size < SMALLEST_SEQUENTIAL_READ)
     {
         return of_key("ssd")
             .filter(|_| key == "ssd-mb" && PAGE_SIZES.contains(&size))

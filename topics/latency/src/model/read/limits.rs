@@ -64,12 +64,12 @@ impl Clauses<'_> {
     fn find(&self, words: &str) -> Option<usize> {
         let is_keyword = |it: &Token| {
             it.is(words)
-                || it.text.contains(['_', '-', '.'])
+                || (it.text.contains(['_', '-', '.'])
                     && Token {
                         text: it.text.rsplit(['_', '-', '.']).next().unwrap_or(""),
                         ..it.clone()
                     }
-                    .is(words)
+                    .is(words))
         };
         self.rest.iter().rposition(is_keyword)
     }
@@ -271,7 +271,7 @@ impl Limits {
         if self.backoffs.is_empty() {
             self.timeout.is_some()
         } else {
-            self.retries.is_some() || self.timeout.is_some() && self.is_retried()
+            self.retries.is_some() || (self.timeout.is_some() && self.is_retried())
         }
     }
 
@@ -285,7 +285,7 @@ impl Limits {
                         “backoff 1, 2, 4 s”");
         }
         let listed = self.backoffs.len() as f64;
-        if listed > 1.0 && (listed > retries || listed < retries && self.growth.is_none()) {
+        if listed > 1.0 && (listed > retries || (listed < retries && self.growth.is_none())) {
             return Err("list one backoff for each retry; the first attempt has none");
         }
         let mut wait = 0.0;

@@ -60,7 +60,7 @@ pub fn concludes(terms: &[Term]) -> bool {
         && follows_calculation;
     !last.is_explicit()
         && (has(last.lead(), CONCLUDES)
-            || has(last.tokens, IN_ALL) && !last.tokens.iter().any(Token::is_count)
+            || (has(last.tokens, IN_ALL) && !last.tokens.iter().any(Token::is_count))
             || is_bare_result)
 }
 
@@ -76,13 +76,13 @@ pub fn without_own_step<'r, 't, 'a>(
         let is_named = values[index].known.is_some()
             || values[index].is_reference
             || names_step(term.lead())
-            || term.lead().is_empty()
+            || (term.lead().is_empty()
                 && names_step(term.tail())
                 && (names_step(previous.tail())
                     || !at(term.tokens, 0).is_time()
-                    || term.separator.is("with"));
+                    || term.separator.is("with")));
         let is_bare_list = terms[1..].iter().all(|it| it.tokens.len() == 1)
-            && (terms.len() > 2 || previous.tokens.len() == 1 && term.separator.is(AND));
+            && (terms.len() > 2 || (previous.tokens.len() == 1 && term.separator.is(AND)));
         // A bare time after a product may be its result, unless it is smaller.
         let is_extra = term.tokens.len() == 1
             && previous.tokens.iter().any(Token::is_count)

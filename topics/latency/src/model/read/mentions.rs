@@ -27,8 +27,8 @@ pub fn after_label(text: &str) -> usize {
         let tokens = tokens_with(&text[..*end], &[]).unwrap_or_default();
         !tokens.iter().any(|it| {
             it.is_time()
-                || it.kind == Kind::Times && tokens.len() > 1
-                || it.kind == Kind::Plus && text[*end..].starts_with('=')
+                || (it.kind == Kind::Times && tokens.len() > 1)
+                || (it.kind == Kind::Plus && text[*end..].starts_with('='))
         })
     };
     ends.into_iter().flatten().min().filter(is_label).map_or(0, |end| end + 1)
@@ -49,11 +49,11 @@ pub fn find(text: &str, lookup: &dyn Fn(usize) -> Option<Mention>) -> Vec<Mentio
         let is_unit =
             quantity::Unit::named(&text[mention.span.clone()]).is_some() || mention.span.len() == 1;
         let follows_number = text[..index].trim_end().ends_with(char::is_numeric)
-            || text[..index].ends_with('/') && &text[mention.span.clone()] == "s";
+            || (text[..index].ends_with('/') && &text[mention.span.clone()] == "s");
         let is_rate = text[mention.span.end..].starts_with('/') && follows_number;
         let is_hyphenated =
             text[..index].ends_with(['-', '/']) || text[mention.span.end..].starts_with('-');
-        if !(is_unit && follows_number || is_rate || is_hyphenated && !mention.is_variable) {
+        if !((is_unit && follows_number) || is_rate || (is_hyphenated && !mention.is_variable)) {
             found.push(mention);
         }
     }
@@ -101,40 +101,40 @@ fn is_operand(tokens: &[Token], index: usize, mention: &Mention) -> bool {
     let ends_term = |it: &Token| {
         matches!(it.kind, Kind::Plus | Kind::Over)
             || it.is("; || = plus minus then")
-            || it.kind == Kind::Minus
+            || (it.kind == Kind::Minus
                 && subtracts(it)
-                && (mention.is_variable || index > 0 || !is_typed(at(tokens, 2)))
-            || it.is(",") && (has(tokens, FUNCTIONS) || has(tokens, "timeout"))
+                && (mention.is_variable || index > 0 || !is_typed(at(tokens, 2))))
+            || (it.is(",") && (has(tokens, FUNCTIONS) || has(tokens, "timeout")))
     };
     let first = tokens[..index].iter().rposition(ends_term).map_or(0, |it| it + 1);
     let term =
         &tokens[first..index + tokens[index..].iter().take_while(|it| !ends_term(it)).count()];
     let has_time = term.iter().any(|it| {
         is_typed(it)
-            && (it.is_time() || it.is_size() && !previous.is_operator() && !next.is_operator())
+            && (it.is_time() || (it.is_size() && !previous.is_operator() && !next.is_operator()))
     });
     // In “TCP + TLS 30 ms” and “tls 2 RTT”, the first word is a label.
     let is_label = next.is_operand()
         || next.is("→ ->")
         || previous.is("→ ->")
-        || next.is_word()
+        || (next.is_word()
             && !next.is("in each times plus minus then")
             && !previous.is_count()
-            && !previous.is_operator()
-        || !mention.is_variable
+            && !previous.is_operator())
+        || (!mention.is_variable
             && index == 0
             && next.is_operator()
             && !is_typed(at(tokens, 2))
-            && at(tokens, 3).is_time();
+            && at(tokens, 3).is_time());
     let is_in_phrase = previous.is_word()
         && !previous.is("of at times plus minus then one two three four")
         && !next.is_operator()
         && !mention.is_variable;
-    let is_joined_to_word = next.is_operator() && at(tokens, index + 2).is_word() && index == 0
-        || previous.kind == Kind::Minus && before(tokens, index - 1).is_word();
+    let is_joined_to_word = (next.is_operator() && at(tokens, index + 2).is_word() && index == 0)
+        || (previous.kind == Kind::Minus && before(tokens, index - 1).is_word());
     let is_description = !mention.is_variable
         && (is_joined_to_word
-            || next.is_word() && !next.is("in for each times plus minus")
+            || (next.is_word() && !next.is("in for each times plus minus"))
             || has(tokens, "fibre fiber"));
     !has_time && !is_label && !is_in_phrase && !is_description
 }

@@ -146,7 +146,7 @@ pub fn line(
     let limits = own.merged(attached).filter(|it| {
         !head
             && (it.are_complete()
-                || it.budget.is_some() && !it.is_retried() && it.backoffs.is_empty())
+                || (it.budget.is_some() && !it.is_retried() && it.backoffs.is_empty()))
     });
     if limits.is_some() {
         parser.note_used(&clauses.taken);
@@ -155,10 +155,10 @@ pub fn line(
     }
     let is_defined = start > 0
         && (!mentions.is_empty()
-            || text[..start].ends_with('=')
+            || (text[..start].ends_with('=')
                 && at(&tokens, 1).is("=")
                 && !at(&tokens, 2).is_count()
-                && tokens.iter().filter(|it| it.is("=")).count() == 1);
+                && tokens.iter().filter(|it| it.is("=")).count() == 1));
     tokens
         .iter_mut()
         .filter(|it| is_defined && it.span.end < start)
@@ -207,7 +207,8 @@ pub fn without_remark(text: &str) -> &str {
 fn fan(tokens: &[Token], first: usize) -> Result<Option<(Amount, Range<usize>)>, Problem> {
     let begins = |index: &usize| {
         tokens[*index].is_operand()
-            || tokens[*index].is("all slowest max first fastest") && at(tokens, index + 1).is("of")
+            || (tokens[*index].is("all slowest max first fastest")
+                && at(tokens, index + 1).is("of"))
     };
     let Some(start) =
         (first..tokens.len()).find(begins).filter(|index| at(tokens, index + 1).is("of"))
@@ -228,7 +229,7 @@ fn fan(tokens: &[Token], first: usize) -> Result<Option<(Amount, Range<usize>)>,
         });
     }
     if awaited.is_operand()
-        && (!awaited.is_count() || awaited.amount() > 0.0 && awaited.amount() < 1.0)
+        && (!awaited.is_count() || (awaited.amount() > 0.0 && awaited.amount() < 1.0))
     {
         return Ok(None);
     }
@@ -335,7 +336,7 @@ fn timed<'a>(
         Amount::Fan { .. } => {}
     }
     if step.share.is_some()
-        && (step.many != Amount::Once || value.repetition.is_some() && value.runs == 1)
+        && (step.many != Amount::Once || (value.repetition.is_some() && value.runs == 1))
     {
         return Err(Problem::new(
             &whole,

@@ -57,7 +57,7 @@ fn identifies(tokens: &[Token], index: usize) -> bool {
     let is_factor = matches!(at(after, nouns).kind, Kind::Times | Kind::Over)
         || has(&after[..after.len().min(nouns + 1)], "at @ of");
     if is_among(number.text, MOBILE_NETWORKS)
-        || is_among(number.text, "4K 8K") && (previous.is_count() || !counts && !is_factor)
+        || (is_among(number.text, "4K 8K") && (previous.is_count() || (!counts && !is_factor)))
     {
         return true;
     }
@@ -67,27 +67,27 @@ fn identifies(tokens: &[Token], index: usize) -> bool {
     }
     let is_setting =
         previous.is("=") && before(tokens, index - 1).is("acks rf w r quorum id limit");
-    if is_setting || previous.is("top limit") && !is_factor && !has(tokens, EACH) {
+    if is_setting || (previous.is("top limit") && !is_factor && !has(tokens, EACH)) {
         return true;
     }
     if next.kind == Kind::Close || after.is_empty() {
         let is_year =
             YEARS.contains(&number.amount()) && (next.kind == Kind::Close || previous.is("in"));
         let is_in_remark = previous.is(NUMBERED) && next.kind == Kind::Close;
-        return (is_year && !previous.is_operator() || is_in_remark)
+        return ((is_year && !previous.is_operator()) || is_in_remark)
             && !has(tokens, "max min ceil floor log2 log10 sqrt");
     }
     if !number.text.starts_with(|letter: char| letter.is_ascii_digit())
-        || next.kind == Kind::Plus && !number.text.contains('.')
+        || (next.kind == Kind::Plus && !number.text.contains('.'))
     {
         return false;
     }
-    if is_among(number.text, STATUS_CODES) && next.is("ok redirect response error not")
-        || number.text == "1" && previous.is_word() && next.is_time()
+    if (is_among(number.text, STATUS_CODES) && next.is("ok redirect response error not"))
+        || (number.text == "1" && previous.is_word() && next.is_time())
     {
         return true;
     }
-    if previous.is(NUMBERED) && !is_factor
+    if (previous.is(NUMBERED) && !is_factor)
         || previous.is("http https tls ssl route step stage phase")
     {
         let is_listed = next.is(", ; and then")
@@ -96,7 +96,7 @@ fn identifies(tokens: &[Token], index: usize) -> bool {
         let has_other_count = after.iter().any(Token::is_count);
         return !is_listed
             && (has_other_count || !has(after, EACH))
-            && (!counts || number.text.contains('.') && !next.is("rtt rtts round"));
+            && (!counts || (number.text.contains('.') && !next.is("rtt rtts round")));
     }
     let repeats = is_countable(previous.text)
         || previous.is("retry repeat loop fanout fan-out")
@@ -108,8 +108,8 @@ fn identifies(tokens: &[Token], index: usize) -> bool {
     let is_version =
         previous.text.starts_with(char::is_uppercase) && next.text.starts_with(char::is_lowercase);
     let is_version = is_version && !is_factor && !next.is("and then") && at(after, nouns).is_time();
-    next.is(":") && (index == 0 || previous.is_word())
-        || nouns > 0 && at(after, nouns).is(":") && !is_factor
+    (next.is(":") && (index == 0 || previous.is_word()))
+        || (nouns > 0 && at(after, nouns).is(":") && !is_factor)
         || is_version
 }
 
@@ -133,10 +133,10 @@ pub fn mark_in_product(tokens: &mut [Token]) {
     }
     let Some(time) = tokens.iter().position(Token::is_time) else { return };
     let has_count = tokens.iter().any(Token::is_count);
-    if tokens.iter().any(|it| it.kind == Kind::Over) || has(tokens, EACH) && !has_count {
+    if tokens.iter().any(|it| it.kind == Kind::Over) || (has(tokens, EACH) && !has_count) {
         return;
     }
-    let is_total = has(tokens, IN_ALL) && !at(tokens, 0).is(IN_ALL)
+    let is_total = (has(tokens, IN_ALL) && !at(tokens, 0).is(IN_ALL))
         || before(tokens, time).is("in")
         || at(tokens, time + 1).is("for");
     let is_total = is_total && !has(tokens, EACH);
@@ -157,7 +157,8 @@ pub fn mark_in_product(tokens: &mut [Token]) {
         let is_counted_before = following.any(Token::is_count);
         let describes =
             (token.is_size() || token.is_speed()) && !is_extra && (!is_factor || is_counted_before);
-        if describes || token.is_count() && is_total && !is_factor && !is_multiplied(tokens, index)
+        if describes
+            || (token.is_count() && is_total && !is_factor && !is_multiplied(tokens, index))
         {
             tokens[index].kind = Kind::Name;
         }

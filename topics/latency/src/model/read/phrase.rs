@@ -91,7 +91,8 @@ fn full_name(line: &str, earlier: &[Token], rest: &[Token], numbers: NumberSet) 
     }
     for length in (2..=LONGEST_NAME.min(rest.len())).rev() {
         let (name, after) = rest.split_at(length);
-        let ends = |next: &Token| next.kind == Kind::Plus || next.is(",") && at(after, 1).is_word();
+        let ends =
+            |next: &Token| next.kind == Kind::Plus || (next.is(",") && at(after, 1).is_word());
         if (after.first().is_none_or(ends) || after.iter().all(|it| it.kind == Kind::Close))
             && name.iter().any(|it| it.is_size() || it.is(","))
             && let Some(value) =
@@ -127,7 +128,7 @@ fn spelt_number(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
         ("thrice tripled", "triple", 3.0),
         ("halved", "half", 0.5),
     ] {
-        if first.is(words) || first.is(before_operand) && scales {
+        if first.is(words) || (first.is(before_operand) && scales) {
             return operand(1, Value::count(factor));
         }
     }
@@ -144,7 +145,7 @@ fn spelt_number(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
             number_word(word.text),
             factor.filter(|factor| *factor > number && !word.text.ends_with('s')),
         ) {
-            (Some(more), _) if number == 0.0 || number >= 20.0 && more < number => number += more,
+            (Some(more), _) if number == 0.0 || (number >= 20.0 && more < number) => number += more,
             (_, Some(factor)) => number = f64::max(number, 1.0) * factor,
             _ => break,
         }
@@ -178,7 +179,7 @@ fn spelt_operator(_: &str, earlier: &[Token], rest: &[Token]) -> Match {
     let follows_operand = earlier.iter().any(Token::is_operand);
     let is_times = before(earlier, earlier.len()).is_operand()
         || next.is_count()
-        || follows_operand && next.is_operand();
+        || (follows_operand && next.is_operand());
     Ok(match () {
         () if first.is("plus") => Some((1, Kind::Plus)),
         () if first.is("minus less") && follows_operand && !next.is("than") => {
@@ -273,7 +274,7 @@ fn range(_: &str, earlier: &[Token], rest: &[Token]) -> Match {
     let is_dash = match sign.kind {
         Kind::Minus if sign.text.contains(char::is_alphabetic) => false,
         Kind::Minus if first.is_count() => {
-            first.span.end == sign.span.start || low < high && !previous.is_word()
+            first.span.end == sign.span.start || (low < high && !previous.is_word())
         }
         Kind::Minus
             if low <= high && first.span.end == sign.span.start && previous.kind == Kind::Times =>
@@ -289,7 +290,7 @@ fn range(_: &str, earlier: &[Token], rest: &[Token]) -> Match {
         }
         _ => false,
     };
-    if !(is_dash || sign.is(".. ... … to") || sign.is("and") && previous.is("between")) {
+    if !(is_dash || sign.is(".. ... … to") || (sign.is("and") && previous.is("between"))) {
         return Ok(None);
     }
     let span = span_of(&rest[..3]);

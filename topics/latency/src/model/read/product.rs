@@ -29,9 +29,9 @@ pub fn parallel_word(tokens: &[Token]) -> Option<usize> {
         let previous = before(tokens, *index);
         let token = &tokens[*index];
         let is_denied = has(&tokens[index.saturating_sub(2)..*index], "not no non");
-        token.is(PARALLEL) && !is_denied
-            || token.is("once") && previous.is("at")
-            || token.is("time") && previous.is("same")
+        (token.is(PARALLEL) && !is_denied)
+            || (token.is("once") && previous.is("at"))
+            || (token.is("time") && previous.is("same"))
     })
 }
 
@@ -66,13 +66,13 @@ impl<'a> Parser<'a> {
             (0..first).chain(last..tokens.len()).filter(|index| tokens[*index].is_operator())
         {
             let sign = &tokens[index];
-            let has_count = before(&tokens, index).is_count()
-                && !before(&tokens, last).is_operator()
+            let has_count = (before(&tokens, index).is_count()
+                && !before(&tokens, last).is_operator())
                 || at(&tokens, index + 1).is_count();
             if needs_time && !tokens.iter().any(Token::is_time) {
                 return Err(Problem::new(&span, NO_TIME));
             }
-            if sign.kind != Kind::Times || !has_count && sign.text != "times" {
+            if sign.kind != Kind::Times || (!has_count && sign.text != "times") {
                 return Err(Problem::quoting(
                     &sign.span,
                     sign.text,
@@ -110,7 +110,7 @@ impl<'a> Parser<'a> {
             let noun = at(tokens, index + 1);
             let is_attached = tokens[index].span.end == noun.span.start;
             let is_slash = tokens[index].kind == Kind::Over
-                && (is_attached || has_count && !at(tokens, index + 2).is_operand());
+                && (is_attached || (has_count && !at(tokens, index + 2).is_operand()));
             if tokens[index - 1].is_operand()
                 && noun.is_word()
                 && (is_slash || tokens[index].is("per"))
@@ -255,8 +255,8 @@ fn operator(tokens: &[Token], from: usize, to: usize, is_parallel: bool) -> Opti
         |it: &Token| is_among(it.text, "twice thrice double doubled triple tripled half halved");
     let is_first = !tokens[..from].iter().any(Token::is_operand);
     let is_last = !tokens[to + 1..].iter().any(Token::is_operand);
-    let has_outer_sign = is_first && left.is_count() && before(tokens, from).kind == Kind::Times
-        || is_last && right.is_count() && at(tokens, to + 1).kind == Kind::Times;
+    let has_outer_sign = (is_first && left.is_count() && before(tokens, from).kind == Kind::Times)
+        || (is_last && right.is_count() && at(tokens, to + 1).kind == Kind::Times);
     let is_each = has(tokens, EACH) || is_parallel;
     let multiplies = if left.is_count() && right.is_time() {
         let is_named = right.value()?.known.is_some() || right.value()?.is_reference;
@@ -279,11 +279,11 @@ fn operator(tokens: &[Token], from: usize, to: usize, is_parallel: bool) -> Opti
     } else if left.is_size() && right.is_time() {
         at(tokens, to + 1).kind == Kind::Over
     } else {
-        left.is_count()
+        (left.is_count()
             && right.is_size()
             && !has(tokens, "total")
-            && (is_each || has(gap, "of at @"))
-            || left.is_percent() && has(gap, "of at @")
+            && (is_each || has(gap, "of at @")))
+            || (left.is_percent() && has(gap, "of at @"))
     };
     if multiplies || has_outer_sign || is_adverb(left) || is_adverb(right) {
         Some(TIMES)
@@ -355,8 +355,8 @@ fn multiplied(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
     match copies(count, span) {
         Ok(runs) => Ok(Value { runs, delays: each.unrolled(1.0, span)?, ..result }),
         Err(problem)
-            if count == 0.0 && !factors.iter().any(|(_, it)| it.is_reference)
-                || each.varies() && count > f64::from(MOST_TIMES) =>
+            if (count == 0.0 && !factors.iter().any(|(_, it)| it.is_reference))
+                || (each.varies() && count > f64::from(MOST_TIMES)) =>
         {
             Err(problem)
         }

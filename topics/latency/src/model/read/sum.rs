@@ -132,10 +132,10 @@ impl<'a> Parser<'a> {
         let has_sign = inner.iter().any(Token::is_operator);
         let is_attached = previous.span.end == flat[open].span.start;
         let is_call = previous.is(FUNCTIONS)
-            && (operands > 1 || is_attached && !inner.is_empty())
+            && (operands > 1 || (is_attached && !inner.is_empty()))
             && !(previous.is("log") && inner.iter().any(Token::is_time));
-        let is_factor = open == 0 && has_sign && !inner.iter().any(Token::is_count)
-            || previous.is_operator() && previous.kind != Kind::Minus;
+        let is_factor = (open == 0 && has_sign && !inner.iter().any(Token::is_count))
+            || (previous.is_operator() && previous.kind != Kind::Minus);
         let has_times = inner.iter().any(|it| it.is_time() || it.is_speed());
         if open > 0
             && at(inner, 0)
@@ -146,15 +146,15 @@ impl<'a> Parser<'a> {
         }
         if !(is_call
             || is_factor
-            || operands > 1 && (has_sign || has_times)
-            || has_sign && has_times)
+            || (operands > 1 && (has_sign || has_times))
+            || (has_sign && has_times))
         {
             let matters = operands > 0
                 || has(inner, EACH)
                 || has(inner, "total ssd nvme")
                 || parallel_word(inner).is_some();
             for token in &mut flat[open..] {
-                if !matters && open > 0 || matches!(token.kind, Kind::Open | Kind::Close) {
+                if (!matters && open > 0) || matches!(token.kind, Kind::Open | Kind::Close) {
                     token.kind = Kind::Name;
                 }
             }
@@ -235,11 +235,11 @@ impl<'a> Parser<'a> {
         // In “db 5 ms, cross-AZ” and “cold start and init 2 s”, the name only describes the time.
         let adds = sign.is("then")
             || has(rest, "then")
-            || !sign.is(",") && self.numbers == NumberSet::Today;
+            || (!sign.is(",") && self.numbers == NumberSet::Today);
         let may_describe = !adds && (is_timed(left) || is_timed(rest));
         let is_known = |tokens: &[Token<'a>]| {
             let is_label = may_describe
-                && (sign.kind != Kind::Plus && !sign.is("and")
+                && ((sign.kind != Kind::Plus && !sign.is("and"))
                     || has(tokens, PHASES)
                     || tokens.len() == 1)
                 && !tokens.iter().any(Token::is_count)
@@ -269,7 +269,7 @@ impl<'a> Parser<'a> {
                     .is_some_and(|(a, b)| a.dimension == b.dimension);
                 let subtracts = are_alike
                     || is_timed(left)
-                    || has_operand && is_known(left) && !has(right, EACH);
+                    || (has_operand && is_known(left) && !has(right, EACH));
                 let is_attached = sign.span.end == next.span.start || previous.is_operator();
                 if !subtracts && next.is_operand() && is_attached {
                     return Err(Problem::new(
@@ -290,17 +290,17 @@ impl<'a> Parser<'a> {
                 let is_listed =
                     !next.is_time() && (sign.is(", ; then") || has_operand) && !has(right, EACH);
                 let is_complete =
-                    is_timed(left) || (is_listed || !is_timed(rest)) && is_known(left);
+                    is_timed(left) || ((is_listed || !is_timed(rest)) && is_known(left));
                 let names_row =
                     is_known(right) && (!has(left, EACH) || left.iter().any(Token::is_count));
                 // In “5 ms, 3 times, db 2 ms”, the count belongs to the first term.
                 let is_postfix = at(right, 0).kind == Kind::Times
                     || before(right, right.len()).kind == Kind::Times;
-                let is_postfix = is_postfix || right.len() == 1 && next.is_count();
+                let is_postfix = is_postfix || (right.len() == 1 && next.is_count());
                 let term = &rest[..rest.iter().take_while(|it| it.kind != Kind::Plus).count()];
                 is_complete
                     && !right.is_empty()
-                    && (is_timed(term) && !is_postfix || names_row && !sign.is("with"))
+                    && ((is_timed(term) && !is_postfix) || (names_row && !sign.is("with")))
             }
         })
     }
@@ -379,7 +379,7 @@ fn may_separate(token: &Token) -> bool {
 /// Whether the operands are enough for a time.
 fn is_timed(tokens: &[Token]) -> bool {
     let has_work = tokens.iter().any(|it| it.is_size() || it.is_count());
-    tokens.iter().any(|it| it.is_time() || it.is_speed() && has_work)
+    tokens.iter().any(|it| it.is_time() || (it.is_speed() && has_work))
 }
 
 fn applied(function: &str, arguments: &[Value], span: &Span) -> Result<Value, Problem> {

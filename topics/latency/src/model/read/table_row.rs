@@ -10,7 +10,7 @@ pub fn as_line<'a>(header: &'a str, row: &str) -> (String, Vec<&'a str>) {
 
     let has_measurement = titles.iter().any(|title| {
         says(title, "actual measured observed p50 median typical")
-            || says(title, "latency time") && !says(title, "budget target")
+            || (says(title, "latency time") && !says(title, "budget target"))
     });
     let mut label = "";
     let mut count = String::new();
@@ -24,7 +24,7 @@ pub fn as_line<'a>(header: &'a str, row: &str) -> (String, Vec<&'a str>) {
         let is_time = tokens(&amount).is_ok_and(|all| all.iter().any(Token::is_time));
         let share = title.split([' ', '(', ')']).find(|word| percentile(word).is_some());
         let is_aside = says(title, "note notes comment comments cumulative running share")
-            || has_measurement && says(title, "budget target slo");
+            || (has_measurement && says(title, "budget target slo"));
         if label.is_empty() && !is_time {
             label = if is_bare { "" } else { cell };
         } else if !cell.contains(char::is_numeric) {

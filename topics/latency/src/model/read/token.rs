@@ -151,7 +151,7 @@ pub fn tokens_with<'a>(line: &'a str, mentions: &[Mention]) -> Result<Vec<Token<
 fn split<'a>(line: &'a str, start: usize, tokens: &mut Vec<Token<'a>>) -> Result<(), Problem> {
     let mut rest = &line[start..];
     while let Some(first) = rest.chars().next() {
-        if first.is_whitespace() || "~≈|`\"“”".contains(first) && !rest.starts_with("||") {
+        if first.is_whitespace() || ("~≈|`\"“”".contains(first) && !rest.starts_with("||")) {
             rest = &rest[first.len_utf8()..];
             continue;
         }
@@ -175,7 +175,7 @@ fn next(text: &str, start: usize, previous: &Token) -> Result<(Kind, usize), Pro
         let written = &text[..text.len() - rest.len()];
         if !starts_with_digit(text)
             || written.ends_with("ile")
-            || written.ends_with("th") && share >= 0.5
+            || (written.ends_with("th") && share >= 0.5)
         {
             return Ok((Kind::Percentile(share), written.len()));
         }
@@ -279,10 +279,10 @@ fn quantity(text: &str) -> Option<(Quantity<'_>, usize)> {
     let goes_on = starts_with_digit(rest)
         || rest.strip_prefix('-').is_some_and(|it| it.starts_with(char::is_alphabetic));
     let is_false_unit = goes_on
-        || written.ends_with(" US") && !rest.is_empty()
+        || (written.ends_with(" US") && !rest.is_empty())
         || written.ends_with('D')
         || is_among(&written[without_word.len()..], "ebs");
-    if found.unit.is_none() && found.noun.is_some() || is_false_unit {
+    if (found.unit.is_none() && found.noun.is_some()) || is_false_unit {
         // In `20msx3`, the unit has run into the sign.
         let shorter = written
             .strip_suffix('x')
@@ -322,7 +322,7 @@ fn numeric(text: &str, start: usize, previous: &Token) -> Result<Option<(Kind, u
         && rest.trim_start_matches('-').starts_with(char::is_alphabetic)
     {
         let is_name = suffix.starts_with('-')
-            || suffix.starts_with(char::is_uppercase) && !suffix.starts_with("RT");
+            || (suffix.starts_with(char::is_uppercase) && !suffix.starts_with("RT"));
         if is_name || is_among(suffix, "st nd rd th xx fa pc g p n ac ax bit") {
             return Ok(None);
         }
@@ -331,7 +331,7 @@ fn numeric(text: &str, start: usize, previous: &Token) -> Result<Option<(Kind, u
         && let Ok(number) = Number::parse(first, Separators::Plain)
         && others.starts_with(|letter| ('1'..='9').contains(&letter))
     {
-        if previous.is(NUMBERED) || previous.kind == Kind::Times && previous.span.end == start {
+        if previous.is(NUMBERED) || (previous.kind == Kind::Times && previous.span.end == start) {
             return Ok(Some((Kind::Operand(Rc::new(Value::count(number.value))), first.len())));
         }
         if previous.is_word() && found.unit.is_some() {

@@ -34,5 +34,5 @@ pub fn is_countable(word: &str) -> bool {
     let is_plural = word.len() > 2 && word.ends_with('s') && !word.ends_with("ss");
     let only_looks_plural =
         "dns tls https redis postgres aws sqs ebs rds status bus consensus analysis takes was has";
-    is_plural && !is_among(word, only_looks_plural) || is_among(word, "rtt rt io")
+    (is_plural && !is_among(word, only_looks_plural)) || is_among(word, "rtt rt io")
 }

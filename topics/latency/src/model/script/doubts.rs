@@ -106,7 +106,7 @@ impl Script {
             "A known name is only a label here: to add its time, give it a line of its own."
         } else if step.is_only_timeout && !labels::is_waited(text) {
             "This timeout is waited out in full: to cap a step, write it in that step’s line."
-        } else if is_last_sum || above > 0 && labels::is_result(&entry.name) {
+        } else if is_last_sum || (above > 0 && labels::is_result(&entry.name)) {
             "This is added like any other step: call it “total” if it is the whole request."
         } else if above > 0
             && [Some(entry), heading]
@@ -115,16 +115,16 @@ impl Script {
                 .any(|it| labels::is_alternative(it.source.label()))
         {
             "This is added to the steps above: give an alternative a sheet of its own."
-        } else if step.is_plain_group()
+        } else if (step.is_plain_group()
             && heading.is_some_and(|it| {
                 it.source.indent == 0 && says(&it.source.text, "parallel concurrently")
-            })
-            || step.is_plain_group()
+            }))
+            || (step.is_plain_group()
                 && step.reading.operands.len() == 1
                 && [text, remark]
                     .iter()
-                    .any(|it| says(it, "parallel concurrently meanwhile overlaps overlapped"))
-            || step.head && step.is_plain_group() && says(text, FAN_OUT)
+                    .any(|it| says(it, "parallel concurrently meanwhile overlaps overlapped")))
+            || (step.head && step.is_plain_group() && says(text, FAN_OUT))
         {
             "This runs in series: indent parallel steps under “all of:”."
         } else if entry.source.named_unit().is_some()

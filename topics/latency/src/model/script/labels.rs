@@ -43,11 +43,11 @@ pub fn is_budget(source: &Source) -> bool {
         .filter(|word| !is_among(word, GOAL))
         .last()
         .is_some_and(|word| is_among(word, BUDGET));
-    let is_goal = says(subject, GOAL) && says_only(&specific(subject), &[GOAL, "max"].join(" "))
+    let is_goal = (says(subject, GOAL) && says_only(&specific(subject), &[GOAL, "max"].join(" ")))
         || says(label, "must should want aim")
-        || subject.ends_with(" target") && !says(subject, "to");
-    let is_bound = says(label, "latency time") && is_among(&specific(label), "max maximum")
-        || is_general(label) && text.contains(['<', '≤']) && !label.is_empty();
+        || (subject.ends_with(" target") && !says(subject, "to"));
+    let is_bound = (says(label, "latency time") && is_among(&specific(label), "max maximum"))
+        || (is_general(label) && text.contains(['<', '≤']) && !label.is_empty());
     let head = text
         .split(['<', '≤'])
         .next()
@@ -62,7 +62,7 @@ pub fn is_budget(source: &Source) -> bool {
     (is_named
         || is_goal
         || is_bound
-        || text.starts_with("budget ") && !text.contains(char::is_numeric))
+        || (text.starts_with("budget ") && !text.contains(char::is_numeric)))
         && !is_remainder(label)
         && !is_formula
 }
@@ -94,7 +94,7 @@ pub fn is_unit_cost(text: &str) -> bool {
 /// Whether a timeout is said to run out.
 pub fn is_waited(text: &str) -> bool {
     says(text, "wait waits out fails failed expires hits")
-        || says(text, "attempt try retry") && !says(text, "per each")
+        || (says(text, "attempt try retry") && !says(text, "per each"))
 }
 
 /// Whether a percentage with this label is added to the steps above.
@@ -108,7 +108,7 @@ pub fn is_excluded(text: &str) -> bool {
     let has_pair = |first, second| {
         words.windows(2).any(|pair| is_among(pair[0], first) && is_among(pair[1], second))
     };
-    has_pair("not off", "critical") && says(text, "path")
+    (has_pair("not off", "critical") && says(text, "path"))
         || has_pair("not", "counted awaited")
         || has_pair("fire", "forget")
 }
@@ -116,7 +116,7 @@ pub fn is_excluded(text: &str) -> bool {
 /// Whether the user may not have to wait for this step.
 pub fn is_aside(text: &str) -> bool {
     says(text, "async asynchronous asynchronously background forget excluded skipped")
-        || says(text, "not non off") && says(text, "critical counted blocking included")
+        || (says(text, "not non off") && says(text, "critical counted blocking included"))
 }
 
 /// Whether it names a result for the whole request, as “worst case” and “effective latency” do.

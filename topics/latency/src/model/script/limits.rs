@@ -45,7 +45,7 @@ pub fn attach(sources: &mut [Source], entries: &[Entry]) -> bool {
                 && !labels::is_general(&owner)
         });
         let above = first.checked_sub(1).filter(is_step).filter(|line| {
-            sources[first].indent > sources[*line].indent || owner.is_empty() && !is_whole_call
+            sources[first].indent > sources[*line].indent || (owner.is_empty() && !is_whole_call)
         });
         let completes = |line: &usize| {
             let inline = own_limits(&sources[*line].text, false).map(|it| it.0).unwrap_or_default();

@@ -113,13 +113,13 @@ impl Script {
         };
         // In `db: 40% of budget`, a step gets its part.
         let is_allotted = entry.uses.len() == 1 && read::share(text).is_some() && says(text, "of");
-        entry.is_allowance = entry.uses.iter().any(|line| self.entries[*line].is_allowance)
-            && !is_allotted
+        entry.is_allowance = (entry.uses.iter().any(|line| self.entries[*line].is_allowance)
+            && !is_allotted)
             || labels::is_remainder(label)
-            || says(label, "headroom slack") && self.is_rest_of_budget(entry);
+            || (says(label, "headroom slack") && self.is_rest_of_budget(entry));
         let is_figure = |value: &Value| {
             !value.is_time()
-                && (!mentions.is_empty() || source.is_assignment() && !value.is_count())
+                && (!mentions.is_empty() || (source.is_assignment() && !value.is_count()))
         };
         match step {
             _ if entry

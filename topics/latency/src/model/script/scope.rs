@@ -134,8 +134,8 @@ impl Script {
     /// A sum begins in its own group, and a subtotal after the last sum.
     pub(super) fn start_of_sum(&self, sum: Reference, source: &Source) -> usize {
         let ends = |it: &Entry| {
-            it.step().is_some_and(|step| step.head) && it.source.indent < source.indent
-                || sum == Reference::Subtotal && matches!(it.role, Role::Total(_))
+            (it.step().is_some_and(|step| step.head) && it.source.indent < source.indent)
+                || (sum == Reference::Subtotal && matches!(it.role, Role::Total(_)))
         };
         self.entries.iter().rposition(ends).map_or(0, |line| line + 1)
     }

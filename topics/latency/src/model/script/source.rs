@@ -110,7 +110,7 @@ impl Source {
     pub(super) fn is_surcharge(&self) -> bool {
         let is_added = self.layout == Layout::Continuation && self.text.starts_with(['+', 'p']);
         read::share(&self.text).is_some()
-            && (is_added || !self.is_variable && labels::is_surcharge(&self.text))
+            && (is_added || (!self.is_variable && labels::is_surcharge(&self.text)))
     }
 
     pub fn is_assignment(&self) -> bool {
@@ -127,8 +127,8 @@ pub fn all(text: &str, numbers: NumberSet) -> Vec<Source> {
         // Below a budget or a stated total, dashes list its parts.
         let begins_list = |above: &Source| {
             labels::is_budget(above)
-                || above.is_title && labels::sum(above.label()).is_some()
-                || above.layout == Layout::Plain && above.typed.trim().starts_with("- ")
+                || (above.is_title && labels::sum(above.label()).is_some())
+                || (above.layout == Layout::Plain && above.typed.trim().starts_with("- "))
         };
         let is_item = layout == Layout::Continuation
             && lines[index].trim().starts_with("- ")

@@ -78,7 +78,7 @@ impl Script {
         let concludes = steps.len() > 1
             && is_nameless(entry)
             && !steps.iter().any(|line| is_nameless(&self.entries[*line]));
-        if named.is_none() && !is_likely && !concludes && !repeats_steps
+        if (named.is_none() && !is_likely && !concludes && !repeats_steps)
             || steps.is_empty()
             || entry.value.is_none()
         {
@@ -158,7 +158,7 @@ impl Script {
         }
         let is_summary = labels::is_result(&entry.name)
             || labels::sum(&entry.name).is_some()
-            || origins.len() > 1 && (entry.source.label().is_empty() || text.contains("max("));
+            || (origins.len() > 1 && (entry.source.label().is_empty() || text.contains("max(")));
         let words = ["value, used in ", &line_numbers(&[self.entries.len()])].concat();
         for line in origins {
             let origin = &mut self.entries[line];

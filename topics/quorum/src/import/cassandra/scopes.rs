@@ -231,7 +231,7 @@ impl<'a> Scan<'a> {
         }
 
         self.is_in_profile =
-            text.contains("startProfile") || self.is_in_profile && !text.contains("endProfile");
+            text.contains("startProfile") || (self.is_in_profile && !text.contains("endProfile"));
         if text.ends_with(OPENERS) {
             self.open.push(text);
             if text.ends_with(PYTHON_PROFILE) && self.driver == Driver::Python {
@@ -318,8 +318,8 @@ impl<'a> Scan<'a> {
         }
         let is_default = match self.driver {
             Driver::Gocql => {
-                key.rsplit('.').next() == Some("Consistency")
-                    && !code.text.contains(".Consistency(")
+                (key.rsplit('.').next() == Some("Consistency")
+                    && !code.text.contains(".Consistency("))
                     || key.to_ascii_lowercase().ends_with("session.setconsistency")
             }
             // On a cluster, this attribute has no effect.
@@ -338,7 +338,8 @@ impl<'a> Scan<'a> {
             Driver::None | Driver::Unknown => {
                 let is_property =
                     !token.contains('.') && !code.text.contains('(') && code.scope.is_none();
-                is_property && names_consistency(path) || path.ends_with("queryoptionsconsistency")
+                (is_property && names_consistency(path))
+                    || path.ends_with("queryoptionsconsistency")
             }
         };
         if is_default { DEFAULT } else { code.scope.unwrap_or(SOME_REQUESTS) }

@@ -164,7 +164,7 @@ fn value_after<'a>(name: &str, rest: &'a str) -> Option<&'a str> {
             .filter(|it| it.contains([',', '=']));
     }
     (gap.contains([':', '='])
-        || next.is_none() && name.contains('_')
+        || (next.is_none() && name.contains('_'))
         || word.parse::<u64>().is_ok())
     .then_some(word)
 }

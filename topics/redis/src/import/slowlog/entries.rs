@@ -25,7 +25,7 @@ impl Entry {
         text.mark(time, "time");
         let micros = Located { value, at: text.mark(micros, "duration") };
         let name = Located { value: command_name(name), at: text.mark(name, "command") };
-        let asks_for_all_data = name.value == "SYNC" || name.value == "PSYNC" && argument == "?";
+        let asks_for_all_data = name.value == "SYNC" || (name.value == "PSYNC" && argument == "?");
         Some(Entry { time: integer(time), micros, name, asks_for_all_data })
     }
 }
@@ -94,7 +94,7 @@ fn next_quotation(text: &str) -> Option<(&str, &str, &str)> {
     let mark = text.as_bytes()[before.len()];
     let mut is_escaped = false;
     let end = rest.bytes().position(|byte| {
-        let is_end = byte == b'\n' || byte == mark && !is_escaped;
+        let is_end = byte == b'\n' || (byte == mark && !is_escaped);
         is_escaped = byte == b'\\' && !is_escaped;
         is_end
     })?;
@@ -126,7 +126,7 @@ fn read_in_order(paste: &Text) -> Log {
         let is_label = |word: &str| {
             LABELS.contains(&word)
                 || is_position(word)
-                || word == "command" && begun > 0 && !is_numbered
+                || (word == "command" && begun > 0 && !is_numbered)
         };
         let kept = words.into_iter().filter(|word| !is_label(word));
         values.extend(kept.map(|word| (word, integer(word).filter(|_| !is_argument))));

@@ -72,7 +72,7 @@ fn has_only_ticks(log: &Log) -> bool {
 
 fn resynchronisations(log: &Log) -> Option<Finding> {
     let calls = Vec::from_iter(log.entries.iter().filter(|it| {
-        it.asks_for_all_data || it.name.value == "PSYNC" && it.micros.value >= SLOW_MICROS
+        it.asks_for_all_data || (it.name.value == "PSYNC" && it.micros.value >= SLOW_MICROS)
     }));
     let [newest, _, .., oldest] = calls[..] else { return None };
     let gap = newest.time?.abs_diff(oldest.time?) / (calls.len() as u64 - 1);

@@ -104,7 +104,7 @@ fn expire(
     refuse_if(gt && lt, "GT and LT options at the same time are not compatible")?;
     let new = deadline(server, name, integer(lifetime)?, name == "pexpire")?;
     let Some(entry) = server.lookup(key) else { return Ok(false) };
-    if entry.deadline_ms.map_or(xx || gt, |old| nx || gt && new <= old || lt && new >= old) {
+    if entry.deadline_ms.map_or(xx || gt, |old| nx || (gt && new <= old) || (lt && new >= old)) {
         return Ok(false);
     }
     entry.deadline_ms = Some(new);

@@ -110,7 +110,7 @@ fn add(server: &mut Server, name: &str, key: &[u8], words: &[Bytes]) -> Outcome 
     refuse_if(pairs.is_empty() || pairs.len() % 2 == 1, SYNTAX)?;
     refuse_if(nx && xx, "XX and NX options at the same time are not compatible")?;
     refuse_if(
-        nx && (gt || lt) || gt && lt,
+        (nx && (gt || lt)) || (gt && lt),
         "GT, LT, and/or NX options at the same time are not compatible",
     )?;
     refuse_if(
@@ -133,7 +133,7 @@ fn add(server: &mut Server, name: &str, key: &[u8], words: &[Bytes]) -> Outcome 
         for &(score, member) in &scored {
             let old = set.score(member);
             let new = old.filter(|_| increments).map_or(score, |old| old + score);
-            if old.map_or(xx, |old| nx || gt && new <= old || lt && new >= old) {
+            if old.map_or(xx, |old| nx || (gt && new <= old) || (lt && new >= old)) {
                 continue;
             }
             refuse_if(new.is_nan(), "resulting score is not a number (NaN)")?;

@@ -33,7 +33,7 @@ pub fn never_matches(_: &Site, route: &Route) -> Option<Finding> {
                 "A location sees only the path, without the query.",
                 "match the path alone, and test $arg_NAME",
             )
-        } else if !modifier.is_regex() && !pattern.starts_with(['/', '@', '<'])
+        } else if (!modifier.is_regex() && !pattern.starts_with(['/', '@', '<']))
             || pattern
                 .strip_prefix('^')
                 .is_some_and(|rest| rest.starts_with(char::is_alphanumeric) && !rest.contains('|'))
@@ -101,8 +101,8 @@ fn missed<'a>(route: &'a Route, taker: &Route) -> Option<&'a str> {
     // A rule against hidden files also refuses this folder, which is meant to be public.
     let is_protected = taker.is_closed() && !route.location.pattern.starts_with("/.well-known");
     let is_deliberate = is_protected
-        || route.folder() == Some("")
-            && (taker.pass().is_some() || taker.any_of(&["root", "alias", "try_files"]).is_some());
+        || (route.folder() == Some("")
+            && (taker.pass().is_some() || taker.any_of(&["root", "alias", "try_files"]).is_some()));
     let source =
         route.pass().or(route.any_of(&["alias", "root"]).filter(|_| route.folder() != Some("")));
     let source = source.filter(|own| {

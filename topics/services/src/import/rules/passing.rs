@@ -105,7 +105,8 @@ pub fn pass_not_inherited(site: &Site, route: &Route) -> Option<Finding> {
             && other.folder().is_some()
             && route.any_of(&ONLY_SETTINGS).is_some();
         other.block == route.parent
-            || is_beside && route.sample.as_ref().is_some_and(|it| other.matches(it) == Some(true))
+            || (is_beside
+                && route.sample.as_ref().is_some_and(|it| other.matches(it) == Some(true)))
     };
     let pass = site.routes.iter().filter(is_wider).find_map(|other| other.get("proxy_pass"))?;
     let has_answer = route

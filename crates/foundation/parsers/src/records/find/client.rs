@@ -113,7 +113,7 @@ fn by_position<'s>(
             && !field.is_status();
         let is_unnamed = !names::is_other(&field.name) && !KEY.fits_well(&field.name);
         let repeats = field.distinct() < field.filled().count()
-            || field.name.is_empty() && !field.is_counter()
+            || (field.name.is_empty() && !field.is_counter())
             || sample.len() < 4;
         is_unnamed
             && repeats

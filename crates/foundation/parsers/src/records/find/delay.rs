@@ -98,12 +98,12 @@ pub fn delay<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
         );
     }
     // In a log, whole numbers are sizes, ports and the like.
-    let is_log = sample.layout.format == Format::Log
-        && !sample.positional().iter().all(|field| field.is_numeric())
+    let is_log = (sample.layout.format == Format::Log
+        && !sample.positional().iter().all(|field| field.is_numeric()))
         || sample.part(Part::Path).is_some();
     let has_fractions = |field: &Field| field.numbers().iter().any(|number| number.fract() != 0.0);
     let is_unknown =
-        |field: &&Field| field.is_positional() || is_own(field) && !names::is_known(&field.name);
+        |field: &&Field| field.is_positional() || (is_own(field) && !names::is_known(&field.name));
     let numbers: Vec<&Field> = sample
         .fields
         .iter()

@@ -129,7 +129,7 @@ fn by_position<'s>(sample: &'s Sample) -> KeyFields<'s> {
         {
             return found(Some(0), None, None);
         }
-        if sample.len() < 2 || !is_timed && operations.iter().all(|at| *at == 0) {
+        if sample.len() < 2 || (!is_timed && operations.iter().all(|at| *at == 0)) {
             return KeyFields::default();
         }
     }
@@ -149,7 +149,7 @@ fn by_position<'s>(sample: &'s Sample) -> KeyFields<'s> {
     let free = || {
         (usize::from(is_timed)..columns.len()).filter(|at| operation != Some(*at) && !is_clock(at))
     };
-    let are_many = columns.len() > 4 || are_words && (!is_timed || operation.is_some());
+    let are_many = columns.len() > 4 || (are_words && (!is_timed || operation.is_some()));
     let path = free().find(|at| all(columns[*at], log::is_path));
     let key = path
         .or_else(|| free().find(|at| are_many && columns[*at].distinct() > 1))

@@ -86,7 +86,8 @@ fn timestamp<'s>(sample: &'s Sample) -> Option<Guess<Option<&'s Field>>> {
 fn named_number<'s>(sample: &'s Sample) -> Option<Guess<Option<&'s Field>>> {
     let is_log = sample.layout.format == Format::Log;
     let suits = |field: &Field| {
-        field.is_mostly(is_number) && (field.is_ordered() || !is_log && TIME.fits_well(&field.name))
+        field.is_mostly(is_number)
+            && (field.is_ordered() || (!is_log && TIME.fits_well(&field.name)))
     };
     let Some(field) = sample.best(&TIME, suits) else {
         return sample
@@ -136,7 +137,7 @@ fn unnamed_number<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
     let has_rival = all
         .iter()
         .any(|other| other.place != best.place && (other.is_ordered() || !best.is_ordered()));
-    let is_doubtful = has_rival || !best.name.is_empty() && sample.fields.len() > 1;
+    let is_doubtful = has_rival || (!best.name.is_empty() && sample.fields.len() > 1);
     Guess::asking_if(
         is_doubtful,
         Some(best),
@@ -220,8 +221,8 @@ fn is_evenly_spaced(time: &Field) -> bool {
 pub fn is_rate(field: &Field) -> bool {
     let words = names::words(&field.name);
     names::has_word(&field.name, "rps qps tps rate irate throughput")
-        || names::has_word(&field.name, "requests req reqs hits")
-            && words.last().is_some_and(|last| duration::unit(last) == Some(1e6))
+        || (names::has_word(&field.name, "requests req reqs hits")
+            && words.last().is_some_and(|last| duration::unit(last) == Some(1e6)))
 }
 
 /// Finds the field that says how many requests each row stands for.
@@ -241,7 +242,7 @@ pub fn count<'s>(sample: &'s Sample, time: &Field) -> Guess<Option<&'s Field>> {
         true => {
             is_narrow
                 || is_series
-                || time.distinct() == sample.len() && names::has_word(&field.name, "requests")
+                || (time.distinct() == sample.len() && names::has_word(&field.name, "requests"))
         }
         false => is_narrow && COUNT.fits(&field.name) && (is_series || !field.is_counter()),
     };
@@ -250,7 +251,7 @@ pub fn count<'s>(sample: &'s Sample, time: &Field) -> Guess<Option<&'s Field>> {
     }
     let is_unknown = |field: &&Field| {
         let is_value =
-            field.is_positional() || !field.name.is_empty() && !names::is_known(&field.name);
+            field.is_positional() || (!field.name.is_empty() && !names::is_known(&field.name));
         is_value
             && (!field.is_counter()
                 || sample.len() < 4

@@ -29,20 +29,20 @@ pub fn totals<'s>(sample: &'s Sample) -> Option<&'s Field> {
             |word: &String| names::has_word(word, COUNTING) || names::has_word(word, FILLERS);
         let is_named = COUNT.fits_well(name)
             || name.to_ascii_lowercase().starts_with("count(")
-            || names::has_word(name, COUNTING) && words.iter().all(is_counting);
+            || (names::has_word(name, COUNTING) && words.iter().all(is_counting));
         let numbers = Vec::from_iter(field.filled().filter_map(Notation::whole));
         let is_ranking = numbers.len() > 2
             && numbers.is_sorted_by(|one, next| one >= next)
             && numbers.first().map(|first| first / 2) >= numbers.last().copied();
         let is_likely = names::has_word(name, COUNTING)
             || names::has_word(name, "total num")
-            || is_ranking
+            || (is_ranking
                 && !names::is_known(name)
                 && !names::has_word(name, "id")
-                && !field.is_status();
+                && !field.is_status());
         numbers.len() * 2 > sample.len()
             && !field.is_counter()
-            && (is_named || is_likely && is_beside_unique(field))
+            && (is_named || (is_likely && is_beside_unique(field)))
     };
     fields
         .iter()

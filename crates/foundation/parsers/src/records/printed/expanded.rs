@@ -64,7 +64,7 @@ impl Expanded {
         // fping and many logs also put a colon after the first word.
         let is_property =
             |name: &&str| name.starts_with(char::is_uppercase) && name.contains(char::is_lowercase);
-        (sign != ':' || names.len() > 1 && names.iter().all(is_property)).then_some(())?;
+        (sign != ':' || (names.len() > 1 && names.iter().all(is_property))).then_some(())?;
         all.chunks(names.len())
             .all(|record| names.starts_with(record))
             .then(|| (sign, names.to_vec()))

@@ -214,8 +214,8 @@ impl Grid {
                 !rows.iter().chain([header]).any(|row| row.trim().contains([' ', ',', ';', '\t']));
             let is_name =
                 !header.trim().contains(' ') && rows.iter().all(|row| width(row) <= width(rule));
-            let is_result =
-                are_indented && header.starts_with(' ') || below.iter().any(|line| is_footer(line));
+            let is_result = (are_indented && header.starts_with(' '))
+                || below.iter().any(|line| is_footer(line));
             let is_one = between_gaps(header).len() == 1 && !header.contains([',', ';']);
             (is_one && (are_words || is_name || is_result)).then_some(Cut::OneColumn)?
         };
@@ -371,7 +371,7 @@ impl Grid {
         {
             return Ok(());
         }
-        if is_footer(trimmed) && cells.len() < 2 || is_footer(line) && !line.contains(BARS) {
+        if (is_footer(trimmed) && cells.len() < 2) || (is_footer(line) && !line.contains(BARS)) {
             self.stage = Stage::Below;
             return Ok(());
         }
@@ -391,9 +391,9 @@ impl Grid {
     }
 
     fn row(&mut self, line: &str, cells: &[&str], take: &mut dyn FnMut(&Texts)) {
-        let goes_on = self
-            .psql_width
-            .is_some_and(|full| line.contains("+|") || line.ends_with('+') && width(line) == full);
+        let goes_on = self.psql_width.is_some_and(|full| {
+            line.contains("+|") || (line.ends_with('+') && width(line) == full)
+        });
         if !goes_on && self.unfinished.is_empty() {
             let is_missing = |cell: &str| {
                 self.has_index && matches!(cell, "NaN" | "NaT" | "None" | "<NA>" | "...")

@@ -100,7 +100,7 @@ impl Tuple {
                 let after_quote = rest.as_str().strip_prefix(quote);
                 let escapes = c == '\\'
                     && (is_mysql || after_quote.is_some_and(|it| !it.starts_with([',', ')'])));
-                if escapes || c == quote && after_quote.is_some() {
+                if escapes || (c == quote && after_quote.is_some()) {
                     string.extend(rest.next().map(|it| if "nrt".contains(it) { ' ' } else { it }));
                 } else if c == quote {
                     self.quote = None;
@@ -222,7 +222,7 @@ impl Inserts {
                 Stage::Outside if begins(rest, &STARTS) => (Stage::Head(String::new()), rest),
                 Stage::Outside
                     if begins(rest, &CHANGES)
-                        || begins(rest, &["("]) && !self.target.is_empty() =>
+                        || (begins(rest, &["("]) && !self.target.is_empty()) =>
                 {
                     return Err("this line is not part of an INSERT, and is left out".into());
                 }

@@ -66,7 +66,7 @@ pub fn row_count(line: &str) -> Option<usize> {
 pub fn is_footer(line: &str) -> bool {
     let is_series =
         ["Name: ", "Length: ", "Freq: ", "dtype: "].iter().any(|start| line.starts_with(start));
-    row_count(line).is_some() || is_series && line.contains("dtype: ")
+    row_count(line).is_some() || (is_series && line.contains("dtype: "))
 }
 
 /// Whether a line is a rule or a footer, which is no data even in a plain list.
@@ -79,7 +79,7 @@ pub fn is_remark(line: &str) -> bool {
     let first = line.trim_start_matches("MariaDB ").split(' ').next().unwrap_or_default();
     let is_prompt = first.ends_with("=#")
         || first.ends_with("-#")
-        || first.ends_with('>') && !first.contains('<');
+        || (first.ends_with('>') && !first.contains('<'));
     is_prompt
         || is_partial(line)
         || line.ends_with(" rows were selected.")
@@ -91,7 +91,7 @@ pub fn is_partial(line: &str) -> bool {
     ["only showing top ", "Showed first "]
         .iter()
         .any(|start| line.trim_ascii_start().starts_with(start))
-        || line.starts_with("# ") && line.contains(" more row")
+        || (line.starts_with("# ") && line.contains(" more row"))
 }
 
 /// Whether a line stands for rows that are not shown.

@@ -115,7 +115,7 @@ impl State {
                 meeting.wait + hold
             });
             let node = &mut self.nodes[part];
-            if !(is_chosen_by_load && node.has_slow_machine || own.spans_regions()) {
+            if !((is_chosen_by_load && node.has_slow_machine) || own.spans_regions()) {
                 loaded = node.machine_to_charge(machine, &request);
             }
             let times = node.machines[machine].sample(now, work, own, &mut self.random);

@@ -87,7 +87,7 @@ impl Bands {
         let [parts, below] =
             rest.rows(gap, [Track::rest(), Track::fixed(height).only_if(height > 0.0)]);
         let has_key =
-            run.engine().scale() > 1 || sketch.size != Size::Phone && view.camera.is_some();
+            run.engine().scale() > 1 || (sketch.size != Size::Phone && view.camera.is_some());
         let [map, key] = parts.rows(
             0.0,
             [

@@ -81,13 +81,13 @@ fn draw_tiles(sketch: &mut Sketch, area: Area, run: &Run, rows: usize) {
     let mut shown = TILES;
     for (place, tile) in RARER_TILES {
         if goals.iter().any(|goal| goal.metric == tile.0)
-            || tile.0 == Metric::Duplicates && totals.get(tile.0) > 0
+            || (tile.0 == Metric::Duplicates && totals.get(tile.0) > 0)
         {
             shown[place] = tile;
         }
     }
     let is_idle = |it: Metric| {
-        it == Metric::P50 || matches!(it, Metric::Stale | Metric::Lost) && totals.get(it) == 0
+        it == Metric::P50 || (matches!(it, Metric::Stale | Metric::Lost) && totals.get(it) == 0)
     };
     let shown = Vec::from_iter(
         shown.into_iter().filter(|tile| sketch.size != Size::Phone || !is_idle(tile.0)),

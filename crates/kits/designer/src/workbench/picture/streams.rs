@@ -191,7 +191,7 @@ impl Picture<'_> {
             };
             let is_lit = lit == Some(wire.from)
                 || lit == Some(wire.to)
-                || is_visited(wire.from) && is_visited(wire.to);
+                || (is_visited(wire.from) && is_visited(wire.to));
             if is_lit || sketch.is_lit(wire_subject(index)) {
                 sketch.path(route, Style::line(Token::Ink, MEDIUM));
             }

@@ -181,8 +181,9 @@ impl Checker {
             side.is_amount
                 && side.readings[1] > 100.0
                 && factors.iter().any(|it| {
-                    it.at(0.5) == side.readings[0] && it.unit.dim == side.dim
-                        || it.unit.dim.exponent(&Base::Data) == 1 && it.at(0.5) == side.readings[1]
+                    (it.at(0.5) == side.readings[0] && it.unit.dim == side.dim)
+                        || (it.unit.dim.exponent(&Base::Data) == 1
+                            && it.at(0.5) == side.readings[1])
                 })
         };
         let found = self
@@ -273,12 +274,12 @@ fn lend_unit(sheet: &mut Sheet, i: usize, own: &Side, claim: &Side) -> Option<()
         && claimed_time <= 0
         && (data > 0
             || claim.readings[0] >= 1e6
-            || own.literals.iter().any(|it| it.unit.dim.exponent(&Base::Time) < 0)
-                && !is_rounded(factor));
+            || (own.literals.iter().any(|it| it.unit.dim.exponent(&Base::Time) < 0)
+                && !is_rounded(factor)));
     let is_absurd = nouns > 1
         || time.abs() > 1
         || is_no_time
-        || counts_machines && (time != 0 || dim.parts().len() > 1);
+        || (counts_machines && (time != 0 || dim.parts().len() > 1));
     let is_converted = own.kind() == claim.kind() && own.kind() != (0, 0) && !is_rounded(factor);
     let is_summed = time < 0
         && own.literals.iter().any(|it| it.unit.dim.exponent(&Base::Time) < 0)

@@ -95,7 +95,7 @@ impl Sheet {
         let outcome = self.evaluate_as_typed(i);
         let Some(mut parsed) = self.lines[i].parsed.clone() else { return outcome };
         let Ok((_, dim)) = value_of(&parsed.expr, self) else { return outcome };
-        if outcome.is_ok() && conversions::apply(&mut parsed.expr, &dim)
+        if (outcome.is_ok() && conversions::apply(&mut parsed.expr, &dim))
             || named_units::apply(self, i, &mut parsed.expr, &dim)
         {
             self.lines[i].parsed = Some(parsed);
@@ -110,7 +110,7 @@ impl Sheet {
         let has_surplus = |i: usize| {
             let dim = &self.outcome(i)?.dim;
             let time = dim.exponent(&Base::Time);
-            Some(time.abs() > 1 || time == 1 && dim.parts().len() > 1)
+            Some(time.abs() > 1 || (time == 1 && dim.parts().len() > 1))
         };
         let uses_surplus =
             |i: usize| self.lines[i].uses.iter().any(|used| has_surplus(*used) == Some(true));
@@ -135,7 +135,8 @@ impl Sheet {
     fn reread(&mut self, i: usize) {
         let line = &self.lines[i];
         if line.parts.is_blank()
-            || line.is_formula() && !(line.continues() && (i > 0 || calculates(line.calculation())))
+            || (line.is_formula()
+                && !(line.continues() && (i > 0 || calculates(line.calculation()))))
         {
             return;
         }
@@ -229,7 +230,7 @@ impl Line {
         is_figure(text)
             && (calculates(text)
                 || text.ends_with(" *")
-                || text.contains('/') && !text.contains(' '))
+                || (text.contains('/') && !text.contains(' ')))
             && !["* ", "**"].iter().any(|it| text.starts_with(it))
             && ![", ", ". ", "|"].iter().any(|it| text.contains(it))
     }

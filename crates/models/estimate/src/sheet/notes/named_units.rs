@@ -47,8 +47,8 @@ fn multipliers(expr: &mut Expr) -> Vec<&mut Expr> {
 /// Whether a name has this noun in the plural.
 fn counts(name: &str, noun: &str) -> bool {
     words(name).any(|word| singular(word) != word && is_among(&singular(word), noun))
-        || noun == "user" && says(name, "dau mau")
-        || is_among(noun, "request query") && says(name, "rps qps")
+        || (noun == "user" && says(name, "dau mau"))
+        || (is_among(noun, "request query") && says(name, "rps qps"))
 }
 
 fn attach(operand: &mut Expr, operator: Operator, unit: Unit) {
@@ -166,7 +166,7 @@ impl Product<'_> {
                 .map(|it| it.dim.dimension().time == -1)
         };
         let is_named = (says(self.name(), "bandwidth bw throughput ingress egress")
-            || self.name().is_empty() && self.values.len() == 2)
+            || (self.name().is_empty() && self.values.len() == 2))
             && period(self.name()).is_none_or(|it| it.factor == 1.0);
         self.dim.dimension() == Dimension::DATA
             && lines[self.line].parts.result.is_none()

@@ -79,7 +79,7 @@ fn span(all: &[Stated], at: usize) -> Option<usize> {
 /// not build on it.
 fn is_in_own_case(all: &[Stated], at: usize) -> bool {
     let is_beside = |place: usize| all.get(place).is_some_and(|it| it.line == all[at].line);
-    all[at].sentence.contains(&"|") && (is_beside(at + 1) || at > 0 && is_beside(at - 1))
+    all[at].sentence.contains(&"|") && (is_beside(at + 1) || (at > 0 && is_beside(at - 1)))
 }
 
 /// The quantities from which `all[at]` may follow. Later ones are only multiplied, so that no two
@@ -99,9 +99,9 @@ fn operands(all: &[Stated], at: usize) -> Vec<Operand> {
         } else if *dim == Dim::of(Base::Time) {
             span.map_or(place < at || is_beside, |span| span == place)
         } else {
-            let is_factor =
-                is_of_each(it) && it.line <= result.line + 2 || is_beside && !it.has(&Base::Data);
-            place < at || result.has(&Base::Data) && is_factor
+            let is_factor = (is_of_each(it) && it.line <= result.line + 2)
+                || (is_beside && !it.has(&Base::Data));
+            place < at || (result.has(&Base::Data) && is_factor)
         };
         let is_capacity = matches!(result.unit.dim.parts(), [(noun @ Base::Thing(_), 1)] if dim.exponent(noun) < 0);
         let divides = is_calendar || is_capacity;
@@ -196,9 +196,9 @@ fn may_lack_factor(all: &[Stated], at: usize, way: &[Operand], correction: f64) 
         match way.iter().find(|used| used.place == place) {
             Some(used) => {
                 it.spread != 1.0
-                    || !used.divides
+                    || (!used.divides
                         && it.line != all[at].line
-                        && has_any(it.sentence, STANDS_ALONE)
+                        && has_any(it.sentence, STANDS_ALONE))
             }
             None => {
                 it.unit.words.is_empty()
@@ -234,19 +234,20 @@ fn judge(all: &mut [Stated], at: usize, is_input: bool, claim: &mut Claim) -> Op
         } else {
             is_beside && has_any(result.lead, HEDGES)
         };
-    let must_follow = is_only && (is_result || has_digits && is_power_of_ten(correction));
+    let must_follow = is_only && (is_result || (has_digits && is_power_of_ten(correction)));
     let is_near = is_rounded(correction) || (1.0..result.spread).contains(&correction);
     let spells_out_factor =
         way.iter().any(|it| if it.divides { it.key != 0 && is_result } else { it.key == 0 });
-    if has_any(result.sentence, STANDS_ALONE) && !spells_out_factor
+    if (has_any(result.sentence, STANDS_ALONE) && !spells_out_factor)
         || has_any(result.sentence, REDUCES)
     {
         return None;
-    } else if is_close(correction) && (is_only || has_digits || is_beside) || is_near && must_follow
+    } else if (is_close(correction) && (is_only || has_digits || is_beside))
+        || (is_near && must_follow)
     {
         claim.results.push(format!("{right}, from {working}"));
     } else if !is_near
-        && (must_follow && !may_lack_factor(all, at, &way, correction) || is_close(times))
+        && ((must_follow && !may_lack_factor(all, at, &way, correction)) || is_close(times))
     {
         claim.doubts.push(format!("{working} is {right}, not {said}"));
         all[at].correction = correction;

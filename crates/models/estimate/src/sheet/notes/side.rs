@@ -186,7 +186,7 @@ impl Side {
         // As in `62,208,000 / 4,000,000 MB per broker`, whose first number is in MB, too.
         let divides_bare_size = self.kind().1 < 0 && claim.kind().1 == 0;
         let fits = |base: &Base| {
-            is_kept(base) || is_left_out(base) || *base == Base::Data && divides_bare_size
+            is_kept(base) || is_left_out(base) || (*base == Base::Data && divides_bare_size)
         };
         let says_more =
             claim.dim.without_counts().parts().iter().any(|it| self.dim.exponent(&it.0) != it.1);
@@ -227,7 +227,7 @@ impl Side {
         let Some(unit) = self.unit() else {
             // In `5 years × 3 replicas = 27 TB`, the size stands somewhere else.
             let has_days = self.literals.iter().any(|it| [30.0, 365.0].contains(&it.low));
-            let is_duration = self.kind() == (1, 0) || self.kind() == (0, 0) && has_days;
+            let is_duration = self.kind() == (1, 0) || (self.kind() == (0, 0) && has_days);
             let lacks_size = is_duration && claim.kind().1 == 1 && self.readings[2] < 1e4;
             return !lacks_size || is_rounded(self.times(claim));
         };
@@ -241,8 +241,8 @@ impl Side {
             && !is_of_each
             && !describes_a_thing;
         self.is_uptime_for(claim)
-            || self.kind() == claim.kind()
-                && (converts && self.kind() != (0, 0) || is_rounded(self.times(claim)))
+            || (self.kind() == claim.kind()
+                && ((converts && self.kind() != (0, 0)) || is_rounded(self.times(claim))))
     }
 
     pub fn objection(&self, claim: &Side) -> Option<String> {
@@ -252,7 +252,7 @@ impl Side {
         let is_rounded_up = claim.kind() == (0, 0) && libm::ceil(value) == claimed;
         let has_other_nines =
             claim.text.starts_with("99.") && claimed < 1.0 && (value - claimed).abs() > 0.000_51;
-        if is_rounded(times) && !has_other_nines || value == claimed || is_rounded_up {
+        if (is_rounded(times) && !has_other_nines) || value == claimed || is_rounded_up {
             return None;
         }
         let right = if times.is_finite() { claim.scaled(times) } else { self.scaled(1.0) };

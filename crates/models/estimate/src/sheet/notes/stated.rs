@@ -149,7 +149,7 @@ impl<'a> Stated<'a> {
             && figure(word).is_none()
         {
             *words = rest;
-            if is_among(word, PER) || *word == "-" && self.has(&Base::Dollar) {
+            if is_among(word, PER) || (*word == "-" && self.has(&Base::Dollar)) {
                 let count = take_number(words).map_or(1.0, |ends| ends[0]);
                 let Some(next) = words.first().filter(|it| it.starts_with(char::is_alphabetic))
                 else {

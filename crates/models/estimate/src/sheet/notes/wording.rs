@@ -19,7 +19,9 @@ pub fn with_plain_signs(line: &str) -> String {
                 && link.contains(char::is_numeric)
         };
         let is_equals = match letter {
-            '~' => line[at..].starts_with("~=") || line[at..].starts_with("~ ") && follows_amount(),
+            '~' => {
+                line[at..].starts_with("~=") || (line[at..].starts_with("~ ") && follows_amount())
+            }
             '|' => {
                 is_figure(&line[at + 1..])
                     && line[..at]
@@ -159,7 +161,7 @@ pub fn bare(text: &str, names: &Names) -> String {
 fn begins_remark(sign: &str, after: &str, names: &Names) -> bool {
     let is_operand = is_figure(after) || after.starts_with('(') || names.phrase(after).is_some();
     let is_operand = is_operand
-        || !after.is_empty() && names.find(first_word(after)).is_some() && !after.contains(' ');
+        || (!after.is_empty() && names.find(first_word(after)).is_some() && !after.contains(' '));
     (["for", "or"].contains(&sign) || !is_operand)
         && !after.contains(['×', '+'])
         && !after.contains(" * ")
@@ -178,10 +180,10 @@ fn has_meaning(word: &str, before: &str, after: &str) -> bool {
         _ if call::named(word).is_some() && after.starts_with('(') => true,
         // An unknown operand has to stay, so that the calculation fails.
         _ if before.ends_with(['*', '×', '/', '+'])
-            || before.is_empty() && after.starts_with('*') =>
+            || (before.is_empty() && after.starts_with('*')) =>
         {
             true
         }
-        _ => !before.is_empty() && (is_scale(word) || is_unit(word) && !is_unit(previous)),
+        _ => !before.is_empty() && (is_scale(word) || (is_unit(word) && !is_unit(previous))),
     }
 }

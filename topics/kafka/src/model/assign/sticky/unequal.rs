@@ -294,7 +294,8 @@ impl Builder<'_> {
                 let start = get_or(&claims.starts, u32::from(topic), 0);
                 for number in start..start + claims.group.partitions(topic) {
                     let owner = get_or(&owners, number, NONE);
-                    if owner == member || self.load(owner) <= self.load(member) + 1 && owner != NONE
+                    if owner == member
+                        || (self.load(owner) <= self.load(member) + 1 && owner != NONE)
                     {
                         continue;
                     }

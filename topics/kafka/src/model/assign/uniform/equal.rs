@@ -68,7 +68,7 @@ pub(super) fn assign(
         if quota == 0 && may_have_extra {
             extra -= 1;
         }
-        if quota > 0 || extra > 0 && !may_have_extra {
+        if quota > 0 || (extra > 0 && !may_have_extra) {
             unfilled.push(Unfilled { member, quota });
         }
     }
