@@ -6,7 +6,7 @@ import sys
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
-# The trial that every snippet needs. `laws::remedies` has the same words.
+# The trial that every snippet needs. `testkit::remedies` has the same words.
 ON_TOP = "on top of another value"
 ALONE = "on the defaults"
 CONTROL = "control: the other value without the lines"

@@ -5,9 +5,9 @@
 mod support;
 
 use ::design::model::*;
-use laws::runs::value_of;
 use sim::SECOND;
 use support::*;
+use testkit::runs::value_of;
 
 fn door(engine: &Engine, name: &str) -> String {
     let part = engine.design().find(name).unwrap();
@@ -182,7 +182,7 @@ fn open_doors(design: &Design, part: usize, calls: u64) {
     ];
     for door in doors(design, part, calls) {
         let slug = door.link.split('?').next().unwrap();
-        laws::runs::run(
+        testkit::runs::run(
             topics.iter().find(|topic| topic.entry.meta.slug == slug).unwrap(),
             &door.link,
         );

@@ -2,11 +2,11 @@
 
 use explainer::map::COMPONENTS;
 use explainer::{Parts, SettingsSchema, Simulation, View};
-use laws::runs::{broken, run};
 use moving_parts::explainers::{REGISTRY, TOPICS, find};
 use moving_parts::front::figures::{GROWTH, HEADLINES};
 use moving_parts::front::{doors, index, search};
 use moving_parts::thumbnails;
+use testkit::runs::{broken, run};
 
 #[test]
 fn every_stage_of_the_growing_system_opens_as_a_sheet() {
@@ -60,7 +60,8 @@ fn every_figure_fits_the_frame_that_the_style_sheet_gives_it() {
 fn every_link_from_a_lesson_s_run_to_another_explainer_opens() {
     let mut links = std::collections::BTreeSet::new();
     for entry in REGISTRY {
-        for step in laws::tier::sample((entry.lessons)().iter().flat_map(|lesson| lesson.steps)) {
+        for step in testkit::tier::sample((entry.lessons)().iter().flat_map(|lesson| lesson.steps))
+        {
             // What a run links to follows from its settings, so its start is enough.
             let start = link::Link {
                 parts: step.link().parts,
@@ -94,8 +95,8 @@ fn every_title_and_search_term_finds_its_page() {
             "“{query}” does not find {link}"
         );
     };
-    laws::tier::sample(&index.pages).for_each(|page| finds(page.title, page.link));
-    for topic in laws::tier::sample(TOPICS) {
+    testkit::tier::sample(&index.pages).for_each(|page| finds(page.title, page.link));
+    for topic in testkit::tier::sample(TOPICS) {
         let slug = topic.entry.meta.slug;
         let offered = (topic.entry.lessons)().iter().filter(|lesson| !lesson.is_retired());
         let of_lessons = offered.map(|it| (it.terms, format!("#/{slug}?lesson={}", it.slug)));

@@ -6,11 +6,11 @@
 #[path = "../fuzz/src/lib.rs"]
 mod targets;
 
-use laws::tier;
 use sim::random::{self, Stream};
 use std::fs;
 use std::path::Path;
 use targets::{TARGETS, Target};
+use testkit::tier;
 
 /// Pieces of text for random inputs. Some of them occur in the formats that the targets read,
 /// others do not.

@@ -21,7 +21,7 @@ fn the_readme_lists_every_topic_on_its_shelf() {
         format!("| {} | {} |\n", category.title(), Vec::from_iter(links).join(" · "))
     });
     let current = [before, HEAD, &String::from_iter(rows), "\n", after].concat();
-    if laws::files::is_updating() {
+    if testkit::files::is_updating() {
         return fs::write(root().join("README.md"), current).expect("the README");
     }
     assert!(readme == current, "its table is stale: run UPDATE_GOLDEN=1 cargo test --lib readme");

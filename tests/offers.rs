@@ -42,9 +42,9 @@ fn no_explainer_sends_away_a_paste_that_it_understands() {
         let slug = topic.entry.meta.slug;
         for import in topic.imports {
             let files =
-                laws::files::list(topic_folder(slug).join("tests/pastes").join(import.kind));
+                testkit::files::list(topic_folder(slug).join("tests/pastes").join(import.kind));
             count += files.len();
-            for file in laws::tier::sample(files) {
+            for file in testkit::tier::sample(files) {
                 let bytes = fs::read(&file).unwrap();
                 if is_misplaced(&offers::of(&bytes), slug)
                     && paste::import_report(topic, import.kind, &bytes).1

@@ -168,7 +168,7 @@ fn every_crate_of_the_page_has_the_lints_of_the_workspace() {
         .into_iter()
         .flat_map(|folder| fs::read_dir(root().join(folder)).expect(folder));
     let crates =
-        folders.flatten().map(|entry| entry.path()).filter(|folder| !folder.ends_with("laws"));
+        folders.flatten().map(|entry| entry.path()).filter(|folder| !folder.ends_with("testkit"));
     for manifest in
         crates.chain([root()]).map(|folder| folder.join("Cargo.toml")).filter(|file| file.exists())
     {

@@ -213,7 +213,7 @@ mod tests {
     #[test]
     fn every_question_survives_a_reload() {
         let all = crate::explainers::REGISTRY.iter().flat_map(|entry| questions::of(entry));
-        for question in laws::tier::sample(all) {
+        for question in testkit::tier::sample(all) {
             let state = open(&format!("#/{}?explore={}", question.run.slug, question.name));
             assert_eq!((state.messages.all(), &state.messages.earlier_model), (&[][..], &None));
             let reloaded = open(&link::write(&state.address()));

@@ -16,7 +16,7 @@ const SCRIPT: &str = "recorder/record.py";
 const SHARED_MODULES: &str = "recorders";
 /// The topics whose recorders take `--link`.
 const RUNS_LINKS: [&str; 2] = ["kafka", "quorum"];
-/// The file among the answers to which `laws::comparison` writes both outcomes of each script.
+/// The file among the answers to which `testkit::comparison` writes both outcomes of each script.
 const TABLES: &str = "comparison.txt";
 
 #[derive(clap::Args)]
@@ -135,7 +135,7 @@ fn fragment(url: &str) -> &str {
     url.find('#').map_or(url, |start| &url[start..]).trim()
 }
 
-/// Sorts the counts that `laws::agreement` has printed. Only new answers say anything about inputs
+/// Sorts the counts that `testkit::agreement` has printed. Only new answers say anything about inputs
 /// that nobody has seen.
 fn counts_by_origin(printed: &str) -> Result<String> {
     let [new, mixed, stored] = [

@@ -18,7 +18,7 @@ fn answer(text: &str) -> String {
 #[test]
 fn no_paste_changes_the_run_or_its_link() {
     let mut understood = 0;
-    let samples = laws::pastes::samples(&REGISTRATION, "jwt");
+    let samples = testkit::pastes::samples(&REGISTRATION, "jwt");
     assert!(!samples.is_empty());
     for (_, bytes) in samples {
         let mut paste = Paste::new(REGISTRATION.imports, 0);

@@ -5,7 +5,7 @@ use apis::model::jwt::{self, Refusal, Verifier};
 use apis::model::oauth;
 use apis::model::styles::{Order, Style};
 use apis::model::writes::List;
-use laws::Json;
+use testkit::Json;
 
 #[test]
 fn tokens_have_the_recorded_bytes_and_verdicts() {

@@ -4,9 +4,9 @@ mod import;
 mod plain_scan;
 mod service;
 
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, imports, pastes, script, summary]);
+testkit::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, imports, pastes, script, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

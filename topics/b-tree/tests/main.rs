@@ -6,9 +6,9 @@ mod sqlite;
 mod workloads;
 
 use b_tree::REGISTRATION;
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {

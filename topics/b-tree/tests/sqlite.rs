@@ -3,7 +3,7 @@
 use super::runs;
 use b_tree::model::format::{INNER_HEADER_BYTES, LEAF_HEADER_BYTES};
 use b_tree::model::{Format, Splits, Tree};
-use laws::{Json, Value};
+use testkit::{Json, Value};
 
 /// The bytes of a leaf's cell and of an inner cell, for `t(id integer primary key, k text, pad
 /// text)` and its index on `k`. A length of 128 or more takes a second byte.

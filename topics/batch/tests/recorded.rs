@@ -2,8 +2,8 @@
 
 use super::runs;
 use batch::model::{File, Operation, Origin, Plan, Query, Record, combined};
-use laws::Json;
 use serde_json::{Value, json};
+use testkit::Json;
 
 fn splits_of(record: &Record) -> Vec<usize> {
     match record.origin {

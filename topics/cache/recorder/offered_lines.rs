@@ -1,5 +1,5 @@
 //! Prints the lines that this topic's remedies offer, for `record_remedies.py`.
 
 fn main() {
-    laws::remedies::print_offered(&cache::REGISTRATION);
+    testkit::remedies::print_offered(&cache::REGISTRATION);
 }

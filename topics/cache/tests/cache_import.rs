@@ -480,7 +480,7 @@ fn the_picture_fits_every_width() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: laws::tier::count(300), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: testkit::tier::count(300), ..ProptestConfig::default() })]
 
     #[test]
     fn any_cut_into_pieces_reads_the_same(cuts in prop::collection::vec(0usize..9_000, 0..6), which in 0usize..3) {

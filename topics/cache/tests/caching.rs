@@ -4,9 +4,9 @@
 
 use super::runs;
 use crate::model::{Cache, EvictionReason, Key, Optimal, Policy, next_uses};
-use laws::Json;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
+use testkit::Json;
 
 macro_rules! truth {
     ($name:literal) => {

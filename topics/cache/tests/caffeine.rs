@@ -4,9 +4,9 @@ use super::runs;
 use crate::model::{Cache, Key, Policy};
 use crate::settings::{Loads, Setting, Settings};
 use explainer::SettingRules;
-use laws::Json;
 use serde_json::Value;
 use std::ops::RangeBounds;
+use testkit::Json;
 
 /// Mean hit ratios may differ by this much, and by `STANDARD_ERRORS` of their difference, since
 /// both caches randomise.

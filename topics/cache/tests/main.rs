@@ -6,9 +6,9 @@ mod caffeine;
 mod diagnosis;
 mod naming;
 
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 1_000,
     must_hold: must_hold,
     features: [agreement, imports, own_names, pastes, real_names, recordings, studies, summary]
@@ -24,10 +24,10 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 
 #[test]
 fn the_search_finds_the_known_answers() {
-    laws::failures::the_search_finds_the_known_answers(&crate::REGISTRATION);
+    testkit::failures::the_search_finds_the_known_answers(&crate::REGISTRATION);
 }
 
 #[test]
 fn all_offered_lines_have_been_tried() {
-    laws::remedies::all_offered_lines_have_been_tried(&crate::REGISTRATION);
+    testkit::remedies::all_offered_lines_have_been_tried(&crate::REGISTRATION);
 }

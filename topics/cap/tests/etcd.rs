@@ -5,8 +5,8 @@ use super::runs;
 use cap::World;
 use cap::settings::{Action, Settings};
 use explainer::SettingsSchema;
-use laws::Json;
 use sim::SECOND;
+use testkit::Json;
 
 #[test]
 fn the_majority_answers_as_the_recorded_etcd() {

@@ -8,9 +8,9 @@ mod off_script;
 mod staleness;
 
 use cap::REGISTRATION;
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 3_000, must_hold: must_hold, features: [agreement, recordings, summary]);
+testkit::suite!(walk_steps: 3_000, must_hold: must_hold, features: [agreement, recordings, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

@@ -15,7 +15,7 @@ use crate::presets::Preset;
 use crate::prices::PriceList;
 use estimate::{Sheet, WarningKind, classified_warnings, plausibility_warnings};
 use explainer::settings::Choice;
-use laws::Json;
+use testkit::Json;
 
 #[test]
 fn every_preset_calculates() {

@@ -5,9 +5,9 @@ use estimate::availability::{self, Block, DAY, MONTH, WEEK, YEAR};
 use estimate::{
     Sampler, Sheet, plausibility_warnings, show, shown as show_line, solve, tornado, working,
 };
-use laws::Json;
 use proptest::prelude::*;
 use serde_json::Value;
+use testkit::Json;
 
 fn file(text: &str) -> Value {
     serde_json::from_str(text).expect("a file of truth")

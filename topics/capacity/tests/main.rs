@@ -4,9 +4,9 @@ mod estimate;
 mod own_names;
 mod sliders;
 
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 8_000,
     must_hold: must_hold,
     features: [agreement, notepad, own_names, pastes, recordings, summary]

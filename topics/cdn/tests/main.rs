@@ -7,9 +7,9 @@ use cdn::REGISTRATION;
 use cdn::model::{
     Cache, Decision, Reason, Request, Response, Rules, SECOND, Sharing, http_date, judge,
 };
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

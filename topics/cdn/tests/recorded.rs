@@ -2,7 +2,7 @@
 
 use super::runs;
 use cdn::model::{Cache, Decision, Headers, Request, Response, Rules, SECOND, Sharing, SignedLink};
-use laws::{Json, Value};
+use testkit::{Json, Value};
 
 /// The status, the body, and what the origin did.
 type Answer = (u64, u64, String);

@@ -3,7 +3,7 @@
 
 use super::runs;
 use chat::model::{Cursor, Log};
-use laws::Json;
+use testkit::Json;
 
 #[test]
 fn the_log_answers_as_the_recorded_jetstream() {

@@ -9,10 +9,10 @@ use chat::picture::plan::ESTIMATE;
 use chat::settings::{Action, Settings};
 use chat::world::talk::{SERVERS, Talk};
 use explainer::SettingsSchema;
-use laws::facts::RunFacts;
 use sim::MS;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, recordings, script, summary]);
+testkit::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, recordings, script, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -32,7 +32,12 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 #[test]
 fn the_estimate_is_computed_from_its_sheet() {
     let results = ESTIMATE.compute().unwrap();
-    laws::files::assert_approved(&chat::REGISTRATION, "src/estimate.results", &results, "estimate");
+    testkit::files::assert_approved(
+        &chat::REGISTRATION,
+        "src/estimate.results",
+        &results,
+        "estimate",
+    );
     let lesson = include_str!("../lessons/01-design.md");
     let link =
         lesson.split_once("calculation](").and_then(|(_, rest)| rest.split_once(')')).unwrap().0;

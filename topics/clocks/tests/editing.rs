@@ -73,5 +73,5 @@ fn every_button_works_until_the_diagram_is_full() {
     }
     assert!(player.followable().len() >= 4 + 30);
     player.seek(player.settled_at());
-    laws::steps::assert_legible(&player.scene(&View::sized(360.0, 300.0)), "a full diagram");
+    testkit::steps::assert_legible(&player.scene(&View::sized(360.0, 300.0)), "a full diagram");
 }

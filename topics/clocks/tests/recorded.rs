@@ -3,8 +3,8 @@
 use super::runs;
 use clocks::model::{Hybrid, HybridError, Kind, Plan, Relation, Run, Sample, WallClock};
 
-use laws::Json;
 use serde_json::{Value, json};
+use testkit::Json;
 
 fn run_of(case: &Value) -> Run {
     let mut plan = Plan::new(case.list("offsets").len());

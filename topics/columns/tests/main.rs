@@ -5,9 +5,9 @@ mod promises;
 mod recorded;
 
 use columns::REGISTRATION;
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 100, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 100, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
 /// Only an Avro reader that lacks the writer’s schema or defaults may fail.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {

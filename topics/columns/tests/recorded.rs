@@ -5,10 +5,10 @@ use columns::model::parquet::{Encoding, Writer};
 use columns::model::record::read::Reader;
 use columns::model::record::{Field, Format, Message, Value, json};
 use columns::model::table::{Cell, Column, Kind, Query, Table};
-use laws::Json;
+use testkit::Json;
 
 /// Expands a `Recipe` of `recorder/tables.py`.
-fn column(recipe: &laws::Value, rows: i64) -> Column {
+fn column(recipe: &testkit::Value, rows: i64) -> Column {
     let [start, step] = ["start", "step"].map(|key| recipe.i64(key));
     let spread = recipe.u64("spread");
     let run = recipe.u64("run");
@@ -116,7 +116,7 @@ fn recorded_records_have_the_same_bytes() {
     runs::agrees(what, cases.len() * Format::ALL.len());
 }
 
-fn value(recorded: &laws::Value) -> Option<Value> {
+fn value(recorded: &testkit::Value) -> Option<Value> {
     recorded.as_i64().map(Value::Number).or(recorded.as_str().map(|text| Value::Text(text.into())))
 }
 
@@ -124,7 +124,7 @@ fn value(recorded: &laws::Value) -> Option<Value> {
 fn recorded_readers_with_other_schemas_get_the_same_values() {
     let mut readings = 0;
     for case in runs::vectors("versions") {
-        let field = |it: &laws::Value| Field {
+        let field = |it: &testkit::Value| Field {
             number: it.u32(0),
             name: it.text(1).into(),
             value: value(&it[2]).unwrap(),

@@ -5,8 +5,8 @@ use connections::model::SEGMENT_BYTES;
 use connections::model::cipher::Cipher;
 use connections::model::receiver::Receiver;
 use connections::transfer::{Fate, Transfer};
-use laws::Json;
 use sim::{MS, Micros};
+use testkit::Json;
 
 /// A pause that ends this close to a timeout may or may not halve the window in a real kernel.
 const PAUSE_SLACK_MS: i64 = 10;

@@ -11,10 +11,10 @@ use crawler::world::crawl::Crawl;
 use crawler::world::revisits::{CHANGES, Revisits};
 use crawler::world::workers::Workers;
 use explainer::{Fit, OwnData, SettingsSchema};
-use laws::facts::RunFacts;
 use sim::SECOND;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -31,7 +31,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 
 #[test]
 fn the_estimate_is_up_to_date() {
-    laws::files::assert_approved(
+    testkit::files::assert_approved(
         &crawler::REGISTRATION,
         "src/estimate.results",
         &ESTIMATE.compute().unwrap(),
@@ -128,7 +128,7 @@ fn only_opposite_rules_of_the_greatest_length_tie() {
 }
 
 fn shows(query: &str, words: &str) -> bool {
-    let (mut player, _) = laws::steps::open(&crawler::REGISTRATION, query);
+    let (mut player, _) = testkit::steps::open(&crawler::REGISTRATION, query);
     let scene = player.scene(&explainer::View::sized(900.0, 440.0));
     scene
         .shapes()

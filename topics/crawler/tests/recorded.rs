@@ -4,7 +4,7 @@ use super::runs;
 use crawler::model::address::normalise;
 use crawler::model::robots::Robots;
 use crawler::model::simhash::{fingerprint, hash};
-use laws::Json;
+use testkit::Json;
 
 #[test]
 fn rulings_are_those_of_protego() {

@@ -8,9 +8,9 @@ use crate::model::ot::{Edit, Operation, Site, Step, Tie};
 use crate::model::register::{Register, RegisterRule};
 use crate::model::sequence::Sequence;
 use crate::model::set::{Set, SetRule};
-use laws::Json;
 use serde_json::{Value, json};
 use std::collections::VecDeque;
+use testkit::Json;
 
 fn operation(steps: &Value) -> Operation {
     let step = |step: &Value| match step {

@@ -5,9 +5,9 @@ mod model;
 mod recorded;
 
 use explainer::form::Command;
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, form, recordings, script]);
+testkit::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, form, recordings, script]);
 
 fn must_hold(facts: &RunFacts, _check: &str) -> bool {
     !facts.is("copies", &["forgotten"]) || !facts.did(&["move", "mix", "choose", "need"])

@@ -5,7 +5,7 @@ use crate::model::{
     Copies, Field, Indexes, Layout, Operation, Post, Shelf, Site, Store, Trace, User, WORDS,
 };
 use explainer::settings::Choice;
-use laws::{Json, Value};
+use testkit::{Json, Value};
 
 fn word(word: &str) -> u32 {
     WORDS.iter().position(|known| *known == word).expect("a known word") as u32

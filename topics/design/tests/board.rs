@@ -6,8 +6,8 @@ use crate::examples::EXAMPLES;
 use draw::scene::Shape;
 use explainer::form::Command;
 use explainer::{Camera, Drawn, Player, View};
-use laws::walks::{assert_link_opens_same_run, assert_shapes_inside};
 use sim::SECOND;
+use testkit::walks::{assert_link_opens_same_run, assert_shapes_inside};
 
 type Point = (f32, f32);
 
@@ -136,7 +136,7 @@ fn parts_may_still_be_called_place_and_note() {
 
 #[test]
 fn any_arrangement_stays_in_the_picture() {
-    for (example, seed) in laws::tier::sample(EXAMPLES.iter().zip(1..)) {
+    for (example, seed) in testkit::tier::sample(EXAMPLES.iter().zip(1..)) {
         let player = &mut *with_text(example.text);
         let mut random = sim::random::stream(seed, "spots");
         let spots = String::from_iter(

@@ -6,8 +6,8 @@ use crate::model::{CHALLENGES, Kind, MOST_BYTES};
 use crate::workbench::{Run, part_subject};
 use explainer::form::{Cell, Command, Control, TextStyle};
 use explainer::{Parts, Player, View};
-use laws::walks::{assert_link_opens_same_run, assert_shapes_inside};
 use sim::SECOND;
+use testkit::walks::{assert_link_opens_same_run, assert_shapes_inside};
 
 /// Each command is `key` or `key=value`.
 pub fn press(player: &mut dyn Player, commands: &[&str]) {

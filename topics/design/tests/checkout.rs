@@ -4,7 +4,7 @@ use super::building::{controls, press, says, verdict};
 use super::runs::run;
 use explainer::form::{Cell, Command, Control, TextStyle};
 use explainer::{Camera, Player, View};
-use laws::walks::assert_link_opens_same_run;
+use testkit::walks::assert_link_opens_same_run;
 
 const DIRECT: &str = "design 2\nusers: clients rate=100/s writes=20% -> app\napp: service -> db, partner\n\
                       db: database\npartner: outside\n";

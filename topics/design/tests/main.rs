@@ -5,9 +5,9 @@ mod building;
 mod checkout;
 mod manual;
 
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 40, must_hold: must_hold, features: [form, notepad]);
+testkit::suite!(walk_steps: 40, must_hold: must_hold, features: [form, notepad]);
 
 /// Whether the model promises a check for a run. The reader's design promises nothing.
 fn must_hold(_facts: &RunFacts, _check: &str) -> bool {

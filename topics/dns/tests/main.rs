@@ -5,9 +5,9 @@ use explainer::{Actions, Simulation};
 mod recorded;
 
 use dns::REGISTRATION;
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 300,
     must_hold: must_hold,
     features: [agreement, imports, pastes, recordings, script, summary]

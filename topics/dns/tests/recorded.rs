@@ -2,8 +2,8 @@
 
 use super::runs;
 use dns::model::{Answer, Data, Policy, Record, Resolver, Stale, Zone, Zones};
-use laws::Json;
 use serde_json::{Value, json};
+use testkit::Json;
 
 fn set_up(schedule: &Value) -> (Resolver, Zones) {
     let stale = match schedule.text("stale") {

@@ -6,9 +6,9 @@ mod promises;
 mod recorded;
 
 use file_sync::REGISTRATION;
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 150,
     must_hold: must_hold,
     features: [agreement, imports, pastes, recordings, script, summary]
@@ -28,7 +28,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 #[test]
 fn the_estimate_has_its_golden_results() {
     let results = file_sync::picture::plan::ESTIMATE.compute().unwrap();
-    laws::files::assert_approved(
+    testkit::files::assert_approved(
         &file_sync::REGISTRATION,
         "src/estimate.results",
         &results,

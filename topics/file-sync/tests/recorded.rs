@@ -3,8 +3,8 @@
 use super::runs;
 use file_sync::model::cuts::{Cutter, FastCdc};
 use file_sync::model::rolling;
-use laws::Json;
 use sha2::{Digest, Sha256};
+use testkit::Json;
 
 /// Makes a file from its recipe, as the recorder does.
 fn content(recipe: &[impl Json]) -> Vec<u8> {

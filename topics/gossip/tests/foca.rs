@@ -10,10 +10,10 @@ use gossip::member::Detector;
 use gossip::model::State;
 use gossip::model::swim::incarnation;
 use gossip::settings::{Action, Settings};
-use laws::Json;
 use serde_json::Value;
 use sim::{MS, Micros, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
+use testkit::Json;
 
 /// `CONTACT_DEAD_EVERY` and `WARM_UP` are in protocol periods. The recordings omit both, so they
 /// are chosen to make `foca` reproduce the recorded recovery time after a partition. Probe rounds

@@ -6,9 +6,9 @@ mod off_script;
 mod picture;
 
 use gossip::REGISTRATION;
-use laws::facts::{FAULTS, RunFacts, has_sound_network};
+use testkit::facts::{FAULTS, RunFacts, has_sound_network};
 
-laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, recordings, script, studies, summary]);
+testkit::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, recordings, script, studies, summary]);
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     check == "accurate"

@@ -155,7 +155,7 @@ fn all_parts_stay_inside_at_any_size() {
             {
                 for parts in [Parts::NONE, player.first_parts(), Parts::ALL] {
                     let scene = player.scene(&View { parts, ..View::sized(width, height) });
-                    laws::steps::assert_legible(
+                    testkit::steps::assert_legible(
                         &scene,
                         &format!("{settings} at {tenths}, {width} px, {parts:?}"),
                     );

@@ -5,7 +5,7 @@ use super::runs;
 use crate::cassandra::allocator::{Member, Newcomer, allocate};
 use crate::{Settings, World};
 use explainer::{Player, SettingsSchema, Simulation};
-use laws::Json;
+use testkit::Json;
 
 const DATA_GB: f64 = 1_000_000.0;
 pub const SIX_IN_THREE_RACKS: &str =
@@ -85,7 +85,11 @@ fn replicas_by_rack_are_as_recorded() {
 
 /// Whether a node of a recorded cluster gets Cassandra's tokens from our allocator, if `shift`
 /// moves the earlier ones.
-fn gets_same_tokens(cluster: &laws::Value, index: usize, mut shift: impl FnMut() -> i64) -> bool {
+fn gets_same_tokens(
+    cluster: &testkit::Value,
+    index: usize,
+    mut shift: impl FnMut() -> i64,
+) -> bool {
     /// A billionth of the ring.
     const TOLERANCE: u64 = u64::MAX / 1_000_000_000;
     let nodes = cluster.list("nodes");
@@ -110,7 +114,7 @@ fn gets_same_tokens(cluster: &laws::Value, index: usize, mut shift: impl FnMut()
 
 /// Between equally good tokens, rounding errors decide. Then tiny shifts of the ring bring out
 /// Cassandra's choice.
-fn is_tie(cluster: &laws::Value, index: usize) -> bool {
+fn is_tie(cluster: &testkit::Value, index: usize) -> bool {
     const ATTEMPTS: usize = 100;
     /// Less than a trillionth of the ring.
     const LARGEST_SHIFT: u32 = 1 << 24;
@@ -118,7 +122,7 @@ fn is_tie(cluster: &laws::Value, index: usize) -> bool {
     (0..ATTEMPTS).any(|_| gets_same_tokens(cluster, index, || random.below(LARGEST_SHIFT).into()))
 }
 
-fn first_other_tokens(cluster: &laws::Value) -> Option<String> {
+fn first_other_tokens(cluster: &testkit::Value) -> Option<String> {
     let mut allocated = cluster.usize("random_nodes")..cluster.list("nodes").len();
     let index = allocated
         .find(|index| !gets_same_tokens(cluster, *index, || 0) && !is_tie(cluster, *index))?;

@@ -419,7 +419,7 @@ fn damaged_output() -> impl Strategy<Value = Vec<u8>> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: laws::tier::count(128), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: testkit::tier::count(128), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn no_bytes_panic_and_pieces_read_as_the_whole(bytes in damaged_output(), cuts in prop::collection::vec(any::<prop::sample::Index>(), 0..6)) {

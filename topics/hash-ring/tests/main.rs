@@ -18,9 +18,9 @@ mod versions;
 mod what_ifs;
 mod wrapped;
 
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 5_000,
     must_hold: must_hold,
     features: [agreement, imports, own_names, pastes, real_names, recordings, script, studies, summary]

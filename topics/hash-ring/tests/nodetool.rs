@@ -3,7 +3,7 @@
 
 use super::imports::read;
 use super::runs;
-use laws::{Json, Value};
+use testkit::{Json, Value};
 
 fn effect_of_down_nodes(listing: &str) -> String {
     let findings = read("nodetool", listing).findings();

@@ -91,7 +91,7 @@ fn point_counts(placement: &Placement, servers: usize) -> Vec<usize> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: laws::tier::count(200), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: testkit::tier::count(200), failure_persistence: None, ..ProptestConfig::default() })]
 
     /// `rebuild` gives the same placement as `build`, whichever servers left, joined or changed
     /// their weight.

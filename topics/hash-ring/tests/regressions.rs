@@ -2,9 +2,9 @@
 //! that showed the bug.
 
 use explainer::View;
-use laws::walks::{assert_link_opens_same_run, assert_shapes_inside};
 use link::Link;
 use sim::time;
+use testkit::walks::{assert_link_opens_same_run, assert_shapes_inside};
 
 /// Found by a random walk: keys that moved between two servers at the bottom swung out of the
 /// picture on their way.

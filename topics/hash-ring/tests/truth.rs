@@ -3,9 +3,9 @@
 
 use super::runs;
 use crate::model::*;
-use laws::Json;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
+use testkit::Json;
 
 macro_rules! truth {
     ($name:literal) => {

@@ -5,9 +5,9 @@ use ids::model::{
     AutoIncrement, Id, Layout, Order, Overflow, Parts, Rollback, Snowflake, TicketServer, Ulid,
     UuidV7, javascript, uuid,
 };
-use laws::Json;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use testkit::Json;
 
 /// Numbers beyond 53 bits are stored as texts.
 fn large_number(case: &Value, key: &str) -> u64 {

@@ -59,7 +59,7 @@ fn each_decision_can_go_right_and_wrong_and_depends_on_its_answer() {
             wrong.push(format!("{title} {works:?}"));
         }
     }
-    laws::files::assert_approved(
+    testkit::files::assert_approved(
         &interview::REGISTRATION,
         "tests/decisions.txt",
         &table,

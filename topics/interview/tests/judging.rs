@@ -79,7 +79,7 @@ fn the_reference_design_meets_every_goal_and_the_empty_one_none() {
         let formats = Format::ALL.into_iter().filter(move |format| *format >= problem.since());
         formats.map(move |format| Facts::new(problem, variant, format))
     };
-    for facts in laws::tier::sample(usual.chain(tight).flat_map(in_each_format)) {
+    for facts in testkit::tier::sample(usual.chain(tight).flat_map(in_each_format)) {
         let text = reference::text(&facts);
         assert!(trial::objections(&facts, &text).is_empty(), "{text}");
         for finding in misses(&facts, &text) {

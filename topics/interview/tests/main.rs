@@ -7,9 +7,9 @@ mod stored;
 mod whole;
 
 use interview::REGISTRATION;
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 300, must_hold: must_hold, features: [form, notepad]);
+testkit::suite!(walk_steps: 300, must_hold: must_hold, features: [form, notepad]);
 
 /// An interview has goals instead of checks.
 fn must_hold(_facts: &RunFacts, _check: &str) -> bool {

@@ -13,7 +13,7 @@ fn a_stored_interview_has_the_same_questions_and_answers() {
     for stored in include_str!("format_1.txt").split("\n\n") {
         let (query, exchanges) = stored.split_once('\n').unwrap();
         for query in [query, query.trim_start_matches("record=1&")] {
-            let (player, complaints) = laws::steps::open(&interview::REGISTRATION, query);
+            let (player, complaints) = testkit::steps::open(&interview::REGISTRATION, query);
             assert!(
                 complaints.is_empty() && link::write(&player.link()).contains("record=1&"),
                 "{query}"

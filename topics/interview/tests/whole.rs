@@ -11,7 +11,7 @@ use interview::model::question::Question;
 use interview::model::record::Format;
 use interview::model::reference;
 use interview::model::trial::Trial;
-use laws::steps::assert_legible;
+use testkit::steps::assert_legible;
 
 /// One server and one database, so that each crash is an outage.
 const FRAGILE: &str = "users: clients -> app\napp: service machines=1 -> db\ndb: database\n";
@@ -136,7 +136,7 @@ fn an_interview_of_format_1_ends_in_its_released_report() {
         "In all | 24 min 50 s",
     ]);
     assert_eq!(Candidate::new(&you.link()).page(), you.page(), "the shared report differs");
-    laws::files::assert_approved(
+    testkit::files::assert_approved(
         &interview::REGISTRATION,
         "tests/report.txt",
         &you.page(),
@@ -274,7 +274,7 @@ fn nothing_is_given_away() {
 
 #[test]
 fn every_step_of_every_problem_can_be_drawn_and_built_with_buttons() {
-    for problem in laws::tier::sample(Problem::ALL) {
+    for problem in testkit::tier::sample(Problem::ALL) {
         let mut you = Candidate::new(&format!(
             "interview?record=2&problem={}&asked=users,reads,budget,api,keys,dive",
             problem.profile().key
@@ -340,7 +340,7 @@ fn the_text_names_each_line_that_the_problem_overrules() {
 #[test]
 fn a_newer_record_is_refused_whole() {
     let (player, complaints) =
-        laws::steps::open(&interview::REGISTRATION, "problem=chat&record=3&step=report&more=1");
+        testkit::steps::open(&interview::REGISTRATION, "problem=chat&record=3&step=report&more=1");
     assert_eq!(complaints.len(), 1);
     assert!(player.link().parts.is_empty());
 }

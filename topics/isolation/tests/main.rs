@@ -8,9 +8,9 @@ mod typed;
 
 use explainer::Assignment;
 use isolation::REGISTRATION;
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 600, must_hold: must_hold, features: [agreement, notepad, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 600, must_hold: must_hold, features: [agreement, notepad, pastes, recordings, summary]);
 
 /// Serializable promises a serial order, unless a read skips locked rows or a typed schedule names
 /// other levels.

@@ -6,9 +6,9 @@ use isolation::model::{
     Answer, Engine, Failure, IfLocked, Level, MariaDb, Mode, Postgres, Row, Rows, Statement,
 };
 use isolation::schedule::{Product, Run, read};
-use laws::{Json, Value};
 use serde_json::json;
 use std::collections::BTreeMap;
+use testkit::{Json, Value};
 
 fn rows(value: &Value) -> Vec<Row> {
     serde_json::from_value(value.clone()).expect("rows")

@@ -21,7 +21,7 @@ fn verdict(settings: &str, steps: &str) -> String {
 }
 
 fn pastes() -> Vec<String> {
-    let samples = laws::pastes::samples(&isolation::REGISTRATION, "isolation");
+    let samples = testkit::pastes::samples(&isolation::REGISTRATION, "isolation");
     assert!(!samples.is_empty());
     samples.into_iter().map(|(_, bytes)| String::from_utf8(bytes).expect("text")).collect()
 }

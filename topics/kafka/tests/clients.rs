@@ -9,8 +9,8 @@ use explainer::faults::Instruction;
 use explainer::settings::{Choice, Value as _};
 use explainer::{Actions, Player, SettingRules, SettingsSchema, Simulation};
 use failure_search::{Report, Search};
-use laws::pastes::errors;
-use laws::{Json, Value, files};
+use testkit::pastes::errors;
+use testkit::{Json, Value, files};
 
 fn defaults_of(client: Client) -> Settings {
     let mut settings = Settings { client, ..Settings::new() };
@@ -182,7 +182,7 @@ fn each_client_is_detected_and_read_in_its_own_spelling() {
 #[test]
 fn no_configuration_gets_a_false_all_clear() {
     let mut wrong = Vec::new();
-    for (_, expected, paste) in laws::tier::sample(configurations()) {
+    for (_, expected, paste) in testkit::tier::sample(configurations()) {
         let mut search = search_of(&paste);
         search.find_counterexamples();
         let found = verdicts(&search.report()).join(" ");

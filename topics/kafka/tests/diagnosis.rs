@@ -1,7 +1,7 @@
 //! Pasted errors and configurations.
 
 use crate::REGISTRATION;
-use laws::pastes::errors;
+use testkit::pastes::errors;
 
 #[test]
 fn every_error_is_produced_by_its_run() {

@@ -6,8 +6,8 @@ use crate::model::assign::{Details, assign_with};
 use crate::model::java::{Uuid, hash_map_order, string_hash};
 use crate::model::murmur2::{murmur2, partition_for_key, to_positive};
 use crate::model::{Assignor, Member, Topic, Tp, assign};
-use laws::Json;
 use serde_json::Value;
+use testkit::Json;
 
 macro_rules! truth {
     ($name:literal) => {

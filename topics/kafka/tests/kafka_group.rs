@@ -172,7 +172,7 @@ impl RandomClients {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: laws::tier::count(600), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: testkit::tier::count(600), ..ProptestConfig::default() })]
 
     #[test]
     fn a_classic_group_survives_any_requests(steps in steps(), max_size in 1u32..5, delay in 0u64..4) {
@@ -297,7 +297,7 @@ impl Client {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: laws::tier::count(400), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: testkit::tier::count(400), ..ProptestConfig::default() })]
 
     #[test]
     fn a_consumer_group_survives_any_requests(steps in steps(), interval in 0u64..3) {

@@ -4,12 +4,12 @@
 
 use crate::group::*;
 use crate::model::{Assignor, Topic, Tp};
-use laws::Json;
 use serde_json::{Value, json};
 use sim::{MS, Micros, SECOND, random};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Mutex;
+use testkit::Json;
 
 const CLASSIC: &str = include_str!("truth/kafka_trace_classic.json");
 const MODERN: &str = include_str!("truth/kafka_trace_kip848.json");

@@ -20,9 +20,9 @@ mod remedies;
 mod same_numbers;
 mod traffic;
 
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 150,
     must_hold: must_hold,
     features: [agreement, imports, own_names, pastes, real_names, recordings, script, summary]
@@ -30,7 +30,7 @@ laws::suite!(
 
 #[test]
 fn the_search_finds_the_known_answers() {
-    laws::failures::the_search_finds_the_known_answers(&crate::REGISTRATION);
+    testkit::failures::the_search_finds_the_known_answers(&crate::REGISTRATION);
 }
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {

@@ -2,7 +2,7 @@
 
 use super::runs;
 use crate::{REGISTRATION, faults};
-use laws::{Json, Value};
+use testkit::{Json, Value};
 
 fn rows_of(remedy: &str) -> Vec<Value> {
     let rows = Vec::from_iter(
@@ -19,7 +19,7 @@ fn found<'a>(row: &'a Value, case: &str) -> &'a str {
 
 #[test]
 fn all_offered_lines_have_been_tried() {
-    laws::remedies::all_offered_lines_have_been_tried(&REGISTRATION);
+    testkit::remedies::all_offered_lines_have_been_tried(&REGISTRATION);
 }
 
 #[test]

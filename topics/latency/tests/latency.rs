@@ -3,8 +3,8 @@
 use super::runs;
 use crate::model::show::humanised;
 use crate::model::table::{NUMBERS, PUBLICATIONS, by_length, named};
-use laws::Json;
 use serde_json::Value;
+use testkit::Json;
 
 fn truth() -> Value {
     serde_json::from_str(include_str!("truth/latency.json")).expect("a file of truth")

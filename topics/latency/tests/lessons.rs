@@ -2,7 +2,7 @@
 
 use draw::scene::Shape;
 use explainer::Player;
-use laws::steps::steps;
+use testkit::steps::steps;
 
 /// The calculator shows its results at once. So neither a step with a question nor the step before
 /// it may show the answer.

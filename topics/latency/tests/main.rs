@@ -5,9 +5,9 @@ mod lessons;
 mod own_names;
 mod today;
 
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 300,
     must_hold: must_hold,
     features: [agreement, notepad, own_names, pastes, recordings, studies, summary]

@@ -1,7 +1,6 @@
 //! Compares the balancers with the recorded choices of nginx and HAProxy, request by request.
 
 use super::runs::{agrees, vectors};
-use laws::Json;
 use load_balancing::model::best_of;
 use load_balancing::model::haproxy::{self, Backend, Placement, Queue};
 use load_balancing::model::nginx::{self, Peer, Upstream};
@@ -9,6 +8,7 @@ use serde_json::{Value, json};
 use sim::random::stream;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
+use testkit::Json;
 
 fn key(event: &Value) -> Vec<u8> {
     let client = event.items().last().expect("a word");

@@ -72,7 +72,7 @@ fn no_part_of_a_configuration_causes_a_panic() {
         include_str!("pastes/upstream/nginx-whole.txt"),
         include_str!("pastes/upstream/haproxy-whole.txt"),
     ] {
-        for (at, _) in laws::tier::sample(text.char_indices()) {
+        for (at, _) in testkit::tier::sample(text.char_indices()) {
             for part in [
                 text[..at].to_string(),
                 text[at..].to_string(),

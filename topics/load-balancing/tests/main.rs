@@ -6,10 +6,10 @@ mod configurations;
 mod flow;
 mod picture;
 
-use laws::facts::RunFacts;
 use load_balancing::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 400,
     must_hold: must_hold,
     features: [agreement, imports, pastes, recordings, script, studies, summary]

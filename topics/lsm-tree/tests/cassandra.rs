@@ -1,9 +1,9 @@
 //! Replays Cassandra's choices of the next compaction on the strategies that the engine runs.
 
 use super::runs;
-use laws::Json;
 use serde_json::Value;
 use storage::lsm::strategy::{Reason, Summary, leveled, size_tiered};
+use testkit::Json;
 
 const MIB: u64 = 1 << 20;
 

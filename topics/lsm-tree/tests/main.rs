@@ -6,10 +6,10 @@ mod rocksdb;
 mod rocksdb_automatic;
 mod store;
 
-use laws::facts::RunFacts;
 use lsm_tree::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

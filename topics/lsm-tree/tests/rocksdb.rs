@@ -1,9 +1,9 @@
 //! Replays what `recorder/record.py` has seen RocksDB do, on the engine that the explainer runs.
 
 use super::runs;
-use laws::Json;
 use serde_json::{Value, json};
 use storage::lsm::{Config, Lsm, Purge, Strategy, Table};
+use testkit::Json;
 
 fn entries(table: &Table) -> Value {
     table

@@ -2,11 +2,11 @@
 //! its settings.
 
 use super::runs;
-use laws::Json;
 use serde_json::Value;
 use std::ops::RangeInclusive;
 use storage::lsm::strategy::{Plan, Reason};
 use storage::lsm::{Config, Entry, Lsm, Purge, Strategy};
+use testkit::Json;
 
 /// RocksDB has no grace period.
 const PURGE: Purge = Purge::AfterDays(0);

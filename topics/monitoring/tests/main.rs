@@ -4,12 +4,12 @@
 mod recorded;
 
 use explainer::{Drawn, View};
-use laws::facts::RunFacts;
 use monitoring::REGISTRATION;
 use monitoring::model::counter::Counter;
 use monitoring::settings::{Setting, Show};
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 100, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 100, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {

@@ -1,8 +1,8 @@
 //! Replays what `recorder/record.py` got from promtool and from Datadog’s library.
 
 use super::runs;
-use laws::{Json, Value};
 use monitoring::model::{alerts::Rule, counter::Series, ddsketch::DdSketch, histogram::Histogram};
+use testkit::{Json, Value};
 
 fn assert_close(ours: Option<f64>, real: &Value, case: &Value) {
     let is_close = ours

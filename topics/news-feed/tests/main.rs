@@ -6,14 +6,14 @@ mod recorded;
 mod recorded_searches;
 
 use explainer::SettingsSchema;
-use laws::facts::RunFacts;
 use news_feed::REGISTRATION;
 use news_feed::model::Start;
 use news_feed::picture::plan::ESTIMATE;
 use news_feed::settings::{Action, Design, Settings};
 use news_feed::world::{PAGE, World};
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 120, must_hold: must_hold, features: [agreement, recordings, script, summary]);
+testkit::suite!(walk_steps: 120, must_hold: must_hold, features: [agreement, recordings, script, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -29,7 +29,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 
 #[test]
 fn the_estimate_is_up_to_date() {
-    laws::files::assert_approved(
+    testkit::files::assert_approved(
         &news_feed::REGISTRATION,
         "src/estimate.results",
         &ESTIMATE.compute().unwrap(),
@@ -126,7 +126,7 @@ fn a_new_search_replaces_one_that_is_under_way() {
 
 #[test]
 fn an_action_is_told_amid_traffic_and_is_possible_after_it() {
-    let texts = laws::runs::texts(
+    let texts = testkit::runs::texts(
         &news_feed::REGISTRATION,
         "news-feed?traffic=on&do=2.9s:unfollow(author)&t=3.9",
     );

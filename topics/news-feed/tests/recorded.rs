@@ -1,9 +1,9 @@
 //! The service against SQLite's answers to the plain query.
 
 use super::runs;
-use laws::{Json, Value};
 use news_feed::model::{Cleanup, FanOut, Graph, Post, Rules, Service, Start, User};
 use sim::random::stream;
+use testkit::{Json, Value};
 
 pub fn graph_of(case: &Value) -> Graph {
     let mut graph = Graph::new(case.u32("users"));

@@ -2,8 +2,8 @@
 
 use super::recorded::graph_of;
 use super::runs;
-use laws::{Json, Value};
 use news_feed::model::{Batching, Ends, Graph, Placement, Search, User, lists_read};
+use testkit::{Json, Value};
 
 fn compare_paths(graph: &Graph, recorded: &Value) {
     let search = |ends| Search::between(graph, recorded.u32("start"), recorded.u32("target"), ends);

@@ -4,11 +4,11 @@
 mod behaviour;
 mod theory;
 
-use laws::facts::RunFacts;
 use notifications::REGISTRATION;
 use notifications::picture::plan::ESTIMATE;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, script, summary]);
+testkit::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, script, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -24,7 +24,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 
 #[test]
 fn the_estimate_has_its_computed_results() {
-    laws::files::assert_approved(
+    testkit::files::assert_approved(
         &notifications::REGISTRATION,
         "src/estimate.results",
         &ESTIMATE.compute().unwrap(),
@@ -36,7 +36,7 @@ fn the_estimate_has_its_computed_results() {
 fn nothing_makes_room_when_calls_begin_to_fail() {
     use explainer::View;
     let places = |query: &str| {
-        let (mut player, _) = laws::steps::open(&notifications::REGISTRATION, query);
+        let (mut player, _) = testkit::steps::open(&notifications::REGISTRATION, query);
         let view = View { parts: player.first_parts(), ..View::sized(838.0, 518.0) };
         let scene = player.scene(&view);
         let is_handle_of_provider = |act: &String| act.starts_with("outage");
@@ -54,7 +54,7 @@ fn nothing_makes_room_when_calls_begin_to_fail() {
 fn an_offer_that_a_worker_drops_stays_in_the_picture() {
     let shows_offer = |consent: &str| {
         let query = format!("push=1000000&consent={consent}&do=0s:campaign;10s:opt-out&t=54");
-        let (mut player, _) = laws::steps::open(&notifications::REGISTRATION, &query);
+        let (mut player, _) = testkit::steps::open(&notifications::REGISTRATION, &query);
         let scene = player.scene(&explainer::View::sized(838.0, 518.0));
         scene.shapes().any(
             |shape| matches!(shape, draw::scene::Shape::Text { text, .. } if text == "A’s offer"),
@@ -65,7 +65,7 @@ fn an_offer_that_a_worker_drops_stays_in_the_picture() {
 }
 
 fn shows(query: &str, words: &str) -> bool {
-    let (mut player, _) = laws::steps::open(&notifications::REGISTRATION, query);
+    let (mut player, _) = testkit::steps::open(&notifications::REGISTRATION, query);
     let scene = player.scene(&explainer::View::sized(900.0, 440.0));
     scene
         .shapes()

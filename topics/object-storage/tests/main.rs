@@ -4,10 +4,10 @@
 mod promises;
 mod recorded;
 
-use laws::facts::RunFacts;
 use object_storage::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, recordings, script, summary]);
+testkit::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, recordings, script, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

@@ -1,8 +1,8 @@
 //! Replays the answers of zfec and botocore. `recorder/record.py` records them.
 
 use super::runs;
-use laws::Json;
 use object_storage::model::{code::Code, signing::Grant};
+use testkit::Json;
 
 fn bytes(hex: &str) -> Vec<u8> {
     (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap()).collect()

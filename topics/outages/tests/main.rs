@@ -3,10 +3,10 @@
 
 mod incidents;
 
-use laws::facts::RunFacts;
 use outages::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 20, must_hold: must_hold, features: [summary]);
+testkit::suite!(walk_steps: 20, must_hold: must_hold, features: [summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

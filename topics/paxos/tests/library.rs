@@ -1,9 +1,9 @@
 //! The model against an independent implementation, message by message.
 
 use super::runs;
-use laws::Json;
 use paxos::model::{Body, Config, Message, System};
 use paxos::names;
+use testkit::Json;
 
 /// A message as the recorder writes it.
 fn words(message: &Message) -> String {

@@ -7,10 +7,10 @@ mod plain;
 mod search;
 mod specification;
 
-use laws::facts::RunFacts;
 use paxos::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 600, must_hold: must_hold, features: [agreement, recordings, script, summary]);
+testkit::suite!(walk_steps: 600, must_hold: must_hold, features: [agreement, recordings, script, summary]);
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let is_whole_paxos = facts.is("method", &["paxos"]) && facts.is("without", &["none"]);

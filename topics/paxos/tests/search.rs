@@ -116,7 +116,7 @@ fn fewest_steps_without_shortcuts(config: Config, ballots: u16) -> Option<usize>
 
 #[test]
 fn the_shortcuts_hide_no_shorter_run() {
-    for (rule, word) in laws::tier::sample(RULES) {
+    for (rule, word) in testkit::tier::sample(RULES) {
         let config = config(3, 2, Some(rule));
         let run = shortest_conflict(config).run.expect("a run");
         let promises = run
@@ -132,7 +132,7 @@ fn the_shortcuts_hide_no_shorter_run() {
         let fewest = with_two_ballots.or_else(|| fewest_steps_without_shortcuts(config, BALLOTS));
         assert_eq!(fewest, Some(run.len() + promises), "{word}");
     }
-    if laws::tier::is_full() {
+    if testkit::tier::is_full() {
         assert_eq!(fewest_steps_without_shortcuts(config(3, 2, None), 2), None);
     }
 }

@@ -6,10 +6,10 @@ mod model;
 mod truth;
 mod using;
 
-use laws::facts::RunFacts;
 use proximity::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 200,
     must_hold: must_hold,
     features: [agreement, imports, pastes, recordings, script, summary]

@@ -2,9 +2,9 @@
 
 use super::model::METHODS;
 use super::runs;
-use laws::{Json, Value};
 use proximity::model::earth::WORLD;
 use proximity::model::{Cell, Circle, Cover, Grid, Index, Position};
+use testkit::{Json, Value};
 
 /// Redis moves a place to the middle of its cell of 52 bits, which is less than this far away.
 const ROUNDING_METRES: f64 = 0.4;

@@ -3,10 +3,10 @@
 
 mod recorded;
 
-use laws::facts::RunFacts;
 use push::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 1_500, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 1_500, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

@@ -1,13 +1,13 @@
 //! Replays what `recorder/record.py` has recorded of Chromium, Node.js, nginx and asyncio.
 
 use super::runs;
-use laws::Json;
 use push::model::event_source::{EventSource, Line};
 use push::model::lane::{Cargo, Fate, Lane, Rules, Script, Way};
 use push::model::pool::{Pool, Transport};
 use push::model::server::{Message, Readiness, event_loop};
 use push::model::wire;
 use serde_json::{Value, json};
+use testkit::Json;
 
 const LOOPBACK: Rules = Rules {
     latency: 0,

@@ -5,10 +5,10 @@ mod picture;
 mod rabbitmq;
 mod theory;
 
-use laws::facts::RunFacts;
 use queues::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 400,
     must_hold: must_hold,
     features: [agreement, imports, recordings, script, studies, summary]
@@ -25,7 +25,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 
 #[test]
 fn the_search_finds_the_known_answers() {
-    laws::failures::the_search_finds_the_known_answers(&queues::REGISTRATION);
+    testkit::failures::the_search_finds_the_known_answers(&queues::REGISTRATION);
 }
 
 #[test]

@@ -8,7 +8,7 @@ use queues::broker::Broker;
 const ONE_MESSAGE: &str = "arrivals=none&service=constant&users=1&work=3000";
 
 fn picture(query: &str, parts: &[&str], (width, height): (f32, f32)) -> Scene {
-    let mut player = laws::runs::run(&queues::REGISTRATION, &format!("queues?{query}"));
+    let mut player = testkit::runs::run(&queues::REGISTRATION, &format!("queues?{query}"));
     let parts = Parts::named(player.parts(), parts);
     player.scene(&View { parts, ..View::sized(width, height) })
 }
@@ -108,7 +108,7 @@ fn extreme_settings_stay_legible_with_all_parts() {
         "limit=1&overflow=reject-publish&workers=1&work=5000&t=9",
         "broker=sqs-fifo&users=1000&work=1&deliveries=1&do=1s:crash(1);1s:fail(2);2s:add&t=2.1",
     ] {
-        for room in laws::tier::sample([
+        for room in testkit::tier::sample([
             (390.0, 282.0),
             (320.0, 640.0),
             (600.0, 420.0),
@@ -117,7 +117,7 @@ fn extreme_settings_stay_legible_with_all_parts() {
             (1_400.0, 800.0),
         ]) {
             for parts in [&all[..], &["acks", "ledger", "backlog"], &["rates", "timeline"]] {
-                laws::steps::assert_legible(
+                testkit::steps::assert_legible(
                     &picture(query, parts, room),
                     &format!("{query}, {room:?}, {parts:?}"),
                 );

@@ -4,11 +4,11 @@
 use super::runs;
 use explainer::{Percent, SettingsSchema};
 use flow::{Lane, Outcome, Place, Request, RequestKind, Simulation, World};
-use laws::Json;
 use queues::broker::{Broker, Timer};
 use queues::settings::{Action, Settings};
 use serde_json::Value;
 use std::collections::BTreeMap;
+use testkit::Json;
 
 fn settings(recorded: &Value) -> Settings {
     let mut settings = Settings::new();

@@ -5,9 +5,9 @@ use crate::Settings;
 use crate::script::Script;
 use crate::settings::Setting;
 use explainer::{SettingRules, SettingsSchema, Verdict};
-use laws::Json;
-use laws::comparison::{Comparison, assert_all_agree};
 use serde_json::Value;
+use testkit::Json;
+use testkit::comparison::{Comparison, assert_all_agree};
 
 fn compare(real: &Value) -> Comparison {
     let link = real.text("link");

@@ -7,8 +7,8 @@ use crate::settings::{Driver, Settings};
 use explainer::faults::{Plan, settings_of};
 use explainer::pasted::Pasted;
 use explainer::settings::Choice;
-use laws::Json;
-use laws::pastes::errors::run_of;
+use testkit::Json;
+use testkit::pastes::errors::run_of;
 
 const KEYSPACE: &str =
     "CREATE KEYSPACE a WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};";

@@ -18,9 +18,9 @@ mod quorum_cases;
 mod regressions;
 mod siblings;
 
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 3_000,
     must_hold: must_hold,
     features: [agreement, imports, own_names, pastes, real_names, recordings, script, studies, summary]
@@ -76,5 +76,5 @@ fn waits(facts: &RunFacts, level: &str, count: &str) -> Option<i64> {
 
 #[test]
 fn all_offered_lines_have_been_tried() {
-    laws::remedies::all_offered_lines_have_been_tried(&crate::REGISTRATION);
+    testkit::remedies::all_offered_lines_have_been_tried(&crate::REGISTRATION);
 }

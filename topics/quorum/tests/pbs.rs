@@ -3,11 +3,11 @@
 
 use super::runs;
 use crate::model::pbs::{Config, Fitted, Legs, Trials, stale};
-use laws::Json;
 use serde_json::Value;
 use sim::Delay;
 use sim::random::stream;
 use std::collections::BTreeMap;
+use testkit::Json;
 
 fn truth() -> Value {
     serde_json::from_str(include_str!("truth/pbs.json")).expect("pbs")

@@ -144,7 +144,7 @@ fn play(settings: &Settings, seed: u64, script: &Script, stops: &[u64]) -> World
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: laws::tier::count(600), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: testkit::tier::count(600), ..ProptestConfig::default() })]
 
     #[test]
     fn any_run_is_sound_and_does_not_depend_on_where_it_stopped(
@@ -208,7 +208,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: laws::tier::count(400), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: testkit::tier::count(400), ..ProptestConfig::default() })]
 
     /// With majorities for reads and writes, correct clocks, last write wins and blocking read
     /// repair, the store behaves like a single copy. That holds whatever fails, as long as no disk
@@ -263,7 +263,7 @@ fn history(world: &World) -> History {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: laws::tier::count(400), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: testkit::tier::count(400), ..ProptestConfig::default() })]
 
     /// The check during the run and the search through the whole history have the same verdict on
     /// linearizability.

@@ -7,10 +7,10 @@ mod picture;
 mod raft_situations;
 mod traces;
 
-use laws::facts::RunFacts;
 use raft::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 1_000,
     must_hold: must_hold,
     features: [agreement, imports, pastes, recordings, script, summary]
@@ -18,7 +18,7 @@ laws::suite!(
 
 #[test]
 fn the_search_finds_the_known_answers() {
-    laws::failures::the_search_finds_the_known_answers(&raft::REGISTRATION);
+    testkit::failures::the_search_finds_the_known_answers(&raft::REGISTRATION);
 }
 
 /// Raft's guarantees hold as long as no disk is wiped and no leader commits entries from earlier

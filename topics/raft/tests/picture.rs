@@ -88,7 +88,7 @@ fn the_first_election_ends_with_heartbeats_on_their_way() {
 fn every_frame_of_every_step_has_room_for_its_note() {
     let is_note =
         |shape: &Shape| matches!(shape, Shape::Text { face: draw::scene::Face::Serif, .. });
-    for at in laws::steps::steps(&raft::REGISTRATION) {
+    for at in testkit::steps::steps(&raft::REGISTRATION) {
         let mut player = at.begun();
         let from = player.now();
         let to = at.step.end();
@@ -128,7 +128,7 @@ fn the_first_view_has_a_leader_a_log_and_a_write_to_press() {
 #[test]
 fn the_first_view_has_the_same_values_with_pre_vote() {
     let query = raft::ENTRY.meta.first.replace("&play=1", "&pre-vote=on");
-    let (_, complaints) = laws::steps::open(&raft::REGISTRATION, &query);
+    let (_, complaints) = testkit::steps::open(&raft::REGISTRATION, &query);
     assert!(complaints.is_empty(), "{complaints:?}");
     assert_eq!(count(&explored(&query), "v3"), 5);
 }
@@ -178,7 +178,7 @@ fn extreme_runs_stay_legible_with_every_part() {
             {
                 for parts in [Parts::NONE, first, first.with(Extra::Table, false), Parts::ALL] {
                     let scene = player.scene(&View { parts, ..View::sized(width, height) });
-                    laws::steps::assert_legible(
+                    testkit::steps::assert_legible(
                         &scene,
                         &format!("{query} at {at} µs, {width} px, {parts:?}"),
                     );

@@ -3,12 +3,12 @@
 //! every server is compared.
 
 use super::runs::{agrees, vectors};
-use laws::Json;
 use raft::model::{Command, Entry, Message, Options, Outbox, Role, Server, ServerId};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fs;
 use std::path::Path;
+use testkit::Json;
 
 struct Cluster {
     servers: BTreeMap<ServerId, Server>,
@@ -292,7 +292,7 @@ fn assert_same_states(schedules: &[Value]) {
 fn servers_answer_as_a_real_raft() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/truth/raft");
     let mut schedules = Vec::new();
-    for file in laws::files::list(folder) {
+    for file in testkit::files::list(folder) {
         let text = fs::read_to_string(file).expect("a file");
         let recorded: Value = serde_json::from_str(&text).expect("JSON");
         let all = recorded.list("vectors").iter();

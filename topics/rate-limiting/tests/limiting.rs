@@ -1,9 +1,9 @@
 //! Compares the rate limiters with the recorded decisions of five libraries.
 
 use super::runs::{agrees, truth, value_of, vectors};
-use laws::Json;
 use rate_limiting::model::{Algorithm, Decision, Limiter, Rule};
 use serde_json::Value;
+use testkit::Json;
 
 const MS: u64 = 1_000_000;
 

@@ -6,10 +6,10 @@ mod limiting;
 mod picture;
 mod times;
 
-use laws::facts::RunFacts;
 use rate_limiting::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 400, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 400, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let is_exact = facts.is("algorithm", &["token-bucket", "leaky-queue", "gcra", "sliding-log"]);

@@ -5,7 +5,7 @@ use draw::scene::{Ink, Scene, Shape, Token};
 use explainer::prose::{Piece, pieces};
 use explainer::snapshots::Screen;
 use explainer::{Parts, View};
-use laws::steps::{assert_legible, steps};
+use testkit::steps::{assert_legible, steps};
 
 fn scene(query: &str) -> Scene {
     run(&format!("rate-limiting?{query}")).scene(&View::sized(802.0, 586.0))

@@ -78,7 +78,7 @@ fn times_paste() -> Paste {
 }
 
 fn files() -> Vec<(String, String)> {
-    let samples = laws::pastes::samples(&rate_limiting::REGISTRATION, "times");
+    let samples = testkit::pastes::samples(&rate_limiting::REGISTRATION, "times");
     assert!(!samples.is_empty());
     samples.into_iter().map(|(name, bytes)| (name, String::from_utf8(bytes).unwrap())).collect()
 }
@@ -112,7 +112,7 @@ fn no_cut_makes_the_reader_panic() {
         let start = text.len().saturating_sub(300);
         let cuts =
             (1..8).flat_map(|eighth| [0..end * eighth / 8, start + end * eighth / 8..text.len()]);
-        for cut in laws::tier::sample(cuts) {
+        for cut in testkit::tier::sample(cuts) {
             let mut paste = times_paste();
             paste.push(&text.as_bytes()[cut]);
             let found = paste.finish().result;

@@ -4,10 +4,10 @@
 mod mechanisms;
 mod recorded;
 
-use laws::facts::RunFacts;
 use redis::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(
+testkit::suite!(
     walk_steps: 200,
     must_hold: must_hold,
     features: [agreement, imports, pastes, recordings, script, summary]

@@ -1,11 +1,11 @@
 //! Replays what `recorder/record.py` has recorded, on the server that the reader types to.
 
 use super::runs;
-use laws::Json;
 use redis::model::protocol::{Reply, split};
 use redis::model::server::{DEFAULT_MOST_PACKED, Server};
 use redis::model::value::Value as Stored;
 use serde_json::{Value, json};
+use testkit::Json;
 
 fn as_json(reply: Reply) -> Value {
     match reply {

@@ -6,13 +6,13 @@ mod picture;
 mod postgresql;
 mod replication;
 
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 1_000, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 1_000, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
 #[test]
 fn the_search_finds_the_known_answers() {
-    laws::failures::the_search_finds_the_known_answers(&crate::REGISTRATION);
+    testkit::failures::the_search_finds_the_known_answers(&crate::REGISTRATION);
 }
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {

@@ -139,7 +139,7 @@ fn all_parts_stay_legible_in_a_troubled_run() {
                 [DESK, PHONE, (320.0, 260.0), (540.0, 300.0), (838.0, 384.0), (1_400.0, 800.0)]
             {
                 let scene = player.scene(&View { parts: Parts::ALL, ..View::sized(width, height) });
-                laws::steps::assert_legible(
+                testkit::steps::assert_legible(
                     &scene,
                     &format!("{settings} at {at} ms in {width} × {height}"),
                 );

@@ -5,8 +5,8 @@ use super::runs;
 use crate::settings::{Action, CommitMode, FailoverDecider, Settings};
 use crate::{World, record};
 use explainer::SettingsSchema;
-use laws::{Json, Value};
 use sim::{MS, Micros};
+use testkit::{Json, Value};
 
 /// Longer than anything takes in the model, unless it waits for the next step.
 const TIME_TO_SETTLE: Micros = 600 * MS;

@@ -2,12 +2,12 @@
 //! of three libraries.
 
 use super::runs::{agrees, value_of, vectors};
-use laws::Json;
 use retries::model::backoff::Backoff;
 use retries::model::breaker::{Admission, Breaker, Config, Library, State, Trip};
 use serde_json::Value;
 use sim::random::stream;
 use std::collections::BTreeMap;
+use testkit::Json;
 
 #[test]
 fn waits_have_the_recorded_ranges_and_means() {

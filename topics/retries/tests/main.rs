@@ -5,10 +5,10 @@ mod lessons;
 mod libraries;
 mod picture;
 
-use laws::facts::RunFacts;
 use retries::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 400, must_hold: must_hold, features: [agreement, imports, recordings, script, summary]);
+testkit::suite!(walk_steps: 400, must_hold: must_hold, features: [agreement, imports, recordings, script, summary]);
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     check == "once" && facts.is("keys", &["on"])

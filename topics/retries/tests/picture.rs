@@ -2,9 +2,9 @@
 
 use draw::scene::{Scene, Shape, Token};
 use explainer::{Parts, Player, View, handout};
-use laws::steps::open;
 use retries::{ENTRY, REGISTRATION};
 use sim::SECOND;
+use testkit::steps::open;
 
 const DESK: (f32, f32) = (802.0, 586.0);
 const PHONE: (f32, f32) = (390.0, 354.0);
@@ -161,9 +161,9 @@ fn every_part_stays_in_every_room() {
     for query in runs {
         let mut player = open(&REGISTRATION, query).0;
         for (width, height, text) in rooms {
-            for bits in laws::tier::sample(0..1 << player.parts().len()) {
+            for bits in testkit::tier::sample(0..1 << player.parts().len()) {
                 let view = View { parts: Parts::of_bits(bits), text, ..View::sized(width, height) };
-                laws::steps::assert_legible(
+                testkit::steps::assert_legible(
                     &player.scene(&view),
                     &format!("{query}, parts {bits:b}"),
                 );

@@ -4,10 +4,10 @@
 mod exhaustive;
 mod postgresql;
 
-use laws::facts::RunFacts;
 use sagas::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 300, must_hold: must_hold, features: [agreement, recordings, summary]);
+testkit::suite!(walk_steps: 300, must_hold: must_hold, features: [agreement, recordings, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -46,7 +46,7 @@ fn a_fault_waits_for_the_next_message() {
 }
 
 fn shows(query: &str, words: &str) -> bool {
-    let (mut player, _) = laws::steps::open(&sagas::REGISTRATION, query);
+    let (mut player, _) = testkit::steps::open(&sagas::REGISTRATION, query);
     let scene = player.scene(&explainer::View::sized(900.0, 440.0));
     scene
         .shapes()
@@ -73,5 +73,5 @@ fn the_note_stays_with_an_action_while_other_orders_go_on() {
 
 #[test]
 fn the_search_finds_the_known_answers() {
-    laws::failures::the_search_finds_the_known_answers(&sagas::REGISTRATION);
+    testkit::failures::the_search_finds_the_known_answers(&sagas::REGISTRATION);
 }

@@ -1,9 +1,9 @@
 //! Replays what `recorder/record.py` has seen PostgreSQL do, on the tables that the explainer runs.
 
 use super::runs;
-use laws::Json;
 use sagas::model::tables::{Reader, Tables};
 use serde_json::Value;
+use testkit::Json;
 
 fn drain(tables: &mut Tables, reader: Reader) -> Value {
     Value::from_iter(std::iter::from_fn(|| {

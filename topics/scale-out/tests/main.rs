@@ -4,10 +4,10 @@
 mod arithmetic;
 mod picture;
 
-use laws::facts::RunFacts;
 use scale_out::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 200, must_hold: must_hold, features: [script, summary]);
+testkit::suite!(walk_steps: 200, must_hold: must_hold, features: [script, summary]);
 
 /// Every check fails once there are enough users.
 fn must_hold(_facts: &RunFacts, _check: &str) -> bool {

@@ -2,9 +2,9 @@
 
 use draw::scene::{Scene, Shape, Token};
 use explainer::{Drawing, Parts, View};
-use laws::steps::{assert_legible, open, steps};
 use scale_out::Setting;
 use scale_out::world::World;
+use testkit::steps::{assert_legible, open, steps};
 
 const DESK: (f32, f32) = (802.0, 586.0);
 const PHONE: (f32, f32) = (390.0, 282.0);
@@ -83,7 +83,7 @@ fn extreme_systems_fit_with_any_parts() {
         "users=100000000&requests=10000&peak=20&writes=100&jobs=100&do=1s:hot(100)&t=2s",
         "users=100000000&reads=200&hits=0&replicas=15&do=1s:resize(16);2s:crash(site)&t=4s",
     ] {
-        for chosen in laws::tier::sample(0..1 << keys.len()) {
+        for chosen in testkit::tier::sample(0..1 << keys.len()) {
             let parts = Vec::from_iter(
                 (0..keys.len()).filter(|index| chosen >> index & 1 == 1).map(|index| keys[index]),
             );

@@ -1,8 +1,8 @@
 //! The model against the recorded answers of SQLite's FTS5.
 
 use super::runs;
-use laws::{Json, Value};
 use search::model::{Expression, Options, Query, Segment, Tokenizer, best, search};
+use testkit::{Json, Value};
 
 fn tokenizer(case: &Value) -> Tokenizer {
     if case["tokenizer"] == "porter" { Tokenizer::Porter } else { Tokenizer::Unicode61 }

@@ -2,12 +2,12 @@
 
 use super::runs;
 use explainer::{Drawn, Gesture, SettingsSchema, Strokes, View};
-use laws::Json;
 use search::engine::Engine;
 use search::model::{Probes, VectorIndex};
 use search::picture::Dragging;
 use search::settings::{Action, Settings, Show};
 use steps::{Simulation, World};
+use testkit::Json;
 
 #[test]
 fn neighbours_are_the_recorded_ones() {

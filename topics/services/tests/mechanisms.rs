@@ -143,7 +143,7 @@ fn a_damaged_paste_causes_no_panic() {
         include_str!("pastes/locations/captures.txt"),
         include_str!("pastes/locations/question-with-log.txt"),
     ] {
-        for (at, _) in laws::tier::sample(text.char_indices()) {
+        for (at, _) in testkit::tier::sample(text.char_indices()) {
             let (start, end) = text.split_at(at);
             for damaged in [start.into(), end.into(), format!("{start}é{end}")] {
                 assert!(

@@ -1,11 +1,11 @@
 //! Replays what nginx and etcd have answered.
 
 use super::runs;
-use laws::Json;
 use services::import::servers;
 use services::model::registry::Registry;
 use services::model::routing::{Outcome, route};
 use services::model::split::Split;
+use testkit::Json;
 
 #[test]
 fn routes_agree_with_recorded_nginx() {

@@ -1,9 +1,9 @@
 //! Replays what PostgreSQL answered to `recorder/record.py`.
 
 use super::runs;
-use laws::Json;
 use serde_json::Value;
 use sharding::model::{Condition, Key, Scheme};
+use testkit::Json;
 
 fn key(value: &Value) -> Key {
     value

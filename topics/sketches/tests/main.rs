@@ -5,10 +5,10 @@ mod promises;
 mod recorded;
 mod stored;
 
-use laws::facts::RunFacts;
 use sketches::REGISTRATION;
+use testkit::facts::RunFacts;
 
-laws::suite!(walk_steps: 300, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 300, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.

@@ -1,9 +1,9 @@
 //! Replays what `recorder/record.py` has recorded, on the models that the explainer runs.
 
 use super::runs;
-use laws::Json;
 use serde_json::Value;
 use sketches::model::{Bloom, CountMin, CountingBloom, Family, HyperLogLog, Shape, Update};
+use testkit::Json;
 
 fn family(case: &Value) -> Family {
     if case["family"] == "fnv1a" { Family::Fnv1a } else { Family::Murmur3 }

@@ -1,8 +1,8 @@
 //! Replays stored answers that the recorder does not make anew.
 
 use super::runs;
-use laws::Json;
 use sketches::model::{Bloom, CountMin, Family, HyperLogLog, Shape, Update};
+use testkit::Json;
 
 #[test]
 fn long_streams_have_the_counts_of_redis() {

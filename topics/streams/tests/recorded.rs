@@ -1,12 +1,12 @@
 //! The model against the answers of Flink and Beam.
 
 use super::runs;
-use laws::Json;
 use serde_json::Value;
 use streams::model::Ms;
 use streams::model::dataflow::worker_of;
 use streams::model::watermark::Watermarks;
 use streams::model::windows::{Assigner, Counter};
+use testkit::Json;
 
 /// Flink's watermark is the last millisecond that is complete, and ours the first that is not.
 fn as_in_flink(watermark: Ms) -> Ms {

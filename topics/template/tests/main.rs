@@ -1,11 +1,11 @@
 //! The shared invariant tests, and this topic's own tests.
 #![cfg(test)]
 
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 
 use template::REGISTRATION;
 
-laws::suite!(walk_steps: 300, must_hold: must_hold, features: [summary]);
+testkit::suite!(walk_steps: 300, must_hold: must_hold, features: [summary]);
 
 /// Whether the model guarantees that a check holds in a run. The randomised test fails if such a
 /// check is violated.

@@ -3,8 +3,8 @@
 
 use super::runs;
 use explainer::SettingsSchema;
-use laws::{Json, Value};
 use sim::{Micros, SECOND};
+use testkit::{Json, Value};
 use two_phase_commit::model::{BALANCE, COORDINATOR, Entry, Outcome, State};
 use two_phase_commit::settings::{Action, Settings};
 use two_phase_commit::{World, record};

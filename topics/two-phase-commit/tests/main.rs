@@ -7,14 +7,14 @@ mod picture;
 mod protocols;
 mod truth;
 
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 use two_phase_commit::REGISTRATION;
 
-laws::suite!(walk_steps: 600, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 600, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
 #[test]
 fn the_search_finds_the_known_answers() {
-    laws::failures::the_search_finds_the_known_answers(&two_phase_commit::REGISTRATION);
+    testkit::failures::the_search_finds_the_known_answers(&two_phase_commit::REGISTRATION);
 }
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {

@@ -2,7 +2,7 @@
 
 use super::runs;
 use explainer::SettingsSchema;
-use laws::Json;
+use testkit::Json;
 use two_phase_commit::model::{
     BALANCE, COORDINATOR, Effect, Entry, Input, Machine, Message, Outcome, State, search,
 };

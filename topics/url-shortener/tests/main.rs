@@ -4,10 +4,10 @@
 mod promises;
 mod recorded;
 
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 use url_shortener::REGISTRATION;
 
-laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, recordings, script, summary]);
+testkit::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, recordings, script, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -25,7 +25,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 #[test]
 fn the_estimate_is_what_its_sheet_computes() {
     let results = url_shortener::picture::plan::ESTIMATE.compute().unwrap();
-    laws::files::assert_approved(
+    testkit::files::assert_approved(
         &url_shortener::REGISTRATION,
         "src/estimate.results",
         &results,

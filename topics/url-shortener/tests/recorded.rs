@@ -1,7 +1,7 @@
 //! Replays the answers of two base 62 libraries and of Chromium. `recorder/record.py` records them.
 
 use super::runs;
-use laws::{Json, Value};
+use testkit::{Json, Value};
 use url_shortener::model::base62::Alphabet;
 use url_shortener::model::{Browser, Caching, Design, Key, Redirect, Scheme, Shortener};
 use url_shortener::settings::Settings;

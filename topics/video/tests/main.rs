@@ -5,14 +5,14 @@ mod published;
 mod recorded;
 
 use explainer::{Drag, Drawn, SettingsSchema, Simulation, Strokes, View};
-use laws::facts::RunFacts;
+use testkit::facts::RunFacts;
 use video::REGISTRATION;
 use video::picture::drags::{Drags, preview};
 use video::picture::plan::ESTIMATE;
 use video::settings::{Setting, Settings};
 use video::world::{RIDE, World};
 
-laws::suite!(walk_steps: 120, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
+testkit::suite!(walk_steps: 120, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
 /// Whether the model promises a check for a run. The random walk fails if such a check is ever
 /// violated.
@@ -28,7 +28,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 #[test]
 fn the_estimate_is_up_to_date() {
     let results = ESTIMATE.compute().unwrap();
-    laws::files::assert_approved(
+    testkit::files::assert_approved(
         &video::REGISTRATION,
         "src/estimate.results",
         &results,
@@ -98,7 +98,7 @@ fn a_small_buffer_does_not_trap_the_choice_by_buffer_in_the_lowest_quality() {
 
 #[test]
 fn buttons_start_now_and_offer_only_another_signal() {
-    let (player, _) = laws::steps::open(&video::REGISTRATION, "bandwidth=8&t=43");
+    let (player, _) = testkit::steps::open(&video::REGISTRATION, "bandwidth=8&t=43");
     let actions = Vec::from_iter(player.action_buttons().into_iter().map(|button| button.act));
     assert_eq!(actions, ["draw(43,63,0,0)", "draw(43,63,8000,8000)"]);
 }

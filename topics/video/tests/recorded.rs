@@ -2,7 +2,7 @@
 
 use super::runs;
 use explainer::SettingsSchema;
-use laws::Json;
+use testkit::Json;
 use video::model::by_throughput::ByThroughput;
 use video::settings::Settings;
 

@@ -58,7 +58,7 @@ impl TestProgram {
         // The page's build ends on one core, so it goes first, and the tests fill the other cores.
         let mut command = in_spare_time(&self.executable);
         command.current_dir(&self.folder).env("CARGO_MANIFEST_DIR", &self.folder);
-        // `laws::tier` reads it.
+        // `testkit::tier` reads it.
         command.env("RUN_SLOW_TESTS", if sweeps == Sweeps::Whole { "1" } else { "0" });
         let mut tally = Tally::default();
         let mut output = Vec::new();

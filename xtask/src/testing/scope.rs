@@ -197,14 +197,14 @@ mod tests {
             )
         };
         let packages = [
-            package("", &["ring", "ring-2", "raft", "draw"], &["laws"]),
+            package("", &["ring", "ring-2", "raft", "draw"], &["testkit"]),
             package("crates/foundation/draw", &[], &[]),
             package("crates/models/hashes", &[], &[]),
             package("crates/models/placement", &["hashes"], &[]),
-            package("crates/foundation/laws", &["draw"], &[]),
-            package("topics/ring", &["placement", "draw"], &["laws"]),
-            package("topics/ring-2", &["draw"], &["laws"]),
-            package("topics/raft", &["draw"], &["laws", "hashes"]),
+            package("crates/foundation/testkit", &["draw"], &[]),
+            package("topics/ring", &["placement", "draw"], &["testkit"]),
+            package("topics/ring-2", &["draw"], &["testkit"]),
+            package("topics/raft", &["draw"], &["testkit", "hashes"]),
         ];
         Workspace(packages.into()).scope(files.iter().copied())
     }
@@ -241,7 +241,7 @@ mod tests {
             part("hashes placement ring raft moving-parts", "ring")
         );
         assert_eq!(
-            scope(&["crates/foundation/laws/src/lib.rs"]),
+            scope(&["crates/foundation/testkit/src/lib.rs"]),
             part("laws ring ring-2 raft moving-parts", "")
         );
     }

@@ -86,7 +86,7 @@ pub struct Recipe {
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Instruction {
-    /// Lines to copy. `laws::remedies` requires that the topic's recorder has tried them with the
+    /// Lines to copy. `testkit::remedies` requires that the topic's recorder has tried them with the
     /// real client.
     Lines(String),
     /// Whole sentences that name a setting, and the URL of its manual.

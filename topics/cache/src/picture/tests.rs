@@ -109,7 +109,7 @@ fn assert_no_faults(faults: Vec<String>) {
 #[test]
 fn every_rule_at_every_size_is_in_its_frame_and_apart() {
     let mut all = Vec::new();
-    for (rule, _) in laws::tier::sample(Eviction::OPTIONS) {
+    for (rule, _) in testkit::tier::sample(Eviction::OPTIONS) {
         for (capacity, nodes) in [("1", "1"), ("8", "1"), ("3", "4"), ("60", "2"), ("4000", "1")] {
             let settings =
                 [("rule", *rule), ("capacity", capacity), ("nodes", nodes), ("keys", "300")];
@@ -140,7 +140,7 @@ fn local_caches_are_in_their_frame_and_apart() {
 fn every_strategy_is_in_its_frame_and_apart() {
     let mut all = Vec::new();
     for read in ["none", "aside", "through", "ahead"] {
-        for write in laws::tier::sample(["around", "delete", "set", "log", "through", "back"]) {
+        for write in testkit::tier::sample(["around", "delete", "set", "log", "through", "back"]) {
             for clients in ["1", "5", "8"] {
                 let settings = [
                     ("read", read),

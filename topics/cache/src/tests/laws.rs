@@ -146,7 +146,7 @@ fn conserved(world: &World) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: ::laws::tier::count(200), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: ::testkit::tier::count(200), ..ProptestConfig::default() })]
 
     #[test]
     fn nothing_breaks_what_must_hold(

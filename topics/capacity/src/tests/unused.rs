@@ -118,7 +118,7 @@ fn no_example_lesson_question_or_exercise_has_an_unused_number() {
                 .map(|line| format!("{query}: {line}")),
         );
     }
-    for at in laws::steps::steps(&crate::REGISTRATION) {
+    for at in testkit::steps::steps(&crate::REGISTRATION) {
         for player in [at.begun(), at.ended()] {
             marked.extend(
                 marked_lines(&player.annotated_text())

@@ -463,7 +463,7 @@ fn damaged_output() -> impl Strategy<Value = Vec<u8>> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: laws::tier::count(256), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: testkit::tier::count(256), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn what_each_version_prints_reads_as_it_was(group in described(), kafka in prop::sample::select(print::ALL.to_vec()),

@@ -3,7 +3,7 @@
 use super::{Outcome, Script, Tolerance, runs};
 use crate::ENTRY;
 use explainer::Verdict;
-use laws::Json;
+use testkit::Json;
 
 /// For each recording: the broken check, the real outcome that shows it, and the rows in which the
 /// model is known to differ. The README explains those.

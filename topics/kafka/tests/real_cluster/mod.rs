@@ -13,10 +13,10 @@ use crate::wording::length;
 use crate::{Data, ENTRY, REGISTRATION, Settings, World};
 use explainer::{Actions, Simulation};
 pub use inputs::Inputs;
-use laws::comparison::{Comparison, assert_all_agree};
-use laws::{Json, Value, files};
 use outcome::{Outcome, Tolerance};
 use sim::{MS, Micros};
+use testkit::comparison::{Comparison, assert_all_agree};
+use testkit::{Json, Value, files};
 
 /// How many samples of a script are tried if the link's own run differs from the real one.
 const SAMPLES: u64 = 300;

@@ -3,11 +3,11 @@
 use super::inputs::Inputs;
 use crate::World;
 use crate::settings::{Action, AssignorChoice, ClientIds};
-use laws::comparison::Comparison;
 use serde::Deserialize;
 use sim::{MS, SECOND, quantile};
 use std::collections::BTreeSet;
 use std::fmt::Debug;
+use testkit::comparison::Comparison;
 
 /// Consumers and brokers count from 1, and 0 is nobody.
 #[derive(Deserialize)]

@@ -321,7 +321,7 @@ fn any_line() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: ::laws::tier::count(200), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: ::testkit::tier::count(200), ..ProptestConfig::default() })]
 
     /// Any input can be parsed and sampled, and the times on a request's critical path add up to
     /// its total latency.

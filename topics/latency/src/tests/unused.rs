@@ -3,7 +3,7 @@
 use super::world;
 use crate::{REGISTRATION, sheet};
 use explainer::Note;
-use laws::steps::{open, steps};
+use testkit::steps::{open, steps};
 
 fn is_marked(note: &Note) -> bool {
     note.reading.starts_with("not used")

@@ -5,7 +5,7 @@ use explainer::form::Command;
 use explainer::lesson::Condition;
 
 fn open(query: &str) -> Box<dyn Player> {
-    laws::steps::open(&crate::REGISTRATION, query).0
+    testkit::steps::open(&crate::REGISTRATION, query).0
 }
 
 #[test]
@@ -14,7 +14,7 @@ fn an_edit_keeps_the_article_s_settings_and_can_overrule_them() {
     assert!(player.annotated_text().text.contains("machines=4"));
     player.command(&Command::new("design/set/web/machines", "1")).unwrap();
     assert_eq!(player.annotated_text().text, open("shop=simple&replicas=1").annotated_text().text);
-    laws::walks::assert_link_opens_same_run(&crate::ENTRY, &*player);
+    testkit::walks::assert_link_opens_same_run(&crate::ENTRY, &*player);
 }
 
 #[test]
@@ -49,7 +49,7 @@ fn a_released_step_runs_the_design_that_it_was_released_with() {
         |player: &dyn Player| Vec::from_iter(player.readouts().into_iter().map(|it| it.value));
     for line in include_str!("../../../tests/released_steps.txt").lines() {
         let (name, query) = line.split_once(' ').expect(line);
-        let step = laws::steps::steps(&crate::REGISTRATION)
+        let step = testkit::steps::steps(&crate::REGISTRATION)
             .find(|at| format!("{}.{}", at.lesson.slug, at.number) == name);
         let shown = step.expect(name).ended();
         let mut released = open(query);

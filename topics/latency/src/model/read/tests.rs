@@ -123,7 +123,7 @@ const PIECES: &str = "( ) ( ) max( 3 0 1e308 5ms 1..2ms 2MB 1Gbps 9% x + - / ^ ,
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: ::laws::tier::count(2_000),
+        cases: ::testkit::tier::count(2_000),
         rng_seed: RngSeed::Fixed(1),
         failure_persistence: None,
         ..ProptestConfig::default()

@@ -27,7 +27,7 @@ prop_compose! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(laws::tier::count(160)))]
+    #![proptest_config(ProptestConfig::with_cases(testkit::tier::count(160)))]
 
     /// Checks rules that hold for any sequence of crashes and restarts.
     #[test]
