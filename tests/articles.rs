@@ -140,7 +140,7 @@ fn the_values_of_a_choice_can_have_labels() {
     let input = step.controls[0].input(run.player.schema()).unwrap();
     assert!(input.can_set("without", "promise") && !input.can_set("without", "On"));
     let control::Input::Choice { options, .. } = input else { panic!("{input:?}") };
-    let labels = Vec::from_iter(options.iter().map(|(_, label)| label));
+    let labels: Vec<_> = options.iter().map(|(_, label)| label).collect();
     assert_eq!(labels, ["On", "Off: unsafe", "Adopt a reported value", "A vote is also a promise"]);
 
     let topic = TOPICS.iter().find(|topic| topic.entry.meta.slug == "paxos").unwrap();

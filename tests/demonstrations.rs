@@ -69,8 +69,8 @@ fn a_setting_contradicts_only_the_script_and_not_the_reader_s_action() {
     player.seek(end);
     player.act("add").unwrap();
     choose(&mut *player, "servers", 7);
-    let added =
-        Vec::from_iter(player.link().actions.into_iter().filter(|(_, action)| action == "add"));
+    let added: Vec<_> =
+        player.link().actions.into_iter().filter(|(_, action)| action == "add").collect();
     assert_eq!(added, [(end, "add".to_string())]);
 }
 

@@ -95,7 +95,7 @@ fn a_round_alternates_and_a_missed_question_returns_once() {
         round.place += 1;
     }
     assert_eq!(
-        Vec::from_iter(round.turns[QUESTIONS..].iter().map(|it| (&it.exercise, it.seed))),
+        round.turns[QUESTIONS..].iter().map(|it| (&it.exercise, it.seed)).collect::<Vec<_>>(),
         [(&missed, 99)]
     );
     assert_eq!(round.first_tries().iter().filter(|(_, is_right)| *is_right).count(), QUESTIONS - 1);

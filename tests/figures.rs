@@ -56,7 +56,7 @@ fn a_control_that_does_not_fit_is_named_and_left_out() {
     let run = run("#/hash-ring?servers=4&figure.control=fly&figure.control=servers=5..9&figure.\
                    control=vnodes");
     let figure = Figure::of(&run.link()).unwrap();
-    let named = Vec::from_iter(figure.mistakes(&*run).into_iter().map(|it| it.part));
+    let named: Vec<_> = figure.mistakes(&*run).into_iter().map(|it| it.part).collect();
     assert_eq!(named, ["figure.control=fly", "figure.control=servers=5..9"]);
     assert_eq!(
         figure.step(&*run).controls,

@@ -30,9 +30,11 @@ fn imports() -> BTreeSet<(Unit, Unit)> {
         files(&folder, ".rs", &mut paths);
         for path in paths {
             let inner = path.strip_prefix(&folder).unwrap().with_extension("");
-            let module = Vec::from_iter(
-                inner.iter().map(|name| name.to_str().unwrap()).filter(|name| *name != "mod"),
-            );
+            let module: Vec<_> = inner
+                .iter()
+                .map(|name| name.to_str().unwrap())
+                .filter(|name| *name != "mod")
+                .collect();
             let from = (layer.to_string(), module.first().copied().unwrap_or_default().to_string());
             let mut text = fs::read_to_string(&path)
                 .unwrap()
@@ -73,7 +75,7 @@ fn no_imports_make_a_circle() {
     let mut left = imports();
     left.retain(|((layer, _), _)| layer != "state" && layer != "dom");
     while !left.is_empty() {
-        let importers = BTreeSet::from_iter(left.iter().map(|(from, _)| from.clone()));
+        let importers: BTreeSet<_> = left.iter().map(|(from, _)| from.clone()).collect();
         let before = left.len();
         left.retain(|(_, to)| importers.contains(to));
         assert!(left.len() < before, "there is a circle among these imports: {left:#?}");

@@ -129,7 +129,7 @@ fn a_stored_draft_opens_unfinished_and_can_be_edited_and_undone() {
     let (saved_at, text) = writing::from_stored(DRAFT).unwrap();
     assert_eq!(writing::to_stored(text, saved_at), DRAFT);
     let mut writing = Writing::new(text.into());
-    let lines = Vec::from_iter(writing.faults(&slugs()).into_iter().map(|(line, _)| line));
+    let lines: Vec<_> = writing.faults(&slugs()).into_iter().map(|(line, _)| line).collect();
     assert_eq!(lines, [5, 5, 12]);
 
     for title in ["A", "A sixth"] {
@@ -138,7 +138,7 @@ fn a_stored_draft_opens_unfinished_and_can_be_edited_and_undone() {
     writing.add_steps(vec![lesson::parse(LESSON, "").unwrap().steps.remove(1)]).unwrap();
     writing.move_step(0);
     let titles = |writing: &Writing| {
-        Vec::from_iter(writing.draft().unwrap().steps.iter().map(|it| it.title.clone()))
+        writing.draft().unwrap().steps.iter().map(|it| it.title.clone()).collect::<Vec<_>>()
     };
     assert_eq!(titles(&writing), ["Three replicas", "A sixth"]);
     writing.remove_step();
@@ -183,8 +183,8 @@ fn a_day_of_the_week_takes_at_most_an_hour_with_its_practice() {
     let recaps = recaps::write();
     let all = courses::read(&file).unwrap();
     let topics = recaps::read(&recaps).unwrap();
-    let exercises =
-        Vec::from_iter(slugs().into_iter().flat_map(|slug| practice::library::of(slug).unwrap()));
+    let exercises: Vec<_> =
+        slugs().into_iter().flat_map(|slug| practice::library::of(slug).unwrap()).collect();
     let library = Library { topics: &topics, exercises: &exercises };
     let days = &all.ours.iter().find(|ours| ours.name == "week").unwrap().course.sections;
     assert_eq!(days.len(), 7);
@@ -216,7 +216,8 @@ fn a_stored_course_opens_with_the_files_of_its_lessons() {
     );
     assert_eq!(course.sections[1].about, "Bring your results.");
     let ring = listed.iter().find(|it| it.slug == "ring").unwrap().minutes;
-    let items = Vec::from_iter(course.items().map(|item| (item.lesson.clone(), item.minutes)));
+    let items: Vec<_> =
+        course.items().map(|item| (item.lesson.clone(), item.minutes)).into_iter().collect();
     assert_eq!(
         items,
         [
@@ -270,7 +271,7 @@ fn a_missed_prediction_is_settled_only_by_a_right_answer_some_days_later() {
             is_right,
             day * DAY,
         );
-        Vec::from_iter(progress.missed().map(|(_, missed)| missed.due / DAY))
+        progress.missed().map(|(_, missed)| missed.due / DAY).into_iter().collect::<Vec<_>>()
     };
     assert_eq!(
         [answer(false, 10), answer(true, 11), answer(false, 14), answer(true, 17)],

@@ -18,9 +18,13 @@ fn the_readme_lists_every_topic_on_its_shelf() {
     let rows = moving_parts::front::page::categories().into_iter().map(|(category, topics)| {
         let links =
             topics.iter().map(|meta| format!("[{}](topics/{}/README.md)", meta.title, meta.slug));
-        format!("| {} | {} |\n", category.title(), Vec::from_iter(links).join(" · "))
+        format!(
+            "| {} | {} |\n",
+            category.title(),
+            links.into_iter().collect::<Vec<_>>().join(" · ")
+        )
     });
-    let current = [before, HEAD, &String::from_iter(rows), "\n", after].concat();
+    let current = [before, HEAD, &rows.into_iter().collect::<String>(), "\n", after].concat();
     if testkit::files::is_updating() {
         return fs::write(root().join("README.md"), current).expect("the README");
     }
@@ -33,9 +37,9 @@ fn the_page_on_kits_lists_their_topics() {
         let is_on_kit = |slug: &&str| {
             read(&format!("topics/{slug}/src/lib.rs")).contains(&format!("{kit_trait} for "))
         };
-        let slugs =
-            BTreeSet::from_iter(REGISTRY.iter().map(|entry| entry.meta.slug).filter(is_on_kit));
-        Vec::from_iter(slugs.iter().map(|slug| format!("`{slug}`"))).join(", ")
+        let slugs: BTreeSet<_> =
+            REGISTRY.iter().map(|entry| entry.meta.slug).filter(is_on_kit).collect();
+        slugs.iter().map(|slug| format!("`{slug}`")).collect::<Vec<_>>().join(", ")
     };
     let row = format!(
         "| its topics | {} |",
@@ -64,9 +68,8 @@ fn the_examples_for_contributors_are_the_template_s() {
         .concat();
     let template = template + &read("topics/template/tests/main.rs");
     let guide = read("CONTRIBUTING.md");
-    let examples = Vec::from_iter(
-        guide.split("```rust\n").skip(1).filter_map(|rest| rest.split("```").next()),
-    );
+    let examples: Vec<_> =
+        guide.split("```rust\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
     assert!(!examples.is_empty());
     for line in examples.iter().flat_map(|example| example.lines()) {
         assert!(template.contains(line.trim()), "the template no longer has: {line}");

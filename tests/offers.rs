@@ -112,7 +112,10 @@ fn a_table_goes_first_to_the_explainer_that_its_names_suggest() {
 fn a_list_of_names_is_offered_as_keys_and_as_servers() {
     let offers = offers::of(b"sessions-fra-01\nsessions-fra-02\nsessions-ams-01\n");
     let of_ring = offers.iter().filter(|offer| offer.topic.slug == "hash-ring");
-    assert_eq!(Vec::from_iter(of_ring.map(|offer| offer.kind)), ["keys", "servers"]);
+    assert_eq!(
+        of_ring.map(|offer| offer.kind).into_iter().collect::<Vec<_>>(),
+        ["keys", "servers"]
+    );
 }
 
 #[test]
@@ -120,7 +123,7 @@ fn nothing_is_offered_for_unknown_errors_configurations_and_remarks() {
     let texts = include_str!("samples/unknown-pastes.txt").split("~~~~\n");
     let guesses =
         texts.map(|text| (text, offered(text.as_bytes()))).filter(|(_, topics)| !topics.is_empty());
-    assert_eq!(Vec::from_iter(guesses), []);
+    assert_eq!(guesses.into_iter().collect::<Vec<_>>(), []);
 }
 
 #[test]
@@ -159,7 +162,10 @@ fn every_field_leads_to_a_step_that_exists() {
         .flat_map(|topic| topic.imports)
         .flat_map(|import| Meaning::all_in(import.fields));
     let steps = fields.map(|field| field.step).filter(|step| !step.is_empty());
-    assert_eq!(Vec::from_iter(steps.filter(|step| step_at(step).is_none())), [""; 0]);
+    assert_eq!(
+        steps.filter(|step| step_at(step).is_none()).into_iter().collect::<Vec<_>>(),
+        [""; 0]
+    );
 }
 
 /// `Finding::advice_in` leaves out a cell that it cannot read, and no sample paste reaches some of
@@ -173,8 +179,8 @@ fn all_advice_in_tables_of_rules_can_be_read() {
     let rows = tables.iter().flat_map(|path| fs::read_to_string(path).unwrap().leak().lines());
     let is_advice =
         |cell: &str| ["Check:", "Remedy:", "Decision:"].iter().any(|kind| cell.starts_with(kind));
-    let cells =
-        Vec::from_iter(rows.flat_map(|row| row.split('\t').skip_while(|cell| !is_advice(cell))));
+    let cells: Vec<_> =
+        rows.flat_map(|row| row.split('\t').skip_while(|cell| !is_advice(cell))).collect();
     assert!(cells.len() > 20);
     assert_eq!(cells.iter().find(|cell| Advice::parse(cell).is_none()), None);
 }

@@ -27,7 +27,7 @@ fn is_offered(fragment: &str) -> bool {
 #[test]
 fn no_successor_term_course_or_search_leads_to_something_retired() {
     let lessons = TOPICS.iter().flat_map(|topic| retired(topic));
-    let mut links = Vec::from_iter(lessons.flat_map(|lesson| lesson.successors).cloned());
+    let mut links: Vec<_> = lessons.flat_map(|lesson| lesson.successors).cloned().collect();
     links.extend(
         glossary::read(&glossary::file().unwrap())
             .unwrap()

@@ -44,7 +44,7 @@ pub fn svg_in_both_themes(sheet: &Sheet) -> String {
     let plain = svg::sheet_in_both_themes(sheet).replace("</style>", "</style>\n");
     let (head, body) = plain.split_once("<style>").unwrap_or_default();
     let mut picture = Picture::default();
-    let lines = Vec::from_iter(body.lines().skip(1).filter_map(|line| picture.read(line)));
+    let lines: Vec<_> = body.lines().skip(1).filter_map(|line| picture.read(line)).collect();
     let mut out = format!("{head}<style>{}</style><defs>", picture.style());
     for (index, form) in picture.forms.iter().enumerate().filter(|(_, form)| form.count > 1) {
         out += &form.written(&format!(" id=\"{}\"", name(index)), [0, 0]);
@@ -72,7 +72,7 @@ impl Picture {
         else {
             return Some(Line::Other(line.into()));
         };
-        let words = Vec::from_iter(attributes.split('"'));
+        let words: Vec<_> = attributes.split('"').collect();
         let attributes =
             words.chunks_exact(2).map(|pair| (pair[0].trim_matches([' ', '=']), pair[1]));
         let (geometry, paint): (Vec<_>, Vec<_>) =
@@ -82,16 +82,15 @@ impl Picture {
         {
             return None;
         }
-        let declarations = Vec::from_iter(paint.into_iter().map(declaration)).join(";");
+        let declarations = paint.into_iter().map(declaration).collect::<Vec<_>>().join(";");
         let class =
             self.classes.iter().position(|known| *known == declarations).unwrap_or_else(|| {
                 self.classes.push(declarations);
                 self.classes.len() - 1
             });
         let Some((at, form)) = Form::read(tag, class, &geometry) else {
-            let geometry = String::from_iter(
-                geometry.iter().map(|(name, value)| format!(" {name}=\"{value}\"")),
-            );
+            let geometry: String =
+                geometry.iter().map(|(name, value)| format!(" {name}=\"{value}\"")).collect();
             let end = if start.ends_with('/') { "/>" } else { ">" };
             return Some(Line::Other(format!(
                 "<{tag}{geometry} class=\"{}\"{end}{rest}",
@@ -108,17 +107,19 @@ impl Picture {
     }
 
     fn style(&self) -> String {
-        let rules = String::from_iter(
-            self.classes.iter().enumerate().map(|(i, it)| format!(".{}{{{it}}}", name(i))),
-        );
+        let rules: String = self
+            .classes
+            .iter()
+            .enumerate()
+            .map(|(i, it)| format!(".{}{{{it}}}", name(i)))
+            .collect();
         let used = Token::ALL
             .into_iter()
             .filter(|token| rules.contains(&format!("({})", variable(*token))));
         let [light, dark] = [Theme::Light, Theme::Dark].map(|theme| {
-            String::from_iter(
-                used.clone()
-                    .map(|token| format!("{}:{};", variable(token), theme.css(token.into()))),
-            )
+            used.clone()
+                .map(|token| format!("{}:{};", variable(token), theme.css(token.into())))
+                .collect::<String>()
         });
         format!(":root{{{light}}}@media(prefers-color-scheme:dark){{:root{{{dark}}}}}{rules}")
     }
@@ -127,8 +128,8 @@ impl Picture {
 impl Form {
     /// The place and form of a rectangle, a circle, or a path of lines and curves.
     fn read(tag: &str, class: usize, geometry: &[(&str, &str)]) -> Option<([Tenths; 2], Form)> {
-        let text = Vec::from_iter(geometry.iter().map(|(_, value)| *value)).join(" ");
-        let commands = String::from_iter(text.chars().filter(char::is_ascii_alphabetic));
+        let text = geometry.iter().map(|(_, value)| *value).collect::<Vec<_>>().join(" ");
+        let commands: String = text.chars().filter(char::is_ascii_alphabetic).collect();
         if tag == "text"
             || commands.contains(|letter| !"MLCz".contains(letter))
             || geometry.first()?.0 == "width"
@@ -136,9 +137,9 @@ impl Form {
             return None;
         }
         let words = text.split(|letter: char| letter == ' ' || letter.is_ascii_alphabetic());
-        let numbers = Vec::from_iter(
-            words.filter_map(|it| Some((it.parse::<f64>().ok()? * 10.0).round() as Tenths)),
-        );
+        let numbers: Vec<_> = words
+            .filter_map(|it| Some((it.parse::<f64>().ok()? * 10.0).round() as Tenths))
+            .collect();
         let (at, lengths) = numbers.split_first_chunk::<2>()?;
         let numbers = match tag {
             "path" => {
@@ -160,7 +161,7 @@ impl Form {
         let attributes = |names: &[&str]| {
             let given =
                 names.iter().zip(at.iter().chain(&self.numbers)).filter(|(_, value)| **value != 0);
-            String::from_iter(given.map(|(name, value)| format!(" {name}=\"{}\"", number(*value))))
+            given.map(|(name, value)| format!(" {name}=\"{}\"", number(*value))).collect::<String>()
         };
         let geometry = match &*self.tag {
             "rect" => attributes(&["x", "y", "width", "height", "rx"]),

@@ -66,7 +66,8 @@ fn recap(topic: &str, lessons: &[Lesson]) -> Option<Html> {
             .child(emblem_of(topic, it))
             .child(div("prose").child(Words::default().blocks(it.recap)))
     };
-    let lines = Vec::from_iter(lessons.iter().filter(|lesson| !lesson.recap.is_empty()).map(line));
+    let lines: Vec<_> =
+        lessons.iter().filter(|lesson| !lesson.recap.is_empty()).map(line).collect();
     (!lines.is_empty()).then(|| {
         fragment().child(tag("h2").text(RECAP)).child(tag("ul").class("bare recap").children(lines))
     })
@@ -84,7 +85,7 @@ fn cards(entry: &Entry, lessons: impl Iterator<Item = &'static Lesson>) -> Optio
             minutes,
         ]))
     };
-    let cards = Vec::from_iter(lessons.map(card));
+    let cards: Vec<_> = lessons.map(card).collect();
     let nav =
         tag("nav").class("deeper").label(DEEPER).child(tag("h2").class("kicker").text(DEEPER));
     (!cards.is_empty()).then(|| nav.child(tag("ul").class("bare").children(cards)))
@@ -145,7 +146,7 @@ fn terms(lessons: &[Lesson]) -> Option<Html> {
     let texts =
         lessons.iter().flat_map(|it| [it.opening, it.recap, it.in_practice]).chain(of_steps);
     let name = |piece| if let Piece::Term(_, name) = piece { Some(name) } else { None };
-    let names = BTreeSet::from_iter(texts.flat_map(pieces).filter_map(name));
+    let names: BTreeSet<_> = texts.flat_map(pieces).filter_map(name).collect();
     let lines = |term: &glossary::Term| {
         [tag("dt").text(&term.title), tag("dd").child(Words::default().line(&term.definition))]
     };

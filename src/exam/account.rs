@@ -93,7 +93,7 @@ fn moodle(component: &str) -> Option<Account> {
 /// `lib/content_zipper.rb`). Also returns the upload's ID, which a submitted text or link does not
 /// have.
 fn canvas(file: &str) -> Option<(Account, Option<u64>)> {
-    let fields = Vec::from_iter(file.split('_'));
+    let fields: Vec<_> = file.split('_').collect();
     let (account, rest) = match &fields[..] {
         ["anon", code, rest @ ..] | ["LATE", "anon", code, rest @ ..] => {
             (Account { id: AccountId::CanvasAnonymous(code.to_string()), name: None }, rest)

@@ -19,7 +19,7 @@ pub fn homeworks(files: &[Received]) -> Vec<Link> {
     for link in files.iter().filter_map(|file| Some(&file.content.as_ref().ok()?.homework)) {
         counts.entry(code_of(link)).or_insert((0, link)).0 += 1;
     }
-    let mut counted = Vec::from_iter(counts.into_values());
+    let mut counted: Vec<_> = counts.into_values().collect();
     counted.sort_by_key(|(count, _)| *count);
     counted.into_iter().map(|(_, link)| link.clone()).collect()
 }
@@ -99,8 +99,9 @@ pub struct Class {
 
 impl Class {
     pub fn of(exam: &Exam, files: &[Received]) -> Class {
-        let files = Vec::from_iter(files.iter().filter(|file| !file.is_system_file()));
-        let accounts = account::by_path(&Vec::from_iter(files.iter().map(|it| it.file.as_str())));
+        let files: Vec<_> = files.iter().filter(|file| !file.is_system_file()).collect();
+        let accounts =
+            account::by_path(&files.iter().map(|it| it.file.as_str()).collect::<Vec<_>>());
         let code = exam.code();
         let mut readable = Vec::new();
         let mut refused = Vec::new();
@@ -141,9 +142,8 @@ fn match_accounts_by_name<'a>(
     submissions: &mut [Submission],
     accounts: impl Iterator<Item = &'a Account>,
 ) {
-    let named = Vec::from_iter(
-        accounts.filter_map(|account| Some((account.name.as_ref()?.letters(), account))),
-    );
+    let named: Vec<_> =
+        accounts.filter_map(|account| Some((account.name.as_ref()?.letters(), account))).collect();
     for submission in submissions.iter_mut().filter(|it| it.account.is_none()) {
         let rotations = submission.hand_in.name.rotations();
         let mut matching =
@@ -234,7 +234,7 @@ fn warn_of_copies(counted: &mut [Submission], readable: &[Submission]) {
 }
 
 fn students(submissions: &BTreeMap<&StudentKey, &Submission>) -> String {
-    let mut names = Vec::from_iter(submissions.values().take(MOST_NAMED).map(|it| it.student()));
+    let mut names: Vec<_> = submissions.values().take(MOST_NAMED).map(|it| it.student()).collect();
     if submissions.len() > MOST_NAMED {
         names.push(count(submissions.len() - MOST_NAMED, "other"));
     }
@@ -243,7 +243,7 @@ fn students(submissions: &BTreeMap<&StudentKey, &Submission>) -> String {
 
 /// They share one line, because macOS adds one to an archive for each student's file.
 pub fn system_files(files: &[Received]) -> Option<Problem> {
-    let all = Vec::from_iter(files.iter().filter(|file| file.is_system_file()));
+    let all: Vec<_> = files.iter().filter(|file| file.is_system_file()).collect();
     let why = format!("added by macOS or Windows, such as {}", all.first()?.file);
     Some(Problem::new(&count(all.len(), "system file"), why))
 }

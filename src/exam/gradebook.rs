@@ -54,7 +54,7 @@ fn timestamp(unix_s: u64) -> String {
 /// `points` is the grade of a student whose answers are all right, and `now_s` the time in seconds
 /// since 1970.
 pub fn csv(platform: Platform, title: &str, points: usize, rows: &[Row], now_s: u64) -> String {
-    let line = |cells: &[&str]| Vec::from_iter(cells.iter().map(|text| untrusted_cell(text)));
+    let line = |cells: &[&str]| cells.iter().map(|text| untrusted_cell(text)).collect::<Vec<_>>();
     let maximum = points.to_string();
     // Moodle skips a student whose grade record is newer than this, and creates such records before
     // any grading.
@@ -103,7 +103,8 @@ pub fn cautions(platform: Platform, rows: &[Row]) -> Vec<String> {
         ));
     }
     if !left_out.is_empty() {
-        let students = listed(&Vec::from_iter(left_out.iter().map(|row| row.submission.student())));
+        let students =
+            listed(&left_out.iter().map(|row| row.submission.student()).collect::<Vec<_>>());
         sentences.push(format!(
             "Left out, without a {} ID or a marked question: {students}.",
             platform.name()

@@ -82,9 +82,9 @@ type Line = (usize, String);
 fn checked_lines(text: &str) -> Result<Vec<Line>, LineError> {
     let text = text.replace("\r\n", "\n");
     let tidy =
-        text.split(['\n', '\r']).map(|line| Vec::from_iter(line.split_whitespace()).join(" "));
-    let mut lines =
-        Vec::from_iter((1..).zip(tidy).filter(|(_, line)| !line.is_empty()).take(MOST_LINES));
+        text.split(['\n', '\r']).map(|line| line.split_whitespace().collect::<Vec<_>>().join(" "));
+    let mut lines: Vec<_> =
+        (1..).zip(tidy).filter(|(_, line)| !line.is_empty()).take(MOST_LINES).collect();
     let (first, head) = lines.first().ok_or((1, "the file is empty".into()))?;
     match head.strip_prefix(HEAD).and_then(|format| format.parse::<u32>().ok()) {
         Some(FORMAT) => {}
@@ -98,7 +98,7 @@ fn checked_lines(text: &str) -> Result<Vec<Line>, LineError> {
         .strip_prefix(CHECK)
         .ok_or((last, "the file is cut off, or has text after its end".into()))?;
     if check
-        != short_digest(&Vec::from_iter(lines.iter().map(|(_, line)| line.as_str())).join("\n"))
+        != short_digest(&lines.iter().map(|(_, line)| line.as_str()).collect::<Vec<_>>().join("\n"))
     {
         return Err((last, "the file was changed or damaged after it was saved".into()));
     }

@@ -132,8 +132,7 @@ impl Row {
 
 /// How many marks are right, and how many could be marked.
 pub fn score<'a>(marks: impl IntoIterator<Item = &'a Mark>) -> (usize, usize) {
-    let marked = Vec::from_iter(
-        marks.into_iter().filter(|mark| !matches!(mark.verdict, Verdict::NotMarked(_))),
-    );
+    let marked: Vec<_> =
+        marks.into_iter().filter(|mark| !matches!(mark.verdict, Verdict::NotMarked(_))).collect();
     (marked.iter().filter(|mark| mark.verdict == Verdict::Right).count(), marked.len())
 }

@@ -177,8 +177,8 @@ pub fn minutes_for(exercise: &Exercise) -> u64 {
 /// Eight characters that tell one exam from another: a digest of its seed and its exercises.
 pub fn code_of(link: &Link) -> String {
     let exercises = link.parts.iter().filter(|(key, _)| key == OURS || key == OWN);
-    let texts =
-        Vec::from_iter(exercises.map(|(_, value)| link::packed::unpack(value).unwrap_or_default()));
+    let texts: Vec<_> =
+        exercises.map(|(_, value)| link::packed::unpack(value).unwrap_or_default()).collect();
     short_digest(&format!("{} {}", link.seed.unwrap_or_default(), texts.join(",")))
 }
 

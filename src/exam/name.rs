@@ -16,7 +16,7 @@ impl Name {
     /// tables for that.
     pub fn read(typed: &str) -> Result<Name, String> {
         let visible = typed.replace(is_invisible, "").replace(char::is_control, " ");
-        let name = Vec::from_iter(visible.split_whitespace()).join(" ");
+        let name = visible.split_whitespace().collect::<Vec<_>>().join(" ");
         if !name.contains(char::is_alphanumeric) {
             return Err("a name needs at least one letter or digit".into());
         }
@@ -45,7 +45,7 @@ impl Name {
     /// or last.
     pub fn rotations(&self) -> Vec<String> {
         let key = self.key();
-        let words = Vec::from_iter(key.split(|letter: char| !letter.is_alphanumeric()));
+        let words: Vec<_> = key.split(|letter: char| !letter.is_alphanumeric()).collect();
         (0..words.len()).map(|first| words[first..].concat() + &words[..first].concat()).collect()
     }
 
@@ -55,7 +55,10 @@ impl Name {
 
     pub fn without_numbers(&self) -> Name {
         Name(
-            Vec::from_iter(self.0.split(' ').filter(|word| !word.contains(char::is_numeric)))
+            self.0
+                .split(' ')
+                .filter(|word| !word.contains(char::is_numeric))
+                .collect::<Vec<_>>()
                 .join(" "),
         )
     }

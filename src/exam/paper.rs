@@ -70,7 +70,7 @@ pub fn slider_values(variant: &Variant) -> Option<String> {
         Answer::Option(_) => None,
     });
     (variant.question_kind == QuestionKind::Slider)
-        .then(|| format!("Choose from {}.", Vec::from_iter(values).join(", ")))
+        .then(|| format!("Choose from {}.", values.into_iter().collect::<Vec<_>>().join(", ")))
 }
 
 /// The right answer as the key has it: an option's letter, or a number with the range that counts.
@@ -84,7 +84,7 @@ pub fn key_answer(exercise: &Exercise, seed: u64, variant: &Variant) -> Html {
                 .iter()
                 .zip('a'..)
                 .find(|(candidate, _)| candidate.answer == right);
-            (String::from_iter(letter.map(|(_, letter)| letter)), words)
+            (letter.map(|(_, letter)| letter).into_iter().collect::<String>(), words)
         }
         Answer::Number(value) if variant.tolerance > 0.0 => (
             words,

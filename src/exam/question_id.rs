@@ -60,7 +60,7 @@ fn runs(variant: &Variant) -> impl Iterator<Item = Link> {
 }
 
 fn digest(runs: impl Iterator<Item = Link>) -> String {
-    short_digest(&String::from_iter(runs.map(|run| link::write(&run))))
+    short_digest(&runs.map(|run| link::write(&run)).collect::<String>())
 }
 
 fn with_earlier_timing(mut run: Link) -> Link {

@@ -29,7 +29,7 @@ impl Received {
         });
         let content =
             text.map_err(String::from).and_then(|text| HandIn::read(&text).map_err(|(_, why)| why));
-        let path = String::from_iter(path.chars().take(MOST_PATH_LETTERS));
+        let path: String = path.chars().take(MOST_PATH_LETTERS).collect();
         Received { file: path.replace(char::is_control, " ").replace('\\', "/"), content }
     }
 
@@ -53,12 +53,12 @@ pub fn write(files: &[Received]) -> String {
     let fields = |it: &Received| {
         [it.file.clone(), it.content.as_ref().map_or_else(String::clone, HandIn::write)]
     };
-    Vec::from_iter(files.iter().flat_map(fields)).join(SEPARATOR)
+    files.iter().flat_map(fields).collect::<Vec<_>>().join(SEPARATOR)
 }
 
 pub fn read(stored: &str) -> Vec<Received> {
     let restore = |[path, text]: &[&str; 2]| {
         Received::new(path, if text.starts_with(HEAD) { Ok(text.as_bytes()) } else { Err(text) })
     };
-    Vec::from_iter(stored.split(SEPARATOR)).as_chunks().0.iter().map(restore).collect()
+    stored.split(SEPARATOR).collect::<Vec<_>>().as_chunks().0.iter().map(restore).collect()
 }

@@ -74,7 +74,7 @@ fn cell(exercise: &Exercise, mark: &Mark) -> Html {
 
 pub fn by_question(exam: &Exam, rows: &[Row]) -> Html {
     let line = |(index, exercise): (usize, &Exercise)| {
-        let marks = Vec::from_iter(rows.iter().filter_map(|row| row.marks.get(index)));
+        let marks: Vec<_> = rows.iter().filter_map(|row| row.marks.get(index)).collect();
         let is_unanswered = marks.iter().all(|mark| mark.verdict == Verdict::Blank);
         let (right, marked) = score(marks);
         let share =
@@ -94,7 +94,7 @@ pub fn csv(exam: &Exam, rows: &[Row], uncounted: &[Problem], dialect: Dialect) -
     let titles = exam.exercises.iter().map(|exercise| exercise.title.replace(SEPARATORS, ""));
     let titles = titles.zip(1..).map(|(title, number)| Cell::Name(format!("Q{number} {title}")));
     let headings = ["Student", "Right", "Out of"].map(|heading| Cell::Name(heading.into()));
-    let mut head = Vec::from_iter(headings.into_iter().chain(titles));
+    let mut head: Vec<_> = headings.into_iter().chain(titles).collect();
     let file_column = head.len();
     head.extend(["File", "Remark"].map(|heading| Cell::Name(heading.into())));
     let mut lines = vec![head];
@@ -111,7 +111,8 @@ pub fn csv(exam: &Exam, rows: &[Row], uncounted: &[Problem], dialect: Dialect) -
     }
     for problem in uncounted {
         let name = problem.account.as_ref().and_then(|account| account.name.as_ref());
-        let mut cells = Vec::from_iter(name.map(|name| Cell::Name(name.as_str().into())));
+        let mut cells: Vec<_> =
+            name.map(|name| Cell::Name(name.as_str().into())).into_iter().collect();
         cells.resize_with(file_column, || Cell::Text(String::new()));
         cells.extend([
             untrusted_cell(&problem.file),

@@ -27,12 +27,12 @@ pub fn expanded(link: &Link, ours: &[Exercise]) -> Link {
     let expand = |name: &str| {
         let of_topic =
             ours.iter().filter(|exercise| exercise.topic == name.trim()).filter_map(Exercise::id);
-        let released = Vec::from_iter(of_topic.filter(|id| !LATER_EXERCISES.contains(id)));
+        let released: Vec<_> = of_topic.filter(|id| !LATER_EXERCISES.contains(id)).collect();
         if released.is_empty() { name.into() } else { released.join(",") }
     };
     let mut link = link.clone();
     for (_, names) in link.parts.iter_mut().filter(|(key, _)| key == TOPICS || key == OURS) {
-        *names = Vec::from_iter(names.split(',').map(expand)).join(",");
+        *names = names.split(',').map(expand).collect::<Vec<_>>().join(",");
     }
     link
 }

@@ -162,7 +162,7 @@ impl Draft {
             ("width", size.width),
             ("height", size.height),
         ];
-        let mut parts = Vec::from_iter(self.texts.clone());
+        let mut parts: Vec<_> = self.texts.clone().into_iter().collect();
         parts.extend(
             numbers.into_iter().filter_map(|(key, number)| Some((key.into(), number?.to_string()))),
         );

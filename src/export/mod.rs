@@ -359,7 +359,11 @@ mod tests {
                     .filter(|it| it.has_tag_name("text"))
                     .filter_map(|it| it.text());
                 assert!(
-                    String::from_iter(texts).replace(' ', "").contains(&caption.replace(' ', ""))
+                    texts
+                        .into_iter()
+                        .collect::<String>()
+                        .replace(' ', "")
+                        .contains(&caption.replace(' ', ""))
                 );
             }
         }

@@ -51,9 +51,8 @@ impl Placeholder {
             attributes += &format!(" poster=\"{}\"", escaped(poster));
         }
         if figure.height.is_none() && !self.heights.is_empty() {
-            let pairs = Vec::from_iter(
-                self.heights.iter().map(|(width, height)| format!("{width}:{height}")),
-            );
+            let pairs: Vec<_> =
+                self.heights.iter().map(|(width, height)| format!("{width}:{height}")).collect();
             attributes += &format!(" heights=\"{}\"", pairs.join(" "));
         }
         attributes

@@ -36,8 +36,8 @@ fn table<const N: usize>(
 /// The table of a topic that has its own, such as a calculator. In a comparison, the first column
 /// names the run.
 pub fn of_topic(runs: &Runs) -> Option<Table> {
-    let tables =
-        Vec::from_iter(runs.iter().filter_map(|(name, player)| Some((*name, player.table()?))));
+    let tables: Vec<_> =
+        runs.iter().filter_map(|(name, player)| Some((*name, player.table()?))).collect();
     let (_, first) = tables.first()?;
     if runs.len() == 1 {
         return Some(first.clone());
@@ -172,9 +172,9 @@ mod tests {
     fn a_comparison_of_sheets_exports_both() {
         let state = crate::state::tests::open("#/capacity?sheet=x=3 TB&vs.sheet=x=4 TB");
         let table =
-            of_topic(&Vec::from_iter(["A", "B"].into_iter().zip(state.runs.iter()))).unwrap();
+            of_topic(&["A", "B"].into_iter().zip(state.runs.iter()).collect::<Vec<_>>()).unwrap();
         assert_eq!(
-            Vec::from_iter(table.rows.iter().map(|row| [&row[0], &row[3]])),
+            table.rows.iter().map(|row| [&row[0], &row[3]]).collect::<Vec<_>>(),
             [["A", "3 TB"], ["B", "4 TB"]]
         );
     }

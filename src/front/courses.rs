@@ -101,11 +101,12 @@ mod build {
                 &it.practice_seconds.to_string(),
             ])
         };
-        let mut file = String::from_iter(listed.iter().map(lesson));
+        let mut file: String = listed.iter().map(lesson).collect();
         let folder = explainer::clone_folder().join("courses");
-        let mut names = Vec::from_iter(
-            fs::read_dir(&folder)?.flatten().filter_map(|it| it.file_name().into_string().ok()),
-        );
+        let mut names: Vec<_> = fs::read_dir(&folder)?
+            .flatten()
+            .filter_map(|it| it.file_name().into_string().ok())
+            .collect();
         names.sort();
         for name in &names {
             let Some((_, slug)) = name.strip_suffix(".md").and_then(|stem| stem.split_once('-'))

@@ -58,7 +58,7 @@ pub fn over(scene: &Scene, title_of: fn(&str) -> Option<&'static str>) -> Html {
     };
     // The topmost part comes first, and keeps its room. The keyboard visits them as they were
     // drawn.
-    let doors = Vec::from_iter(scene.hits().filter_map(door));
+    let doors: Vec<_> = scene.hits().filter_map(door).collect();
     let size = ["0 0 ", &number(scene.width), " ", &number(scene.height)].concat();
     tag("svg").class("doors").attr("viewBox", &size).children(doors.into_iter().rev())
 }

@@ -24,7 +24,7 @@ use std::io;
 
 pub fn write() -> io::Result<String> {
     let featured = HEADLINES.iter().map(|headline| headline.figure.topic);
-    let mut file = record(&Vec::from_iter(std::iter::once(FEATURED_RECORD).chain(featured)));
+    let mut file = record(&std::iter::once(FEATURED_RECORD).chain(featured).collect::<Vec<_>>());
     for topic in TOPICS {
         let entry = topic.entry;
         let (player, _) = (entry.open)(&Link { slug: entry.meta.slug.into(), ..Link::default() });
@@ -61,7 +61,7 @@ struct Passage<'a> {
 
 impl Passage<'_> {
     fn record(&self, place: Place) -> String {
-        let names = Vec::from_iter(self.names.iter().map(|name| stems(name).join(" ")));
+        let names: Vec<_> = self.names.iter().map(|name| stems(name).join(" ")).collect();
         let names = names.join(&format!(" {PHRASE_SEPARATOR} "));
         let text = prose::blocks::plain(&self.texts.join("\n\n"), &[]);
         record(&[
@@ -83,7 +83,7 @@ fn names<'a>(title: &'a str, terms: &'a str) -> Vec<&'a str> {
 /// Each stem of a text once, without numbers and single letters.
 fn unique_stems(text: &str) -> String {
     let all: BTreeSet<String> = stems(text).into_iter().filter(|stem| is_word(stem)).collect();
-    Vec::from_iter(all).join(" ")
+    all.into_iter().collect::<Vec<_>>().join(" ")
 }
 
 /// The article, and the calculator if the topic is one.
@@ -143,10 +143,9 @@ fn lesson_records(meta: &Meta, lesson: &Lesson) -> String {
 fn step_record(lesson: &Lesson, index: usize) -> String {
     let step = &lesson.steps[index];
     let link = link::write(&lesson.link(index));
-    let terms = Vec::from_iter(
-        glossary::terms().unwrap_or_default().iter().filter(|term| term.taught.1 == link),
-    );
-    let names = &Vec::from_iter(terms.iter().flat_map(|term| term.title.split([':', ','])));
+    let terms: Vec<_> =
+        glossary::terms().unwrap_or_default().iter().filter(|term| term.taught.1 == link).collect();
+    let names = &terms.iter().flat_map(|term| term.title.split([':', ','])).collect::<Vec<_>>();
     let mut texts = vec![step.lead, step.prompt(), step.text];
     texts.extend(step.ask.iter().flat_map(|ask| ask.remarks));
     texts.extend(terms.iter().map(|term| term.definition.as_str()));
@@ -158,7 +157,7 @@ fn step_record(lesson: &Lesson, index: usize) -> String {
 
 fn question_records(meta: &Meta, question: &Question) -> String {
     let link = format!("#/{}?{}={}", meta.slug, link::QUESTION_KEY, question.name);
-    let mut texts = Vec::from_iter(question.metrics.iter().map(|metric| metric.label));
+    let mut texts: Vec<_> = question.metrics.iter().map(|metric| metric.label).collect();
     texts.extend(question.settings.iter().flat_map(|setting| [setting.label, &setting.sentence]));
     page_record(
         Kind::Question,

@@ -183,7 +183,10 @@ pub fn with_files(text: &str, lessons: &[(String, String)]) -> String {
         };
         Some(line.replacen(&format!("]({target})"), &format!("]({address})"), 1))
     };
-    Vec::from_iter(lines(text).map(|line| filled(line).unwrap_or_else(|| line.into()))).join("\n")
+    lines(text)
+        .map(|line| filled(line).unwrap_or_else(|| line.into()))
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
 /// `None` unless the address holds a lesson with speaker's notes.

@@ -145,12 +145,13 @@ mod tests {
         let file =
             std::fs::read_to_string(explainer::clone_folder().join("tests/fsrs/recorded.txt"))
                 .unwrap();
-        let histories = Vec::from_iter(file.split("\n\n").skip(1));
+        let histories: Vec<_> = file.split("\n\n").skip(1).collect();
         assert!(histories.len() >= 20);
         for history in histories {
             let mut earlier = None;
             for line in history.lines() {
-                let numbers = Vec::from_iter(line.split(' ').map(|it| it.parse::<f64>().unwrap()));
+                let numbers: Vec<_> =
+                    line.split(' ').map(|it| it.parse::<f64>().unwrap()).into_iter().collect();
                 let [minute, right, stability, difficulty, days] = numbers[..] else {
                     panic!("{line}")
                 };
@@ -168,7 +169,7 @@ mod tests {
                     minute + right * days * f64::from(DAY),
                     "{line}: {memory:?}"
                 );
-                earlier = Memory::read(&Vec::from_iter(memory.write().split('\t')));
+                earlier = Memory::read(&memory.write().split('\t').into_iter().collect::<Vec<_>>());
             }
         }
     }

@@ -54,7 +54,7 @@ impl Round {
     /// Takes the most urgent exercises. Quick ones alternate with calculations while there are
     /// both.
     pub fn plan(pool: Vec<Exercise>, progress: &Progress, now: Minutes, seed: u64) -> Round {
-        let mut order = Vec::from_iter(pool.iter().enumerate());
+        let mut order: Vec<_> = pool.iter().enumerate().collect();
         order.sort_by_key(|(index, exercise)| {
             match exercise.id().and_then(|id| progress.memory(id)) {
                 Some(memory) if memory.is_due(now) => Urgency::DueSince(memory.due()),
@@ -143,13 +143,13 @@ impl Round {
             let is_right = reply.map(|reply| reply.is_right.to_string()).unwrap_or_default();
             format!("\n{} {seed} {is_right} {answer}", name_of(exercise))
         };
-        self.place.to_string() + &String::from_iter(self.turns.iter().map(line))
+        self.place.to_string() + &self.turns.iter().map(line).collect::<String>()
     }
 
     /// `None` if the text is damaged, or names an exercise that the pool lacks.
     pub fn read(text: &str, pool: &[Exercise]) -> Option<Round> {
         let turn = |line: &str| {
-            let [name, seed, is_right, answer] = Vec::from_iter(line.split(' '))[..] else {
+            let [name, seed, is_right, answer] = line.split(' ').collect::<Vec<_>>()[..] else {
                 return None;
             };
             let answer = match answer.strip_prefix('#') {

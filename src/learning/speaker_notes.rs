@@ -13,7 +13,7 @@ pub fn removed_from(text: &str) -> Option<String> {
     let _ = mark_code(&mut lines);
     let notes = line_numbers_of_notes(Lines(&lines));
     let kept = lines.iter().filter(|line| !notes.iter().any(|note| note.contains(&line.number)));
-    (!notes.is_empty()).then(|| Vec::from_iter(kept.map(|line| line.whole)).join("\n"))
+    (!notes.is_empty()).then(|| kept.map(|line| line.whole).collect::<Vec<_>>().join("\n"))
 }
 
 /// The same link, with the students' copy of the lesson that it holds.

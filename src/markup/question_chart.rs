@@ -109,9 +109,8 @@ fn curve(chart: &Chart, series: &Series, position: Option<usize>) -> Html {
 /// The line and its band. Both have a gap where a point has no value.
 fn paths(series: &Series, axis: &Axis) -> Html {
     let stops = series.cells.len();
-    let points = Vec::from_iter(
-        series.cells.iter().enumerate().map(|(stop, cell)| Some((stop, cell.point()?))),
-    );
+    let points: Vec<_> =
+        series.cells.iter().enumerate().map(|(stop, cell)| Some((stop, cell.point()?))).collect();
     let pair =
         |stop, value| [trimmed(x_of(stop, stops), 1), trimmed(axis.y(value), 1)].join(",") + " ";
     let mut canvas = tag("svg").attr("viewBox", "0 0 100 100").attr("preserveAspectRatio", "none");
@@ -120,10 +119,10 @@ fn paths(series: &Series, axis: &Axis) -> Html {
         if !series.metric.band.is_empty() {
             let upper = piece.clone().map(|(stop, point)| pair(*stop, point.high));
             let lower = piece.clone().rev().map(|(stop, point)| pair(*stop, point.low));
-            canvas =
-                canvas.child(tag("polygon").attr("points", &String::from_iter(upper.chain(lower))));
+            canvas = canvas
+                .child(tag("polygon").attr("points", &upper.chain(lower).collect::<String>()));
         }
-        let line = String::from_iter(piece.map(|(stop, point)| pair(*stop, point.mean)));
+        let line: String = piece.map(|(stop, point)| pair(*stop, point.mean)).collect();
         canvas = canvas.child(tag("polyline").attr("points", &line));
     }
     canvas

@@ -45,7 +45,7 @@ pub fn faults_of_own(text: &str) -> Vec<LineError> {
 
 fn faults(exercise: &Exercise) -> Vec<LineError> {
     match find(&exercise.topic) {
-        Some(entry) => testkit::faults(exercise, entry, testkit::SEEDS),
+        Some(entry) => laws::faults(exercise, entry, laws::SEEDS),
         None => vec![(1, no_explainer(exercise))],
     }
 }

@@ -25,9 +25,11 @@ pub fn write(dir: &Path) -> io::Result<()> {
         .map(|topic| practice::library::bundle(topic.entry.meta.slug))
         .collect::<io::Result<_>>()?;
     fs::write(dir.join("exercises.txt"), &exercises)?;
-    let mut mistakes = Vec::from_iter(
-        practice::library::read(&exercises).err().map(|mistake| mistake.to_string()),
-    );
+    let mut mistakes: Vec<_> = practice::library::read(&exercises)
+        .err()
+        .map(|mistake| mistake.to_string())
+        .into_iter()
+        .collect();
     for topic in TOPICS {
         let slug = topic.entry.meta.slug;
         let bundle: &str = library::bundle(slug)?.leak();
@@ -58,7 +60,7 @@ pub fn check(files: &[&str]) -> io::Result<()> {
         let name = Path::new(file).file_name()?.to_str()?.to_string();
         Some((name, files::text_of(&fs::read(file).ok()?).ok()?))
     };
-    let all_files = Vec::from_iter(files.iter().filter_map(named));
+    let all_files: Vec<_> = files.iter().filter_map(named).collect();
     let mut received = Vec::new();
     for file in files {
         let path = Path::new(file).canonicalize().map_err(in_file(file))?;
@@ -103,20 +105,23 @@ fn faults_of_own(bytes: &[u8], all_files: &[(String, String)]) -> io::Result<Vec
         Ok(Opened::Course(text)) => {
             let file = courses::write()?;
             let ours = courses::read(&file).map(|all| all.lessons).unwrap_or_default();
-            return Ok(Vec::from_iter(
-                course::read(&course::with_files(&text, all_files), &ours).err(),
-            ));
+            return Ok(course::read(&course::with_files(&text, all_files), &ours)
+                .err()
+                .into_iter()
+                .collect::<Vec<_>>());
         }
         Ok(Opened::Exercises(all)) => {
             return Ok(all.iter().flat_map(|(_, text)| exercises::faults_of_own(text)).collect());
         }
         // A saved lecture may be unfinished.
         Ok(Opened::Lectures(_)) => return Ok(Vec::new()),
-        Ok(Opened::Progress(text)) => return Ok(Vec::from_iter(Progress::read(&text).1)),
+        Ok(Opened::Progress(text)) => {
+            return Ok(Progress::read(&text).1.into_iter().collect::<Vec<_>>());
+        }
         Err(why) => return Ok(vec![(1, why)]),
     };
-    let explainers = Vec::from_iter(TOPICS.iter().map(|topic| topic.entry.meta.slug));
-    let entries = Vec::from_iter(TOPICS.iter().map(|topic| topic.entry));
+    let explainers: Vec<_> = TOPICS.iter().map(|topic| topic.entry.meta.slug).collect();
+    let entries: Vec<_> = TOPICS.iter().map(|topic| topic.entry).collect();
     let draft =
         match own::read(&text, "", &explainers).and_then(|draft| own::resolve(draft, &entries)) {
             Ok(draft) => draft,

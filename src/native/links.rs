@@ -16,7 +16,7 @@ pub fn parse(url: &str) -> (Link, Vec<Complaint>) {
 
 pub fn topic(slug: &str) -> Result<&'static Entry> {
     find(slug).ok_or_else(|| {
-        let known = Vec::from_iter(REGISTRY.iter().map(|entry| entry.meta.slug)).join(", ");
+        let known = REGISTRY.iter().map(|entry| entry.meta.slug).collect::<Vec<_>>().join(", ");
         Error::other(format!("“{}” is not a topic; use one of {known}", link::shorten(slug)))
     })
 }

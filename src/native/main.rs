@@ -49,7 +49,7 @@ macro_rules! print_line {
 use print_line;
 
 fn main() -> ExitCode {
-    let arguments = Vec::from_iter(std::env::args_os().skip(1));
+    let arguments: Vec<_> = std::env::args_os().skip(1).collect();
     let words: Option<Vec<&str>> = arguments.iter().map(|argument| argument.to_str()).collect();
     let result = words
         .ok_or_else(|| io::Error::other("the arguments must be UTF-8"))

@@ -78,7 +78,7 @@ impl Report {
     fn add_student(&mut self, exam: &Exam, runnables: &[Runnable], submission: &Submission) {
         let mark =
             |(runnable, reply)| Mark::of(exam.seed, runnable, &submission.hand_in.name, reply);
-        let marks = Vec::from_iter(runnables.iter().zip(&submission.hand_in.replies).map(mark));
+        let marks: Vec<_> = runnables.iter().zip(&submission.hand_in.replies).map(mark).collect();
         let (right, marked) = score(&marks);
         self.lines.push(format!(
             "{}: {right} of {marked} right in exam {}",

@@ -136,8 +136,8 @@ fn learning_resource(page: &article::Page, question: &str, url: &str) -> String 
     let json = |text: String| {
         text.replace('\\', "\\\\").replace('"', "\\\"").replace('<', "\\u003c").replace('\n', " ")
     };
-    let facts =
-        String::from_iter(facts.map(|(name, text)| format!("\"{name}\":\"{}\",", json(text))));
+    let facts: String =
+        facts.map(|(name, text)| format!("\"{name}\":\"{}\",", json(text))).into_iter().collect();
     format!(
         "<script type=\"application/ld+json\">{{{facts}\"isAccessibleForFree\":true}}</script>\n"
     )
@@ -184,9 +184,10 @@ fn sitemap(url: &str) -> String {
         files.push(address::article(slug));
         files.extend(deeper.map(|lesson| address::article(&address::page_of(slug, lesson))));
     }
-    let lines = String::from_iter(
-        files.iter().map(|file| format!("<url><loc>{}{file}</loc></url>\n", escaped(url))),
-    );
+    let lines: String = files
+        .iter()
+        .map(|file| format!("<url><loc>{}{file}</loc></url>\n", escaped(url)))
+        .collect();
     let head = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>";
     format!(
         "{head}\n<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{lines}</urlset>\n"
@@ -307,9 +308,11 @@ mod tests {
     fn the_sitemap_lists_the_front_page_and_every_article() {
         let text = sitemap("https://x.org/a&b/");
         let map = roxmltree::Document::parse(&text).expect("XML");
-        let all = Vec::from_iter(
-            map.descendants().filter(|it| it.has_tag_name("loc")).filter_map(|it| it.text()),
-        );
+        let all: Vec<_> = map
+            .descendants()
+            .filter(|it| it.has_tag_name("loc"))
+            .filter_map(|it| it.text())
+            .collect();
         assert_eq!(all.iter().filter(|file| !file.contains("--")).count(), REGISTRY.len() + 2);
         assert!(all.contains(&"https://x.org/a&b/quorum--tail.html"));
         assert!(

@@ -53,7 +53,7 @@ pub fn read(kind: &str, file: &str, choices: &[&str]) -> ExitCode {
         );
         eprintln!(
             "“{kind}” is not a kind of data; use one of {}",
-            Vec::from_iter(kinds).join(", ")
+            kinds.into_iter().collect::<Vec<_>>().join(", ")
         );
         return ExitCode::FAILURE;
     };

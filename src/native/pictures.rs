@@ -15,7 +15,7 @@ const MOST_PIXELS: f32 = 100_000.0;
 fn size(text: &str) -> Result<View> {
     let pixels =
         |number: &str| number.parse().ok().filter(|pixels| (1.0..=MOST_PIXELS).contains(pixels));
-    match Vec::from_iter(text.split('x').map(pixels))[..] {
+    match text.split('x').map(pixels).into_iter().collect::<Vec<_>>()[..] {
         [Some(width), Some(height)] => Ok(View::sized(width, height)),
         [Some(width), Some(height), Some(text)] => Ok(View { text, ..View::sized(width, height) }),
         _ => Err(Error::other(format!(
@@ -26,7 +26,7 @@ fn size(text: &str) -> Result<View> {
 
 fn crop(text: &str) -> Result<[u8; 4]> {
     let percent = |edge: &str| edge.parse::<u8>().ok().filter(|percent| *percent <= 100);
-    match Vec::from_iter(text.split(',').map(percent))[..] {
+    match text.split(',').map(percent).into_iter().collect::<Vec<_>>()[..] {
         [Some(left), Some(top), Some(right), Some(bottom)] if left < right && top < bottom => {
             Ok([left, top, right, bottom])
         }
@@ -37,9 +37,9 @@ fn crop(text: &str) -> Result<[u8; 4]> {
 }
 
 fn part_keys<'a>(player: &dyn Player, list: &'a str) -> Result<Vec<&'a str>> {
-    let known =
-        Vec::from_iter(player.parts().iter().map(|part| part.key).chain([Parts::HIDE_NOTE]));
-    let keys = Vec::from_iter(list.split(',').filter(|key| !key.is_empty()));
+    let known: Vec<_> =
+        player.parts().iter().map(|part| part.key).chain([Parts::HIDE_NOTE]).collect();
+    let keys: Vec<_> = list.split(',').filter(|key| !key.is_empty()).into_iter().collect();
     match keys.iter().find(|key| !known.contains(key)) {
         Some(key) => {
             Err(Error::other(format!("“{key}” is not a layer; use one of {}", known.join(", "))))
@@ -82,7 +82,7 @@ pub fn draw(fragment: &str, room: &str, picture: &str, parts: &str) -> Result<()
 pub fn steps(name: &str, room: &str, folder: &str) -> Result<()> {
     let (slug, only) = name.split_once('/').unwrap_or((name, ""));
     let entry = links::topic(slug)?;
-    let lessons = Vec::from_iter((entry.lessons)().iter().map(|lesson| lesson.slug));
+    let lessons: Vec<_> = (entry.lessons)().iter().map(|lesson| lesson.slug).collect();
     if !only.is_empty() && !lessons.contains(&only) {
         return Err(Error::other(format!(
             "“{only}” is not a lesson of {slug}; use one of {}",

@@ -28,7 +28,9 @@ fn unusable_input_fails_with_its_cause() {
         ("lessons Cargo.toml", "Cargo.toml"),
         ("search qqqqzzzz", "nothing matches"),
     ] {
-        let error = run(&Vec::from_iter(command.split(' '))).expect_err(command).to_string();
+        let error = run(&command.split(' ').into_iter().collect::<Vec<_>>())
+            .expect_err(command)
+            .to_string();
         assert!(error.contains(cause), "{command}: {error}");
     }
     assert_eq!(run(&["read", "nosuch", "Cargo.toml"]).unwrap(), ExitCode::FAILURE);

@@ -55,7 +55,7 @@ pub fn of(bytes: &[u8]) -> Vec<Offer> {
     let rank = |offer: &Offer| Reverse((offer.fit, offer.is_understood));
     let shape = Shape::of(&text);
     let best = |topic| {
-        let mut all = Vec::from_iter(imported(topic, head, &text).chain(typed(topic, head)));
+        let mut all: Vec<_> = imported(topic, head, &text).chain(typed(topic, head)).collect();
         all.retain(|offer| offer.fit >= offer.required_fit(shape));
         all.sort_by_key(rank);
         // A plain list may be keys or servers, and only the user knows which.
@@ -63,7 +63,7 @@ pub fn of(bytes: &[u8]) -> Vec<Offer> {
         all.truncate(undecided.max(1));
         all
     };
-    let mut offers = Vec::from_iter(READING.iter().flat_map(best));
+    let mut offers: Vec<_> = READING.iter().flat_map(best).collect();
     offers.retain(|offer| offer.is_understood || offer.fit > Fit::Possible);
     offers.sort_by_key(rank);
     // A tool's output is a list of lines, too, but nobody means it as that.

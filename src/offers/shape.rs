@@ -25,7 +25,7 @@ impl Shape {
     pub fn of(text: &str) -> Shape {
         let lines =
             text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
-        let lines = Vec::from_iter(lines.take(EXAMINED_LINES));
+        let lines: Vec<_> = lines.take(EXAMINED_LINES).collect();
         let Some(first) = lines.first() else { return Shape::Other };
         let are_most = |holds: fn(&str) -> bool| {
             2 * lines.iter().filter(|line| holds(line)).count() >= lines.len()
@@ -90,9 +90,10 @@ fn setting(line: &str) -> Option<(&str, &str)> {
 
 /// Records repeat their names, and a tally such as `apples: 12` has only plain names and numbers.
 fn is_configuration(lines: &[&str]) -> bool {
-    let settings = Vec::from_iter(lines.iter().filter_map(|line| setting(line)));
+    let settings: Vec<_> = lines.iter().filter_map(|line| setting(line)).collect();
     let is_tally = settings
         .iter()
         .all(|(name, value)| !name.contains(['.', '_']) && value.parse::<f64>().is_ok());
-    !is_tally && 2 * BTreeSet::from_iter(settings.iter().map(|(name, _)| name)).len() > lines.len()
+    !is_tally
+        && 2 * settings.iter().map(|(name, _)| name).collect::<BTreeSet<_>>().len() > lines.len()
 }

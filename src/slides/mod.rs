@@ -68,7 +68,7 @@ pub struct Slide {
 
 /// All slides of a lesson, in their order.
 pub fn deck(lesson: &Lesson) -> Vec<Part> {
-    deck_of(lesson, &Vec::from_iter(lesson.reading_order().into_iter().map(|(index, _)| index)))
+    deck_of(lesson, &lesson.reading_order().into_iter().map(|(index, _)| index).collect::<Vec<_>>())
 }
 
 /// The slides for some steps of a lesson. The opening comes with its first step, and the summary
@@ -129,8 +129,8 @@ impl Slide {
             };
         };
         let readouts = &handout::explained(entry, step).readouts();
-        let options =
-            Vec::from_iter(step.ask.iter().flat_map(|ask| ask.options).map(|(label, _)| *label));
+        let options: Vec<_> =
+            step.ask.iter().flat_map(|ask| ask.options).map(|(label, _)| *label).collect();
         let truth = step.ask.as_ref().and_then(|ask| ask.correct_answer(readouts));
         let right = truth.as_ref().and_then(|truth| truth.right);
         let answer = match truth {

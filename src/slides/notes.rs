@@ -28,5 +28,5 @@ pub fn plain(texts: &[&str], readouts: &[Readout]) -> String {
     };
     let paragraphs =
         texts.iter().flat_map(|text| blocks(text)).map(|block| lines(block).join("\n"));
-    Vec::from_iter(paragraphs).join(BETWEEN_PARAGRAPHS)
+    paragraphs.into_iter().collect::<Vec<_>>().join(BETWEEN_PARAGRAPHS)
 }

@@ -120,7 +120,7 @@ impl PageState {
                 .iter()
                 .enumerate()
                 .filter(|(index, _)| run.is_setting_overridden(*index));
-            let replaced = Vec::from_iter(overridden.map(|(_, spec)| spec.key));
+            let replaced: Vec<_> = overridden.map(|(_, spec)| spec.key).collect();
             self.runs.overrides.retain(|(key, _)| key != text_key && !replaced.contains(&&**key));
             self.runs.overrides.push((text_key.into(), text.into()));
         }

@@ -66,9 +66,11 @@ fn suggestion_misfits(settings: &dyn SettingsAccess) -> bool {
 /// Overrides with which the second run is a copy of the first. A link without any would open the
 /// suggestion.
 fn unchanged(settings: &dyn SettingsAccess) -> Overrides {
-    Vec::from_iter(
-        suggested_for_second_run(settings).first().map(|it| link_part(it.spec, it.current)),
-    )
+    suggested_for_second_run(settings)
+        .first()
+        .map(|it| link_part(it.spec, it.current))
+        .into_iter()
+        .collect()
 }
 
 /// Those of the `wanted` settings that the second run can have. If there are none, the explainer's
@@ -144,7 +146,7 @@ impl PageState {
             value,
             current: run.setting_value(index),
         };
-        let changed = Vec::from_iter(self.edited_settings().into_iter().map(changed));
+        let changed: Vec<_> = self.edited_settings().into_iter().map(changed).collect();
         let Some(before) =
             self.before_latest_edit().filter(|_| !changed.is_empty()).and_then(|it| it.version())
         else {
@@ -224,9 +226,8 @@ impl PageState {
 
     /// A compared run's name, and how it differs from the other.
     pub fn run_title(&self, side: Side) -> String {
-        let differences = Vec::from_iter(
-            self.runs.overrides.iter().filter_map(|(key, _)| self.difference(key, side)),
-        );
+        let differences: Vec<_> =
+            self.runs.overrides.iter().filter_map(|(key, _)| self.difference(key, side)).collect();
         let about = match side {
             Side::First if self.question().is_none() || differences.is_empty() => "baseline",
             Side::Second if differences.is_empty() => {

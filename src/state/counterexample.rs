@@ -117,7 +117,7 @@ mod tests {
         let differences = state.show_remedy(found, remedy);
         assert!(state.has_steps_of(found) && state.has_settings_of(remedy));
         assert_eq!(
-            Vec::from_iter(differences.iter().map(|it| it.is_gain)),
+            differences.iter().map(|it| it.is_gain).collect::<Vec<_>>(),
             [true, false],
             "{differences:?}"
         );

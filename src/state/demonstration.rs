@@ -115,7 +115,7 @@ impl PageState {
         let is_own = |index: &usize| run.setting_value(*index) != run.schema()[*index].default;
         let (minor, main): (Vec<_>, Vec<_>) =
             effective.partition(|index| run.is_setting_folded(*index));
-        let mut featured = Vec::from_iter(main.iter().copied().chain(minor).filter(is_own));
+        let mut featured: Vec<_> = main.iter().copied().chain(minor).filter(is_own).collect();
         let room = UNFOLDED_SETTINGS.saturating_sub(featured.len());
         featured.extend(main.into_iter().filter(|index| !is_own(index)).take(room));
         featured

@@ -14,7 +14,7 @@ impl PageState {
         let all = self.run().parts();
         let keys =
             all.iter().filter(|part| self.chosen_parts.has_listed(all, part)).map(|part| part.key);
-        Some((Parts::LINK_KEY.into(), Vec::from_iter(keys).join(",")))
+        Some((Parts::LINK_KEY.into(), keys.into_iter().collect::<Vec<_>>().join(",")))
     }
 
     pub(super) fn read_layers(&mut self, link: &Link) {
@@ -22,7 +22,7 @@ impl PageState {
             return;
         };
         let all = self.run().parts();
-        let keys = Vec::from_iter(list.split(',').filter(|key| !key.is_empty()));
+        let keys: Vec<_> = list.split(',').filter(|key| !key.is_empty()).collect();
         if let Some(unknown) = keys.iter().find(|key| all.iter().all(|part| part.key != **key)) {
             self.messages
                 .say(&[Parts::LINK_KEY, "=", unknown].concat(), "this picture has no such layer");

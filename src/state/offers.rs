@@ -39,7 +39,8 @@ pub fn asked_actions(state: &PageState) -> Option<&'static [Action]> {
 /// `asked_actions`.
 pub fn split_offers(state: &PageState, mut all: Vec<Offer>) -> (Vec<Offer>, Vec<Offer>) {
     if let Some(actions) = asked_actions(state) {
-        let asked = Vec::from_iter(actions.iter().filter_map(|it| it.button(state.run())?.command));
+        let asked: Vec<_> =
+            actions.iter().filter_map(|it| it.button(state.run())?.command).collect();
         all.retain(|offer| !asked.contains(&Command::Act(offer.button.act.clone())));
         return (Vec::new(), all);
     }
@@ -83,7 +84,7 @@ mod tests {
         let shown = row(&[("deploy", 'd'), ("crash(2)", 'c'), ("join", 'j')]);
         let placed =
             in_same_places(&shown, row(&[("start(2)", 's'), ("join", 'j'), ("crash(1)", 'c')]));
-        let placed = Vec::from_iter(placed.iter().map(|it| (&*it.button.act, it.is_possible)));
+        let placed: Vec<_> = placed.iter().map(|it| (&*it.button.act, it.is_possible)).collect();
         assert_eq!(
             placed,
             [("deploy", false), ("crash(1)", true), ("join", true), ("start(2)", true)]

@@ -231,9 +231,8 @@ mod tests {
     #[test]
     fn a_link_with_settings_is_the_users_simulation_and_lists_them_first() {
         let state = open("#/hash-ring?keys=50");
-        let keys = Vec::from_iter(
-            state.featured_settings().into_iter().map(|it| state.run().schema()[it].key),
-        );
+        let keys: Vec<_> =
+            state.featured_settings().into_iter().map(|it| state.run().schema()[it].key).collect();
         assert_eq!((name(&state), keys), (None, vec!["keys", "servers", "vnodes"]));
     }
 

@@ -21,7 +21,7 @@ fn run_checked(
 /// A command as somebody would type it.
 fn shown(command: &Command) -> String {
     let words = [command.get_program()].into_iter().chain(command.get_args());
-    Vec::from_iter(words.map(|word| word.to_string_lossy())).join(" ")
+    words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
 }
 
 pub fn cargo(arguments: &[&str]) -> Result<()> {

@@ -146,7 +146,7 @@ pub fn add(
             "front": is_front, "core": is_core,
         })
     };
-    let list = serde_json::to_vec(&Vec::from_iter(gzip.iter().map(entry)))?;
+    let list = serde_json::to_vec(&gzip.iter().map(entry).collect::<Vec<_>>())?;
     let name = hashed_name(NAME, &list);
     for (_, file) in
         site.files.iter_mut().filter(|(file, _)| file.ends_with(".html") || *file == WORKER)

@@ -62,7 +62,7 @@ pub fn text() -> Result<String> {
                 text.lines().partition(|line| line.starts_with("Copyright"));
             all.extend(owners.iter().map(|owner| format!("    {owner}\n")));
             let words =
-                Vec::from_iter(terms.iter().flat_map(|line| line.split_whitespace())).join(" ");
+                terms.iter().flat_map(|line| line.split_whitespace()).collect::<Vec<_>>().join(" ");
             texts.entry(words).or_insert((terms.join("\n"), Vec::new())).1.push(&package.name);
         }
     }

@@ -30,7 +30,7 @@ impl Packer {
         &self,
         files: impl IntoIterator<Item = File<'a>>,
     ) -> Result<BTreeMap<String, usize>> {
-        let files = Vec::from_iter(files);
+        let files: Vec<_> = files.into_iter().collect();
         let sizes = String::from_utf8(self.run("gzip-sizes", &listed("", files.clone()))?)?;
         files
             .into_iter()

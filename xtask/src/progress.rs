@@ -74,7 +74,7 @@ fn count_crates(build_arguments: &[&str]) -> Result<usize> {
         }
     }
     let lines = output_of(&tree)?;
-    Ok(BTreeSet::from_iter(lines.lines().map(|line| line.trim_end_matches(" (*)"))).len())
+    Ok(lines.lines().map(|line| line.trim_end_matches(" (*)")).collect::<BTreeSet<_>>().len())
 }
 
 #[cfg(test)]

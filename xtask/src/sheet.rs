@@ -178,9 +178,8 @@ fn changes(before: &str, after: &str, folders: [&str; 2]) -> Vec<String> {
         let [old, new] =
             lists.each_ref().map(|list| list.iter().find(|picture| picture.name == name));
         let images = [old, new].into_iter().zip(folders).filter(|(picture, _)| picture.is_some());
-        let images = String::from_iter(
-            images.map(|(_, folder)| format!("<img src=\"{folder}/{name}.svg\">")),
-        );
+        let images: String =
+            images.map(|(_, folder)| format!("<img src=\"{folder}/{name}.svg\">")).collect();
         let texts =
             old.zip(new).map(|(old, new)| only_in(old, new, "gone") + &only_in(new, old, "new"));
         (old != new).then(|| {
@@ -192,7 +191,7 @@ fn changes(before: &str, after: &str, folders: [&str; 2]) -> Vec<String> {
 
 /// A paragraph with the texts that one picture has and the other lacks.
 fn only_in(one: &Listed, other: &Listed, label: &str) -> String {
-    let texts = Vec::from_iter(one.texts.difference(&other.texts).copied()).join(" | ");
+    let texts = one.texts.difference(&other.texts).copied().collect::<Vec<_>>().join(" | ");
     let escaped = texts.replace('&', "&amp;").replace('<', "&lt;");
     if texts.is_empty() {
         String::new()

@@ -192,8 +192,8 @@ fn brotli_sizes<'a>(
     names: &BTreeSet<&'a str>,
     packer: &Packer,
 ) -> Result<BTreeMap<&'a str, usize>> {
-    let files =
-        Vec::from_iter(names.iter().filter_map(|name| Some((*name, site.files.get(*name)?))));
+    let files: Vec<_> =
+        names.iter().filter_map(|name| Some((*name, site.files.get(*name)?))).collect();
     let next = AtomicUsize::new(0);
     let done = Mutex::new(Vec::new());
     thread::scope(|scope| {

@@ -145,7 +145,7 @@ fn counts_by_origin(printed: &str) -> Result<String> {
     ]
     .map(|(mark, heading)| {
         let counts = printed.lines().filter_map(|line| line.split_once(mark));
-        let lines = String::from_iter(counts.map(|(_, count)| format!(" {count}\n")));
+        let lines: String = counts.map(|(_, count)| format!(" {count}\n")).collect();
         if lines.is_empty() { lines } else { format!("{heading}:\n{lines}") }
     });
     ensure!(
@@ -158,8 +158,8 @@ fn counts_by_origin(printed: &str) -> Result<String> {
 fn topics_with_recorders() -> Result<Vec<String>> {
     let folders =
         fs::read_dir("topics")?.flatten().filter(|topic| topic.path().join(SCRIPT).exists());
-    let mut names =
-        Vec::from_iter(folders.map(|topic| topic.file_name().to_string_lossy().into_owned()));
+    let mut names: Vec<_> =
+        folders.map(|topic| topic.file_name().to_string_lossy().into_owned()).collect();
     names.sort();
     Ok(names)
 }

@@ -13,7 +13,7 @@ fn class_of(files: &[(&str, &str, u64)]) -> Class {
         let hand_in = HandIn { saved_s, ..answered(&exam, name, [None, Some(Answer::Option(1))]) };
         Received::new(path, Ok(hand_in.write().as_bytes()))
     };
-    Class::of(&exam, &Vec::from_iter(files.iter().map(received)))
+    Class::of(&exam, &files.iter().map(received).collect::<Vec<_>>())
 }
 
 fn students(class: &Class) -> Vec<String> {
@@ -82,7 +82,10 @@ fn a_later_copy_never_replaces_the_original() {
         [(MOODLE_A, "Student A"), (MOODLE_A, "Nickname"), ("emailed.txt", "Student A")]
     {
         let class = class_of(&[(original, typed, 1), (MOODLE_B, typed, 2)]);
-        assert_eq!(Vec::from_iter(class.counted.iter().map(|it| &it.file)), [original, MOODLE_B]);
+        assert_eq!(
+            class.counted.iter().map(|it| &it.file).collect::<Vec<_>>(),
+            [original, MOODLE_B]
+        );
         assert!(students(&class).iter().all(|student| student.contains("typed the same name")));
     }
 }
@@ -169,5 +172,5 @@ fn the_csv_has_every_submission_with_its_file_and_warnings() {
         ",,,,,'=A1 =B1,Not counted: damaged.",
     ];
     assert!(csv.contains(",\"File\",\"Remark\"\r\n"), "{csv}");
-    assert_eq!(Vec::from_iter(csv.lines().skip(1)), expected);
+    assert_eq!(csv.lines().skip(1).collect::<Vec<_>>(), expected);
 }

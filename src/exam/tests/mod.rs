@@ -104,7 +104,9 @@ fn sheets_repeat_no_numbers_while_there_are_new_ones() {
     let mut deck = Deck::new(&exam, Medium::Paper, &choice.exercise);
     for _round in 0..3 {
         assert_eq!(
-            BTreeSet::from_iter((0..4).map(|_| choice.variant(deck.deal()).unwrap().question))
+            (0..4)
+                .map(|_| choice.variant(deck.deal()).unwrap().question)
+                .collect::<BTreeSet<_>>()
                 .len(),
             4
         );
@@ -116,7 +118,7 @@ fn a_stored_hand_in_keeps_its_marks() {
     let hand_in = HandIn::read(SAMPLE).unwrap();
     let marks = row(&read(&link::write(&hand_in.homework)).unwrap(), &hand_in).marks;
     assert_eq!(
-        Vec::from_iter(marks.into_iter().map(|mark| mark.verdict)),
+        marks.into_iter().map(|mark| mark.verdict).collect::<Vec<_>>(),
         [Verdict::Right, Verdict::Wrong]
     );
 }
@@ -191,9 +193,9 @@ fn bad_files_are_named_and_the_others_count() {
     let files = files.map(|(file, text)| Received::new(file, Ok(text.as_bytes())));
     let class = Class::of(&exam, &files);
     let problems = class.uncounted();
-    assert_eq!(Vec::from_iter(class.counted.iter().map(|it| &it.file)), ["later", "ten"]);
+    assert_eq!(class.counted.iter().map(|it| &it.file).collect::<Vec<_>>(), ["later", "ten"]);
     assert_eq!(
-        Vec::from_iter(problems.iter().map(|problem| &problem.file)),
+        problems.iter().map(|problem| &problem.file).collect::<Vec<_>>(),
         ["foreign", "renamed", "early"]
     );
     assert_eq!(homeworks(&files).pop(), Some(exam.homework()));
@@ -254,7 +256,7 @@ fn a_name_stays_text() {
         r#""'007",1,2,0,1,file,"#,
         r#""Student <b>",1,2,0,1,file,"#,
     ];
-    assert_eq!(Vec::from_iter(csv.lines().skip(1)), expected);
+    assert_eq!(csv.lines().skip(1).collect::<Vec<_>>(), expected);
     assert!(csv.starts_with('\u{feff}') && !csv.contains(';'));
     assert!(!table::by_student(&exam, &rows).written().contains("<b>"));
 }
@@ -262,13 +264,15 @@ fn a_name_stays_text() {
 #[test]
 fn the_key_has_the_letter_that_the_right_option_has_on_the_sheet() {
     let choice = runnable(&practice::read(CHOICE).unwrap());
-    let letters = BTreeSet::from_iter((0..12).map(|seed| {
-        let variant = choice.variant(seed).unwrap();
-        let sheet = paper::question(1, 1, &variant, None).written();
-        let letter = if sheet.contains("<li>All</li><li>One</li>") { ">a<" } else { ">b<" };
-        assert!(paper::key_answer(&choice.exercise, seed, &variant).written().contains(letter));
-        letter
-    }));
+    let letters: BTreeSet<_> = (0..12)
+        .map(|seed| {
+            let variant = choice.variant(seed).unwrap();
+            let sheet = paper::question(1, 1, &variant, None).written();
+            let letter = if sheet.contains("<li>All</li><li>One</li>") { ">a<" } else { ">b<" };
+            assert!(paper::key_answer(&choice.exercise, seed, &variant).written().contains(letter));
+            letter
+        })
+        .collect();
     assert_eq!(letters.len(), 2);
 }
 
@@ -280,7 +284,7 @@ fn quiz() -> Quiz {
         let items = vec![Item { variant: runnable(exercise).variant(1).unwrap(), picture }];
         Group { title: exercise.title.clone(), items }
     };
-    let mut groups = Vec::from_iter(exam().exercises.iter().map(group));
+    let mut groups: Vec<_> = exam().exercises.iter().map(group).collect();
     let number = &mut groups[0].items[0].variant;
     number.right.answer = Answer::Number(40.0);
     number.tolerance = 2.0;
@@ -293,7 +297,7 @@ fn texts(xml: &str, name: &str) -> Vec<String> {
     let document = roxmltree::Document::parse(xml).unwrap();
     let text = |node: roxmltree::Node| {
         let texts = node.descendants().filter(|it| it.is_text()).filter_map(|it| it.text());
-        Vec::from_iter(node.attribute("fraction").into_iter().chain(texts)).join("|")
+        node.attribute("fraction").into_iter().chain(texts).collect::<Vec<_>>().join("|")
     };
     document.descendants().filter(|node| node.tag_name().name() == name).map(text).collect()
 }
@@ -342,9 +346,10 @@ fn a_png_has_a_palette_and_the_pixels_of_the_canvas() {
     let rows = miniz_oxide::inflate::decompress_to_vec_zlib(after(b"IDAT")).unwrap();
     let palette = after(b"PLTE").as_chunks::<3>().0;
     assert_eq!(
-        Vec::from_iter(
-            rows.chunks(4).flat_map(|row| &row[1..]).map(|it| palette[usize::from(*it)])
-        ),
+        rows.chunks(4)
+            .flat_map(|row| &row[1..])
+            .map(|it| palette[usize::from(*it)])
+            .collect::<Vec<_>>(),
         colours
     );
 }
@@ -418,9 +423,9 @@ fn students_get_more_time_than_somebody_who_knows() {
 }
 
 fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
-    zip::write(&Vec::from_iter(
-        files.iter().map(|(path, bytes)| (path.to_string(), bytes.to_vec())),
-    ))
+    zip::write(
+        &files.iter().map(|(path, bytes)| (path.to_string(), bytes.to_vec())).collect::<Vec<_>>(),
+    )
     .unwrap()
 }
 
@@ -445,7 +450,7 @@ fn every_file_in_a_zip_counts_or_is_named_also_after_a_reload() {
     let mut problems = class.uncounted();
     problems.extend(system_files(&files));
     assert_eq!(
-        Vec::from_iter(class.counted.iter().map(Submission::student)),
+        class.counted.iter().map(Submission::student).collect::<Vec<_>>(),
         ["Ann Müller (Moodle 11)", "ben (Canvas 12)"]
     );
     let expected = [

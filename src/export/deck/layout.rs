@@ -70,11 +70,11 @@ pub fn body(markdown: &str) -> (Vec<TextBox>, Vec<Table>) {
 fn cells(rows: &[Vec<&str>]) -> Vec<Vec<Paragraph>> {
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0).max(1);
     let row = |cells: &Vec<&str>| {
-        Vec::from_iter(
-            (0..columns).map(|index| Paragraph::marked_up(cells.get(index).unwrap_or(&""))),
-        )
+        (0..columns)
+            .map(|index| Paragraph::marked_up(cells.get(index).unwrap_or(&"")))
+            .collect::<Vec<_>>()
     };
-    let mut all = Vec::from_iter(rows.iter().map(row));
+    let mut all: Vec<_> = rows.iter().map(row).collect();
     for span in all.iter_mut().take(1).flatten().flat_map(|cell| &mut cell.spans) {
         span.style.is_bold = true;
     }
@@ -114,9 +114,9 @@ fn table(rows: &[Vec<Paragraph>], top: f32, size: f32) -> Table {
             rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.width(size, Face::Serif));
         widths.fold(size, f32::max).sqrt()
     };
-    let weights = Vec::from_iter((0..rows.first().map_or(0, Vec::len)).map(weight));
+    let weights: Vec<_> = (0..rows.first().map_or(0, Vec::len)).map(weight).collect();
     let total: f32 = weights.iter().sum();
-    let column_widths = Vec::from_iter(weights.iter().map(|weight| TEXT_WIDTH * weight / total));
+    let column_widths: Vec<_> = weights.iter().map(|weight| TEXT_WIDTH * weight / total).collect();
     let row = |cells: &Vec<Paragraph>| {
         let heights = cells
             .iter()
@@ -127,7 +127,7 @@ fn table(rows: &[Vec<Paragraph>], top: f32, size: f32) -> Table {
             cells: cells.clone(),
         }
     };
-    let rows = Vec::from_iter(rows.iter().map(row));
+    let rows: Vec<_> = rows.iter().map(row).collect();
     Table {
         area: Area::across(top, rows.iter().map(|row| row.height).sum()),
         size,

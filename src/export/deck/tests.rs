@@ -55,12 +55,12 @@ Four servers.
 ";
 
 fn lecture(text: &str) -> Lesson {
-    let slugs = Vec::from_iter(REGISTRY.iter().map(|entry| entry.meta.slug));
+    let slugs: Vec<_> = REGISTRY.iter().map(|entry| entry.meta.slug).collect();
     own::publish(own::read(text, "", &slugs).unwrap(), text, &|_| None)
 }
 
 fn pages_of(lesson: &Lesson, site: Option<&str>) -> Vec<Page<Visual<'static>>> {
-    let entries = Vec::from_iter(lesson.steps.iter().filter_map(|step| find(step.topic)));
+    let entries: Vec<_> = lesson.steps.iter().filter_map(|step| find(step.topic)).collect();
     let deck = Deck { lesson, entries: &entries, site };
     let mut pages = Vec::new();
     for part in deck.parts() {
@@ -116,14 +116,13 @@ fn titles_are_placeholders_and_notes_are_notes() {
 fn every_part_has_a_type_and_every_reference_a_target() {
     let files = unzipped(LECTURE);
     let types = Document::parse(&files["[Content_Types].xml"]).unwrap();
-    let typed = BTreeSet::from_iter(
-        types.descendants().filter_map(|it| it.attribute("PartName")?.strip_prefix('/')),
-    );
+    let typed: BTreeSet<_> =
+        types.descendants().filter_map(|it| it.attribute("PartName")?.strip_prefix('/')).collect();
     let parts = files
         .keys()
         .map(String::as_str)
         .filter(|path| !path.ends_with(".rels") && !path.starts_with('['));
-    assert_eq!(typed, BTreeSet::from_iter(parts));
+    assert_eq!(typed, parts.into_iter().collect::<BTreeSet<_>>());
     let mut reached = BTreeSet::new();
     for (path, xml) in files.iter().filter(|(path, _)| path.ends_with(".rels")) {
         let (folder, name) = path.split_once("_rels/").unwrap();
@@ -146,7 +145,7 @@ fn every_part_has_a_type_and_every_reference_a_target() {
             );
         }
     }
-    assert_eq!(typed, BTreeSet::from_iter(reached.iter().map(String::as_str)));
+    assert_eq!(typed, reached.iter().map(String::as_str).collect::<BTreeSet<_>>());
     assert!(
         files["ppt/slides/_rels/slide2.xml.rels"].contains("https://example.org/a%7Cb?x=%C3%BC")
     );
@@ -178,11 +177,15 @@ fn a_teachers_text_stays_text() {
 fn a_questions_first_page_gives_nothing_away() {
     let lesson = lecture(LECTURE);
     let pages = pages_of(&lesson, None);
-    let marks = |page: &Page<Visual>| {
-        Vec::from_iter(page.texts.iter().filter_map(|it| {
-            if let Role::Option(mark) = it.role { Some((mark, it.area)) } else { None }
-        }))
-    };
+    let marks =
+        |page: &Page<Visual>| {
+            page.texts
+                .iter()
+                .filter_map(|it| {
+                    if let Role::Option(mark) = it.role { Some((mark, it.area)) } else { None }
+                })
+                .collect::<Vec<_>>()
+        };
     let [asked, revealed] = [marks(&pages[2]), marks(&pages[3])];
     assert_eq!(
         [asked[0].0, asked[1].0, revealed[0].0, revealed[1].0],
@@ -225,8 +228,7 @@ fn a_link_opens_the_slide_without_its_notes() {
         ("A key has its partition", "kafka", "")
     );
 
-    let long =
-        String::from_iter((0..2_000_u64).map(|number| format!("{} ", number.pow(3) % 9_973)));
+    let long: String = (0..2_000_u64).map(|number| format!("{} ", number.pow(3) % 9_973)).collect();
     let pages = pages_of(&lecture(&LECTURE.replace("Four servers.", &long)), Some(SITE));
     let run = links_of(&pages[4]).remove(0);
     assert!(
@@ -238,7 +240,7 @@ fn a_link_opens_the_slide_without_its_notes() {
 
 fn assert_tidy(page: &Page<Visual>) {
     let name = &page.texts[0].paragraphs[0].spans[0].text;
-    let mut areas = Vec::from_iter(page.texts.iter().map(|text| text.area));
+    let mut areas: Vec<_> = page.texts.iter().map(|text| text.area).collect();
     areas.extend(
         page.tables.iter().map(|table| table.area).chain(page.picture.iter().map(|it| it.area)),
     );

@@ -23,7 +23,7 @@ pub fn write(pictures: &mut Pictures) -> Html {
     let first = GROWTH.link().parts.first().and_then(|(_, users)| users.parse().ok()).unwrap_or(1);
     let world = world_of(first);
     let limits = STAGES.iter().filter_map(|stage| world.users_for(stage));
-    let stops = BTreeSet::from_iter(limits.chain([1, first, MOST_USERS]));
+    let stops: BTreeSet<_> = limits.chain([1, first, MOST_USERS]).collect();
     let reasons = stops.iter().map(|users| reason(*users).flag("hidden", *users != first));
     let reasons = div("reasons").attr("aria-live", "polite").children(reasons);
 

@@ -16,7 +16,7 @@ const MARKS: [&str; 5] = ["#", ">", "---", "Answer:", "Search terms:"];
 
 /// The sentence of the hit's passage that has most of the terms.
 pub fn sentence(hit: &Hit, terms: &[Term], bundle: &str) -> Option<String> {
-    let mut all = Vec::from_iter(sections(hit, bundle)?.into_iter().flat_map(sentences_in));
+    let mut all: Vec<_> = sections(hit, bundle)?.into_iter().flat_map(sentences_in).collect();
     let score = |sentence: &String| {
         let stems = stems(sentence);
         let is_in_sentence = |(stem, _): &(&str, f64)| stems.iter().any(|it| it == stem);

@@ -32,7 +32,7 @@ impl<'a> Query<'a> {
             Some(_) => vec![word],
             None => words(&split_camel_case(&word)),
         };
-        let typed = Vec::from_iter(words(text).into_iter().flat_map(parts).take(MOST_WORDS));
+        let typed: Vec<_> = words(text).into_iter().flat_map(parts).take(MOST_WORDS).collect();
         let mut query = Query::default();
         for (word, number) in typed.iter().zip(1..) {
             match term(word, number == typed.len(), ranker) {

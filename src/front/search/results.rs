@@ -79,7 +79,7 @@ pub fn offer_topic<'a>(index: &'a Index<'a>, hits: &mut Vec<Hit<'a>>) {
 }
 
 fn candidates<'a>(index: &'a Index<'a>, query: &Query, scores: &Scores) -> Vec<Candidate<'a>> {
-    let stems = Vec::from_iter(query.terms.iter().map(|term| term.stem));
+    let stems: Vec<_> = query.terms.iter().map(|term| term.stem).collect();
     let word_count =
         query.terms.iter().map(|term| term.certainty).sum::<f64>() + query.unknown.len() as f64;
     let least_words = f64::min(word_count / 2.0, ENOUGH_WORDS);
@@ -94,7 +94,7 @@ fn candidates<'a>(index: &'a Index<'a>, query: &Query, scores: &Scores) -> Vec<C
             continue;
         }
         let Some((_, passage_score)) = highest(in_page.iter().copied()) else { continue };
-        let phrases = Vec::from_iter(page.passages.iter().flat_map(phrases));
+        let phrases: Vec<_> = page.passages.iter().flat_map(phrases).collect();
         let is_named = query.unknown.is_empty() && phrases.contains(&stems);
         let is_slug = page.kind == Kind::Topic && words::stems(page.topic) == stems;
         let title_boost =

@@ -103,8 +103,8 @@ impl<'a> Library<'a> {
 
     /// Only what the lessons in these sections of a course teach.
     pub fn of_sections(self, sections: &[Section]) -> Sheet<'a> {
-        let lessons =
-            Vec::from_iter(sections.iter().flat_map(|it| &it.items).map(|item| &item.lesson));
+        let lessons: Vec<_> =
+            sections.iter().flat_map(|it| &it.items).map(|item| &item.lesson).collect();
         let mut sheet = Sheet::default();
         for lesson in &lessons {
             sheet.add(match lesson {
@@ -128,8 +128,8 @@ impl<'a> Library<'a> {
     ) -> Result<Option<Group<'a>>, String> {
         let topic = self.topics.iter().find(|topic| topic.slug == slug);
         let topic = topic.ok_or_else(|| format!("There is no topic “{}”.", link::shorten(slug)))?;
-        let exercises =
-            Vec::from_iter(self.exercises.iter().filter(|it| it.topic == slug && has_exercise(it)));
+        let exercises: Vec<_> =
+            self.exercises.iter().filter(|it| it.topic == slug && has_exercise(it)).collect();
         let recaps = || topic.recaps.iter().filter(|recap| has_recap(recap));
         let line = |recap: &Recap| Line {
             id: [slug, "/", recap.name].concat(),
@@ -158,8 +158,8 @@ fn own_group<'a>(text: &str) -> Result<Option<Group<'a>>, String> {
     let draft = lesson::parse(text, "").map_err(mistake)?;
     let name = ["own", &link::encode(&draft.author), &link::encode(&draft.title)].join("/");
     let things = remember::in_recap(&name, &draft.recap).into_iter();
-    let lines =
-        Vec::from_iter(things.map(|it| Line { id: it.name, text: it.text, exercises: Vec::new() }));
+    let lines: Vec<_> =
+        things.map(|it| Line { id: it.name, text: it.text, exercises: Vec::new() }).collect();
     let group = Group {
         title: draft.title,
         first_lesson: LessonRef::Own(text.into()),

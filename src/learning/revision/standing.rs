@@ -25,10 +25,10 @@ impl<'a> Standing<'a> {
     pub fn of(exercises: &[&'a Exercise], progress: &Progress, now: Minutes) -> Standing<'a> {
         let memory = |exercise: &Exercise| progress.memory(exercise.id()?);
         let all = || exercises.iter().copied();
-        let mut due =
-            Vec::from_iter(all().filter(|it| memory(it).is_some_and(|memory| memory.is_due(now))));
+        let mut due: Vec<_> =
+            all().filter(|it| memory(it).is_some_and(|memory| memory.is_due(now))).collect();
         due.sort_by_key(|it| memory(it).map(|memory| memory.due()));
-        let not_asked = Vec::from_iter(all().filter(|it| memory(it).is_none()));
+        let not_asked: Vec<_> = all().filter(|it| memory(it).is_none()).collect();
         let next_due = all().filter_map(memory).map(|memory| memory.due()).min();
         let firmness = match next_due {
             None if exercises.is_empty() => Firmness::NoExercise,

@@ -26,7 +26,7 @@ fn sheet_of(lessons: &[LessonRef]) -> Sheet<'static> {
 fn a_course_asks_only_what_its_lessons_teach() {
     let sheet =
         sheet_of(&[ours("quorum", "majority"), ours("cache", "why"), ours("quorum", "one-copy")]);
-    let ids = Vec::from_iter(sheet.lines().map(|line| &line.id));
+    let ids: Vec<_> = sheet.lines().map(|line| &line.id).into_iter().collect();
     assert_eq!(ids, ["quorum/one-copy.1", "quorum/majority.1", "quorum/majority.2", "cache/why.1"]);
     assert!(sheet.exercises().iter().any(|it| it.remembers == "majority.1"));
     assert!(sheet.exercises().iter().all(|it| it.remembers != "repair.1"));
@@ -46,7 +46,7 @@ fn a_topic_has_the_deeper_chapters_that_were_opened() {
 
 #[test]
 fn a_thing_is_as_firm_as_its_weakest_exercise() {
-    let two = Vec::from_iter(&library().exercises[..2]);
+    let two: Vec<_> = library().exercises[..2].iter().collect();
     let mut progress = Progress::default();
     assert_eq!(Standing::of(&[], &progress, 0).firmness, Firmness::NoExercise);
     assert_eq!(Standing::of(&two, &progress, 0).firmness, Firmness::NotAsked);
@@ -67,7 +67,7 @@ fn a_teachers_words_stay_text_on_cards() {
     let text = "# Mine\n- Format: 2\n## A\n- Run: `#/cache`\n\nWords.\n\n\
                 ## What to remember\n\n**a::b}}** <i> **c**\n\n- Plain.\n";
     let file = anki::write(&sheet_of(&[LessonRef::Own(text.into())]));
-    let notes = Vec::from_iter(file.lines().filter_map(|line| Some(line.split_once("<br>")?.1)));
+    let notes: Vec<_> = file.lines().filter_map(|line| Some(line.split_once("<br>")?.1)).collect();
     assert_eq!(
         notes,
         [

@@ -4,8 +4,9 @@ use crate::learning::speaker_notes;
 use explainer::lesson::{Lesson, StepRun, authoring};
 
 fn published(text: &str) -> Result<Lesson, LineError> {
-    let slugs = Vec::from_iter(REGISTRY.iter().map(|entry| entry.meta.slug));
-    let draft = own::resolve(own::read(text, "", &slugs)?, &Vec::from_iter(REGISTRY))?;
+    let slugs: Vec<_> = REGISTRY.iter().map(|entry| entry.meta.slug).collect();
+    let draft =
+        own::resolve(own::read(text, "", &slugs)?, &REGISTRY.into_iter().collect::<Vec<_>>())?;
     Ok(own::publish(draft, text, &|_| None))
 }
 
@@ -19,7 +20,7 @@ fn with_our_step() -> (Writing, &'static explainer::Step) {
     let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == "logs").unwrap();
     let mut writing = Writing::new(String::new());
     writing.learn(entry);
-    writing.add_steps(Vec::from_iter(DraftStep::referring_to(lesson, 3))).unwrap();
+    writing.add_steps(DraftStep::referring_to(lesson, 3).into_iter().collect::<Vec<_>>()).unwrap();
     (writing, &lesson.steps[3])
 }
 
@@ -116,7 +117,7 @@ fn slides_move_and_the_first_title_slide_names_the_lecture() {
 fn eighty_slides_fit_even_as_copies_and_more_change_nothing() {
     let entry = find("kafka").unwrap();
     let ours = (entry.lessons)().iter().flat_map(|lesson| authoring::draft_of(lesson).steps);
-    let copies = Vec::from_iter(ours.map(|step| step.resolved(&[entry]).unwrap()));
+    let copies: Vec<_> = ours.map(|step| step.resolved(&[entry]).unwrap()).into_iter().collect();
     let mut writing = Writing::new(String::new());
     writing.add_steps(copies.iter().cycle().take(79).cloned().collect()).unwrap();
     let before = writing.text().to_string();
@@ -135,7 +136,7 @@ fn eighty_slides_fit_even_as_copies_and_more_change_nothing() {
 #[test]
 fn the_ready_lecture_has_our_own_steps_on_the_six() {
     let lesson = published(READY_LECTURE).unwrap();
-    let runs = Vec::from_iter(lesson.steps.iter().filter(|step| step.has_run()));
+    let runs: Vec<_> = lesson.steps.iter().filter(|step| step.has_run()).collect();
     assert!(lesson.steps.iter().all(|step| byline_of_slide(&lesson, Some(step)).is_none()));
     let changed = published(&READY_LECTURE.replace("Count the", "Skip the")).unwrap();
     let is_marked = |step: &explainer::Step| byline_of_slide(&changed, Some(step)).is_some();

@@ -8,7 +8,8 @@ pub fn save(title: &str, ending: &str, kind: &str, bytes: &[u8]) -> String {
     const MOST_LETTERS: usize = 60;
     let words =
         title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
-    let stem = String::from_iter(Vec::from_iter(words).join("-").chars().take(MOST_LETTERS));
+    let stem: String =
+        words.into_iter().collect::<Vec<_>>().join("-").chars().take(MOST_LETTERS).collect();
     let name = stem + ending;
     if browser::blob(&js_sys::Uint8Array::from(bytes), kind)
         .is_some_and(|blob| browser::save_file(&name, &blob))

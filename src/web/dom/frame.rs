@@ -135,6 +135,6 @@ pub fn end_presentation() {
     let query = browser::query();
     let is_kept = |option: &&str| frame::read(option).0.kind != Kind::Present;
     browser::replace_query(
-        &Vec::from_iter(query.trim_start_matches('?').split('&').filter(is_kept)).join("&"),
+        &query.trim_start_matches('?').split('&').filter(is_kept).collect::<Vec<_>>().join("&"),
     );
 }

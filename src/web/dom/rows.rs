@@ -27,7 +27,7 @@ where
             Some(index) => old.remove(index),
             None => (row.clone(), untrack(|| view(row).into_any().build())),
         };
-        let new = Vec::from_iter(rows.get().into_iter().map(reuse_or_build));
+        let new: Vec<_> = rows.get().into_iter().map(reuse_or_build).collect();
         // Old rows go first, so that those which stay need not move.
         old.iter_mut().for_each(|(_, state)| state.unmount());
         arrange(list, new.iter().flat_map(|(_, state)| state.elements()).collect());

@@ -25,9 +25,10 @@ pub async fn load(text: &str, topic: &str) -> Result<OwnLesson, Failure> {
     let draft = own::read(text, topic, &topics::slugs()).map_err(Failure::Mistake)?;
     // Later links name other explainers, so the text must not depend on `topic`.
     let text = if lesson::parse(text, "").is_ok() { text.into() } else { lesson::write(&draft) };
-    let cards = Vec::from_iter(
-        topics::CARDS.iter().filter(|card| draft.steps.iter().any(|it| it.topic == card.slug)),
-    );
+    let cards: Vec<_> = topics::CARDS
+        .iter()
+        .filter(|card| draft.steps.iter().any(|it| it.topic == card.slug))
+        .collect();
     for &card in &cards {
         spawn_local(async move { drop(card.load_whole().await) });
     }

@@ -212,7 +212,7 @@ pub fn begin(message: &JsValue, report: impl Fn(WorkerEvent) + 'static) {
             return;
         }
         let mut canvases = canvases.into_iter();
-        let runs = Vec::from_iter(links.iter().map(|link| (entry.open)(link).0));
+        let runs: Vec<_> = links.iter().map(|link| (entry.open)(link).0).collect();
         let mut panes: [Panes; 2] = Default::default();
         for (side, sizes) in panes.iter_mut().zip(run.sizes) {
             for (pane, size) in side.iter_mut().zip(sizes) {
@@ -277,7 +277,7 @@ fn frame() {
         }
         // At the end of the run, the worker asks for no more frames, because the page decides how
         // to go on.
-        let runs = Vec::from_iter(painted.runs.iter().map(|run| &**run));
+        let runs: Vec<_> = painted.runs.iter().map(|run| &**run).collect();
         let next = (to < painted.clock.until)
             .then(|| panes::next(&runs, &painted.panes, painted.clock.rate, false));
         painted.next = next.map(|next| match next {

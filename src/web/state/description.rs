@@ -71,7 +71,7 @@ impl PaneHandle {
                     |(name, state)| [&name, ": ", &state].concat(),
                 )
             };
-            let mut all = Vec::from_iter(things.iter().take(MOST_LISTED).map(words));
+            let mut all: Vec<_> = things.iter().take(MOST_LISTED).map(words).collect();
             if things.len() > MOST_LISTED {
                 all.push(format!("and {} more", things.len() - MOST_LISTED));
             }

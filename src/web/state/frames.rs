@@ -47,7 +47,7 @@ pub(super) fn request(page: PageContext) {
         } else {
             painting.worker.wait(WORKER_TIME_MS)
         };
-        let runs = Vec::from_iter(state.runs.iter());
+        let runs: Vec<_> = state.runs.iter().collect();
         let by_motion = || panes::next(&runs, &painting.panes, state.rate(), painting.is_expensive);
         Some(idle_ms.map_or_else(by_motion, NextFrame::Idle))
     });

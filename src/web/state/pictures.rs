@@ -180,7 +180,11 @@ impl Pictures {
         self.0.borrow_mut(|state, _| {
             let titles = state.run_titles();
             let runs = titles.iter().zip(state.runs.iter_mut());
-            draw(&mut Vec::from_iter(runs.map(|(name, run)| NamedRun { name, player: &mut **run })))
+            draw(
+                &mut runs
+                    .map(|(name, run)| NamedRun { name, player: &mut **run })
+                    .collect::<Vec<_>>(),
+            )
         })
     }
 

@@ -108,7 +108,7 @@ impl Painting {
         let clock =
             Clock { at: state.runs.now(), since: browser::now_ms(), rate: state.rate(), until };
         self.worker.clock = Some(clock);
-        let links = Vec::from_iter(state.runs.iter().map(|run| link::write(&run.link())));
+        let links: Vec<_> = state.runs.iter().map(|run| link::write(&run.link())).collect();
         let panes = &mut self.panes[..links.len()];
         let canvases = Array::new();
         for pane in panes.iter_mut().flatten().filter(|pane| pane.is_laid_out()) {

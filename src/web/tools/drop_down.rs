@@ -10,7 +10,7 @@ pub fn DropDown<T: Copy + PartialEq + Send + 'static>(
     chosen: impl Fn() -> T + Copy + Send + 'static,
     on_choose: impl Fn(T) + 'static,
 ) -> impl IntoView {
-    let values = Vec::from_iter(options.iter().map(|(value, _)| *value));
+    let values: Vec<_> = options.iter().map(|(value, _)| *value).collect();
     let choose = move |event| {
         if let Some(value) =
             event_target_value(&event).parse::<usize>().ok().and_then(|index| values.get(index))

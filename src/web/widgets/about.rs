@@ -7,7 +7,7 @@ use leptos::prelude::*;
 #[component]
 pub fn AboutModel(meta: &'static Meta) -> impl IntoView {
     let agreements = meta.agreements();
-    let simplifications = Vec::from_iter(meta.simplified.iter().map(|text| text.to_string()));
+    let simplifications: Vec<_> = meta.simplified.iter().map(|text| text.to_string()).collect();
     let sources = meta.sources.iter().map(|source| {
         view! { <li><a href=source.url rel="noreferrer noopener" target="_blank">{source.what}</a></li> }
     });

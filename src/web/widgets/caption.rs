@@ -74,7 +74,7 @@ pub fn Announcer() -> impl IntoView {
     let announce = move || {
         let sentence =
             |event: &Event| [&event.head, closing_stop(&event.head), " ", &event.text].concat();
-        announcement.set(Vec::from_iter(events.get_untracked().iter().map(sentence)).join(" "));
+        announcement.set(events.get_untracked().iter().map(sentence).collect::<Vec<_>>().join(" "));
         announced_at.set_value(browser::now_ms());
         removal.start(HEARD_MS as u32, move || _ = announcement.set(String::new()));
     };

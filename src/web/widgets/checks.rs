@@ -29,9 +29,10 @@ fn lines_of(run: &dyn Player) -> Vec<Line> {
 #[component]
 pub fn Checks() -> impl IntoView {
     let runs = use_page().memo(|state| {
-        Vec::from_iter(
-            Side::BOTH.into_iter().filter_map(|side| Some((side, lines_of(state.runs.get(side)?)))),
-        )
+        Side::BOTH
+            .into_iter()
+            .filter_map(|side| Some((side, lines_of(state.runs.get(side)?))))
+            .collect::<Vec<_>>()
     });
     let lists = |runs: Vec<(Side, Vec<Line>)>| {
         let is_compared = runs.len() > 1;

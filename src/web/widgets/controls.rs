@@ -168,7 +168,7 @@ fn bind_handles(element: &Bound, page: PageContext) {
 fn HandleOptions() -> impl IntoView {
     let page = use_page();
     let options = move || {
-        let all = Vec::from_iter(handles(page).into_iter().map(|offer| (offer.act, offer.label)));
+        let all: Vec<_> = handles(page).into_iter().map(|offer| (offer.act, offer.label)).collect();
         if all.is_empty() { vec![(String::new(), "Nothing to press now".into())] } else { all }
     };
     let option =

@@ -13,9 +13,8 @@ use practice::url::REVISE;
 /// Its switch leads to the other page of the course that `here` names.
 #[component]
 pub fn CourseBar(here: Link) -> impl IntoView {
-    let course = Vec::from_iter(
-        here.parts.into_iter().filter(|(key, _)| key == NAME_KEY || key == TEXT_KEY),
-    );
+    let course: Vec<_> =
+        here.parts.into_iter().filter(|(key, _)| key == NAME_KEY || key == TEXT_KEY).collect();
     let href = |slug: &str| {
         link::write(&Link { slug: slug.into(), parts: course.clone(), ..Link::default() })
     };

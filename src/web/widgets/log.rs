@@ -69,7 +69,7 @@ fn EventList() -> impl IntoView {
     let list = NodeRef::<html::Ol>::new();
     let latest = page.memo(|state| {
         let events = state.run().events().iter().enumerate().rev().take(MAX_LINES);
-        Vec::from_iter(events.map(|(index, event)| (index, event.clone())))
+        events.map(|(index, event)| (index, event.clone())).collect::<Vec<_>>()
     });
     // A run that plays adds lines all the time, so one effect highlights all of them.
     effect(move || {

@@ -77,7 +77,13 @@ impl Value {
 
 fn rows(state: &PageState, shorten: fn(Readout) -> Readout) -> Vec<Row> {
     let read = |side| {
-        Vec::from_iter(state.runs.get(side).into_iter().flat_map(|run| run.readouts()).map(shorten))
+        state
+            .runs
+            .get(side)
+            .into_iter()
+            .flat_map(|run| run.readouts())
+            .map(shorten)
+            .collect::<Vec<_>>()
     };
     let [first, second] = Side::BOTH.map(read);
     let is_labelled = |readout: &&Readout| !readout.label.is_empty();

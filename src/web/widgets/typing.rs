@@ -12,7 +12,7 @@ use web_sys::HtmlInputElement;
 #[component]
 pub fn TextFields() -> impl IntoView {
     let labels = use_page()
-        .memo(|state| Vec::from_iter(state.run().text_fields().into_iter().map(|it| it.label)));
+        .memo(|state| state.run().text_fields().into_iter().map(|it| it.label).collect::<Vec<_>>());
     let input = |(index, label)| view! { <TextInput index label /> };
     view! {
         <div class="typing">

@@ -39,7 +39,7 @@ fn record_of(test: &Test) -> PathBuf {
 
 /// A test that has failed may have stopped early, so it counts as having loaded nothing.
 pub fn record(test: &Test, topics: Option<Topics>) -> Result<()> {
-    let text = Vec::from_iter(topics.unwrap_or_default()).join("\n");
+    let text = topics.unwrap_or_default().into_iter().collect::<Vec<_>>().join("\n");
     fs::create_dir_all(FOLDER)?;
     fs::write(record_of(test), text).with_context(|| format!("could not write to {FOLDER}"))
 }
@@ -66,7 +66,7 @@ mod tests {
     #[test]
     fn a_topic_is_known_by_its_module_its_page_and_its_stills() {
         for path in ["hash_ring-4a13cac7.wasm", "hash-ring.html", "stills/hash-ring/1.svg"] {
-            assert_eq!(Vec::from_iter(topics_of(path)), ["hash-ring"], "{path}");
+            assert_eq!(topics_of(path).collect::<Vec<_>>(), ["hash-ring"], "{path}");
         }
         assert_eq!(topics_of("courses-fc8fa277.txt").count(), REGISTRY.len());
     }

@@ -135,9 +135,10 @@ fn topics(list: &str) -> Result<Vec<String>> {
 /// Runs what the command line asks for, such as tests or benchmarks. Returns whether everything
 /// passed.
 fn run(arguments: Arguments) -> Result<bool> {
-    let named = Vec::from_iter(tests::all().filter(|test| test.name.contains(&arguments.filter)));
-    let possible = Vec::from_iter(named.iter().filter(|test| test.on.contains(&arguments.browser)));
-    let chosen = Vec::from_iter(possible.iter().copied().filter(|test| arguments.selects(test)));
+    let named: Vec<_> = tests::all().filter(|test| test.name.contains(&arguments.filter)).collect();
+    let possible: Vec<_> =
+        named.iter().filter(|test| test.on.contains(&arguments.browser)).collect();
+    let chosen: Vec<_> = possible.iter().copied().filter(|test| arguments.selects(test)).collect();
     if arguments.list {
         chosen.iter().for_each(|test| println!("{}", test.name));
         return Ok(true);

@@ -159,7 +159,9 @@ impl Readouts for Demo {
 impl Demo {
     /// The checks that this state breaks, each with the reason.
     pub fn breaches(&self) -> Vec<(Claim, &'static str)> {
-        let when = |is_broken: bool, claim, why| Vec::from_iter(is_broken.then_some((claim, why)));
+        let when = |is_broken: bool, claim, why| {
+            is_broken.then_some((claim, why)).into_iter().collect::<Vec<_>>()
+        };
         match &self.case {
             Case::Tokens(case) => [
                 when(

@@ -40,9 +40,9 @@ impl Subjects for Demo {
 
     fn describe(moment: &Moment<Self>) -> String {
         let known = Demo::readouts(moment).into_iter().filter(|readout| readout.value.is_some());
-        let numbers = Vec::from_iter(
-            known.map(|it| format!("{} {}", [&it.text, it.unit].join(" ").trim(), it.label)),
-        );
+        let numbers: Vec<_> = known
+            .map(|it| format!("{} {}", [&it.text, it.unit].join(" ").trim(), it.label))
+            .collect();
         format!(
             "{}. {} So far: {}.",
             moment.after.settings.show.label(),

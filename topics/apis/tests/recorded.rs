@@ -51,9 +51,11 @@ fn screens_have_the_recorded_bytes() {
         let graphql = &order.fetch(Style::Graphql)[0];
         assert_eq!(graphql.request, case.text("query"));
         assert_eq!(graphql.answers[0].body, case.text("graphql").as_bytes());
-        let hex = Vec::from_iter(
-            order.fetch(Style::Rpc)[0].answers[0].body.iter().map(|byte| format!("{byte:02x}")),
-        );
+        let hex: Vec<_> = order.fetch(Style::Rpc)[0].answers[0]
+            .body
+            .iter()
+            .map(|byte| format!("{byte:02x}"))
+            .collect();
         assert_eq!(hex.concat(), case.text("protobuf"));
     }
     runs::agrees("screens: graphql-core and protobuf, on every byte of both answers", cases.len());
@@ -81,7 +83,7 @@ fn writes_have_the_recorded_verdicts() {
             if step.bool("reads") {
                 *seen = list.version;
             }
-            let items = Vec::from_iter(step.text("items").split(' ').map(item));
+            let items: Vec<_> = step.text("items").split(' ').map(item).collect();
             let status = list.put(&items, step.bool("conditional").then_some(*seen));
             if status.is_success() {
                 *seen = list.version;

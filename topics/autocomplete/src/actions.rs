@@ -23,9 +23,9 @@ impl Actions for Service {
         const LETTERS: usize = 4;
         let trie = &self.trie;
         let best = trie.ranking().first().map_or("", |query| trie.text(*query));
-        let mut letters =
-            Vec::from_iter(if self.is_made_up { "cart" } else { best }.chars().take(LETTERS));
-        let typing = |letters: &[char]| Action::Type(String::from_iter(letters));
+        let mut letters: Vec<_> =
+            if self.is_made_up { "cart" } else { best }.chars().take(LETTERS).collect();
+        let typing = |letters: &[char]| Action::Type(letters.iter().collect::<String>());
         let mut offers = vec![ActionButton::new("Type a query", typing(&letters), 't')];
         match &self.stage {
             Stage::Trie => {

@@ -35,7 +35,8 @@ const WORDS: &str = "apple bank salt map paint river hotel fish lamp news water 
 /// Single words, and then rarer pairs of them.
 pub fn made_up(how_many: u32, seed: u64) -> Vec<Query> {
     let mut random = sim::random::stream(seed, "counts");
-    let mut queries = Vec::from_iter(FIRST.map(|(text, count)| Query { text: text.into(), count }));
+    let mut queries: Vec<_> =
+        FIRST.map(|(text, count)| Query { text: text.into(), count }).into_iter().collect();
     queries.extend(
         WORDS
             .split(' ')

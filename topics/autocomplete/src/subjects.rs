@@ -35,7 +35,11 @@ impl Subjects for Service {
                 );
                 if trie.design.has_lists {
                     state += "; its list: ";
-                    state += &Vec::from_iter(trie.list(id).iter().map(|query| trie.text(*query)))
+                    state += &trie
+                        .list(id)
+                        .iter()
+                        .map(|query| trie.text(*query))
+                        .collect::<Vec<_>>()
                         .join(", ");
                 }
                 (
@@ -96,7 +100,8 @@ impl Subjects for Service {
                 )
             }
         };
-        let texts = Vec::from_iter(service.suggestions.iter().flatten().map(|it| it.text.as_str()));
+        let texts: Vec<_> =
+            service.suggestions.iter().flatten().map(|it| it.text.as_str()).collect();
         let list = if texts.is_empty() { "nothing".into() } else { texts.join(", ") };
         format!("A search box holds “{}”, and suggests {list}. {stage}", service.text)
     }

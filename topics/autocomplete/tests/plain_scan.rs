@@ -35,11 +35,11 @@ fn distance(a: &[char], b: &[char]) -> u32 {
 fn scan(queries: &[Query], typed: &str, top: u32, allowed: Typos) -> Vec<Suggestion> {
     let mut counts = BTreeMap::<&str, u64>::new();
     queries.iter().for_each(|query| *counts.entry(&query.text).or_default() += query.count);
-    let typed = Vec::from_iter(typed.chars());
+    let typed: Vec<_> = typed.chars().collect();
     let most = if typed.len() < SHORTEST_WITH_TYPO { 0 } else { allowed.most };
     let mut found = Vec::new();
     for (text, count) in counts {
-        let letters = Vec::from_iter(text.chars());
+        let letters: Vec<_> = text.chars().collect();
         let typos = (0..=letters.len()).map(|end| distance(&typed, &letters[..end])).min().unwrap();
         if typos <= most && (!allowed.trusts_first_letter || letters[0] == typed[0]) {
             found.push(Suggestion { text: text.into(), count, typos });
@@ -52,7 +52,7 @@ fn scan(queries: &[Query], typed: &str, top: u32, allowed: Typos) -> Vec<Suggest
 
 fn case(seed: u64) -> (Vec<Query>, String, u32, Stream) {
     let mut random = stream(seed, "case");
-    let alphabet = Vec::from_iter(ALPHABETS[seed as usize % ALPHABETS.len()].chars());
+    let alphabet: Vec<_> = ALPHABETS[seed as usize % ALPHABETS.len()].chars().collect();
     let queries = (0..random.below(40))
         .map(|_| Query { text: text(&mut random, &alphabet), count: random.below(4).into() });
     (queries.collect(), text(&mut random, &alphabet), 1 + random.below(8), random)
@@ -96,7 +96,7 @@ fn shards_suggest_what_a_scan_finds() {
     let mut cases = 0;
     for seed in 0..2_000 {
         let (queries, typed, top, mut random) = case(seed);
-        let typed = String::from_iter(typed.chars().take(1 + random.below(3) as usize));
+        let typed: String = typed.chars().take(1 + random.below(3) as usize).collect();
         let whole = Trie::new(&queries, Design { top, has_lists: true, is_compressed: false });
         for split in [Split::Letters, Split::Traffic, Split::Hash, Split::Prefix] {
             let shards = Shards::new(&whole, 2 + random.below(5), split);

@@ -49,7 +49,7 @@ fn only_dropping_keeps_an_old_answer_off_the_screen() {
 #[test]
 fn more_different_queries_than_the_limit_are_refused() {
     let report = |queries: u32| {
-        let table = String::from_iter((0..queries).map(|number| format!("q{number},3\n")));
+        let table: String = (0..queries).map(|number| format!("q{number},3\n")).collect();
         parsers::paste::import_report(
             &crate::REGISTRATION,
             "queries",

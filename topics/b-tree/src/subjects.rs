@@ -179,7 +179,7 @@ impl Store {
                 let keys = &tree.page(leaf).keys;
                 Some(format!("{} to {}", keys.first()?, keys.last()?))
             };
-            let ranges = Vec::from_iter(tree.leaves().into_iter().filter_map(range));
+            let ranges: Vec<_> = tree.leaves().into_iter().filter_map(range).collect();
             words += &format!(" Its leaves have the keys {}.", ranges.join(", "));
         }
         if let Some(task) = self.activity.task {

@@ -11,7 +11,7 @@ const ALL_SPLITS: [Splits; 3] = [Splits::Textbook, Splits::SqliteTable, Splits::
 
 fn assert_well_formed(tree: &Tree) {
     let levels = tree.levels();
-    assert_eq!(tree.widths(), Vec::from_iter(levels.iter().map(|level| level.len() as u64)));
+    assert_eq!(tree.widths(), levels.iter().map(|level| level.len() as u64).collect::<Vec<_>>());
     assert_eq!(tree.page_count(), levels.iter().map(Vec::len).sum::<usize>());
     for (depth, level) in levels.iter().enumerate() {
         for page in level.iter().map(|id| tree.page(*id)) {
@@ -47,7 +47,7 @@ fn a_tree_is_a_sorted_set() {
             let limit = random.below(40) as usize;
             assert_eq!(
                 tree.keys_in(key..=last, limit),
-                Vec::from_iter(set.range(key..=last).copied().take(limit))
+                set.range(key..=last).copied().take(limit).collect::<Vec<_>>()
             );
             assert_eq!(tree.key_count(), set.len());
             assert_well_formed(&tree);
@@ -58,7 +58,7 @@ fn a_tree_is_a_sorted_set() {
 #[test]
 fn appending_gives_the_tree_that_inserting_gives() {
     for splits in ALL_SPLITS {
-        let keys = Vec::from_iter((0..500).chain((500..600).rev()).chain(600..700));
+        let keys: Vec<_> = (0..500).chain((500..600).rev()).chain(600..700).collect();
         let mut inserted = Tree::new(Format::of_capacity(splits, 6, 4));
         let mut appended = inserted.clone();
         let mut rest = &keys[..];
@@ -145,26 +145,30 @@ fn every_index_gives_the_answer_of_a_full_scan() {
                 product: (random.below(2) > 0).then_some(1 + random.below(PRODUCTS)),
                 selects_product: random.below(2) > 0,
             };
-            let expected =
-                Vec::from_iter((1..=480).filter(|order| query.matches(&orders.row(*order))));
+            let expected: Vec<_> =
+                (1..=480).filter(|order| query.matches(&orders.row(*order))).collect();
             assert_eq!(answer(&orders.full_scan(&query), false), expected);
             if let Ok(reads) = orders.index_scan(&query) {
-                let found = BTreeSet::from_iter(answer(&reads, query.is_covered_by(&index)));
-                assert_eq!(Vec::from_iter(found), expected, "{query:?}");
+                let found: BTreeSet<_> =
+                    answer(&reads, query.is_covered_by(&index)).into_iter().collect();
+                assert_eq!(found.into_iter().collect::<Vec<_>>(), expected, "{query:?}");
                 let bitmap = orders.bitmap_scan(&query).unwrap();
                 let rows = if query.is_covered_by(&index) { Vec::new() } else { expected };
                 assert_eq!(answer(&bitmap, false), rows, "{query:?}");
                 let table_pages = |reads: &[Read]| {
-                    Vec::from_iter(
-                        reads
-                            .iter()
-                            .filter(|it| it.address.index.is_none())
-                            .map(|it| it.address.page),
-                    )
+                    reads
+                        .iter()
+                        .filter(|it| it.address.index.is_none())
+                        .map(|it| it.address.page)
+                        .collect::<Vec<_>>()
                 };
                 assert_eq!(
                     table_pages(&bitmap),
-                    Vec::from_iter(BTreeSet::from_iter(table_pages(&reads)))
+                    table_pages(&reads)
+                        .into_iter()
+                        .collect::<BTreeSet<_>>()
+                        .into_iter()
+                        .collect::<Vec<_>>()
                 );
                 used += 1;
             }
@@ -186,7 +190,7 @@ fn an_index_needs_its_first_column_and_a_hash_index_one_value() {
 fn an_offset_and_a_key_give_the_same_rows() {
     let orders = orders(Index::hashed(Column::Customer), 100);
     for skipped in 0..110 {
-        let expected = Vec::from_iter((1..=100).rev().skip(skipped as usize).take(10));
+        let expected: Vec<_> = (1..=100).rev().skip(skipped as usize).take(10).collect();
         let by_key = orders.newest(Start::Before(101u32.saturating_sub(skipped)), 10);
         assert_eq!(answer(&orders.newest(Start::Offset(skipped), 10), false), expected);
         assert_eq!(answer(&by_key, false), expected);

@@ -18,7 +18,7 @@ fn both_trees_hold_the_same_keys_after_one_workload() {
         panic!("no rival")
     };
     let mut lsm = other.lsm.clone();
-    let in_lsm = Vec::from_iter((0..=6_000).filter(|key| lsm.get(*key).value.is_some()));
+    let in_lsm: Vec<_> = (0..=6_000).filter(|key| lsm.get(*key).value.is_some()).collect();
     assert_eq!(main.tree.keys_in(0..=6_000, 6_000), in_lsm);
     assert!((3_000..4_500).contains(&in_lsm.len()));
 }

@@ -78,7 +78,7 @@ fn file_of(text: &str) -> Result<File, String> {
     let words = text.split(|c: char| c.is_whitespace() || c.is_control() || ",;".contains(c));
     let words = words
         .map(|word| word.trim_matches(|c: char| c.is_ascii_punctuation() || "“”‘’…".contains(c)));
-    let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
+    let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
     match words.len() {
         0 => Err("there is no word to count; write a sentence, such as to be or not to be".into()),
         1..=MOST_IN_RUN => Ok(File::of_words(&words)),

@@ -19,8 +19,8 @@ fn rows(plan: &Plan, file: &File) -> Vec<Value> {
     for (task, input) in plan.inputs(plan.writing_stage()).iter().enumerate() {
         if plan.table.is_empty() {
             for sum in combined(input) {
-                let splits =
-                    Vec::from_iter(input.iter().filter(|it| is_same(it, &sum)).flat_map(splits_of));
+                let splits: Vec<_> =
+                    input.iter().filter(|it| is_same(it, &sum)).flat_map(splits_of).collect();
                 rows.push(json!([
                     Some(sum.salted_key(file)).filter(|key| !key.is_empty()),
                     splits,
@@ -43,7 +43,7 @@ fn rows(plan: &Plan, file: &File) -> Vec<Value> {
 }
 
 fn sorted(rows: &[Value]) -> Vec<String> {
-    let mut rows = Vec::from_iter(rows.iter().map(Value::to_string));
+    let mut rows: Vec<_> = rows.iter().map(Value::to_string).collect();
     rows.sort();
     rows
 }
@@ -52,9 +52,9 @@ fn sorted(rows: &[Value]) -> Vec<String> {
 fn every_result_comes_from_the_recorded_tasks_of_spark() {
     let mut compared = 0;
     for case in runs::vectors("spark") {
-        let file = File::of_words(&Vec::from_iter(
-            case.list("words").iter().map(|word| word.as_str().unwrap()),
-        ));
+        let file = File::of_words(
+            &case.list("words").iter().map(|word| word.as_str().unwrap()).collect::<Vec<_>>(),
+        );
         let operation = match case.text("job") {
             "count" => Operation::Count,
             "combine" => Operation::CombinedCount,

@@ -80,7 +80,7 @@ impl KeyNames {
         }
         forms.push(short.clone());
         for letters in CUTS {
-            let start = String::from_iter(short.chars().take(letters));
+            let start: String = short.chars().take(letters).collect();
             if self.is_listed(key)
                 && start != short
                 && !self.others(key).any(|other| other.contains(&start))
@@ -96,9 +96,8 @@ impl KeyNames {
 /// same way.
 fn ends_in_pattern(listed: &[String], next: &str) -> bool {
     let Some((last, earlier)) = listed.split_last() else { return false };
-    let shared = String::from_iter(
-        last.chars().zip(next.chars()).take_while(|(a, b)| a == b).map(|(a, _)| a),
-    );
+    let shared: String =
+        last.chars().zip(next.chars()).take_while(|(a, b)| a == b).map(|(a, _)| a).collect();
     let stem = shared.trim_end_matches(|letter: char| letter.is_ascii_digit());
     shared != *last && earlier.last().is_none_or(|name| name.starts_with(stem))
 }

@@ -341,7 +341,7 @@ impl World {
             false => format!("{} in the database", self.naming.value(key, self.row(key).version)),
         };
         let copies = self.holders(key).filter_map(|id| self.copy_state(id, key));
-        Some(Vec::from_iter(copies.chain([db])).join("; "))
+        Some(copies.chain([db]).collect::<Vec<_>>().join("; "))
     }
 
     fn copy_state(&self, home: NodeId, key: KeyId) -> Option<String> {

@@ -43,7 +43,7 @@ fn query_of(assignments: &[Assignment]) -> String {
         let knob = Settings::SCHEMA.iter().find(|knob| knob.key == it.key).expect(it.key);
         format!("{}={}", it.key, knob.write(it.value))
     };
-    Vec::from_iter(assignments.iter().map(parameter)).join("&")
+    assignments.iter().map(parameter).collect::<Vec<_>>().join("&")
 }
 
 /// Simulates the run described by `query`, including its actions, up to time `to`.

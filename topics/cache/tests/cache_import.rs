@@ -36,7 +36,7 @@ fn trace_of(most: usize, bytes: &[u8]) -> (Option<Trace>, Vec<(u32, String)>, St
 }
 
 fn words(findings: &[Finding]) -> String {
-    Vec::from_iter(findings.iter().map(Finding::words)).join(" ")
+    findings.iter().map(Finding::words).collect::<Vec<_>>().join(" ")
 }
 
 /// The operations of a trace in order, such as “get a”.

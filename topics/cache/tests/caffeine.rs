@@ -34,7 +34,8 @@ fn sizes(workload: &Value) -> Vec<u32> {
         return vec![1; keys];
     }
     let mut chance = Generator(workload.u64("seed") + 1);
-    let lowest = Vec::from_iter((0..keys).map(|_| SMALLEST_BYTES << chance.below(SIZE_DOUBLINGS)));
+    let lowest: Vec<_> =
+        (0..keys).map(|_| SMALLEST_BYTES << chance.below(SIZE_DOUBLINGS)).collect();
     lowest.into_iter().map(|size| (size + chance.below(size)) as u32).collect()
 }
 
@@ -47,10 +48,12 @@ fn requests(workload: &Value) -> Vec<Key> {
     let hot_keys = keys / HOT_SPOT_PARTS;
     let mut chance = Generator(workload.u64("seed"));
     let mut total = 0;
-    let bounds = Vec::from_iter((1..=keys).map(|rank| {
-        total += (TOP_KEY_WEIGHT / libm::pow(rank as f64, workload.f64("skew")) + 0.25) as u64;
-        total
-    }));
+    let bounds: Vec<_> = (1..=keys)
+        .map(|rank| {
+            total += (TOP_KEY_WEIGHT / libm::pow(rank as f64, workload.f64("skew")) + 0.25) as u64;
+            total
+        })
+        .collect();
     let mut key = |index: u64| match pattern {
         "uniform" => chance.below(keys),
         "loop" => index,
@@ -110,7 +113,7 @@ fn difference(workload: &Value, tolerance: f64) -> Option<String> {
     let real_hits = workload.list_of::<u32>("hits");
     let caches = (0..real_hits.len() as u64)
         .map(|seed| Cache::new(Policy::TinyLfu, workload.u64("capacity"), seed));
-    let our_hits = Vec::from_iter(caches.map(|cache| count_hits(cache, &sizes, &requests)));
+    let our_hits: Vec<_> = caches.map(|cache| count_hits(cache, &sizes, &requests)).collect();
     let ours = HitRatio::of(&our_hits, requests.len());
     let real = HitRatio::of(&real_hits, requests.len());
     let noise = STANDARD_ERRORS * libm::hypot(ours.standard_error, real.standard_error);
@@ -124,8 +127,8 @@ fn difference(workload: &Value, tolerance: f64) -> Option<String> {
 fn assert_close(capacities: impl RangeBounds<u64>, tolerance: f64) -> usize {
     let mut workloads = runs::vectors("caffeine_hits");
     workloads.retain(|workload| capacities.contains(&workload.u64("capacity")));
-    let differences =
-        Vec::from_iter(workloads.iter().filter_map(|workload| difference(workload, tolerance)));
+    let differences: Vec<_> =
+        workloads.iter().filter_map(|workload| difference(workload, tolerance)).collect();
     assert!(
         differences.is_empty(),
         "{} of {} differ:\n{}",
@@ -173,7 +176,7 @@ fn single_flight_loads_as_often_as_recorded() {
             "cache?read=ahead&flight=single&rule=tinylfu&rate=0&warm=0&ttl={}&ahead={}&do={}&t=300",
             script.u32("ttl"),
             script.u32("ahead"),
-            Vec::from_iter(bursts).join(";")
+            bursts.into_iter().collect::<Vec<_>>().join(";")
         );
         assert_eq!(runs::value_of(&link, "db-reads"), script.f64("loads"), "{link}");
     }

@@ -36,7 +36,7 @@ fn settings_are_taken_however_they_are_written() {
     let results =
         cases.map(|(text, expected)| (text, expected, errors::taken(&REGISTRATION, text)));
     assert_eq!(
-        Vec::from_iter(results.into_iter().filter(|(_, expected, taken)| expected != taken)),
+        results.into_iter().filter(|(_, expected, taken)| expected != taken).collect::<Vec<_>>(),
         []
     );
     for (text, _) in cases.iter().filter(|(_, expected)| !expected.is_empty()).take(3) {
@@ -49,7 +49,7 @@ fn a_real_cache_is_offered_only_remedies_with_a_recipe() {
     for product in ["unknown", "redis", "caffeine", "spring-redis", "spring-caffeine", "nginx"] {
         let link = link::parse(&format!("#/cache?product={product}&write=set&ttl=600000")).0;
         let plan = crate::faults::plan(&*(REGISTRATION.entry.open)(&link).0).unwrap();
-        let remedies = Vec::from_iter(plan.guarantees.iter().flat_map(|it| &it.remedies));
+        let remedies: Vec<_> = plan.guarantees.iter().flat_map(|it| &it.remedies).collect();
         assert!(!remedies.is_empty());
         // The bound is 100 ms, and such a time to live would switch the cache off.
         let is_sound = |name: &str| !name.contains("leases") && !name.contains("TTL");

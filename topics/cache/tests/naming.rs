@@ -10,7 +10,7 @@ fn events_keep_the_case_of_names_and_named_keys_have_versions() {
     let names = "names.clients=api-1&names.cache=redis&names.database=pg&names.keys=user:42";
     let (player, bad) = (crate::ENTRY.open)(&link::parse(&[run, names].join("&")).0);
     assert!(bad.is_empty(), "{bad:?}");
-    let heads = Vec::from_iter(player.events().iter().map(|event| event.head.as_str()));
+    let heads: Vec<_> = player.events().iter().map(|event| event.head.as_str()).collect();
     for head in
         ["pg commits v2 for user:42", "api-2 reads user:42", "user:42 expires", "redis crashes"]
     {

@@ -43,7 +43,7 @@ fn each_design_keeps_what_it_promises_and_no_more() {
     let claims = Guarantee::ALL.map(Guarantee::claim);
     for (design, strongest) in [(Leader, 0), (Majority, 0), (Chain, 0), (Causal, 2), (Anywhere, 3)]
     {
-        let worlds = Vec::from_iter((0..40).map(|seed| stormy_run(design, seed)));
+        let worlds: Vec<_> = (0..40).map(|seed| stormy_run(design, seed)).collect();
         for (place, guarantee) in Guarantee::ALL.into_iter().enumerate() {
             let always = worlds.iter().all(|world| verdict(world, guarantee) == Verdict::Holds);
             assert_eq!(always, place >= strongest, "{design:?}: {}", claims[place].key);
@@ -154,7 +154,7 @@ fn every_design_meets_the_same_automatic_requests() {
         let mut world =
             World::build(&Settings { design_choice, has_traffic: true, ..Settings::new() }, 7);
         world.advance(20 * SECOND);
-        Vec::from_iter(world.record.calls.iter().map(|call| (call.begun.at, call.request)))
+        world.record.calls.iter().map(|call| (call.begun.at, call.request)).collect::<Vec<_>>()
     };
     assert_eq!(requests(Leader).len(), 90);
     for design in [Majority, Chain, Anywhere, Causal] {
@@ -165,7 +165,7 @@ fn every_design_meets_the_same_automatic_requests() {
 #[test]
 fn a_request_past_the_limit_is_refused() {
     let mut world = World::build(&Settings::new(), 1);
-    let results = Vec::from_iter((0..129).map(|_| world.act(&Action::Write(1, "x".into()))));
+    let results: Vec<_> = (0..129).map(|_| world.act(&Action::Write(1, "x".into()))).collect();
     assert!(results[..128].iter().all(Result::is_ok));
     assert!(results[128].as_ref().is_err_and(|why| why.contains("at most 128")));
 }

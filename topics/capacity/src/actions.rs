@@ -50,15 +50,15 @@ impl World {
                     .rent(eval)
                     .and_then(Result::err)
                     .and_then(|it| Some((it.name, it.suggestion?)));
-                Vec::from_iter(
-                    price
-                        .into_iter()
-                        .chain(data.filter_map(|line| order::servers_for_data(eval, line))),
-                )
+                price
+                    .into_iter()
+                    .chain(data.filter_map(|line| order::servers_for_data(eval, line)))
+                    .collect::<Vec<_>>()
             }
-            Some(Err(_)) if !has_machines => {
-                Vec::from_iter(order::servers_formula(eval).map(|it| ("servers".into(), it)))
-            }
+            Some(Err(_)) if !has_machines => order::servers_formula(eval)
+                .map(|it| ("servers".into(), it))
+                .into_iter()
+                .collect::<Vec<_>>(),
             _ => Vec::new(),
         };
         let can_be_added = |(name, formula): &(String, String)| {

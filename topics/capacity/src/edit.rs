@@ -212,9 +212,10 @@ pub fn solve(
     literals(&parsed.expr, &mut |from, to| places.push((from, to)));
     let own = sheet.literals.iter().enumerate().filter(|(_, (line, _))| *line == input);
     let own: Vec<_> = own.zip(places).filter(|(_, (from, to))| from < to).collect();
-    let ranks = Vec::from_iter(
-        own.iter().map(|((_, (_, literal)), _)| input_rank(literal).map_or(u64::MAX, u64::from)),
-    );
+    let ranks: Vec<_> = own
+        .iter()
+        .map(|((_, (_, literal)), _)| input_rank(literal).map_or(u64::MAX, u64::from))
+        .collect();
     let among = sheet.dependencies(result);
     let up = outcome.downtime.is_some();
     // Availability is stored as downtime, so a minimum availability becomes an upper limit, like

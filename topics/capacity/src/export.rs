@@ -60,7 +60,7 @@ pub fn table(world: &World, view_cache: &ViewCache) -> Option<Table> {
         } else {
             Note::default()
         };
-        let working = String::from_iter(steps.working.iter().map(|piece| piece.text.as_str()));
+        let working: String = steps.working.iter().map(|piece| piece.text.as_str()).collect();
         let published =
             eval.published.get(i).and_then(Option::as_ref).map_or("", |found| &found.text);
         let whole_machines = eval.whole_machines(i).map(|whole| format!("rounded up: {whole}"));
@@ -71,7 +71,7 @@ pub fn table(world: &World, view_cache: &ViewCache) -> Option<Table> {
             if order.is_empty() { None } else { eval.beside_order(i) },
             problem(&note),
         ];
-        let remark = Vec::from_iter(remarks.into_iter().flatten()).join("; ");
+        let remark = remarks.into_iter().flatten().collect::<Vec<_>>().join("; ");
         let line = estimate::without_remark(text).trim();
         add([&name, line, &value, &note.range, &steps.rough, &working, published, &remark]);
     }
@@ -97,7 +97,7 @@ pub fn markdown(world: &World, view_cache: &ViewCache, notes: &[Note]) -> String
         verdicts += &format!("\n{}\n", escaped(&words));
     }
     let order_row = |it: Readout| row([&it.key.replace('_', " "), &(it.text + it.unit), &it.label]);
-    let order = String::from_iter(ordered(world).into_iter().map(order_row));
+    let order: String = ordered(world).into_iter().map(order_row).collect();
     for (i, (text, note)) in world.text.lines().zip(notes).enumerate() {
         let quantity = eval.quantity(i);
         if quantity == Quantity::Faulty {

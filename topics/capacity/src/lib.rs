@@ -160,7 +160,7 @@ impl Explainer for World {
     const STUDIES: Option<&'static dyn Studies<Self>> = Some(&study::RangeStudies);
 
     fn related(&self) -> Vec<RelatedLink> {
-        Vec::from_iter(kafka::simulator_link(&self.eval))
+        kafka::simulator_link(&self.eval).into_iter().collect()
     }
 }
 

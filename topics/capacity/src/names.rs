@@ -59,7 +59,7 @@ impl Wording {
     pub fn shown(&self, text: &str) -> String {
         replace_words(
             text,
-            &Vec::from_iter(self.words.iter().map(|(written, own)| (&**written, &**own))),
+            &self.words.iter().map(|(written, own)| (&**written, &**own)).collect::<Vec<_>>(),
         )
     }
 
@@ -68,7 +68,7 @@ impl Wording {
     pub fn written(&self, text: &str) -> String {
         replace_words(
             text,
-            &Vec::from_iter(self.words.iter().rev().map(|(written, own)| (&**own, &**written))),
+            &self.words.iter().rev().map(|(written, own)| (&**own, &**written)).collect::<Vec<_>>(),
         )
     }
 }

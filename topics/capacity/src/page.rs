@@ -151,10 +151,11 @@ fn checked(eval: &Eval, i: usize, shown: &str) -> String {
     } else {
         "rest not checked"
     };
-    Vec::from_iter(
-        last.map(String::as_str).into_iter().chain(claim.is_unchecked.then_some(unchecked)),
-    )
-    .join("; ")
+    last.map(String::as_str)
+        .into_iter()
+        .chain(claim.is_unchecked.then_some(unchecked))
+        .collect::<Vec<_>>()
+        .join("; ")
 }
 
 /// The note of a line with the steps of its calculation.
@@ -271,8 +272,8 @@ impl Calculator<World> for SheetEditor {
     fn known_names(&self, world: &World, line: usize) -> Vec<KnownName> {
         let eval = &world.eval;
         let sheet = &eval.sheet;
-        let mut would_be_circular =
-            Vec::from_iter((0..sheet.lines.len()).map(|other| other == line));
+        let mut would_be_circular: Vec<_> =
+            (0..sheet.lines.len()).map(|other| other == line).collect();
         for &other in sheet.order() {
             would_be_circular[other] |=
                 eval.uses(other).iter().any(|used| would_be_circular[*used]);

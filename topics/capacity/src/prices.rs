@@ -57,7 +57,7 @@ pub struct Row {
 impl Row {
     pub fn read(line: &'static str) -> Option<Row> {
         let [name, from, price, product, date, evidence, source] =
-            Vec::from_iter(line.split('\t'))[..]
+            line.split('\t').collect::<Vec<_>>()[..]
         else {
             return None;
         };
@@ -195,9 +195,12 @@ impl Eval {
         for line in lines {
             used.extend(self.sheet.prices_in(line).iter().map(|price| price.name));
         }
-        let years = Vec::from_iter(
-            self.prices.rows().filter(|row| used.contains(&row.name)).map(|row| row.year()),
-        );
+        let years: Vec<_> = self
+            .prices
+            .rows()
+            .filter(|row| used.contains(&row.name))
+            .map(|row| row.year())
+            .collect();
         let (Some(oldest), Some(newest)) = (years.iter().min(), years.iter().max()) else {
             let origin = format!("The sheet’s own prices, none from {provider}.");
             return Some(PriceNotice { origin, omissions: String::new() });

@@ -29,9 +29,12 @@ pub fn add_to(note: &mut Note, eval: &Eval, index: usize) {
             operands.push(Operand { line, bytes: from..to, typed, literal });
         }
     });
-    let mut readings = Vec::from_iter(
-        eval.sheet.role(index).into_iter().chain(operands.iter().filter_map(Operand::reading)),
-    );
+    let mut readings: Vec<_> = eval
+        .sheet
+        .role(index)
+        .into_iter()
+        .chain(operands.iter().filter_map(Operand::reading))
+        .collect();
     readings.extend(
         eval.sheet.prices_in(index).iter().filter_map(|price| eval.prices.citation(price.name)),
     );

@@ -318,7 +318,8 @@ impl Readouts for World {
         ];
         let order = self.order().and_then(Result::ok).filter(|order| order.risks_data(&self.eval));
         all.extend(order.map(|order| {
-            Invariant::Durable.judged(verdict(Vec::from_iter(order.danger(&self.eval))))
+            Invariant::Durable
+                .judged(verdict(order.danger(&self.eval).into_iter().collect::<Vec<_>>()))
         }));
         all
     }

@@ -247,7 +247,7 @@ impl Sliders<World> for SheetSliders {
                     .ok_or(why);
             }
         };
-        let mut lines = Vec::from_iter(world.text.split('\n').map(String::from));
+        let mut lines: Vec<_> = world.text.split('\n').map(String::from).collect();
         let line = lines
             .get_mut(number.line)
             .filter(|line| line.get(number.bytes.clone()).is_some())

@@ -113,8 +113,8 @@ impl World {
         sources.retain(|line| edit::find(&eval.sheet, result) != Ok(*line) && eval.is_known(*line));
         let inputs = (0..eval.sheet.lines.len())
             .filter(|line| eval.is_input(*line) && sources.contains(line));
-        let mut names =
-            Vec::from_iter(inputs.filter_map(|line| eval.sheet.lines[line].name.as_deref()));
+        let mut names: Vec<_> =
+            inputs.filter_map(|line| eval.sheet.lines[line].name.as_deref()).collect();
         sources.retain(|line| !eval.is_input(*line));
         names.extend(self.likely_inputs(&sources).into_iter().map(|(_, name)| name));
         names.truncate(MOST_CANDIDATES);
@@ -176,8 +176,8 @@ impl World {
             edit::solve(&self.text, sheet, name, &wanted, input)
                 .is_ok_and(|solved| solved.rank == *rank)
         };
-        let sources =
-            Vec::from_iter(sheet.dependencies(result).into_iter().filter(|line| *line != result));
+        let sources: Vec<_> =
+            sheet.dependencies(result).into_iter().filter(|line| *line != result).collect();
         let (_, input) = self.likely_inputs(&sources).into_iter().take(MOST_TRIED).find(works)?;
         Some((wanted, input))
     }
@@ -249,9 +249,10 @@ impl World {
                     .machines(),
             )
         };
-        let tried = Vec::from_iter(
-            (-REACH..=REACH).map(ten).filter_map(|times| Some((times, machines_at(times)?))),
-        );
+        let tried: Vec<_> = (-REACH..=REACH)
+            .map(ten)
+            .filter_map(|times| Some((times, machines_at(times)?)))
+            .collect();
         let mut neighbours = tried.iter().zip(tried.iter().skip(1));
         let Some((low, high)) = neighbours.find(|(low, high)| (low.1 <= most) != (high.1 <= most))
         else {

@@ -693,6 +693,6 @@ fn hidden_values_are_nowhere_on_the_page() {
 fn a_warning_has_a_kind() {
     let warnings =
         classified_warnings(&Sheet::read("disk = 5 Gb\ncrowd = 90 billion users\nrest = 1 - 2"));
-    let kinds = Vec::from_iter(warnings.into_iter().map(|(_, kind, _)| kind));
+    let kinds: Vec<_> = warnings.into_iter().map(|(_, kind, _)| kind).collect();
     assert_eq!(kinds, [WarningKind::ReadAsBits, WarningKind::UnusuallyHigh, WarningKind::Other]);
 }

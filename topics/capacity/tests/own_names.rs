@@ -29,10 +29,9 @@ fn a_slider_shows_own_units_and_writes_those_of_the_sheet() {
         let moved = |run: &dyn Player| {
             let text = run.text_with_slider_at(nth, &run.slider_values(nth)[0]).unwrap();
             let sheet = estimate::Sheet::read(&text);
-            Vec::from_iter(
-                (0..sheet.lines.len())
-                    .map(|line| sheet.outcome(line).map(|it| (it.value, it.dim.clone()))),
-            )
+            (0..sheet.lines.len())
+                .map(|line| sheet.outcome(line).map(|it| (it.value, it.dim.clone())))
+                .collect::<Vec<_>>()
         };
         assert_eq!(moved(&*named), moved(&*ours), "{}", slider.name);
     }

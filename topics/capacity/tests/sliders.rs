@@ -12,7 +12,7 @@ fn with_sheet(text: &str) -> Box<dyn Player> {
 fn a_typed_value_changes_only_its_number() {
     let sheet = "all = max(size × 20 pictures, 1 GB)\nsize  = 1 MB/picture  # a guess\nhot = 20%\n";
     let player = with_sheet(sheet);
-    let labels = Vec::from_iter(player.sliders().unwrap().into_iter().map(|slider| slider.label));
+    let labels: Vec<_> = player.sliders().unwrap().into_iter().map(|slider| slider.label).collect();
     assert_eq!(labels, ["size", "hot", "all: count", "all: size"]);
     for (nth, typed, old, new) in [
         (0, "3", "1 MB", "3 MB"),
@@ -42,7 +42,7 @@ fn a_typed_value_changes_only_its_number() {
 #[test]
 fn a_number_within_a_calculation_says_what_it_is() {
     let (player, _) = testkit::steps::open(&crate::REGISTRATION, "preset=service");
-    let labels = Vec::from_iter(player.sliders().unwrap().into_iter().map(|slider| slider.label));
+    let labels: Vec<_> = player.sliders().unwrap().into_iter().map(|slider| slider.label).collect();
     for label in [
         "requests: rate per user",
         "peak: factor",

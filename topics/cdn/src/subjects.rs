@@ -28,7 +28,7 @@ impl Subjects for World {
         let states: String = self.places().filter(is_told).map(sentence).collect();
         let home =
             |user| [site::user_name(user), " in ", site::region(site::home_of(user)).name].concat();
-        let homes = Vec::from_iter((0..NAMED_USERS).map(home)).join(", ");
+        let homes = (0..NAMED_USERS).map(home).collect::<Vec<_>>().join(", ");
         format!("A map of the world, with the origin in Frankfurt.{states} The users are {homes}.")
     }
 }

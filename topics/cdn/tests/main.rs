@@ -72,7 +72,7 @@ fn the_least_recently_used_entry_is_evicted() {
             cache.complete(&(), Some(response("max-age=9")), 0);
         }
     }
-    assert_eq!(Vec::from_iter(cache.entries().map(|entry| &entry.request.url)), ["/a", "/c"]);
+    assert_eq!(cache.entries().map(|entry| &entry.request.url).collect::<Vec<_>>(), ["/a", "/c"]);
 }
 
 #[test]

@@ -47,14 +47,19 @@ fn play(script: &Value, rules: Rules) -> Vec<Answer> {
 fn compare(scripts: &[Value], column: &str, rules: Rules) -> usize {
     let differs = |script: &&Value| {
         let answer = |it: &Value| (it.u64(0), it.u64(1), it.text(2).to_string());
-        play(script, rules) != Vec::from_iter(script.list(column).iter().map(answer))
+        play(script, rules) != script.list(column).iter().map(answer).collect::<Vec<_>>()
     };
     let wrong: Vec<&Value> = scripts.iter().filter(differs).collect();
     let shown = wrong
         .iter()
         .take(3)
         .map(|script| format!("{script}\n{column}, model: {:?}\n", play(script, rules)));
-    assert!(wrong.is_empty(), "{} scripts differ:\n{}", wrong.len(), String::from_iter(shown));
+    assert!(
+        wrong.is_empty(),
+        "{} scripts differ:\n{}",
+        wrong.len(),
+        shown.into_iter().collect::<String>()
+    );
     scripts.len()
 }
 
@@ -75,7 +80,7 @@ fn recorded_library() {
 /// README lists them.
 fn is_common_ground(script: &Value) -> bool {
     let headers = headers(&script["headers"]);
-    let control = Vec::from_iter(headers.all("cache-control")).join(",");
+    let control = headers.all("cache-control").collect::<Vec<_>>().join(",");
     let may_be_stale =
         control.contains("stale-") || script["steps"].to_string().contains("max-stale");
     let has_odd_syntax =
@@ -94,7 +99,7 @@ fn is_common_ground(script: &Value) -> bool {
 
 #[test]
 fn recorded_library_follows_the_rfc_elsewhere() {
-    let scripts = Vec::from_iter(runs::vectors("scripts").into_iter().filter(is_common_ground));
+    let scripts: Vec<_> = runs::vectors("scripts").into_iter().filter(is_common_ground).collect();
     let cases = compare(&scripts, "private", Rules::Rfc(Sharing::Private))
         + compare(&scripts, "shared", Rules::Rfc(Sharing::Shared));
     runs::agrees(
@@ -128,7 +133,7 @@ fn recorded_bursts() {
         }
         let now = burst.i64("after") * SECOND;
         let ask = |ticket| (ticket, cache.request(ticket, Request::get("/"), now));
-        let mut decisions = Vec::from_iter((1..=burst.u64("requests")).map(ask));
+        let mut decisions: Vec<_> = (1..=burst.u64("requests")).map(ask).collect();
         let mut reached = 0;
         while let Some((ticket, decision)) = decisions.pop() {
             if matches!(decision, Decision::Forward(_) | Decision::Stale(_, Some(_))) {
@@ -152,7 +157,7 @@ fn recorded_signatures() {
         let signed =
             SignedLink::new(link.text("secret").as_bytes(), link.text("path"), link.u64("expires"));
         assert_eq!(
-            String::from_iter(signed.signature.map(|byte| format!("{byte:02x}"))),
+            signed.signature.map(|byte| format!("{byte:02x}")).into_iter().collect::<String>(),
             link.text("signature")
         );
     }

@@ -126,7 +126,7 @@ impl SettingRules for Settings {
             self.matters(Setting::Timeout) && self.timeout.micros() <= self.beat.micros();
         let warning =
             "The timeout ends before the next heartbeat comes. Make it longer than the interval.";
-        Vec::from_iter(is_too_short.then(|| (Setting::Timeout, warning.into())))
+        is_too_short.then(|| (Setting::Timeout, warning.into())).into_iter().collect()
     }
 }
 

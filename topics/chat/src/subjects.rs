@@ -67,8 +67,11 @@ pub fn things(world: &World) -> Vec<(Subject, String, String)> {
             });
             devices.chain(servers).collect()
         }
-        Stage::Channel(channel) => {
-            Vec::from_iter(channel.servers.iter().enumerate().map(|(index, it)| {
+        Stage::Channel(channel) => channel
+            .servers
+            .iter()
+            .enumerate()
+            .map(|(index, it)| {
                 let comments = it.backlog.delivered() as usize;
                 let readers = it.readers as usize;
                 server(
@@ -79,8 +82,8 @@ pub fn things(world: &World) -> Vec<(Subject, String, String)> {
                         count(readers, "reader")
                     ),
                 )
-            }))
-        }
+            })
+            .collect::<Vec<_>>(),
         Stage::Presence(presence) => {
             let signal = if presence.has_signal() { "has a signal" } else { "has no signal" };
             let status =

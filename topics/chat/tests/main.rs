@@ -78,7 +78,7 @@ fn after_any_faults_every_screen_equals_the_log() {
         assert_eq!(talk.log.entries().len(), talk.messages.len(), "seed {seed}");
         for client in &talk.clients {
             assert_eq!(
-                Vec::from_iter(client.device.entries()),
+                client.device.entries().collect::<Vec<_>>(),
                 talk.log.entries(),
                 "seed {seed}, {}",
                 client.name

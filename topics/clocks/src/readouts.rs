@@ -75,7 +75,7 @@ impl Readouts for World {
             self.plan.has(Kind::is_write).then_some(KEPT),
             self.plan.has(|kind| matches!(kind, Kind::Receive(_))).then_some(CAUSAL),
         ];
-        violations.checks(&Vec::from_iter(applicable.into_iter().flatten()))
+        violations.checks(&applicable.into_iter().flatten().collect::<Vec<_>>())
     }
 }
 

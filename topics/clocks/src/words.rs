@@ -36,7 +36,9 @@ pub fn stamp_of(run: &Run, event: &Event, scheme: Scheme) -> String {
             let machines = 0..run.rules.clocks.len() as u8;
             format!(
                 "[{}]",
-                Vec::from_iter(machines.map(|machine| event.vector.get(machine).to_string()))
+                machines
+                    .map(|machine| event.vector.get(machine).to_string())
+                    .collect::<Vec<_>>()
                     .join(",")
             )
         }
@@ -60,7 +62,7 @@ pub fn values(run: &Run, writes: &[Id], between: &str) -> String {
         .filter(holds)
         .filter_map(|write| write.value)
         .map(|value| value.to_string());
-    Vec::from_iter(values).join(between)
+    values.into_iter().collect::<Vec<_>>().join(between)
 }
 
 /// How an event has got its timestamp, as the picture shows it at `now`.

@@ -65,9 +65,10 @@ fn every_button_works_until_the_diagram_is_full() {
         runs::run("clocks?example=empty&machines=4&stamps=commit-wait&delivery=causal&t=0.1");
     for round in 0..80 {
         let offers = player.action_buttons();
-        let adding = Vec::from_iter(
-            offers.iter().filter(|it| !it.act.starts_with("re") && !it.act.starts_with("move")),
-        );
+        let adding: Vec<_> = offers
+            .iter()
+            .filter(|it| !it.act.starts_with("re") && !it.act.starts_with("move"))
+            .collect();
         let Some(offer) = adding.get(round * 7 % adding.len().max(1)) else { break };
         player.act(&offer.act).unwrap_or_else(|why| panic!("{}: {why}", offer.act));
     }

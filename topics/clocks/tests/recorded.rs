@@ -36,9 +36,9 @@ fn diagrams_get_the_recorded_timestamps() {
                 case["hybrids"][index],
                 "{case}"
             );
-            let vector = Vec::from_iter(
-                (0..run.rules.clocks.len() as u8).map(|machine| event.vector.get(machine)),
-            );
+            let vector: Vec<_> = (0..run.rules.clocks.len() as u8)
+                .map(|machine| event.vector.get(machine))
+                .collect();
             assert_eq!(json!(vector), case["vectors"][index], "{case}");
             let signs = run.events[..index].iter().map(|earlier| {
                 match event.vector.relation(&earlier.vector) {
@@ -48,7 +48,7 @@ fn diagrams_get_the_recorded_timestamps() {
                     Relation::Equal => '=',
                 }
             });
-            assert_eq!(String::from_iter(signs), case["relations"][index], "{case}");
+            assert_eq!(signs.into_iter().collect::<String>(), case["relations"][index], "{case}");
             (events, pairs) = (events + 1, pairs + index);
         }
     }

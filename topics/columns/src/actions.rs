@@ -138,7 +138,7 @@ impl World {
     fn column_named(&self, name: &str) -> Result<usize, String> {
         let columns = &self.store.table.columns;
         columns.iter().position(|column| column.name == name).ok_or_else(|| {
-            let names = Vec::from_iter(columns.iter().map(|column| brief(&column.name)));
+            let names: Vec<_> = columns.iter().map(|column| brief(&column.name)).collect();
             format!("there is no column “{}”: the columns are {}", brief(name), listed(&names))
         })
     }

@@ -96,7 +96,8 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        self.violations.checks(&Vec::from_iter(self.claims().into_iter().map(|(claim, _)| claim)))
+        self.violations
+            .checks(&self.claims().into_iter().map(|(claim, _)| claim).collect::<Vec<_>>())
     }
 }
 

@@ -179,7 +179,7 @@ impl SettingRules for Settings {
                  for more."
             )
         };
-        Vec::from_iter(is_capped.then(|| (Setting::Groups, why())))
+        is_capped.then(|| (Setting::Groups, why())).into_iter().collect()
     }
 }
 

@@ -63,11 +63,15 @@ impl Store {
 
     pub fn parquet(table: Table, files: usize, groups: usize, packing: Packing) -> Store {
         let groups_per_file = groups.div_ceil(files);
-        let encodings = Vec::from_iter(table.columns.iter().map(|column| match packing {
-            Packing::Plain => Encoding::Plain,
-            Packing::Dictionary => Encoding::Dictionary,
-            Packing::Smallest => Encoding::smallest(column, files * groups_per_file),
-        }));
+        let encodings: Vec<_> = table
+            .columns
+            .iter()
+            .map(|column| match packing {
+                Packing::Plain => Encoding::Plain,
+                Packing::Dictionary => Encoding::Dictionary,
+                Packing::Smallest => Encoding::smallest(column, files * groups_per_file),
+            })
+            .collect();
         let mut writer = Writer::new(&table, &encodings);
         let files = split(0..table.rows(), files)
             .map(|rows| writer.file(rows, groups_per_file).0)
@@ -132,7 +136,9 @@ fn ordered_sales(settings: &Settings, seed: u64) -> Table {
         Order::Price => table.sorted_by(sales::PRICE),
         Order::Shuffled => {
             let mut random = sim::random::stream(seed, "shuffle");
-            table.ordered_by(&Vec::from_iter((0..table.rows()).map(|_| random.next_u32().into())))
+            table.ordered_by(
+                &(0..table.rows()).map(|_| random.next_u32().into()).collect::<Vec<_>>(),
+            )
         }
     }
 }

@@ -34,7 +34,9 @@ impl Subjects for World {
 
     fn followable(&self) -> Vec<Subject> {
         let first = |kind: &&'static str| {
-            Vec::from_iter((0..self.count_of(kind).min(MOST_LISTED)).map(|it| subject(kind, it)))
+            (0..self.count_of(kind).min(MOST_LISTED))
+                .map(|it| subject(kind, it))
+                .collect::<Vec<_>>()
         };
         Self::KINDS.iter().flat_map(first).collect()
     }

@@ -68,7 +68,7 @@ fn a_change_harms_the_formats_that_rely_on_what_it_changes() {
                 );
                 assert_eq!(
                     broken(&link),
-                    Vec::from_iter(harmed.contains(format).then_some("faithful")),
+                    harmed.contains(format).then_some("faithful").into_iter().collect::<Vec<_>>(),
                     "{link}"
                 );
             }

@@ -39,14 +39,13 @@ fn column(recipe: &testkit::Value, rows: i64) -> Column {
             _ => Cell::Number(number),
         }
     };
-    Column { kind, ..Column::new(recipe.text("name"), &Vec::from_iter((0..rows).map(cell))) }
+    Column { kind, ..Column::new(recipe.text("name"), &(0..rows).map(cell).collect::<Vec<_>>()) }
 }
 
 fn crc32(bytes: &[u8]) -> u32 {
-    let table = Vec::from_iter(
-        (0..256)
-            .map(|byte| (0..8).fold(byte, |crc: u32, _| (crc >> 1) ^ ((crc & 1) * 0xedb8_8320))),
-    );
+    let table: Vec<_> = (0..256)
+        .map(|byte| (0..8).fold(byte, |crc: u32, _| (crc >> 1) ^ ((crc & 1) * 0xedb8_8320)))
+        .collect();
     !bytes.iter().fold(!0, |crc, byte| (crc >> 8) ^ table[usize::from(crc as u8 ^ byte)])
 }
 
@@ -63,15 +62,17 @@ fn recorded_parquet_files_have_the_same_bytes_and_skip_the_same_row_groups() {
         if let Some(sort) = case["sort"].as_u64() {
             table = table.sorted_by(sort as usize);
         }
-        let encodings =
-            Vec::from_iter(recipes.iter().map(|recipe| match recipe.text("encoding") {
+        let encodings: Vec<_> = recipes
+            .iter()
+            .map(|recipe| match recipe.text("encoding") {
                 "plain" => Encoding::Plain,
                 "delta" => Encoding::Delta,
                 _ => Encoding::Dictionary,
-            }));
+            })
+            .collect();
         let (file, bytes) =
             Writer::new(&table, &encodings).file(0..table.rows(), case.usize("groups"));
-        let chunks = Vec::from_iter(file.groups[0].chunks.iter().map(|chunk| chunk.bytes));
+        let chunks: Vec<_> = file.groups[0].chunks.iter().map(|chunk| chunk.bytes).collect();
         assert_eq!(chunks, case.list_of::<u64>("first_chunks"), "{case}");
         assert_eq!(file.footer_bytes, case.u64("footer") + LENGTH_AND_MARK, "{case}");
         assert_eq!((file.bytes, crc32(&bytes)), (case.u64("bytes"), case.u32("crc32")), "{case}");
@@ -84,7 +85,7 @@ fn recorded_parquet_files_have_the_same_bytes_and_skip_the_same_row_groups() {
             let query = Query::Where(filter.usize(0), wanted);
             let kept = (0..file.groups.len())
                 .filter(|group| table.needs_group(&query, &file.groups[*group]));
-            assert_eq!(Vec::from_iter(kept), filter.list_of::<usize>(2), "{case}");
+            assert_eq!(kept.into_iter().collect::<Vec<_>>(), filter.list_of::<usize>(2), "{case}");
         }
     }
     let what = "files: Parquet of pyarrow 27 without compression, in size, in the checksum of all \
@@ -93,7 +94,11 @@ fn recorded_parquet_files_have_the_same_bytes_and_skip_the_same_row_groups() {
 }
 
 fn hex(fields: &[Field], format: Format) -> String {
-    Vec::from_iter(Message::of(fields, format).bytes.iter().map(|byte| format!("{byte:02x}")))
+    Message::of(fields, format)
+        .bytes
+        .iter()
+        .map(|byte| format!("{byte:02x}"))
+        .collect::<Vec<_>>()
         .concat()
 }
 
@@ -130,7 +135,7 @@ fn recorded_readers_with_other_schemas_get_the_same_values() {
             value: value(&it[2]).unwrap(),
         };
         let [writer, schema] =
-            ["writer", "reader"].map(|side| Vec::from_iter(case.list(side).iter().map(field)));
+            ["writer", "reader"].map(|side| case.list(side).iter().map(field).collect::<Vec<_>>());
         for format in [Format::Protobuf, Format::Thrift] {
             assert_eq!(hex(&writer, format), case["bytes"].text(format.name()), "{case}");
         }
@@ -144,7 +149,8 @@ fn recorded_readers_with_other_schemas_get_the_same_values() {
             ("avro_without_schema", Format::Avro, Reader { writer_schema: None, ..usual() }),
         ] {
             let slots = reader.read(&Message::of(&writer, format)).ok();
-            let found = slots.map(|slots| Vec::from_iter(slots.into_iter().map(|slot| slot.value)));
+            let found =
+                slots.map(|slots| slots.into_iter().map(|slot| slot.value).collect::<Vec<_>>());
             assert_eq!(
                 found,
                 case[key].as_array().map(|all| all.iter().map(value).collect()),

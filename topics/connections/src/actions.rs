@@ -35,9 +35,9 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let spared = Vec::from_iter(
-            (1..=self.transfer.segments.len() as u32).filter(|it| !self.lost.contains(it)),
-        );
+        let spared: Vec<_> = (1..=self.transfer.segments.len() as u32)
+            .filter(|it| !self.lost.contains(it))
+            .collect();
         let choices = [
             ("an early", spared.get(2), 'e'),
             ("a middle", spared.get(spared.len() / 2), 'm'),

@@ -56,7 +56,7 @@ impl Simulation for World {
             Cipher { key: std::array::from_fn(|_| random.next_u32() as u8), nonce: [0; 12] };
         let mut world = World {
             settings: settings.clone(),
-            lost: Vec::from_iter((settings.lose > 0).then_some(settings.lose)),
+            lost: (settings.lose > 0).then_some(settings.lose).into_iter().collect(),
             began: 0,
             elapsed: 0,
             transfer: Rc::default(),

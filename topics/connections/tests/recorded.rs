@@ -49,11 +49,13 @@ fn segments_leave_as_recorded_from_linux() {
         }
         let settings = after_pause(pause);
         let transfer = Transfer::new(&settings, &case.list_of::<u32>("lost"));
-        let ours =
-            Vec::from_iter(transfer.packets.iter().map(|it| (it.segment + 1, it.acks_before)));
-        let real = Vec::from_iter(
-            case.list_of::<u32>("sent").into_iter().zip(case.list_of::<u32>("acks_before")),
-        );
+        let ours: Vec<_> =
+            transfer.packets.iter().map(|it| (it.segment + 1, it.acks_before)).collect();
+        let real: Vec<_> = case
+            .list_of::<u32>("sent")
+            .into_iter()
+            .zip(case.list_of::<u32>("acks_before"))
+            .collect();
         let took = transfer.ends / MS;
         let real_took = case.u64("took_ms");
         let agrees = match first_race(&transfer, settings.rtt.micros()) {
@@ -134,11 +136,10 @@ fn messages_are_sealed_as_recorded() {
     for case in truth.list("cases") {
         let bytes = |name: &str| {
             let hex = case.text(name);
-            Vec::from_iter(
-                (0..hex.len())
-                    .step_by(2)
-                    .map(|at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap()),
-            )
+            (0..hex.len())
+                .step_by(2)
+                .map(|at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap())
+                .collect::<Vec<_>>()
         };
         let cipher = Cipher {
             key: bytes("key").try_into().unwrap(),

@@ -24,7 +24,7 @@ fn every_segment_arrives_once_and_within_the_limits_of_link_and_buffer() {
         ];
         let settings = settings(&ranges.map(|(key, most)| (key, random.below(most).into())));
         let count = settings.segments_per_file() * settings.files;
-        let lost = Vec::from_iter((0..random.below(12)).map(|_| 1 + random.below(count)));
+        let lost: Vec<_> = (0..random.below(12)).map(|_| 1 + random.below(count)).collect();
         let transfer = Transfer::new(&settings, &lost);
         let arrivals =
             transfer.packets.iter().filter(|packet| packet.fate == Fate::Arrives).count();

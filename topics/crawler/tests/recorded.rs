@@ -45,8 +45,8 @@ fn fingerprints_are_those_of_simhash() {
     let truth = runs::truth("simhash");
     let cases = truth.list("vectors");
     for case in cases {
-        let hashes =
-            Vec::from_iter(case.list("words").iter().map(|word| hash(word.as_str().unwrap())));
+        let hashes: Vec<_> =
+            case.list("words").iter().map(|word| hash(word.as_str().unwrap())).collect();
         assert_eq!(format!("{:016x}", fingerprint(&hashes)), case.text("value"), "{case}");
     }
     runs::agrees(

@@ -49,8 +49,8 @@ impl Readouts for World {
             let unit = if matches!(first, Replica::Sequence(_)) { "characters" } else { "edits" };
             all.push(Readout::count("waiting", waiting, &format!("{unit} wait for another edit")));
         } else {
-            let results =
-                Vec::from_iter(self.merge_orders().iter().map(|(_, merged)| merged.value()));
+            let results: Vec<_> =
+                self.merge_orders().iter().map(|(_, merged)| merged.value()).collect();
             all.push(Readout::count(
                 "results",
                 different(&results),

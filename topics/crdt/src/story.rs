@@ -17,7 +17,7 @@ use sim::Micros;
 pub fn arrival(message: &Message) -> String {
     let to = name(message.to);
     let from = object(message.from);
-    match Vec::from_iter(message.cargo.contents.iter().map(|content| &**content))[..] {
+    match message.cargo.contents.iter().map(|content| &**content).collect::<Vec<_>>()[..] {
         [Content::State { .. }] => format!("{to} merges {from}’s state"),
         [Content::Edit(edit)] if edit.id.author != message.from => {
             format!("{to} gets {}’s edit from {from}", name(edit.id.author))
@@ -37,7 +37,7 @@ fn neighbours(first: &Item, last: &Item) -> String {
 }
 
 fn characters(items: &[Item]) -> String {
-    quoted(&String::from_iter(items.iter().map(|item| item.character)))
+    quoted(&items.iter().map(|item| item.character).collect::<String>())
 }
 
 pub fn typing(site: Author, content: &Content) -> String {

@@ -30,7 +30,7 @@ impl Subjects for World {
         let messages = count(self.network.travelling.len(), "message");
         format!(
             "Each replica is a phone, over the result of its merge. {}On the way: {messages}.",
-            String::from_iter(rows)
+            rows.into_iter().collect::<String>()
         )
     }
 

@@ -64,7 +64,7 @@ pub fn reading_at_change(before: &str, replica: &Replica) -> String {
     if surplus == 0 || skipped < 2 || before == value {
         return reading(replica);
     }
-    quoted(&String::from_iter(['…'].into_iter().chain(value.chars().skip(skipped))))
+    quoted(&['…'].into_iter().chain(value.chars().skip(skipped)).collect::<String>())
 }
 
 /// A clock's time after noon, and its seconds alone: “12:00:31.5” and “:31.5”.
@@ -82,7 +82,7 @@ pub fn effect(operation: &Operation) -> String {
         Step::Delete(length) => format!("−{length}"),
         Step::Insert(text) => format!("+{}", glyphs(text)),
     };
-    clipped(&String::from_iter(operation.0.iter().map(step)), 8)
+    clipped(&operation.0.iter().map(step).collect::<String>(), 8)
 }
 
 /// An operation in a few characters: “+r at 2”.

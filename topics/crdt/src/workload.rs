@@ -53,7 +53,7 @@ pub fn edit(world: &mut World, at: Micros) {
 /// The position, the number of deleted characters and the new text of an edit that adds or replaces
 /// a word.
 fn rewording(text: &str, choice: usize, word: &str) -> (u32, u32, String) {
-    let lengths = Vec::from_iter(text.split(' ').map(|word| word.chars().count() as u32));
+    let lengths: Vec<_> = text.split(' ').map(|word| word.chars().count() as u32).collect();
     if lengths.len() < ENOUGH_WORDS {
         return (text.chars().count() as u32, 0, [" ", word].concat());
     }

@@ -225,9 +225,9 @@ impl World {
 
     /// How many different values the replicas read.
     pub fn different_values(&self) -> usize {
-        words::different(&Vec::from_iter(
-            self.replicas().iter().map(|site| self.replica(*site).value()),
-        ))
+        words::different(
+            &self.replicas().iter().map(|site| self.replica(*site).value()).collect::<Vec<_>>(),
+        )
     }
 
     /// The value that the edits add up to, if all have arrived and some replica reads another one.
@@ -375,9 +375,9 @@ impl World {
             Content::State { state, .. } => Some((site, state)),
             _ => None,
         };
-        let states = Vec::from_iter(self.replicas().iter().copied().filter_map(state));
-        let mut orders =
-            Vec::from_iter(states.iter().map(|(site, state)| (vec![*site], (*state).clone())));
+        let states: Vec<_> = self.replicas().iter().copied().filter_map(state).collect();
+        let mut orders: Vec<_> =
+            states.iter().map(|(site, state)| (vec![*site], (*state).clone())).collect();
         for _ in 1..states.len() {
             for (order, so_far) in std::mem::take(&mut orders) {
                 for (site, state) in states.iter().filter(|(site, _)| !order.contains(site)) {

@@ -89,7 +89,7 @@ impl Workbench<steps::World<Stores>> for MixForm {
         // The form shows the answers of the run, which an action may have changed.
         context.data.needs = context.world.shown().needs;
         let Requirements { mix, needs } = context.data;
-        let (action, reveal) = match Vec::from_iter(command.key.split('/'))[..] {
+        let (action, reveal) = match command.key.split('/').collect::<Vec<_>>()[..] {
             ["ready", ready] => {
                 *mix = Mix::read(ready)?;
                 (Action::Choose, Reveal::Picture)

@@ -84,7 +84,7 @@ impl Mix {
     pub fn set(&mut self, word: &str, times: &str) -> Result<(), String> {
         let Some((_, slot)) = Task::all().zip(&mut self.0).find(|(task, _)| task.word() == word)
         else {
-            let words = Vec::from_iter(Task::all().map(Task::word)).join(", ");
+            let words = Task::all().map(Task::word).collect::<Vec<_>>().join(", ");
             return Err(format!(
                 "write names with counts, such as post-20.like-5; the names are {words}"
             ));
@@ -119,11 +119,11 @@ pub struct Requirements {
 
 impl OwnData for Requirements {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
-        let parts = Vec::from_iter(
-            self.mix.tasks().map(|(task, times)| format!("{}-{times}", task.word())),
-        );
+        let parts: Vec<_> =
+            self.mix.tasks().map(|(task, times)| format!("{}-{times}", task.word())).collect();
         let text = if parts.is_empty() { "post-0".into() } else { parts.join(".") };
-        let mut pairs = Vec::from_iter((self.mix != Mix::default()).then_some(("mix", text)));
+        let mut pairs: Vec<_> =
+            (self.mix != Mix::default()).then_some(("mix", text)).into_iter().collect();
         let changed =
             Question::all().filter(|it| self.needs.answer(*it) != Needs::default().answer(*it));
         pairs.extend(

@@ -203,9 +203,8 @@ impl Stores {
     /// Runs an operation in every store. Returns the right answer, and what each store did.
     fn run(&mut self, operation: Operation) -> (Vec<Value>, Vec<Trace>) {
         let answer = Rc::make_mut(&mut self.site).run(operation);
-        let traces = Vec::from_iter(
-            Rc::make_mut(&mut self.stores).iter_mut().map(|store| store.run(operation)),
-        );
+        let traces: Vec<_> =
+            Rc::make_mut(&mut self.stores).iter_mut().map(|store| store.run(operation)).collect();
         for (layout, trace) in Layout::EVERY.into_iter().zip(&traces) {
             if trace.answer != answer && !self.wrong.contains(&layout) {
                 self.wrong.push(layout);

@@ -54,8 +54,8 @@ pub fn arrangement(layout: Layout) -> &'static str {
 /// The answer of a query. A write has none.
 pub fn answer(operation: Operation, cells: &[Value]) -> Option<String> {
     let list = |field: Field| {
-        let labels =
-            Vec::from_iter(field.all(cells).into_iter().map(|number| field.of(number).label()));
+        let labels: Vec<_> =
+            field.all(cells).into_iter().map(|number| field.of(number).label()).collect();
         if labels.is_empty() { "none".into() } else { labels.join(" ") }
     };
     let likes = || count(Field::Likes.first(cells).unwrap_or(0) as usize, "like");
@@ -73,7 +73,7 @@ pub fn answer(operation: Operation, cells: &[Value]) -> Option<String> {
 
 /// “Tables, Columns and Graph”.
 pub fn layouts(layouts: &[Layout]) -> String {
-    listed(&Vec::from_iter(layouts.iter().map(|layout| layout.label())))
+    listed(&layouts.iter().map(|layout| layout.label()).collect::<Vec<_>>())
 }
 
 /// Says what the stores that are wrong have answered, if any is.
@@ -119,5 +119,5 @@ pub fn result(stores: &Stores) -> (String, String) {
 pub fn costs(stores: &Stores, progress: f32) -> String {
     let sentence =
         |layout: Layout| format!("{}: {}.", layout.label(), cost(stores.cost(layout, progress)));
-    Vec::from_iter(stores.settings.shown().into_iter().map(sentence)).join(" ")
+    stores.settings.shown().into_iter().map(sentence).collect::<Vec<_>>().join(" ")
 }

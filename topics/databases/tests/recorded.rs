@@ -60,7 +60,7 @@ fn every_layout_gives_the_recorded_answers() {
             Layout::all().flat_map(|it| [(it, Copies::None), (it, Copies::Updated)])
         {
             for (index, trace) in replay(&case, layout, copies).iter().enumerate() {
-                let answer = Vec::from_iter(trace.answer.iter().map(as_recorded));
+                let answer: Vec<_> = trace.answer.iter().map(as_recorded).collect();
                 for program in ["sqlite", "duckdb", "kuzu"] {
                     let call = &case["operations"][index];
                     assert_eq!(

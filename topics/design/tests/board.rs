@@ -139,9 +139,9 @@ fn any_arrangement_stays_in_the_picture() {
     for (example, seed) in testkit::tier::sample(EXAMPLES.iter().zip(1..)) {
         let player = &mut *with_text(example.text);
         let mut random = sim::random::stream(seed, "spots");
-        let spots = String::from_iter(
-            (0..=seed).map(|_| format!("{},{} ", 25 * random.below(5), 25 * random.below(5))),
-        );
+        let spots: String = (0..=seed)
+            .map(|_| format!("{},{} ", 25 * random.below(5), 25 * random.below(5)))
+            .collect();
         player.command(&Command::new("design/board/place", &spots)).unwrap();
         for (width, height) in [(900.0, 600.0), (320.0, 240.0)] {
             assert_shapes_inside(

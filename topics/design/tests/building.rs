@@ -144,12 +144,15 @@ fn the_buttons_of_the_analyses_play_the_runs_that_they_report() {
         .commands()
         .into_iter()
         .filter(|it| it.key.starts_with("play/"));
-    let text_styles = Vec::from_iter(plays.take(2).map(|play| {
-        press(player, &[&play.key]);
-        player.seek(player.end());
-        press(player, &[]);
-        says(player, "It misses")
-    }));
+    let text_styles: Vec<_> = plays
+        .take(2)
+        .map(|play| {
+            press(player, &[&play.key]);
+            player.seek(player.end());
+            press(player, &[]);
+            says(player, "It misses")
+        })
+        .collect();
     assert_eq!(text_styles, [false, true], "the runs below and above the limit");
 }
 
@@ -201,11 +204,10 @@ fn the_text_of_every_challenge_has_no_problem() {
 #[test]
 fn a_text_that_cannot_run_is_drawn_and_told_why() {
     let player = &mut *run("design");
-    let chain = String::from_iter(
-        (0..40).map(|part| format!("s{part}: service machines=200 -> s{}\n", part + 1)),
-    );
-    let heap =
-        String::from_iter((0..40).map(|part| format!("d{part}: database shards=64 replicas=5\n")));
+    let chain: String =
+        (0..40).map(|part| format!("s{part}: service machines=200 -> s{}\n", part + 1)).collect();
+    let heap: String =
+        (0..40).map(|part| format!("d{part}: database shards=64 replicas=5\n")).collect();
     for text in
         ["", "design 2", "app: servce", "a: cache -> a", &chain, &heap, &"#".repeat(MOST_BYTES + 1)]
     {

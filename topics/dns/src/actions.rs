@@ -51,7 +51,7 @@ impl Actions for World {
         };
         let mut lookups =
             self.site.names.iter().zip([(1, 'w'), (2, 'i'), (3, 'o'), (4, 'e')]).map(ask);
-        let mut offers = Vec::from_iter(lookups.next());
+        let mut offers: Vec<_> = lookups.next().into_iter().collect();
         offers.push(match settings.routing {
             _ if !authority.exists => ActionButton::new("Create the record", Action::Create, 'm'),
             Routing::Simple => ActionButton::new("Move the site", Action::Move, 'm'),

@@ -176,7 +176,8 @@ fn about_both(old: &File, new: &File) -> Imported {
         .map(|it| format!("{} with {}", count(it.delta.uploaded_bytes(), "byte"), it.name));
     let [from, to] =
         [old, new].map(|file| format!("“{}” ({})", file.name, count(file.bytes.len(), "byte")));
-    let upload = Finding::note(format!("The upload is {}.", listed(&Vec::from_iter(costs))));
+    let upload =
+        Finding::note(format!("The upload is {}.", listed(&costs.into_iter().collect::<Vec<_>>())));
     let mut findings =
         vec![upload.because(format!(
             "That is without hashes, at a chunk size of {}.",

@@ -40,8 +40,11 @@ impl Run {
                 });
                 devices.chain([server(all.service.store.chunks.len())]).collect()
             }
-            State::Large(large) => {
-                Vec::from_iter(large.outcomes.iter().enumerate().map(|(index, outcome)| {
+            State::Large(large) => large
+                .outcomes
+                .iter()
+                .enumerate()
+                .map(|(index, outcome)| {
                     let sent = count(outcome.delta.uploaded_bytes(), "byte");
                     thing(
                         method(index),
@@ -52,8 +55,8 @@ impl Run {
                             "waits".into()
                         },
                     )
-                }))
-            }
+                })
+                .collect::<Vec<_>>(),
             State::Accounts(accounts) => vec![server(accounts.stored())],
         }
     }
@@ -76,6 +79,6 @@ impl Subjects for Run {
             .things()
             .into_iter()
             .map(|(_, thing)| format!("{}: {}. ", thing.name, thing.state));
-        String::from_iter(things) + &moment.after.note
+        things.into_iter().collect::<String>() + &moment.after.note
     }
 }

@@ -18,7 +18,7 @@ fn read(file: &[u8], piece_bytes: usize) -> Result<Imported, String> {
 #[test]
 fn every_byte_of_a_file_arrives() {
     let mut random = stream(1, "file");
-    let noise = Vec::from_iter((0..2 * HEAD).map(|_| random.below(256) as u8));
+    let noise: Vec<_> = (0..2 * HEAD).map(|_| random.below(256) as u8).collect();
     let files: [&[u8]; 16] = [
         b"\xef\xbb\xbfname,price\n",
         b"one\r\ntwo\r\n",

@@ -20,8 +20,8 @@ use steps::{Simulation, World};
 fn the_server_can_build_the_new_version_from_every_delta() {
     let mut random = stream(1, "texts");
     for _ in 0..300 {
-        let [old, new] =
-            [(); 2].map(|()| Vec::from_iter((0..random.below(80)).map(|_| random.below(2) as u8)));
+        let [old, new] = [(); 2]
+            .map(|()| (0..random.below(80)).map(|_| random.below(2) as u8).collect::<Vec<_>>());
         let cut = [Cutter::Whole, Cutter::Fixed(4), Cutter::Below(30)]
             .map(|it| Delta::by_chunks(it, &old, &new));
         for delta in cut.into_iter().chain([rolling::delta(5, &old, &new)]) {
@@ -53,9 +53,12 @@ fn devices_end_with_the_same_whole_files_and_keep_unsaved_edits() {
                 _ => _ = service.exchange(index),
             }
         }
-        let unsaved = Vec::from_iter(
-            service.devices.iter().filter(|it| it.progress != Progress::Saved).map(|it| it.file),
-        );
+        let unsaved: Vec<_> = service
+            .devices
+            .iter()
+            .filter(|it| it.progress != Progress::Saved)
+            .map(|it| it.file)
+            .collect();
         service.devices.iter_mut().for_each(|device| device.is_online = true);
         while service.exchange(0).or_else(|| service.exchange(1)).is_some() {}
         let [laptop, phone] = &service.devices;
@@ -76,7 +79,7 @@ fn devices_end_with_the_same_whole_files_and_keep_unsaved_edits() {
 fn no_two_words_show_the_same_hash() {
     let words = WORDS.as_flattened();
     assert_eq!(
-        BTreeSet::from_iter(words.iter().map(|it| ChunkHash::of(it.as_bytes()).short())).len(),
+        words.iter().map(|it| ChunkHash::of(it.as_bytes()).short()).collect::<BTreeSet<_>>().len(),
         words.len()
     );
 }

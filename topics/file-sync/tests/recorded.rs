@@ -12,8 +12,8 @@ fn content(recipe: &[impl Json]) -> Vec<u8> {
     for part in recipe {
         let [seed, values, period, start, length] = [0, 1, 2, 3, 4].map(|field| part.usize(field));
         let blocks = 0..=period.min(start + length) / 32;
-        let noise =
-            Vec::from_iter(blocks.flat_map(|block| Sha256::digest(format!("{seed} {block}"))));
+        let noise: Vec<_> =
+            blocks.flat_map(|block| Sha256::digest(format!("{seed} {block}"))).collect();
         file.extend(
             (start..start + length).map(|at| (noise[at % period] as usize % values + seed) as u8),
         );
@@ -32,7 +32,7 @@ fn cuts_agree_with_the_recorded_ones() {
         }
         let chunks = Cutter::Fast(sizes).chunks(&content(case.list("file")));
         assert_eq!(
-            Vec::from_iter(chunks.iter().map(|it| it.len() as u32)),
+            chunks.iter().map(|it| it.len() as u32).collect::<Vec<_>>(),
             case.list_of::<u32>("lengths"),
             "{case}"
         );
@@ -49,10 +49,10 @@ fn uploads_agree_with_the_recorded_ones() {
             &content(case.list("old")),
             &content(case.list("new")),
         );
-        let literals =
-            Vec::from_iter(case.list("literals").iter().map(|run| run.usize(0)..run.usize(1)));
+        let literals: Vec<_> =
+            case.list("literals").iter().map(|run| run.usize(0)..run.usize(1)).collect();
         assert_eq!(
-            Vec::from_iter(delta.uploads().map(|piece| piece.bytes.clone())),
+            delta.uploads().map(|piece| piece.bytes.clone()).collect::<Vec<_>>(),
             literals,
             "{case}"
         );

@@ -192,9 +192,11 @@ impl World {
     pub fn balance(&self, amount: fn(&World, u16) -> u64) -> Option<Balance> {
         let weight =
             |id: u16| self.servers.get(usize::from(id)).map_or(100, |server| server.weight.max(1));
-        let amounts = Vec::from_iter(
-            self.live.iter().map(|id| amount(self, *id) as f64 * 100.0 / f64::from(weight(*id))),
-        );
+        let amounts: Vec<_> = self
+            .live
+            .iter()
+            .map(|id| amount(self, *id) as f64 * 100.0 / f64::from(weight(*id)))
+            .collect();
         let servers = amounts.len().max(1) as f64;
         let mean = amounts.iter().sum::<f64>() / servers;
         let variance =

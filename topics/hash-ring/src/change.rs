@@ -203,9 +203,12 @@ impl World {
 
     fn only_relieved_rack(&self, transfers: &[Transfer]) -> Option<u16> {
         let givers = match &self.ranges {
-            Some(ranges) => {
-                Vec::from_iter(self.live.iter().copied().filter(|id| ranges.of(*id).given_up > 0))
-            }
+            Some(ranges) => self
+                .live
+                .iter()
+                .copied()
+                .filter(|id| ranges.of(*id).given_up > 0)
+                .collect::<Vec<_>>(),
             None => {
                 transfers.iter().filter(|it| self.relieves_sender(it)).map(|it| it.from).collect()
             }

@@ -150,7 +150,10 @@ impl Subjects for World {
                     degrees_of(point.position)
                 )
             });
-            out += &format!(" Clockwise from the top: {}.", Vec::from_iter(points).join(", "));
+            out += &format!(
+                " Clockwise from the top: {}.",
+                points.into_iter().collect::<Vec<_>>().join(", ")
+            );
         }
         for server in self.servers.iter().filter(|server| server.state != State::Left).take(40) {
             match server.state {

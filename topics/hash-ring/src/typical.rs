@@ -55,8 +55,8 @@ impl World {
         {
             return None;
         }
-        let members =
-            Vec::from_iter(self.up().map(|(id, server)| (id, server.weight, server.rack)));
+        let members: Vec<_> =
+            self.up().map(|(id, server)| (id, server.weight, server.rack)).collect();
         let digest = sim::digest(&(members, self.unreplicated()));
         if let Some((known, typical)) = self.setup.typical_peak.get()
             && known == digest
@@ -64,8 +64,9 @@ impl World {
             return Some(typical);
         }
         let rings = (SAMPLED_POINTS / points).clamp(FEWEST_RINGS, MOST_RINGS) as u64;
-        let peaks =
-            order::sorted_floats(&Vec::from_iter((0..rings).map(|seed| self.sampled_peak(seed))));
+        let peaks = order::sorted_floats(
+            &(0..rings).map(|seed| self.sampled_peak(seed)).collect::<Vec<_>>(),
+        );
         let percentile = |share| quantile::upper(&peaks, share);
         let typical =
             TypicalPeak { low: percentile(0.1)?, median: percentile(0.5)?, high: percentile(0.9)? };
@@ -84,11 +85,16 @@ impl World {
         }
         let shares = self.replicated_shares(&Placement::build(&method, &servers));
         let mut chance = random::stream(seed, "sampled keys");
-        let amounts = Vec::from_iter(shares.iter().zip(&servers).map(|(share, server)| {
-            let deviation = (share * (1.0 - share).max(0.0) / self.unreplicated() as f64).sqrt();
-            (share + deviation * chance.normal_pair(libm::log).0).max(0.0)
-                / f64::from(server.weight.max(1))
-        }));
+        let amounts: Vec<_> = shares
+            .iter()
+            .zip(&servers)
+            .map(|(share, server)| {
+                let deviation =
+                    (share * (1.0 - share).max(0.0) / self.unreplicated() as f64).sqrt();
+                (share + deviation * chance.normal_pair(libm::log).0).max(0.0)
+                    / f64::from(server.weight.max(1))
+            })
+            .collect();
         amounts.iter().copied().fold(0.0, f64::max) * amounts.len() as f64
             / amounts.iter().sum::<f64>()
     }

@@ -41,15 +41,17 @@ fn replicas_by_rack_are_as_recorded() {
         let nodes = ring.list("nodes");
         let keys = ring.list("keys");
         let column =
-            |name: &str| Vec::from_iter(nodes.iter().map(|node| node.text(name))).join(",");
-        let tokens =
-            Vec::from_iter(nodes.iter().map(|node| node.list_of::<&str>("tokens").join(",")))
-                .join("/");
+            |name: &str| nodes.iter().map(|node| node.text(name)).collect::<Vec<_>>().join(",");
+        let tokens = nodes
+            .iter()
+            .map(|node| node.list_of::<&str>("tokens").join(","))
+            .collect::<Vec<_>>()
+            .join("/");
         let query = format!(
             "placement=cassandra&data={DATA_GB}&copies={}&own-keys={}&own-servers={}&\
              own-tokens={tokens}&own-racks={}",
             ring.u32("replicas"),
-            Vec::from_iter(keys.iter().map(|key| key.text(0))).join(","),
+            keys.iter().map(|key| key.text(0)).collect::<Vec<_>>().join(","),
             column("name"),
             column("rack"),
         );
@@ -93,12 +95,14 @@ fn gets_same_tokens(
     /// A billionth of the ring.
     const TOLERANCE: u64 = u64::MAX / 1_000_000_000;
     let nodes = cluster.list("nodes");
-    let mut earlier =
-        Vec::from_iter(nodes[..index].iter().map(|node| node.list_of::<i64>("tokens")));
+    let mut earlier: Vec<_> =
+        nodes[..index].iter().map(|node| node.list_of::<i64>("tokens")).collect();
     earlier.iter_mut().flatten().for_each(|token| *token = token.wrapping_add(shift()));
-    let members = Vec::from_iter(
-        nodes.iter().zip(&earlier).map(|(it, tokens)| Member { rack: it.u16("rack"), tokens }),
-    );
+    let members: Vec<_> = nodes
+        .iter()
+        .zip(&earlier)
+        .map(|(it, tokens)| Member { rack: it.u16("rack"), tokens })
+        .collect();
     let real = nodes[index].list_of::<i64>("tokens");
     let random_token = if index == 0 { real[0] } else { 0 };
     let newcomer = Newcomer {
@@ -132,7 +136,7 @@ fn first_other_tokens(cluster: &testkit::Value) -> Option<String> {
 #[test]
 fn allocated_tokens_are_as_recorded() {
     let clusters = runs::vectors("cassandra_allocation");
-    let differences = Vec::from_iter(clusters.iter().filter_map(first_other_tokens));
+    let differences: Vec<_> = clusters.iter().filter_map(first_other_tokens).collect();
     assert!(
         differences.is_empty(),
         "{} of {} differ:\n{}",
@@ -198,7 +202,10 @@ fn allocated_tokens_give_the_shares_of_real_clusters() {
     for seed in 1..=3 {
         for (racks, replicas, expected) in statuses {
             let owns = owns(expected.len(), racks, 16, replicas, seed);
-            assert_eq!(Vec::from_iter(owns.iter().map(|share| format!("{share:.1}"))), expected);
+            assert_eq!(
+                owns.iter().map(|share| format!("{share:.1}")).collect::<Vec<_>>(),
+                expected
+            );
         }
         for (servers, tokens, expected) in ratios {
             let owns = owns(servers, 3, tokens, 3, seed);
@@ -233,9 +240,9 @@ fn a_new_node_relieves_only_its_own_rack() {
     let before = stored(&*open(SIX_IN_THREE_RACKS));
     let player = at_end(&format!("{SIX_IN_THREE_RACKS}&do=1s:add"));
     let after = stored(&*player);
-    let given = Vec::from_iter(before.iter().zip(&after).map(|(before, after)| before - after));
+    let given: Vec<_> = before.iter().zip(&after).map(|(before, after)| before - after).collect();
     assert_eq!(
-        Vec::from_iter(given.iter().map(|gb| *gb > 1e-6)),
+        given.iter().map(|gb| *gb > 1e-6).collect::<Vec<_>>(),
         [true, false, false, true, false, false]
     );
     assert!((value(&*player, "streamed") - after[6]).abs() < 1e-6);

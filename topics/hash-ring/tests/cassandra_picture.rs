@@ -112,12 +112,15 @@ fn no_flying_dot_hides_the_name_of_a_rack() {
         {
             player.seek(at);
             let scene = player.scene(&View::sized(width, height));
-            let names = Vec::from_iter(scene.shapes().filter_map(|shape| match shape {
-                Shape::Text { x, y, size, text, .. } if text.starts_with("rack ") => {
-                    Some((*x, *y, *size))
-                }
-                _ => None,
-            }));
+            let names: Vec<_> = scene
+                .shapes()
+                .filter_map(|shape| match shape {
+                    Shape::Text { x, y, size, text, .. } if text.starts_with("rack ") => {
+                        Some((*x, *y, *size))
+                    }
+                    _ => None,
+                })
+                .collect();
             assert_eq!(names.len(), 3, "{query} in {width} × {height}");
             for shape in scene.shapes() {
                 let Shape::Dots { at: dots, .. } = shape else { continue };

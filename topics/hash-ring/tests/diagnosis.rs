@@ -36,7 +36,7 @@ fn settings_are_taken_however_they_are_written() {
     let results =
         cases.map(|(text, expected)| (text, expected, errors::taken(&REGISTRATION, text)));
     assert_eq!(
-        Vec::from_iter(results.into_iter().filter(|(_, expected, taken)| expected != taken)),
+        results.into_iter().filter(|(_, expected, taken)| expected != taken).collect::<Vec<_>>(),
         []
     );
     for (text, _) in cases.iter().filter(|(_, expected)| !expected.is_empty()).take(3) {

@@ -47,9 +47,11 @@ fn scores_and_tables_are_those_of_the_hashed_names() {
             });
             (
                 player.digest(),
-                Vec::from_iter(
-                    scene.shapes().filter(|it| matches!(it, Shape::Rect { .. })).cloned(),
-                ),
+                scene
+                    .shapes()
+                    .filter(|it| matches!(it, Shape::Rect { .. }))
+                    .cloned()
+                    .collect::<Vec<_>>(),
             )
         });
         assert_eq!(ours, named, "{placement}");

@@ -80,7 +80,7 @@ fn all_numbers_count_the_same_replicas() {
         assert!(texts.join(" ").contains(&format!("{part} moved")), "{query}: {texts:?}");
         assert!(player.events()[1].text.contains(&part), "{query}: {}", player.events()[1].text);
 
-        let names = BTreeSet::from_iter(after.iter().map(|(_, server)| server));
+        let names: BTreeSet<_> = after.iter().map(|(_, server)| server).collect();
         let held = |name: &String| after.iter().filter(|(_, server)| server == name).count();
         for name in &names {
             assert!(

@@ -30,7 +30,7 @@ fn example_lookups_move_for_as_long_as_their_setting_says() {
     assert_eq!(bad, []);
     let mut shapes_at = |milliseconds: u64| {
         player.seek(milliseconds * time::MS);
-        format!("{:?}", Vec::from_iter(player.scene(&View::sized(850.0, 470.0)).shapes()))
+        format!("{:?}", player.scene(&View::sized(850.0, 470.0)).shapes().collect::<Vec<_>>())
     };
     assert!(shapes_at(19_000).contains("lookup"));
     assert!(shapes_at(19_000) != shapes_at(19_200));

@@ -47,9 +47,8 @@ fn a_lookup_by_mod_n_tells_the_remainder_that_chooses_the_server() {
     for key in ["user:8812", "cart:77", "mug:9151"] {
         let mut player = open(&format!("placement=mod-n&servers=7&do=0s:lookup({key})"));
         player.seek(player.end());
-        let told = String::from_iter(
-            player.events().iter().map(|event| format!("{} {} ", event.head, event.text)),
-        );
+        let told: String =
+            player.events().iter().map(|event| format!("{} {} ", event.head, event.text)).collect();
         let remainder: u64 =
             told.split_once(" mod 7 = ").unwrap().1.split(',').next().unwrap().parse().unwrap();
         assert!(told.contains(&format!("cache-{} holds the key", remainder + 1)), "{told}");

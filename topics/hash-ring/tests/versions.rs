@@ -40,7 +40,7 @@ fn a_version_has_settings_seed_branches_and_skipped_actions() {
 fn a_version_has_data_that_is_too_large_for_a_link() {
     let player = &mut *open("");
     let [(first, digest), (second, _)] = ["user", "item"].map(|prefix| {
-        let keys = String::from_iter((0..2_000).map(|number| format!("{prefix}:{number}\n")));
+        let keys: String = (0..2_000).map(|number| format!("{prefix}:{number}\n")).collect();
         player.use_imported_data(read("keys", keys).result.unwrap_or_default());
         assert!(player.data_missing_from_link().is_some());
         player.seek(SECOND);

@@ -104,7 +104,7 @@ fn a_line_that_continues_nothing_is_named_by_its_number() {
         read("redis", lines.chain(["is this balanced?".into()]).collect::<Vec<_>>().join("\n"));
     assert!(imported.words().contains("All 16,384 slots have a master"), "{}", imported.words());
     assert_eq!(
-        Vec::from_iter(parsers::paste::echo::Echo::new(&imported, &[]).unjudged_lines()),
+        parsers::paste::echo::Echo::new(&imported, &[]).unjudged_lines().collect::<Vec<_>>(),
         [13]
     );
 }

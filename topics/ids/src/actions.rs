@@ -60,11 +60,8 @@ impl Actions for World {
             (settings.uses_clock() && self.can_step_clock(machine, step_ms)).then_some(offer)
         };
         let second = 1.min(self.machines.len() - 1);
-        let mut offers = Vec::from_iter(ask(0, burst, 'a').into_iter().chain(clock(
-            second,
-            -CLOCK_STEP_MS,
-            'b',
-        )));
+        let mut offers: Vec<_> =
+            ask(0, burst, 'a').into_iter().chain(clock(second, -CLOCK_STEP_MS, 'b')).collect();
         match (self.machines.get(1).filter(|machine| machine.identity().is_some()), settings.scheme)
         {
             (Some(b), _) if b.number == 2 => {

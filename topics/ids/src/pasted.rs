@@ -75,7 +75,7 @@ impl Pasted {
             self.counter(),
             self.damage(),
         ];
-        Vec::from_iter(sentences.into_iter().flatten()).join(". ")
+        sentences.into_iter().flatten().collect::<Vec<_>>().join(". ")
     }
 
     /// “2 ULIDs, 1 number”.
@@ -87,7 +87,7 @@ impl Pasted {
                 None => kinds.push((kind, 1)),
             }
         }
-        Vec::from_iter(kinds.iter().map(|(kind, ids)| count(*ids, kind))).join(", ")
+        kinds.iter().map(|(kind, ids)| count(*ids, kind)).collect::<Vec<_>>().join(", ")
     }
 
     fn census(&self) -> String {
@@ -158,8 +158,8 @@ impl Pasted {
     /// Signs that a program has rounded the numbers. One id shows them by chance about once in a
     /// hundred times.
     pub fn damage(&self) -> Option<String> {
-        let long =
-            Vec::from_iter(self.numbers().filter(|number| *number >= 100_000_000_000_000_000));
+        let long: Vec<_> =
+            self.numbers().filter(|number| *number >= 100_000_000_000_000_000).collect();
         let has_15_digits = |number: &u64| number.is_multiple_of(10u64.pow(number.ilog10() - 14));
         let culprit = if long.is_empty() {
             return None;

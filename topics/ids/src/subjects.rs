@@ -101,7 +101,8 @@ pub fn thing(world: &World, subject: Subject) -> Option<(String, String)> {
 pub fn machine_lines(world: &World, index: usize) -> Option<Vec<String>> {
     let machine = world.machines.get(index)?;
     let identity = machine.identity().filter(|_| !world.settings.is_time_only());
-    let mut lines = Vec::from_iter(identity.map(|(word, value)| format!("{word} {value}")));
+    let mut lines: Vec<_> =
+        identity.map(|(word, value)| format!("{word} {value}")).into_iter().collect();
     match (&machine.generator, machine.clock_error_ms) {
         (Generator::Block(_), _) if world.settings.block == 1 => lines.push("no counter".into()),
         (Generator::Block(block), _) => {

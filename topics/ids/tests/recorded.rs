@@ -61,9 +61,9 @@ fn an_unguarded_snowflake_gives_the_recorded_ids_and_duplicates() {
             .with_rules(Overflow::Wrap, Rollback::Ignore);
         let mut different = BTreeSet::new();
         for (burst, answer) in with_answers(&case, "bursts") {
-            let ids = Vec::from_iter(
-                (0..burst.u64(1)).map(|_| generator.generate(burst.u64(0)).expect("an id")),
-            );
+            let ids: Vec<_> = (0..burst.u64(1))
+                .map(|_| generator.generate(burst.u64(0)).expect("an id"))
+                .collect();
             different.extend(ids.iter().copied());
             let last = ids[ids.len() - 1];
             let parts = layout.split(ids[ids.len() - 1]);
@@ -91,9 +91,8 @@ fn a_guarded_snowflake_gives_the_recorded_ids_and_refusals() {
     for case in runs::vectors("snowflake_id") {
         let mut generator = Snowflake::new(layout(&case), case.u64("machine"));
         for (burst, answer) in with_answers(&case, "bursts") {
-            let ids = Vec::from_iter(
-                (0..burst.u64(1)).filter_map(|_| generator.generate(burst.u64(0)).ok()),
-            );
+            let ids: Vec<_> =
+                (0..burst.u64(1)).filter_map(|_| generator.generate(burst.u64(0)).ok()).collect();
             assert_eq!(json!([ids.len(), ids.last().map(u64::to_string)]), *answer, "{case}");
             cases += 1;
         }

@@ -45,11 +45,11 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        Vec::from_iter(
-            self.facts
-                .is_none()
-                .then(|| ActionButton::new("Show the next problem", Action::Next, 'n')),
-        )
+        self.facts
+            .is_none()
+            .then(|| ActionButton::new("Show the next problem", Action::Next, 'n'))
+            .into_iter()
+            .collect()
     }
 }
 

@@ -175,8 +175,8 @@ impl OwnData for Data {
             (!record.shows_clock).then(|| "off".into()),
             (record.since_s > 0).then(|| record.since_s.to_string()),
             (record.total_s() > 0)
-                .then(|| Vec::from_iter(record.times().map(|it| it.1.to_string())).join(",")),
-            (!record.asked.is_empty()).then(|| Vec::from_iter(asked).join(",")),
+                .then(|| record.times().map(|it| it.1.to_string()).collect::<Vec<_>>().join(",")),
+            (!record.asked.is_empty()).then(|| asked.into_iter().collect::<Vec<_>>().join(",")),
             (!record.sheet.is_empty()).then(|| record.sheet.clone()),
             (record.seen != usual.seen).then(|| record.seen.key().into()),
             record.design.clone(),
@@ -186,9 +186,8 @@ impl OwnData for Data {
             (record.matter != usual.matter).then(|| record.matter.key().into()),
             record.trying.map(|pick| pick.key().into()),
         ];
-        let mut parts = Vec::from_iter(
-            KEYS.into_iter().zip(values).filter_map(|(key, value)| Some((key, value?))),
-        );
+        let mut parts: Vec<_> =
+            KEYS.into_iter().zip(values).filter_map(|(key, value)| Some((key, value?))).collect();
         for ((guess_key, design_key), prediction) in TRIAL_KEYS.into_iter().zip(&record.predictions)
         {
             let Some(Prediction { harm, earlier_design, is_late }) = prediction else { continue };

@@ -79,7 +79,11 @@ impl Subjects for World {
             };
             format!("{}: {}, {verdict}.", estimate.quantity.label(), estimate.result())
         });
-        ["Four logarithmic scales show the estimates. ", &Vec::from_iter(lines).join(" ")].concat()
+        [
+            "Four logarithmic scales show the estimates. ",
+            &lines.into_iter().collect::<Vec<_>>().join(" "),
+        ]
+        .concat()
     }
 }
 

@@ -138,8 +138,8 @@ fn variants_differ_in_every_answer_that_has_a_choice() {
         .into_iter()
         .flat_map(|it| Question::useful(Format::LATEST).map(move |q| (it, q)))
     {
-        let answers =
-            BTreeSet::from_iter((1..60).map(|variant| question.answer(&latest(problem, variant))));
+        let answers: BTreeSet<_> =
+            (1..60).map(|variant| question.answer(&latest(problem, variant))).collect();
         let least = if question == Question::Popularity {
             1
         } else {
@@ -230,15 +230,15 @@ fn estimates_are_judged_by_magnitude_and_unit() {
 #[test]
 fn every_suggested_lesson_exists_under_its_title() {
     let strict = Facts { may_be_stale: false, may_lose_writes: false, ..latest(Problem::Chat, 1) };
-    let mut lessons =
-        Vec::from_iter(Goal::all(&strict).into_iter().map(|goal| for_goal(goal, None)));
+    let mut lessons: Vec<_> =
+        Goal::all(&strict).into_iter().map(|goal| for_goal(goal, None)).collect();
     lessons.extend(Goal::UNDER_FAULTS.map(|goal| for_goal(goal, None)));
     lessons.extend(designer::model::Kind::ALL.map(for_overload));
     for problem in Problem::ALL {
         lessons.extend(Trial::ALL.map(|trial| for_trial(trial, problem, None)));
         lessons.push(for_problem(problem));
     }
-    let asked = Vec::from_iter(Question::useful(Format::LATEST).map(|it| (it, Seen::Nothing)));
+    let asked: Vec<_> = Question::useful(Format::LATEST).map(|it| (it, Seen::Nothing)).collect();
     for (sheet, asked) in [("", Vec::new()), ("storage = 1 kB", asked)] {
         let report =
             Report::new(&Record { sheet: sheet.into(), asked, ..Record::default() }, &strict);

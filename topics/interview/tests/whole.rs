@@ -64,7 +64,7 @@ impl Candidate {
             Cell::Links(links) => links.iter().map(|link| link.1.clone()).collect(),
             Cell::Button(button) => button.label.clone(),
         };
-        let row = |row: &Vec<Cell>| Vec::from_iter(row.iter().map(cell)).join(" | ") + "\n";
+        let row = |row: &Vec<Cell>| row.iter().map(cell).collect::<Vec<_>>().join(" | ") + "\n";
         let line = |control: &Control| match control {
             Control::Title(text) | Control::Heading(text) => format!("# {text}\n"),
             Control::Text(it) => words(it) + "\n",
@@ -324,7 +324,12 @@ fn every_step_of_every_problem_can_be_drawn_and_built_with_buttons() {
 fn the_text_names_each_line_that_the_problem_overrules() {
     let mut you = Candidate::new("interview?problem=shortener&step=build");
     let warned = |you: &Candidate| {
-        Vec::from_iter(you.player.annotated_text().notes.iter().map(|note| note.doubt.is_some()))
+        you.player
+            .annotated_text()
+            .notes
+            .iter()
+            .map(|note| note.doubt.is_some())
+            .collect::<Vec<_>>()
     };
     you.player.set_text(&reference::text(&latest(Problem::Shortener, 1)));
     assert!(!warned(&you).contains(&true));

@@ -30,9 +30,13 @@ impl Actions for World {
             return Vec::new();
         }
         let of_session = |session| {
-            Vec::from_iter(taken.iter().copied().filter(|step| case.session_of(*step) == session))
+            taken
+                .iter()
+                .copied()
+                .filter(|step| case.session_of(*step) == session)
+                .collect::<Vec<_>>()
         };
-        let sessions = Vec::from_iter(case.schedule.sessions().into_iter().map(of_session));
+        let sessions: Vec<_> = case.schedule.sessions().into_iter().map(of_session).collect();
         let in_turns = (0..taken.len())
             .flat_map(|nth| sessions.iter().filter_map(move |steps| steps.get(nth).copied()));
         let mut offers = vec![
@@ -42,7 +46,11 @@ impl Actions for World {
                 self.order_action(&sessions.concat()),
                 'o',
             ),
-            ActionButton::new("Take turns", self.order_action(&Vec::from_iter(in_turns)), 't'),
+            ActionButton::new(
+                "Take turns",
+                self.order_action(&in_turns.into_iter().collect::<Vec<_>>()),
+                't',
+            ),
         ];
         for (place, step) in taken.iter().enumerate() {
             let is_other = |other: &usize| case.session_of(taken[*other]) != case.session_of(*step);

@@ -94,8 +94,9 @@ impl Readouts for World {
             breach: "No serial order has this outcome",
             verdict,
         };
-        Vec::from_iter(
-            (self.settings.show == Show::Schedule && self.case.unjudged.is_none()).then_some(check),
-        )
+        (self.settings.show == Show::Schedule && self.case.unjudged.is_none())
+            .then_some(check)
+            .into_iter()
+            .collect()
     }
 }

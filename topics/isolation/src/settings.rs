@@ -74,9 +74,12 @@ impl SettingRules for Settings {
     fn caveats(&self) -> Vec<(Setting, String)> {
         let is_alias =
             (self.product, self.level) == (Product::Postgres, Isolation::ReadUncommitted);
-        Vec::from_iter(is_alias.then(|| {
-            (Setting::Level, "PostgreSQL treats read uncommitted as read committed.".into())
-        }))
+        is_alias
+            .then(|| {
+                (Setting::Level, "PostgreSQL treats read uncommitted as read committed.".into())
+            })
+            .into_iter()
+            .collect()
     }
 
     fn plays(&self) -> bool {

@@ -73,8 +73,8 @@ impl Subjects for World {
                     let allowed = cells
                         .filter(|(cell, _)| **cell == table::Cell::Occurs)
                         .map(|(_, row)| row.0.name());
-                    let allowed =
-                        Some(Vec::from_iter(allowed).join(", ")).filter(|all| !all.is_empty());
+                    let allowed = Some(allowed.into_iter().collect::<Vec<_>>().join(", "))
+                        .filter(|all| !all.is_empty());
                     format!(
                         "{}, {}: {}.",
                         option(product).1,
@@ -82,12 +82,21 @@ impl Subjects for World {
                         allowed.as_deref().unwrap_or("no anomaly")
                     )
                 };
-            return Vec::from_iter(table::COLUMNS.into_iter().enumerate().map(column)).join(" ");
+            return table::COLUMNS
+                .into_iter()
+                .enumerate()
+                .map(column)
+                .collect::<Vec<_>>()
+                .join(" ");
         }
         let names = &self.case.schedule.names;
-        let rows = String::from_iter(self.rows().iter().map(|(id, cells)| {
-            format!(" Committed: {} = {}.", names.row(*id), names.content(cells))
-        }));
+        let rows: String = self
+            .rows()
+            .iter()
+            .map(|(id, cells)| {
+                format!(" Committed: {} = {}.", names.row(*id), names.content(cells))
+            })
+            .collect();
         let latest = self
             .events
             .last()

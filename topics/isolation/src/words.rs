@@ -58,7 +58,7 @@ fn selected(beat: &Beat, cells: &[Datum], names: &Names) -> Vec<(String, String)
 }
 
 fn values(beat: &Beat, cells: &[Datum], names: &Names) -> String {
-    let values = Vec::from_iter(selected(beat, cells, names).into_iter().map(|(_, value)| value));
+    let values: Vec<_> = selected(beat, cells, names).into_iter().map(|(_, value)| value).collect();
     if values.len() == 1 { values.concat() } else { format!("({})", values.join(", ")) }
 }
 
@@ -71,10 +71,11 @@ fn result_line(beat: &Beat, (id, cells): &Record, names: &Names) -> String {
         "jobs" | "bookings" if is_pair => row,
         "stock" if is_pair && names.has_name(*id) => format!("{values} {row}"),
         "doctors" if is_pair && value_of(cells) == 1 => row + " on call",
-        _ if beat.result.len() == 1 => Vec::from_iter(
-            selected(beat, cells, names).iter().map(|(name, value)| format!("{name} = {value}")),
-        )
-        .join(", "),
+        _ if beat.result.len() == 1 => selected(beat, cells, names)
+            .iter()
+            .map(|(name, value)| format!("{name} = {value}"))
+            .collect::<Vec<_>>()
+            .join(", "),
         _ if row == values => row,
         _ => format!("{row} = {values}"),
     }
@@ -88,7 +89,11 @@ pub fn answer(beat: &Beat, names: &Names) -> String {
         Outcome::Answered(Answer::Rows(_)) if beat.result.is_empty() => "sees no row".into(),
         Outcome::Answered(_) if !beat.result.is_empty() => [
             "sees ",
-            &Vec::from_iter(beat.result.iter().map(|line| result_line(beat, line, names)))
+            &beat
+                .result
+                .iter()
+                .map(|line| result_line(beat, line, names))
+                .collect::<Vec<_>>()
                 .join(", "),
         ]
         .concat(),
@@ -119,7 +124,7 @@ pub fn short_answer(beat: &Beat, names: &Names) -> String {
             count(rows.len(), "row")
         }
         (Some(rows), ..) => {
-            Vec::from_iter(rows.iter().map(|(_, cells)| values(beat, cells, names))).join(", ")
+            rows.iter().map(|(_, cells)| values(beat, cells, names)).collect::<Vec<_>>().join(", ")
         }
         (_, Some(matched), _) => count(matched as usize, "row"),
         (.., Some(Failure::Deadlock)) => "deadlock".into(),
@@ -147,12 +152,12 @@ fn brief_query(query: &Query, names: &Names) -> (String, &'static str) {
     let row =
         |key: &Expression| key.constant().and_then(|key| schema.id(key)).map(|id| names.row(id));
     let rows = match (query.wanted_key(schema), &query.filter) {
-        _ if query.aggregates() => Vec::from_iter(query.output.iter().map(text)).join(", "),
+        _ if query.aggregates() => query.output.iter().map(text).collect::<Vec<_>>().join(", "),
         (Some(key), _) => row(key).unwrap_or("that row".into()),
         (_, Some(Expression::Apply(Operator::Between, all)))
             if all.first().is_some_and(|it| schema.is_key(it)) =>
         {
-            Vec::from_iter(all.iter().skip(1).map(text)).join(" to ")
+            all.iter().skip(1).map(text).collect::<Vec<_>>().join(" to ")
         }
         (_, Some(filter)) => text(filter),
         _ => match query.limit {
@@ -183,7 +188,7 @@ fn brief_query(query: &Query, names: &Names) -> (String, &'static str) {
                     let sign = if *sign == Operator::Add { '+' } else { '−' };
                     format!(
                         "UPDATE {rows} by {sign}{}",
-                        String::from_iter(operands.last().map(text))
+                        operands.last().map(text).into_iter().collect::<String>()
                     )
                 }
                 // A column says more than the name of the row, unless the row is the thing that is
@@ -194,7 +199,10 @@ fn brief_query(query: &Query, names: &Names) -> (String, &'static str) {
                 [(column, value)] => format!("SET {} = {}", schema.name(*column), text(value)),
                 all => format!(
                     "SET {}",
-                    Vec::from_iter(all.iter().map(|(column, _)| schema.name(*column))).join(", ")
+                    all.iter()
+                        .map(|(column, _)| schema.name(*column))
+                        .collect::<Vec<_>>()
+                        .join(", ")
                 ),
             };
             (line, "UPDATE")
@@ -244,7 +252,7 @@ pub fn wait(beat: &Beat, names: &Names) -> String {
 pub fn order(run: &Run, order: &[u32]) -> String {
     let names =
         order.iter().filter_map(|index| Some(&*run.transactions.get(*index as usize)?.name));
-    match Vec::from_iter(names)[..] {
+    match names.into_iter().collect::<Vec<_>>()[..] {
         [] => "no transaction at all".into(),
         [only] => [only, " alone"].concat(),
         ref all => all.join(", then "),

@@ -148,7 +148,7 @@ impl Case {
 
     /// Whether a step is sent in the middle of another transaction.
     fn has_overlap(&self) -> bool {
-        let mut turns = Vec::from_iter(self.run.beats.iter().filter_map(|beat| beat.transaction));
+        let mut turns: Vec<_> = self.run.beats.iter().filter_map(|beat| beat.transaction).collect();
         turns.dedup();
         turns.len() > self.run.transactions.len()
     }
@@ -255,8 +255,8 @@ impl World {
 
     /// The action that puts these steps into this order.
     pub fn order_action(&self, steps: &[u32]) -> Action {
-        let letters =
-            String::from_iter(steps.iter().map(|step| letter(self.case.session_of(*step))));
+        let letters: String =
+            steps.iter().map(|step| letter(self.case.session_of(*step))).collect();
         Action::Order(self.schedule_word().into(), letters)
     }
 
@@ -302,9 +302,8 @@ impl World {
                 "this order is for another schedule; the one that is shown is “{word}”"
             ));
         }
-        let order = Vec::from_iter(
-            letters.bytes().map(|letter| letter.to_ascii_uppercase().wrapping_sub(b'A')),
-        );
+        let order: Vec<_> =
+            letters.bytes().map(|letter| letter.to_ascii_uppercase().wrapping_sub(b'A')).collect();
         let text = schedule::reordered(&case.text, &case.schedule, &order);
         let example = || self.order_action(&case.taken()).to_link();
         let text = text.ok_or_else(|| {

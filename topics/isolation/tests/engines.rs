@@ -113,11 +113,15 @@ fn mariadb_shows_the_gap_for_which_an_insert_waits() {
     let inside = engine.inside();
     let gap = Target::Gap { after: Some(10), before: Some(20) };
     assert_eq!(
-        Vec::from_iter(inside.locks.iter().map(|lock| (lock.session, lock.target))),
+        inside.locks.iter().map(|lock| (lock.session, lock.target)).collect::<Vec<_>>(),
         [(0, gap)]
     );
     assert_eq!(
-        Vec::from_iter(inside.waits.iter().map(|wait| (wait.session, wait.target, wait.behind))),
+        inside
+            .waits
+            .iter()
+            .map(|wait| (wait.session, wait.target, wait.behind))
+            .collect::<Vec<_>>(),
         [(1, gap, 0)]
     );
 }

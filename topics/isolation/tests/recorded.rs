@@ -193,7 +193,7 @@ fn mariadb_weighs_the_transactions_in_a_deadlock_as_the_server_does() {
                 // The server reports only its latest deadlock, so two in one step cannot be told
                 // apart.
                 let [reported] =
-                    Vec::from_iter(ended_now.filter_map(|step| step["got"].get("weights")))[..]
+                    ended_now.filter_map(|step| step["got"].get("weights")).collect::<Vec<_>>()[..]
                 else {
                     continue;
                 };
@@ -247,9 +247,11 @@ fn both_answer_as_in_the_schedules_that_need_rare_rules() {
 
 /// A recorded script as text, in one of three ways to name the sessions.
 fn script_text(script: &Value, style: usize) -> String {
-    let mut text = String::from_iter(
-        script.list("setup").iter().map(|sql| format!("{};\n", sql.as_str().expect("SQL"))),
-    );
+    let mut text: String = script
+        .list("setup")
+        .iter()
+        .map(|sql| format!("{};\n", sql.as_str().expect("SQL")))
+        .collect();
     for step in script.list("steps") {
         let sql = match step.text("do") {
             "sql" => step.text("sql").replace(" WHERE", "\nWHERE").replace(" SET", "\nSET"),
@@ -275,10 +277,10 @@ fn are_same_rows(model: &[Record], recorded: &[Value]) -> bool {
         Some(number) => format!("{number:.3}"),
         None => cell.as_str().unwrap_or("NULL").into(),
     };
-    let mut model =
-        Vec::from_iter(model.iter().map(|(_, cells)| Vec::from_iter(cells.iter().map(own))));
-    let mut recorded =
-        Vec::from_iter(recorded.iter().map(|row| Vec::from_iter(row.items().iter().map(real))));
+    let mut model: Vec<_> =
+        model.iter().map(|(_, cells)| cells.iter().map(own).collect::<Vec<_>>()).collect();
+    let mut recorded: Vec<_> =
+        recorded.iter().map(|row| row.items().iter().map(real).collect::<Vec<_>>()).collect();
     model.sort();
     recorded.sort();
     model == recorded

@@ -31,7 +31,7 @@ fn run(text: &str) -> Run {
 
 fn shuffled(chance: &mut Stream, text: &str) -> Schedule {
     let schedule = understood(text);
-    let mut order = Vec::from_iter(schedule.steps.iter().map(|step| step.session));
+    let mut order: Vec<_> = schedule.steps.iter().map(|step| step.session).collect();
     for last in 1..order.len() {
         order.swap(last, chance.below(last as u32 + 1) as usize);
     }
@@ -78,7 +78,7 @@ fn the_later_steps_of_a_waiting_session_move_to_when_it_is_free() {
                  A: DELETE FROM t WHERE id = 1\n\
                  B: DELETE FROM t WHERE id = 1\n\
                  B: SELECT * FROM t\n";
-    let order = |run: &Run| Vec::from_iter(run.beats.iter().map(|beat| beat.step));
+    let order = |run: &Run| run.beats.iter().map(|beat| beat.step).collect::<Vec<_>>();
     assert_eq!(
         order(&run(&[TABLE, steps, "A: COMMIT\nA: SELECT * FROM t"].concat())),
         [0, 1, 2, 4, 2, 3, 5]

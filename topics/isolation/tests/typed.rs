@@ -147,15 +147,19 @@ fn every_paste_can_be_reordered_and_copied() {
         let schedule = read(text);
         let product = Product::Postgres;
         let run = |schedule: &_| Run::new(schedule, product, Level::ReadCommitted);
-        let order = Vec::from_iter(schedule.serial().steps.iter().map(|step| step.session));
+        let order: Vec<_> = schedule.serial().steps.iter().map(|step| step.session).collect();
         let moved = understood(&reordered(text, &schedule, &order).expect("each step once"));
         assert_eq!(effects(&run(&moved)), effects(&run(&schedule.serial())), "{text}");
         let copied = understood(&script(&schedule, &run(&schedule), product));
         let answers = |run: Run| {
-            Vec::from_iter(run.beats.iter().map(|beat| {
-                let lines = Vec::from_iter(beat.result.iter().map(|(_, cells)| cells.clone()));
-                (beat.session, beat.failure(), beat.matched(), lines)
-            }))
+            run.beats
+                .iter()
+                .map(|beat| {
+                    let lines: Vec<_> =
+                        beat.result.iter().map(|(_, cells)| cells.clone()).collect();
+                    (beat.session, beat.failure(), beat.matched(), lines)
+                })
+                .collect::<Vec<_>>()
         };
         assert_eq!(answers(run(&copied)), answers(run(&schedule)), "{text}");
     }
@@ -182,10 +186,10 @@ fn damaged_pastes_cause_no_panic() {
     ];
     for text in pastes() {
         for part in parts {
-            let mut letters = Vec::from_iter(text.chars());
+            let mut letters: Vec<_> = text.chars().collect();
             let place = chance.below(letters.len() as u32) as usize;
             letters.splice(place..=place, part.repeat([1, 1, 200][place % 3]).chars());
-            let page = typed("", &String::from_iter(letters)).annotated_text();
+            let page = typed("", &letters.into_iter().collect::<String>()).annotated_text();
             for (line, note) in page.text.split('\n').zip(&page.notes) {
                 assert!(
                     note.error

@@ -92,8 +92,8 @@ impl World {
         if let Some(why) = self.deploy_obstacle() {
             return Err(why);
         }
-        let waiting =
-            VecDeque::from_iter(self.consumers().iter().filter(|it| it.up()).map(|it| it.id));
+        let waiting: VecDeque<_> =
+            self.consumers().iter().filter(|it| it.up()).map(|it| it.id).collect();
         let size = waiting.len() as u32;
         self.rollout =
             Deploy { began: self.now, size, waiting, stable_since: Some(0), ..Deploy::default() };

@@ -90,7 +90,7 @@ impl<'a> Naming<'a> {
                     .map(String::as_str)
                     .take_while(|name| !name.is_empty())
             };
-            let following = || continued(&Vec::from_iter(pasted().map(String::from)), index);
+            let following = || continued(&pasted().map(String::from).collect::<Vec<_>>(), index);
             let name = pasted().nth(index).map(String::from).or_else(following);
             return name.map_or_else(
                 || format!("consumer-{}", index + 1),
@@ -142,7 +142,7 @@ impl<'a> Naming<'a> {
     pub fn nameable(&self) -> Vec<NameGroup> {
         let sources =
             (0..).zip(self.system.cluster.topics.iter()).filter(|(_, it)| it.role == Role::Source);
-        let topics = Vec::from_iter(sources.map(|(topic, _)| self.default_topic_label(topic)));
+        let topics: Vec<_> = sources.map(|(topic, _)| self.default_topic_label(topic)).collect();
         let label = if topics.len() == 1 { "Topic" } else { "Topics" };
         let mut all = vec![
             NameGroup { key: TOPICS, label, defaults: topics, colours: Vec::new() },
@@ -194,7 +194,7 @@ impl<'a> Naming<'a> {
         if parts.len() > MAX_NAMED {
             return count(parts.len(), "partition");
         }
-        listed(&Vec::from_iter(parts.iter().map(|part| self.part_name(*part))))
+        listed(&parts.iter().map(|part| self.part_name(*part)).collect::<Vec<_>>())
     }
 
     /// Replaces the ids in a text by names. Quoted words are the reader's own, and stay.

@@ -154,9 +154,10 @@ mod tests {
         for chosen in variants {
             let all = world(&[chosen, ("beside", beside)], actions, 20.0);
             assert_eq!(
-                Vec::from_iter(
-                    all.side_by_side().iter().map(|(_, run)| sim::digest(&run.observer))
-                ),
+                all.side_by_side()
+                    .iter()
+                    .map(|(_, run)| sim::digest(&run.observer))
+                    .collect::<Vec<_>>(),
                 alone
             );
         }

@@ -94,7 +94,7 @@ impl Subjects for World {
                 .map(|part| number(part.lag()));
             out += &format!(
                 " The lag of each partition in turn: {}.",
-                Vec::from_iter(lags).join(", ")
+                lags.into_iter().collect::<Vec<_>>().join(", ")
             );
         }
         if let Some(end) = self.producers_stopped() {

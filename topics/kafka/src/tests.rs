@@ -288,7 +288,7 @@ fn evenly_spread_keys_are_dealt_out_in_turn() {
     let run = world(&[("even", "on"), ("partitions", "4")], &[], 10.0);
     for part in &run.cluster().partitions {
         let keys = std::collections::BTreeSet::from_iter(part.log.iter().map(|record| record.key));
-        assert_eq!(Vec::from_iter(keys), [part.number + 1, part.number + 5]);
+        assert_eq!(keys.into_iter().collect::<Vec<_>>(), [part.number + 1, part.number + 5]);
     }
 }
 

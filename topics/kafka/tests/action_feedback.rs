@@ -56,8 +56,9 @@ fn nothing_piles_up_in_partitions_without_keys() {
 
 #[test]
 fn a_stopped_consumer_has_a_start_button_and_the_others_keep_their_places() {
-    let buttons =
-        |query| Vec::from_iter(open(query).action_buttons().into_iter().take(4).map(|it| it.label));
+    let buttons = |query| {
+        open(query).action_buttons().into_iter().take(4).map(|it| it.label).collect::<Vec<_>>()
+    };
     assert_eq!(
         buttons("t=2"),
         ["A consumer joins", "Cleo leaves", "Cleo crashes", "Rolling deploy"]
@@ -79,7 +80,7 @@ fn static_members_deploy_quicker_but_pause_longer() {
         let run = open(&format!(
             "partitions=3&even=on&keys=6&rate=4&every=1000&span=30&static={is_static}&do=5s:deploy"
         ));
-        let results = Vec::from_iter(run.final_results().into_iter().take(3).map(|it| it.text));
+        let results: Vec<_> = run.final_results().into_iter().take(3).map(|it| it.text).collect();
         assert!(
             run.all_events()
                 .iter()

@@ -102,7 +102,7 @@ fn a_surge_keeps_all_capacity_and_replaces_every_consumer() {
             "{surge}"
         );
         assert_eq!(
-            Vec::from_iter(run.consumers().iter().filter(|it| it.up()).map(|it| it.id)),
+            run.consumers().iter().filter(|it| it.up()).map(|it| it.id).collect::<Vec<_>>(),
             running
         );
     }
@@ -238,7 +238,7 @@ fn three_long_deploys_are_unfinished_until_the_run_ends() {
     for (at, unfinished) in [(100 * SECOND, 3), (player.end(), 0)] {
         player.seek(at);
         let stage = texts(&player.scene(&View::sized(838.0, 460.0))).join(" ");
-        let labels = Vec::from_iter(player.readouts().into_iter().map(|it| it.label)).join(" ");
+        let labels = player.readouts().into_iter().map(|it| it.label).collect::<Vec<_>>().join(" ");
         assert_eq!(stage.matches("unfinished: 1 of 12").count(), unfinished, "{stage}");
         assert_eq!(stage.matches("24 rebalances").count(), 3 - unfinished, "{stage}");
         assert_eq!(labels.matches("unfinished").count(), 2 * unfinished, "{labels}");

@@ -123,11 +123,11 @@ fn settings_are_taken_however_they_are_written() {
     ];
     let besides_client = |text| {
         let taken = errors::taken(&REGISTRATION, text);
-        Vec::from_iter(taken.split('&').filter(|part| !part.starts_with("client="))).join("&")
+        taken.split('&').filter(|part| !part.starts_with("client=")).collect::<Vec<_>>().join("&")
     };
     let results = cases.map(|(text, expected)| (text, expected, besides_client(text)));
     assert_eq!(
-        Vec::from_iter(results.into_iter().filter(|(_, expected, taken)| expected != taken)),
+        results.into_iter().filter(|(_, expected, taken)| expected != taken).collect::<Vec<_>>(),
         []
     );
     for (text, _) in cases.iter().filter(|(_, expected)| !expected.is_empty()).take(3) {

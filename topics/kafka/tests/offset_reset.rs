@@ -106,7 +106,8 @@ fn real_defaults_name_settings_and_leave_no_partition_without_a_key() {
     let keyless = |settings: &[(&str, &str)]| {
         world(&[settings, &[("partitions", "100")]].concat(), &[], 0.0).keyless()
     };
-    let texts = Vec::from_iter(real.values.iter().map(|it| (it.key, knob(it.key).write(it.value))));
-    let values = Vec::from_iter(texts.iter().map(|(key, text)| (*key, text.as_str())));
+    let texts: Vec<_> =
+        real.values.iter().map(|it| (it.key, knob(it.key).write(it.value))).collect();
+    let values: Vec<_> = texts.iter().map(|(key, text)| (*key, text.as_str())).collect();
     assert!(keyless(&values).is_empty() && keyless(&[]).len() >= 92);
 }

@@ -49,8 +49,9 @@ fn every_partition_is_read_to_its_end_after_random_faults() {
         ];
         let mut run = world(&settings, &[], 0.0);
         let mut link =
-            String::from_iter(settings.map(|(key, value)| format!("{key}={value}&"))) + "do=";
-        let faults = Vec::from_iter((0..6).map(|_| fault(&mut random)));
+            settings.map(|(key, value)| format!("{key}={value}&")).into_iter().collect::<String>()
+                + "do=";
+        let faults: Vec<_> = (0..6).map(|_| fault(&mut random)).collect();
         for action in faults.into_iter().chain((1..=3).map(Action::Repair)) {
             let at = run.now + Micros::from(random.below(4_000)) * MS;
             if run.act(at, &action).is_ok() {

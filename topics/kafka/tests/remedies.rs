@@ -5,9 +5,8 @@ use crate::{REGISTRATION, faults};
 use testkit::{Json, Value};
 
 fn rows_of(remedy: &str) -> Vec<Value> {
-    let rows = Vec::from_iter(
-        runs::vectors("remedies").into_iter().filter(|row| row.text("remedy") == remedy),
-    );
+    let rows: Vec<_> =
+        runs::vectors("remedies").into_iter().filter(|row| row.text("remedy") == remedy).collect();
     assert!(!rows.is_empty(), "{remedy}");
     rows
 }

@@ -84,8 +84,8 @@ fn assert_pictures_agree(run: &World, what: &str) {
 fn pictures_and_readouts_count_what_an_observer_counts() {
     for seed in 0..RUNS {
         let mut random = sim::random::stream(seed, "kafka settings");
-        let settings =
-            Vec::from_iter(CHOICES.iter().map(|(key, values)| (*key, *pick(&mut random, values))));
+        let settings: Vec<_> =
+            CHOICES.iter().map(|(key, values)| (*key, *pick(&mut random, values))).collect();
         let what = format!("run {seed}, {settings:?}");
         let mut run = world(&settings, &[], 0.0);
         let mut total = 0;

@@ -77,7 +77,7 @@ pub fn raised_p99(setup: &Setup) -> Option<String> {
 /// The outermost steps of this example, also after the reader has edited it. Empty for the other
 /// examples, and if the steps cannot be drawn as a trace.
 pub fn parts(setup: &Setup) -> Vec<&Leg> {
-    let outermost = Vec::from_iter(setup.legs.iter().filter(|leg| leg.depth == 0));
+    let outermost: Vec<_> = setup.legs.iter().filter(|leg| leg.depth == 0).collect();
     let has_cache = setup.legs.iter().any(|leg| leg.hit_ratio.is_some());
     let is_traced = setup.settings.preset == Preset::Calls
         && setup.path.varies()

@@ -108,7 +108,7 @@ pub fn changed(setup: &Setup, leg: &Leg, change: Change) -> Result<String, Strin
         Some((amount, count)) => Some(with_amount(line, amount, count, numbers)),
         None => None,
     });
-    Ok(Vec::from_iter(lines).join("\n"))
+    Ok(lines.into_iter().collect::<Vec<_>>().join("\n"))
 }
 
 fn fixed_ns(leg: &Leg) -> Option<f64> {

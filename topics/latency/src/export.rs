@@ -64,13 +64,13 @@ fn row(
 fn request_rows(world: &World) -> Vec<Vec<String>> {
     let page = sheet::page(world);
     let outcome = world.setup.outcome();
-    let steps = Vec::from_iter(costs::steps(world));
+    let steps: Vec<_> = costs::steps(world).collect();
     let mut rows = Vec::new();
     for (line, (text, note)) in page.text.lines().zip(page.notes).enumerate() {
         let problem = note.error.map(|error| error.why).or(note.doubt).unwrap_or_default();
         let remarks =
             [note.reading, note.range, problem].into_iter().filter(|remark| !remark.is_empty());
-        let remark = Vec::from_iter(remarks).join("; ");
+        let remark = remarks.into_iter().collect::<Vec<_>>().join("; ");
         if let Some(took) =
             outcome.rows.get(line).filter(|took| steps.contains(&line) && took.ran > 0.0)
         {

@@ -173,9 +173,9 @@ pub fn legs(text: &str, path: &Path, numbers: NumberSet) -> Vec<Leg> {
         .zip(&path.lines)
         .enumerate()
         .filter(|(_, (_, line))| line.kind == Kind::Step);
-    let mut legs =
-        Vec::from_iter(steps.map(|(index, (entry, line))| Leg::new(path, index, line, &entry)));
-    let replicas = Vec::from_iter((0..legs.len()).map(|index| replicas(legs.get(index..)?)));
+    let mut legs: Vec<_> =
+        steps.map(|(index, (entry, line))| Leg::new(path, index, line, &entry)).collect();
+    let replicas: Vec<_> = (0..legs.len()).map(|index| replicas(legs.get(index..)?)).collect();
     legs.iter_mut().zip(replicas).for_each(|(leg, replicas)| leg.replicas = replicas);
     legs
 }
@@ -196,7 +196,7 @@ fn replicas(legs: &[Leg]) -> Option<u32> {
 /// The two cities of a line, in the order in which it names them last.
 fn route(number: Option<usize>, text: &str) -> Option<[&'static City; 2]> {
     let to_california = |from: &str| Some([cities::find(from)?, cities::find(CALIFORNIA)?]);
-    let found = Vec::from_iter(CITIES.iter().filter(|city| mentions(text, city.name)));
+    let found: Vec<_> = CITIES.iter().filter(|city| mentions(text, city.name)).collect();
     match (number, found.as_slice()) {
         (Some(OCEAN), _) => to_california("Amsterdam"),
         (Some(COASTS), _) => to_california("New York"),

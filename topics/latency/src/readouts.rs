@@ -71,8 +71,8 @@ impl Readouts for World {
         all.extend(self.step_readouts().into_iter().filter(is_meaningful));
         // A request does not become faster because one of its lines is not understood.
         if unread_lines(self).is_some() || setup.legs.is_empty() {
-            let neutral =
-                Vec::from_iter(Self::RANKING.iter().map(|it| Ranked::neutral(it.key, it.name)));
+            let neutral: Vec<_> =
+                Self::RANKING.iter().map(|it| Ranked::neutral(it.key, it.name)).collect();
             return ranked(&neutral, &all);
         }
         ranked(Self::RANKING, &all)
@@ -85,7 +85,7 @@ impl Readouts for World {
         all.extend(self.step_readouts());
         all.push(self.time_readout("to-california", user_ns, time(user_ns), String::new()));
         all.extend(self.current_number_readouts());
-        let table = Vec::from_iter((0..NUMBERS.len()).filter_map(|place| self.number(place)));
+        let table: Vec<_> = (0..NUMBERS.len()).filter_map(|place| self.number(place)).collect();
         all.extend(
             RATIOS
                 .into_iter()

@@ -22,8 +22,8 @@ const MOST_QUOTED: usize = 20;
 pub fn page(world: &World) -> Page {
     let setup = &world.setup;
     let lines = setup.text.lines().zip(&setup.path.lines).enumerate();
-    let mut notes =
-        Vec::from_iter(lines.map(|(index, (text, line))| note(world, index, text, line)));
+    let mut notes: Vec<_> =
+        lines.map(|(index, (text, line))| note(world, index, text, line)).collect();
     // The empty line after a final line break needs a note, too.
     notes.resize_with(setup.text.split('\n').count(), Note::default);
     let total = Some(total(world));
@@ -58,7 +58,7 @@ fn note(world: &World, index: usize, text: &str, line: &Line) -> Note {
     Note {
         // Latency ranges need no abbreviation.
         short: note.range.clone(),
-        working: Vec::from_iter(working),
+        working: working.into_iter().collect(),
         reading: if line.kind == Kind::Step && reading.words.is_empty() {
             "step".into()
         } else {
@@ -87,8 +87,8 @@ fn calculated(world: &World, ns: f64) -> String {
 
 fn total(world: &World) -> Total {
     let setup = &world.setup;
-    let unread =
-        Vec::from_iter(setup.path.faults().filter_map(|(line, _)| setup.text.lines().nth(line)));
+    let unread: Vec<_> =
+        setup.path.faults().filter_map(|(line, _)| setup.text.lines().nth(line)).collect();
     let left_out = match unread.as_slice() {
         [line] => ["without “", &shortened(line.trim(), MOST_QUOTED), "”"].concat(),
         _ => costs::unread_lines(world).unwrap_or_default(),

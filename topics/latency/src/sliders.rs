@@ -70,7 +70,7 @@ impl<'a> Number<'a> {
 
     /// The whole request with this number replaced, or why its line could no longer be read.
     fn replaced(&self, world: &World, value: &str) -> Result<String, String> {
-        let mut lines = Vec::from_iter(world.setup.text.lines().map(String::from));
+        let mut lines: Vec<_> = world.setup.text.lines().map(String::from).collect();
         if let Some(line) = lines.get_mut(self.line) {
             line.replace_range(self.bytes.clone(), value);
         }

@@ -23,8 +23,7 @@ fn drawn(query: &str) -> String {
 fn a_name_stays_with_its_step_when_another_goes() {
     for change in ["calls=0", "do=1s:remove(2)"] {
         let player = open(&format!("request=calls&{change}&t=1&names.steps=auth,depots"));
-        let labels =
-            String::from_iter(player.action_buttons().into_iter().map(|offer| offer.label));
+        let labels: String = player.action_buttons().into_iter().map(|offer| offer.label).collect();
         assert!(labels.contains("depots") && !labels.contains("auth"), "{labels}");
     }
 }

@@ -134,8 +134,8 @@ impl OwnData for Fleet {
         }
     }
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
-        let text = Vec::from_iter(self.0.iter().map(|spec| spec.to_link())).join(".");
-        (Vec::from_iter((!text.is_empty()).then_some((OWN_SERVERS, text))), None)
+        let text = self.0.iter().map(|spec| spec.to_link()).collect::<Vec<_>>().join(".");
+        ((!text.is_empty()).then_some((OWN_SERVERS, text)).into_iter().collect::<Vec<_>>(), None)
     }
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
         if key != OWN_SERVERS {

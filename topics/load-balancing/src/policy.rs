@@ -47,11 +47,14 @@ pub struct Balancer {
 impl Balancer {
     /// The weights of the servers are multiplied by `weight_scale`.
     pub fn new(settings: &Settings, specs: &[ServerSpec], weight_scale: i64) -> Balancer {
-        let declared = Vec::from_iter(specs.iter().map(|spec| haproxy::ServerConfig {
-            weight: i64::from(spec.weight) * weight_scale,
-            max_connections: spec.max_connections.into(),
-            is_backup: spec.role == Role::Backup,
-        }));
+        let declared: Vec<_> = specs
+            .iter()
+            .map(|spec| haproxy::ServerConfig {
+                weight: i64::from(spec.weight) * weight_scale,
+                max_connections: spec.max_connections.into(),
+                is_backup: spec.role == Role::Backup,
+            })
+            .collect();
         let chooser = match (settings.policy.haproxy_method(), settings.policy) {
             (Some(method), _) => {
                 let backend = Backend::new(method, &declared);

@@ -261,7 +261,7 @@ impl Pool {
                 );
             }
         }
-        let specs = Vec::from_iter(self.servers.iter().map(|server| server.spec));
+        let specs: Vec<_> = self.servers.iter().map(|server| server.spec).collect();
         let mut reloaded =
             vec![Balancer::new(&self.settings, &specs, self.weight_scale); self.settings.balancers];
         for (old, new) in self.balancers.iter_mut().zip(&mut reloaded) {

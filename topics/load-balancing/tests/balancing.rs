@@ -226,7 +226,7 @@ fn held_requests_spread_as_recorded_from_haproxy() {
     const ROUNDS: usize = 2_000;
     let vectors = vectors("haproxy_held");
     for vector in &vectors {
-        let weights = Vec::from_iter(vector.list("servers").iter().map(|it| it.f64("weight")));
+        let weights: Vec<_> = vector.list("servers").iter().map(|it| it.f64("weight")).collect();
         let fresh = backend(vector);
         let mut random = stream(1, "test");
         let round = |_| {
@@ -239,7 +239,7 @@ fn held_requests_spread_as_recorded_from_haproxy() {
             }
             loads
         };
-        let modelled = Vec::from_iter((0..ROUNDS).map(round));
+        let modelled: Vec<_> = (0..ROUNDS).map(round).collect();
         let recorded: Vec<Vec<f64>> = vector.list_of("loads");
 
         // The load of each server, and then how far the loads are from following the weights.

@@ -19,7 +19,7 @@ fn words(query: &str, parts: &[&str]) -> String {
         Shape::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
         _ => None,
     });
-    Vec::from_iter(texts).join(" ")
+    texts.into_iter().collect::<Vec<_>>().join(" ")
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn the_third_die_gains_less_than_the_second() {
     let all = words("t=1", &["choices"]);
     let fullest =
         all.split("fullest server: ").skip(1).map(|rest| rest[..2].parse::<u32>().unwrap());
-    let [one, two, three] = Vec::from_iter(fullest)[..] else { panic!("{all}") };
+    let [one, two, three] = fullest.into_iter().collect::<Vec<_>>()[..] else { panic!("{all}") };
     assert!(one - two > 2 * (two - three), "{all}");
 }
 

@@ -108,8 +108,8 @@ impl Actions for Store {
             (has_room && is_missing_a_delete, "Repair", Action::Repair, 'm'),
         ];
         let possible = buttons.into_iter().filter(|(is_possible, ..)| *is_possible);
-        let mut offers =
-            Vec::from_iter(possible.map(|(_, label, act, key)| ActionButton::new(label, act, key)));
+        let mut offers: Vec<_> =
+            possible.map(|(_, label, act, key)| ActionButton::new(label, act, key)).collect();
         if self.key_range() <= MOST_TOUCHABLE_KEYS {
             let get = |key: u64| ActionButton {
                 key: None,
@@ -148,7 +148,7 @@ impl Store {
     fn consume(&mut self, keys: u32, story: &mut Story<Store>) -> Result<(), String> {
         let most = MOST_CONSUMED_MEMTABLES * self.lsm.config().memtable_entries;
         self.need_room(within(keys, 1..=most, "the number of keys")?)?;
-        let lowest = Vec::from_iter(self.promises.values_from(0, &self.lsm).take(keys as usize));
+        let lowest: Vec<_> = self.promises.values_from(0, &self.lsm).take(keys as usize).collect();
         if lowest.is_empty() {
             return Err("no key has a value; put one first".into());
         }

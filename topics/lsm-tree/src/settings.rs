@@ -142,7 +142,7 @@ impl SettingRules for Settings {
         let memtable = self.memtable_for(self.operations);
         let raised =
             format!("A workload of this size needs a larger memtable: it holds {memtable} writes.");
-        Vec::from_iter((memtable > self.memtable).then_some((Setting::Memtable, raised)))
+        (memtable > self.memtable).then_some((Setting::Memtable, raised)).into_iter().collect()
     }
 
     fn real_defaults(&self) -> RealDefaults {

@@ -17,7 +17,7 @@ fn size_tiered_buckets_and_choices_are_cassandras() {
             reads_per_key: case["reads_per_key_s"][index].as_f64().unwrap_or(0.0),
             ..Summary::default()
         };
-        let tables = Vec::from_iter(case.list("sizes").iter().enumerate().map(table));
+        let tables: Vec<_> = case.list("sizes").iter().enumerate().map(table).collect();
         let options = size_tiered::Options {
             min_table_size: case.u64("min_sstable_size") * unit,
             min_threshold: case.usize("min_threshold"),
@@ -43,7 +43,7 @@ fn leveled_tables(case: &Value, table_size: u64) -> Vec<Summary> {
         versions: (version, version),
         ..Summary::default()
     };
-    let mut tables = Vec::from_iter((1..).zip(case.list("l0_sizes_mb")).map(flushed));
+    let mut tables: Vec<_> = (1..).zip(case.list("l0_sizes_mb")).map(flushed).collect();
     for (level, count) in (0..).zip(case.list("tables")).skip(1) {
         let table =
             |key| Summary { size: table_size, level, keys: (key, key), ..Summary::default() };

@@ -118,15 +118,15 @@ fn compactions_keep_the_recorded_entries() {
         let writes = writes(&case);
         let table = |number: &Value| {
             let versions = case["tables"].list_of::<usize>(number.to_string());
-            Vec::from_iter(versions.into_iter().map(|version| writes[version - 1]))
+            versions.into_iter().map(|version| writes[version - 1]).collect::<Vec<_>>()
         };
         for compaction in case.list("compactions") {
             let [inputs, others, outputs] = ["inputs", "others", "outputs"]
-                .map(|key| Vec::from_iter(compaction.list(key).iter().map(table)));
+                .map(|key| compaction.list(key).iter().map(table).collect::<Vec<_>>());
             let ours = merge(&inputs, &others);
             let theirs = outputs.concat();
             let needed = |kept: &[Entry]| {
-                Vec::from_iter(kept.iter().filter(|it| !is_needless(it, &others)).copied())
+                kept.iter().filter(|it| !is_needless(it, &others)).copied().collect::<Vec<_>>()
             };
             assert_eq!(needed(&ours), needed(&theirs), "seed {}, {compaction}", case["seed"]);
             for entry in inputs.iter().flatten().filter(|entry| entry.is_tombstone) {

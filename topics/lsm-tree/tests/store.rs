@@ -95,7 +95,7 @@ fn a_resent_entry_keeps_the_expired_windows_from_its_own_on() {
     let tables_after_resending = |key: u32| {
         let series =
             "order=sequence&keys=24&ops=16&preload=16&days=10&reads=0&deletes=0&overwrites=0";
-        let today = String::from_iter((16..=20).map(|key| format!("0s:put({key});")));
+        let today: String = (16..=20).map(|key| format!("0s:put({key});")).collect();
         let actions = format!("0s:wait(6);{today}2s:resend({key});4s:flush;6s:wait(15)");
         value_of(
             &format!("strategy=time-window&{series}&ttl=20&grace=0&do={actions}&t=12"),

@@ -88,7 +88,7 @@ pub fn times_of_host(times: &[u32], host: usize) -> Vec<u32> {
 
 impl Timed {
     fn of(settings: &Settings, requests: Vec<Request>) -> Timed {
-        let times = Vec::from_iter(requests.iter().map(|request| request.ms));
+        let times: Vec<_> = requests.iter().map(|request| request.ms).collect();
         let host_p99 = [0, 1].map(|host| p99(&times_of_host(&times, host)));
         let bound_after =
             |lower: &u32| settings.upper_bounds().into_iter().filter(|bound| bound > lower).min();

@@ -73,7 +73,7 @@ fn alerts_are_as_recorded() {
         ] {
             let states = rule.states(&failed, &served, 0..failed.samples.len() as u32);
             assert_eq!(
-                String::from_iter(states.iter().map(|state| ['i', 'p', 'f'][*state as usize])),
+                states.iter().map(|state| ['i', 'p', 'f'][*state as usize]).collect::<String>(),
                 case.text(key)
             );
             count += 1;

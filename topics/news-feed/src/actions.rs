@@ -218,7 +218,7 @@ impl World {
         let mut page = self.service.page(READER, start, PAGE);
         page.lists += rebuilt_from;
         self.most_lists = self.most_lists.max(page.lists);
-        let posts = Vec::from_iter(page.posts.iter().map(|(post, _)| *post));
+        let posts: Vec<_> = page.posts.iter().map(|(post, _)| *post).collect();
         let mut replaced = Vec::new();
         let skipped_before = self.skipped.len();
         let head = if start == Start::Offset(0) {
@@ -234,9 +234,8 @@ impl World {
             self.check_paging(at, &posts);
             "The reader loads the next page"
         };
-        let stale = Vec::from_iter(
-            posts.iter().copied().filter(|post| !self.service.belongs(READER, *post)),
-        );
+        let stale: Vec<_> =
+            posts.iter().copied().filter(|post| !self.service.belongs(READER, *post)).collect();
         let repeated = posts.iter().filter(|post| self.repeated.contains(post)).count();
         let loaded = count(posts.len(), "post");
         let text = match (stale.first(), self.skipped.get(skipped_before)) {
@@ -276,7 +275,7 @@ impl World {
     }
 
     fn check_paging(&mut self, at: Micros, page: &[Post]) {
-        let shown = Vec::from_iter(self.shown());
+        let shown: Vec<_> = self.shown().collect();
         self.repeated.extend(page.iter().filter(|post| shown.contains(post)));
         if let (Some(last), Some(first)) = (shown.last(), page.first()) {
             let following =

@@ -50,7 +50,7 @@ pub fn home(person: User) -> (f32, f32) {
 
 /// The friendships, each as two follows. `bridges` of them join different communities.
 pub fn graph(bridges: usize, seed: u64) -> Graph {
-    let homes = Vec::from_iter((0..PEOPLE).map(home));
+    let homes: Vec<_> = (0..PEOPLE).map(home).collect();
     let distance = |(one, other): (User, User)| {
         let one = homes[one as usize];
         let other = homes[other as usize];

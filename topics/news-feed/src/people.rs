@@ -161,5 +161,5 @@ pub fn by_last_visit(users: u32) -> Vec<User> {
     // of A to K.
     let recency =
         |user: User| if user == READER { u64::MAX } else { user.wrapping_mul(0x9E37_79B9).into() };
-    sim::order::sorted_indices(&Vec::from_iter((0..users).map(recency)))
+    sim::order::sorted_indices(&(0..users).map(recency).collect::<Vec<_>>())
 }

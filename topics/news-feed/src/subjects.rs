@@ -118,7 +118,7 @@ pub fn user_state(world: &World, user: User) -> String {
 }
 
 pub fn phone_state(world: &World) -> String {
-    let times = Vec::from_iter(world.shown().map(people::time_of));
+    let times: Vec<_> = world.shown().map(people::time_of).collect();
     if times.is_empty() {
         "has not opened the feed".into()
     } else {

@@ -19,8 +19,8 @@ pub struct Cost {
 
 impl Tail {
     pub fn of(graph: &Graph) -> Tail {
-        let followers =
-            Vec::from_iter((0..graph.users()).map(|account| graph.followers(account).len() as u64));
+        let followers: Vec<_> =
+            (0..graph.users()).map(|account| graph.followers(account).len() as u64).collect();
         Tail(sim::quantile::sorted(&followers))
     }
 

@@ -50,9 +50,8 @@ fn replay(case: &Value, rules: Rules) -> (Service, usize, usize) {
                 };
                 let size = step.usize(3);
                 let expected = step.list_of::<u32>(4);
-                let plain = Vec::from_iter(
-                    service.plain(first, start, size).iter().map(|post| post.id as u32),
-                );
+                let plain: Vec<_> =
+                    service.plain(first, start, size).iter().map(|post| post.id as u32).collect();
                 assert_eq!(plain, expected, "the plain query, {step}");
                 service.open(first);
                 let page = service.page(first, start, size).posts;
@@ -110,7 +109,7 @@ fn hops_reach_the_recorded_users() {
         for (hop, expected) in
             service.graph().hops(case.u32("start"), recorded.len()).iter().zip(recorded)
         {
-            let mut reached = Vec::from_iter(hop.reached.iter().map(|reached| reached.user));
+            let mut reached: Vec<_> = hop.reached.iter().map(|reached| reached.user).collect();
             reached.sort();
             assert_eq!(reached, expected.list_of::<u32>("reached"));
             assert_eq!(hop.rows, expected.usize("rows"));

@@ -11,7 +11,7 @@ fn compare_paths(graph: &Graph, recorded: &Value) {
     let path = recorded.list_of::<User>("path");
     assert_eq!(both.path, path, "{recorded}");
     // NetworkX stops in the middle of the last hop, which the model reads whole.
-    let read = Vec::from_iter(lists_read(&both.levels).map(|(_, user)| user));
+    let read: Vec<_> = lists_read(&both.levels).map(|(_, user)| user).collect();
     let expected = recorded.list_of::<User>("read");
     assert!(read.starts_with(&expected), "{read:?} against {recorded}");
     assert!(
@@ -43,7 +43,8 @@ fn compare_hops(graph: &Graph, placement: &Placement, recorded: &Value) {
         {
             let requests = placement.requests(level, batching);
             assert_eq!(requests.len(), expected, "{recorded}");
-            let mut asked = Vec::from_iter(requests.into_iter().flat_map(|request| request.users));
+            let mut asked: Vec<_> =
+                requests.into_iter().flat_map(|request| request.users).collect();
             asked.sort();
             assert_eq!(asked, layer);
         }
@@ -51,7 +52,7 @@ fn compare_hops(graph: &Graph, placement: &Placement, recorded: &Value) {
     let mut second = levels.get(1).map_or(Vec::new(), |level| level.found.clone());
     second.sort_by_key(|found| found.user);
     assert_eq!(
-        Vec::from_iter(second.iter().map(|found| found.mentions)),
+        second.iter().map(|found| found.mentions).collect::<Vec<_>>(),
         recorded.list_of::<u32>("mutual")
     );
 }

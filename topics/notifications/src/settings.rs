@@ -172,7 +172,7 @@ impl SettingRules for Settings {
     fn caveats(&self) -> Vec<(Setting, String)> {
         let too_slow =
             "At this pace a campaign would take more than five hours, so it cannot be started.";
-        Vec::from_iter(self.is_pacer_too_slow().then(|| (Setting::Pace, too_slow.into())))
+        self.is_pacer_too_slow().then(|| (Setting::Pace, too_slow.into())).into_iter().collect()
     }
 
     fn has_use_for(&self, name: &str) -> bool {

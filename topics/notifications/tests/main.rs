@@ -42,7 +42,7 @@ fn nothing_makes_room_when_calls_begin_to_fail() {
         let is_handle_of_provider = |act: &String| act.starts_with("outage");
         let handles =
             scene.hits().filter(|(_, hit)| hit.act.as_ref().is_some_and(is_handle_of_provider));
-        Vec::from_iter(handles.map(|(shape, _)| format!("{shape:?}")))
+        handles.map(|(shape, _)| format!("{shape:?}")).collect::<Vec<_>>()
     };
     let before = places("do=0s:campaign&t=5");
     assert_eq!(before.len(), 1);

@@ -87,8 +87,10 @@ impl Store {
         };
         let victim =
             self.object.shards.iter().find(|shard| shard.is_intact()).map(|shard| shard.rack);
-        let mut offers =
-            Vec::from_iter(victim.map(|rack| on_rack("Destroy a rack", Action::Crash, rack, 'c')));
+        let mut offers: Vec<_> = victim
+            .map(|rack| on_rack("Destroy a rack", Action::Crash, rack, 'c'))
+            .into_iter()
+            .collect();
         offers.extend([
             ActionButton::new("Rebuild", Action::Rebuild, 'e'),
             ActionButton::new("Store the photo anew", Action::Put, 'n'),

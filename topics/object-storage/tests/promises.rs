@@ -10,7 +10,7 @@ fn a_photo_survives_exactly_as_many_losses_as_it_has_parity_shards() {
         let stored = Object::new(Code { data, parity }, &file, true);
         for pattern in 0..1_u32 << (data + parity) {
             let mut object = stored.clone();
-            let dead = Vec::from_iter((0..data + parity).filter(|rack| pattern >> rack & 1 == 1));
+            let dead: Vec<_> = (0..data + parity).filter(|rack| pattern >> rack & 1 == 1).collect();
             dead.iter().for_each(|rack| object.destroy(*rack));
             let survives = pattern.count_ones() <= parity;
             assert_eq!(object.read().as_ref(), survives.then_some(&file));

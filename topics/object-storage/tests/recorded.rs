@@ -12,14 +12,13 @@ fn bytes(hex: &str) -> Vec<u8> {
 fn shards_agree_with_the_recorded_ones() {
     let cases = runs::vectors("zfec");
     for case in &cases {
-        let shares =
-            Vec::from_iter(case.list("shares").iter().map(|share| bytes(share.as_str().unwrap())));
+        let shares: Vec<_> =
+            case.list("shares").iter().map(|share| bytes(share.as_str().unwrap())).collect();
         let code = Code { data: case.u32("data"), parity: shares.len() as u32 - case.u32("data") };
         assert_eq!(code.encode(&bytes(case.text("file"))), shares, "{code:?}");
-        let given = Vec::from_iter(
-            case.list("given").iter().map(|share| (share.u32(0), bytes(share.text(1)))),
-        );
-        let known = Vec::from_iter(given.iter().map(|(number, share)| (*number, &share[..])));
+        let given: Vec<_> =
+            case.list("given").iter().map(|share| (share.u32(0), bytes(share.text(1)))).collect();
+        let known: Vec<_> = given.iter().map(|(number, share)| (*number, &share[..])).collect();
         assert_eq!(code.decode(&known), Some(bytes(case.text("decoded"))), "{code:?}");
     }
     runs::agrees(

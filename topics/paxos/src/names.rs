@@ -24,7 +24,7 @@ pub fn buyer(index: u8) -> &'static str {
 
 /// “A, B and C”.
 pub fn group(group: Group) -> String {
-    listed(&Vec::from_iter(group.members().map(acceptor)))
+    listed(&group.members().map(acceptor).collect::<Vec<_>>())
 }
 
 pub fn value(value: Value) -> String {
@@ -37,7 +37,7 @@ pub fn value(value: Value) -> String {
 
 /// “X1, no-op, X3”.
 pub fn values(slots: &Slots<Value>) -> String {
-    Vec::from_iter(filled(slots).map(|(_, it)| value(it))).join(", ")
+    filled(slots).map(|(_, it)| value(it)).collect::<Vec<_>>().join(", ")
 }
 
 /// The words on a message.

@@ -15,7 +15,7 @@ impl Subjects for World {
 
     fn followable(&self) -> Vec<Subject> {
         let config = self.config();
-        let mut things = Vec::from_iter((0..config.proposers).map(names::proposer_subject));
+        let mut things: Vec<_> = (0..config.proposers).map(names::proposer_subject).collect();
         things.extend((0..config.acceptors).map(names::acceptor_subject));
         match config.is_log {
             _ if self.is_plain() => things.extend((0..config.proposers).map(names::votes_subject)),

@@ -73,9 +73,8 @@ fn fewest_steps_without_shortcuts(config: Config, ballots: u16) -> Option<usize>
                     let sent = step(&mut system)
                         .into_iter()
                         .filter(|it| it.is_request() || matches!(it.body, Body::Promise(_)));
-                    let mut flying = Vec::from_iter(
-                        flying.iter().filter(|it| Some(*it) != gone).copied().chain(sent),
-                    );
+                    let mut flying: Vec<_> =
+                        flying.iter().filter(|it| Some(*it) != gone).copied().chain(sent).collect();
                     // With three ballots, the states are too many unless the first phase's messages
                     // end with that phase.
                     let is_preparing = |ballot| {

@@ -30,11 +30,10 @@ fn every_index_finds_what_a_scan_finds_also_at_the_poles_and_the_date_line() {
             let at = centre.walked(reach * random.unit(), random.unit());
             Position { y: at.y.clamp(0, proximity::model::earth::WORLD - 1), ..at }
         };
-        let places = Vec::from_iter((0..1 + seed % 90).map(|_| near()));
+        let places: Vec<_> = (0..1 + seed % 90).map(|_| near()).collect();
         let circle = Circle { centre: near(), metres: (reach / 2.0) as u32 };
-        let scanned = Vec::from_iter(
-            (0..places.len() as u32).filter(|id| circle.contains(places[*id as usize])),
-        );
+        let scanned: Vec<_> =
+            (0..places.len() as u32).filter(|id| circle.contains(places[*id as usize])).collect();
         for method in METHODS {
             let index =
                 Index::new(method, Grid::around(&places).finer(seed as u32 % 2), &places, 4);
@@ -66,7 +65,7 @@ fn a_map_across_the_date_line_stays_small() {
 #[test]
 fn the_hilbert_curve_always_steps_next_door() {
     let cells = Index::new(Method::Hilbert, terrain::grid().finer(2), &[], 4).nodes;
-    let steps = Vec::from_iter(cells.windows(2).filter(|pair| pair[0].key + 1 == pair[1].key));
+    let steps: Vec<_> = cells.windows(2).filter(|pair| pair[0].key + 1 == pair[1].key).collect();
     assert!(steps.len() >= cells.len() - 2);
     for pair in steps {
         let from = pair[0].area;

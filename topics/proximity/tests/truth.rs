@@ -31,7 +31,7 @@ fn geohashes_their_areas_and_their_neighbours_are_those_of_the_libraries() {
             "{case}"
         );
         if let Some(expected) = case["neighbors"].as_array() {
-            let mut names = Vec::from_iter(cell.neighbours().filter_map(Cell::geohash));
+            let mut names: Vec<_> = cell.neighbours().filter_map(Cell::geohash).collect();
             names.sort();
             assert_eq!(names, *expected, "{case}");
         }
@@ -47,7 +47,7 @@ fn geohashes_their_areas_and_their_neighbours_are_those_of_the_libraries() {
 fn every_index_finds_what_was_recorded_from_geosearch() {
     let mut searches = 0;
     for case in runs::vectors("redis") {
-        let places = Vec::from_iter(case.list("places").iter().map(position));
+        let places: Vec<_> = case.list("places").iter().map(position).collect();
         let indexes =
             METHODS.map(|method| Index::new(method, Grid::around(&places).finer(1), &places, 4));
         for query in case.list("queries") {

@@ -244,7 +244,7 @@ impl SettingRules for Settings {
             && self.connections > 1_024;
         let warning =
             "select cannot watch descriptors from 1,024 up. poll can, and also checks every one.";
-        Vec::from_iter(is_too_many.then(|| (Setting::Syscall, warning.into())))
+        is_too_many.then(|| (Setting::Syscall, warning.into())).into_iter().collect()
     }
 }
 

@@ -26,7 +26,10 @@ impl Subjects for World {
         if things.is_empty() {
             return "No tab is open.".into();
         }
-        Vec::from_iter(things.iter().map(|thing| format!("{}: {}.", thing.name, thing.state)))
+        things
+            .iter()
+            .map(|thing| format!("{}: {}.", thing.name, thing.state))
+            .collect::<Vec<_>>()
             .join(" ")
     }
 }

@@ -69,7 +69,10 @@ fn a_blocked_thread_holds_up_only_its_own_connection() {
     use push::model::server::{Message, threads};
     let message = |at, connection, call| Message { at, connection, work: 10, call };
     let schedule = threads(&[message(0, 0, 100), message(1, 0, 0), message(2, 1, 0)]);
-    assert_eq!(Vec::from_iter(schedule.handled.iter().map(|handled| handled.began)), [0, 110, 10]);
+    assert_eq!(
+        schedule.handled.iter().map(|handled| handled.began).collect::<Vec<_>>(),
+        [0, 110, 10]
+    );
 }
 
 #[test]

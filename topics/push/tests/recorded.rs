@@ -105,7 +105,11 @@ fn reconnections_ask_for_and_get_the_recorded_events() {
                 Cargo::Request(after) => Some(after.unwrap_or(0)),
                 _ => None,
             });
-            assert_eq!(Vec::from_iter(requests), case.list_of::<u32>("requests"), "{case}");
+            assert_eq!(
+                requests.into_iter().collect::<Vec<_>>(),
+                case.list_of::<u32>("requests"),
+                "{case}"
+            );
             assert_eq!(delivered(&lane, &script), case["seen"], "{case}");
         },
     );
@@ -160,7 +164,7 @@ fn the_recorded_streams_get_a_connection() {
                 } else {
                     pool.open(*tab);
                 }
-                let mut open = Vec::from_iter(pool.slots.iter().flatten().copied());
+                let mut open: Vec<_> = pool.slots.iter().flatten().copied().collect();
                 open.sort();
                 assert_eq!(open, case["seen"].list_of::<u32>(index), "step {index} of {case}");
             }
@@ -181,7 +185,7 @@ fn handlers_run_at_the_recorded_times() {
                 work: it.u32("work"),
                 call: it.u32("call"),
             };
-            let messages = Vec::from_iter(case.list("messages").iter().map(message));
+            let messages: Vec<_> = case.list("messages").iter().map(message).collect();
             let readiness =
                 if case["epoll"] == true { Readiness::ReadyList } else { Readiness::Scan };
             let schedule = event_loop(&messages, readiness, case["awaits"] == true);

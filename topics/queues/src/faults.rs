@@ -100,8 +100,10 @@ fn faults(settings: &Settings, delivery: Micros, slowdown: u32) -> Vec<FaultKind
 }
 
 fn guarantees(settings: &Settings) -> Vec<Guarantee> {
-    let parts =
-        Vec::from_iter([Extra::Acks, Extra::Ledger].map(|part| Extra::PARTS[part as usize].key));
+    let parts: Vec<_> = [Extra::Acks, Extra::Ledger]
+        .map(|part| Extra::PARTS[part as usize].key)
+        .into_iter()
+        .collect();
     let guarantee = |check, title, remedies| Guarantee {
         check,
         title,
@@ -142,7 +144,7 @@ fn remedies_for_loss(settings: &Settings) -> Vec<Remedy> {
             .push(Remedy::new("a dead-letter queue", vec![Setting::MaxDeliveries.to(limit - 1)]));
     }
     if remedies.len() > 1 {
-        let name = listed(&Vec::from_iter(remedies.iter().map(|remedy| remedy.name.as_str())));
+        let name = listed(&remedies.iter().map(|remedy| remedy.name.as_str()).collect::<Vec<_>>());
         remedies.push(Remedy::new(
             &name,
             remedies.iter().flat_map(|remedy| remedy.settings.clone()).collect(),

@@ -20,7 +20,7 @@ fn words(query: &str, parts: &[&str]) -> String {
         Shape::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
         _ => None,
     });
-    Vec::from_iter(texts).join(" ")
+    texts.into_iter().collect::<Vec<_>>().join(" ")
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn theory_and_measurement_are_labelled() {
 
 #[test]
 fn extreme_settings_stay_legible_with_all_parts() {
-    let all = Vec::from_iter(Broker::PARTS.iter().map(|part| part.key));
+    let all: Vec<_> = Broker::PARTS.iter().map(|part| part.key).collect();
     for query in [
         "subscribers=2&workers=8&rate=60&deliveries=2&poison=20&t=9",
         "workers=8&rate=10000&prefetch=0&t=1",

@@ -219,9 +219,9 @@ impl Protocol {
             |name: char| nodes.clone().find(|id| letter(*id).eq_ignore_ascii_case(&name));
         let lettered: Option<Vec<NodeId>> = text.chars().map(node_named).collect();
         let numbered =
-            lettered.map(|ids| side_of(&Vec::from_iter(members(set_of(&ids))), nodes.len()));
+            lettered.map(|ids| side_of(&members(set_of(&ids)).collect::<Vec<_>>(), nodes.len()));
         let side = Side::read(numbered.as_deref().unwrap_or(text), nodes.len())?;
-        Ok(set_of(&Vec::from_iter(nodes.filter(|id| side.has(*id)))))
+        Ok(set_of(&nodes.filter(|id| side.has(*id)).collect::<Vec<_>>()))
     }
 
     fn cut_network(&mut self, at: Micros, side: &str) -> Result<(), String> {
@@ -539,9 +539,8 @@ impl Protocol {
         let centres = self.setup.settings.data_centres;
         let dc = number.checked_sub(1).map(|dc| dc as usize).filter(|dc| *dc < centres);
         let dc = dc.ok_or_else(|| no_such("data centre", number, centres))?;
-        let nodes = Vec::from_iter(
-            members(self.nodes_of_dc(dc)).filter(|node| self.is_up(*node) == are_up),
-        );
+        let nodes: Vec<_> =
+            members(self.nodes_of_dc(dc)).filter(|node| self.is_up(*node) == are_up).collect();
         if nodes.is_empty() {
             let state = if are_up { "down" } else { "running" };
             return Err(format!("all nodes of data centre {number} are {state} already"));

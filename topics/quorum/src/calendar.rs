@@ -61,7 +61,7 @@ impl Protocol {
             Due::Expire(id) => self.op(*id).filter(|op| op.completed.is_some()).map(|op| op.id),
             _ => None,
         };
-        let mut ids = Vec::from_iter(self.queue.iter().filter_map(finished));
+        let mut ids: Vec<_> = self.queue.iter().filter_map(finished).collect();
         ids.sort_unstable();
         self.queue
             .retain(|_, due| !matches!(due, Due::Expire(id) if ids.binary_search(id).is_ok()));

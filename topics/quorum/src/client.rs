@@ -168,7 +168,7 @@ impl Protocol {
 
     /// The node that a client ends up with when it skips those that are down.
     pub(super) fn running_coordinator(&self, client: ClientId) -> Option<NodeId> {
-        self.next_coordinator(client, &Vec::from_iter(members(self.nodes_down())))
+        self.next_coordinator(client, &members(self.nodes_down()).collect::<Vec<_>>())
     }
 
     /// Picks the next reachable node as the client's coordinator, preferring the client's own data

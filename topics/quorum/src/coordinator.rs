@@ -101,7 +101,8 @@ impl Protocol {
         }
         self.log_coordinated(at, id);
         if kind == OpKind::Write && self.setup.settings.hinted_handoff {
-            let replaced = set_of(&Vec::from_iter(targets.iter().filter_map(|(_, owner)| *owner)));
+            let replaced =
+                set_of(&targets.iter().filter_map(|(_, owner)| *owner).collect::<Vec<_>>());
             self.log_withheld_hints(
                 at,
                 node,
@@ -445,7 +446,7 @@ impl Protocol {
             return Some(op.counted);
         }
         let candidates = members(op.counted).chain(self.replicas(op.key).iter().copied());
-        let alive = Vec::from_iter(candidates.filter(|node| !has(dead, *node)));
+        let alive: Vec<_> = candidates.filter(|node| !has(dead, *node)).collect();
         Some(self.just_enough(op.kind, op.key, op.coordinator, &alive))
             .filter(|quorum| self.lacking(op.kind, op.key, op.coordinator, *quorum) == 0)
     }

@@ -125,7 +125,7 @@ impl Naming {
     }
 
     pub fn nodes_within(&self, set: NodeSet, letters: usize) -> String {
-        let all = Vec::from_iter(members(set).map(|node| self.node_within(node, letters)));
+        let all: Vec<_> = members(set).map(|node| self.node_within(node, letters)).collect();
         if all.is_empty() { "nobody".into() } else { listed(&all) }
     }
 
@@ -186,7 +186,7 @@ impl Naming {
         let name = |entry: &Entry| {
             if entry.is_tombstone { "a tombstone".into() } else { self.value(entry.value) }
         };
-        let all = Vec::from_iter(versions.iter().map(name));
+        let all: Vec<_> = versions.iter().map(name).collect();
         if all.is_empty() { "nothing".into() } else { listed(&all) }
     }
 }

@@ -35,7 +35,7 @@ impl Subjects for World {
     }
 
     fn followable(&self) -> Vec<Subject> {
-        let mut all = Vec::from_iter(members(drawn_nodes(self)).map(node));
+        let mut all: Vec<_> = members(drawn_nodes(self)).map(node).collect();
         all.extend((0..self.clients.len()).map(|id| client(id as ClientId)));
         all.extend((0..self.setup.replicas.len()).take(6).map(|id| key(id as KeyId)));
         // List user-started operations before random operations, each group newest first.

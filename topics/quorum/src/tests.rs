@@ -124,7 +124,7 @@ pub fn words(scene: &Scene) -> String {
     let texts = scene
         .shapes()
         .filter_map(|it| if let Shape::Text { text, .. } = it { Some(&**text) } else { None });
-    Vec::from_iter(texts).join(" ")
+    texts.into_iter().collect::<Vec<_>>().join(" ")
 }
 
 fn bounds_of(scene: &Scene, label: &str) -> Bounds {
@@ -344,9 +344,10 @@ fn lit_clients(player: &mut Box<dyn Player>, word: &str) -> Vec<u32> {
     assert!(focus.is_some(), "{word}");
     let scene = player.scene(&View { focus, ..View::sized(860.0, 560.0) });
     let strong = Some(Stroke::new(Token::Ink, sketch::sizes::THICK));
-    let frames = Vec::from_iter(
-        scene.shapes().filter(|it| matches!(it, Shape::Rect { stroke, .. } if *stroke == strong)),
-    );
+    let frames: Vec<_> = scene
+        .shapes()
+        .filter(|it| matches!(it, Shape::Rect { stroke, .. } if *stroke == strong))
+        .collect();
     let is_framed = |(left, top, right, bottom): Bounds| {
         let x = left.midpoint(right);
         let y = top.midpoint(bottom);
@@ -359,9 +360,10 @@ fn lit_clients(player: &mut Box<dyn Player>, word: &str) -> Vec<u32> {
         .hits()
         .filter(|(shape, _)| is_framed(shape.bounds()))
         .filter_map(|(_, hit)| hit.subject);
-    let mut ids = Vec::from_iter(
-        lit.filter(|subject| SubjectKind::Client.includes(*subject)).map(|subject| subject.id),
-    );
+    let mut ids: Vec<_> = lit
+        .filter(|subject| SubjectKind::Client.includes(*subject))
+        .map(|subject| subject.id)
+        .collect();
     ids.sort_unstable();
     ids.dedup();
     ids

@@ -32,7 +32,7 @@ fn compare(real: &Value) -> Comparison {
 
 #[test]
 fn recorded_scripts_end_as_on_cassandra() {
-    let tables = Vec::from_iter(runs::truth("cassandra").list("scripts").iter().map(compare));
+    let tables: Vec<_> = runs::truth("cassandra").list("scripts").iter().map(compare).collect();
     assert_all_agree(&tables);
     runs::agrees(
         "scripts: Apache Cassandra 5.0.9 on up to six nodes, on each query’s outcome, the \

@@ -194,8 +194,11 @@ fn an_unsafe_schedule_names_the_day_on_which_the_price_then_returns() {
                 && theory(&world).contains(&format!("from day {day},")),
             "{settings}"
         );
-        let story =
-            Vec::from_iter(LESSON.iter().map(|(at, action)| format!("{at}ms:{action}"))).join(";");
+        let story = LESSON
+            .iter()
+            .map(|(at, action)| format!("{at}ms:{action}"))
+            .collect::<Vec<_>>()
+            .join(";");
         let mut player = open(&format!("{settings}&do={story}&t=400ms"));
         assert!(
             words(&player.scene(&View::sized(838.0, 460.0)))

@@ -23,7 +23,7 @@ fn outcome(text: &str) -> String {
     let in_doubt = guarantees
         .iter()
         .filter(|it| it.premises.iter().any(|it| pasted.doubt_about(it.key).is_some()));
-    let mut checks = Vec::from_iter(in_doubt.map(|it| it.check));
+    let mut checks: Vec<_> = in_doubt.map(|it| it.check).collect();
     if checks.len() == guarantees.len() {
         checks = vec!["all"];
     }
@@ -44,8 +44,8 @@ fn the_defaults_are_those_of_the_real_drivers() {
             it.label().to_lowercase().contains(row.text("driver"))
                 && it.label().contains(minor_version)
         };
-        let levels =
-            Vec::from_iter(Driver::all().filter(is_it).map(|it| it.default_level().name()));
+        let levels: Vec<_> =
+            Driver::all().filter(is_it).map(|it| it.default_level().name()).collect();
         assert!(
             !levels.is_empty() && levels.iter().all(|it| *it == row.text("consistency")),
             "{row}: {levels:?}"
@@ -72,7 +72,7 @@ fn every_remedy_for_cassandra_has_a_recipe_and_survives_a_restart() {
     for driver in Driver::all() {
         for layout in ["n=2", "n=3", "dcs=2&rf=2", "dcs=3&rf=3"] {
             let plan = plan_of(&format!("driver={}&wl=one&rl=one&{layout}", driver.word()));
-            let remedies = Vec::from_iter(plan.guarantees.iter().flat_map(|it| &it.remedies));
+            let remedies: Vec<_> = plan.guarantees.iter().flat_map(|it| &it.remedies).collect();
             assert!(!remedies.is_empty());
             for remedy in remedies {
                 let recipe = remedy.recipe.as_ref().expect(&remedy.name);

@@ -12,7 +12,7 @@ fn first_view_with(changes: &str) -> Box<dyn Player> {
         .first
         .split('&')
         .filter(|part| changes.split('&').all(|it| key(it) != key(part)));
-    open(&Vec::from_iter(kept.chain([changes.as_str()])).join("&"))
+    open(&kept.chain([changes.as_str()]).collect::<Vec<_>>().join("&"))
 }
 
 fn value(player: &dyn Player, key: &str) -> f64 {
@@ -24,7 +24,7 @@ fn words(mut player: Box<dyn Player>) -> String {
     let texts = scene.shapes().filter_map(|it| {
         if let Shape::Text { text, .. } = it { Some(text.to_string()) } else { None }
     });
-    Vec::from_iter(texts).join(" ")
+    texts.into_iter().collect::<Vec<_>>().join(" ")
 }
 
 #[test]

@@ -10,7 +10,7 @@ fn events_keep_the_case_of_names_and_named_keys_have_versions() {
     let names = "names.replicas=db-1&names.clients=api&names.keys=user:42";
     let (player, bad) = (crate::ENTRY.open)(&link::parse(&[run, names].join("&")).0);
     assert!(bad.is_empty(), "{bad:?}");
-    let heads = Vec::from_iter(player.events().iter().map(|event| event.head.as_str()));
+    let heads: Vec<_> = player.events().iter().map(|event| event.head.as_str()).collect();
     for head in ["api writes v1 for user:42.", "v1 is acknowledged to api.", "db-3 crashes."] {
         assert!(heads.contains(&head), "{head} is not in {heads:?}");
     }

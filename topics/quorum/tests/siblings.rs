@@ -31,7 +31,7 @@ fn a_write_replaces_exactly_the_writes_that_its_client_knew_of() {
             actions.push((step * 6, format!("{verb}({},x)", 1 + random.below(4))));
         }
         actions.insert(20, (115, "via(3,1)".into()));
-        let actions = Vec::from_iter(actions.iter().map(|(at, action)| (*at, action.as_str())));
+        let actions: Vec<_> = actions.iter().map(|(at, action)| (*at, action.as_str())).collect();
         let world = run("resolve=vector&clients=4&w=1&r=1&loss=20", &actions, 600);
 
         // For each write in turn, the values of all writes before it in causal order.

@@ -204,7 +204,7 @@ fn standing_offers(world: &World) -> Vec<ActionButton<Action>> {
     if !world.network.is_whole() {
         out.push(ActionButton::new("Heal the network", Action::Heal, 'h'));
     } else if world.count() > 1 {
-        let half = Vec::from_iter(0..world.count() as NodeId / 2);
+        let half: Vec<_> = (0..world.count() as NodeId / 2).collect();
         out.push(ActionButton::new(
             "Partition the network",
             Action::Cut(side_of(&half, world.count())),

@@ -164,9 +164,8 @@ impl Readouts for Rules {
 /// Results of the whole run, for the ranking.
 fn totals(world: &World) -> [Readout; 6] {
     let record = &world.record;
-    let latencies = Vec::from_iter(
-        record.writes.iter().filter_map(|write| Some(write.committed? - write.sent)),
-    );
+    let latencies: Vec<_> =
+        record.writes.iter().filter_map(|write| Some(write.committed? - write.sent)).collect();
     let leaderless = record.all_gaps + record.without_leader.map_or(0, |since| world.now - since);
     let answers = record
         .writes

@@ -270,9 +270,9 @@ fn elected(world: &mut World, id: NodeId, now: &Server) {
     // Check only entries committed in earlier terms: a paused server can still win an old term's
     // election after a newer leader has committed more entries.
     let before = world.record.committed_in.iter().take_while(|term| **term < now.term).count();
-    let missing = Vec::from_iter(
-        (0..before).filter(|place| world.record.committed.get(*place) != now.log.get(*place)),
-    );
+    let missing: Vec<_> = (0..before)
+        .filter(|place| world.record.committed.get(*place) != now.log.get(*place))
+        .collect();
     world.record.lost_commits = world.record.lost_commits.max(missing.len());
     if let Some(place) = missing.first() {
         world.violate(

@@ -49,7 +49,7 @@ fn a_table_says_who_leads_and_sets_up_the_run() {
 fn every_format_and_version_gives_the_same_summary() {
     let members = [(11, false), (12, true), (13, false)];
     let lines = |format: &dyn Fn(u32, bool) -> String| {
-        Vec::from_iter(members.map(|(n, leads)| format(n, leads)))
+        members.map(|(n, leads)| format(n, leads)).into_iter().collect::<Vec<_>>()
     };
     let commas = |sizes: &str, rest: &str| {
         lines(&|n, leads| format!("192.0.2.{n}:2379, {n}ab, {sizes}, {leads}, {rest}")).join("\n")
@@ -150,7 +150,7 @@ fn lines_that_the_terminal_has_wrapped_are_never_misread() {
         line('a', "true, false, 7, 90412, 90412, ") + &line('b', "false, false, 7, 90412, 90412, ");
     for (text, width) in (20..130).flat_map(|width| [(TABLE, width), (&commas, width)]) {
         let rows = text.lines().flat_map(|row| row.as_bytes().chunks(width));
-        let wrapped = Vec::from_iter(rows.map(String::from_utf8_lossy)).join("\n");
+        let wrapped = rows.map(String::from_utf8_lossy).collect::<Vec<_>>().join("\n");
         let found = paste(&wrapped);
         assert!(
             found.result.is_err() || found.words() == summary(text),

@@ -26,9 +26,8 @@ fn a_burst_passes_waits_and_is_refused_as_in_nginx() {
             );
             let mut player = run("rate-limiting");
             assert_eq!(player.use_imported_data(paste.finish().result.unwrap()), []);
-            let parts = String::from_iter(
-                player.link().parts.iter().map(|(key, value)| format!("{key}={value}&")),
-            );
+            let parts: String =
+                player.link().parts.iter().map(|(key, value)| format!("{key}={value}&")).collect();
             let good = |time| {
                 value_of(
                     &format!("rate-limiting?{parts}arrivals=none&do=1s:burst(30)&t={time}"),
@@ -50,9 +49,12 @@ fn all_users_of_a_site_share_one_limit() {
 
 #[test]
 fn no_figure_about_servers_is_shown() {
-    let labels =
-        Vec::from_iter(run("rate-limiting").readouts().into_iter().map(|readout| readout.label))
-            .join("\n");
+    let labels = run("rate-limiting")
+        .readouts()
+        .into_iter()
+        .map(|readout| readout.label)
+        .collect::<Vec<_>>()
+        .join("\n");
     assert!(
         labels.contains("goodput") && !labels.contains("utilisation") && !labels.contains("Little"),
         "{labels}"

@@ -12,10 +12,13 @@ fn scene(query: &str) -> Scene {
 }
 
 fn texts(scene: &Scene) -> Vec<String> {
-    Vec::from_iter(scene.shapes().filter_map(|shape| match shape {
-        Shape::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
-        _ => None,
-    }))
+    scene
+        .shapes()
+        .filter_map(|shape| match shape {
+            Shape::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
+            _ => None,
+        })
+        .collect()
 }
 
 #[track_caller]

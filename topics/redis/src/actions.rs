@@ -87,9 +87,11 @@ impl Actions for Lab {
 
     fn present_values(&self) -> Vec<Assignment> {
         match (&self.stage, self.settings.show) {
-            (Stage::Console(console), Show::Board | Show::Memory) => Vec::from_iter(
-                console.sorted_set().map(|set| Setting::Players.to(set.list.count())),
-            ),
+            (Stage::Console(console), Show::Board | Show::Memory) => console
+                .sorted_set()
+                .map(|set| Setting::Players.to(set.list.count()))
+                .into_iter()
+                .collect::<Vec<_>>(),
             _ => Vec::new(),
         }
     }

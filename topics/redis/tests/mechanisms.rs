@@ -75,7 +75,7 @@ fn a_scan_lists_each_key_once_while_the_table_grows() {
             }
         }
         found.sort();
-        assert_eq!(found, Vec::from_iter(0..first_keys));
+        assert_eq!(found, (0..first_keys).collect::<Vec<_>>());
     }
 }
 

@@ -40,7 +40,7 @@ fn comparable(reply: &Value, line: &str, server: &Server) -> Value {
 }
 
 fn sorted_groups(items: &[Value], together: usize) -> Value {
-    let mut groups = Vec::from_iter(items.chunks(together).map(|group| json!(group).to_string()));
+    let mut groups: Vec<_> = items.chunks(together).map(|group| json!(group).to_string()).collect();
     groups.sort();
     json!(groups)
 }

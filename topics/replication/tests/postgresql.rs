@@ -69,8 +69,8 @@ fn blocked(world: &World) -> Vec<u32> {
 fn compare(world: &World, step: &Value, place: &str) {
     let returned = step.list_of::<u32>("returned");
     let real = step.list("readable").iter();
-    let real =
-        Vec::from_iter(real.map(|values| (!values.is_null()).then(|| values.to::<Vec<u32>>())));
+    let real: Vec<_> =
+        real.map(|values| (!values.is_null()).then(|| values.to::<Vec<u32>>())).collect();
     assert_eq!(
         writes(world, |write| write.acknowledged.is_some()),
         returned,
@@ -83,7 +83,7 @@ fn compare(world: &World, step: &Value, place: &str) {
         let index = number as usize - 1;
         assert_eq!(readable(world)[index], real[index], "the promoted standby {place}");
         let kept = real[index].as_ref().expect("a running server");
-        let lost = Vec::from_iter(returned.into_iter().filter(|value| !kept.contains(value)));
+        let lost: Vec<_> = returned.into_iter().filter(|value| !kept.contains(value)).collect();
         assert_eq!(writes(world, |write| write.is_lost), lost, "lost commits {place}");
     } else {
         assert_eq!(readable(world), real, "what the servers can read {place}");

@@ -348,9 +348,9 @@ impl Calls {
 
     /// Executes each item in the request's batch. Returns whether all items succeeded.
     fn apply(&mut self, system: &mut System, request: &Request) -> bool {
-        let items = Vec::from_iter(
-            (0..self.settings.batch_size).map(|item| self.apply_item(system, request, item)),
-        );
+        let items: Vec<_> = (0..self.settings.batch_size)
+            .map(|item| self.apply_item(system, request, item))
+            .collect();
         let is_complete = !items.contains(&ItemResult::Failed);
         if let Some(followed) = self.records.followed_mut(request) {
             followed.add_pass(Pass { retries: request.retries, items });

@@ -8,9 +8,8 @@ fn tried(slug: &str, number: usize, setting: &str, readout: &str) -> f64 {
     let lesson = (ENTRY.lessons)().iter().find(|lesson| lesson.slug == slug).expect("a lesson");
     let step = &lesson.steps[number - 1];
     let replaced = [setting.split('=').next(), Some("t")];
-    let kept = Vec::from_iter(
-        step.state.split('&').filter(|part| !replaced.contains(&part.split('=').next())),
-    );
+    let kept: Vec<_> =
+        step.state.split('&').filter(|part| !replaced.contains(&part.split('=').next())).collect();
     value_of(&format!("retries?{setting}&{}&t={}ms", kept.join("&"), step.end() / sim::MS), readout)
 }
 

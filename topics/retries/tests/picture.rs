@@ -20,7 +20,7 @@ fn words(scene: &Scene) -> String {
         Shape::Text { text, .. } => Some(text.to_string()),
         _ => None,
     });
-    Vec::from_iter(texts).join(" ")
+    texts.into_iter().collect::<Vec<_>>().join(" ")
 }
 
 #[test]
@@ -135,8 +135,8 @@ fn a_breaker_that_is_opened_by_hand_closes_after_a_trial() {
             &format!("rate=1&service=constant&breaker={library}&do=2s:trip&t=2"),
         )
         .0;
-        let heads =
-            Vec::from_iter(player.all_events().iter().skip(1).map(|event| event.head.clone()));
+        let heads: Vec<_> =
+            player.all_events().iter().skip(1).map(|event| event.head.clone()).collect();
         assert_eq!(
             heads,
             ["The breaker opens.", "The breaker is half-open.", "The breaker closes."]

@@ -78,11 +78,10 @@ fn saga_remedies(settings: &Settings) -> Vec<Remedy> {
             remedy("shipping last", Setting::Sequence.to(Sequence::ShipLast)),
         ),
     ];
-    let mut remedies = Vec::from_iter(
-        safeguards.into_iter().filter(|(is_missing, _)| *is_missing).map(|(_, it)| it),
-    );
+    let mut remedies: Vec<_> =
+        safeguards.into_iter().filter(|(is_missing, _)| *is_missing).map(|(_, it)| it).collect();
     if remedies.len() > 1 {
-        let name = listed(&Vec::from_iter(remedies.iter().map(|remedy| remedy.name.as_str())));
+        let name = listed(&remedies.iter().map(|remedy| remedy.name.as_str()).collect::<Vec<_>>());
         remedies.push(Remedy::together(name, &remedies));
     }
     if is_orchestrated && settings.on_timeout == OnTimeout::Compensate && !settings.refuses_late {

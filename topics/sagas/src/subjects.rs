@@ -40,7 +40,9 @@ impl Subjects for Shop {
 
     fn describe(moment: &Moment<Shop>) -> String {
         let things = things(moment.after).into_iter();
-        Vec::from_iter(things.map(|(_, thing)| format!("{}: {}.", thing.name, thing.state)))
+        things
+            .map(|(_, thing)| format!("{}: {}.", thing.name, thing.state))
+            .collect::<Vec<_>>()
             .join(" ")
     }
 }

@@ -102,7 +102,7 @@ fn breakable<M: Model>(start: M, faults: u32) -> Vec<&'static str> {
             open.push((model, faults, beats + 1));
         }
     }
-    Vec::from_iter(broken)
+    broken.into_iter().collect()
 }
 
 const SAFE: Rules = Rules {

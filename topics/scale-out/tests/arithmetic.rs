@@ -45,7 +45,7 @@ fn other_assumptions_give_another_order() {
         &(),
     );
     assert_eq!(
-        Vec::from_iter(STAGES.iter().filter(|it| world.system.has(it.adds)).map(|it| it.key)),
+        STAGES.iter().filter(|it| world.system.has(it.adds)).map(|it| it.key).collect::<Vec<_>>(),
         ["cdn"]
     );
 }

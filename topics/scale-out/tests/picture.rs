@@ -21,7 +21,7 @@ fn words(scene: &Scene) -> String {
         Shape::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
         _ => None,
     });
-    Vec::from_iter(texts).join(" ")
+    texts.into_iter().collect::<Vec<_>>().join(" ")
 }
 
 /// The number of tiles in all fields of blue machines.
@@ -76,7 +76,7 @@ fn every_step_ends_with_a_note() {
 
 #[test]
 fn extreme_systems_fit_with_any_parts() {
-    let keys = Vec::from_iter(World::PARTS.iter().map(|part| part.key));
+    let keys: Vec<_> = World::PARTS.iter().map(|part| part.key).collect();
     for query in [
         "users=1&do=1s:add(cache);1s:add(site);1s:add(queue);1s:add(sessions);1s:add(cdn)&t=2s",
         "users=1&growth=manual&do=1s:users(100000000)&t=2s",
@@ -84,9 +84,10 @@ fn extreme_systems_fit_with_any_parts() {
         "users=100000000&reads=200&hits=0&replicas=15&do=1s:resize(16);2s:crash(site)&t=4s",
     ] {
         for chosen in testkit::tier::sample(0..1 << keys.len()) {
-            let parts = Vec::from_iter(
-                (0..keys.len()).filter(|index| chosen >> index & 1 == 1).map(|index| keys[index]),
-            );
+            let parts: Vec<_> = (0..keys.len())
+                .filter(|index| chosen >> index & 1 == 1)
+                .map(|index| keys[index])
+                .collect();
             for room in [DESK, PHONE, (838.0, 384.0), (320.0, 640.0)] {
                 assert_legible(&scene(query, &parts, room), &format!("{query} {parts:?} {room:?}"));
             }

@@ -16,7 +16,7 @@ const QUERIES: [&str; 6] = [
 
 fn ranking(query: &str, segments: &[Segment], options: &Options) -> Vec<(u32, f64)> {
     let query = Query::parse(query, Tokenizer::Porter).unwrap();
-    let outcome = search(&query, &Vec::from_iter(segments), options);
+    let outcome = search(&query, &segments.iter().collect::<Vec<_>>(), options);
     best(&outcome.hits, 5).iter().map(|hit| (hit.document, hit.score)).collect()
 }
 
@@ -24,10 +24,9 @@ fn ranking(query: &str, segments: &[Segment], options: &Options) -> Vec<(u32, f6
 fn skipping_and_pruning_keep_the_best_results() {
     for seed in 0..20 {
         let texts = generate(300, seed);
-        let documents = Vec::from_iter((1..).zip(texts.iter().map(|text| &**text)));
-        let segments = Vec::from_iter(
-            documents.chunks(110).map(|part| Segment::of(0, part, Tokenizer::Porter)),
-        );
+        let documents: Vec<_> = (1..).zip(texts.iter().map(|text| &**text)).collect();
+        let segments: Vec<_> =
+            documents.chunks(110).map(|part| Segment::of(0, part, Tokenizer::Porter)).collect();
         let quick = Options { skip: seed as usize, prune_to: Some(5), ..Options::default() };
         for query in QUERIES {
             assert_eq!(
@@ -43,7 +42,7 @@ fn skipping_and_pruning_keep_the_best_results() {
 fn a_merge_equals_an_index_of_the_remaining_documents() {
     let texts = generate(60, 1);
     let deleted = [4, 12, 60];
-    let mut documents = Vec::from_iter((1..).zip(texts.iter().map(|text| &**text)));
+    let mut documents: Vec<_> = (1..).zip(texts.iter().map(|text| &**text)).collect();
     let mut merged = Segment::default();
     for part in documents.chunks(7) {
         merged.absorb(&Segment::of(0, part, Tokenizer::Porter), &deleted);

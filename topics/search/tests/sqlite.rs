@@ -56,9 +56,11 @@ fn documents_have_the_recorded_terms() {
     let mut documents = 0;
     for case in &runs::vectors("sqlite_fts5") {
         for (document, recorded) in case.list("documents").iter().zip(case.list("terms")) {
-            let terms = Vec::from_iter(
-                tokenizer(case).tokens(document.to::<&str>()).into_iter().map(|token| token.term),
-            );
+            let terms: Vec<_> = tokenizer(case)
+                .tokens(document.to::<&str>())
+                .into_iter()
+                .map(|token| token.term)
+                .collect();
             assert_eq!(terms.join(" "), recorded.to::<&str>(), "{document}");
             documents += 1;
         }
@@ -74,10 +76,10 @@ fn queries_have_the_recorded_matches_scores_and_order() {
     let mut matched = 0;
     let mut ranked = 0;
     for case in &runs::vectors("sqlite_fts5") {
-        let documents =
-            Vec::from_iter((1..).zip(case.list("documents").iter().map(Value::to::<&str>)));
-        let segments =
-            Vec::from_iter(documents.chunks(17).map(|part| Segment::of(0, part, tokenizer(case))));
+        let documents: Vec<_> =
+            (1..).zip(case.list("documents").iter().map(Value::to::<&str>)).collect();
+        let segments: Vec<_> =
+            documents.chunks(17).map(|part| Segment::of(0, part, tokenizer(case))).collect();
         for asked in case.list("queries") {
             let query = Query::parse(asked.text(0), tokenizer(case));
             if query
@@ -91,17 +93,23 @@ fn queries_have_the_recorded_matches_scores_and_order() {
             let Ok(query) = query else { continue };
             let hits = search(
                 &query,
-                &Vec::from_iter(&segments),
+                &segments.iter().collect::<Vec<_>>(),
                 &Options { skip: 3, ..Options::default() },
             )
             .hits;
             let rows = asked.list(1).iter().map(|row| (row.u32(0), row.f64(1)));
-            let mut documents = Vec::from_iter(rows.clone().map(|(document, _)| document));
+            let mut documents: Vec<_> = rows.clone().map(|(document, _)| document).collect();
             documents.sort_unstable();
-            assert_eq!(Vec::from_iter(hits.iter().map(|hit| hit.document)), documents, "{asked}");
+            assert_eq!(
+                hits.iter().map(|hit| hit.document).collect::<Vec<_>>(),
+                documents,
+                "{asked}"
+            );
             let is_empty = |part: &Expression| {
                 let part = Query { expression: part.clone(), ..query.clone() };
-                search(&part, &Vec::from_iter(&segments), &Options::default()).hits.is_empty()
+                search(&part, &segments.iter().collect::<Vec<_>>(), &Options::default())
+                    .hits
+                    .is_empty()
             };
             if has_empty_optional_not(&query.expression, false, &is_empty)
                 || has_inner_and_with_phrase(&query)

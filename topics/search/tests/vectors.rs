@@ -19,7 +19,7 @@ fn neighbours_are_the_recorded_ones() {
         };
         let index = VectorIndex::new(rows("points"), rows("centres"));
         assert_eq!(
-            Vec::from_iter(index.lists.iter().map(Vec::len)),
+            index.lists.iter().map(Vec::len).collect::<Vec<_>>(),
             case.list_of::<usize>("sizes")
         );
         for asked in case.list("queries") {

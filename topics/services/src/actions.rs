@@ -91,7 +91,7 @@ impl Actions for World {
             Mechanism::Discovery(discovery) => {
                 let toggles = (0..INSTANCES)
                     .map(|it| toggle(INSTANCE, it, discovery.instances[it].crashed_at.is_some()));
-                let mut offers = Vec::from_iter(toggles);
+                let mut offers: Vec<_> = toggles.into_iter().collect();
                 if self.settings.list == List::Registry {
                     offers.extend((0..INSTANCES).map(lose));
                 }

@@ -153,9 +153,9 @@ impl World {
             ),
         ];
         if is_slow {
-            let times = quantile::sorted(&Vec::from_iter(
-                pages.loaded.iter().map(|page| page.time(&self.settings)),
-            ));
+            let times = quantile::sorted(
+                &pages.loaded.iter().map(|page| page.time(&self.settings)).collect::<Vec<_>>(),
+            );
             readouts.push(Readout::ms(
                 "median",
                 quantile::of_sorted(&times, 0.5),

@@ -62,8 +62,8 @@ impl Subjects for World {
     }
 
     fn describe(&self, _at: Micros) -> String {
-        let mut sentences =
-            Vec::from_iter(self.things().iter().map(|it| format!("{}: {}.", it.name, it.state)));
+        let mut sentences: Vec<_> =
+            self.things().iter().map(|it| format!("{}: {}.", it.name, it.state)).collect();
         if self.settings.can_lose_requests() {
             sentences.push(format!(
                 "{} of {} failed.",

@@ -129,8 +129,8 @@ fn an_expression_that_pcre_reads_differently_gets_no_answer() {
 #[test]
 fn a_paste_past_a_limit_is_refused() {
     for (blocks, says) in [(101, "at most 100 locations"), (70_000, "at most 1 MB")] {
-        let text =
-            String::from_iter((0..blocks).map(|number| format!("location /{number} {{ }}\n")));
+        let text: String =
+            (0..blocks).map(|number| format!("location /{number} {{ }}\n")).collect();
         let (answer, is_understood) =
             import_report(&services::REGISTRATION, "locations", text.as_bytes());
         assert!(!is_understood && answer.contains(says), "{answer}");

@@ -69,15 +69,13 @@ fn leases_and_watches_agree_with_recorded_etcd() {
                     _ => registry.revoke(call.usize(1)),
                 }
             }
-            let listed =
-                Vec::from_iter((0..3).filter(|instance| registry.lease_end(*instance).is_some()));
+            let listed: Vec<_> =
+                (0..3).filter(|instance| registry.lease_end(*instance).is_some()).collect();
             assert_eq!(listed, step.list_of::<usize>("listed"), "{step}");
-            let mut ours = Vec::from_iter(
-                registry.watch().iter().map(|change| (change.instance, change.is_listed)),
-            );
-            let mut theirs = Vec::from_iter(
-                step.list("watched").iter().map(|it| (it.usize(0), it.text(1) == "PUT")),
-            );
+            let mut ours: Vec<_> =
+                registry.watch().iter().map(|change| (change.instance, change.is_listed)).collect();
+            let mut theirs: Vec<_> =
+                step.list("watched").iter().map(|it| (it.usize(0), it.text(1) == "PUT")).collect();
             // etcd ends leases that run out together in any order.
             ours.sort_by_key(|(instance, _)| *instance);
             theirs.sort_by_key(|(instance, _)| *instance);

@@ -141,10 +141,10 @@ fn map_changes(world: &World, shard: u32) -> Vec<(&'static str, Action)> {
         }
         Cut::Directory(directory) => {
             let foreign = directory.iter().position(|owner| *owner != shard);
-            Vec::from_iter(
-                foreign
-                    .map(|column| ("Give it a key", Action::Assign(column as u32 + 1, shard + 1))),
-            )
+            foreign
+                .map(|column| ("Give it a key", Action::Assign(column as u32 + 1, shard + 1)))
+                .into_iter()
+                .collect::<Vec<_>>()
         }
         Cut::Hash | Cut::Function => Vec::new(),
     }

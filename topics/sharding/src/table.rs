@@ -52,7 +52,7 @@ impl Table {
                 chance.unit() < settings.celebrity.fraction() && row >= MOST_ROWS / 2;
             Order { user: if is_celebrity { CELEBRITY } else { user }, product }
         };
-        let orders = Vec::from_iter((0..MOST_ROWS).map(&mut order));
+        let orders: Vec<_> = (0..MOST_ROWS).map(&mut order).collect();
         let number = |number: u32, label| Value { key: Key::Integer(number.into()), label };
         let key = if settings.method == Method::Function { ShardKey::User } else { settings.key };
         let (key_name, values, ranks) = match key {

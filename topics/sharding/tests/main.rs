@@ -41,8 +41,8 @@ fn only_the_faulty_moves_lose_or_double_rows() {
                 "sharding?{settings}&by={method}&writes=16&seed={seed}&do=1s:move(2,4);2s:move(2,\
                  1)"
             );
-            let broken =
-                Vec::from_iter(runs::broken(&link).into_iter().filter(|check| *check != "even"));
+            let broken: Vec<_> =
+                runs::broken(&link).into_iter().filter(|check| *check != "even").collect();
             assert_eq!(broken, expected, "{link}");
         }
     }

@@ -36,8 +36,8 @@ fn a_drag_in_the_key_space_depends_on_the_method() {
     let along_the_keys = (20..780)
         .step_by(4)
         .filter_map(|x| drag(Method::Range, (x as f32, KEYS_Y), (205.0, KEYS_Y)));
-    let on_the_border =
-        Vec::from_iter(along_the_keys.filter(|action| action.starts_with("border")));
+    let on_the_border: Vec<_> =
+        along_the_keys.filter(|action| action.starts_with("border")).collect();
     assert!(
         (4..=5).contains(&on_the_border.len())
             && on_the_border.iter().all(|action| action == "border(1,11)")

@@ -164,7 +164,7 @@ impl SettingRules for Settings {
             self.method == Method::HyperLogLog && self.wanted_error().is_some_and(is_too_fine);
         let warning =
             "HyperLogLog has at most 65,536 registers here, with a standard error of 0.41%.";
-        Vec::from_iter(is_short.then(|| (Setting::ErrorOneIn, warning.into())))
+        is_short.then(|| (Setting::ErrorOneIn, warning.into())).into_iter().collect()
     }
 }
 

@@ -38,12 +38,15 @@ fn the_index_of_a_stream_agrees_with_plain_counting() {
         let expected = counts(part);
         assert_eq!((truth.distinct(), truth.items().count()), (expected.len(), expected.len()));
         assert!(truth.items().all(|(item, count)| expected[&*item] == count));
-        let mut highest = Vec::from_iter(expected.values().copied());
+        let mut highest: Vec<_> = expected.values().copied().collect();
         highest.sort_by_key(|count| std::cmp::Reverse(*count));
         highest.truncate(7);
         assert_eq!(truth.highest_counts(7), highest);
         assert_eq!(truth.name_bytes(), expected.keys().map(|item| item.len() as u64).sum::<u64>());
-        assert_eq!(truth.distinct_on(1), BTreeSet::from_iter(part.iter().skip(1).step_by(2)).len());
+        assert_eq!(
+            truth.distinct_on(1),
+            part.iter().skip(1).step_by(2).collect::<BTreeSet<_>>().len()
+        );
         assert_eq!((truth.count("fig01"), truth.count("fig99999999999")), (0, 0));
     }
 }
@@ -124,7 +127,7 @@ fn a_merged_sketch_is_the_sketch_of_the_whole_stream() {
             halves[position % 2].add(item, 0);
         }
         let cells = |summary: &Summary| {
-            Vec::from_iter((0..summary.cell_count()).map(|place| summary.cell(place)))
+            (0..summary.cell_count()).map(|place| summary.cell(place)).collect::<Vec<_>>()
         };
         assert_eq!(halves[0].merged(&halves[1]).as_ref().map(cells), Some(cells(&whole)));
     }
@@ -159,11 +162,11 @@ fn each_check_has_a_run_that_breaks_it() {
 fn conservative_update_raises_only_the_smallest_counters() {
     let mut table = CountMin::new(8, 3, Family::Murmur3, Update::Conservative);
     for item in items(6).iter().map(String::as_bytes) {
-        let counters =
-            |table: &CountMin| Vec::from_iter(table.places(item).map(|place| table.counter(place)));
-        let expected = Vec::from_iter(
-            counters(&table).into_iter().map(|old| old.max(table.estimate(item) + 1)),
-        );
+        let counters = |table: &CountMin| {
+            table.places(item).map(|place| table.counter(place)).collect::<Vec<_>>()
+        };
+        let expected: Vec<_> =
+            counters(&table).into_iter().map(|old| old.max(table.estimate(item) + 1)).collect();
         table.add(item);
         assert_eq!(counters(&table), expected);
     }
@@ -196,8 +199,8 @@ fn a_list_in_a_link_replaces_the_stream() {
 fn ddsketch_is_within_its_error_of_every_percentile() {
     for percent in 1..=25 {
         let mut random = stream(percent.into(), "values");
-        let mut values =
-            Vec::from_iter((0..300).map(|_| (random.below(1 << 16) >> random.below(16)) as u16));
+        let mut values: Vec<_> =
+            (0..300).map(|_| (random.below(1 << 16) >> random.below(16)) as u16).collect();
         let mut sketch = DdSketch::new(percent);
         values.iter().for_each(|value| sketch.add(*value));
         values.sort_unstable();

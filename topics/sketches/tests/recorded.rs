@@ -61,7 +61,7 @@ fn filters_have_the_recorded_bits_and_counters() {
             case.list_of::<&str>("removed").iter().all(|item| counting.remove(item.as_bytes()))
         );
         assert_eq!(
-            Vec::from_iter(plain.bits().map(u32::from)),
+            plain.bits().map(u32::from).collect::<Vec<_>>(),
             case.list_of::<u32>("bits"),
             "{case}"
         );
@@ -71,7 +71,11 @@ fn filters_have_the_recorded_bits_and_counters() {
             .map(|item| plain.may_contain(item.as_bytes()));
         assert_eq!(Value::from_iter(answers), case["answers"], "{case}");
         let counters = (0..shape.bits()).map(|position| u32::from(counting.counter(position)));
-        assert_eq!(Vec::from_iter(counters), case.list_of::<u32>("counters"), "{case}");
+        assert_eq!(
+            counters.into_iter().collect::<Vec<_>>(),
+            case.list_of::<u32>("counters"),
+            "{case}"
+        );
     }
     runs::agrees(
         "pairs of a plain and a counting Bloom filter: pyprobables 0.7 with the same hashes, on \
@@ -90,14 +94,17 @@ fn count_min_gives_the_recorded_estimates() {
             .list_of::<u32>("stream")
             .into_iter()
             .map(|index| case["items"].text(index as usize).as_bytes());
-        let estimates = Vec::from_iter(
-            stream.enumerate().map(|(position, item)| halves[position % 2].add(item)),
-        );
+        let estimates: Vec<_> =
+            stream.enumerate().map(|(position, item)| halves[position % 2].add(item)).collect();
         assert_eq!(estimates, case.list_of::<u32>("estimates"), "{case}");
         let merged = halves[0].merged(&halves[1]).expect("equal sizes");
         let estimates =
             case.list_of::<&str>("items").into_iter().map(|item| merged.estimate(item.as_bytes()));
-        assert_eq!(Vec::from_iter(estimates), case.list_of::<u32>("merged"), "{case}");
+        assert_eq!(
+            estimates.into_iter().collect::<Vec<_>>(),
+            case.list_of::<u32>("merged"),
+            "{case}"
+        );
     }
     runs::agrees(
         "streams: pyprobables 0.7 with the same hashes, on each count-min estimate before and \

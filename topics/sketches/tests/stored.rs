@@ -10,7 +10,7 @@ fn long_streams_have_the_counts_of_redis() {
     for vector in runs::vectors("hll_redis") {
         // The description of a stream with repeats has its range after the first “mod”, and its
         // start at the end.
-        let words = Vec::from_iter(vector.text("items").split([' ', '>']));
+        let words: Vec<_> = vector.text("items").split([' ', '>']).collect();
         let range: Option<u64> = words
             .iter()
             .position(|word| *word == "mod")
@@ -61,7 +61,7 @@ fn worked_examples_of_pyprobables_agree() {
     for step in bloom["exact_tiny"].list("steps") {
         filter.insert(step.text("add").as_bytes());
         assert_eq!(
-            Vec::from_iter(filter.bits().map(|bit| b'0' + u8::from(bit))),
+            filter.bits().map(|bit| b'0' + u8::from(bit)).collect::<Vec<_>>(),
             step.text("bits_lsb_first").as_bytes()
         );
         cases += 1;
@@ -77,7 +77,7 @@ fn worked_examples_of_pyprobables_agree() {
     let mut table = CountMin::new(8, 3, Family::Fnv1a, Update::All);
     for step in count_min["exact_tiny"].list("steps") {
         assert_eq!(
-            Vec::from_iter(table.places(step.text("add").as_bytes()).map(|place| place % 8)),
+            table.places(step.text("add").as_bytes()).map(|place| place % 8).collect::<Vec<_>>(),
             step.list_of::<u32>("cells")
         );
         assert_eq!(u64::from(table.add(step.text("add").as_bytes())), step.u64("estimate_after"));

@@ -29,9 +29,12 @@ pub fn name(subject: Subject) -> String {
 }
 
 fn by_video(counts: &Counts, videos: impl IntoIterator<Item = usize>) -> String {
-    listed(&Vec::from_iter(
-        videos.into_iter().map(|video| format!("{} for {}", counts[video], VIDEOS[video])),
-    ))
+    listed(
+        &videos
+            .into_iter()
+            .map(|video| format!("{} for {}", counts[video], VIDEOS[video]))
+            .collect::<Vec<_>>(),
+    )
 }
 
 impl Subjects for World {

@@ -56,9 +56,9 @@ fn views_and_the_watermark_can_be_dragged() {
     let player = runs::run("streams?t=43");
     let view = View::sized(760.0, 460.0);
     let points = (0..76).flat_map(|x| (0..46).map(move |y| (x as f32 * 10.0, y as f32 * 10.0)));
-    let drawn = Vec::from_iter(
-        points.filter_map(|(x, y)| player.stroke(&view, (x, y), (x - 150.0, y + 47.0)).ok()),
-    );
+    let drawn: Vec<_> = points
+        .filter_map(|(x, y)| player.stroke(&view, (x, y), (x - 150.0, y + 47.0)).ok())
+        .collect();
     assert!(
         drawn.contains(&Drawn::Act("delay(6,7)".into()))
             && drawn.contains(&Drawn::Set(vec![Setting::Lag.to(9)]))

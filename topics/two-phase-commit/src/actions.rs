@@ -70,7 +70,7 @@ impl Actions for Rules {
     }
 
     fn present_values(world: &World) -> Vec<Assignment> {
-        Vec::from_iter(world.record.crash.map(|point| Setting::Crash.to(point)))
+        world.record.crash.map(|point| Setting::Crash.to(point)).into_iter().collect()
     }
 
     fn latest(_settings: &Settings) -> Micros {
@@ -80,7 +80,7 @@ impl Actions for Rules {
 
 fn again(world: &mut World, word: &str) -> Result<(), String> {
     let Some((point, ..)) = world.settings.points().find(|(_, known, _)| *known == word) else {
-        let words = Vec::from_iter(world.settings.points().map(|(_, word, _)| word));
+        let words: Vec<_> = world.settings.points().map(|(_, word, _)| word).collect();
         return Err(format!(
             "this protocol has no such crash point; choose one of {}",
             words.join(", ")

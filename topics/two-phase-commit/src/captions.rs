@@ -6,7 +6,7 @@ use cluster::NodeId;
 use explainer::Tone;
 
 pub fn begin(world: &mut World) {
-    let payees = Vec::from_iter(world.settings.setup().participants().skip(1));
+    let payees: Vec<_> = world.settings.setup().participants().skip(1).collect();
     let head =
         format!("A transaction moves money from B to {}.", cluster::names(&payees, world.count()));
     let text = match world.settings.variant {

@@ -64,7 +64,7 @@ impl SettingRules for Settings {
     fn caveats(&self) -> Vec<(Setting, String)> {
         let caveat =
             (Setting::Crash, "This protocol has no such point, so nothing crashes.".into());
-        Vec::from_iter((!self.crash.is_in(self.variant)).then_some(caveat))
+        (!self.crash.is_in(self.variant)).then_some(caveat).into_iter().collect()
     }
 }
 

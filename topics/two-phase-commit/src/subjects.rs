@@ -36,9 +36,12 @@ impl Subjects for Rules {
     }
 
     fn facts(world: &World, id: NodeId, node: &Node) -> Vec<String> {
-        let mut facts = Vec::from_iter(
-            node.log.last().map(|entry| format!("its log ends with {}", entry_words(*entry))),
-        );
+        let mut facts: Vec<_> = node
+            .log
+            .last()
+            .map(|entry| format!("its log ends with {}", entry_words(*entry)))
+            .into_iter()
+            .collect();
         let waiting = record::waiting(world, id) as usize;
         facts.extend((waiting > 0).then(|| format!("{} waiting", count(waiting, "transaction"))));
         facts

@@ -37,8 +37,8 @@ fn assert_settles_as(world: &mut World, seen: &Value, case: &Value) {
     let recorded_row = |row: &Value| {
         row.is_object().then(|| (row.bool("locked"), row.u32("balance"), row.bool("listed")))
     };
-    let recorded = Vec::from_iter(seen.list("rows").iter().map(recorded_row));
-    assert_eq!(Vec::from_iter(setup.participants().map(row)), recorded, "{case}");
+    let recorded: Vec<_> = seen.list("rows").iter().map(recorded_row).collect();
+    assert_eq!(setup.participants().map(row).collect::<Vec<_>>(), recorded, "{case}");
     assert_eq!(world.is_up(COORDINATOR), seen.bool("coordinator_is_up"), "{case}");
 }
 

@@ -40,13 +40,12 @@ fn every_guarded_link_leads_to_its_own_address() {
     for scheme in [Scheme::Counter, Scheme::Hash, Scheme::Stock] {
         for guard in [Guard::Unique, Guard::Lookup, Guard::Filter] {
             let mut service = service(scheme, guard);
-            let addresses =
-                Vec::from_iter((0..3_500).map(|page| format!("https://example.com/{page}")));
-            let keys = Vec::from_iter(
-                addresses
-                    .iter()
-                    .map(|it| service.shorten(it, 0).unwrap().pop().unwrap().candidate.key),
-            );
+            let addresses: Vec<_> =
+                (0..3_500).map(|page| format!("https://example.com/{page}")).collect();
+            let keys: Vec<_> = addresses
+                .iter()
+                .map(|it| service.shorten(it, 0).unwrap().pop().unwrap().candidate.key)
+                .collect();
             for (key, address) in keys.into_iter().zip(&addresses) {
                 assert_eq!(service.follow(key, 0).as_deref(), Some(address.as_str()));
             }

@@ -163,9 +163,12 @@ impl SettingRules for Settings {
 
     fn caveats(&self) -> Vec<(Setting, String)> {
         let is_raised = self.matters(Setting::Buffer) && self.room() > self.buffer.micros();
-        Vec::from_iter(is_raised.then(|| {
-            (Setting::Buffer, "The buffer is enlarged, so that it holds two segments.".into())
-        }))
+        is_raised
+            .then(|| {
+                (Setting::Buffer, "The buffer is enlarged, so that it holds two segments.".into())
+            })
+            .into_iter()
+            .collect()
     }
 }
 

@@ -99,6 +99,6 @@ fn a_small_buffer_does_not_trap_the_choice_by_buffer_in_the_lowest_quality() {
 #[test]
 fn buttons_start_now_and_offer_only_another_signal() {
     let (player, _) = testkit::steps::open(&video::REGISTRATION, "bandwidth=8&t=43");
-    let actions = Vec::from_iter(player.action_buttons().into_iter().map(|button| button.act));
+    let actions: Vec<_> = player.action_buttons().into_iter().map(|button| button.act).collect();
     assert_eq!(actions, ["draw(43,63,0,0)", "draw(43,63,8000,8000)"]);
 }

@@ -4,7 +4,7 @@ use std::process::{Command, ExitCode};
 use std::{env, io};
 
 fn main() -> io::Result<ExitCode> {
-    let arguments = Vec::from_iter(env::args_os().skip(1));
+    let arguments: Vec<_> = env::args_os().skip(1).collect();
     if arguments.is_empty() {
         eprintln!(
             "To start the site, run `cargo xtask serve`, or open prebuilt/moving-parts.html (the \

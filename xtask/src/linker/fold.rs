@@ -43,7 +43,7 @@ impl Program {
         // Functions may become equal once their callees have been folded.
         loop {
             let mut known = BTreeMap::new();
-            let mut targets = Vec::from_iter(ids.clone());
+            let mut targets: Vec<_> = ids.clone().collect();
             for &id in &alive {
                 let Function { type_index, code, calls, .. } = self.function(id);
                 targets[id as usize] = *known.entry((code, type_index, calls)).or_insert(id);
@@ -63,10 +63,14 @@ impl Program {
     /// drops a string's bytes. Returns whether a call was removed, which may have emptied its
     /// caller.
     pub(super) fn remove_empty_calls(&mut self) -> bool {
-        let parameters_if_empty = Vec::from_iter(self.functions.iter().map(|function| {
-            let is_empty = function.calls.is_empty() && function.code == [NO_LOCALS, END];
-            is_empty.then_some(self.types[function.type_index as usize].params().len())
-        }));
+        let parameters_if_empty: Vec<_> = self
+            .functions
+            .iter()
+            .map(|function| {
+                let is_empty = function.calls.is_empty() && function.code == [NO_LOCALS, END];
+                is_empty.then_some(self.types[function.type_index as usize].params().len())
+            })
+            .collect();
         let mut has_changed = false;
         for Function { code, calls, .. } in &mut self.functions {
             let mut removed_bytes = 0;

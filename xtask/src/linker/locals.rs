@@ -17,14 +17,16 @@ pub fn renumber(parameters: usize, locals: &[ValType], operators: &mut [Operator
     // A function with a stack frame begins by reading the stack pointer, and keeps the frame in its
     // first local.
     let has_frame = matches!(operators.first(), Some(Operator::GlobalGet { global_index: 0 }));
-    let uses = Vec::from_iter(
-        operators.iter_mut().filter_map(index_in).filter(|index| **index as usize >= parameters),
-    );
+    let uses: Vec<_> = operators
+        .iter_mut()
+        .filter_map(index_in)
+        .filter(|index| **index as usize >= parameters)
+        .collect();
     let mut counts = vec![0; locals.len()];
     for index in &uses {
         counts[**index as usize - parameters] += 1;
     }
-    let mut order = Vec::from_iter(0..locals.len());
+    let mut order: Vec<_> = (0..locals.len()).collect();
     order.sort_by_key(|local| {
         (!(has_frame && *local == 0), locals[*local], Reverse(counts[*local]))
     });

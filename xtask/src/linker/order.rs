@@ -67,7 +67,7 @@ pub fn by_similarity(program: &Program, ids: &[FunctionId]) -> Vec<FunctionId> {
 /// callee.
 fn features_of(function: &Function, buckets: usize) -> Vec<usize> {
     const FIBONACCI_MULTIPLIER: u64 = 0x9e37_79b9_7f4a_7c15;
-    let mut features = Vec::from_iter(function.callees().map(|id| buckets + id as usize));
+    let mut features: Vec<_> = function.callees().map(|id| buckets + id as usize).collect();
     let mut window = 0u64;
     for byte in &function.code {
         window = window << 8 | u64::from(*byte);

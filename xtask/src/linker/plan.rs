@@ -43,7 +43,7 @@ fn common<T: Ord>(
             users.entry(item).or_default().push(module);
         }
     }
-    let explainers = BTreeSet::from_iter(modules.keys().filter_map(|module| base_of(module)));
+    let explainers: BTreeSet<_> = modules.keys().filter_map(|module| base_of(module)).collect();
     let nearly_all = (explainers.len() * NEARLY_ALL_PERCENT).div_ceil(100);
     users.retain(|_, users| {
         let explainer_count = users.iter().filter(|user| explainers.contains(*user)).count();

@@ -88,7 +88,9 @@ fn program_with(chunk: &[Sample; 5]) -> Program {
 
 /// An app with two topics, in which `users` need the chunk.
 fn modules(users: &[&str]) -> ModuleChunks {
-    let chunks = |module| BTreeSet::from_iter(users.contains(&module).then(|| "chunk".to_string()));
+    let chunks = |module| {
+        users.contains(&module).then(|| "chunk".to_string()).into_iter().collect::<BTreeSet<_>>()
+    };
     ["figure", "lesson", "raft", "raft_extras", "ring", "ring_extras"]
         .map(|it| (it.to_string(), chunks(it)))
         .into()
@@ -110,10 +112,10 @@ fn code_is_in_the_main_module_if_a_figure_would_load_it_anyway() {
             format!(
                 "{}: {}",
                 file.name,
-                Vec::from_iter(file.functions.iter().map(|id| program.name(*id))).join(" ")
+                file.functions.iter().map(|id| program.name(*id)).collect::<Vec<_>>().join(" ")
             )
         });
-        assert_eq!(Vec::from_iter(contents).join("; "), expected);
+        assert_eq!(contents.into_iter().collect::<Vec<_>>().join("; "), expected);
         for (files, profile) in
             [(files, Profile::Release), (program.plan_single_file(), Profile::Quick)]
         {
@@ -138,7 +140,7 @@ fn calls_that_do_nothing_are_removed() {
         RING[4],
     ]);
     let open = program.functions.iter().find(|function| function.name == "open").unwrap();
-    assert_eq!(Vec::from_iter(open.callees().map(|id| program.name(id))), ["twin_a"]);
+    assert_eq!(open.callees().map(|id| program.name(id)).collect::<Vec<_>>(), ["twin_a"]);
 }
 
 #[test]

@@ -26,7 +26,7 @@ pub fn modules(
     files: &[File],
     profile: Profile,
 ) -> Result<BTreeMap<String, Vec<u8>>> {
-    let orders = Vec::from_iter(files.iter().map(|file| function_order(program, file, profile)));
+    let orders: Vec<_> = files.iter().map(|file| function_order(program, file, profile)).collect();
     let slots = new_slots(program, files, &orders);
     let module = |(file, order): (&File, Vec<FunctionId>)| {
         let imported = if file.name == APP { program.imported_functions } else { 0 };
@@ -58,16 +58,16 @@ fn new_slots(
     }
     // Functions of the same files get neighbouring slots, so that a file fills few runs of slots.
     let in_order = (0..program.imported_functions).chain(orders.iter().flatten().copied());
-    let mut called = Vec::from_iter(in_order.filter(|id| called.remove(id)));
+    let mut called: Vec<_> = in_order.filter(|id| called.remove(id)).collect();
     called.sort_by_cached_key(|id| {
-        Vec::from_iter(files.iter().map(|file| !file.functions.contains(id)))
+        files.iter().map(|file| !file.functions.contains(id)).collect::<Vec<_>>()
     });
     called.into_iter().zip(program.free_slot..).collect()
 }
 
 /// The functions that a file defines.
 fn function_order(program: &Program, file: &File, profile: Profile) -> Vec<FunctionId> {
-    let mut ids = Vec::from_iter(file.functions.range(program.imported_functions..).copied());
+    let mut ids: Vec<_> = file.functions.range(program.imported_functions..).copied().collect();
     ids.sort_by_key(|id| (program.function(*id).type_index, &program.function(*id).code));
     if profile == Profile::Release { order::by_similarity(program, &ids) } else { ids }
 }

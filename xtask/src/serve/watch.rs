@@ -24,9 +24,11 @@ pub fn watch(mut seen: Snapshot, mut is_built: bool, builder: &Builder) -> ! {
         // Editors save several files at once: wait until they have finished.
         thread::sleep(Duration::from_millis(100));
         let before = std::mem::replace(&mut seen, snapshot());
-        let changed = BTreeSet::from_iter(
-            before.keys().chain(seen.keys()).filter(|it| before.get(*it) != seen.get(*it)),
-        );
+        let changed: BTreeSet<_> = before
+            .keys()
+            .chain(seen.keys())
+            .filter(|it| before.get(*it) != seen.get(*it))
+            .collect();
         let is_lesson = |path: &Path| {
             path.starts_with("topics")
                 && path
@@ -34,7 +36,7 @@ pub fn watch(mut seen: Snapshot, mut is_built: bool, builder: &Builder) -> ! {
                     .nth(2)
                     .is_some_and(|it| it == "lessons" || it == "exercises" || it == QUESTIONS)
         };
-        let lessons = Vec::from_iter(changed.iter().filter(|path| is_lesson(path)));
+        let lessons: Vec<_> = changed.iter().filter(|path| is_lesson(path)).collect();
         let result = if is_built && lessons.len() == changed.len() {
             builder.refresh_lessons(
                 &lessons.iter().filter_map(|path| path.iter().nth(1)?.to_str()).collect(),

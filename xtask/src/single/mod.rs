@@ -25,8 +25,8 @@ pub fn file(files: &Files, addresses: &Addresses, packer: &Packer) -> Result<Str
     let packed_files = packed_files(files);
     let list: Vec<(&String, usize)> =
         packed_files.iter().map(|(name, bytes)| (*name, bytes.len())).collect();
-    let packed =
-        packer.lzma(&Vec::from_iter(packed_files.iter().map(|(_, bytes)| &bytes[..])).concat())?;
+    let packed = packer
+        .lzma(&packed_files.iter().map(|(_, bytes)| &bytes[..]).collect::<Vec<_>>().concat())?;
     let program = filled(
         script("xtask/src/single/whole.js")?,
         [

@@ -51,12 +51,14 @@ impl Lints {
     }
 
     pub fn verdict(&self) -> Result<()> {
-        let heads =
-            self.0.iter().map(|text| Vec::from_iter(text.lines().take(2).map(str::trim)).join(" "));
+        let heads = self
+            .0
+            .iter()
+            .map(|text| text.lines().take(2).map(str::trim).collect::<Vec<_>>().join(" "));
         ensure!(
             self.0.is_empty() || !are_warnings_errors(),
             "\n{}",
-            Vec::from_iter(heads).join("\n")
+            heads.into_iter().collect::<Vec<_>>().join("\n")
         );
         Ok(())
     }

@@ -132,13 +132,17 @@ impl Test {
                 run.test_without_page(&scope, sweeps);
             }
             run.steps.run("lints of native code", || run.lints.verdict());
-            Vec::from_iter(builds.into_iter().filter_map(|(suite, build)| {
-                let name = format!("the rest of the {} build", suite.profile().name());
-                Some((
-                    suite,
-                    run.steps.run(&name, || build.join().map_err(|_| anyhow!("it panicked"))?)?,
-                ))
-            }))
+            builds
+                .into_iter()
+                .filter_map(|(suite, build)| {
+                    let name = format!("the rest of the {} build", suite.profile().name());
+                    Some((
+                        suite,
+                        run.steps
+                            .run(&name, || build.join().map_err(|_| anyhow!("it panicked"))?)?,
+                    ))
+                })
+                .collect::<Vec<_>>()
         });
         if let Some((_, browser_tests)) = &programs {
             // All builds have the same source.
@@ -322,7 +326,7 @@ impl Run {
     }
 
     fn pure_tests(&mut self, name: &str, sweeps: Sweeps) {
-        let programs = Vec::from_iter(self.compiled.iter().filter_map(TestProgram::of));
+        let programs: Vec<_> = self.compiled.iter().filter_map(TestProgram::of).collect();
         self.steps.run(name, || {
             ensure!(!programs.is_empty(), "no test has compiled");
             let tally = programs::run_all(programs, sweeps);

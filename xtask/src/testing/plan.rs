@@ -89,7 +89,8 @@ impl BrowserSuite {
         };
         let mut arguments = vec!["--suite".into(), name.into()];
         if !topics.is_empty() {
-            arguments.extend(["--topics".into(), Vec::from_iter(topics.iter().cloned()).join(",")]);
+            arguments
+                .extend(["--topics".into(), topics.iter().cloned().collect::<Vec<_>>().join(",")]);
         }
         arguments
     }
@@ -103,7 +104,10 @@ mod tests {
     /// The pure tests, and the options of the browser tests.
     fn planned(command: &str, scope: &Scope) -> (Option<Sweeps>, String) {
         let plan = Plan::new(&Test::parse_from(command.split(' ')), scope);
-        (plan.pure, Vec::from_iter(plan.pages.iter().flat_map(BrowserSuite::arguments)).join(" "))
+        (
+            plan.pure,
+            plan.pages.iter().flat_map(BrowserSuite::arguments).collect::<Vec<_>>().join(" "),
+        )
     }
 
     #[test]

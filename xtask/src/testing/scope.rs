@@ -80,7 +80,7 @@ impl Workspace {
             let folder = package.manifest_path.with_file_name("");
             let folder = folder
                 .strip_prefix(&metadata.workspace_root)
-                .map(|it| Vec::from_iter(it).join("/"));
+                .map(|it| it.into_iter().collect::<Vec<_>>().join("/"));
             let names = |kind| {
                 let of_kind =
                     package.dependencies.iter().filter(|it| it.kind == kind && it.path.is_some());
@@ -105,7 +105,7 @@ impl Workspace {
             // The app's tests look at every file: for its length, its links, or the pastes that it
             // has.
             packages.insert(APP.to_string());
-            match Vec::from_iter(file.split('/'))[..] {
+            match file.split('/').collect::<Vec<_>>()[..] {
                 ["README.md" | "CHANGELOG.md" | "CONTRIBUTING.md" | "SECURITY.md"]
                 | ["docs" | "recorders" | "fuzz" | "prebuilt" | ".github", ..] => {}
                 ["topics", _, "README.md"] | ["topics", _, "recorder", ..] => {}

@@ -87,7 +87,7 @@ pub fn obstructed_texts(scene: &Scene) -> Vec<String> {
         let (left, top, right, bottom) = shape.bounds();
         let found = obstacles
             .in_way_of(Area { x: left, y: top, w: right - left, h: bottom - top }, depth)?;
-        let found = String::from_iter(format!("{found:?}").chars().take(150));
+        let found: String = format!("{found:?}").chars().take(150).collect();
         (!text.trim().is_empty())
             .then(|| format!("“{text}” at {left:.0}, {top:.0} is crossed or covered by {found}"))
     };

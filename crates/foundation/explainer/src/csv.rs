@@ -35,7 +35,7 @@ pub fn write(rows: &[Vec<Cell>], dialect: Dialect) -> String {
     };
     let mut file = String::from(BYTE_ORDER_MARK);
     for row in rows {
-        file += &Vec::from_iter(row.iter().map(|cell| cell.encode(dialect))).join(separator);
+        file += &row.iter().map(|cell| cell.encode(dialect)).collect::<Vec<_>>().join(separator);
         file += "\r\n";
     }
     file

@@ -29,7 +29,7 @@ pub fn is_proper_name(word: &str) -> bool {
 
 /// The names in a run's picture, which a translation must leave as they are.
 pub fn proper_names(run: &dyn Player) -> Vec<String> {
-    let mut names = Vec::from_iter(run.overlay().names.all().into_iter().map(String::from));
+    let mut names: Vec<_> = run.overlay().names.all().into_iter().map(String::from).collect();
     for subject in run.followable() {
         // A kind may stand before the name, as in “consumer Ada”.
         let name = run.subject_name(subject).unwrap_or_default();

@@ -136,7 +136,7 @@ impl Remedy {
         let recipes: Option<Vec<&Recipe>> = all.iter().map(|it| it.recipe.as_ref()).collect();
         let recipe = recipes.map(|recipes| {
             let joined = |part: fn(&Recipe) -> &str| {
-                Vec::from_iter(recipes.iter().map(|it| part(it))).join(" ")
+                recipes.iter().map(|it| part(it)).collect::<Vec<_>>().join(" ")
             };
             Recipe {
                 instructions: recipes.iter().flat_map(|it| it.instructions.clone()).collect(),

@@ -160,7 +160,7 @@ pub struct Table {
 impl Table {
     /// The table as a CSV file.
     pub fn csv(&self, dialect: Dialect) -> String {
-        let mut lines = vec![Vec::from_iter(self.head.iter().cloned().map(Cell::Text))];
+        let mut lines = vec![self.head.iter().cloned().map(Cell::Text).collect::<Vec<_>>()];
         let cell = |(text, heading): (&String, &String)| {
             if self.numeric_columns.contains(&heading.as_str()) {
                 Cell::Value(text.clone())
@@ -169,7 +169,7 @@ impl Table {
             }
         };
         lines.extend(
-            self.rows.iter().map(|row| Vec::from_iter(row.iter().zip(&self.head).map(cell))),
+            self.rows.iter().map(|row| row.iter().zip(&self.head).map(cell).collect::<Vec<_>>()),
         );
         csv::write(&lines, dialect)
     }

@@ -66,7 +66,7 @@ impl Cause {
 impl Doubt {
     /// What is left of a damaged doubt concerns every setting.
     fn read(entry: &str) -> Doubt {
-        let (key, value, cause, name) = match Vec::from_iter(entry.splitn(4, ':'))[..] {
+        let (key, value, cause, name) = match entry.splitn(4, ':').collect::<Vec<_>>()[..] {
             [key, value, cause, name] => (key, value, cause, name),
             _ => (ANY_SETTING, "", "", "configuration"),
         };
@@ -113,7 +113,7 @@ impl Pasted {
     pub fn write(&self) -> String {
         let doubts =
             self.doubts.iter().map(|it| [&it.key, &it.value, it.cause.word(), &it.name].join(":"));
-        Vec::from_iter(self.stated.iter().cloned().chain(doubts)).join(",")
+        self.stated.iter().cloned().chain(doubts).collect::<Vec<_>>().join(",")
     }
 
     pub fn states(&self, setting: impl SettingKey) -> bool {

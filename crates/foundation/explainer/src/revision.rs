@@ -77,8 +77,8 @@ pub fn opened(meta: &Meta, link: &Link) -> (Link, Option<String>) {
         _ if !names_run(&link) => None,
         None => Some("Made with a newer model than this page has, so the run may differ.".into()),
         Some(since) => {
-            let changes =
-                Vec::from_iter(since.iter().filter(|it| it.affects(&link)).map(|it| it.what));
+            let changes: Vec<_> =
+                since.iter().filter(|it| it.affects(&link)).map(|it| it.what).collect();
             (!changes.is_empty()).then(|| {
                 ["Made with an earlier model. Since then: ", &changes.join("; "), "."].concat()
             })

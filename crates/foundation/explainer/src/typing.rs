@@ -90,7 +90,11 @@ mod tests {
                 let Edit { position, deleted, inserted } = Edit::between(before, after, caret);
                 let mut text: Vec<char> = before.chars().collect();
                 text.splice(position..position + deleted, inserted.chars());
-                assert_eq!(String::from_iter(text), after, "{before} with the caret at {caret}");
+                assert_eq!(
+                    text.into_iter().collect::<String>(),
+                    after,
+                    "{before} with the caret at {caret}"
+                );
             }
         }
     }

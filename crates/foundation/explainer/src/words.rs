@@ -31,7 +31,7 @@ fn in_thousands(mut value: f64, mut units: &[&'static str]) -> (f64, &'static st
         && !larger.is_empty()
         && value >= 999.5
     {
-        value = value / 1e3;
+        value /= 1e3;
         units = larger;
     }
     (value, units.first().unwrap_or(&""))

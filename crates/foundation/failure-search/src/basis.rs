@@ -37,7 +37,9 @@ impl Basis {
                 let lists = [("With", given), ("Assumed:", assumed)]
                     .into_iter()
                     .filter(|(_, all)| !all.is_empty());
-                Vec::from_iter(lists.map(|(lead, all)| format!("{lead} {}.", all.join(", "))))
+                lists
+                    .map(|(lead, all)| format!("{lead} {}.", all.join(", ")))
+                    .collect::<Vec<_>>()
                     .join(" ")
             }
         }

@@ -36,10 +36,11 @@ pub fn random(plan: &Plan, allowed: &[String], seed: u64, number: u32) -> Script
     let is_allowed = |kind: &&FaultKind| {
         !kind.episodes.is_empty() && allowed.iter().any(|name| name == kind.name)
     };
-    let kinds = Vec::from_iter(plan.faults.iter().filter(is_allowed));
+    let kinds: Vec<_> = plan.faults.iter().filter(is_allowed).collect();
     // Swarm testing: a failure that needs the same fault three times is rare if every run mixes all
     // kinds.
-    let favourites = Vec::from_iter(kinds.iter().copied().filter(|_| writer.random.below(2) == 0));
+    let favourites: Vec<_> =
+        kinds.iter().copied().filter(|_| writer.random.below(2) == 0).collect();
     let kinds = if favourites.is_empty() { kinds } else { favourites };
     for _ in 0..fault_count(plan, number) {
         if let Some(kind) = pick(&mut writer.random, &kinds) {

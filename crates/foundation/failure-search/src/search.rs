@@ -101,7 +101,7 @@ impl<'a> Searcher<'a> {
     async fn find_counterexamples(&self) -> Vec<(usize, Script)> {
         let is_judged = |index: &usize| self.report.borrow().findings[*index].basis.is_judged();
         let judged = (0..self.simulator.plan.guarantees.len()).filter(is_judged);
-        let mut bests = Vec::from_iter(judged.map(|index| (index, Best::default())));
+        let mut bests: Vec<_> = judged.map(|index| (index, Best::default())).collect();
         for number in 0..RUNS {
             if bests.iter().all(|(_, best)| best.is_settled()) {
                 break;
@@ -118,9 +118,8 @@ impl<'a> Searcher<'a> {
                 self.examine(&outcome, *index, best).await;
             }
         }
-        let mut found = Vec::from_iter(
-            bests.into_iter().filter_map(|(index, best)| Some((index, best.script?))),
-        );
+        let mut found: Vec<_> =
+            bests.into_iter().filter_map(|(index, best)| Some((index, best.script?))).collect();
         found.sort_by_key(|(index, _)| self.report.borrow().findings[*index].runs);
         found
     }
@@ -227,7 +226,7 @@ fn allowed_kinds(plan: &Plan, chosen: Option<Vec<String>>) -> Result<Vec<String>
             .map(|kind| kind.name.into())
             .collect());
     };
-    let known = Vec::from_iter(plan.faults.iter().map(|kind| kind.name));
+    let known: Vec<_> = plan.faults.iter().map(|kind| kind.name).collect();
     match chosen.iter().find(|name| !known.contains(&name.as_str())) {
         Some(name) => {
             Err(format!("“{name}” is no kind of fault here. The kinds are {}.", listed(&known)))

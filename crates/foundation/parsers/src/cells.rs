@@ -112,7 +112,11 @@ mod tests {
         assert_eq!(Separator::Byte(b',').split("a,\"b,c\", ,"), ["a", "b,c", "", ""]);
         let line = "  é ab é";
         assert_eq!(
-            Vec::from_iter(Separator::Spaces.split(line).iter().map(|cell| column_of(line, cell))),
+            Separator::Spaces
+                .split(line)
+                .iter()
+                .map(|cell| column_of(line, cell))
+                .collect::<Vec<_>>(),
             [2, 4, 7]
         );
     }

@@ -164,10 +164,10 @@ impl<S: SettingRules> Product<S> {
                 }
                 run.parts.push((pasted::KEY.into(), record.write()));
             }
-            let mut limits =
-                Vec::from_iter(shown.map(|it| {
-                    format!("The simulation shows one way to this: “{}”", it.error.head)
-                }));
+            let mut limits: Vec<_> = shown
+                .map(|it| format!("The simulation shows one way to this: “{}”", it.error.head))
+                .into_iter()
+                .collect();
             if !assumptions.is_empty() {
                 limits.push(format!("It assumes {}.", listed(&assumptions)));
             }

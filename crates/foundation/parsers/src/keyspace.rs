@@ -19,7 +19,7 @@ impl<'a> Replication<'a> {
         let is_class =
             |at: &usize| text[..*at].ends_with("Simple") || text[..*at].ends_with("Topology");
         let classes = text.match_indices("Strategy").map(|(at, _)| at).filter(is_class);
-        let mut all = Vec::from_iter(classes.filter_map(|at| Replication::around(text, at)));
+        let mut all: Vec<_> = classes.filter_map(|at| Replication::around(text, at)).collect();
         if all.iter().any(|it| !it.is_system) {
             all.retain(|it| !it.is_system);
         }

@@ -133,15 +133,16 @@ fn candidates(text: &Text, table: &'static str) -> Vec<(Vec<&'static str>, Known
             trigrams(&part).all(|trigram| has_trigram[trigram]) && lower.contains(&part)
         })
     };
-    let row =
-        |error: KnownError| (Vec::from_iter(error.phrases.split(" | ").filter(is_present)), error);
+    let row = |error: KnownError| {
+        (error.phrases.split(" | ").filter(is_present).collect::<Vec<_>>(), error)
+    };
     KnownError::all_in(table).map(row).filter(|(phrases, _)| !phrases.is_empty()).collect()
 }
 
 /// Marks the lines in which a known error is only the name of a metric whose value is 0.
 pub fn metrics_at_zero(text: &Text, table: &'static str) -> Vec<Span> {
-    let phrases =
-        Vec::from_iter(candidates(text, table).into_iter().flat_map(|(phrases, _)| phrases));
+    let phrases: Vec<_> =
+        candidates(text, table).into_iter().flat_map(|(phrases, _)| phrases).collect();
     let names_error = |name: Message| phrases.iter().any(|phrase| name.has(phrase));
     let lines = text
         .lines()
@@ -170,9 +171,8 @@ pub fn find(text: &Text, table: &'static str) -> Vec<Occurrence> {
             found.lines.push(line.mark(line.text, FIELD));
         }
     }
-    let mut all = Vec::from_iter(
-        rows.into_iter().map(|(_, found)| found).filter(|found| !found.lines.is_empty()),
-    );
+    let mut all: Vec<_> =
+        rows.into_iter().map(|(_, found)| found).filter(|found| !found.lines.is_empty()).collect();
     if !all.is_empty() {
         text.lines()
             .filter(|line| is_stack_frame(line.text))

@@ -63,9 +63,9 @@ impl Bindings {
                 Key::Draw => {
                     let (names, values) = named()?;
                     let values = numbers.values(&line.with_text(values))?;
-                    let names = Vec::from_iter(names.split('/'));
+                    let names: Vec<_> = names.split('/').collect();
                     let row = &values[random.below(values.len() as u32) as usize];
-                    let cells = Vec::from_iter(row.splitn(names.len(), " / "));
+                    let cells: Vec<_> = row.splitn(names.len(), " / ").collect();
                     if cells.len() != names.len() {
                         return Err(
                             line.error("write a value for each name, with “ / ” between them")
@@ -165,7 +165,7 @@ impl Bindings {
 
     /// A name, a formula, or `formula|words for 1|words for other values`.
     fn gap(&self, gap: &Template, style: Style) -> Result<String, LineError> {
-        if let [formula, one, other] = Vec::from_iter(gap.text.split('|'))[..] {
+        if let [formula, one, other] = gap.text.split('|').collect::<Vec<_>>()[..] {
             return Ok(
                 if self.number(&gap.with_text(formula))? == 1.0 { one } else { other }.into()
             );
@@ -209,14 +209,14 @@ impl Names for Bindings {
                     if name.contains('-') { " (a minus needs spaces around it)" } else { "" };
                 Err(format!(
                     "there is no “{name}”{hint}; the names here are: {}",
-                    Vec::from_iter(known).join(", ")
+                    known.into_iter().collect::<Vec<_>>().join(", ")
                 ))
             }
         }
     }
 
     fn holds(&self, name: &str) -> Result<bool, String> {
-        let known = || Vec::from_iter(self.checks.iter().map(|check| check.key)).join(", ");
+        let known = || self.checks.iter().map(|check| check.key).collect::<Vec<_>>().join(", ");
         let check = self.checks.iter().find(|check| check.key == name);
         check
             .map(|it| it.verdict == Verdict::Holds)

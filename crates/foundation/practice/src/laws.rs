@@ -42,8 +42,8 @@ pub fn faults(exercise: &Exercise, entry: &Entry, seeds: u64) -> Vec<LineError> 
     }
     let is_often = |count: usize| count as f64 > MOST_LUCK * seeds as f64;
     let told = telling.iter().filter(|(_, count)| is_often(**count));
-    let mut all =
-        Vec::from_iter(told.map(|(place, _)| format!("the answer can be read off {place}")));
+    let mut all: Vec<_> =
+        told.map(|(place, _)| format!("the answer can be read off {place}")).collect();
     let mostly_right = variants
         .iter()
         .find(|one| is_often(variants.iter().filter(|it| it.accepts(one.right.answer)).count()));
@@ -51,9 +51,11 @@ pub fn faults(exercise: &Exercise, entry: &Entry, seeds: u64) -> Vec<LineError> 
         mostly_right
             .map(|it| format!("the answer hardly varies: “{}” is mostly right", it.right.words)),
     );
-    let different =
-        BTreeSet::from_iter(variants.iter().map(|it| link::write(&it.right.run.attempt.link)))
-            .len();
+    let different = variants
+        .iter()
+        .map(|it| link::write(&it.right.run.attempt.link))
+        .collect::<BTreeSet<_>>()
+        .len();
     if different < LEAST_VARIANTS {
         all.push(format!("{seeds} seeds give only {different} different runs; draw more numbers"));
     }
@@ -84,7 +86,7 @@ fn check_answers(exercise: &Exercise, variant: &Variant) -> Result<(), LineError
         .filter(|pair| pair[0].meets_goal != pair[1].meets_goal)
         .count();
     let different =
-        BTreeSet::from_iter(variant.candidates.iter().map(|candidate| &candidate.words)).len();
+        variant.candidates.iter().map(|candidate| &candidate.words).collect::<BTreeSet<_>>().len();
     let why = match variant.question_kind {
         QuestionKind::Choice if different < variant.candidates.len() => {
             "two answers have the same words".into()
@@ -169,9 +171,8 @@ fn places_of_answer(variant: &Variant, texts: &[String]) -> BTreeSet<String> {
     let mut counts = BTreeMap::<String, usize>::new();
     for text in texts {
         for (before, answer) in answers_in(variant, text) {
-            let mut words = Vec::from_iter(
-                before.split(|it: char| !it.is_alphabetic()).filter(|it| it.len() > 1),
-            );
+            let mut words: Vec<_> =
+                before.split(|it: char| !it.is_alphabetic()).filter(|it| it.len() > 1).collect();
             let words = words.split_off(words.len().saturating_sub(2)).join(" ");
             let count = counts.entry(words.clone()).or_default();
             *count += 1;
@@ -213,19 +214,18 @@ fn answers_in<'a>(variant: &Variant, text: &'a str) -> Vec<(&'a str, Answer)> {
 /// things to remember.
 pub fn faults_of_topic(exercises: &[Exercise], entry: &Entry) -> Vec<String> {
     let outline = Outline::of((entry.lessons)());
-    let things = Vec::from_iter(outline.main.iter().flat_map(remember::takeaways));
+    let things: Vec<_> = outline.main.iter().flat_map(remember::takeaways).collect();
     let unasked = things
         .iter()
         .filter(|thing| exercises.iter().all(|exercise| exercise.remembers != thing.name));
-    let mut all = Vec::from_iter(
-        unasked.map(|thing| format!("no exercise has “Remember: `{}`”", thing.name)),
-    );
-    let lessons = Vec::from_iter(outline.main.iter().map(|lesson| lesson.slug)).join(", ");
+    let mut all: Vec<_> =
+        unasked.map(|thing| format!("no exercise has “Remember: `{}`”", thing.name)).collect();
+    let lessons = outline.main.iter().map(|lesson| lesson.slug).collect::<Vec<_>>().join(", ");
     let not_taught = format!(
         "“Taught in” must name a step on the article’s first page, whose lessons are: {lessons}. \
          Deeper lessons and skipped steps have no exercises"
     );
-    let names = Vec::from_iter(things.iter().map(|thing| thing.name.as_str())).join(", ");
+    let names = things.iter().map(|thing| thing.name.as_str()).collect::<Vec<_>>().join(", ");
     let not_remembered =
         format!("“Remember” must name an item under “What to remember”; there are: {names}");
     for exercise in exercises {

@@ -92,7 +92,7 @@ impl Run {
     }
 
     pub fn parts(&self, player: &dyn Player) -> Parts {
-        Parts::named(player.parts(), &Vec::from_iter(self.parts.iter().map(String::as_str)))
+        Parts::named(player.parts(), &self.parts.iter().map(String::as_str).collect::<Vec<_>>())
     }
 
     /// The picture of what `open` has returned.

@@ -210,7 +210,7 @@ impl Solver<'_> {
     }
 
     fn right_one<'t>(&self, trials: &'t [Trial], wanted: Wanted) -> Result<&'t Trial, LineError> {
-        let good = Vec::from_iter(trials.iter().filter(|(candidate, _)| candidate.meets_goal));
+        let good: Vec<_> = trials.iter().filter(|(candidate, _)| candidate.meets_goal).collect();
         match (wanted, &good[..]) {
             (Wanted::Smallest, [right, ..])
             | (Wanted::Largest, [.., right])

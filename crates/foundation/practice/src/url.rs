@@ -59,9 +59,8 @@ fn own(packed: &str) -> Result<Exercise, String> {
 fn listed(names: &str, ours: &[Exercise]) -> Result<Vec<Exercise>, String> {
     let mut all = Vec::new();
     for name in names.split(',').map(str::trim) {
-        let found = Vec::from_iter(
-            ours.iter().filter(|it| it.topic == name || it.id() == Some(name)).cloned(),
-        );
+        let found: Vec<_> =
+            ours.iter().filter(|it| it.topic == name || it.id() == Some(name)).cloned().collect();
         if found.is_empty() {
             return Err(format!("there is no exercise for “{}”", link::shorten(name)));
         }

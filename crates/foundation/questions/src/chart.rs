@@ -93,9 +93,9 @@ impl Chart {
     /// All numbers of one series, for screen readers.
     pub fn describe(&self, series: &Series) -> String {
         let stops = self.scale.stops.iter().enumerate();
-        let values = Vec::from_iter(
-            stops.map(|(index, stop)| format!("{} at {}", series.text(index), stop.label)),
-        );
+        let values: Vec<_> = stops
+            .map(|(index, stop)| format!("{} at {}", series.text(index), stop.label))
+            .collect();
         format!("{}, by “{}”: {}.", series.metric.label, self.scale.label, values.join("; "))
     }
 }

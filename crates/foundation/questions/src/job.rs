@@ -46,7 +46,7 @@ impl Job {
     pub fn write(&self) -> String {
         let lines =
             self.trials.iter().flat_map(|trial| ["\n", &trial.readout, "\t", &trial.fragment]);
-        self.runs.to_string() + &String::from_iter(lines)
+        self.runs.to_string() + &lines.into_iter().collect::<String>()
     }
 
     pub fn read(entry: &'static Entry, text: &str) -> Option<Job> {
@@ -99,7 +99,7 @@ impl Job {
     pub fn point(&self, trial: &Trial) -> Option<Point> {
         let index = self.trials.iter().position(|known| known == trial)?;
         let mean = self.samples.mean(index)?;
-        let mut values = Vec::from_iter(self.samples.of_point(index));
+        let mut values: Vec<_> = self.samples.of_point(index).collect();
         values.sort_unstable_by(f64::total_cmp);
         let tenth = values.len() / 10;
         Some(Point { mean, low: values[tenth], high: values[values.len() - 1 - tenth] })

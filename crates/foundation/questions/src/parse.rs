@@ -112,7 +112,7 @@ fn setting(heading: Text, defaults: &Setting) -> Result<Setting, String> {
         Some((Ok(low), Ok(high))) => {
             (low..=high).take(MOST_VALUES + 1).map(|it| (it.to_string(), "")).collect()
         }
-        _ => Vec::from_iter(list.split_terminator(',').map(labelled)),
+        _ => list.split_terminator(',').map(labelled).collect::<Vec<_>>(),
     };
     if values.len() > MOST_VALUES {
         return Err(format!("a setting has at most {MOST_VALUES} values"));

@@ -144,7 +144,7 @@ fn note(question: &Question, setting: &Setting, run: &dyn Player) -> String {
             && value_in(&workload.link).is_some_and(|it| it != present)
     };
     let replaced = run.schema().iter().enumerate().filter(is_replaced);
-    let labels = Vec::from_iter(replaced.map(|(_, spec)| format!("“{}”", spec.label)));
+    let labels: Vec<_> = replaced.map(|(_, spec)| format!("“{}”", spec.label)).collect();
     if labels.is_empty() {
         note
     } else {

@@ -70,12 +70,11 @@ impl Scale {
             Kind::Choice(_) if setting.values.is_empty() => {
                 (0..=spec.range().1).map(|it| (it, "")).collect()
             }
-            _ => Vec::from_iter(
-                setting
-                    .values
-                    .iter()
-                    .filter_map(|(it, label)| Some((allowed.read(it).ok()?, *label))),
-            ),
+            _ => setting
+                .values
+                .iter()
+                .filter_map(|(it, label)| Some((allowed.read(it).ok()?, *label)))
+                .collect::<Vec<_>>(),
         };
         let present = allowed.clamp(present_value(question, run, index));
         if values.iter().all(|(value, _)| *value != present) {

@@ -41,7 +41,7 @@ impl Shape {
 
     /// `position` finds a stop's index in `values`.
     pub(crate) fn holds(&self, values: &[f64], position: &dyn Fn(&str) -> Option<usize>) -> bool {
-        let negated = Vec::from_iter(values.iter().map(|value| -value));
+        let negated: Vec<_> = values.iter().map(|value| -value).collect();
         match self {
             Shape::Rises => rises(values, noise(values)),
             Shape::Falls => rises(&negated, noise(values)),
@@ -86,7 +86,7 @@ fn rises(values: &[f64], noise: f64) -> bool {
 
 fn peaks(values: &[f64]) -> bool {
     let top = values.iter().position(|value| *value == highest(values)).unwrap_or(0);
-    let from_the_end = Vec::from_iter(values.iter().skip(top).rev().copied());
+    let from_the_end: Vec<_> = values.iter().skip(top).rev().copied().collect();
     rises(&from_the_end, noise(values)) && rises(&values[..=top], noise(values))
 }
 

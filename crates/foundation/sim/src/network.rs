@@ -68,12 +68,12 @@ mod tests {
             network.send(Flight { from: 0, to, left: 0, arrives, cargo });
         }
         assert_eq!(
-            String::from_iter(network.take_if(|flight| flight.to == 2).iter().map(|it| it.cargo)),
+            network.take_if(|flight| flight.to == 2).iter().map(|it| it.cargo).collect::<String>(),
             "c"
         );
         assert!(network.take_arrival(9).is_none());
         assert_eq!(
-            String::from_iter(std::iter::from_fn(|| Some(network.take_arrival(10)?.cargo))),
+            std::iter::from_fn(|| Some(network.take_arrival(10)?.cargo)).collect::<String>(),
             "bd"
         );
         assert_eq!(network.next_arrival(), Some(30));

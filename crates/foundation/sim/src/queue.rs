@@ -74,7 +74,7 @@ mod tests {
     #[test]
     fn order_holds_across_chunks() {
         let mut queue = Queue::default();
-        let mut all = Vec::from_iter((0..3_000).map(|nth| (nth * 7 % 5, nth)));
+        let mut all: Vec<_> = (0..3_000).map(|nth| (nth * 7 % 5, nth)).collect();
         all.iter().for_each(|(at, nth)| queue.schedule(*at, *nth));
         all.sort();
         assert!(std::iter::from_fn(|| queue.pop(9)).eq(all));

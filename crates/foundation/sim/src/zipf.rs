@@ -152,7 +152,7 @@ mod tests {
 
     /// Checks the share of evenly spaced quantiles that lead to the first 1, 10, 500 and all keys.
     fn assert_follows_the_law(key: &dyn Fn(f64) -> u32, exponent: f64, tolerance: f64) {
-        let drawn = Vec::from_iter((0..=10_000).map(|step| key(f64::from(step) / 1e4)));
+        let drawn: Vec<_> = (0..=10_000).map(|step| key(f64::from(step) / 1e4)).collect();
         let weights =
             |keys: u32| (1..=keys).map(|rank| 1.0 / libm::pow(rank.into(), exponent)).sum::<f64>();
         for first in [1, 10, 500, KEYS] {

@@ -146,9 +146,8 @@ impl Sketch {
             let start = Point::new(plot.x, height_of(limit, top, plot));
             self.line(start, start.right(plot.w), limit_style());
         }
-        let ends = Vec::from_iter(
-            chart.series.iter().filter_map(|it| Some((self.series(scale, top, it)?, it))),
-        );
+        let ends: Vec<_> =
+            chart.series.iter().filter_map(|it| Some((self.series(scale, top, it)?, it))).collect();
         self.label_ends(plot, &ends);
     }
 
@@ -181,8 +180,8 @@ impl Sketch {
     /// Each label stands beside its line's end, or as near to that as the others allow.
     fn label_ends(&mut self, plot: Area, ends: &[(Point, &Series)]) {
         let spacing = LABEL_SPACING * self.em;
-        let heights =
-            Vec::from_iter(ends.iter().map(|(end, _)| sim::order::sort_key(f64::from(-end.y))));
+        let heights: Vec<_> =
+            ends.iter().map(|(end, _)| sim::order::sort_key(f64::from(-end.y))).collect();
         let mut lowest = plot.bottom() - spacing / 2.0;
         for (below, index) in sim::order::sorted_indices(&heights).into_iter().enumerate() {
             let (end, series) = ends[index as usize];

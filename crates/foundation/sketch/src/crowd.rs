@@ -134,8 +134,8 @@ mod tests {
         assert_eq!(painted(Swarm::default()).items.len(), 2);
         let cloud = painted(Swarm::of_pixels(1.0)).cloud.unwrap();
         assert_eq!(*cloud.xy, [1.0, 9.0, 3.0, 9.0, 2.0, 9.0]);
-        let colours =
-            Vec::from_iter(cloud.ink.iter().map(|index| cloud.inks[usize::from(*index)].token));
+        let colours: Vec<_> =
+            cloud.ink.iter().map(|index| cloud.inks[usize::from(*index)].token).collect();
         assert_eq!(colours, [Token::Blue, Token::Blue, Token::Green]);
     }
 }

@@ -221,7 +221,7 @@ fn the_pieces_look_as_the_manual_shows_them() {
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
         std::fs::write(file, &picture).unwrap();
     }
-    assert_eq!(Vec::from_iter(scene.left_out().map(|it| it.words)), [""; 0]);
+    assert_eq!(scene.left_out().map(|it| it.words).collect::<Vec<_>>(), [""; 0]);
     assert_eq!(draw::legible::obstructed_texts(&scene), [""; 0]);
     assert!(
         std::fs::read_to_string(file).unwrap() == picture,

@@ -63,7 +63,7 @@ impl Sketch {
             let corners =
                 coast.iter().map(|(east, north)| project(f32::from(*east), f32::from(*north)));
             if corners.clone().any(|(_, is_seen)| is_seen) {
-                let corners = Vec::from_iter(corners.map(|(point, _)| point));
+                let corners: Vec<_> = corners.map(|(point, _)| point).collect();
                 self.path(&Path::rounded(&corners, rounding).close(), land);
             }
         }

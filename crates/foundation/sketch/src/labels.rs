@@ -111,7 +111,7 @@ impl Sketch {
 
     fn find_rooms(&mut self, labels: &[Label]) -> Vec<Option<Placed>> {
         let obstacles = Obstacles::new(&mut self.items.iter().map(|item| &item.shape));
-        let mut positions = Vec::from_iter(labels.iter().map(|_| None));
+        let mut positions: Vec<_> = labels.iter().map(|_| None).collect();
         for importance in [Importance::Important, Importance::Normal, Importance::Optional] {
             // A label with one place has no other to go to, so it comes before those that have.
             for has_choice in [false, true] {

@@ -45,7 +45,7 @@ impl Sketch {
 
         let head = Text::name(title).then(Text::soft(remark).optional());
         self.label(head, Place::left_in(line(0).padded(PADDING * self.em, 0.0)));
-        let lines = Vec::from_iter((1..((page.h + 1.0) / h) as usize).map(line));
+        let lines: Vec<_> = (1..((page.h + 1.0) / h) as usize).map(line).collect();
         for line in &lines {
             self.line(
                 line.point(0.04, 0.0),

@@ -117,9 +117,11 @@ impl Sketch {
         for [from, to] in lines.iter().copied() {
             let [from, to] = [from, to].map(|end| self.disc_inside(end, 0.0));
             let near = Area::between(from, to).grown(STEP_PX);
-            let passed = Vec::from_iter(
-                labels.iter().map(|area| area.grown(1.0)).filter(|area| area.overlaps(near)),
-            );
+            let passed: Vec<_> = labels
+                .iter()
+                .map(|area| area.grown(1.0))
+                .filter(|area| area.overlaps(near))
+                .collect();
             let steps = (from.distance_to(to) / STEP_PX).ceil().max(1.0) as u32;
             let mut start = None;
             for step in 0..=steps {

@@ -223,7 +223,10 @@ impl Text {
 
     /// The longest wording.
     pub(crate) fn words(&self) -> String {
-        Vec::from_iter(self.phrases.iter().filter_map(|it| it.wordings.first().map(String::as_str)))
+        self.phrases
+            .iter()
+            .filter_map(|it| it.wordings.first().map(String::as_str))
+            .collect::<Vec<_>>()
             .join(" ")
     }
 

@@ -144,12 +144,11 @@ mod tests {
         let mut sketch = Sketch::new(&explainer::View::sized(400.0, 100.0));
         sketch.time_axis(TimeScale { plot: sketch.frame().inset(30.0), from: 0, to });
         let scene = sketch.finish();
-        Vec::from_iter(
-            scene.shapes().filter_map(|it| {
-                if let Shape::Text { text, .. } = it { Some(&**text) } else { None }
-            }),
-        )
-        .join(", ")
+        scene
+            .shapes()
+            .filter_map(|it| if let Shape::Text { text, .. } = it { Some(&**text) } else { None })
+            .collect::<Vec<_>>()
+            .join(", ")
     }
 
     #[test]

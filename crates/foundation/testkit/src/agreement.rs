@@ -80,8 +80,8 @@ pub fn agrees(topic: &Registration, what: &str, cases: usize) {
     let _writing = FILE.lock().unwrap_or_else(PoisonError::into_inner);
     let known = files::read(topic, AGREEMENT);
     let line = format!("{cases} {what}");
-    let mut lines =
-        Vec::from_iter(known.lines().filter(|line| subject(line) != what).chain([&*line]));
+    let mut lines: Vec<_> =
+        known.lines().filter(|line| subject(line) != what).chain([&*line]).collect();
     lines.sort_by_key(|line| subject(line).to_lowercase());
     files::assert_approved(topic, AGREEMENT, &(lines.join("\n") + "\n"), "");
 }
@@ -121,8 +121,8 @@ pub fn every_agreement_has_its_test(topic: &Registration) {
     let sources = [files_in(topic, "tests"), files_in(topic, "src")].concat();
     let sources =
         sources.iter().filter(|path| path.extension().is_some_and(|ending| ending == "rs"));
-    let code =
-        String::from_iter(sources.map(|path| std::fs::read_to_string(path).expect("readable")));
+    let code: String =
+        sources.map(|path| std::fs::read_to_string(path).expect("readable")).collect();
     for what in files::read(topic, AGREEMENT).lines().map(subject) {
         assert!(
             code.contains(what),

@@ -94,7 +94,7 @@ fn answer(topic: &Registration, kind: &str, input: &str) -> Vec<String> {
         ["paste", key] => {
             let import = topic.imports.iter().find(|import| import.key == *key).expect("an import");
             let answer = paste::read(import, &data).analysed();
-            let mut out = Vec::from_iter(answer.words().lines().map(String::from));
+            let mut out: Vec<_> = answer.words().lines().map(String::from).collect();
             out.extend(
                 answer
                     .result

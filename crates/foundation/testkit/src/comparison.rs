@@ -55,10 +55,10 @@ impl Display for Comparison {
 pub fn assert_all_agree(scripts: &[Comparison]) {
     let table = |script: &Comparison| format!("{script}\n");
     if let Some(folder) = crate::agreement::new_recording() {
-        std::fs::write(folder.join(TABLES), String::from_iter(scripts.iter().map(table)))
+        std::fs::write(folder.join(TABLES), scripts.iter().map(table).collect::<String>())
             .expect("a writable folder");
     }
-    let different = Vec::from_iter(scripts.iter().filter(|script| !script.agrees()).map(table));
+    let different: Vec<_> = scripts.iter().filter(|script| !script.agrees()).map(table).collect();
     let agreeing = scripts.len() - different.len();
     assert!(
         different.is_empty(),

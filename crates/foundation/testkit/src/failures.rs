@@ -18,16 +18,16 @@ pub fn the_search_finds_the_known_answers(topic: &Registration) {
     let table = std::fs::read_to_string(file).expect("a table of known answers");
     let rows = table.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     let rows = match std::env::var("ROW") {
-        Ok(text) => Vec::from_iter(rows.filter(|row| row.contains(&text))),
-        Err(_) => Vec::from_iter(tier::sample(rows)),
+        Ok(text) => rows.filter(|row| row.contains(&text)).collect::<Vec<_>>(),
+        Err(_) => tier::sample(rows).collect::<Vec<_>>(),
     };
     assert!(!rows.is_empty(), "the table has no such row");
-    let wrong = Vec::from_iter(rows.into_iter().flat_map(|row| wrong_answers(topic, row)));
+    let wrong: Vec<_> = rows.into_iter().flat_map(|row| wrong_answers(topic, row)).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 fn wrong_answers(topic: &Registration, row: &str) -> Vec<String> {
-    let [settings, kinds, answers, source] = Vec::from_iter(row.split('|').map(str::trim))[..]
+    let [settings, kinds, answers, source] = row.split('|').map(str::trim).collect::<Vec<_>>()[..]
     else {
         panic!("a row has four cells: {row}");
     };
@@ -54,7 +54,7 @@ fn wrong_answers(topic: &Registration, row: &str) -> Vec<String> {
             "{row}: {idle:?} never happened"
         );
     }
-    let found = Vec::from_iter(report.findings.iter().flat_map(true_answers));
+    let found: Vec<_> = report.findings.iter().flat_map(true_answers).collect();
     let wrong =
         answers.split(';').map(str::trim).filter(|answer| !found.iter().any(|it| it == answer));
     wrong

@@ -21,7 +21,7 @@ pub fn path(topic: &Registration, name: &str) -> PathBuf {
 pub fn list(folder: impl AsRef<Path>) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     let visible = entries.filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
-    let mut paths = Vec::from_iter(visible.map(|entry| entry.path()));
+    let mut paths: Vec<_> = visible.map(|entry| entry.path()).collect();
     paths.sort();
     paths
 }
@@ -51,7 +51,7 @@ pub fn write(topic: &Registration, name: &str, text: &str) {
 }
 
 fn lines_only_in<'a>(one: &'a str, other: &'a str) -> impl Iterator<Item = &'a str> {
-    let known = BTreeSet::from_iter(other.lines());
+    let known: BTreeSet<_> = other.lines().collect();
     one.lines().filter(move |line| !known.contains(line))
 }
 

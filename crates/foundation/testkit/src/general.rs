@@ -20,7 +20,7 @@ pub fn no_lesson_has_a_mistake(topic: &Registration) {
     assert!(
         mistakes.is_empty(),
         "\n{}",
-        Vec::from_iter(mistakes.iter().map(ToString::to_string)).join("\n")
+        mistakes.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
     );
 }
 
@@ -221,8 +221,8 @@ pub fn no_lesson_says_a_unit_twice(topic: &Registration) {
                 // Finds repeated units such as “TB TB” and “1,157 posts/s posts”, but not across
                 // the end of a sentence.
                 let spaced = said.replace('%', " %");
-                let words =
-                    Vec::from_iter(spaced.split([' ', '\u{a0}']).filter(|word| !word.is_empty()));
+                let words: Vec<_> =
+                    spaced.split([' ', '\u{a0}']).filter(|word| !word.is_empty()).collect();
                 for pair in words
                     .windows(2)
                     .filter(|pair| !pair[0].ends_with(['.', ',', ';', ':', '?', '!']))

@@ -30,7 +30,7 @@ fn listed(snapshot: &Snapshot) -> String {
     let line = |(text, count)| {
         if count == 1 { format!("  {text}\n") } else { format!("  {text}  ({count} times)\n") }
     };
-    snapshot.heading() + "\n" + &String::from_iter(counts.into_iter().map(line))
+    snapshot.heading() + "\n" + &counts.into_iter().map(line).collect::<String>()
 }
 
 /// The end of the first chapter and of the last one, on a desk and on a phone.
@@ -45,7 +45,7 @@ fn is_kept_whole(topic: &Registration, snapshot: &Snapshot) -> bool {
 fn draw_into(folder: &Path, snapshots: &[Snapshot], is_drawn: impl Fn(&Snapshot) -> bool) {
     let _ = fs::remove_dir_all(folder);
     fs::create_dir_all(folder).expect("a folder to write to");
-    fs::write(folder.join("pictures.txt"), String::from_iter(snapshots.iter().map(listed)))
+    fs::write(folder.join("pictures.txt"), snapshots.iter().map(listed).collect::<String>())
         .expect("a file");
     for snapshot in snapshots.iter().filter(|snapshot| is_drawn(snapshot)) {
         fs::write(folder.join(format!("{}.svg", snapshot.name)), snapshot.svg()).expect("a file");
@@ -64,12 +64,12 @@ pub fn every_picture_looks_as_it_did(topic: &Registration) {
         });
     }
     let approved = files::read(topic, LIST);
-    let drawn = String::from_iter(snapshots.iter().map(listed));
+    let drawn: String = snapshots.iter().map(listed).collect();
     let headings =
-        |list| BTreeSet::from_iter(str::lines(list).filter(|line| !line.starts_with(' ')));
+        |list| str::lines(list).filter(|line| !line.starts_with(' ')).collect::<BTreeSet<_>>();
     let differing = &headings(&approved) ^ &headings(&drawn);
-    let mut changed =
-        BTreeSet::from_iter(differing.iter().filter_map(|heading| heading.split(' ').next()));
+    let mut changed: BTreeSet<_> =
+        differing.iter().filter_map(|heading| heading.split(' ').next()).collect();
     for snapshot in snapshots.iter().filter(|it| is_kept_whole(topic, it)) {
         if files::read(topic, &format!("tests/golden/{}.svg", snapshot.name)) != snapshot.svg() {
             changed.insert(&snapshot.name);
@@ -79,7 +79,7 @@ pub fn every_picture_looks_as_it_did(topic: &Registration) {
         changed.is_empty() && approved == drawn,
         "these pictures are new, changed or gone: {}\nLook at them with: cargo xtask sheet {slug}\n\
          If they are right, run: {}",
-        Vec::from_iter(changed).join(", "),
+        changed.into_iter().collect::<Vec<_>>().join(", "),
         files::update_command(topic, "golden")
     );
 }

@@ -27,7 +27,9 @@ fn peak_and_kept_bytes(topic: &Registration, query: &str) -> u64 {
 /// Every number at its largest.
 fn largest_settings(player: &dyn Player) -> String {
     let numbers = player.schema().iter().filter(|spec| matches!(spec.kind, Kind::Number { .. }));
-    Vec::from_iter(numbers.map(|spec| format!("{}={}", spec.key, spec.write(spec.range().1))))
+    numbers
+        .map(|spec| format!("{}={}", spec.key, spec.write(spec.range().1)))
+        .collect::<Vec<_>>()
         .join("&")
 }
 

@@ -61,9 +61,8 @@ pub fn own_names_replace_ours_and_change_no_result(topic: &Registration) {
     for (place, link, end, parts) in runs {
         let link = Link { at: link.at.max(Some(end)), ..link };
         let mut ours = open_with(topic, &link, &[]);
-        let mut choices = Vec::from_iter(
-            ours.name_groups().iter().map(|it| (names_key(it.key), similar_names(it))),
-        );
+        let mut choices: Vec<_> =
+            ours.name_groups().iter().map(|it| (names_key(it.key), similar_names(it))).collect();
         choices.push((THINGS_KEY.into(), PLAIN.into()));
         let mut named = open_with(topic, &link, &choices);
         assert_eq!(results(&*named), results(&*ours), "{place}: names have changed the run");
@@ -71,9 +70,8 @@ pub fn own_names_replace_ours_and_change_no_result(topic: &Registration) {
             faults.entry(fault).or_insert(place.clone());
         }
     }
-    let lines = String::from_iter(
-        faults.iter().take(40).map(|(fault, place)| format!("{place}: {fault}\n")),
-    );
+    let lines: String =
+        faults.iter().take(40).map(|(fault, place)| format!("{place}: {fault}\n")).collect();
     assert!(faults.is_empty(), "{} faults:\n{lines}", faults.len());
 }
 
@@ -101,7 +99,7 @@ fn faults_of(ours: &mut dyn Player, named: &mut dyn Player, parts: Parts) -> Vec
         let view = View { follow: ours.followed(), parts, ..screen.view() };
         let before = ours.scene(&view);
         let after = named.scene(&view);
-        let mut found = Vec::from_iter(draw::legible::first_overlap(&after));
+        let mut found: Vec<_> = draw::legible::first_overlap(&after).into_iter().collect();
         if missing_labels(&after).len() > missing_labels(&before).len() {
             found.push(format!("no room for {:?}", missing_labels(&after)));
         }

@@ -105,7 +105,7 @@ pub fn every_picture_fits_and_has_its_labels_clear(topic: &Registration) {
             places[..places.len().min(3)].join("; ")
         )
     };
-    let lines = String::from_iter(faults.0.iter().take(MOST_REPORTED).map(line));
+    let lines: String = faults.0.iter().take(MOST_REPORTED).map(line).collect();
     assert!(
         faults.0.is_empty(),
         "{} faults (docs/pictures.md says how to mend them):\n{lines}",

@@ -80,12 +80,16 @@ const ALMOST_NUMBERS: &str =
 
 pub fn no_link_panics(topic: &Registration) {
     let (player, _) = open(topic, "");
-    let keys =
-        Vec::from_iter(player.schema().iter().map(|spec| spec.key).chain(["t", "seed", "follow"]));
+    let keys: Vec<_> =
+        player.schema().iter().map(|spec| spec.key).chain(["t", "seed", "follow"]).collect();
     let verb = |act: &str| act.split('(').next().unwrap_or_default().to_string();
-    let verbs = Vec::from_iter(BTreeSet::from_iter(
-        player.action_buttons().iter().map(|button| verb(&button.act)),
-    ));
+    let verbs: Vec<_> = player
+        .action_buttons()
+        .iter()
+        .map(|button| verb(&button.act))
+        .collect::<BTreeSet<_>>()
+        .into_iter()
+        .collect();
     let parts = (select(keys), select(verbs), prop_oneof!["[ -~]{0,24}", ALMOST_NUMBERS]);
     proptest!(cases(48), |(text in "\\PC{0,80}", (key, verb, value) in parts)| {
         let entry = topic.entry;

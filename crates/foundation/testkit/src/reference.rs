@@ -46,7 +46,7 @@ fn reference(topic: &Registration) -> String {
     let words = crate::walks::vocabulary(&mut *first);
     // Readouts, checks and charts may depend on the settings, so they are collected from the runs
     // of all lessons.
-    let runs = Vec::from_iter([first].into_iter().chain(steps(topic).map(|at| at.ended())));
+    let runs: Vec<_> = [first].into_iter().chain(steps(topic).map(|at| at.ended())).collect();
     text += &actions(topic, &words, &runs);
     let named = |title: &str, head: &[&str], of: &dyn Fn(&dyn Player) -> Labels| {
         let mut all: BTreeMap<&str, String> = BTreeMap::new();
@@ -100,12 +100,15 @@ fn settings(player: &dyn Player) -> String {
                 format!("{min} to {max} {}", unit.trim()).trim().into()
             }
             Kind::Choice(options) => {
-                Vec::from_iter(options.iter().map(|(word, _)| code(word))).join(", ")
+                options.iter().map(|(word, _)| code(word)).collect::<Vec<_>>().join(", ")
             }
         };
-        let names = Vec::from_iter(
-            player.real_names().iter().filter(|it| it.key == spec.key).map(|it| code(it.name)),
-        );
+        let names: Vec<_> = player
+            .real_names()
+            .iter()
+            .filter(|it| it.key == spec.key)
+            .map(|it| code(it.name))
+            .collect();
         let names =
             if names.is_empty() { String::new() } else { format!(" ({})", names.join(", ")) };
         vec![
@@ -128,7 +131,7 @@ fn actions(topic: &Registration, words: &[(String, usize)], runs: &[Box<dyn Play
         .lines()
         .flat_map(|line| link::parse(line).0.actions)
         .map(|(_, act)| (act, String::new()));
-    let examples = Vec::from_iter(offers.chain(in_links));
+    let examples: Vec<_> = offers.chain(in_links).collect();
     let rows = words.iter().filter_map(|(word, values)| {
         let example = examples.iter().find(|(act, _)| act.split('(').next() == Some(word));
         let (act, button) = example

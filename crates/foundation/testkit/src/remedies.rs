@@ -30,7 +30,7 @@ pub fn print_offered(topic: &Registration) {
 }
 
 pub fn all_offered_lines_have_been_tried(topic: &Registration) {
-    let offered = BTreeSet::from_iter(offered(topic).into_keys());
+    let offered: BTreeSet<_> = offered(topic).into_keys().collect();
     let faults = faults(&offered, &agreement::vectors(topic, "remedies"));
     let advice =
         "Run the topic's recorder/record_remedies.py, or offer an `Instruction::Manual` instead.";

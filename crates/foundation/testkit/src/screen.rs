@@ -92,7 +92,7 @@ pub fn every_control_changes_its_picture(topic: &Registration) {
             let mut pictures = BTreeSet::new();
             for attempt in attempts {
                 let (mut player, bad) = (topic.entry.open)(&attempt.link_at(attempt.until));
-                let mut faults = Vec::from_iter(bad.into_iter().map(|complaint| complaint.why));
+                let mut faults: Vec<_> = bad.into_iter().map(|complaint| complaint.why).collect();
                 let mut drawn = String::new();
                 for room in [Screen::ARTICLE, Screen::TASK, Screen::ARTICLE_PHONE] {
                     let scene = snapshots::of_step(&mut *player, at.step, room);

@@ -23,9 +23,8 @@ thread_local! {
 pub fn check(topic: &Registration, laws: &[Law]) {
     let entry = topic.entry;
     let empty = Link { slug: entry.meta.slug.into(), ..Link::default() };
-    let links = BTreeMap::from_iter(
-        steps(topic).map(|at| at.step.link()).chain([empty]).map(|it| (key(&it), it)),
-    );
+    let links: BTreeMap<_, _> =
+        steps(topic).map(|at| at.step.link()).chain([empty]).map(|it| (key(&it), it)).collect();
     RUNS.set(links.into_iter().map(|(key, link)| (key, (entry.open)(&link))).collect());
     ENTRY.set(Some(entry));
     let sharing =

@@ -210,7 +210,7 @@ impl Walk<'_> {
         } else if number % 4 == 2 {
             // One run in four starts from a lesson, because random actions rarely reach states such
             // as a held lock.
-            player = pick(chance, &Vec::from_iter(steps::steps(topic))).begun();
+            player = pick(chance, &steps::steps(topic).collect::<Vec<_>>()).begun();
         } else if !number.is_multiple_of(12) {
             for i in 0..player.schema().len() {
                 if chance.below(4) == 0 {

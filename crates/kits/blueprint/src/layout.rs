@@ -74,14 +74,12 @@ impl Layout {
         wanted: Extent,
         direction: Option<Direction>,
     ) -> Layout {
-        let mut slots = Vec::from_iter(layers(count, wires).into_iter().map(|layer| Slot {
-            layer,
-            room: 1.0,
-            sources: Vec::new(),
-            across: 0.5,
-        }));
-        let chains =
-            Vec::from_iter(wires.iter().map(|&(a, b)| chain(&mut slots, a.min(b), a.max(b))));
+        let mut slots: Vec<_> = layers(count, wires)
+            .into_iter()
+            .map(|layer| Slot { layer, room: 1.0, sources: Vec::new(), across: 0.5 })
+            .collect();
+        let chains: Vec<_> =
+            wires.iter().map(|&(a, b)| chain(&mut slots, a.min(b), a.max(b))).collect();
         let layer_count = slots.iter().map(|slot| slot.layer + 1).max().unwrap_or(1);
         let room_of =
             |layer| slots.iter().filter(|slot| slot.layer == layer).map(|slot| slot.room).sum();
@@ -120,14 +118,14 @@ impl Layout {
         };
         let stations_of = |(chain, (from, to)): (Vec<usize>, &(usize, usize))| {
             let sides = |slot: usize| direction.sides(place(&slots[slot]));
-            let mut points = Vec::from_iter(chain.into_iter().flat_map(sides).skip(1));
+            let mut points: Vec<_> = chain.into_iter().flat_map(sides).skip(1).collect();
             points.pop();
             if from > to {
                 points.reverse();
             }
             points
         };
-        let stations = Vec::from_iter(chains.into_iter().zip(wires).map(stations_of));
+        let stations: Vec<_> = chains.into_iter().zip(wires).map(stations_of).collect();
         let routes = stations.iter().map(|points| direction.sweep(points)).collect();
         Layout { direction, places: slots[..count].iter().map(place).collect(), routes, stations }
     }

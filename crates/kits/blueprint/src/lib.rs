@@ -65,9 +65,10 @@ impl Plan {
     /// The second picture, with those of the three parts that the view asks for, as far as they
     /// have room. `parts` is the explainer's `PARTS`.
     pub fn scene(&self, at: Micros, view: &View, parts: &[Part]) -> Option<Scene> {
-        let shown = Vec::from_iter(
-            [REQUIREMENTS, ESTIMATE, MAP].into_iter().filter(|it| view.parts.has_listed(parts, it)),
-        );
+        let shown: Vec<_> = [REQUIREMENTS, ESTIMATE, MAP]
+            .into_iter()
+            .filter(|it| view.parts.has_listed(parts, it))
+            .collect();
         let mut sketch = Sketch::new(view);
         let across = (sketch.frame().w / (LEAST_WIDTH * sketch.em)) as usize;
         let down = (sketch.frame().h / (LEAST_HEIGHT * sketch.em)) as usize;

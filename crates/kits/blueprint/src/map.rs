@@ -138,7 +138,7 @@ impl Map {
         if self.draw_seated(sketch, area, at).is_some() {
             return;
         }
-        let ends = Vec::from_iter(self.wires.iter().map(|wire| (wire.from, wire.to)));
+        let ends: Vec<_> = self.wires.iter().map(|wire| (wire.from, wire.to)).collect();
         let wanted = Extent { w: BLOCK_WIDTH * sketch.em, h: BLOCK_HEIGHT * sketch.em };
         let layout = Layout::of(self.blocks.len(), &ends, area, wanted);
         for (wire, route) in self.wires.iter().zip(&layout.routes) {

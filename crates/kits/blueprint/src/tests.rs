@@ -38,9 +38,8 @@ fn parts_stay_inside_and_apart_and_no_wire_runs_through_one() {
     for _ in 0..300 {
         let count = 2 + random.below(20);
         let mut part = || random.below(count) as usize;
-        let wires = Vec::from_iter(
-            (0..count + 3).map(|_| (part(), part())).filter(|(from, to)| from != to),
-        );
+        let wires: Vec<_> =
+            (0..count + 3).map(|_| (part(), part())).filter(|(from, to)| from != to).collect();
         let area = Area { x: 0.0, y: 0.0, w: 300.0 + random.below(600) as f32, h: 400.0 };
         let Layout { places, routes, .. } =
             Layout::of(count as usize, &wires, area, Extent { w: 140.0, h: 98.0 });

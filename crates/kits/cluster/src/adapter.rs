@@ -178,7 +178,7 @@ impl<P: Protocol> explainer::Subjects for World<P> {
     }
     fn state(&self, subject: Subject) -> Option<String> {
         if let Some((id, node)) = self.node_of(subject) {
-            let mut facts = Vec::from_iter(self.fault_label(id));
+            let mut facts: Vec<_> = self.fault_label(id).into_iter().collect();
             if self.is_up(id) {
                 facts.push(P::status(self, id, node).word.into());
             }

@@ -55,8 +55,8 @@ pub fn longest_span(pace: Micros) -> Micros {
 /// or else the latest routine ones. Returns its beginning and its length, which is round, so that
 /// the scale seldom changes.
 fn window(flights: &[&Flight], now: Micros, most: usize, longest: Micros) -> (Micros, Micros) {
-    let notable =
-        Vec::from_iter(flights.iter().copied().filter(|flight| !flight.label.is_routine()));
+    let notable: Vec<_> =
+        flights.iter().copied().filter(|flight| !flight.label.is_routine()).collect();
     let chosen = if notable.is_empty() { flights } else { &notable };
     let latest = &chosen[chosen.len().saturating_sub(most)..];
     let from = latest.first().map_or(now, |flight| flight.sent);
@@ -96,7 +96,7 @@ pub fn scene(traffic: &Traffic, events: &[Event], longest: Micros, view: &View) 
     let [_, lifelines] = sketch.stage().columns(sketch.space.small, [widest_time, Track::rest()]);
     let [names, plot] =
         lifelines.rows(sketch.space.medium, [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest()]);
-    let shown = Vec::from_iter(shown);
+    let shown: Vec<_> = shown.into_iter().collect();
     let most = (plot.h / (MESSAGE_HEIGHT * sketch.em)) as usize;
     let (since, span) = window(&shown, traffic.now, most, longest);
     let at = traffic.now.min(since + span);

@@ -86,7 +86,7 @@ impl<A: Act + LinkAction> CommonFaults<A> {
         // The action lists the side without the last node, so it stays possible if a remedy removes
         // that node.
         let has_last = side.contains(&(self.nodes - 1));
-        let listed = Vec::from_iter((0..self.nodes).filter(|id| side.contains(id) != has_last));
+        let listed: Vec<_> = (0..self.nodes).filter(|id| side.contains(id) != has_last).collect();
         let cut = Move::fault(A::from(Fault::Cut(side_of(&listed, nodes))), "Partition");
         let smaller = if listed.len() < side.len() { &listed } else { side };
         Move { subject: smaller.first().copied().map(node), ..cut }

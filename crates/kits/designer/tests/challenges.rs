@@ -179,7 +179,8 @@ fn a_design_that_moves_the_harm_elsewhere_misses_a_goal() {
         ),
     ] {
         let goals = verdict_on(slug, lines).goals;
-        let missed = Vec::from_iter(goals.iter().filter(|it| !it.is_met).map(|it| it.goal.metric));
+        let missed: Vec<_> =
+            goals.iter().filter(|it| !it.is_met).map(|it| it.goal.metric).collect();
         assert_eq!(missed, [metric], "{lines}: {goals:?}");
     }
 }

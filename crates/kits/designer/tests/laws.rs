@@ -15,7 +15,8 @@ fn a_slow_machine_catches_up_as_soon_as_it_can() {
     for (text, scale) in in_both_formats(SLOWED).iter().flat_map(|text| [(text, 1), (text, 8)]) {
         let mut engine = Engine::with_scale(&design(text), 1, scale);
         engine.advance(8 * SECOND);
-        let waiting = Vec::from_iter(engine.seconds().iter().map(|second| second.parts[1].waiting));
+        let waiting: Vec<_> =
+            engine.seconds().iter().map(|second| second.parts[1].waiting).collect();
         assert_near(text, waiting[4] as f64, 1_280.0, 0.1);
         assert!(waiting[5] > 200 && waiting[6] < 20, "{text}, {scale}: {waiting:?}");
     }
@@ -165,8 +166,8 @@ fn requests_that_hang_until_the_end_miss_the_goals() {
     let system = "u: clients rate=100 timeout=60s -> a; a: service timeout=60s -> d; d: database \
                   region=west";
     let engine = run(&format!("{system}; goal p99 <= 300ms; fault at 3s: cut west"), 10);
-    let missed =
-        Vec::from_iter(engine.goals().iter().filter(|it| !it.is_met).map(|it| it.goal.metric));
+    let missed: Vec<_> =
+        engine.goals().iter().filter(|it| !it.is_met).map(|it| it.goal.metric).collect();
     assert_eq!(missed, [Metric::P99, Metric::Growth]);
     assert_near("the requests from 3 s to 9 s", engine.overdue() as f64, 600.0, 0.1);
 

@@ -217,5 +217,5 @@ fn a_flowchart_has_each_part_and_says_what_its_wires_carry() {
         "p0 --> p1",
         r#"p1 -->|"writes"| p2"#,
     ];
-    assert_eq!(Vec::from_iter(chart.lines().map(str::trim)), expected);
+    assert_eq!(chart.lines().map(str::trim).collect::<Vec<_>>(), expected);
 }

@@ -106,7 +106,8 @@ pub fn plausibility_warnings(sheet: &Sheet) -> Vec<(usize, String)> {
 /// Like `plausibility_warnings`, with the kind of each warning.
 pub fn classified_warnings(sheet: &Sheet) -> Vec<(usize, WarningKind, String)> {
     use WarningKind::{Other, ReadAsBits, UnusuallyHigh};
-    let mut all = Vec::from_iter(misspelt(sheet).into_iter().map(|(line, why)| (line, Other, why)));
+    let mut all: Vec<_> =
+        misspelt(sheet).into_iter().map(|(line, why)| (line, Other, why)).collect();
     for (i, line) in sheet.lines.iter().enumerate() {
         let Some(outcome) = sheet.outcome(i) else { continue };
         all.extend(super::ambiguity::warning(sheet, i).map(|why| (i, Other, why)));

@@ -49,8 +49,8 @@ pub fn evaluate(text: &str) -> Result<Evaluation, Fault> {
 }
 
 pub fn evaluate_with(text: &str, variables: &[Variable]) -> Result<Evaluation, Fault> {
-    let names =
-        Vec::from_iter(variables.iter().zip(0..).map(|(variable, index)| (variable.name, index)));
+    let names: Vec<_> =
+        variables.iter().zip(0..).map(|(variable, index)| (variable.name, index)).collect();
     let outcomes = variables.iter().map(|variable| Outcome {
         value: variable.value,
         dim: variable.dimension.into(),

@@ -346,7 +346,7 @@ impl Names {
         let name = joined_name(typed);
         let small = name.lowercase();
         if name != typed {
-            let words = Vec::from_iter(small.split('_').map(String::from));
+            let words: Vec<_> = small.split('_').map(String::from).collect();
             let place = self.phrases.partition_point(|(other, _)| other.len() >= words.len());
             self.phrases.insert(place, (words, name.clone()));
         }

@@ -263,7 +263,7 @@ pub fn line_numbers(lines: &[usize]) -> String {
         }
         _ => format!(
             "lines {}",
-            Vec::from_iter(lines.iter().map(|line| (line + 1).to_string())).join(", ")
+            lines.iter().map(|line| (line + 1).to_string()).collect::<Vec<_>>().join(", ")
         ),
     }
 }

@@ -120,7 +120,7 @@ impl Sheet {
             .iter()
             .zip(0..)
             .filter_map(|(line, i)| Some((line.text.get(line.parts.name.clone()?)?, i)));
-        self.names = Names::new(&Vec::from_iter(typed));
+        self.names = Names::new(&typed.into_iter().collect::<Vec<_>>());
     }
 
     /// Parses a line. `bytes` is the length of the sheet up to the end of this line. `None` if

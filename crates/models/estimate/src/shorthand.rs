@@ -189,7 +189,7 @@ mod tests {
         ];
         let found = cases.map(|(text, wanted)| (text, read(text), wanted));
         assert_eq!(
-            Vec::from_iter(found.into_iter().filter(|(_, read, wanted)| read != wanted)),
+            found.into_iter().filter(|(_, read, wanted)| read != wanted).collect::<Vec<_>>(),
             []
         );
     }

@@ -8,7 +8,7 @@ fn answer(text: &str) -> Result<(f64, Dimension), String> {
     let (sheet, _) = Sheet::read_notes(text);
     let outcome =
         sheet.lines.last().ok_or("")?.outcome.clone().ok_or("")?.map_err(|fault| fault.why)?;
-    let warnings = String::from_iter(plausibility_warnings(&sheet).into_iter().map(|(_, why)| why));
+    let warnings: String = plausibility_warnings(&sheet).into_iter().map(|(_, why)| why).collect();
     if warnings.is_empty() { Ok((outcome.value, outcome.dim.dimension())) } else { Err(warnings) }
 }
 
@@ -33,8 +33,8 @@ fn inputs_are_right_or_get_their_message() {
         _ => false,
     };
     let wrong = cases().filter(|(text, wanted)| !is_right(text, wanted));
-    let report =
-        String::from_iter(wrong.map(|(text, _)| format!("{text:?}: {:?}\n", answer(&text))));
+    let report: String =
+        wrong.map(|(text, _)| format!("{text:?}: {:?}\n", answer(&text))).collect();
     assert!(report.is_empty(), "{report}");
 }
 
@@ -50,7 +50,7 @@ fn changing_an_operand_changes_the_result_or_gives_a_message() {
     let mut dropped = Vec::new();
     for seed in 0..3_000_u32 {
         let pick = |list: &'static str, place: u32| {
-            let choices = Vec::from_iter(list.split('|'));
+            let choices: Vec<_> = list.split('|').collect();
             choices[(sim::digest(&(seed, place)) >> 20) as usize % choices.len()]
         };
         let label = pick("|a = |total size = ", 0);
@@ -107,7 +107,7 @@ fn one_expression_has_names_a_second_reading_and_located_errors() {
     let found = evaluate_with("50 × Disk seek", &[seek]).unwrap();
     assert_eq!((found.value, found.dimension, found.alternative), (0.5, Dimension::TIME, None));
     assert_eq!(evaluate("1.700 * 2").unwrap().alternative, Some(3_400.0));
-    assert_eq!(Vec::from_iter(evaluate("5 keys").unwrap().nouns()), ["key"]);
+    assert_eq!(evaluate("5 keys").unwrap().nouns().collect::<Vec<_>>(), ["key"]);
     for (text, cause) in [("2 × foo", "foo"), ("5 ms (3 hops)", "(3 hops)")] {
         let fault = evaluate(text).unwrap_err();
         assert_eq!(&text[fault.from..fault.to], cause);

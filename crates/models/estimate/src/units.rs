@@ -109,7 +109,7 @@ pub fn with_nouns_of(wanted: &Unit, dim: &Dim) -> Option<Unit> {
         return None;
     }
     let dim = dim.without_counts();
-    let mut words = Vec::from_iter(dim.nouns().map(|(noun, power)| (noun.to_string(), power)));
+    let mut words: Vec<_> = dim.nouns().map(|(noun, power)| (noun.to_string(), power)).collect();
     words.extend(wanted.words.iter().filter(|(word, _)| !is_counted(word)).cloned());
     Some(Unit { words, factor: wanted.factor, dim })
 }

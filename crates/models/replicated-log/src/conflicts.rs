@@ -52,7 +52,7 @@ pub fn resolve(log: &[Entry], resolution: Resolution) -> Vec<u32> {
     match resolution {
         Resolution::LastWriterWins => {
             let last = log.iter().max_by_key(|entry| (entry.timestamp, entry.value));
-            Vec::from_iter(last.map(|entry| entry.value))
+            last.map(|entry| entry.value).into_iter().collect::<Vec<_>>()
         }
         Resolution::Merge => of_leader(0).chain(of_leader(1)).map(|entry| entry.value).collect(),
         Resolution::Ask => siblings(log),

@@ -327,6 +327,6 @@ mod tests {
         let workload =
             Workload::new(Mix::inserts(KeyOrder::Random, 9), 1, &OwnOperations::new(list.clone()));
         assert_eq!((workload.left(), workload.key_range()), (2, 71));
-        assert_eq!(Vec::from_iter(workload), list);
+        assert_eq!(workload.into_iter().collect::<Vec<_>>(), list);
     }
 }

@@ -90,11 +90,10 @@ fn add_presentation(package: &mut Package, slides: usize) {
 fn add_slide(package: &mut Package, page: Page<Image>, number: usize, language: &str) {
     let mut writer = Writer::new(language);
     writer.related.add(layout_part(page.layout));
-    let mut all = Vec::from_iter(
-        page.texts.iter().map(|text| shapes::text_box(&mut writer, text, page.layout)),
-    );
-    let mut below_title =
-        Vec::from_iter(page.tables.iter().map(|table| shapes::table(&mut writer, table)));
+    let mut all: Vec<_> =
+        page.texts.iter().map(|text| shapes::text_box(&mut writer, text, page.layout)).collect();
+    let mut below_title: Vec<_> =
+        page.tables.iter().map(|table| shapes::table(&mut writer, table)).collect();
     if let Some(picture) = page.picture {
         let (part, bytes) = match picture.content {
             Image::Png(bytes) => (Part::Image(number, "png"), bytes),

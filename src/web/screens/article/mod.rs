@@ -101,9 +101,10 @@ fn LiveArticle(entry: &'static Entry, page: Written) -> impl IntoView {
         reading: State::new(None),
         last_read: State::new(None),
     };
-    let chapters = Vec::from_iter(
-        Outline::of((entry.lessons)()).chapters().map(|lesson| Chapter::bind(&root, lesson)),
-    );
+    let chapters: Vec<_> = Outline::of((entry.lessons)())
+        .chapters()
+        .map(|lesson| Chapter::bind(&root, lesson))
+        .collect();
     let mut figures = Vec::new();
     if let Some(opening) = root.try_find("[data-opens-with]")
         && let Some(place) =

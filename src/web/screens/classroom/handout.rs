@@ -56,9 +56,9 @@ pub fn Handout() -> impl IntoView {
     ));
     let queue = ChartQueue::new();
     let with_answers = State::new(true);
-    let steps = Vec::from_iter(lessons.iter().map(|lesson| compute_steps(page, lesson)));
-    let asked =
-        Vec::from_iter(steps.iter().flatten().filter(|it| !it.step.prompt().is_empty()).cloned());
+    let steps: Vec<_> = lessons.iter().map(|lesson| compute_steps(page, lesson)).collect();
+    let asked: Vec<_> =
+        steps.iter().flatten().filter(|it| !it.step.prompt().is_empty()).cloned().collect();
     let has_answers = !asked.is_empty();
     let names_lesson = lessons.len() > 1;
     let chapter = |(&lesson, steps): (&&'static Lesson, Vec<ComputedStep>)| {
@@ -245,7 +245,7 @@ fn means(entry: &Entry, step: &Step) -> Option<String> {
             Input::Choice { spec, options, .. } | Input::Toggle { spec, options, .. } => {
                 with_values(
                     spec.label,
-                    Vec::from_iter(options.into_iter().map(|(_, name)| name)).join(" / "),
+                    options.into_iter().map(|(_, name)| name).collect::<Vec<_>>().join(" / "),
                 )
             }
             Input::Stops(stops) => with_values("", format!("now {}", stops.label(stops.own))),
@@ -254,7 +254,7 @@ fn means(entry: &Entry, step: &Step) -> Option<String> {
             Input::Handles => return None,
         })
     };
-    let all = Vec::from_iter(step.controls.iter().filter_map(in_words));
+    let all: Vec<_> = step.controls.iter().filter_map(in_words).collect();
     (!all.is_empty()).then(|| format!("Your options: {}.", all.join("; ")))
 }
 

@@ -88,9 +88,8 @@ fn main_settings(run: &dyn Player, step: &Step) -> Vec<usize> {
         }
         _ => None,
     };
-    let offered = Vec::from_iter(
-        step.controls.iter().filter_map(|it| setting_of(it.input(run.schema()).ok()?)),
-    );
+    let offered: Vec<_> =
+        step.controls.iter().filter_map(|it| setting_of(it.input(run.schema()).ok()?)).collect();
     let is_main = |index: &usize| {
         !run.is_setting_folded(*index) && run.setting_matters(*index) && !offered.contains(index)
     };

@@ -87,7 +87,7 @@ fn Readouts(results: Vec<AuthorsResult>) -> impl IntoView {
         return None;
     }
     let page = use_page();
-    let names = Vec::from_iter(results.iter().map(|it| capitalised(&it.at_rest.name)));
+    let names: Vec<_> = results.iter().map(|it| capitalised(&it.at_rest.name)).collect();
     let all = page.memo(move |state| state.shown_results(&results));
     let readout = |(index, name): (usize, String)| {
         let shown = Memo::new(move |_| all.with(|all| all.get(index).cloned().unwrap_or_default()));

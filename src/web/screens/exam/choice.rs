@@ -18,14 +18,13 @@ use practice::url::{self, PRACTICE};
 
 #[component]
 pub fn ChoicePage(exam: Exam, ours: &'static [Exercise]) -> impl IntoView {
-    let own =
-        Vec::from_iter(exam.exercises.iter().filter(|exercise| exercise.id().is_none()).cloned());
+    let own: Vec<_> =
+        exam.exercises.iter().filter(|exercise| exercise.id().is_none()).cloned().collect();
     let exam = State::new(exam);
     effect(move || browser::replace_fragment(&exam.get().fragment(Page::Choice)));
     let by_topic = ours.chunk_by(|one, next| one.topic == next.topic);
-    let mut groups = Vec::from_iter(
-        by_topic.map(|exercises| view! { <TopicGroup exam exercises /> }.into_any()),
-    );
+    let mut groups: Vec<_> =
+        by_topic.map(|exercises| view! { <TopicGroup exam exercises /> }.into_any()).collect();
     // An exercise that was just dropped has to be in sight.
     let own_index = if own.is_empty() { groups.len() } else { 0 };
     groups.insert(own_index, view! { <OwnGroup exam exercises=own /> }.into_any());
@@ -150,8 +149,8 @@ fn Checkbox(exam: State<Exam>, exercises: Vec<Exercise>) -> impl IntoView {
 
 /// Adds these exercises to the end of the exam, or takes them out if it has them all.
 fn toggled(mut exam: Exam, exercises: &[Exercise]) -> Exam {
-    let missing =
-        Vec::from_iter(exercises.iter().filter(|it| !exam.exercises.contains(it)).cloned());
+    let missing: Vec<_> =
+        exercises.iter().filter(|it| !exam.exercises.contains(it)).cloned().collect();
     if missing.is_empty() {
         exam.exercises.retain(|chosen| !exercises.contains(chosen));
     } else {

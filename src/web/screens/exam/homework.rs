@@ -164,7 +164,7 @@ fn HandInCard(#[prop(into)] title: String, work: Work, student: Student) -> impl
 
 fn about_unanswered(hand_in: &HandIn) -> String {
     let unanswered = hand_in.replies.iter().zip(1..).filter(|(reply, _)| reply.answer.is_none());
-    let numbers = Vec::from_iter(unanswered.map(|(_, number)| number.to_string()));
+    let numbers: Vec<_> = unanswered.map(|(_, number)| number.to_string()).collect();
     if numbers.is_empty() {
         String::new()
     } else {

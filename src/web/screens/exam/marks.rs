@@ -111,7 +111,7 @@ async fn mark_all(
 
 #[component]
 fn Results(marks: Rc<ClassMarks>) -> impl IntoView {
-    let doubts = Vec::from_iter(marks.rows.iter().filter_map(doubt));
+    let doubts: Vec<_> = marks.rows.iter().filter_map(doubt).collect();
     view! {
         <Summary marks=marks.clone() />
         {would_reload_lose_received().then(|| view! { <Alert why=NOT_KEPT /> })}

@@ -138,7 +138,7 @@ fn StudentSheet(sheet: Sheet) -> impl IntoView {
 async fn write_sheets(job: Job) -> Result<Printout, String> {
     let empty =
         |student| Sheet { head: paper::sheet_head(&job.exam, student), questions: Vec::new() };
-    let mut sheets = Vec::from_iter((1..=job.exam.students).map(empty));
+    let mut sheets: Vec<_> = (1..=job.exam.students).map(empty).collect();
     let mut key = vec![Vec::new(); job.exam.students];
     for (runnable, number) in job.runnables.iter().zip(1..) {
         let mut deck = Deck::new(&job.exam, Medium::Paper, &runnable.exercise);

@@ -48,9 +48,10 @@ impl Control {
 #[component]
 pub fn Answer(question: &'static Question) -> impl IntoView {
     let page = use_page();
-    let controls =
-        Vec::from_iter(question.settings.iter().map(|setting| Control::new(question, setting)));
-    let with_chart = Vec::from_iter(controls.iter().copied().filter(|it| it.setting.is_charted()));
+    let controls: Vec<_> =
+        question.settings.iter().map(|setting| Control::new(question, setting)).collect();
+    let with_chart: Vec<_> =
+        controls.iter().copied().filter(|it| it.setting.is_charted()).collect();
     let height = with_chart.iter().map(Control::chart_height).max();
     let touched = State::new("");
     let charted = Memo::new(move |_| {

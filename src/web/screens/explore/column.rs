@@ -46,7 +46,7 @@ pub fn Column() -> impl IntoView {
 #[component]
 fn QuestionSettings(question: &'static Question) -> impl IntoView {
     let schema = use_page().with_untracked(|state| state.run().schema());
-    let all = Vec::from_iter(0..schema.len());
+    let all: Vec<_> = (0..schema.len()).collect();
     let is_hidden = |index: &usize| question.settings.iter().all(|it| it.key != schema[*index].key);
     let hidden = all.iter().copied().filter(is_hidden).collect();
     view! {
@@ -63,7 +63,7 @@ fn OwnSettings() -> impl IntoView {
     let page = use_page();
     let featured = page.with_untracked(PageState::featured_settings);
     let count = page.with_untracked(|state| state.run().schema().len());
-    let others = Vec::from_iter((0..count).filter(|index| !featured.contains(index)));
+    let others: Vec<_> = (0..count).filter(|index| !featured.contains(index)).collect();
     view! {
         <SettingRows indices=featured />
         <CalculatorSliders />

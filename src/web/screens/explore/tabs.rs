@@ -58,12 +58,11 @@ fn TabList(tabs: Vec<(Tab, &'static str)>) -> impl IntoView {
     effect(move || writing.write_value().was_opened |= selected.get() == Tab::Writing);
     let is_offered =
         move |tab| tab != Tab::Writing || selected.get() == tab || writing.read_value().was_opened;
-    let buttons = Vec::from_iter(
-        tabs.into_iter().map(|(tab, label)| (tab, label, NodeRef::<html::Button>::new())),
-    );
+    let buttons: Vec<_> =
+        tabs.into_iter().map(|(tab, label)| (tab, label, NodeRef::<html::Button>::new())).collect();
     let buttons = StoredValue::new(buttons);
     let offered = move || {
-        Vec::from_iter(buttons.get_value().into_iter().filter(|(tab, ..)| is_offered(*tab)))
+        buttons.get_value().into_iter().filter(|(tab, ..)| is_offered(*tab)).collect::<Vec<_>>()
     };
     let move_by_arrow = move |event: ev::KeyboardEvent| {
         let offered = offered();

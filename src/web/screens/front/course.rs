@@ -138,7 +138,8 @@ fn topics_of(course: &Course) -> Vec<&'static str> {
         LessonRef::Ours { topic, .. } => topic == slug,
         LessonRef::Own(text) => text.contains(slug),
     };
-    Vec::from_iter(
-        topics::slugs().into_iter().filter(|slug| course.items().any(|item| needs(item, slug))),
-    )
+    topics::slugs()
+        .into_iter()
+        .filter(|slug| course.items().any(|item| needs(item, slug)))
+        .collect()
 }

@@ -64,7 +64,7 @@ pub fn Results(round: Round, ours: &'static [Exercise]) -> impl IntoView {
     };
     let next_review = if frame::embedded() { None } else { when_due(ours, &progress) };
     let was_asked = |slug: &&str| round.turns.iter().any(|turn| turn.exercise.topic == *slug);
-    let practised = Vec::from_iter(CARDS.iter().map(|card| card.slug).filter(was_asked));
+    let practised: Vec<_> = CARDS.iter().map(|card| card.slug).filter(was_asked).collect();
     let rows = results
         .into_iter()
         .map(|(exercise, is_right)| view! { <ResultRow exercise=exercise.clone() is_right /> });
@@ -149,12 +149,13 @@ fn MorePractice(
         }
         .into_any();
     }
-    let topics = Vec::from_iter(
-        CARDS.iter().filter(|card| ours.iter().any(|exercise| exercise.topic == card.slug)),
-    );
+    let topics: Vec<_> = CARDS
+        .iter()
+        .filter(|card| ours.iter().any(|exercise| exercise.topic == card.slug))
+        .collect();
     let (fragment, label) = if worth_asking(ours, &progress, now()).is_empty() {
         (
-            with_topics(PRACTICE, &Vec::from_iter(topics.iter().map(|topic| topic.slug))),
+            with_topics(PRACTICE, &topics.iter().map(|topic| topic.slug).collect::<Vec<_>>()),
             "A mixed round",
         )
     } else {
@@ -198,7 +199,7 @@ fn TopicLink(card: &'static Card, about: String) -> impl IntoView {
 }
 
 fn about_topic(card: &Card, ours: &[Exercise], progress: &Progress) -> String {
-    let exercises = Vec::from_iter(ours.iter().filter(|exercise| exercise.topic == card.slug));
+    let exercises: Vec<_> = ours.iter().filter(|exercise| exercise.topic == card.slug).collect();
     let due = exercises
         .iter()
         .filter_map(|it| progress.memory(it.id()?))

@@ -101,7 +101,7 @@ fn record(round: State<Round>, reply: Reply) {
 #[component]
 fn Marks(round: State<Round>) -> impl IntoView {
     let replies =
-        Memo::new(move |_| Vec::from_iter(round.get().turns.iter().map(|turn| turn.reply)));
+        Memo::new(move |_| round.get().turns.iter().map(|turn| turn.reply).collect::<Vec<_>>());
     let place = Memo::new(move |_| round.get().place);
     let total = move || replies.with(Vec::len);
     let is_open = move || place.get() < total();

@@ -82,9 +82,8 @@ fn GroupRow<'a>(group: &'a Group<'a>, progress: &'a Progress) -> impl IntoView +
 #[component]
 fn Meter<'a>(group: &'a Group<'a>, progress: &'a Progress) -> impl IntoView + use<> {
     let standing = Standing::of(&group.exercises, progress, now());
-    let each = Vec::from_iter(
-        group.exercises.iter().map(|it| Standing::of(&[it], progress, now()).firmness),
-    );
+    let each: Vec<_> =
+        group.exercises.iter().map(|it| Standing::of(&[it], progress, now()).firmness).collect();
     let of_kind = |kind| each.iter().copied().filter(move |it| *it == kind);
     let firm_lines =
         group.lines.iter().filter(|line| firmness(line, progress) == Firmness::Firm).count();

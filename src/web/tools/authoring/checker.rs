@@ -51,10 +51,9 @@ fn run_key(step: &DraftStep) -> u64 {
 
 /// Covers all that `StepRun::faults` looks at.
 fn step_key(step: &DraftStep) -> u64 {
-    let question = step
-        .question
-        .as_ref()
-        .map(|it| (&it.text, &it.readout, Vec::from_iter(it.choices.iter().map(|it| &it.remark))));
+    let question = step.question.as_ref().map(|it| {
+        (&it.text, &it.readout, it.choices.iter().map(|it| &it.remark).collect::<Vec<_>>())
+    });
     let touched = (&step.controls, &step.task, step.after_action);
     sim::digest(&(
         run_key(step),

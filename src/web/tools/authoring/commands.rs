@@ -22,8 +22,8 @@ pub fn run(task: Task) {
     let desk = use_desk();
     notice::dismiss();
     match task {
-        Task::AddRun(page) => add(desk, Vec::from_iter(run_as_slide(page))),
-        Task::AddStep(place) => add(desk, Vec::from_iter(step_as_slide(place))),
+        Task::AddRun(page) => add(desk, run_as_slide(page).into_iter().collect::<Vec<_>>()),
+        Task::AddStep(place) => add(desk, step_as_slide(place).into_iter().collect::<Vec<_>>()),
         Task::AddChapter(lesson) => add(desk, authoring::draft_of(lesson).steps),
         Task::PresentReadyLecture => {
             let teachers = address::as_fragment(&address::on_front_page(address::TEACHERS));

@@ -134,13 +134,16 @@ fn TaskForm(run: Rc<StepRun>, task: Task) -> impl IntoView {
 fn names_for_goal(run: &StepRun) -> String {
     let readouts =
         named_readouts(run, "").into_iter().map(|it| format!("{} = {}", it.key, it.text));
-    let checks = Vec::from_iter(run.player.checks().iter().map(|check| check.key)).join(", ");
+    let checks = run.player.checks().iter().map(|check| check.key).collect::<Vec<_>>().join(", ");
     let checks = if checks.is_empty() {
         checks
     } else {
         format!(" Its checks, for “holds” or “fails”: {checks}.")
     };
-    format!("Before the reader acts, the run has {}.{checks}", Vec::from_iter(readouts).join("; "))
+    format!(
+        "Before the reader acts, the run has {}.{checks}",
+        readouts.into_iter().collect::<Vec<_>>().join("; ")
+    )
 }
 
 fn items(list: &str) -> Vec<String> {

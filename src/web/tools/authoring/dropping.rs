@@ -104,7 +104,7 @@ fn open_picked(event: Event) {
 pub fn save_markdown(title: &str, text: &str) {
     let words =
         title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
-    let name = Vec::from_iter(words.take(8)).join("-").to_ascii_lowercase();
+    let name = words.take(8).collect::<Vec<_>>().join("-").to_ascii_lowercase();
     if !browser::save(
         &[if name.is_empty() { "my-lesson" } else { &name }, ".md"].concat(),
         "text/markdown",

@@ -33,7 +33,7 @@ pub fn Insertions(
         let name = run.player.subject_name(subject)?;
         Some((format!("[{name}]({})", subject.word()), name))
     };
-    let things = Vec::from_iter(run.player.followable().into_iter().filter_map(thing));
+    let things: Vec<_> = run.player.followable().into_iter().filter_map(thing).collect();
     let term = |term: &Term| {
         (
             format!("[{}](term:{})", term.title.split(':').next().unwrap_or_default(), term.name),

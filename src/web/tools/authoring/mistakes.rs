@@ -95,7 +95,7 @@ pub fn MistakesOfSlide() -> impl IntoView {
     let is_selected =
         move |line| desk.with(|writing| writing.step_at_line(line) == Some(writing.selected));
     let faults = Memo::new(move |_| {
-        Vec::from_iter(checker.faults().into_iter().filter(|(line, _)| is_selected(*line)))
+        checker.faults().into_iter().filter(|(line, _)| is_selected(*line)).collect::<Vec<_>>()
     });
     let item = |(_, why): LineError| view! { <li>{explainer::words::capitalised(&why)} "."</li> };
     view! {

@@ -189,7 +189,7 @@ fn line(shown: Shown, fields: &[Meaning]) -> AnyView {
 #[component]
 fn Cell(piece: Piece, field: Option<usize>) -> impl IntoView {
     let listed =
-        |findings: &[usize]| String::from_iter(findings.iter().map(|index| format!("{index} ")));
+        |findings: &[usize]| findings.iter().map(|index| format!("{index} ")).collect::<String>();
     let label =
         |(finding, words): (usize, String)| view! { <b data-lit-by=listed(&[finding])>{words}</b> };
     let is_evidence = !piece.lit_by.is_empty();

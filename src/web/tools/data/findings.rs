@@ -129,7 +129,7 @@ fn FindingList(findings: Vec<Finding>, chosen: State<usize>) -> impl IntoView {
     let open =
         findings.iter().filter(|finding| finding.rank <= Rank::Risk).count().max(OPEN_FINDINGS);
     let card = |(index, finding)| view! { <FindingCard index finding chosen /> };
-    let mut cards = Vec::from_iter(findings.into_iter().enumerate().map(card));
+    let mut cards: Vec<_> = findings.into_iter().enumerate().map(card).collect();
     if cards.len() <= open + 1 {
         return cards.into_any();
     }

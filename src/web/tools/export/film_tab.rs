@@ -64,7 +64,7 @@ fn FilmFields() -> impl IntoView {
         .page
         .with_untracked(|state| range::spans(state, &export.choices.get_untracked().ends));
     let typed_span = spans.len().saturating_sub(1);
-    let spans = Vec::from_iter(spans.into_iter().map(|(name, _)| name).enumerate());
+    let spans: Vec<_> = spans.into_iter().map(|(name, _)| name).enumerate().collect();
     let widths = Vec::from(WIDTHS.map(|width| (width, format!("{width} pixels"))));
     view! {
         <div class="fields">

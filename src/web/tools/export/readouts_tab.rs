@@ -12,7 +12,14 @@ use leptos::prelude::*;
 
 fn with_runs<T: Default>(read: fn(&Runs) -> T) -> T {
     use_page().with_untracked(|state| {
-        read(&Vec::from_iter(state.run_titles().iter().map(String::as_str).zip(state.runs.iter())))
+        read(
+            &state
+                .run_titles()
+                .iter()
+                .map(String::as_str)
+                .zip(state.runs.iter())
+                .collect::<Vec<_>>(),
+        )
     })
 }
 

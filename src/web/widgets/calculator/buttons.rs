@@ -32,7 +32,9 @@ pub fn Questions() -> impl IntoView {
     let questions = Memo::new(move |_| {
         let content = editor.content();
         let notes = content.notes.iter().enumerate();
-        Vec::from_iter(notes.filter_map(|(index, note)| Some((index, note.clarification.clone()?))))
+        notes
+            .filter_map(|(index, note)| Some((index, note.clarification.clone()?)))
+            .collect::<Vec<_>>()
     });
     view! {
         <div class="pad-questions">
@@ -181,7 +183,7 @@ pub fn CopyButtons() -> impl IntoView {
             removal.start(COPIED_MS, move || _ = status.set(String::new()));
         });
     };
-    let labels = Vec::from_iter(copies().into_iter().map(|(label, _)| label));
+    let labels: Vec<_> = copies().into_iter().map(|(label, _)| label).collect();
     if labels.is_empty() {
         return None;
     }

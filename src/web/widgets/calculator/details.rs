@@ -31,9 +31,8 @@ pub fn Details(class: &'static str) -> impl IntoView {
     let inputs = Memo::new(move |_| {
         let content = editor.content();
         let selected = editor.selected_line().map(|line| (line, content.notes.get(line).cloned()));
-        let results = Vec::from_iter(
-            content.notes.iter().map(|note| (note.result.clone(), note.error.clone())),
-        );
+        let results: Vec<_> =
+            content.notes.iter().map(|note| (note.result.clone(), note.error.clone())).collect();
         (selected, content.text.clone(), results)
     });
     let paragraphs = Memo::new(move |_| {
@@ -135,7 +134,7 @@ fn errors(content: &Page) -> Vec<Paragraph> {
         let fault = note.error.as_ref().filter(|_| note.clarification.is_none())?;
         Some(format!("Line {}: {}", i + 1, fault.why))
     };
-    let mut errors = Vec::from_iter(content.notes.iter().enumerate().filter_map(error));
+    let mut errors: Vec<_> = content.notes.iter().enumerate().filter_map(error).collect();
     if errors.len() > MAX_ERRORS {
         let more = errors.len() - MAX_ERRORS;
         errors.truncate(MAX_ERRORS);

@@ -99,7 +99,7 @@ pub fn EarlierTexts() -> impl IntoView {
     let texts = Memo::new(move |_| {
         store.changed.track();
         let shown = editor.text();
-        Vec::from_iter(store.load().0.into_iter().filter(|text| *text != shown))
+        store.load().0.into_iter().filter(|text| *text != shown).collect::<Vec<_>>()
     });
     let last_erased = State::new(None);
     let buttons = move |text: String| {

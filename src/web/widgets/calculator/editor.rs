@@ -114,7 +114,7 @@ impl Editor {
         let text = self.draft.get_untracked();
         let lines =
             text.split('\n').enumerate().map(|(nth, old)| if nth == index { line } else { old });
-        self.set_text(&Vec::from_iter(lines).join("\n"));
+        self.set_text(&lines.into_iter().collect::<Vec<_>>().join("\n"));
         self.focus();
     }
 

@@ -79,7 +79,7 @@ fn Results(probes: &'static [Probe]) -> impl IntoView {
         let titles =
             BUILT_IN.into_iter().chain(probes.iter().map(|probe| (probe.key, probe.title)));
         let found = |key| state.calculator.measurements.iter().find(|(known, _)| known == key);
-        Vec::from_iter(titles.filter_map(|(key, title)| Some((title, found(key)?.1))))
+        titles.filter_map(|(key, title)| Some((title, found(key)?.1))).collect::<Vec<_>>()
     });
     let line = |(title, Measured { low, middle, high })| {
         view! {

@@ -72,7 +72,12 @@ fn Numbers(sliders: Memo<Vec<Slider>>, range: Range<usize>) -> impl IntoView {
     let Range { start, end } = range;
     let labels = Memo::new(move |_| {
         sliders.with(|all| {
-            Vec::from_iter(all.iter().map(|it| it.label.clone()).enumerate().take(end).skip(start))
+            all.iter()
+                .map(|it| it.label.clone())
+                .enumerate()
+                .take(end)
+                .skip(start)
+                .collect::<Vec<_>>()
         })
     });
     view! {

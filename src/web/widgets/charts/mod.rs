@@ -20,7 +20,7 @@ fn RunPanels() -> impl IntoView {
     let sources = Memo::new(move |_| {
         let of_runs = (0..count.get())
             .flat_map(|index| page.sides().map(move |side| Source::Run(side, index)));
-        Vec::from_iter(of_runs.chain((0..page.studies().count()).map(Source::Study)))
+        of_runs.chain((0..page.studies().count()).map(Source::Study)).collect::<Vec<_>>()
     });
     view! {
         <div class="charts">

@@ -146,7 +146,7 @@ fn SliderForm(
     let position = State::new(
         candidates.iter().position(|it| Some(it.answer) == given.get_untracked()).unwrap_or(0),
     );
-    let answers = Vec::from_iter(candidates.iter().map(|candidate| candidate.answer));
+    let answers: Vec<_> = candidates.iter().map(|candidate| candidate.answer).collect();
     let chosen = Memo::new(move |_| answers.get(position.get()).copied());
     let question = answering.question();
     let value = Memo::new(move |_| {

@@ -22,8 +22,10 @@ pub fn NamedPanel(name: String) -> impl IntoView {
     let with_settings = |question: &'static Question| {
         question.settings.iter().filter(|it| it.has_chart()).map(move |it| (question, it))
     };
-    let all = Vec::from_iter(questions::with_retired(page.entry()?).iter().flat_map(with_settings));
-    let names = Vec::from_iter(all.iter().map(|(question, setting)| question.chart_name(setting)));
+    let all: Vec<_> =
+        questions::with_retired(page.entry()?).iter().flat_map(with_settings).collect();
+    let names: Vec<_> =
+        all.iter().map(|(question, setting)| question.chart_name(setting)).collect();
     let Some((question, setting)) =
         names.iter().position(|known| *known == name).map(|index| all[index])
     else {

@@ -46,12 +46,11 @@ pub fn Settings(
 pub fn SettingRows(indices: Vec<usize>) -> impl IntoView {
     let rows = use_page().input_memo(move |state| {
         let run = state.edited_run();
-        Vec::from_iter(
-            indices
-                .iter()
-                .filter(|it| run.setting_matters(**it))
-                .filter_map(|it| Row::new(run, *it)),
-        )
+        indices
+            .iter()
+            .filter(|it| run.setting_matters(**it))
+            .filter_map(|it| Row::new(run, *it))
+            .collect::<Vec<_>>()
     });
     let last_input = State::new(None);
     view! {
@@ -110,9 +109,10 @@ pub fn Caveats() -> impl IntoView {
             |state| if state.is_first_view() { state.run().caveats() } else { Vec::new() },
         );
     let caveats = page.input_memo(move |state| {
-        Vec::from_iter(
-            caveats_of(state.edited_run()).into_iter().filter(|caveat| !ours.contains(caveat)),
-        )
+        caveats_of(state.edited_run())
+            .into_iter()
+            .filter(|caveat| !ours.contains(caveat))
+            .collect::<Vec<_>>()
     });
     view! {
         <div class="caveats" aria-live="polite">

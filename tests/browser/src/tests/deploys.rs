@@ -112,7 +112,7 @@ fn data_that_no_link_holds_is_not_lost(page: &mut Page) -> Result<()> {
     super::ring::paste(
         page,
         1,
-        &String::from_iter((0..20_000).map(|number| format!("key:{number}\n"))),
+        &(0..20_000).map(|number| format!("key:{number}\n")).collect::<String>(),
     )?;
     page.click("dialog .result .primary")?;
     let _two = deploy(page, &["dialogs-"])?;

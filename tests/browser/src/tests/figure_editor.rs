@@ -96,9 +96,10 @@ fn the_draft_waits_while_the_author_sets_numbers(page: &mut Page) -> Result<()> 
         page.clear(CAPTION)?;
         page.type_into(CAPTION, start)?;
         let figure = |code: String| {
-            Vec::from_iter(
-                code.split("&amp;").filter(|it| it.starts_with("figure.")).map(String::from),
-            )
+            code.split("&amp;")
+                .filter(|it| it.starts_with("figure."))
+                .map(String::from)
+                .collect::<Vec<_>>()
         };
         let before = figure(code(page)?);
         page.press(".figure-editor", "Set your own numbers")?;

@@ -132,10 +132,10 @@ fn its_runs_equal_native_ones(page: &Page, slug: &str) -> Result<()> {
 fn its_pictures_equal_native_ones(page: &Page, slug: &str) -> Result<()> {
     let list = fs::read_to_string(topic_folder(slug).join("tests/golden/pictures.txt"))
         .context("pictures.txt")?;
-    let native = Vec::from_iter(list.lines().filter(|line| !line.starts_with(' ')));
+    let native: Vec<_> = list.lines().filter(|line| !line.starts_with(' ')).collect();
     let drawn = page.run("return movingParts.pictures(arguments[0])", &[json!(slug)])?;
-    let drawn = Vec::from_iter(drawn.as_str().unwrap_or_default().lines());
-    let other = Vec::from_iter(drawn.iter().filter(|heading| !native.contains(heading)));
+    let drawn: Vec<_> = drawn.as_str().unwrap_or_default().lines().collect();
+    let other: Vec<_> = drawn.iter().filter(|heading| !native.contains(heading)).collect();
     ensure!(other.is_empty(), "the browser draws these pictures differently: {other:?}");
     equal("pictures", drawn.len(), native.len())
 }

@@ -26,7 +26,7 @@ impl Flow {
             code: Code { challenge: settings.pkce.then(|| challenge(VERIFIER)), is_spent: false },
             messages: Vec::new(),
             known: [
-                Vec::from_iter(settings.pkce.then_some("secret")),
+                settings.pkce.then_some("secret").into_iter().collect::<Vec<_>>(),
                 vec!["password"],
                 vec![],
                 vec![],

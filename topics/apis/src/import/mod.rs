@@ -85,12 +85,12 @@ fn refusal(text: &str) -> String {
 }
 
 fn read(text: &Text) -> Result<Reading, String> {
-    let commands =
-        String::from_iter(text.commands.iter().flat_map(|(_, command)| [command, "\n\n"]));
+    let commands: String =
+        text.commands.iter().flat_map(|(_, command)| [command, "\n\n"]).collect();
     let whole = commands + text.as_str();
     let found = token::tokens(&whole);
-    let mut tokens =
-        Vec::from_iter(found.iter().take(MOST_TOKENS).map(|encoded| Token::encoded(encoded, text)));
+    let mut tokens: Vec<_> =
+        found.iter().take(MOST_TOKENS).map(|encoded| Token::encoded(encoded, text)).collect();
     let mut summary = count(found.len(), "token");
     if found.is_empty() {
         tokens.push(Token::decoded(text, &whole).ok_or_else(|| refusal(&whole))?);

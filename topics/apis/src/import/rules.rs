@@ -257,7 +257,7 @@ fn claims(token: &Token) -> Option<Finding> {
         count(names.len(), "claim")
     ));
     let more = if names.len() > MOST_CLAIMS { "; the others are not shown" } else { "" };
-    let shown = Vec::from_iter(names.take(MOST_CLAIMS).map(|name| claim(token, name)));
+    let shown: Vec<_> = names.take(MOST_CLAIMS).map(|name| claim(token, name)).collect();
     Some(finding.because(format!("In it, {}{more}.", shown.join("; "))).on(token.cells("Payload")))
 }
 

@@ -51,8 +51,8 @@ impl Token {
             ["Payload", "Signature"]
         };
         let fields = ["Header"].into_iter().chain(fields).chain(["Encrypted part"; 2]);
-        let parts =
-            Vec::from_iter(encoded.split('.').zip(fields).filter(|(part, _)| !part.is_empty()));
+        let parts: Vec<_> =
+            encoded.split('.').zip(fields).filter(|(part, _)| !part.is_empty()).collect();
         let words = text.as_str().split(|sign| !is_token_sign(sign) || ".=".contains(sign));
         for word in words.filter(|word| word.len() >= TELLING_LETTERS).take(MOST_WORDS) {
             let plain = word.replace('+', "-").replace('/', "_");
@@ -110,16 +110,18 @@ pub fn error_in(text: &Text) -> Option<([&'static str; 3], Span)> {
     let is_sentence = |line: &str| {
         line.split_whitespace().count() > 2 || !line.contains('"') || line.contains("Error")
     };
-    let lines = Vec::from_iter(
-        text.lines().filter(|it| is_sentence(it.text)).map(|it| (it.text.to_lowercase(), it)),
-    );
+    let lines: Vec<_> = text
+        .lines()
+        .filter(|it| is_sentence(it.text))
+        .map(|it| (it.text.to_lowercase(), it))
+        .collect();
     include_str!("errors.tsv").lines().find_map(|row| {
         let [phrases, names, cause, advice] =
-            Vec::from_iter(row.splitn(4, '\t')).try_into().ok()?;
+            row.splitn(4, '\t').collect::<Vec<_>>().try_into().ok()?;
         let found = lines
             .iter()
             .filter(|(lower, _)| phrases.split('|').any(|phrase| lower.contains(phrase)));
-        let places = Vec::from_iter(found.map(|(_, line)| line.mark(line.text, "Error message")));
+        let places: Vec<_> = found.map(|(_, line)| line.mark(line.text, "Error message")).collect();
         Some(([names, cause, advice], *places.first()?))
     })
 }

@@ -40,7 +40,7 @@ pub fn object(part: &str) -> Option<Object> {
 
 /// The header, the payload and the signature, still encoded.
 pub fn parts(token: &str) -> Option<[&str; 3]> {
-    Vec::from_iter(token.split('.')).try_into().ok()
+    token.split('.').collect::<Vec<_>>().try_into().ok()
 }
 
 pub fn signature(header: &str, payload: &str, key: &[u8]) -> [u8; 32] {

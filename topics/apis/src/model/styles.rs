@@ -67,7 +67,7 @@ impl Order<'_> {
             body: format!("{{{used}{rest}}}").into(),
             unused: rest.len(),
         };
-        let ids = Vec::from_iter((1..=self.products.len()).map(|id| id.to_string()));
+        let ids: Vec<_> = (1..=self.products.len()).map(|id| id.to_string()).collect();
         let user = answer(
             format!(r#""name":"{}","order":7"#, self.user),
             r#","language":"en","joined":"2024-03-01""#,
@@ -99,8 +99,11 @@ impl Order<'_> {
     }
 
     fn selection(&self) -> String {
-        let products =
-            Vec::from_iter(self.product_fields().map(|fields| format!("{{{fields}}}"))).join(",");
+        let products = self
+            .product_fields()
+            .map(|fields| format!("{{{fields}}}"))
+            .collect::<Vec<_>>()
+            .join(",");
         [r#"{"data":{"me":{"name":""#, self.user, r#"","order":{"products":["#, &products, "]}}}}"]
             .concat()
     }

@@ -82,10 +82,12 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Journey, frame: &Frame) {
                 true => (Look::Tinted(Token::Red), String::from_utf8_lossy(bytes).into_owned()),
                 false => (
                     Look::Plain,
-                    Vec::from_iter(
-                        bytes.iter().take(SHOWN_BYTES).map(|byte| format!("{byte:02x}")),
-                    )
-                    .join(" ")
+                    bytes
+                        .iter()
+                        .take(SHOWN_BYTES)
+                        .map(|byte| format!("{byte:02x}"))
+                        .collect::<Vec<_>>()
+                        .join(" ")
                         + " …",
                 ),
             };

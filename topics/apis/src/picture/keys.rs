@@ -127,7 +127,7 @@ fn draw_account(
         Place::left_in(name),
     );
     if shows_scopes {
-        let words = Vec::from_iter(account.scopes.iter().map(|scope| scope.word())).join(", ");
+        let words = account.scopes.iter().map(|scope| scope.word()).collect::<Vec<_>>().join(", ");
         let short =
             if account.scopes.len() == Scope::OPTIONS.len() { "scopes: all" } else { &words };
         sketch

@@ -135,9 +135,11 @@ pub fn draw_oauth(sketch: &mut Sketch, room: Area, case: &oauth::Flow, frame: &F
     sketch.hit_area(columns[2].0, LOGIN, "The login server");
     frame.handle(sketch, columns[0].1, &Action::Send);
     let kinds = [Party::App, Party::Person(Token::Blue), Party::Server, Party::Thief];
-    let parties = Vec::from_iter(
-        columns.iter().enumerate().map(|(index, it)| (it.0, kinds[index], oauth::NAMES[index])),
-    );
+    let parties: Vec<_> = columns
+        .iter()
+        .enumerate()
+        .map(|(index, it)| (it.0, kinds[index], oauth::NAMES[index]))
+        .collect();
     draw_messages(sketch, &parties, &case.messages, 2 * parties.len(), frame.motion);
     let arrived = if let Case::Oauth(arrived) = frame.arrived { arrived } else { case };
     for (party, &(_, card)) in columns.iter().enumerate() {

@@ -112,7 +112,7 @@ pub fn draw(
     let [headline, life, ada, thief, axis, times] = band.rows(0.0, tracks);
     let lanes = Area::between(headline.bottom_left(), axis.top_right());
 
-    let late = Vec::from_iter(case.late_calls());
+    let late: Vec<_> = case.late_calls().collect();
     let (harmed, words) = match late.len() {
         0 => {
             let refused = case.ada.iter().filter(|call| call.outcome != Outcome::Accepted);

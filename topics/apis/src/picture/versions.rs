@@ -22,7 +22,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Release, frame: &Frame) {
     sketch.card(server, CARD_CORNER * sketch.em, Look::Plain);
     sketch.label(Text::name("server’s fields"), Place::inside(server.in_row(names)));
     let served = case.change.served();
-    let mut addresses = Vec::from_iter(case.apps().iter().map(|app| case.change.read_by(*app)));
+    let mut addresses: Vec<_> = case.apps().iter().map(|app| case.change.read_by(*app)).collect();
     addresses.dedup();
     let slots = server.inset(sketch.space.large).grid(1, 2, sketch.space.large);
     for (slot, address) in slots.cells().zip(&addresses) {

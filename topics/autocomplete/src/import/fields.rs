@@ -122,7 +122,7 @@ pub fn evident_query<'s>(sample: &'s Sample) -> Option<&'s Field> {
 
 pub fn query<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
     const QUESTION: &str = "Is this the field with the queries?";
-    let texts = Vec::from_iter(whole(sample).filter(|field| !is_numeric(field)));
+    let texts: Vec<_> = whole(sample).filter(|field| !is_numeric(field)).collect();
     if let Some(best) = evident_query(sample) {
         let rank = query_rank(&best.name);
         let equals =
@@ -148,9 +148,10 @@ pub fn count<'s>(sample: &'s Sample, query: &Field) -> Guess<Option<&'s Field>> 
     let repeats = query.distinct() < query.filled().count();
     let has_digits =
         |field: &&Field| field.is_mostly(|value| value.contains(|c: char| c.is_ascii_digit()));
-    let named = Vec::from_iter(
-        others().filter(has_digits).filter_map(|field| Some((count_rank(&field.name)?, field))),
-    );
+    let named: Vec<_> = others()
+        .filter(has_digits)
+        .filter_map(|field| Some((count_rank(&field.name)?, field)))
+        .collect();
     if let Some(&(rank, best)) =
         named.iter().min_by_key(|it| (it.0, !it.1.name.eq_ignore_ascii_case("total")))
     {

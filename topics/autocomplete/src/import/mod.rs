@@ -53,9 +53,11 @@ impl OwnData for OwnQueries {
     /// The link has a line for each query: its count, a space and its text.
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         let Some(queries) = &self.0 else { return (Vec::new(), None) };
-        let text =
-            Vec::from_iter(queries.iter().map(|query| format!("{} {}", query.count, query.text)))
-                .join("\n");
+        let text = queries
+            .iter()
+            .map(|query| format!("{} {}", query.count, query.text))
+            .collect::<Vec<_>>()
+            .join("\n");
         match text.len() > LONGEST_IN_LINK {
             true => (Vec::new(), Some("your queries".into())),
             false => (vec![("list", text)], None),

@@ -84,7 +84,7 @@ struct Alternating {
 
 impl Alternating {
     fn fits<'a>(values: impl Iterator<Item = &'a str>) -> bool {
-        let are_counts = Vec::from_iter(values.map(|value| Notation::whole(value).is_some()));
+        let are_counts: Vec<_> = values.map(|value| Notation::whole(value).is_some()).collect();
         let pairs = || are_counts.chunks_exact(2);
         pairs().len() > 1
             && pairs().all(|pair| pair[1])

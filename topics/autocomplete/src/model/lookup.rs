@@ -110,7 +110,7 @@ impl Walk<'_> {
 impl Trie {
     /// The best queries that begin with a normalised text. An empty text has none.
     pub fn lookup(&self, text: &str, typos: Typos) -> Lookup {
-        let typed = Vec::from_iter(text.chars());
+        let typed: Vec<_> = text.chars().collect();
         if typed.is_empty() {
             return Lookup::default();
         }

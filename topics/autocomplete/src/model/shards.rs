@@ -64,7 +64,7 @@ impl Shards {
             Design { has_lists: true, is_compressed: false, ..whole.design },
         );
         let mut nodes_by_shard = vec![Vec::new(); count];
-        let mut waiting = VecDeque::from_iter(whole.children(ROOT));
+        let mut waiting: VecDeque<_> = whole.children(ROOT).collect();
         while let Some(node) = waiting.pop_front() {
             nodes_by_shard[shard_by_hash(whole.prefix(node), count)].push(node);
             waiting.extend(whole.children(node));

@@ -50,7 +50,8 @@ impl Trie {
             let count = counts.entry(query.text.clone()).or_default();
             *count = count.saturating_add(query.count);
         }
-        let queries = Vec::from_iter(counts.into_iter().map(|(text, count)| Query { text, count }));
+        let queries: Vec<_> =
+            counts.into_iter().map(|(text, count)| Query { text, count }).collect();
         let all = 0..queries.len() as u32;
         let mut trie = Trie {
             design,
@@ -73,7 +74,7 @@ impl Trie {
         self.nodes.push(Node::default());
         self.label_bytes += label.len();
         let is_query = !queries.is_empty() && self.text(queries.start).len() == depth;
-        let mut best = Vec::from_iter(is_query.then_some(queries.start));
+        let mut best: Vec<_> = is_query.then_some(queries.start).into_iter().collect();
         let mut first = queries.start + u32::from(is_query);
         while first < queries.end {
             let rest = |query: u32| self.text(query).get(depth..).unwrap_or_default().chars();

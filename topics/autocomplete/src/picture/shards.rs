@@ -24,7 +24,7 @@ fn total(initial: &Initial) -> u64 {
 
 /// The most frequent first letters, in their order.
 fn largest(initials: &[Initial]) -> Vec<&Initial> {
-    let mut totals = Vec::from_iter(initials.iter().map(total));
+    let mut totals: Vec<_> = initials.iter().map(total).collect();
     totals.sort_unstable();
     let least = totals.iter().rev().nth(MOST_INITIALS - 1).copied().unwrap_or(0);
     initials.iter().filter(|initial| total(initial) >= least).take(MOST_INITIALS).collect()
@@ -159,7 +159,7 @@ fn draw_shard(
             let typed = moment.after.prefix();
             let is_found =
                 is_asked && moment.after.suggestions.as_ref().is_some_and(|list| !list.is_empty());
-            let found = Vec::from_iter(is_found.then_some(typed.as_str()));
+            let found: Vec<_> = is_found.then_some(typed.as_str()).into_iter().collect();
             let others = nodes_by_shard[shard].iter().map(|node| whole.prefix(*node));
             draw_rows(sketch, tank, &found, others, "…");
         }
@@ -204,7 +204,7 @@ fn draw_queries(sketch: &mut Sketch, area: Area, trie: &Trie, service: &Service)
         trie.queries().binary_search_by(|query| query.text.as_str().cmp(text)).is_ok()
     };
     let others = trie.ranking().iter().map(|query| trie.text(*query));
-    draw_rows(sketch, area, &Vec::from_iter(suggested.filter(is_here)), others, "");
+    draw_rows(sketch, area, &suggested.filter(is_here).collect::<Vec<_>>(), others, "");
 }
 
 /// Lists the texts of an answer, and then as many others as fit, each with an ending.

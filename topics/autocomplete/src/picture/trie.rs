@@ -167,7 +167,7 @@ fn note_on_fork(service: &Service, node: u32) -> Text {
             trie.node(node).queries.len()
         ));
     }
-    let list = Vec::from_iter(trie.list(node).iter().map(|query| trie.text(*query))).join(", ");
+    let list = trie.list(node).iter().map(|query| trie.text(*query)).collect::<Vec<_>>().join(", ");
     Text::note(&format!("{prefix} keeps a list: {list}.")).or(&format!("{prefix} keeps a list."))
 }
 

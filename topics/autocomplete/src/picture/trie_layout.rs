@@ -28,7 +28,7 @@ pub fn chosen_queries(service: &Service, rows: usize) -> Vec<u32> {
     let suggested = lookup.suggestions.iter().filter_map(|suggestion| position(&suggestion.text));
     let last_walked = lookup.walked.last().filter(|_| lookup.matches.is_empty());
     let ends = lookup.matches.iter().map(|(node, _)| node).chain(last_walked);
-    let below_ends = Vec::from_iter(ends.take(rows).map(|node| trie.node(*node).queries));
+    let below_ends: Vec<_> = ends.take(rows).map(|node| trie.node(*node).queries).collect();
     let ranking = || trie.ranking().iter().copied();
     let near = ranking()
         .filter(|query| below_ends.iter().any(|below| below.contains(query)))

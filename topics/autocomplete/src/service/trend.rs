@@ -44,7 +44,7 @@ pub struct Log {
 impl Log {
     pub(super) fn new(all: &Trie, settings: &Settings) -> Log {
         let query = |id: &u32| Query { text: all.text(*id).into(), count: all.count(*id) };
-        let daily = Vec::from_iter(all.ranking().iter().take(MOST_LOGGED).map(query));
+        let daily: Vec<_> = all.ranking().iter().take(MOST_LOGGED).map(query).collect();
         let trend = daily.iter().find(|query| query.text == crate::sample::TREND).or(daily.last());
         let score = |query: &Query| Query {
             text: query.text.clone(),

@@ -54,7 +54,7 @@ impl Service {
             .take(position)
             .chain(inserted.chars())
             .chain(self.text.chars().skip(end));
-        self.paste(&String::from_iter(edited), story)
+        self.paste(&edited.into_iter().collect::<String>(), story)
     }
 
     pub fn paste(&mut self, text: &str, story: &mut Story<Service>) -> Result<(), String> {

@@ -248,13 +248,13 @@ impl Orders {
     pub fn sorted_entries(&mut self, number: usize) -> Vec<Key> {
         self.charge(None, Touched { read: self.table.leaves(), written: Vec::new() });
         let Some(index) = self.indexes.get(number) else { return Vec::new() };
-        let entries =
-            Vec::from_iter((1..=self.count()).map(|order| index.entry(order, &self.row(order))));
+        let entries: Vec<_> =
+            (1..=self.count()).map(|order| index.entry(order, &self.row(order))).collect();
         let rank = |entry: &Entry| match index.storage {
             Storage::Sorted(_) => entry.key(),
             Storage::Hashed(_) => Entry { first: bucket_of(entry.first), ..*entry }.key(),
         };
-        let ranks = Vec::from_iter(entries.iter().map(rank));
+        let ranks: Vec<_> = entries.iter().map(rank).collect();
         sim::order::sorted_indices(&ranks)
             .into_iter()
             .map(|place| entries[place as usize].key())
@@ -270,7 +270,7 @@ impl Orders {
     }
 
     fn charge(&mut self, index: Option<u8>, Touched { read, written }: Touched) -> Vec<Address> {
-        let written = Vec::from_iter(written.into_iter().map(|page| Address { index, page }));
+        let written: Vec<_> = written.into_iter().map(|page| Address { index, page }).collect();
         read.into_iter().for_each(|page| _ = self.cache.read(Address { index, page }.cached_as()));
         written.iter().for_each(|address| self.cache.write(address.cached_as()));
         written

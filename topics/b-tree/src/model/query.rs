@@ -87,9 +87,12 @@ impl Orders {
                 query.accepts(index.first, entry.first)
                     && index.second.is_none_or(|column| query.accepts(column, entry.second))
             };
-            let orders = Vec::from_iter(
-                keys.into_iter().map(Entry::of).filter(is_wanted).map(|entry| entry.order),
-            );
+            let orders: Vec<_> = keys
+                .into_iter()
+                .map(Entry::of)
+                .filter(is_wanted)
+                .map(|entry| entry.order)
+                .collect();
             reads.push(Read { address: Address { index: Some(0), page }, orders: orders.clone() });
             for order in orders.into_iter().filter(|_| !query.is_covered_by(index)) {
                 let mut read = table_read(self.page_of(order), Vec::new());

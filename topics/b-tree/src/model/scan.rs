@@ -20,8 +20,8 @@ impl Tree {
     /// that they pass.
     pub fn scan(&self, range: RangeInclusive<Key>, limit: usize) -> Vec<Visit> {
         let mut path = self.descend(*range.start()).path;
-        let mut visits =
-            Vec::from_iter(path.iter().map(|place| Visit { page: place.page, keys: Vec::new() }));
+        let mut visits: Vec<_> =
+            path.iter().map(|place| Visit { page: place.page, keys: Vec::new() }).collect();
         let mut taken = 0;
         // Returns whether the scan goes on.
         let mut take = |visits: &mut Vec<Visit>, key: Key| {

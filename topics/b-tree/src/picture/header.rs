@@ -52,7 +52,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, shows_cache: bool) {
     } else if is_started && shows_traffic(store) {
         draw_traffic(sketch, area, store, store.main.cache.traffic);
     } else {
-        let last = Vec::from_iter(keys.pop());
+        let last: Vec<_> = keys.pop().into_iter().collect();
         sketch.legend(right.right_part(sketch.width_of_legend(&last)), last);
     }
     if is_centred {

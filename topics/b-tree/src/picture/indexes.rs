@@ -303,7 +303,8 @@ fn draw_table(sketch: &mut Sketch, strip: Area, shop: &Shop, places: &mut Places
     for (&id, page) in leaves.iter().zip(pages) {
         let address = Address { index: None, page: id };
         draw_page(sketch, page, activity, address, places);
-        let reads = Vec::from_iter(activity.reads().iter().filter(|read| read.address == address));
+        let reads: Vec<_> =
+            activity.reads().iter().filter(|read| read.address == address).collect();
         let shows_values = !reads.is_empty()
             && page.w > VALUE_WIDTH * em
             && page.h > VALUE_HEIGHT * em * ROWS_PER_PAGE as f32;

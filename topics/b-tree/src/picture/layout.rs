@@ -117,7 +117,7 @@ pub fn layout(store: &Store, stage: Area, em: f32, key_width: f32) -> Layout<Spo
         let is_in_focus = |id: &PageId| {
             activity.written.contains(id) || activity.seen.iter().any(|seen| seen.page == *id)
         };
-        let in_focus = Vec::from_iter(level.iter().map(is_in_focus));
+        let in_focus: Vec<_> = level.iter().map(is_in_focus).collect();
         let widths = match is_leaf {
             true => widths(&in_focus, stage.w, readable_leaf, WIDEST_LEAF * em),
             false => widths(

@@ -25,7 +25,7 @@ fn statement(query: &Query) -> String {
         false => format!("customer BETWEEN {first} AND {last}"),
     });
     let product = query.product.map(|product| format!("product = {product}"));
-    let conditions = Vec::from_iter(customers.into_iter().chain(product)).join(" AND ");
+    let conditions = customers.into_iter().chain(product).collect::<Vec<_>>().join(" AND ");
     format!(
         "SELECT {} WHERE {conditions}",
         if query.selects_product { Column::Product.name() } else { "*" }

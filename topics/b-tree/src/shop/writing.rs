@@ -26,7 +26,7 @@ fn load(
     show: &mut dyn FnMut(&Orders, Vec<Address>),
 ) -> Orders {
     let mut orders = Orders::new(from.indexes.iter().map(Index::emptied).collect(), cache_pages);
-    let rows = Vec::from_iter((1..=from.count()).map(|order| from.row(order)));
+    let rows: Vec<_> = (1..=from.count()).map(|order| from.row(order)).collect();
     for batch in rows.chunks(AT_ONCE) {
         let add = |row: &Row| match indexing {
             Indexing::WithEachRow => orders.add(*row),
@@ -64,8 +64,8 @@ impl Shop {
 
         let files = [None].into_iter().chain((0..self.orders.indexes.len() as u8).rev().map(Some));
         for index in files {
-            let pages =
-                Vec::from_iter(changed.iter().copied().filter(|address| address.index == index));
+            let pages: Vec<_> =
+                changed.iter().copied().filter(|address| address.index == index).collect();
             self.activity.written.extend_from_slice(&pages);
             let pages_so_far = self.activity.written.len();
             self.activity.tallies =

@@ -55,7 +55,7 @@ impl CachedTree {
         const AT_ONCE: u32 = 1_000;
         while descents > 0 && self.feed.workload.done() < keys && self.feed.workload.left() > 0 {
             let wanted = (keys - self.feed.workload.done()).min(AT_ONCE) as usize;
-            let batch = Vec::from_iter(self.feed.by_ref().take(wanted).map(Operation::key));
+            let batch: Vec<_> = self.feed.by_ref().take(wanted).map(Operation::key).collect();
             // The pages of earlier keys would have left the cache by the end of the load.
             let warms_cache = keys - self.feed.workload.done()
                 <= self.cache.capacity() * self.tree.format.leaf.most;
@@ -83,9 +83,10 @@ impl CachedTree {
         let mut cursor = self.tree.descend(operation.key());
         cursor.path.iter().for_each(|place| _ = self.cache.read(place.page));
         let has_changed = self.change(&mut cursor, operation);
-        let mut leaves = Vec::from_iter(
-            (has_changed && matches!(operation, Operation::Delete(_))).then(|| cursor.end().page),
-        );
+        let mut leaves: Vec<_> = (has_changed && matches!(operation, Operation::Delete(_)))
+            .then(|| cursor.end().page)
+            .into_iter()
+            .collect();
         while let Some(change) = self.rebalance(&mut cursor) {
             leaves.extend(change.after);
         }

@@ -40,13 +40,15 @@ fn are_sizes(sample: &Sample, field: &Field) -> bool {
 pub fn sizes_in(line: &str) -> Option<Vec<&str>> {
     let is_number = |text: &&str| Notation::whole(text).is_some();
     if let Some((_, list)) = line.split_once("Array(") {
-        let sizes = Vec::from_iter(list.trim_end().strip_suffix(')')?.split(',').map(str::trim));
+        let sizes: Vec<_> = list.trim_end().strip_suffix(')')?.split(',').map(str::trim).collect();
         return sizes.iter().all(is_number).then_some(sizes);
     }
     let mut words =
         line.trim().split([' ', ':', '=', '#']).map(|word| word.trim_end_matches([',', '.']));
     words.next().filter(|word| word.eq_ignore_ascii_case("partition"))?;
-    let [_, size] = Vec::from_iter(words.filter(is_number))[..] else { return None };
+    let [_, size] = words.filter(is_number).collect::<Vec<_>>()[..] else {
+        return None;
+    };
     Some(vec![size])
 }
 
@@ -63,8 +65,8 @@ pub fn is_counting_call(line: &str) -> bool {
 
 /// Whether pandas has counted numeric keys, which look like the row numbers of a plain column.
 pub fn is_series_of_counts(lines: &[&str]) -> bool {
-    let counts =
-        Vec::from_iter(lines.iter().filter_map(|line| Notation::whole(series_row(line)?.1)));
+    let counts: Vec<_> =
+        lines.iter().filter_map(|line| Notation::whole(series_row(line)?.1)).collect();
     let is_ranking = counts.iter().rev().is_sorted() && counts.first() != counts.last();
     let mut footers = lines.iter().filter(|line| line.contains("dtype: int"));
     let has_counts = footers

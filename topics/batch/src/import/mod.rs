@@ -24,7 +24,7 @@ pub struct Data(Option<String>);
 
 impl Data {
     pub fn file(&self) -> Option<File> {
-        Some(File::of_words(&Vec::from_iter(self.0.as_ref()?.split('\n').map(hashed_form))))
+        Some(File::of_words(&self.0.as_ref()?.split('\n').map(hashed_form).collect::<Vec<_>>()))
     }
 }
 
@@ -73,7 +73,9 @@ impl OwnData for Data {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         match &self.0 {
             Some(keys) if keys.len() > LONGEST_IN_LINK => (Vec::new(), Some("your keys".into())),
-            keys => (Vec::from_iter(keys.clone().map(|keys| ("sample", keys))), None),
+            keys => {
+                (keys.clone().map(|keys| ("sample", keys)).into_iter().collect::<Vec<_>>(), None)
+            }
         }
     }
 

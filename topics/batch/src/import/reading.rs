@@ -87,7 +87,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
 }
 
 fn shape(lines: &[&str], text: &Text) -> Result<Shape, String> {
-    let printed = Vec::from_iter(lines.iter().copied().filter(|line| !is_command(line)));
+    let printed: Vec<_> = lines.iter().copied().filter(|line| !is_command(line)).collect();
     if let Some(pairs) = Pairs::recognise(&printed) {
         return Ok(Shape::Pairs(pairs));
     }
@@ -103,9 +103,11 @@ fn shape(lines: &[&str], text: &Text) -> Result<Shape, String> {
     if find::totals(&sample).is_none() && guess::is_series_of_counts(lines) {
         return Ok(Shape::Series);
     }
-    let mut fields = Vec::from_iter(
-        sample.fields.iter().filter(|it| matches!(it.place, Place::Column(_) | Place::Member(_))),
-    );
+    let mut fields: Vec<_> = sample
+        .fields
+        .iter()
+        .filter(|it| matches!(it.place, Place::Column(_) | Place::Member(_)))
+        .collect();
     if lines.iter().any(|line| line.trim_start_matches(['[', ' ']).starts_with("Row(")) {
         return Err(
             "This is a Python list of rows: print them with show(1000, False) instead.".into()

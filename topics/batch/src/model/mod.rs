@@ -96,8 +96,10 @@ impl Plan {
             }
         }
         let salted = partitions.iter().flatten().copied().filter(|record| record.salt.is_some());
-        let merges =
-            Vec::from_iter((salts > 1 && !joins).then(|| combined(&Vec::from_iter(salted))));
+        let merges: Vec<_> = (salts > 1 && !joins)
+            .then(|| combined(&salted.into_iter().collect::<Vec<_>>()))
+            .into_iter()
+            .collect();
         Plan { operation, table, splits, partitions, merges }
     }
 
@@ -142,10 +144,13 @@ fn split(file: &File, splits: usize, salts: usize) -> Vec<Vec<Record>> {
     let mut turns = (0..salts).cycle();
     let start = |split: usize| split * file.records.len() / splits;
     let piece = |split| {
-        Vec::from_iter(file.records[start(split)..start(split + 1)].iter().map(|&key| {
-            let salt = if key == HOTTEST && salts > 1 { turns.next() } else { None };
-            Record { key, salt, count: 1, origin: Origin::Split(split) }
-        }))
+        file.records[start(split)..start(split + 1)]
+            .iter()
+            .map(|&key| {
+                let salt = if key == HOTTEST && salts > 1 { turns.next() } else { None };
+                Record { key, salt, count: 1, origin: Origin::Split(split) }
+            })
+            .collect::<Vec<_>>()
     };
     (0..splits).map(piece).collect()
 }

@@ -54,7 +54,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
     let [title, wires] = network.rows(0.0, [sketch.lines(1), Track::rest()]);
     sketch.label(Text::name("Network"), Place::inside(title));
     let cases = row.padded(sketch.space.large, 0.0).grid(workers, 1, sketch.space.large);
-    let machines = Vec::from_iter(cases.cells().map(|case| Machine::new(sketch, case)));
+    let machines: Vec<_> = cases.cells().map(|case| Machine::new(sketch, case)).collect();
     for (worker, machine) in machines.iter().enumerate() {
         let name = worker_name(worker, run);
         let is_down = run.is_down(worker, at);
@@ -73,14 +73,14 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
     let latest = |worker| {
         run.begun(at).iter().rfind(|it| it.worker == worker && it.task.stage == Stage::Map)
     };
-    let attempts = Vec::from_iter((0..workers).filter_map(latest));
+    let attempts: Vec<_> = (0..workers).filter_map(latest).collect();
     for split in 0..run.plan.splits.len() {
         for (replica, holder) in holders(split, workers).into_iter().enumerate() {
             let sheet = machines[holder].sheet(replica, sketch.em);
             let reads = |it: &&&Attempt| {
                 at > it.start && it.task.index == split && replica_of(it, run) == Some(replica)
             };
-            let readers = Vec::from_iter(attempts.iter().filter(reads));
+            let readers: Vec<_> = attempts.iter().filter(reads).collect();
             pieces::sheet(
                 sketch,
                 sheet,

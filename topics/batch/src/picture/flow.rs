@@ -148,9 +148,11 @@ fn sources<'a>(
     column: Area,
     Moment { run, at, .. }: Moment<'a>,
 ) -> Vec<Source<'a>> {
-    let mut rows = Vec::from_iter((run.settings.job == Job::Join).then_some((Origin::Table, None)));
+    let mut rows: Vec<_> =
+        (run.settings.job == Job::Join).then_some((Origin::Table, None)).into_iter().collect();
     for task in run.plan.tasks(Stage::Map) {
-        let attempts = Vec::from_iter(run.begun(at).iter().filter(|attempt| attempt.task == task));
+        let attempts: Vec<_> =
+            run.begun(at).iter().filter(|attempt| attempt.task == task).collect();
         let origin = Origin::Split(task.index);
         match attempts[..] {
             [.., earlier, latest] if !earlier.has_failed(at) || !latest.has_failed(at) => {
@@ -271,7 +273,7 @@ fn reducer_boxes(sketch: &Sketch, column: Area, Moment { run, at, .. }: Moment) 
         1.0 - known + known * records.len() as f32 / plan.largest_partition().max(1) as f32
     };
     let rows = plan.partitions.len();
-    let sizes = Vec::from_iter(plan.partitions.iter().map(size));
+    let sizes: Vec<_> = plan.partitions.iter().map(size).collect();
     let gap = row_gap(sketch, column, rows);
     let least = (LINE_HEIGHT * sketch.em).min(column.h / rows as f32 - gap);
     let areas = column

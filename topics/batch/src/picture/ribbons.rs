@@ -89,12 +89,14 @@ pub fn shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], momen
             let colour = |record: &Record| {
                 if record.origin == Origin::Table { Token::Soft } else { moment.colour(record.key) }
             };
-            let mut left = Vec::from_iter(
-                input.iter().enumerate().filter(|(_, record)| record.origin == source.origin),
-            );
+            let mut left: Vec<_> = input
+                .iter()
+                .enumerate()
+                .filter(|(_, record)| record.origin == source.origin)
+                .collect();
             while let Some(token) = left.first().map(|(_, record)| colour(record)) {
-                let bundle =
-                    Vec::from_iter(left.extract_if(.., |(_, record)| colour(record) == token));
+                let bundle: Vec<_> =
+                    left.extract_if(.., |(_, record)| colour(record) == token).collect();
                 let width = strand * bundle.len() as f32;
                 let alpha = if moment.follows_one_key && token == Token::Soft {
                     PLANNED_ALPHA

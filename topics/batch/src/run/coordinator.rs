@@ -273,9 +273,12 @@ impl Coordinator<'_> {
     }
 
     fn stop_all(&mut self, outcome: State, matches: &dyn Fn(&Attempt) -> bool) {
-        for worker in Vec::from_iter(
-            self.running().filter(|attempt| matches(attempt)).map(|attempt| attempt.worker),
-        ) {
+        for worker in self
+            .running()
+            .filter(|attempt| matches(attempt))
+            .map(|attempt| attempt.worker)
+            .collect::<Vec<_>>()
+        {
             self.stop(worker, outcome);
         }
     }

@@ -65,9 +65,8 @@ impl Run {
         let plan = Plan::new(&file, settings.query());
         let planned =
             Fault { at: settings.crash_at.micros(), worker: DOOMED_WORKER, harm: Harm::Crash };
-        let faults = Vec::from_iter(
-            (planned.at > 0).then_some(planned).into_iter().chain(faults.iter().copied()),
-        );
+        let faults: Vec<_> =
+            (planned.at > 0).then_some(planned).into_iter().chain(faults.iter().copied()).collect();
         let (attempts, faults) = coordinator::schedule(&plan, &settings, seed, &faults);
         Run {
             end: last_end(&attempts),
@@ -161,9 +160,12 @@ impl Run {
     /// The counts that all attempts at a task have published.
     pub fn results(&self, task: Task, at: Micros) -> Vec<Record> {
         let attempts = self.attempts.iter().filter(|attempt| attempt.task == task);
-        combined(&Vec::from_iter(
-            attempts.flat_map(|attempt| self.published_by(attempt, at)).copied(),
-        ))
+        combined(
+            &attempts
+                .flat_map(|attempt| self.published_by(attempt, at))
+                .copied()
+                .collect::<Vec<_>>(),
+        )
     }
 
     /// How many of the file's records the results contain.

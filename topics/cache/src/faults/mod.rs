@@ -276,9 +276,11 @@ fn remedies_for_stale_reads(settings: &Settings) -> Vec<Remedy> {
         .filter(|(is_needed, ..)| *is_needed)
         .map(|(_, name, change)| (name, change))
         .unzip();
-    let mut remedies = Vec::from_iter(
-        names.iter().zip(&all).map(|(name, change)| Remedy::new(name.to_string(), vec![*change])),
-    );
+    let mut remedies: Vec<_> = names
+        .iter()
+        .zip(&all)
+        .map(|(name, change)| Remedy::new(name.to_string(), vec![*change]))
+        .collect();
     if all.len() > 1 {
         remedies.push(Remedy::new(listed(&names), all));
     }
@@ -292,9 +294,10 @@ fn sentence(step: &Move, events: &[Event]) -> String {
         .first()
         .and_then(|event| event.subject)
         .filter(|subject| SubjectKind::Request.includes(*subject));
-    match Vec::from_iter(
-        events.iter().filter(|event| request.is_some() && event.subject == request),
-    )[..]
+    match events
+        .iter()
+        .filter(|event| request.is_some() && event.subject == request)
+        .collect::<Vec<_>>()[..]
     {
         [begun, .., result]
             if (0..MOST_CLIENTS as ClientId).any(|id| write(id).action == step.action) =>

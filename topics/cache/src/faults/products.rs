@@ -32,14 +32,14 @@ pub fn adapt(guarantee: &mut Guarantee, check: Invariant, settings: &Settings) {
     };
     let delete = delete_after_write(settings);
     (guarantee.premises, guarantee.remedies) = match check {
-        Invariant::Durable => (vec![write, origin], Vec::from_iter(delete)),
+        Invariant::Durable => (vec![write, origin], delete.into_iter().collect::<Vec<_>>()),
         Invariant::Bounded => {
             let mut premises = vec![write, placement, Premise::new(Setting::Ttl, ttl)];
             if settings.product == Product::Nginx {
                 let words = "an origin whose headers do not extend that time".into();
                 premises.push(Premise { key: ORIGIN_HEADERS, words });
             }
-            (premises, Vec::from_iter(expiry(settings)))
+            (premises, expiry(settings).into_iter().collect::<Vec<_>>())
         }
         _ => (vec![write, placement], delete.into_iter().chain([bypass(settings)]).collect()),
     };

@@ -53,9 +53,8 @@ pub fn are_counters(lines: &[&str]) -> bool {
 }
 
 pub fn refusal(lines: &[&str]) -> String {
-    let facts = String::from_iter(
-        [hit_ratio(lines), memory(lines), evictions(lines)].into_iter().flatten(),
-    );
+    let facts: String =
+        [hit_ratio(lines), memory(lines), evictions(lines)].into_iter().flatten().collect();
     format!("These are counters of a cache, not its requests. {facts}{PASTE_REQUESTS}")
 }
 

@@ -55,7 +55,7 @@ pub fn command_of(line: &str) -> Option<&str> {
 
 /// Whether a line is a command with its key: `get user:1`.
 fn is_command(line: &str) -> bool {
-    let words = Vec::from_iter(line.split_ascii_whitespace());
+    let words: Vec<_> = line.split_ascii_whitespace().collect();
     let [first, second, ..] = words[..] else { return false };
     let is_among = |word: &str, all: &[&str]| all.iter().any(|it| it.eq_ignore_ascii_case(word));
     let is_plain =
@@ -92,7 +92,8 @@ fn share(lines: &[&str], holds: impl Fn(&str) -> bool) -> f64 {
 impl Format {
     /// Detects the format from the first lines that are not blank.
     pub fn of(lines: &[&str], text: &Text) -> Result<Format, String> {
-        let first = Vec::from_iter(lines.iter().take(MAX_LINES).map(|line| line.trim_ascii_end()));
+        let first: Vec<_> =
+            lines.iter().take(MAX_LINES).map(|line| line.trim_ascii_end()).collect();
         let is_unmistakable =
             |line: &&str| monitor::begins(line) && monitor::is_one(line) && line.contains("] \"");
         if share(&first, monitor::is_one) >= 0.25
@@ -170,11 +171,11 @@ impl Format {
         let is_setting = |line: &str| {
             line.trim_start_matches(|c| matches!(c, 'A'..='Z' | '0'..='9' | '_')).starts_with('=')
         };
-        let spaced = Vec::from_iter(
-            lines.iter().map(|line| bare_key(line)).filter(|line| line.contains(' ')),
-        );
+        let spaced: Vec<_> =
+            lines.iter().map(|line| bare_key(line)).filter(|line| line.contains(' ')).collect();
         // In a list of requests, keys are repeated. In prose, sentences are not.
-        let repeats = (spaced.len() - BTreeSet::from_iter(&spaced).len()) * 5 >= spaced.len();
+        let repeats =
+            (spaced.len() - spaced.iter().collect::<BTreeSet<_>>().len()) * 5 >= spaced.len();
         let is_prose =
             spaced.len() * 2 >= lines.len().max(1) && !repeats && share(&spaced, is_query) < 1.0;
         if is_prose || share(lines, is_setting) > 0.5 { Err(TEXT) } else { Ok(Format::Keys) }

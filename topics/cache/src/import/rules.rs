@@ -59,9 +59,10 @@ fn flush(facts: &Facts) -> Option<Finding> {
 
 fn varying_queries(Facts { trace, .. }: &Facts) -> Option<Finding> {
     let names = (0..trace.keys).map_while(|key| trace.name(key));
-    let paths = Vec::from_iter(names.filter_map(|name| Some(name.split_once('?')?.0.to_string())));
+    let paths: Vec<_> =
+        names.filter_map(|name| Some(name.split_once('?')?.0.to_string())).collect();
     let keys = paths.len() as u64;
-    let paths = BTreeSet::from_iter(paths).len() as u64;
+    let paths = paths.into_iter().collect::<BTreeSet<_>>().len() as u64;
     (keys >= FEW * paths && keys * 2 > trace.reads).then(|| {
         Finding::risk("Query strings split the requests over many keys.")
             .because(format!("{} have only {}.", count(keys, "key"), count(paths, "path")))
@@ -169,8 +170,8 @@ fn other_requests(facts: &Facts) -> Option<Finding> {
         (*keyless_commands, "keyless command"),
         (*declined_commands, "failed conditional write"),
     ];
-    let others =
-        Vec::from_iter(all.into_iter().filter(|(n, _)| *n > 0).map(|(n, noun)| count(n, noun)));
+    let others: Vec<_> =
+        all.into_iter().filter(|(n, _)| *n > 0).map(|(n, noun)| count(n, noun)).collect();
     let finding = Finding::limit(format!("Not counted as hits or misses: {}.", listed(&others)));
     (!others.is_empty()).then(|| {
         finding.because("A write puts its key in the cache; deletion and expiry take it out.")

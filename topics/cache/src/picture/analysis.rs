@@ -182,7 +182,7 @@ fn row(
 /// with LRU, and with the optimum.
 fn enough(sketch: &mut Sketch, answer: &Answer, (left, top): (f32, f32), width: f32) -> f32 {
     let mut y = head(sketch, left, top, "Entries needed for a hit ratio");
-    let cells = |texts: [Text; 3]| Vec::from_iter(COLUMN_ENDS.into_iter().zip(texts));
+    let cells = |texts: [Text; 3]| COLUMN_ENDS.into_iter().zip(texts).collect::<Vec<_>>();
     y = row(
         sketch,
         (left, y),
@@ -258,7 +258,7 @@ fn working(sketch: &mut Sketch, answer: &Answer, (left, top): (f32, f32), width:
 fn paragraph(sketch: &mut Sketch, text: &str, (x, top): (f32, f32), width: f32) -> f32 {
     // A reader's key can be one word that is wider than a line.
     let letters = (width / WIDE_LETTER) as usize;
-    let words = Vec::from_iter(text.split(' ').map(|word| shortened(word, letters)));
+    let words: Vec<_> = text.split(' ').map(|word| shortened(word, letters)).collect();
     let text = Text::soft(&words.join(" ")).wrapping();
     let area = Area { x, y: top, w: width, h: sketch.height_of(&text, width) + sketch.space.small };
     sketch.label(text, Place::left_in(area));

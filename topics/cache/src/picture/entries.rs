@@ -286,7 +286,7 @@ fn draw_dots(
         }
         _ => Token::Line,
     };
-    let colours = Vec::from_iter((0..cells.len()).map(colour_at));
+    let colours: Vec<_> = (0..cells.len()).map(colour_at).collect();
     for colour in (0..HUES).map(hue).chain([Token::Line, Token::Red]) {
         let alike = cells.iter().zip(&colours).filter(|(_, it)| **it == colour);
         sketch.dots(alike.map(|(cell, _)| cell.middle()), radius, colour);

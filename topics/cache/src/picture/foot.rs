@@ -90,9 +90,8 @@ fn draw_reads(sketch: &mut Sketch, picture: &Picture, area: Area) {
     let (name, row) = area.split_left(NAME_WIDTH * sketch.em);
     sketch.label(Text::soft("latest reads"), Place::left_in(name));
     let places = (row.w / (READ_WIDTH * sketch.em).max(area.h)) as usize;
-    let reads = Vec::from_iter(
-        picture.recent.iter().copied().filter(|it| it.kind == OpKind::Read).take(places),
-    );
+    let reads: Vec<_> =
+        picture.recent.iter().copied().filter(|it| it.kind == OpKind::Read).take(places).collect();
     let arm = MARK_ARM * sketch.em;
     for (index, read) in reads.into_iter().rev().enumerate() {
         let (shape, result) = row.column(index, places).split_bottom(2.0 * arm);
@@ -213,9 +212,9 @@ fn draw_history(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area
     let interval = world.setup.sample;
     let latest = samples.from(samples.len().saturating_sub(MOST_SAMPLES));
     let per_second = SECOND as f64 / interval as f64;
-    let values = Vec::from_iter(
-        latest.map(|it| (it.at.saturating_sub(interval), f64::from(it.queries) * per_second)),
-    );
+    let values: Vec<_> = latest
+        .map(|it| (it.at.saturating_sub(interval), f64::from(it.queries) * per_second))
+        .collect();
     let chart = TimeChart {
         title: "database operations a second",
         from: values.first().map_or(0, |it| it.0),

@@ -54,7 +54,7 @@ impl Lanes<'_> {
         let latest = self.world.requests.iter().rev().take(SEARCHED_REQUESTS);
         let shown = latest
             .filter(|it| it.key == self.key && it.ended.is_none_or(|end| end > self.scale.from));
-        let requests = Vec::from_iter(shown.take(MOST_SHOWN));
+        let requests: Vec<_> = shown.take(MOST_SHOWN).collect();
         let is_detailed = self.shows_messages && requests.len() <= MOST_DETAILED;
         for row in self
             .clients
@@ -300,8 +300,8 @@ impl Lanes<'_> {
             it.key == self.key || it.batch.iter().any(|all| all.iter().any(|one| one.0 == self.key))
         };
         let all = self.world.messages().iter().map(|it| &**it);
-        let messages =
-            Vec::from_iter(all.filter(|it| is_about_key(it) && self.scale.shows(it.sent)));
+        let messages: Vec<_> =
+            all.filter(|it| is_about_key(it) && self.scale.shows(it.sent)).collect();
         for (index, message) in messages.iter().enumerate() {
             let request = message.request.and_then(|id| self.world.request(id));
             let next = messages.iter().skip(index + 1).find(|it| it.request == message.request);

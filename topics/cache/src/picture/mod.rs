@@ -137,7 +137,7 @@ fn shop_scene(world: &World, at: Micros, view: &View) -> Scene {
     gestures::draw_dragged_edge(&mut sketch, &picture);
 
     let dots = shelved.iter().filter(|it| pieces::is_dot(it.cell));
-    let at = Vec::from_iter(dots.map(|it| (it.cell.middle().x, it.cell.middle().y, it.key + 1)));
+    let at: Vec<_> = dots.map(|it| (it.cell.middle().x, it.cell.middle().y, it.key + 1)).collect();
     Scene {
         picks: (!at.is_empty()).then(|| Rc::new(Picks { kind: SubjectKind::Key.key(), at })),
         ..sketch.finish()
@@ -177,7 +177,7 @@ struct Shelved {
 
 impl<'a> Picture<'a> {
     fn new(sketch: &Sketch, world: &'a World, at: Micros, view: &'a View) -> Picture<'a> {
-        let recent = Vec::from_iter(world.requests.iter().rev().take(RECENT_REQUESTS));
+        let recent: Vec<_> = world.requests.iter().rev().take(RECENT_REQUESTS).collect();
         let lit = view.lit().and_then(|subject| request_of(world, subject));
         let mut trips: Vec<Trip> = Vec::new();
         let own = world.shown_requests();

@@ -67,7 +67,7 @@ fn route(sketch: &Sketch, Picture { layout, .. }: &Picture, start: Sender, lane:
     let crest = |index: usize| {
         waves.point((index as f32 + 0.7) / (bends as f32 + 0.4), ((index + 1) % 2) as f32)
     };
-    let mut crests = Vec::from_iter((0..bends).map(crest));
+    let mut crests: Vec<_> = (0..bends).map(crest).collect();
     if lane != Lane::Back {
         let path = crests.into_iter().fold(Path::rounded(&entrance, sketch.em), Path::sweep_to);
         return path.sweep_to(waves.right_middle()).line_to(area.right_middle());

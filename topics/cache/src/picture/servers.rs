@@ -30,9 +30,10 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
     let margin = if world.settings().broadcasts() { BROADCAST_WIDTH * sketch.em } else { 0.0 };
     let (channel, all) = layout.shelves.split_left(margin);
     let grid = all.grid(1, world.nodes.len(), sketch.space.medium);
-    let servers = Vec::from_iter(
-        grid.cells().map(|cell| cell.flattened_to(cell.h.min(HIGHEST_SERVER * sketch.em))),
-    );
+    let servers: Vec<_> = grid
+        .cells()
+        .map(|cell| cell.flattened_to(cell.h.min(HIGHEST_SERVER * sketch.em)))
+        .collect();
     let mut shelved = Vec::new();
     for (server, id) in servers.iter().zip(0..) {
         draw_server(&mut sketch, &picture, id, *server, &mut shelved);

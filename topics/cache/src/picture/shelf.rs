@@ -185,7 +185,11 @@ pub fn draw_node(
         let size = size(index);
         let board = (is_priced && !list.ghost).then_some(front);
         let pack = |area: Area| {
-            Vec::from_iter(area.inset(sketch.space.tiny).packed(size, 1.0, 0.0).cells().take(size))
+            area.inset(sketch.space.tiny)
+                .packed(size, 1.0, 0.0)
+                .cells()
+                .take(size)
+                .collect::<Vec<_>>()
         };
         let has_foot = board.is_none()
             && lists.len() == 1

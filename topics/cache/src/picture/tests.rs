@@ -309,7 +309,7 @@ pub fn says(scene: &Scene, words: &str) -> bool {
     let texts = scene
         .shapes()
         .filter_map(|it| if let Shape::Text { text, .. } = it { Some(&**text) } else { None });
-    Vec::from_iter(texts).join(" ").contains(words)
+    texts.into_iter().collect::<Vec<_>>().join(" ").contains(words)
 }
 
 fn desk() -> View {
@@ -368,9 +368,10 @@ fn no_way_runs_into_the_cross_of_a_miss() {
             let mut lines = Vec::new();
             for shape in sketch.finish().shapes() {
                 let Shape::Path { segs, stroke: Some(stroke), .. } = shape else { continue };
-                let pieces = Vec::from_iter(
-                    straight_pieces(segs).into_iter().map(|it| it.map(sketch::Point::from)),
-                );
+                let pieces: Vec<_> = straight_pieces(segs)
+                    .into_iter()
+                    .map(|it| it.map(sketch::Point::from))
+                    .collect();
                 match pieces[..] {
                     [[from, to], [other, _]] if to != other => crosses.push(from.along(to, 0.5)),
                     _ if stroke.dash.is_none() => lines.extend(pieces),

@@ -51,8 +51,8 @@ pub fn are_numbered(sketch: &Sketch, picture: &Picture) -> bool {
 }
 
 pub fn draw(sketch: &mut Sketch, picture: &Picture, shelved: &[Shelved]) {
-    let routes =
-        Vec::from_iter(picture.trips.iter().map(|trip| Route::of(sketch, picture, trip, shelved)));
+    let routes: Vec<_> =
+        picture.trips.iter().map(|trip| Route::of(sketch, picture, trip, shelved)).collect();
     let mut taken = Vec::new();
     if routes.iter().any(Route::is_refused) {
         taken.extend(routes.iter().flat_map(|route| route.outline(sketch)));

@@ -34,8 +34,8 @@ pub fn of(world: &World) -> Vec<Ranked> {
         (WRITES, stats.taken > 0),
         (AT_RISK, stats.taken > 0),
     ];
-    let mut ranking =
-        Vec::from_iter(urgent.into_iter().filter(|(_, is_urgent)| *is_urgent).map(|(it, _)| it));
+    let mut ranking: Vec<_> =
+        urgent.into_iter().filter(|(_, is_urgent)| *is_urgent).map(|(it, _)| it).collect();
     for usual in [
         HITS,
         STALE,

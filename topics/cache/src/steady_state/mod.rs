@@ -148,15 +148,16 @@ impl SteadyState {
         let own = sample(settings.time_to_live());
         let SampleTtl { reads, rival_stale_share, .. } = own;
         let others = COMPARED_TTLS.into_iter().filter(|ttl| *ttl != chosen && *ttl >= shortest);
-        let mut by_ttl = Vec::from_iter(others.map(|ttl| sample(Some(ttl))));
+        let mut by_ttl: Vec<_> = others.map(|ttl| sample(Some(ttl))).collect();
         by_ttl.insert(by_ttl.partition_point(|it| it.ttl < Some(chosen)), own);
 
         // At most four ranks, each a power of ten.
         let factor = 10_u32.pow(settings.keys.max(10).ilog10().div_ceil(3));
         let ranks = std::iter::successors(Some(1_u32), |rank| rank.checked_mul(factor));
-        let by_key = Vec::from_iter(
-            ranks.take_while(|rank| *rank <= settings.keys).map(|rank| key(rank, &conditions)),
-        );
+        let by_key: Vec<_> = ranks
+            .take_while(|rank| *rank <= settings.keys)
+            .map(|rank| key(rank, &conditions))
+            .collect();
         let is_rough = |conditions: &Conditions| {
             let most_deletes = key(1, conditions).writes_per_second * (1.0 - conditions.undeleted);
             most_deletes * (conditions.load_time() + conditions.replica_lag) > MOST_OVERLAP

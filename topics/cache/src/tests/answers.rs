@@ -58,12 +58,11 @@ fn the_workload_yields_to_a_request_and_then_returns() {
     let pressed = run.now();
     let [first, held, later] = [1, 40, 150].map(|ms| {
         let scene = frame(&mut *run, pressed + ms * MS);
-        Vec::from_iter(
-            scene
-                .hits()
-                .filter_map(|(_, hit)| hit.subject)
-                .filter(|it| SubjectKind::Request.includes(*it)),
-        )
+        scene
+            .hits()
+            .filter_map(|(_, hit)| hit.subject)
+            .filter(|it| SubjectKind::Request.includes(*it))
+            .collect::<Vec<_>>()
     });
     assert!(first.len() == 1 && held == first && later.len() == 2, "{first:?} {held:?} {later:?}");
 }
@@ -126,8 +125,9 @@ fn a_faster_database_has_a_shorter_bar() {
 
 #[test]
 fn the_three_lanes_offer_only_what_they_show() {
-    let buttons =
-        |query| Vec::from_iter(at(query, 10 * MS).action_buttons().into_iter().map(|it| it.act));
+    let buttons = |query| {
+        at(query, 10 * MS).action_buttons().into_iter().map(|it| it.act).collect::<Vec<_>>()
+    };
     assert_eq!(buttons("rate=0&lanes=on"), [Action::Write(2, 1), Action::Crash(1)]);
     assert_eq!(buttons("rate=0&lanes=on&crash=62&do=6ms:write(1,1)"), []);
 }

@@ -14,10 +14,10 @@ const CASES: u32 = 30;
 fn random_query(random: &mut Stream, choices: &[&str]) -> String {
     let pick = |line: &&str| {
         let (key, values) = line.split_once('=').expect("a key");
-        let values = Vec::from_iter(values.split(','));
+        let values: Vec<_> = values.split(',').collect();
         format!("{key}={}", values[random.below(values.len() as u32) as usize])
     };
-    Vec::from_iter(choices.iter().map(pick)).join("&")
+    choices.iter().map(pick).collect::<Vec<_>>().join("&")
 }
 
 fn shown(world: &World, key: &str) -> Readout {
@@ -59,20 +59,21 @@ fn a_run_shows_each_share_with_the_base_that_its_requests_give() {
             ],
         );
         let world = at(&query, MS * Micros::from(150 + random.below(1_200)));
-        let reads = Vec::from_iter(
-            world.requests.iter().filter(|it| it.kind == OpKind::Read && !it.open()),
-        );
-        let answered =
-            Vec::from_iter(reads.iter().filter(|it| it.outcome != Some(Outcome::Failed)));
+        let reads: Vec<_> =
+            world.requests.iter().filter(|it| it.kind == OpKind::Read && !it.open()).collect();
+        let answered: Vec<_> =
+            reads.iter().filter(|it| it.outcome != Some(Outcome::Failed)).collect();
         let hits = reads.iter().filter(|it| it.outcome == Some(Outcome::Hit)).count();
         let age = |read: &&&Request| {
             let replaced =
                 world.commits_of(read.key).filter(|it| it.version > read.version).last()?;
             Some((read.ended? - replaced.at) as f64 / MS as f64)
         };
-        let ages = Vec::from_iter(
-            answered.iter().filter(|it| it.version < world.freshness(it).newest).filter_map(age),
-        );
+        let ages: Vec<_> = answered
+            .iter()
+            .filter(|it| it.version < world.freshness(it).newest)
+            .filter_map(age)
+            .collect();
         stale_reads += ages.len();
 
         let stale = shown(&world, "stale-share");

@@ -63,9 +63,8 @@ fn availability(world: &World) -> Verdict {
         world.record.cuts.last().filter(|(_, healed)| healed.is_none()).map(|(began, _)| *began);
     let is_evidence =
         |call: &&Call| call.answer().is_some() && call.begun.at >= cut_since.unwrap_or(0);
-    let answering = BTreeSet::from_iter(
-        world.record.calls.iter().filter(is_evidence).map(|call| call.request.via),
-    );
+    let answering: BTreeSet<_> =
+        world.record.calls.iter().filter(is_evidence).map(|call| call.request.via).collect();
     let is_tested = match cut_since {
         Some(_) => answering
             .iter()

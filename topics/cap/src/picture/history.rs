@@ -128,9 +128,13 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, noted: Option<&Call>
         draw_axis(sketch, world, timeline.scale, axis);
     }
     let noted = timeline.bar(noted.filter(is_shown)?, world.now);
-    let bars = Vec::from_iter(
-        world.record.calls.iter().filter(is_shown).map(|call| timeline.bar(call, world.now)),
-    );
+    let bars: Vec<_> = world
+        .record
+        .calls
+        .iter()
+        .filter(is_shown)
+        .map(|call| timeline.bar(call, world.now))
+        .collect();
     let is_reached = |target: &Point| {
         let line =
             Area::between(Point { y: plot.y, ..*target }, *target).grown(sketch.space.medium);

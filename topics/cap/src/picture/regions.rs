@@ -144,9 +144,12 @@ pub fn draw_client(
     let width =
         (speech.w / MOST_REPLICAS as f32 - sketch.space.medium).min(WIDEST_BUBBLE * sketch.em);
     let room = Area::around(seat.in_row(speech).middle(), width, speech.h).moved_into(speech);
-    let calls = Vec::from_iter(
-        world.record.calls.iter().filter(|call| call.client == client && !speech.is_empty()),
-    );
+    let calls: Vec<_> = world
+        .record
+        .calls
+        .iter()
+        .filter(|call| call.client == client && !speech.is_empty())
+        .collect();
     let calls = calls.rchunks(MOST_BUBBLES).next()?;
     let room = room.top_part(room.h.min(HIGHEST_BUBBLE * sketch.em * calls.len() as f32));
     if calls.len() > 1 && calls.iter().all(|call| call.has_timed_out()) {

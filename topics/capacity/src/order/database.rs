@@ -49,8 +49,8 @@ impl Database {
         copies_line: Option<usize>,
         plan: Plan,
     ) -> Result<Option<Database>, String> {
-        let lines =
-            Vec::from_iter(LINE_NAMES.iter().filter_map(|[demand, _]| eval.sheet.find(demand)));
+        let lines: Vec<_> =
+            LINE_NAMES.iter().filter_map(|[demand, _]| eval.sheet.find(demand)).collect();
         if lines.is_empty() {
             return Ok(None);
         }
@@ -129,7 +129,7 @@ impl Database {
 
     /// “13.7 TB, 17,400 reads/s and 347 writes/s”.
     pub fn demands(&self, eval: &Eval) -> String {
-        listed(&Vec::from_iter(self.lines.iter().map(|line| eval.value(*line))))
+        listed(&self.lines.iter().map(|line| eval.value(*line)).collect::<Vec<_>>())
     }
 
     /// Why a shard has more servers than the sheet has copies, and which margin the sheet has.

@@ -60,7 +60,7 @@ impl Fleet {
             .into_iter()
             .filter(|it| eval.quantity(*it) == Quantity::Machines);
         let held = steps.flat_map(|step| eval.uses(step)).filter(|used| eval.is_data(**used));
-        let data = Vec::from_iter(held.map(|used| Data::of(eval, *used)));
+        let data: Vec<_> = held.map(|used| Data::of(eval, *used)).collect();
         let copies = round_up(data.iter().filter_map(|it| it.copies).fold(0.0, f64::max)) as u64;
         let [for_work, within_targets] = [bare_need, with_margins.max(bare_need / plan.target)]
             .map(|need| (round_up(need) as u64).max(1));
@@ -148,7 +148,7 @@ impl Fleet {
 
     /// What the reader has to know about the lines from which the need comes.
     pub fn remarks(&self, eval: &Eval, plan: Plan) -> Vec<String> {
-        let mut all = Vec::from_iter(self.margin.map(|margin| margin.remark(eval)));
+        let mut all: Vec<_> = self.margin.map(|margin| margin.remark(eval)).into_iter().collect();
         let is_load =
             |line: &usize| matches!(eval.quantity(*line), Quantity::Rate | Quantity::Bandwidth);
         if eval.uses(self.limit).iter().any(is_load) && !self.has_peak(eval) {

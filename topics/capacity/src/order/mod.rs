@@ -94,8 +94,8 @@ impl Order {
             .and_then(Result::ok)
             .map(|rent| format!(" for {}", rent.text))
             .unwrap_or_default();
-        let head =
-            Vec::from_iter([self.headline() + &rent + "."].into_iter().chain(self.omission(eval)));
+        let head: Vec<_> =
+            [self.headline() + &rent + "."].into_iter().chain(self.omission(eval)).collect();
         [head, self.parts(eval), vec![self.verdict(eval)], self.remarks(eval)].concat().join(" ")
     }
 
@@ -130,15 +130,15 @@ impl Order {
     /// The data for which the headline counts no machines.
     pub fn omission(&self, eval: &Eval) -> Option<String> {
         let with_value = |line: usize| format!("“{}” ({})", eval.title(line), eval.value(line));
-        let unplaced = Vec::from_iter(self.data_without_machines(eval).into_iter().map(with_value));
+        let unplaced: Vec<_> =
+            self.data_without_machines(eval).into_iter().map(with_value).collect();
         (!unplaced.is_empty()).then(|| format!("Not included: machines for {}.", listed(&unplaced)))
     }
 
     /// What the order assumes or lacks.
     pub fn remarks(&self, eval: &Eval) -> Vec<String> {
-        let mut all = Vec::from_iter(
-            self.database.iter().flat_map(|database| database.remarks(eval, self.plan)),
-        );
+        let mut all: Vec<_> =
+            self.database.iter().flat_map(|database| database.remarks(eval, self.plan)).collect();
         for remark in self.fleets.iter().flat_map(|fleet| fleet.remarks(eval, self.plan)) {
             if !all.contains(&remark) {
                 all.push(remark);
@@ -167,7 +167,7 @@ impl Order {
 
     /// The amounts of data that no machine of the order holds, apart from those in object storage.
     pub fn data_without_machines(&self, eval: &Eval) -> Vec<usize> {
-        let counted = Vec::from_iter(self.lines().flat_map(|line| eval.sheet.dependencies(line)));
+        let counted: Vec<_> = self.lines().flat_map(|line| eval.sheet.dependencies(line)).collect();
         let is_data = |line: &usize| eval.is_data(*line);
         let is_total = |line: &usize| {
             is_data(line) && !eval.is_input(*line) && !eval.used_by[*line].iter().any(is_data)
@@ -201,7 +201,7 @@ pub fn reads_by_name(eval: &Eval, line: usize) -> bool {
 /// replace.
 pub fn servers_formula(eval: &Eval) -> Option<String> {
     let is_load = |line: &usize| eval.named(*line) && eval.quantity(*line) == Quantity::Rate;
-    let load = eval.largest(&Vec::from_iter((0..eval.sheet.lines.len()).filter(is_load)))?;
+    let load = eval.largest(&(0..eval.sheet.lines.len()).filter(is_load).collect::<Vec<_>>())?;
     let name = eval.sheet.lines[load].name.as_ref()?;
     let things = estimate::plural(eval.noun(load)?);
     Some(format!("ceil({name} / (1000 {things}/s/server))"))

@@ -47,7 +47,7 @@ pub struct BareValues {
 
 impl BareValues {
     pub fn of(eval: &Eval) -> BareValues {
-        let values = Vec::from_iter((0..eval.sheet.lines.len()).map(|line| eval.number(line)));
+        let values: Vec<_> = (0..eval.sheet.lines.len()).map(|line| eval.number(line)).collect();
         let mut bare = BareValues { values, margins: Vec::new() };
         for &line in eval.sheet.order() {
             let margin = Margin::of(eval, line);

@@ -32,7 +32,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, bars: &[Bar]) {
     let [room, more] = area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(is_cut)]);
     let shown = bars.len().min(fit(room.h));
     let room = room.flattened_to(HIGHEST_ROW * sketch.em * shown as f32);
-    let names = Vec::from_iter(bars.iter().map(|bar| bar.name.clone()));
+    let names: Vec<_> = bars.iter().map(|bar| bar.name.clone()).collect();
     for (nth, bar) in bars.iter().take(shown).enumerate() {
         let (words, rest) = room.row(nth, shown).split_top(LINE_HEIGHT * sketch.em);
         let axis = rest.top_part(rest.h * 0.62);

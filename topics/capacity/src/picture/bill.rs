@@ -86,7 +86,7 @@ impl Painter<'_> {
             sketch.label(words(&largest).ink(eval.colour(largest)), Place::left_in(name));
             return None;
         }
-        let texts = Vec::from_iter(items.iter().map(words));
+        let texts: Vec<_> = items.iter().map(words).collect();
         let has_coins = body.h >= LOWEST_STACK * sketch.em
             && body.w >= NARROWEST_STACK * sketch.em * items.len() as f32;
         let room = body.top_part(HIGHEST_ITEM * sketch.em * items.len() as f32);

@@ -150,7 +150,7 @@ impl Block {
             },
             _ => return Block { downtime: number(expr).map(|up| 1.0 - up), ..Block::default() },
         };
-        let parts = Vec::from_iter(given.iter().map(|part| Block::of(eval, part, depth - 1)));
+        let parts: Vec<_> = given.iter().map(|part| Block::of(eval, part, depth - 1)).collect();
         let downtimes: Option<Vec<f64>> = parts.iter().map(|part| part.downtime).collect();
         let downtime =
             downtimes.map(|all| estimate::availability::too_few(needed.unwrap_or(all.len()), &all));
@@ -347,10 +347,9 @@ mod tests {
                 [0.5; 2].map(|down| Block { downtime: Some(down), ..Block::default() }).into();
             let bars = Block { needed, downtime: Some(downtime), parts, ..Block::default() }
                 .downtime_bars(None);
-            Vec::from_iter(
-                bars.iter()
-                    .map(|bar| [bar.span.start, bar.span.end].map(|it| (3.0 * it).round() as u8)),
-            )
+            bars.iter()
+                .map(|bar| [bar.span.start, bar.span.end].map(|it| (3.0 * it).round() as u8))
+                .collect::<Vec<_>>()
         };
         assert_eq!(spans_in_thirds(None, 0.75), [[0, 2], [1, 3], [0, 3]]);
         assert_eq!(spans_in_thirds(Some(1), 0.25), [[0, 2], [1, 3], [1, 2]]);

@@ -76,11 +76,11 @@ fn loads(factor: f64) -> Vec<f32> {
         };
         0.27 + 0.36 * bump(12.5, 3.0) + 0.73 * bump(PEAK_HOUR, 2.5)
     };
-    let shape = Vec::from_iter(
-        (0..SAMPLES).map(|nth| typical(24.0 * nth as f64 / SAMPLES as f64) / typical(PEAK_HOUR)),
-    );
+    let shape: Vec<_> = (0..SAMPLES)
+        .map(|nth| typical(24.0 * nth as f64 / SAMPLES as f64) / typical(PEAK_HOUR))
+        .collect();
     let raised =
-        |power: f64| Vec::from_iter(shape.iter().map(|load| libm::pow(*load, power) as f32));
+        |power: f64| shape.iter().map(|load| libm::pow(*load, power) as f32).collect::<Vec<_>>();
     let mut low = 0.0;
     let mut high = 512.0;
     for _ in 0..20 {

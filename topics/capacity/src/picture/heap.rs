@@ -169,8 +169,8 @@ fn draw_inputs(sketch: &mut Sketch, area: Area, world: &World, result: usize) {
             }
         }
     }
-    let names =
-        Vec::from_iter(inputs.iter().map(|(line, now, _)| input_name(&world.eval, *line, now)));
+    let names: Vec<_> =
+        inputs.iter().map(|(line, now, _)| input_name(&world.eval, *line, now)).collect();
     let columns = area.grid(inputs.len().clamp(1, MOST_INPUTS), 1, sketch.space.huge);
     for ((line, now, earlier), column) in inputs.into_iter().zip(columns.cells()) {
         let name = input_name(&world.eval, line, now);

@@ -160,8 +160,8 @@ impl Painter<'_> {
                 && eval.is_comparable(*other, all)
                 && eval.number(*other) <= COMPARABLE * eval.number(all)
         };
-        let peers =
-            Vec::from_iter(self.panels.iter().map(|panel| panel.line).filter(is_peer).chain([all]));
+        let peers: Vec<_> =
+            self.panels.iter().map(|panel| panel.line).filter(is_peer).chain([all]).collect();
         let largest = eval.largest(&peers).unwrap_or(all);
         let smallest = SMALLEST_CELL * sketch.em;
         let most =

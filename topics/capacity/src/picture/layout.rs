@@ -62,9 +62,10 @@ impl<'a> Painter<'a> {
             [.., last] if last.ends_row() => MAIN_ROW,
             _ => 1.0,
         };
-        let mut tracks = Vec::from_iter(
-            rows.iter().map(|it| Track::share(weight(it)).at_most(HIGHEST_ROW * sketch.em)),
-        );
+        let mut tracks: Vec<_> = rows
+            .iter()
+            .map(|it| Track::share(weight(it)).at_most(HIGHEST_ROW * sketch.em))
+            .collect();
         let is_low = stage.h < LOWEST_ROW * sketch.em * (rows.len() + 1) as f32;
         let is_brief = is_low || (is_whole_service && sketch.size == Size::Phone && omitted == 0);
         let lines = if stage.w >= WIDE_NOTE * sketch.em || is_brief { 1 } else { 2 };
@@ -125,7 +126,7 @@ impl<'a> Painter<'a> {
             let heading = |(panel, column): (&&Panel, &Area)| {
                 self.heading(sketch, panel, column.w, has_formulas)
             };
-            Vec::from_iter(row.iter().zip(&columns).map(heading))
+            row.iter().zip(&columns).map(heading).collect::<Vec<_>>()
         };
         let height = |all: &[Heading]| {
             all.iter().map(|it| it.height).fold(0.0, f32::max) + sketch.space.small
@@ -188,9 +189,11 @@ impl<'a> Painter<'a> {
         kept.retain(|nth| self.is_wanted(sketch, &self.panels[*nth as usize]));
         kept.truncate(most_rows * most_columns);
         loop {
-            let panels = Vec::from_iter(
-                (0..).zip(self.panels).filter(|(nth, _)| kept.contains(nth)).map(|it| it.1),
-            );
+            let panels: Vec<_> = (0..)
+                .zip(self.panels)
+                .filter(|(nth, _)| kept.contains(nth))
+                .map(|it| it.1)
+                .collect();
             let counts =
                 (usual_columns..=most_columns).map(|columns| broken(&panels, columns).len());
             if let Some(count) = counts.into_iter().find(|count| *count <= most_rows) {
@@ -222,7 +225,7 @@ impl<'a> Painter<'a> {
             _ if eval.used_by[panel.line].is_empty() => 2,
             _ => 3,
         };
-        order::sorted_indices(&Vec::from_iter(self.panels.iter().map(rank)))
+        order::sorted_indices(&self.panels.iter().map(rank).collect::<Vec<_>>())
     }
 }
 

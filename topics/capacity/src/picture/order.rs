@@ -80,7 +80,7 @@ impl Painter<'_> {
             if omission.is_some() { height(&left_out).min(stage.h * HIGHEST_REMARKS) } else { 0.0 };
         let headline_height = LINE_HEIGHT * sketch.em * scale;
         let all = if self.view.parts.has(Extra::Result) {
-            Vec::from_iter(self.eval.price_notice().map(|notice| notice.text()))
+            self.eval.price_notice().map(|notice| notice.text()).into_iter().collect::<Vec<_>>()
         } else {
             order.remarks(self.eval)
         };

@@ -129,8 +129,8 @@ fn scaled_line(eval: &Eval, line: usize) -> Option<usize> {
 pub fn panels(eval: &Eval) -> Vec<Panel> {
     let lines = (0..eval.sheet.lines.len())
         .filter(|line| eval.sheet.lines[*line].outcome.is_some() && !eval.is_for_order[*line]);
-    let mut all = Vec::from_iter(lines.map(|line| Panel::of(eval, line)));
-    let included = Vec::from_iter(all.iter().flat_map(|panel| &panel.includes).copied());
+    let mut all: Vec<_> = lines.map(|line| Panel::of(eval, line)).collect();
+    let included: Vec<_> = all.iter().flat_map(|panel| &panel.includes).copied().collect();
     all.retain(|panel| !included.contains(&panel.line));
     let is_result = |panel: &Panel| {
         !is_given(eval, panel.line)

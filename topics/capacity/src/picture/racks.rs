@@ -129,7 +129,7 @@ impl Painter<'_> {
     fn need_bars(&self, sketch: &mut Sketch, area: Area, needs: &[usize]) -> Option<Point> {
         let binding = *needs.last()?;
         let area = area.split_top(sketch.space.medium).1;
-        let texts = Vec::from_iter(needs.iter().map(|need| self.need_words(*need).bold()));
+        let texts: Vec<_> = needs.iter().map(|need| self.need_words(*need).bold()).collect();
         let [names, bars] =
             area.columns(sketch.space.medium, [sketch.column_for(&texts), Track::rest()]);
         let mut bar = bars;

@@ -66,6 +66,6 @@ pub fn draw(sketch: &mut Sketch, eval: &Eval, result: usize) -> bool {
         eval.value(result)
     ));
     let room = titled(sketch, &format!("What matters most for {}", eval.title(result)), remark);
-    bars::draw(sketch, room, &Vec::from_iter(swings.iter().enumerate().filter_map(bar)));
+    bars::draw(sketch, room, &swings.iter().enumerate().filter_map(bar).collect::<Vec<_>>());
     true
 }

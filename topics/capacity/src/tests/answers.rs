@@ -20,7 +20,7 @@ fn a_tenth_is_drawn_as_a_tenth_beside_its_outline() {
     player.act("set(daily_users,3 M users)").unwrap();
     assert!(says(&mut *player, "(dashed)"));
     let scene = player.scene(&View::sized(900.0, 440.0));
-    let bounds = Vec::from_iter(scene.shapes().map(Shape::bounds));
+    let bounds: Vec<_> = scene.shapes().map(Shape::bounds).collect();
     let is_bar_in_outline = |pair: &[(f32, f32, f32, f32)]| {
         let [bar, outline] = [pair[0], pair[1]];
         (bar.1 - outline.1).abs() < 1.0

@@ -36,7 +36,7 @@ fn a_goal_changes_only_the_input_that_the_reader_then_chooses() {
             player.act(&offer.act).unwrap();
             assert!(readout(&*player, key) <= most, "{offer:?}");
             let text = player.annotated_text().text;
-            let changed = Vec::from_iter(text.lines().filter(|line| !original.contains(line)));
+            let changed: Vec<_> = text.lines().filter(|line| !original.contains(line)).collect();
             let name = changed[0].split_once(" = ").unwrap().0.replace('_', " ");
             assert!(changed.len() == 1 && offer.label.contains(&name), "{offer:?}: {changed:?}");
             assert!(readout(&*player, "peak_factor") >= 1.0);
@@ -62,7 +62,7 @@ fn a_goal_may_name_its_result_by_the_unit() {
     let labels = |goal: &str| {
         let mut player = open("preset=photo-sharing");
         player.act(&format!("goal({goal})")).unwrap();
-        Vec::from_iter(proposals(&*player).into_iter().map(|it| it.label))
+        proposals(&*player).into_iter().map(|it| it.label).collect::<Vec<_>>()
     };
     assert_eq!(labels("100 servers"), labels("servers = 100"));
     assert_eq!(labels("100 servers by picture size"), labels("servers = 100 by picture size"));
@@ -141,7 +141,7 @@ fn kafka_replicates_every_write_to_every_follower() {
 fn the_examples_can_be_added_to_every_preset() {
     for preset in Preset::all() {
         let mut player = open(&format!("preset={}", preset.word()));
-        let examples = Vec::from_iter(player.annotated_text().examples.iter().map(|it| it.text));
+        let examples: Vec<_> = player.annotated_text().examples.iter().map(|it| it.text).collect();
         player.set_text(&format!("{}\n{}", preset.text(PriceList::Own), examples.join("\n")));
         for note in player.annotated_text().notes {
             assert!(
@@ -161,9 +161,12 @@ fn a_line_says_how_it_was_read_and_asks_if_it_is_ambiguous() {
     assert_eq!(notes[0].reading, "");
     assert!(notes[1].reading.starts_with("“4k rps” is 4,000"), "{:?}", notes[1]);
     let choices = |line: usize| {
-        Vec::from_iter(
-            notes[line].clarification.iter().flat_map(|it| &it.choices).map(|it| &it.line),
-        )
+        notes[line]
+            .clarification
+            .iter()
+            .flat_map(|it| &it.choices)
+            .map(|it| &it.line)
+            .collect::<Vec<_>>()
     };
     assert_eq!(choices(2), ["keys = 1.7 keys", "keys = 1700 keys"]);
     assert_eq!(choices(3), ["size = 2 × 500 kB", "size = 2 × 500 kbit"]);
@@ -174,7 +177,7 @@ fn an_added_percentage_has_one_slider() {
     let mut player = open("");
     player.set_text("room = 8 TB + 25%");
     assert_eq!(
-        Vec::from_iter(player.sliders().unwrap().into_iter().map(|it| it.value)),
+        player.sliders().unwrap().into_iter().map(|it| it.value).collect::<Vec<_>>(),
         ["8 TB", "25%"]
     );
 }

@@ -264,7 +264,7 @@ fn solving_for_the_order_finds_the_limit_of_an_input() {
     ] {
         let mut player = open("preset=photo-sharing&order=3-zones");
         let most: f64 =
-            String::from_iter(request.chars().filter(char::is_ascii_digit)).parse().unwrap();
+            request.chars().filter(char::is_ascii_digit).collect::<String>().parse().unwrap();
         player.act(&link::call::write(&Action::Want(request.into()))).unwrap();
         assert!(readout(&*player, "to_order") <= most, "{request}");
         let unit = if input == "daily_users" { "users" } else { "Gbit/s/server" };

@@ -29,8 +29,8 @@ fn first_note(prices: &str, text: &str) -> Note {
 }
 
 fn kafka_query(inputs: &[&str]) -> String {
-    let actions =
-        Vec::from_iter(inputs.iter().map(|input| format!("0s:set({})", input.replace('%', "%25"))));
+    let actions: Vec<_> =
+        inputs.iter().map(|input| format!("0s:set({})", input.replace('%', "%25"))).collect();
     format!("preset=kafka-cluster&prices=aws&do={}", actions.join(";"))
 }
 
@@ -45,8 +45,8 @@ fn assert_within(factor: f64, ours: f64, wanted: f64) {
 
 #[test]
 fn every_row_has_a_price_a_date_and_a_source() {
-    let reference =
-        Vec::from_iter(PriceList::Aws.prices().into_iter().filter(|it| !it.tiers.is_empty()));
+    let reference: Vec<_> =
+        PriceList::Aws.prices().into_iter().filter(|it| !it.tiers.is_empty()).collect();
     // A provider's own variant, such as `shared_vcpu_price`, ends with the usual name.
     let usual = |name: &str| reference.iter().find(|it| name.ends_with(it.name));
     for list in PriceList::all() {

@@ -23,7 +23,7 @@ pub fn words(scene: &Scene) -> String {
     let texts = scene.shapes().filter_map(|it| {
         if let Shape::Text { text, .. } = it { Some(text.as_str()) } else { None }
     });
-    Vec::from_iter(texts).join(" ").replace('\u{a0}', " ")
+    texts.into_iter().collect::<Vec<_>>().join(" ").replace('\u{a0}', " ")
 }
 
 #[test]
@@ -210,9 +210,12 @@ fn the_markdown_has_inputs_results_bottleneck_and_cost() {
 #[test]
 fn readouts_and_description_have_all_that_a_service_needs() {
     let player = open("preset=photo-sharing");
-    let labels = Vec::from_iter(
-        player.readouts().into_iter().map(|it| it.label).filter(|label| !label.is_empty()),
-    );
+    let labels: Vec<_> = player
+        .readouts()
+        .into_iter()
+        .map(|it| it.label)
+        .filter(|label| !label.is_empty())
+        .collect();
     assert_eq!(labels, ["peak", "bandwidth", "stored", "cache", "servers", "cost"]);
     assert!(player.describe().contains("servers is 47"));
 }
@@ -236,11 +239,11 @@ fn racks_get_rows_behind_them_when_a_slot_stands_for_ten_servers() {
 fn every_example_with_prices_takes_euros() {
     for preset in Preset::all().filter(|preset| preset.text(PriceList::Own).contains('$')) {
         let mut player = open(&format!("preset={}&order=3-zones", preset.word()));
-        let wanted =
-            Vec::from_iter(player.readouts().into_iter().map(|it| it.text.replace('$', "€")));
+        let wanted: Vec<_> =
+            player.readouts().into_iter().map(|it| it.text.replace('$', "€")).collect();
         assert!(player.action_buttons().iter().all(|it| it.act != "euros"));
         player.act("euros").unwrap();
-        assert_eq!(Vec::from_iter(player.readouts().into_iter().map(|it| it.text)), wanted);
+        assert_eq!(player.readouts().into_iter().map(|it| it.text).collect::<Vec<_>>(), wanted);
     }
 }
 

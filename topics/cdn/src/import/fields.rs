@@ -133,9 +133,11 @@ pub fn split_headers(line: &str) -> Vec<&str> {
         offset += word.len();
     }
     let ends = starts.iter().copied().skip(1).chain([line.len()]);
-    let parts = Vec::from_iter(
-        starts.iter().zip(ends).filter_map(|(start, end)| Some(line.get(*start..end)?.trim())),
-    );
+    let parts: Vec<_> = starts
+        .iter()
+        .zip(ends)
+        .filter_map(|(start, end)| Some(line.get(*start..end)?.trim()))
+        .collect();
     let is_start = |part: &&str| {
         status_line(part).is_some()
             || *part == "{"
@@ -188,7 +190,7 @@ pub fn heading(line: &str) -> Option<Section> {
     }
     let words =
         title.split_whitespace().map(|word| word.trim_matches(|sign: char| !sign.is_alphabetic()));
-    let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
+    let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
     let is_title = lower.contains(':')
         || title.contains("header")
         || title.starts_with('#')

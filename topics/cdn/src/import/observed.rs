@@ -171,7 +171,7 @@ fn obstacle(exchange: &Exchange) -> Option<String> {
     let is_personal =
         |name: &&str| ["cookie", "user-agent"].iter().any(|known| name.eq_ignore_ascii_case(known));
     let lacks_lifetime = lacks_lifetime(exchange);
-    let senders = Vec::from_iter(reports(headers).iter().map(|report| report.sender));
+    let senders: Vec<_> = reports(headers).iter().map(|report| report.sender).collect();
     let is_from = |sender| senders.contains(&sender);
     let is_denial = |(name, value): &(&str, &str)| {
         name.ends_with("-cacheable") && value.to_ascii_lowercase().starts_with("no")
@@ -274,7 +274,7 @@ pub fn caching(Responses { last, earlier, reports, .. }: &Responses) -> Option<F
     // The reports of caches behind the one with the copy were stored with that copy.
     let (told, others) =
         reports.split_at(serving.map_or(reports.len(), |index| index + 1).min(MOST_REPORTS));
-    let mut deeds = Vec::from_iter((0..told.len()).map(|index| deed(told, index, last.age())));
+    let mut deeds: Vec<_> = (0..told.len()).map(|index| deed(told, index, last.age())).collect();
     deeds.dedup();
     let unexplained_age = last.age().filter(|_| serving.is_none());
     deeds.extend(

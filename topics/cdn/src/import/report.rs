@@ -97,7 +97,7 @@ impl Outcome {
         let letters = |word: &str| {
             word.trim_start_matches("tcp").replace(|sign: char| !sign.is_ascii_alphabetic(), "")
         };
-        let words = Vec::from_iter(words.map(letters));
+        let words: Vec<_> = words.map(letters).collect();
         if ["hit", "miss"].iter().all(|status| words.iter().any(|word| word == status)) {
             return Outcome::Unknown;
         }
@@ -152,7 +152,7 @@ pub fn is_status_header(name: &str) -> bool {
 /// The caches that a header lists, the nearest first. Each has appended its status to those that it
 /// received.
 fn layers(headers: &Headers, name: &str, sender: &'static str) -> Vec<Report> {
-    let value = Vec::from_iter(headers.all(name)).join(", ");
+    let value = headers.all(name).collect::<Vec<_>>().join(", ");
     let mut is_quoted = false;
     let parts = value.split(|sign| {
         is_quoted ^= sign == '"';
@@ -162,23 +162,28 @@ fn layers(headers: &Headers, name: &str, sender: &'static str) -> Vec<Report> {
         .iter()
         .find(|(header, _)| name == "x-cache" && headers.has(header))
         .map(|(_, cdn)| *cdn);
-    let mut all = Vec::from_iter(parts.map(str::trim).map(|part| {
-        let lower = part.to_ascii_lowercase();
-        let layer = String::from_iter(lower.split('"').step_by(2));
-        let outcome = match layer.split_once(';') {
-            Some((_, parameters)) if name == "cache-status" => Outcome::of_parameters(parameters),
-            // Vercel uses this word after it has deleted a copy and fetched a new one.
-            _ if sender == "Vercel" && layer == "revalidated" => Outcome::Expired,
-            _ => Outcome::of_words(&layer),
-        };
-        let named = NAMED.into_iter().find(|it| lower.contains(&it.to_ascii_lowercase()));
-        let host = part
-            .split_once(" from ")
-            .filter(|_| named.is_none())
-            .map(|(_, host)| shortened(host, LONGEST_HOST));
-        let sender = named.or(signed.filter(|_| host.is_none())).unwrap_or(sender);
-        Report { header: name.into(), sender, outcome, evidence: quote(name, part), host }
-    }));
+    let mut all: Vec<_> = parts
+        .map(str::trim)
+        .map(|part| {
+            let lower = part.to_ascii_lowercase();
+            let layer: String = lower.split('"').step_by(2).collect();
+            let outcome = match layer.split_once(';') {
+                Some((_, parameters)) if name == "cache-status" => {
+                    Outcome::of_parameters(parameters)
+                }
+                // Vercel uses this word after it has deleted a copy and fetched a new one.
+                _ if sender == "Vercel" && layer == "revalidated" => Outcome::Expired,
+                _ => Outcome::of_words(&layer),
+            };
+            let named = NAMED.into_iter().find(|it| lower.contains(&it.to_ascii_lowercase()));
+            let host = part
+                .split_once(" from ")
+                .filter(|_| named.is_none())
+                .map(|(_, host)| shortened(host, LONGEST_HOST));
+            let sender = named.or(signed.filter(|_| host.is_none())).unwrap_or(sender);
+            Report { header: name.into(), sender, outcome, evidence: quote(name, part), host }
+        })
+        .collect();
     if all.iter().any(|it| it.outcome != Outcome::Unknown) {
         all.retain(|it| it.outcome != Outcome::Unknown);
     } else {
@@ -208,7 +213,7 @@ fn indirect_report((name, value): (&str, &str)) -> Option<Report> {
 }
 
 pub fn reports(headers: &Headers) -> Vec<Report> {
-    let mut senders = Vec::from_iter(SENDERS.into_iter().filter(|(name, _)| headers.has(name)));
+    let mut senders: Vec<_> = SENDERS.into_iter().filter(|(name, _)| headers.has(name)).collect();
     for (name, _) in headers.iter().filter(|(name, _)| is_status_header(name)) {
         if senders.iter().all(|(known, _)| *known != name) {
             let is_of_application =

@@ -196,7 +196,7 @@ fn excerpt(Responses { last, .. }: &Responses) -> Option<Finding> {
 }
 
 fn variants(Responses { last, .. }: &Responses) -> Option<Finding> {
-    let mut names = Vec::from_iter(last.response.vary());
+    let mut names: Vec<_> = last.response.vary().collect();
     names.dedup();
     let words = format!(
         "Vary asks for a copy per value of {}.",
@@ -244,9 +244,8 @@ fn earlier_responses(Responses { last, earlier, .. }: &Responses) -> Option<Find
     };
     let differs =
         |name: &&str| is_comparable(name) && !before.response.all(name).eq(last.response.all(name));
-    let changed = Vec::from_iter(
-        ["cache-control", "etag", "last-modified", "vary"].into_iter().filter(differs),
-    );
+    let changed: Vec<_> =
+        ["cache-control", "etag", "last-modified", "vary"].into_iter().filter(differs).collect();
     let finding = match changed[..] {
         [] => Finding::note(format!("{} came before this one.", count(earlier.len(), "response"))),
         [.., "vary"] if before.status != last.status => Finding::risk(
@@ -255,7 +254,7 @@ fn earlier_responses(Responses { last, earlier, .. }: &Responses) -> Option<Find
         .check(ASK_ORIGIN),
         _ => Finding::note(format!("The last two responses differ in {}.", listed(&changed))),
     };
-    let finding = finding.because(Vec::from_iter((1..).zip(earlier).map(describe)).join(" "));
+    let finding = finding.because((1..).zip(earlier).map(describe).collect::<Vec<_>>().join(" "));
     Some(finding.on(changed.iter().flat_map(|name| before.cells(name).chain(last.cells(name)))))
 }
 
@@ -278,6 +277,6 @@ fn assumptions(Responses { last, .. }: &Responses) -> Option<Finding> {
         matches!(last.status, Some(206 | 304))
             .then_some("The verdicts are for the whole response with status 200."),
     ];
-    let words = Vec::from_iter(all.into_iter().flatten()).join(" ");
+    let words = all.into_iter().flatten().collect::<Vec<_>>().join(" ");
     (last.shows_lifetime() && !words.is_empty()).then(|| Finding::limit(words))
 }

@@ -48,7 +48,7 @@ impl Policy {
     }
 
     fn named(name: &str, exchange: &Exchange) -> Option<Policy> {
-        let value = Vec::from_iter(exchange.response.all(name)).join(", ");
+        let value = exchange.response.all(name).collect::<Vec<_>>().join(", ");
         let mut exchange = exchange.clone();
         exchange.response.remove("cache-control");
         exchange.response.remove("expires");

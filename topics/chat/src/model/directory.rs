@@ -20,7 +20,7 @@ fn ring(is_member: &[bool], vnodes: u32) -> Placement {
         weight: if *is_member { 100 } else { 0 },
         tokens: Vec::new(),
     };
-    let servers = Vec::from_iter(is_member.iter().enumerate().map(server));
+    let servers: Vec<_> = is_member.iter().enumerate().map(server).collect();
     Placement::build(&Method::Ring { hash: HashFn::XxHash64, vnodes }, &servers)
 }
 

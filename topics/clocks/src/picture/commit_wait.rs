@@ -18,8 +18,8 @@ impl Picture<'_> {
         if self.run.rules.scheme != Scheme::CommitWait {
             return;
         }
-        let writes =
-            Vec::from_iter(self.run.events_until(self.now).filter(|event| event.value.is_some()));
+        let writes: Vec<_> =
+            self.run.events_until(self.now).filter(|event| event.value.is_some()).collect();
         for machine in 0..self.world.plan.machines() {
             // The interval stays where a wait has ended, as its proof.
             let latest = writes.iter().rfind(|write| write.machine == machine);

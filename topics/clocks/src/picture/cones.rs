@@ -39,7 +39,7 @@ impl Picture<'_> {
                 (0..=last).map(|machine| Point::new(border(machine), self.layout.y(machine)));
             let top = [edge, border(0)].map(|x| Point::new(x, plot.y));
             let bottom = [border(last), edge].map(|x| Point::new(x, bottom));
-            let corners = Vec::from_iter(top.into_iter().chain(outline).chain(bottom));
+            let corners: Vec<_> = top.into_iter().chain(outline).chain(bottom).collect();
             let region = Path::through(cut_off(&corners, self.layout.x(self.exact_now))).close();
             self.sketch.path(&region, Style::filled(Ink::with_alpha(colour, SHADE_ALPHA)));
         }

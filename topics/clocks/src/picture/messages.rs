@@ -127,7 +127,7 @@ impl<'a> Picture<'a> {
 
     pub(super) fn label_messages(&mut self) {
         let routes = self.routes();
-        let arrows = Vec::from_iter(routes.iter().map(|(.., ends)| *ends));
+        let arrows: Vec<_> = routes.iter().map(|(.., ends)| *ends).collect();
         for (cause, event, ends) in routes {
             let carried = self.run.kept(cause.machine, cause.done);
             let tag = match event.kind {

@@ -52,7 +52,7 @@ impl RawColumn {
     pub fn typed(mut self, picker: &mut Picker) -> Column {
         self.numbers().or_else(|| self.dates(picker)).unwrap_or_else(|| {
             let cell = |text: String| if text.is_empty() { Cell::Null } else { Cell::Text(text) };
-            Column::new(&self.name, &Vec::from_iter(self.texts.into_iter().map(cell)))
+            Column::new(&self.name, &self.texts.into_iter().map(cell).collect::<Vec<_>>())
         })
     }
 

@@ -53,9 +53,13 @@ fn size(File { store, groups, csv_bytes, .. }: &File) -> Option<Finding> {
 }
 
 fn largest_columns(File { store, .. }: &File) -> Option<Finding> {
-    let mut columns = Vec::from_iter(
-        store.table.columns.iter().enumerate().map(|(at, column)| (store.column_bytes(at), column)),
-    );
+    let mut columns: Vec<_> = store
+        .table
+        .columns
+        .iter()
+        .enumerate()
+        .map(|(at, column)| (store.column_bytes(at), column))
+        .collect();
     columns.sort_by_key(|(size, _)| *size);
     let sizes = columns.iter().rev().take(MOST_NAMED).map(|(size, column)| {
         format!(
@@ -67,7 +71,7 @@ fn largest_columns(File { store, .. }: &File) -> Option<Finding> {
     });
     Some(
         Finding::note(format!("The largest column is {}.", quoted(columns.last()?.1)))
-            .because(listed(&Vec::from_iter(sizes)) + "."),
+            .because(listed(&sizes.into_iter().collect::<Vec<_>>()) + "."),
     )
 }
 
@@ -98,8 +102,8 @@ fn types(file: &File) -> Option<Finding> {
     let table = &file.store.table;
     let mut sentences = Vec::new();
     let mut name_columns = |what: &str, applies: &dyn Fn(&Column) -> bool| {
-        let names =
-            Vec::from_iter(table.columns.iter().filter(|column| applies(column)).map(quoted));
+        let names: Vec<_> =
+            table.columns.iter().filter(|column| applies(column)).map(quoted).collect();
         sentences.extend((!names.is_empty()).then(|| format!("{what}: {}.", listed(&names))));
     };
     name_columns("Stored as dates", &|column| column.kind == Kind::Date);

@@ -39,7 +39,7 @@ pub fn with_ids(mut table: Table) -> Table {
 /// A month of sales. Each also has an id, and a random receipt code.
 pub fn month(rows: usize, seed: u64) -> Table {
     let mut random = sim::random::stream(seed, "sales");
-    let mut drawn = |kinds: u32| Vec::from_iter((0..rows).map(|_| random.below(kinds)));
+    let mut drawn = |kinds: u32| (0..rows).map(|_| random.below(kinds)).collect::<Vec<_>>();
     let up_to = |last: i64| (1..=last).map(Cell::Number).collect();
     let columns = vec![
         Column::ranked(
@@ -59,7 +59,7 @@ pub fn month(rows: usize, seed: u64) -> Table {
     let step = u32::MAX / rows as u32;
     let code = |rank| Cell::Text(format!("{:08x}{:016x}", rank * step, random.next_u64()));
     let codes = (0..rows as u32).map(code).collect();
-    let mut ranks = Vec::from_iter(0..rows as u32);
+    let mut ranks: Vec<_> = (0..rows as u32).collect();
     for row in 1..rows {
         ranks.swap(row, random.below(row as u32 + 1) as usize);
     }

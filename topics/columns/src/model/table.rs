@@ -201,9 +201,9 @@ impl Table {
     }
 
     pub fn sorted_by(&self, column: usize) -> Table {
-        self.ordered_by(&Vec::from_iter(
-            self.columns[column].ranks.iter().map(|rank| u64::from(*rank)),
-        ))
+        self.ordered_by(
+            &self.columns[column].ranks.iter().map(|rank| u64::from(*rank)).collect::<Vec<_>>(),
+        )
     }
 
     pub fn needs_column(&self, query: &Query, column: usize) -> bool {

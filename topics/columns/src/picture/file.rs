@@ -90,7 +90,7 @@ fn draw_names(sketch: &mut Sketch, world: &World, row: Area, strips: Option<Area
     let columns = &world.store.table.columns;
     let weight =
         |column| if column == world.filter { u64::MAX } else { store.column_bytes(column) };
-    let by_weight = sim::order::sorted_indices(&Vec::from_iter((0..columns.len()).map(weight)));
+    let by_weight = sim::order::sorted_indices(&(0..columns.len()).map(weight).collect::<Vec<_>>());
     let named = &by_weight[columns.len().saturating_sub(MOST_NAMED_COLUMNS)..];
     let areas = row.grid(named.len(), 1, 0.0).cells();
     for (index, area) in (0..columns.len()).filter(|it| named.contains(&(*it as u32))).zip(areas) {
@@ -161,12 +161,11 @@ fn chunk_areas(strip: Area, group: &Group) -> Vec<Area> {
     let all_bytes = group.bytes() as f32;
     strip.columns_of(
         0.0,
-        Vec::from_iter(
-            group
-                .chunks
-                .iter()
-                .map(|it| Track::share((it.bytes as f32 / all_bytes).max(THINNEST_CHUNK))),
-        ),
+        group
+            .chunks
+            .iter()
+            .map(|it| Track::share((it.bytes as f32 / all_bytes).max(THINNEST_CHUNK)))
+            .collect::<Vec<_>>(),
     )
 }
 

@@ -124,8 +124,8 @@ fn draw_table(sketch: &mut Sketch, world: &World, area: Area) -> Vec<Vec<Area>> 
     for (group, block) in world.store.groups().zip(blocks.cells()) {
         let grid = block.grid(table.columns.len(), group.rows.len(), sketch.space.tiny);
         for (line, row) in group.rows.clone().enumerate() {
-            let areas =
-                Vec::from_iter((0..table.columns.len()).map(|column| grid.at(column, line)));
+            let areas: Vec<_> =
+                (0..table.columns.len()).map(|column| grid.at(column, line)).collect();
             for (column, area) in areas.iter().enumerate() {
                 draw_asking_cell(sketch, world, *area, row, column, Light::Resting);
             }
@@ -134,7 +134,7 @@ fn draw_table(sketch: &mut Sketch, world: &World, area: Area) -> Vec<Vec<Area>> 
             }
             homes.push(areas);
         }
-        let rows = Vec::from_iter(group.rows.clone());
+        let rows: Vec<_> = group.rows.clone().collect();
         for wanted in rows.split(|row| !table.needs_row(&world.query, *row)) {
             if let Some(frame) =
                 wanted.iter().flat_map(|row| homes[*row].iter().copied()).reduce(Area::union)

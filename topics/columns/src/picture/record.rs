@@ -199,7 +199,8 @@ fn sum_in_words(bytes: &[u8], price: i64, format: Format) -> String {
             0 => number(byte & !MORE),
             _ => format!("{} × {}", byte & !MORE, number(1 << (7 * place))),
         };
-        words = [Vec::from_iter(bytes.iter().enumerate().map(term)).join(" + "), words].join(" = ");
+        words =
+            [bytes.iter().enumerate().map(term).collect::<Vec<_>>().join(" + "), words].join(" = ");
     }
     if format == Format::Protobuf {
         words

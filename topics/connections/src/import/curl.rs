@@ -111,13 +111,13 @@ fn is_output(line: &str) -> bool {
 }
 
 fn rows(text: &Text) -> Vec<Row> {
-    let lines = Vec::from_iter(text.as_str().lines().filter(|line| is_output(line)));
+    let lines: Vec<_> = text.as_str().lines().filter(|line| is_output(line)).collect();
     let labels = Labels::of(&lines);
     let mut rows = Vec::new();
     let mut header = Vec::new();
     for words in lines.into_iter().map(words) {
         if words.iter().all(|word| number(word).is_none()) {
-            let fields = Vec::from_iter(words.iter().map(|word| labels.field(word)));
+            let fields: Vec<_> = words.iter().map(|word| labels.field(word)).collect();
             if fields.contains(&Some("time_connect")) && fields.contains(&Some("time_total")) {
                 for (word, field) in words.iter().zip(&fields) {
                     text.mark_heading(text.span(word), field.unwrap_or_default());
@@ -144,11 +144,10 @@ fn rows_by_format(labels: &Labels, text: &Text) -> Vec<Row> {
     let Some(format) = commands(text).find(|line| line.contains("%{time_")) else {
         return Vec::new();
     };
-    let header = Vec::from_iter(
-        format.split("%{").skip(1).map(|rest| labels.field(rest.split('}').next()?)),
-    );
+    let header: Vec<_> =
+        format.split("%{").skip(1).map(|rest| labels.field(rest.split('}').next()?)).collect();
     let numbers =
-        |line| Vec::from_iter(words(line).into_iter().filter(|word| number(word).is_some()));
+        |line| words(line).into_iter().filter(|word| number(word).is_some()).collect::<Vec<_>>();
     let lines = text.as_str().lines().filter(|line| is_output(line)).map(numbers);
     lines
         .filter(|cells| cells.len() == header.len())

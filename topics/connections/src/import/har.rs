@@ -58,7 +58,7 @@ struct Response {
 /// The text from the start of the HAR file on, if it has one.
 pub fn start(text: &str) -> Option<&str> {
     let json = &text[text.find('{')?..];
-    let start = String::from_iter(json.chars().filter(|it| !it.is_whitespace()).take(START.len()));
+    let start: String = json.chars().filter(|it| !it.is_whitespace()).take(START.len()).collect();
     (start == START && (json.contains("\"creator\"") || json.contains("\"startedDateTime\"")))
         .then_some(json)
 }

@@ -57,7 +57,7 @@ fn bad_status(all: &Requests) -> Option<Finding> {
     let is_bad = |status| {
         !(100..400).contains(&status) || (all.count == 1 && matches!(status, 301..=303 | 307 | 308))
     };
-    let bad = Vec::from_iter(all.statuses.iter().filter(|(_, status, _)| is_bad(*status)));
+    let bad: Vec<_> = all.statuses.iter().filter(|(_, status, _)| is_bad(*status)).collect();
     let head = match bad.first()? {
         (number, ..100, _) => format!("Request {number} got no answer."),
         (_, status @ ..400, _) => {
@@ -181,7 +181,7 @@ fn breakdown(all: &Requests) -> Option<Finding> {
     let request = slowest(&all.answered).filter(|request| request.total() > LEAST_TOLD_MS)?;
     let told = request.phases().into_iter().filter(|(_, time, _)| *time >= LEAST_TOLD_MS);
     let each =
-        listed(&Vec::from_iter(told.map(|(_, time, name)| format!("{} for {name}", ms(time)))));
+        listed(&told.map(|(_, time, name)| format!("{} for {name}", ms(time))).collect::<Vec<_>>());
     let head = match request.tls {
         _ if request.cells[Phase::Download as usize].line == 0 => {
             "The time of the transfer is not given.".into()

@@ -35,7 +35,7 @@ impl Cipher {
     fn block(&self, counter: u32) -> Vec<u8> {
         let input =
             [&b"expand 32-byte k"[..], &self.key, &counter.to_le_bytes(), &self.nonce].concat();
-        let start = Vec::from_iter(input.chunks(4).map(|word| little_endian(word) as u32));
+        let start: Vec<_> = input.chunks(4).map(|word| little_endian(word) as u32).collect();
         let mut words = start.clone();
         for round in 0..20 {
             for column in 0..4 {

@@ -213,7 +213,7 @@ impl Sender {
         } else if self.usage.was_full {
             self.acks_towards_growth += 1;
             if self.acks_towards_growth >= self.window {
-                self.window = self.window + 1;
+                self.window += 1;
                 self.acks_towards_growth = 0;
             }
         }

@@ -254,7 +254,8 @@ impl Picture<'_> {
             );
         }
         for colour in FILES.map(|file| file.1).into_iter().chain([Token::Orange, Token::Red]) {
-            let own = Vec::from_iter(sent.iter().filter(|packet| self.colour_of(packet) == colour));
+            let own: Vec<_> =
+                sent.iter().filter(|packet| self.colour_of(packet) == colour).collect();
             if own.is_empty() {
                 continue;
             }
@@ -348,9 +349,10 @@ impl Picture<'_> {
         let sent =
             packets.split(|it| it.is_repeat || it.leaves >= self.now).next().unwrap_or_default();
         let [first, .., last] = sent else { return };
-        let sizes = Vec::from_iter(
-            sent.chunk_by(|one, next| one.flight == next.flight).map(|it| number(it.len())),
-        );
+        let sizes: Vec<_> = sent
+            .chunk_by(|one, next| one.flight == next.flight)
+            .map(|it| number(it.len()))
+            .collect();
         let text = Text::name(&(sizes.join(" + ") + " segments")).or(&count(sent.len(), "segment"));
         let start = self.scale.point(first.leaves, self.heads).left(sketch.em);
         let place = self.head(first.leaves.midpoint(last.leaves)).or(Place::starting_at(start));

@@ -45,7 +45,7 @@ impl Picture<'_> {
             (1..).zip(segments).for_each(|(id, segment)| self.draw_cell(sketch, id, segment));
         } else {
             for file in 0..world.settings.files {
-                let own = Vec::from_iter(segments.iter().filter(|segment| segment.file == file));
+                let own: Vec<_> = segments.iter().filter(|segment| segment.file == file).collect();
                 for run in own.chunk_by(|one, next| world.state_of(one) == world.state_of(next)) {
                     let bar =
                         self.cell(sketch, run[0]).union(self.cell(sketch, run[run.len() - 1]));

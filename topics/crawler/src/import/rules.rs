@@ -41,7 +41,10 @@ impl Site {
             let plain =
                 paths.filter(|path| path.starts_with('/') && !path.contains(['*', '$', ' ']));
             tried.extend(
-                BTreeSet::from_iter(plain.take(MOST_SAMPLES).chain(["/"]))
+                plain
+                    .take(MOST_SAMPLES)
+                    .chain(["/"])
+                    .collect::<BTreeSet<_>>()
                     .into_iter()
                     .map(String::from),
             );
@@ -133,7 +136,7 @@ fn unnamed_crawlers(Site { robots, general, tried, .. }: &Site) -> Option<Findin
     };
     let named = || refused.iter().chain(&allowed).take(MOST_NAMED);
     let finding = Finding::note(format!("Crawlers that are not named {what}."))
-        .because(Vec::from_iter(named().map(|it| &*it.sentence)).join(" "));
+        .because(named().map(|it| &*it.sentence).collect::<Vec<_>>().join(" "));
     Some(finding.check(TRY).on(named().filter_map(|it| it.rule)))
 }
 
@@ -157,7 +160,10 @@ fn misleading_lines(Site { slips, .. }: &Site) -> Option<Finding> {
     let finding =
         Finding::risk(format!("{} may not do what you meant.", count(slips.len(), "line")))
             .because(
-                Vec::from_iter(named().map(|(line, why)| format!("Line {line}: {why}."))).join(" "),
+                named()
+                    .map(|(line, why)| format!("Line {line}: {why}."))
+                    .collect::<Vec<_>>()
+                    .join(" "),
             );
     (!slips.is_empty()).then(|| {
         finding
@@ -176,8 +182,8 @@ fn pace(site: &Site) -> Option<Finding> {
 }
 
 fn several_hosts(site: &Site) -> Option<Finding> {
-    let hosts =
-        Vec::from_iter(site.tried.iter().filter_map(|address| Some(Address::parse(address)?.host)));
+    let hosts: Vec<_> =
+        site.tried.iter().filter_map(|address| Some(Address::parse(address)?.host)).collect();
     let finding =
         Finding::risk("Your URLs have several hosts, but a robots.txt holds only for its own.");
     hosts
@@ -187,13 +193,20 @@ fn several_hosts(site: &Site) -> Option<Finding> {
 }
 
 pub fn about_spellings(addresses: &[String]) -> Vec<Finding> {
-    let keys = Vec::from_iter(
-        addresses.iter().map(|address| spellings(address).map(|(_, normal)| normal)),
-    );
-    let repeats = Vec::from_iter(keys.iter().enumerate().filter_map(|(index, key)| {
-        let first = keys[..index].iter().position(|earlier| earlier == key)?;
-        Some(format!("{} is the same as {}.", quoted(&addresses[index]), quoted(&addresses[first])))
-    }));
+    let keys: Vec<_> =
+        addresses.iter().map(|address| spellings(address).map(|(_, normal)| normal)).collect();
+    let repeats: Vec<_> = keys
+        .iter()
+        .enumerate()
+        .filter_map(|(index, key)| {
+            let first = keys[..index].iter().position(|earlier| earlier == key)?;
+            Some(format!(
+                "{} is the same as {}.",
+                quoted(&addresses[index]),
+                quoted(&addresses[first])
+            ))
+        })
+        .collect();
     let head = format!(
         "A crawler that normalises them sends {}.",
         count(keys.len() - repeats.len(), "request")
@@ -203,7 +216,7 @@ pub fn about_spellings(addresses: &[String]) -> Vec<Finding> {
             .because(repeats[..repeats.len().min(MOST_NAMED)].join(" "))
             .on_field("address"),
     ];
-    let whole = Vec::from_iter(addresses.iter().filter_map(|address| Address::parse(address)));
+    let whole: Vec<_> = addresses.iter().filter_map(|address| Address::parse(address)).collect();
     if whole.iter().any(Address::has_default_port) {
         findings.push(Finding::limit(
             "Like Scrapy, it keeps a default port such as :443, although the page is the same.",

@@ -93,5 +93,5 @@ fn normal_query(query: &str) -> String {
     }
     let fields =
         sorted.iter().map(|[key, value]| [encode(key, b" "), encode(value, b" ")].join("="));
-    Vec::from_iter(fields).join("&").replace(' ', "+")
+    fields.into_iter().collect::<Vec<_>>().join("&").replace(' ', "+")
 }

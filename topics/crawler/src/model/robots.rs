@@ -133,7 +133,7 @@ impl Robots {
         let agent = agent.trim().to_ascii_lowercase();
         let signs =
             agent.match_indices(|sign: char| !sign.is_ascii_alphanumeric() && !"-_".contains(sign));
-        let word_starts = Vec::from_iter(signs.map(|(at, sign)| at + sign.len()).chain([0]));
+        let word_starts: Vec<_> = signs.map(|(at, sign)| at + sign.len()).chain([0]).collect();
         let mut best = String::new();
         for name in self.agents().flat_map(Line::names) {
             let fits =
@@ -188,7 +188,7 @@ pub fn directive(line: &str) -> Option<(Field, String)> {
             return Some((field.unwrap_or(Field::Unknown), value.trim().into()));
         }
     }
-    let words = Vec::from_iter(line.split_whitespace());
+    let words: Vec<_> = line.split_whitespace().collect();
     let with_name_of = |count: usize| {
         Some((Field::named(&words.get(..count)?.join(" "))?, words[count..].join(" ")))
     };

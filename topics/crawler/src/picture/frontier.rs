@@ -163,7 +163,7 @@ pub fn slots(sketch: &Sketch, area: Area, count: usize) -> Vec<(Point, f32)> {
 /// With a budget, the box has a place for each address that it allows. Returns the caption.
 fn draw_host_queue(sketch: &mut Sketch, lane: Area, crawl: &Crawl, host: Host) -> Text {
     let state = crawl.host(host);
-    let waiting = Vec::from_iter(crawl.frontier.queue(host).copied());
+    let waiting: Vec<_> = crawl.frontier.queue(host).copied().collect();
     sketch.rect(lane, CARD_CORNER * sketch.em, Style::line(colour(host), THIN));
     let Some(budget) =
         state.budget.filter(|budget| (state.accepted..=MOST_SLOTS as u32).contains(budget))

@@ -38,10 +38,9 @@ pub fn draw(sketch: &mut Sketch, stage: Area, workers: &Workers, split: Split, p
     let key = if split == Split::Host { "by host" } else { "by URL" };
     sketch.label(Text::name("Hash ring").over(Text::soft(key)), Place::at(centre));
 
-    let trays = Vec::from_iter(
-        (0..workers.count)
-            .map(|worker| draw_worker(sketch, list, workers, worker, progress >= 1.0)),
-    );
+    let trays: Vec<_> = (0..workers.count)
+        .map(|worker| draw_worker(sketch, list, workers, worker, progress >= 1.0))
+        .collect();
     for (index, page) in workers.pages.iter().enumerate().rev() {
         let is_below =
             |earlier: &&Placed| (turn(earlier.position) - turn(page.position)).abs() < PAGE_TURNS;

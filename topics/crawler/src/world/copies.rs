@@ -30,13 +30,17 @@ impl Copies {
     pub fn new(settings: &Settings, seed: u64) -> Copies {
         let document = |changed: usize| {
             let mut random = stream(seed, "words");
-            let mut words = Vec::from_iter((0..settings.words).map(|index| {
-                let version = usize::from(index < changed);
-                FIRST_WORDS
-                    .get(index)
-                    .map_or(format!("{}-{version}", random.next_u32()), |word| word[version].into())
-            }));
-            let hashes = Vec::from_iter(words.iter().map(|word| hash(word)));
+            let mut words: Vec<_> = (0..settings.words)
+                .map(|index| {
+                    let version = usize::from(index < changed);
+                    FIRST_WORDS
+                        .get(index)
+                        .map_or(format!("{}-{version}", random.next_u32()), |word| {
+                            word[version].into()
+                        })
+                })
+                .collect();
+            let hashes: Vec<_> = words.iter().map(|word| hash(word)).collect();
             let fingerprint = match settings.fingerprint {
                 Fingerprint::Hash => hash(&words.join(" ")),
                 Fingerprint::SimHash => fingerprint(&hashes),

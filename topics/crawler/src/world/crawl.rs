@@ -258,7 +258,7 @@ impl Crawl {
     /// Drops the addresses of a host that are not yet requested, and accepts no more.
     pub fn limit(&mut self, host: Host) {
         self.hosts[host as usize].budget = Some(0);
-        let mut dropped = Vec::from_iter(self.frontier.queue(host).map(|waiting| waiting.link));
+        let mut dropped: Vec<_> = self.frontier.queue(host).map(|waiting| waiting.link).collect();
         dropped.extend(
             self.sifted
                 .iter()

@@ -37,7 +37,7 @@ impl Workers {
             tokens: Vec::new(),
         };
         let method = Method::Ring { hash: HashFn::Md5, vnodes: POINTS_OF_WORKER };
-        let ring = Placement::build(&method, &Vec::from_iter((0..count).map(server)));
+        let ring = Placement::build(&method, &(0..count).map(server).collect::<Vec<_>>());
         let pages = (0..HOSTS * PAGES_OF_HOST).map(|page| {
             let host = format!("www.site-{}.example.org", page / PAGES_OF_HOST);
             let key = if split == Split::Host { host } else { format!("{host}/{page}") };

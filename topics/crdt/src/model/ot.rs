@@ -40,7 +40,7 @@ impl Operation {
     /// The operation that does the same after `other`, which was made on the same text.
     pub fn transformed(&self, other: &Operation, tie: Tie) -> Operation {
         let mut result = Operation::default();
-        let mut rest = Vec::from_iter(self.0.iter().rev().cloned());
+        let mut rest: Vec<_> = self.0.iter().rev().cloned().collect();
         for step in &other.0 {
             let (mut length, is_kept) = match step {
                 Step::Keep(length) => (*length, true),

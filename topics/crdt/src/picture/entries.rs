@@ -71,8 +71,12 @@ pub fn entries(world: &World, replica: &Replica) -> Vec<Entry> {
         Replica::Register(register) => {
             register.writes.iter().map(|write| write_entry(world, write)).collect()
         }
-        Replica::Set(set) => Vec::from_iter(
-            world.everything.members.iter().enumerate().filter_map(|(column, add)| {
+        Replica::Set(set) => world
+            .everything
+            .members
+            .iter()
+            .enumerate()
+            .filter_map(|(column, add)| {
                 let member = set.members.iter().find(|it| it.is_same_add(add))?;
                 let tag = member.tag.map(id).unwrap_or_default();
                 let heads = [tag, String::new()];
@@ -80,8 +84,8 @@ pub fn entries(world: &World, replica: &Replica) -> Vec<Entry> {
                 let body = clipped(&member.item, 12);
                 let author = member.tag.map(|tag| tag.author);
                 Some(Entry { key: column as u32, heads, body, author, status, amount: None })
-            }),
-        ),
+            })
+            .collect::<Vec<_>>(),
         Replica::Sequence(sequence) => {
             let waiting = sequence
                 .waiting
@@ -89,11 +93,12 @@ pub fn entries(world: &World, replica: &Replica) -> Vec<Entry> {
                 .map(|item| Entry { status: Status::Waiting, ..Entry::character(item) });
             sequence.items.iter().map(Entry::character).chain(waiting).collect()
         }
-        Replica::Positions(site) => {
-            Vec::from_iter((0u32..).zip(&site.text).map(|(position, (character, author))| {
+        Replica::Positions(site) => (0u32..)
+            .zip(&site.text)
+            .map(|(position, (character, author))| {
                 Entry::new(position, position.to_string(), glyph(*character), typist(*author))
-            }))
-        }
+            })
+            .collect::<Vec<_>>(),
     }
 }
 
@@ -136,9 +141,8 @@ fn write_entry(world: &World, write: &Write) -> Entry {
                 .replicas()
                 .iter()
                 .map(|author| Id { author: *author, number: write.seen.of(*author) });
-            let seen = Vec::from_iter(
-                latest.filter(|it| it.number > 0 && it.author != write.id.author).map(id),
-            );
+            let seen: Vec<_> =
+                latest.filter(|it| it.number > 0 && it.author != write.id.author).map(id).collect();
             let own = id(write.id);
             [
                 if seen.is_empty() {

@@ -84,7 +84,7 @@ fn draw_orders(sketch: &mut Sketch, world: &World, area: Area) {
         };
         sketch.rect(cell, CARD_CORNER * sketch.em, look.style());
         let lines = cell.inset(sketch.space.tiny);
-        let letters = Vec::from_iter(order.iter().map(|site| letter(*site)));
+        let letters: Vec<_> = order.iter().map(|site| letter(*site)).collect();
         sketch.label(
             Text::new(&letters.join(" → ")).or(&letters.join(" ")).small(),
             Place::inside(lines.row(0, 2)),
@@ -101,7 +101,7 @@ fn draw_growth(sketch: &mut Sketch, world: &World, at: Micros, area: Area) {
     let Some(latest) = world.growth.last() else { return };
     let values = |value: fn(&Growth) -> u32| {
         let samples = world.growth.iter().map(|sample| (sample.at, f64::from(value(sample))));
-        Vec::from_iter(samples.chain([(at.max(latest.at), f64::from(value(latest)))]))
+        samples.chain([(at.max(latest.at), f64::from(value(latest)))]).collect::<Vec<_>>()
     };
     let tombstones = values(|sample| sample.tombstones);
     let visible = values(|sample| sample.visible);

@@ -22,7 +22,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, stage: Area, note_ro
 
     let sites = world.sites();
     let columns = bodies.grid(sites.len(), 1, sketch.space.large);
-    let frames = Vec::from_iter(sites.iter().copied().zip(columns.cells()));
+    let frames: Vec<_> = sites.iter().copied().zip(columns.cells()).collect();
     for &(site, frame) in &frames {
         let caption = phones::caption(world, at, site, false);
         phones::draw_head(

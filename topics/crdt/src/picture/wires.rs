@@ -97,7 +97,7 @@ fn state_tag(world: &World, state: &Replica, look: Look) -> Text {
     let word = |entry: &Entry| {
         [if entry.status == Status::Tombstone { "−" } else { "" }, &entry.body].concat()
     };
-    let words = Vec::from_iter(entries.iter().map(word));
+    let words: Vec<_> = entries.iter().map(word).collect();
     let summary = match state {
         Replica::Counter(_) => ["sum ", &clipped(&state.value(), 6)].concat(),
         _ if words.is_empty() => return Text::tag("empty", look),
@@ -109,10 +109,11 @@ fn state_tag(world: &World, state: &Replica, look: Look) -> Text {
 /// What a message carries, in a few characters.
 fn tag(world: &World, message: &network::Message, look: Look) -> Text {
     let characters = |sign: &str, items: &[Item]| {
-        [sign, &glyphs(&String::from_iter(items.iter().take(6).map(|item| item.character)))]
+        [sign, &glyphs(&items.iter().take(6).map(|item| item.character).collect::<String>())]
             .concat()
     };
-    let words = match Vec::from_iter(message.cargo.contents.iter().map(|content| &**content))[..] {
+    let words = match message.cargo.contents.iter().map(|content| &**content).collect::<Vec<_>>()[..]
+    {
         [Content::Edit(edit)] => words::operation(&edit.operation),
         [Content::Update(update)] if update.inserted.is_empty() => characters("−", &update.deleted),
         [Content::Update(update)] => characters("+", &update.inserted),

@@ -135,9 +135,10 @@ impl Contest {
     pub fn advice(&self) -> Vec<&'static str> {
         let winner = self.winner();
         let lacks = |task, index| self.mix.times(task) > 0 && self.indexes != index;
-        let mut advice = Vec::from_iter(
-            (!self.wrong.is_empty()).then_some("Mend the stale copies, then choose again."),
-        );
+        let mut advice: Vec<_> = (!self.wrong.is_empty())
+            .then_some("Mend the stale copies, then choose again.")
+            .into_iter()
+            .collect();
         advice.extend(match winner {
             Layout::Tables if lacks(Task::Word, Indexes::Words) => {
                 Some("Add a word index once searches get slow.")
@@ -174,10 +175,12 @@ impl Contest {
 
     /// A sentence for each store that drops out in one of these rounds.
     pub fn exits_in_words(&self, rounds: std::ops::RangeInclusive<Round>) -> String {
-        let sentences = Vec::from_iter(Layout::all().filter_map(|layout| {
-            let (_, reason) = self.exit(layout).filter(|(round, _)| rounds.contains(round))?;
-            Some(format!("{}: {}.", layout.label(), reason.long))
-        }));
+        let sentences: Vec<_> = Layout::all()
+            .filter_map(|layout| {
+                let (_, reason) = self.exit(layout).filter(|(round, _)| rounds.contains(round))?;
+                Some(format!("{}: {}.", layout.label(), reason.long))
+            })
+            .collect();
         if sentences.is_empty() { "No store drops out.".into() } else { sentences.join(" ") }
     }
 

@@ -116,7 +116,7 @@ impl Needs {
 }
 
 fn read<C: Choice>(what: &str, word: &str) -> Result<C, String> {
-    let words = || Vec::from_iter(C::all().map(C::word)).join(", ");
+    let words = || C::all().map(C::word).collect::<Vec<_>>().join(", ");
     C::all()
         .find(|it| it.word() == word)
         .ok_or_else(|| format!("the {what} must be one of these: {}", words()))

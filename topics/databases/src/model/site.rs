@@ -164,9 +164,9 @@ impl Site {
         let mut site = Site { users: Vec::new(), posts: Vec::new() };
         let mut chance = stream(seed, "users");
         for user in 0..users {
-            let mut others = Vec::from_iter((0..users).filter(|other| *other != user));
-            let chosen =
-                Vec::from_iter((0..FOLLOWS_EACH).filter_map(|_| take(&mut others, &mut chance)));
+            let mut others: Vec<_> = (0..users).filter(|other| *other != user).collect();
+            let chosen: Vec<_> =
+                (0..FOLLOWS_EACH).filter_map(|_| take(&mut others, &mut chance)).collect();
             let follows = (0..users).filter(|other| chosen.contains(other)).collect();
             site.users.push(User { city: user % CITIES.len() as u32, follows });
         }

@@ -176,10 +176,10 @@ fn fill(shelf: Shelf, layout: Layout, site: &Site, has_copies: bool) -> Records 
     for (id, user) in (0..).zip(&site.users) {
         let key = Field::User.of(id);
         let city = Field::City.of(user.city);
-        let follows = Vec::from_iter(user.follows.iter().map(|other| Field::Followed.of(*other)));
+        let follows: Vec<_> = user.follows.iter().map(|other| Field::Followed.of(*other)).collect();
         let own = || site.posts_with(|post| post.author == id);
-        let ids = Vec::from_iter(own().map(|(id, _)| Field::Post.of(id)));
-        let entries = Vec::from_iter(own().flat_map(|(id, post)| post.entry(id)));
+        let ids: Vec<_> = own().map(|(id, _)| Field::Post.of(id)).collect();
+        let entries: Vec<_> = own().flat_map(|(id, post)| post.entry(id)).collect();
         match (shelf, layout) {
             (Shelf::Users, Layout::Tables | Layout::Graph) => records.push(vec![key, city]),
             (Shelf::Users, _) => records.push([&[key, city], &*follows].concat()),

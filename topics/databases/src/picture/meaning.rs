@@ -84,7 +84,7 @@ mod tests {
             let mut needed = |operation| {
                 let places = store.run(operation).touches.into_iter().map(|touch| touch.place);
                 let places = places.filter(|place| !is_in_vain(&site, &store, operation, *place));
-                Vec::from_iter(places.filter_map(|place| store.value(place)))
+                places.filter_map(|place| store.value(place)).collect::<Vec<_>>()
             };
             assert_eq!(needed(Operation::Total).len(), 20, "{layout:?}");
             assert_eq!(Field::Text.all(&needed(Operation::Profile(1))).len(), 4, "{layout:?}");

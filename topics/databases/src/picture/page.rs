@@ -63,7 +63,11 @@ fn title(stores: &Stores) -> Text {
         ),
         Activity::One { operation, .. } => Text::name(&words::title(*operation)),
         Activity::Mix { .. } if stores.is_done => {
-            let list = Vec::from_iter(stores.mix.tasks().map(|(task, times)| task.counted(times)))
+            let list = stores
+                .mix
+                .tasks()
+                .map(|(task, times)| task.counted(times))
+                .collect::<Vec<_>>()
                 .join(", ");
             Text::name(&["The cost of ", &list].concat()).or(&list).or("The cost of the mix")
         }

@@ -17,7 +17,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, stores: &Stores) {
         .map(|(task, times)| (format!("To run: {}", task.counted(times)), times, Token::Green));
     let jump =
         (format!("A seek costs as much as {}", count(price as usize, "cell")), price, Token::Blue);
-    let rows = Vec::from_iter(tasks.chain([jump]));
+    let rows: Vec<_> = tasks.chain([jump]).collect();
     let area = area.inset(sketch.space.small);
     let most = rows.iter().map(|(_, marks, _)| *marks as usize).fold(1, usize::max);
     let each_mark = most.div_ceil(MARKS_IN_A_LINE * LINES);

@@ -75,8 +75,8 @@ pub fn task(task: &Challenge, world: &World, desk: &Desk) -> Vec<Control> {
         let writes = Unit::Share.show(clients.get(Key::Writes));
         format!("Load from {}: {rate} requests a second, {writes} of them writes.", clients.name)
     };
-    let mut facts =
-        Vec::from_iter(brief.given.iter().filter(|part| part.kind == Kind::Clients).map(load));
+    let mut facts: Vec<_> =
+        brief.given.iter().filter(|part| part.kind == Kind::Clients).map(load).collect();
     facts.extend(brief.faults.iter().map(|fault| fault.describe()));
     let hits_several = world.run.written().faults.len() > brief.faults.len();
     facts.extend(hits_several.then(|| "That happens to each part of this kind.".into()));

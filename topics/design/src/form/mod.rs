@@ -130,7 +130,8 @@ impl Workbench<World> for DesignForm {
         let switch = |(it, label): &(Page, &str)| {
             Button::new(&["page/", label].concat(), label).switch(*it == page)
         };
-        let mut controls = Vec::from_iter(task.map(|task| Control::Title(task.title.into())));
+        let mut controls: Vec<_> =
+            task.map(|task| Control::Title(task.title.into())).into_iter().collect();
         controls.push(Control::Buttons(pages.map(switch).collect()));
 
         let judged = desk.judged(run);

@@ -140,9 +140,10 @@ impl Trials {
         controls.extend(breaks.into_iter().flat_map(|breaks| break_controls(world, breaks)));
 
         controls.push(Control::Heading("Follow one request".into()));
-        let mut buttons = Vec::from_iter(
-            REQUESTS.map(|(word, label)| Button::new(&["follow/", word].concat(), label)),
-        );
+        let mut buttons: Vec<_> = REQUESTS
+            .map(|(word, label)| Button::new(&["follow/", word].concat(), label))
+            .into_iter()
+            .collect();
         buttons.extend(
             world.run.trace(follow).map(|_| Button::new("page/Test", "Back to the figures")),
         );
@@ -173,8 +174,8 @@ fn break_controls(world: &World, breaks: &BreakEach) -> Vec<Control> {
     let is_partner = |it: &&Breakage| {
         world.run.written().parts.get(it.part).is_some_and(|it| it.kind == Kind::Outside)
     };
-    let single =
-        Vec::from_iter(results.iter().filter(|it| it.is_single_point).map(|it| name(it.part)));
+    let single: Vec<_> =
+        results.iter().filter(|it| it.is_single_point).map(|it| name(it.part)).collect();
     let partner_advice = match results.iter().filter(is_partner).find(|it| it.is_single_point) {
         Some(it) => format!(
             " You cannot add one to “{}”: its work must wait until it is back.",
@@ -184,7 +185,7 @@ fn break_controls(world: &World, breaks: &BreakEach) -> Vec<Control> {
     };
     let is_unclear = |it: &&Breakage| !it.is_single_point && it.outcome.last_errors > WHOLE / 100;
     let unclear =
-        Vec::from_iter(results.iter().filter(is_unclear).map(|it| name(it.part))).join(", ");
+        results.iter().filter(is_unclear).map(|it| name(it.part)).collect::<Vec<_>>().join(", ");
     let single = single.join(", ");
     let summary = if breaks.progress() < 1.0 {
         progress("Crashing one machine of each part", breaks)
@@ -232,9 +233,8 @@ fn request(world: &World, follow: Option<Subject>, sort: &str) -> Result<Subject
         _ => ending(trace).is_some_and(Ending::is_failure),
     };
     let traces = world.run.engine().traces().iter().enumerate();
-    let fitting = Vec::from_iter(
-        traces.filter(|(_, trace)| fits(trace)).map(|(index, _)| request_subject(index)),
-    );
+    let fitting: Vec<_> =
+        traces.filter(|(_, trace)| fits(trace)).map(|(index, _)| request_subject(index)).collect();
     let before = fitting.iter().take_while(|subject| Some(**subject) != follow).last();
     let found = if sort == "slowest" {
         world.run.slowest_trace().map(request_subject)

@@ -153,7 +153,7 @@ impl<'a> Chain<'a> {
                 .map(|it| if matches!(it.content, Content::NameServer) { it.ttl } else { HOUR })
         };
         let below_dots = target.rmatch_indices('.').filter_map(|(dot, _)| target.get(dot + 1..));
-        let suffixes = Vec::from_iter(below_dots.chain([&*target]));
+        let suffixes: Vec<_> = below_dots.chain([&*target]).collect();
         let shows_domain = suffixes.iter().skip(1).any(|suffix| shown(suffix).is_some());
         for (level, suffix) in suffixes.into_iter().enumerate() {
             let assumed = match level {

@@ -62,7 +62,8 @@ pub fn arguments(line: &str) -> Option<&str> {
 /// The name and the type, if the line is a question.
 pub fn question(line: &str) -> Option<(Name, String)> {
     let comment = line.strip_prefix(';')?;
-    let (asked, kind) = match Vec::from_iter(comment.trim_start_matches(';').split_whitespace())[..]
+    let (asked, kind) = match comment.trim_start_matches(';').split_whitespace().collect::<Vec<_>>()
+        [..]
     {
         [asked, "IN" | "CH", kind] => (asked, kind),
         [asked, kind] if asked.ends_with('.') && !comment.starts_with([';', ' ']) => (asked, kind),
@@ -117,8 +118,8 @@ impl Output {
 
     pub fn read_comment(&mut self, line: Line) {
         let text = line.text.trim_start_matches([';', ' ']);
-        let words =
-            Vec::from_iter(text.split([' ', '\t', ',', ';']).filter(|word| !word.is_empty()));
+        let words: Vec<_> =
+            text.split([' ', '\t', ',', ';']).filter(|word| !word.is_empty()).collect();
         let after = |label: &str| words.iter().skip_while(|word| **word != label).nth(1).copied();
         let label = text.split([':', '=']).next().unwrap_or_default();
         if let Some(field) = line.paste.field(label) {

@@ -44,9 +44,9 @@ pub fn extended_cause(output: &Output) -> Option<Finding> {
     let code = codes.min_by_key(|code| {
         (*code != UNREACHABLE, *code == CACHED_FAILURE || meaning(*code).is_none())
     })?;
-    let lines = listed(&Vec::from_iter(
-        output.extended_errors.iter().map(|error| format!("“{}”", error.line)),
-    ));
+    let lines = listed(
+        &output.extended_errors.iter().map(|error| format!("“{}”", error.line)).collect::<Vec<_>>(),
+    );
     let is_answered =
         output.status.as_deref() == Some("NOERROR") && output.first_answer().is_some();
     let finding = match meaning(code) {
@@ -67,7 +67,7 @@ fn broken_trace(output: &Output) -> Option<Finding> {
         .filter(|_| output.first_answer().is_none() && output.start_of_authority().is_none())?;
     let referrals =
         output.records.iter().filter(|record| matches!(record.content, Content::NameServer));
-    let mut zones = Vec::from_iter(referrals.map(|record| zone_name(&record.name)));
+    let mut zones: Vec<_> = referrals.map(|record| zone_name(&record.name)).collect();
     zones.dedup();
     let Some((zone, passed)) = zones.split_last() else {
         return Some(cause("no-roots")?.on(output.cells("Received")));

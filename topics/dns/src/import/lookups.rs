@@ -158,9 +158,10 @@ fn marked(record: Entry, words: &[&str], text: &Text) -> Entry {
     let [name, ttl, rest @ ..] = words else { return record };
     text.mark(name, "Name");
     let ttl_at = text.mark(ttl, "TTL");
-    let cells = Vec::from_iter(
-        rest.iter().map(|word| text.mark(word, if *word == "IN" { word } else { &record.kind })),
-    );
+    let cells: Vec<_> = rest
+        .iter()
+        .map(|word| text.mark(word, if *word == "IN" { word } else { &record.kind }))
+        .collect();
     Entry { ttl_at, data_at: cells.last().copied().unwrap_or_default(), ..record }
 }
 
@@ -188,7 +189,7 @@ fn findings(lookups: &[Lookup]) -> Vec<Finding> {
     if let [only] = lookups {
         return judge(only, rules::RULES);
     }
-    let mut all = Vec::from_iter(rules::comparison(lookups));
+    let mut all: Vec<_> = rules::comparison(lookups).into_iter().collect();
     for (number, lookup) in (1..).zip(lookups) {
         let server = lookup
             .output
@@ -207,7 +208,7 @@ fn findings(lookups: &[Lookup]) -> Vec<Finding> {
 
 pub fn read(text: &Text) -> Result<Reading, String> {
     let Parser { done, uncompared, .. } = parse(text)?;
-    let lookups = Vec::from_iter(done.iter().map(Lookup::of));
+    let lookups: Vec<_> = done.iter().map(Lookup::of).collect();
     let records: usize = done.iter().map(|output| output.records.len()).sum();
     let summary = format!("{} with {}", count(done.len(), "lookup"), count(records, "record"));
     let mut imported = Imported::new("Your output of dig", summary, findings(&lookups))

@@ -79,7 +79,14 @@ impl OwnData for Pasted {
     }
 
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
-        (Vec::from_iter(self.site.as_ref().map(|_| ("dig", self.lines.to_string()))), None)
+        (
+            self.site
+                .as_ref()
+                .map(|_| ("dig", self.lines.to_string()))
+                .into_iter()
+                .collect::<Vec<_>>(),
+            None,
+        )
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {

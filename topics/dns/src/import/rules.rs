@@ -107,7 +107,7 @@ fn mistyped_target(Lookup { output, .. }: &Lookup) -> Option<Finding> {
 fn several_mail_policies(lookup: &Lookup) -> Option<Finding> {
     let chain = lookup.answer()?;
     let version = if chain.name.starts_with("_dmarc.") { "\"v=DMARC1" } else { "\"v=spf1" };
-    let policies = Vec::from_iter(chain.answers.iter().filter(|it| it.data.starts_with(version)));
+    let policies: Vec<_> = chain.answers.iter().filter(|it| it.data.starts_with(version)).collect();
     let finding = Finding::fault("With more than one SPF or DMARC record, receivers can use none.");
     let choice = "Whether to merge them into one policy, which can then reject the mail of any \
                   sender that you forgot.";
@@ -296,7 +296,7 @@ fn records(lookup: &Lookup) -> Option<Finding> {
     let output = lookup.output;
     let Chain { target, answers, .. } = lookup.answer()?;
     let first = answers.first()?;
-    let values = shortened(&listed(&Vec::from_iter(answers.iter().map(|record| &record.data))));
+    let values = shortened(&listed(&answers.iter().map(|record| &record.data).collect::<Vec<_>>()));
     let source = match output.has_flag("aa") || !output.replies.is_empty() {
         _ if first.ttl == 0 => "A cache must not keep this answer.",
         true if output.has_flag("ra") => OWN_DATA,
@@ -322,7 +322,7 @@ fn aliases(lookup: &Lookup) -> Option<Finding> {
         .iter()
         .map(|it| format!("to {} with a TTL of {}", value(&it.data), exact(it.ttl)));
     let mut finding = Finding::note(format!("The name {} is an alias.", chain.name));
-    let mut reason = format!("It leads {}.", Vec::from_iter(steps).join(", then "));
+    let mut reason = format!("It leads {}.", steps.into_iter().collect::<Vec<_>>().join(", then "));
     if chain.is_unfollowed() {
         let rank = if chain.kind == "A" { Rank::Fault } else { Rank::Risk };
         finding = Finding::new(
@@ -369,16 +369,16 @@ fn assumptions(lookup: &Lookup) -> Option<Finding> {
         (!chain.guessed.is_empty())
             .then(|| format!("assumes a zone at {}", listed(&chain.guessed))),
     ];
-    let all = Vec::from_iter(all.into_iter().flatten());
+    let all: Vec<_> = all.into_iter().flatten().collect();
     (!all.is_empty()).then(|| Finding::limit(format!("The run {}.", listed(&all))))
 }
 
 pub fn comparison(lookups: &[Lookup]) -> Option<Finding> {
     let outputs = || lookups.iter().map(|lookup| lookup.output);
-    let mut asked = Vec::from_iter(outputs().filter_map(|output| output.asked()));
+    let mut asked: Vec<_> = outputs().filter_map(|output| output.asked()).collect();
     asked.dedup();
-    let mut results =
-        Vec::from_iter(lookups.iter().map(|lookup| lookup.answer().map(Chain::result)));
+    let mut results: Vec<_> =
+        lookups.iter().map(|lookup| lookup.answer().map(Chain::result)).collect();
     results.dedup();
     let exists = |name| {
         results.iter().flatten().any(|(other, _, values)| other == name && !values.is_empty())

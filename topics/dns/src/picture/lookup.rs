@@ -75,7 +75,7 @@ impl<'a> Picture<'a> {
     /// first entry.
     fn draw_levels(&mut self, cache: Area, lane: Area, tree: Area) -> Area {
         let name = self.shown_name();
-        let zones = Vec::from_iter(self.world.authority.zones.path(name));
+        let zones: Vec<_> = self.world.authority.zones.path(name).collect();
         let Some((holder, above)) = zones.split_last() else { return cache };
         let above = if self.is_focused { &[] } else { above };
         let other = self.other_entry(name);

@@ -229,18 +229,20 @@ impl Picture<'_> {
         ];
         let used =
             lines.iter().filter(|(_, _, values)| values.iter().any(|(_, value)| *value > 0.0));
-        let series = Vec::from_iter(used.map(|(label, colour, values)| Series {
-            label,
-            colour: *colour,
-            is_filled: true,
-            values,
-        }));
+        let series: Vec<_> = used
+            .map(|(label, colour, values)| Series {
+                label,
+                colour: *colour,
+                is_filled: true,
+                values,
+            })
+            .collect();
         let band = |(from, until): &(Micros, Option<Micros>)| Band {
             from: *from,
             until: until.unwrap_or(self.at),
             label: "outage",
         };
-        let bands = Vec::from_iter(self.world.outages.iter().map(band));
+        let bands: Vec<_> = self.world.outages.iter().map(band).collect();
         let least_top = f64::from(self.world.settings.resolvers);
         let mark = world
             .change

@@ -38,10 +38,13 @@ pub fn draw(
     let low = plot.bottom_part(plot.bottom() - y_of(plot, held as f32 - 0.5));
     sketch.rect(low, 0.0, Style::filled(Token::Wash));
     sketch.line(low.top_left(), low.top_right(), Style::line(Token::Ink, THIN).dashed());
-    let hashes = Vec::from_iter((WINDOW..).zip(seen.windows(WINDOW)).map(|(end, window)| {
-        let hash = window_hash(window);
-        (hash, Point::new(layout.x(end), y_of(plot, hash as f32)))
-    }));
+    let hashes: Vec<_> = (WINDOW..)
+        .zip(seen.windows(WINDOW))
+        .map(|(end, window)| {
+            let hash = window_hash(window);
+            (hash, Point::new(layout.x(end), y_of(plot, hash as f32)))
+        })
+        .collect();
     for (_, point) in &hashes {
         sketch.line(
             *point,

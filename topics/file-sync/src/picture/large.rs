@@ -147,7 +147,7 @@ pub fn draw_sizes(sketch: &mut Sketch, room: Area, large: &Large, aim: usize) {
         let (smallest, largest) = outcome.extremes();
         let range = format!("chunks of {} to {}", number(smallest), count(largest, "byte"));
         sketch.label(Text::new(&range), Place::right_in(head));
-        let sizes = Vec::from_iter(outcome.sizes().take(MOST_BARS));
+        let sizes: Vec<_> = outcome.sizes().take(MOST_BARS).collect();
         for (at, size) in sizes.iter().enumerate() {
             let column = plot.column(at, sizes.len());
             let bar = column

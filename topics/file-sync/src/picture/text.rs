@@ -422,14 +422,14 @@ impl Picture<'_> {
 /// A chunk's text in one piece. A long one is set in pairs of words, so that each pair stands under
 /// its own bytes.
 fn phrases(sketch: &mut Sketch, row: Area, bytes: &[u8]) {
-    let words = Vec::from_iter(bytes.split_inclusive(|byte| *byte == b' '));
+    let words: Vec<_> = bytes.split_inclusive(|byte| *byte == b' ').collect();
     let mut rest = row;
     for phrase in words
         .chunks(if bytes.len() > LONGEST_PHRASE { 2 } else { LONGEST_PHRASE })
         .map(|it| it.concat())
     {
         let (area, after) = rest.split_left(row.w * phrase.len() as f32 / bytes.len() as f32);
-        let text = Text::new(String::from_iter(phrase.into_iter().map(letter)).trim()).optional();
+        let text = Text::new(phrase.into_iter().map(letter).collect::<String>().trim()).optional();
         let text = if sketch.size == Size::Phone {
             text.small()
         } else {

@@ -57,10 +57,11 @@ pub fn draw(
     let moments = (0..SAMPLES)
         .map(|sample| from + (to - from) * sample / SAMPLES)
         .filter(|at| *at < world.now);
-    let values =
-        Vec::from_iter(moments.chain([world.now]).map(|at| (at, arrivals.phi(at).min(HIGHEST))));
+    let values: Vec<_> =
+        moments.chain([world.now]).map(|at| (at, arrivals.phi(at).min(HIGHEST))).collect();
     let spans = if member == world.record.story.subject { verdicts } else { &[] };
-    let bands = Vec::from_iter(spans.iter().map(|&(from, until)| Band { from, until, label: "" }));
+    let bands: Vec<_> =
+        spans.iter().map(|&(from, until)| Band { from, until, label: "" }).collect();
     let series = [Series { label: "", colour: SUSPECT, is_filled: true, values: &values }];
     let chart = TimeChart {
         title: "",

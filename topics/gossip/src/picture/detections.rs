@@ -21,8 +21,8 @@ pub fn is_shown(world: &World, view: &View) -> bool {
 }
 
 pub fn draw(sketch: &mut Sketch, world: &World) {
-    let detections =
-        Vec::from_iter(world.record.trace.previous.into_iter().chain(Detection::latest(world)));
+    let detections: Vec<_> =
+        world.record.trace.previous.into_iter().chain(Detection::latest(world)).collect();
     let [body, _axis, caption] =
         sketch.stage().rows(0.0, [Track::rest(), sketch.lines(1), sketch.lines(1)]);
     let names = sketch.column_for(&[Text::soft("seen as")]);

@@ -48,7 +48,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, timeline: &Timeline) -> Point {
     let first = all
         .partition_point(|update| update.at < scale.from)
         .max(all.len().saturating_sub(MOST_CHANGES));
-    let updates = Vec::from_iter(all.from(first));
+    let updates: Vec<_> = all.from(first).collect();
     let start = first
         .checked_sub(1)
         .and_then(|before| all.get(before))
@@ -68,7 +68,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, timeline: &Timeline) -> Point {
         );
         sketch.rect(lane, CELL_CORNER * em, Style::line(Token::Line, HAIRLINE));
         let mut stripe = Stripe { sketch, timeline, lane, has_words: id == subject || id == named };
-        let own = Vec::from_iter(updates.iter().copied().filter(|update| update.node == id));
+        let own: Vec<_> = updates.iter().copied().filter(|update| update.node == id).collect();
         if id == subject {
             draw_truth(&mut stripe, world, &own);
         } else {

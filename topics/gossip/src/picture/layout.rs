@@ -92,7 +92,7 @@ fn stack(sketch: &Sketch, wanted: &[Panel], area: Area) -> Vec<(Panel, Area)> {
         tracks.push(if tracks.is_empty() { track } else { track.optional() });
     }
     let rows = wanted.iter().copied().zip(area.rows_of(sketch.space.medium, tracks));
-    let mut panels = Vec::from_iter(rows.filter(|(_, row)| !row.is_empty()));
+    let mut panels: Vec<_> = rows.filter(|(_, row)| !row.is_empty()).collect();
     if let [.., (Panel::History { has_axis }, _), (Panel::Curve, _)] = &mut panels[..] {
         *has_axis = false;
     }

@@ -57,7 +57,7 @@ impl Wave {
             |update: &&Update| !std::mem::replace(&mut is_seen[usize::from(update.node)], true);
         let latest_first =
             world.record.trace.updates.iter().rev().filter(|update| update.belief == belief);
-        let mut updates = Vec::from_iter(latest_first.filter(is_latest).copied());
+        let mut updates: Vec<_> = latest_first.filter(is_latest).copied().collect();
         updates.reverse();
         let mut index_of = vec![None; world.count()];
         let mut parents = Vec::new();
@@ -92,9 +92,8 @@ impl Wave {
     /// The row of each update, and the number of rows. A node's children go above and below it in
     /// turn, the earliest furthest out, so that the branches do not cross.
     fn rows(&self, now: Micros) -> (Vec<f32>, f32) {
-        let mut heights = Vec::from_iter(
-            self.updates.iter().map(|it| ease(between(now, it.at, it.at + UNFOLDING))),
-        );
+        let mut heights: Vec<_> =
+            self.updates.iter().map(|it| ease(between(now, it.at, it.at + UNFOLDING))).collect();
         for (index, parent) in self.parents.iter().enumerate().rev() {
             if let Some(parent) = *parent {
                 heights[parent] += heights[index];

@@ -57,8 +57,8 @@ impl OwnData for Data {
                 parts.push(("own-servers", text));
                 parts.extend(layout);
                 if self.rack_count().is_some() {
-                    let racks =
-                        Vec::from_iter(servers.iter().map(|server| (server.rack + 1).to_string()));
+                    let racks: Vec<_> =
+                        servers.iter().map(|server| (server.rack + 1).to_string()).collect();
                     parts.push(("own-racks", racks.join(",")));
                 }
                 let down = servers.iter().zip(1..).filter(|(server, _)| server.down);

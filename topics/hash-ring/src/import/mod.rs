@@ -230,7 +230,8 @@ impl ServerList {
 /// “a”, “a and b”, or “a, b and 3 more”. `None` if there are no names.
 fn list_names<'a>(names: impl IntoIterator<Item = &'a str>) -> Option<String> {
     let mut seen = BTreeSet::new();
-    let mut all = Vec::from_iter(names.into_iter().filter(|name| seen.insert(*name)).map(shorten));
+    let mut all: Vec<_> =
+        names.into_iter().filter(|name| seen.insert(*name)).map(shorten).collect();
     if all.len() > 3 {
         all.truncate(2);
         all.push(format!("{} more", grouped(seen.len() as i64 - 2)));

@@ -9,10 +9,11 @@ use parsers::known_errors::{self, Occurrence};
 /// `find` says who shows one of a row's signs.
 pub fn findings(table: &'static str, find: impl Fn(&[&str]) -> Option<Subject>) -> Vec<Finding> {
     let finding = |row: &'static str| {
-        let [signs, rank, head, reason, advice] = Vec::from_iter(row.splitn(5, '\t'))[..] else {
+        let [signs, rank, head, reason, advice] = row.splitn(5, '\t').collect::<Vec<_>>()[..]
+        else {
             return None;
         };
-        let subject = find(&Vec::from_iter(signs.split(" | ")))?;
+        let subject = find(&signs.split(" | ").collect::<Vec<_>>())?;
         let rank = match rank {
             "fault" => Rank::Fault,
             "risk" => Rank::Risk,

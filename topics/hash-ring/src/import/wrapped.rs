@@ -113,10 +113,10 @@ pub struct Row<'a> {
 
 pub fn rows(text: &Text, is_whole: IsWhole) -> Vec<Row<'_>> {
     let head = &text.as_str()[..text.as_str().floor_char_boundary(HEAD_BYTES)];
-    let Some(breaks) = Breaks::of(&Vec::from_iter(head.lines()), is_whole) else {
+    let Some(breaks) = Breaks::of(&head.lines().collect::<Vec<_>>(), is_whole) else {
         return text.lines().map(Row::of).collect();
     };
-    let lines = Vec::from_iter(text.lines().map(|line| line.text));
+    let lines: Vec<_> = text.lines().map(|line| line.text).collect();
     let row = |(parts, joined): (&[&str], String)| {
         let starts = parts.windows(2).scan(0, |start, pair| {
             *start += pair[0].len();

@@ -144,13 +144,13 @@ impl Picture<'_> {
 /// its list.
 fn replicas_by_mod_n(world: &World, change: Option<&Change>) -> Vec<Replica> {
     let last = change.map(|change| change.cause).map(Cause::server);
-    let list =
-        Vec::from_iter(world.live.iter().copied().filter(|id| Some(*id) != last).chain(last));
+    let list: Vec<_> =
+        world.live.iter().copied().filter(|id| Some(*id) != last).chain(last).collect();
     let after = world.live.len() as u32;
     let before = change.map_or(after, |change| change.servers_before);
     let holders = |hash: u64, servers: u32| {
         let places = mod_n_places(hash, servers, world.setup.settings.replication_factor);
-        Vec::from_iter(places.filter_map(|place| list.get(place as usize).copied()))
+        places.filter_map(|place| list.get(place as usize).copied()).collect::<Vec<_>>()
     };
     let mut all = Vec::new();
     for (rank, hash) in (0..).zip(&world.setup.mod_n_hashes) {

@@ -155,7 +155,7 @@ impl Picture<'_> {
         if !self.is_busy() || has_beads || self.stage.stacks.is_some() {
             return swarm;
         }
-        let hues = Vec::from_iter((0..self.world.servers.len() as u16).map(|id| self.hue(id)));
+        let hues: Vec<_> = (0..self.world.servers.len() as u16).map(|id| self.hue(id)).collect();
         let door = |id: u16| match self.stage.servers {
             Servers::Rows if self.world.has_racks() => {
                 self.stage.side.in_row(self.stage.seat(id)).left_middle()

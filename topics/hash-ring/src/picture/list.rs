@@ -231,9 +231,8 @@ impl Picture<'_> {
                 let changes = [("−", traffic.sent), ("+", traffic.arrived)]
                     .into_iter()
                     .filter(|(_, keys)| *keys > 0);
-                let changes = Vec::from_iter(
-                    changes.map(|(sign, keys)| [sign, &unit.short_text(keys)].concat()),
-                );
+                let changes: Vec<_> =
+                    changes.map(|(sign, keys)| [sign, &unit.short_text(keys)].concat()).collect();
                 keys.then(Text::name(&changes.join(" ")).small().optional())
             }
             _ => Text::soft(""),

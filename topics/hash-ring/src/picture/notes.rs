@@ -51,7 +51,7 @@ impl Note {
         let extended = |words: &String| {
             format!("{}, after nodetool removenode{end}", words.trim_end_matches('.'))
         };
-        let mut rest = Vec::from_iter(self.rest.iter().map(extended));
+        let mut rest: Vec<_> = self.rest.iter().map(extended).collect();
         rest.push(format!("after removenode{end}"));
         rest.extend(self.rest.last().cloned());
         Note { rest, ..self }
@@ -126,17 +126,18 @@ impl Picture<'_> {
     fn target(&self, ring: &Ring) -> Option<Point> {
         let change = self.change().filter(|_| self.view.lit().is_none())?;
         let ranks = match self.fullest {
-            Some(id) => Vec::from_iter(
-                (0..ring.beads.len() as u32)
-                    .filter(|rank| self.world.owner.get(*rank as usize) == Some(&id)),
-            ),
+            Some(id) => (0..ring.beads.len() as u32)
+                .filter(|rank| self.world.owner.get(*rank as usize) == Some(&id))
+                .collect::<Vec<_>>(),
             None => {
                 let is_own = |it: &&Transfer| {
                     change.cause.is_crash() || change.is_about(it.from) || change.is_about(it.to)
                 };
-                Vec::from_iter(
-                    transfers(self.world).iter().filter(is_own).map(|transfer| transfer.rank),
-                )
+                transfers(self.world)
+                    .iter()
+                    .filter(is_own)
+                    .map(|transfer| transfer.rank)
+                    .collect::<Vec<_>>()
             }
         };
         let rank = *ranks.get(ranks.len() / 3)?;
@@ -211,7 +212,7 @@ impl Picture<'_> {
             );
         }
         let key = shortened(&self.world.shown_key(trace.key), LONGEST_NAME);
-        let names = Vec::from_iter(trace.holders.iter().map(|id| self.short_name(*id)));
+        let names: Vec<_> = trace.holders.iter().map(|id| self.short_name(*id)).collect();
         let all = listed(&names);
         let servers = self.world.live.len() as u64;
         let short = format!(

@@ -98,22 +98,25 @@ impl Piles {
             take(&mut after, replica.to);
         }
         let mut before = if growth == Growth::Up { settled.clone() } else { after.clone() };
-        let places = Vec::from_iter(replicas.iter().map(|replica| {
-            let end = take(
-                if replica.fate == Fate::Stays { &mut settled } else { &mut after },
-                replica.to,
-            );
-            match (replica.fate, growth) {
-                (Fate::Moves, _) | (Fate::Stays, Growth::Up) => {
-                    (take(&mut before, replica.from), end)
+        let places: Vec<_> = replicas
+            .iter()
+            .map(|replica| {
+                let end = take(
+                    if replica.fate == Fate::Stays { &mut settled } else { &mut after },
+                    replica.to,
+                );
+                match (replica.fate, growth) {
+                    (Fate::Moves, _) | (Fate::Stays, Growth::Up) => {
+                        (take(&mut before, replica.from), end)
+                    }
+                    (Fate::Copied, _) => (
+                        settled.get(usize::from(replica.from)).map_or(0, |it| it.saturating_sub(1)),
+                        end,
+                    ),
+                    _ => (end, end),
                 }
-                (Fate::Copied, _) => (
-                    settled.get(usize::from(replica.from)).map_or(0, |it| it.saturating_sub(1)),
-                    end,
-                ),
-                _ => (end, end),
-            }
-        }));
+            })
+            .collect();
 
         let tray_of = |id: u16| trays.get(usize::from(id)).copied().unwrap_or_default();
         let tray = tray_of(replicas.first().map_or(0, |replica| replica.to));

@@ -136,13 +136,13 @@ impl Ring {
         self.bead = bead * scale;
 
         let positions = keys.iter().copied().chain(self.posts.iter().map(|post| post.position));
-        let mut sorted = Vec::from_iter(positions.zip(0..));
+        let mut sorted: Vec<_> = positions.zip(0..).collect();
         order::sort(&mut sorted);
         let reach = |index: u32| {
             if (index as usize) < keys.len() { self.bead } else { RACK_SPAN * self.rack / 2.0 }
         };
-        let mut things =
-            Vec::from_iter(sorted.iter().map(|(at, index)| (turn(*at), self.turns(reach(*index)))));
+        let mut things: Vec<_> =
+            sorted.iter().map(|(at, index)| (turn(*at), self.turns(reach(*index)))).collect();
         // Without posts, the arcs are at their true angles, and so the keys must be.
         if !self.posts.is_empty() {
             push_apart(&mut things);

@@ -109,7 +109,7 @@ impl Stage {
         let all = (0u16..).zip(&world.servers);
         let shown = all
             .filter(|(id, server)| server.state != State::Left || last == Some(Cause::Leave(*id)));
-        let shown = Vec::from_iter(shown.map(|(id, _)| id));
+        let shown: Vec<_> = shown.map(|(id, _)| id).collect();
         let seats = vec![Area::default(); world.servers.len()];
         let mut stage = Stage {
             servers: form(world, view, shown.len()),
@@ -312,9 +312,8 @@ impl Stage {
 
     /// The ids of the servers that are shown, for each rack that has any.
     fn by_rack(&self, world: &World) -> Vec<(u16, Vec<u16>)> {
-        let mut all = Vec::from_iter(
-            self.shown.iter().map(|id| (u64::from(world.rack_of(*id)), u32::from(*id))),
-        );
+        let mut all: Vec<_> =
+            self.shown.iter().map(|id| (u64::from(world.rack_of(*id)), u32::from(*id))).collect();
         order::sort(&mut all);
         let racks = all.chunk_by(|a, b| a.0 == b.0);
         racks

@@ -130,7 +130,7 @@ impl Readouts for World {
                 name: format!("{}: {}", self.server_name(*id), rounded(value)),
             }
         };
-        let mut bars = Vec::from_iter(self.live.iter().map(bar));
+        let mut bars: Vec<_> = self.live.iter().map(bar).collect();
         let many = bars.len() > MOST_UNSORTED;
         if many {
             let keys: Vec<u64> = bars.iter().map(|bar| !order::sort_key(bar.value)).collect();

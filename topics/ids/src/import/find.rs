@@ -100,8 +100,8 @@ pub fn likeliest<'a>(sample: &'a Sample) -> Guess<Option<&'a Field>> {
             is_unique(field),
         )
     };
-    let candidates =
-        Vec::from_iter(sample.fields.iter().filter(|field| has_ids(field) || is_own(field)));
+    let candidates: Vec<_> =
+        sample.fields.iter().filter(|field| has_ids(field) || is_own(field)).collect();
     let best = candidates.iter().copied().rev().max_by_key(rank);
     let is_sure = best.is_some_and(|best| {
         let is_long = has_long_ids(best);
@@ -118,7 +118,7 @@ pub fn is_numbered(sample: &Sample) -> bool {
     let is_position = |field: &Field| {
         field.name.rsplit('.').next().is_some_and(|last| last.parse::<u32>().is_ok())
     };
-    let long = Vec::from_iter(sample.fields.iter().filter(|field| has_long_ids(field)));
+    let long: Vec<_> = sample.fields.iter().filter(|field| has_long_ids(field)).collect();
     sample.len() == 1 && long.len() > 1 && long.into_iter().all(is_position)
 }
 

@@ -52,7 +52,7 @@ impl OwnData for Data {
                 (Vec::new(), Some(format!("your {}", count(ids.len(), "id"))))
             }
             Some(ids) => {
-                (vec![("ids", Vec::from_iter(ids.iter().map(|id| id.text())).join(","))], None)
+                (vec![("ids", ids.iter().map(|id| id.text()).collect::<Vec<_>>().join(","))], None)
             }
         }
     }

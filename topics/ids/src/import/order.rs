@@ -72,9 +72,11 @@ pub fn order(facts: &Ids) -> Option<Finding> {
     let ids = &facts.pasted.ids;
     let steps = steps(&facts.pasted.ids, &facts.settings);
     let first = steps.first()?.ids[0];
-    let unchecked = String::from_iter(
-        facts.time_field.iter().map(|it| format!("Their order is not compared with {it}.")),
-    );
+    let unchecked: String = facts
+        .time_field
+        .iter()
+        .map(|it| format!("Their order is not compared with {it}."))
+        .collect();
     let in_order =
         |words: &str| facts.gap.is_none().then(|| Finding::note(words).because(&unchecked));
     if ids.iter().any(|id| kind(*id) != kind(first)) {
@@ -99,7 +101,7 @@ pub fn order(facts: &Ids) -> Option<Finding> {
     } else {
         ("ascending", Ordering::Less)
     };
-    let breaks = Vec::from_iter(steps.iter().filter(|step| step.direction == wrong));
+    let breaks: Vec<_> = steps.iter().filter(|step| step.direction == wrong).collect();
     if matches!(first, Id::Uuid(bits) if uuid::unix_ms(bits).is_none()) {
         if breaks.is_empty() {
             return in_order(

@@ -81,7 +81,7 @@ fn incomplete(ids: &Ids) -> Option<Finding> {
 }
 
 fn jump(Ids { pasted, cells, gap, .. }: &Ids) -> Option<Finding> {
-    let numbers = Vec::from_iter(pasted.numbers());
+    let numbers: Vec<_> = pasted.numbers().collect();
     let steps = numbers.windows(2).map(|pair| pair[1].abs_diff(pair[0]));
     let (at, step) = steps.clone().enumerate().max_by_key(|(_, step)| *step)?;
     let is_counter = pasted.is_counted

@@ -207,9 +207,8 @@ impl Picture<'_> {
             *role != Role::Unused
                 && alike.max_by_key(|(_, field)| field.1).is_some_and(|widest| widest.0 == *before)
         };
-        let named = Vec::from_iter(
-            dissection.placed().filter(is_widest).filter(|(_, (_, bits))| *bits > 0),
-        );
+        let named: Vec<_> =
+            dissection.placed().filter(is_widest).filter(|(_, (_, bits))| *bits > 0).collect();
         let [_, boxes] = rows.below.rows(0.0, [Track::rest(), Track::share(BOXES_TO_FUNNELS)]);
         let boxes = boxes.grid(named.len(), 1, self.sketch.space.small);
         for ((before, (role, bits)), area) in named.into_iter().zip(boxes.cells()) {
@@ -352,12 +351,11 @@ impl Picture<'_> {
                 let lifetime = lifetime(&layout);
                 let span = year(layout.epoch_ms).zip(year(layout.last_ms()));
                 let is_dated = self.world.pasted.is_none() || self.settings.epoch != Epoch::Unknown;
-                Vec::from_iter(
-                    span.filter(|(first, last)| is_dated && first < last)
-                        .map(|(first, last)| format!("lasts {lifetime}: {first} to {last}"))
-                        .into_iter()
-                        .chain([format!("lasts {lifetime}"), lifetime]),
-                )
+                span.filter(|(first, last)| is_dated && first < last)
+                    .map(|(first, last)| format!("lasts {lifetime}: {first} to {last}"))
+                    .into_iter()
+                    .chain([format!("lasts {lifetime}"), lifetime])
+                    .collect::<Vec<_>>()
             }
             Role::Machine => {
                 let counted = count(layout.machines() as usize, "machine");

@@ -114,7 +114,7 @@ impl Strokes<World> for Borders {
             (Setting::RandomBits, old.random_bits, new.random_bits),
         ];
         let changed = widths.into_iter().filter(|(_, old, new)| old != new);
-        let changes = Vec::from_iter(changed.map(|(setting, _, bits)| setting.to(bits)));
+        let changes: Vec<_> = changed.map(|(setting, _, bits)| setting.to(bits)).collect();
         if changes.is_empty() { Err("") } else { Ok(Drawn::Set(changes)) }
     }
 

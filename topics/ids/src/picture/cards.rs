@@ -85,7 +85,7 @@ impl Picture<'_> {
                 Style::line(Token::Line, THIN).dashed(),
             );
         }
-        let ids = Vec::from_iter(seats.iter().filter(|seat| answers[seat.index].result.is_ok()));
+        let ids: Vec<_> = seats.iter().filter(|seat| answers[seat.index].result.is_ok()).collect();
         let is_gliding = seats.iter().any(|seat| seat.progress < 1.0);
         for seat in &ids {
             self.draw_thread(seat);

@@ -39,7 +39,11 @@ impl Picture<'_> {
             let is_repair = matches!(group, [.., last] if matches!(last.change, Change::Server { is_running: true }));
             let colour = if is_repair { Token::Ink } else { Token::Red };
             sketch.line(before.top_right(), before.bottom_right(), Style::line(colour, THICK));
-            let label = Vec::from_iter(group.iter().take(2).map(|incident| words(incident.change)))
+            let label = group
+                .iter()
+                .take(2)
+                .map(|incident| words(incident.change))
+                .collect::<Vec<_>>()
                 .join(", ");
             let label = if group.len() > 2 { label + ", …" } else { label };
             let text = Text::name(&label).small().ink(colour).on_patch();

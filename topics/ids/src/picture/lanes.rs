@@ -53,7 +53,7 @@ fn shown(answers: &[Answer], columns: usize) -> Vec<usize> {
     let start = answers.len().saturating_sub(columns - columns / 3);
     let originals =
         answers[start..].iter().rev().filter_map(|answer| Some(answer.repeats? as usize));
-    let mut shown = Vec::from_iter(start..answers.len());
+    let mut shown: Vec<_> = (start..answers.len()).collect();
     for index in originals.chain((0..start).rev()) {
         if shown.len() == columns {
             break;
@@ -71,9 +71,12 @@ fn seats(answers: &[Answer], plot: Area, most_columns: usize) -> Vec<Seat> {
     let x = |column: usize| plot.column(column, columns).middle().x;
     // The cards use the columns of the ids, so that threads are straight where nothing is out of
     // order.
-    let with_id = Vec::from_iter(
-        shown.iter().copied().enumerate().filter(|(_, index)| answers[*index].result.is_ok()),
-    );
+    let with_id: Vec<_> = shown
+        .iter()
+        .copied()
+        .enumerate()
+        .filter(|(_, index)| answers[*index].result.is_ok())
+        .collect();
     let seat = |(column, index): (usize, usize)| {
         let is_before =
             |other: usize| (answers[other].value, other) < (answers[index].value, index);

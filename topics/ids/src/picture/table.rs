@@ -117,7 +117,7 @@ impl Picture<'_> {
 
     /// What an id holds. Where room is short, the last facts go first.
     fn facts(&self, id: Id, is_duplicate: bool) -> Text {
-        let mut facts = Vec::from_iter(is_duplicate.then(|| "duplicate".to_string()));
+        let mut facts: Vec<_> = is_duplicate.then(|| "duplicate".to_string()).into_iter().collect();
         facts.extend(
             Pasted::unix_ms(id, &self.settings)
                 .map(|ms| format!("{} {}", date(ms), time_of_day(ms))),
@@ -133,6 +133,6 @@ impl Picture<'_> {
             Id::Number(_) => facts.push("counter".into()),
             _ => facts.push(kind(id)),
         }
-        worded(&Vec::from_iter((1..=facts.len()).rev().map(|kept| facts[..kept].join(" · "))))
+        worded(&(1..=facts.len()).rev().map(|kept| facts[..kept].join(" · ")).collect::<Vec<_>>())
     }
 }

@@ -87,8 +87,9 @@ pub fn results(facts: &Facts, report: &Report) -> Vec<Control> {
         );
         vec![TextStyle::Plain.cell(decision.title), chosen, TextStyle::Plain.cell(decision.moral)]
     };
-    let rows = Vec::from_iter(report.decisions.iter().map(row));
-    Vec::from_iter(
-        (!rows.is_empty()).then(|| table(&["Decision", "You chose", "What matters"], rows)),
-    )
+    let rows: Vec<_> = report.decisions.iter().map(row).collect();
+    (!rows.is_empty())
+        .then(|| table(&["Decision", "You chose", "What matters"], rows))
+        .into_iter()
+        .collect()
 }

@@ -73,10 +73,12 @@ fn questions(record: &Record, facts: &Facts, report: &Report) -> Vec<Control> {
         ));
     }
     if !report.of_little_use.is_empty() {
-        let words = Vec::from_iter(
-            report.of_little_use.iter().map(|question| question.words(facts.problem)),
-        )
-        .join(" ");
+        let words = report
+            .of_little_use
+            .iter()
+            .map(|question| question.words(facts.problem))
+            .collect::<Vec<_>>()
+            .join(" ");
         controls.push(
             TextStyle::Doubtful
                 .text(&["You also asked these, which fix no requirement: ", &words].concat()),
@@ -107,7 +109,7 @@ pub fn estimates(record: &Record, estimates: &[Estimate], facts: &Facts) -> Vec<
             "A good estimate has the right unit, and is within a factor of 3. The true values \
              come from:",
         ),
-        TextStyle::Code.text(&Vec::from_iter(workings).join("\n")),
+        TextStyle::Code.text(&workings.into_iter().collect::<Vec<_>>().join("\n")),
     ];
     if !record.sheet.trim().is_empty() {
         controls.extend([
@@ -199,9 +201,12 @@ fn time(record: &Record) -> Vec<Control> {
             .to_vec()
     };
 
-    let mut rows = Vec::from_iter(record.times().map(|(step, spent)| {
-        row(step.title(), spent.into(), 60 * step.planned_minutes(record.format))
-    }));
+    let mut rows: Vec<_> = record
+        .times()
+        .map(|(step, spent)| {
+            row(step.title(), spent.into(), 60 * step.planned_minutes(record.format))
+        })
+        .collect();
     rows.push(row("In all", record.total_s(), LENGTH_S));
     let mut controls = vec![table(&["Step", "You took", "We suggest"], rows)];
     let overtime = record.total_s().saturating_sub(LENGTH_S);

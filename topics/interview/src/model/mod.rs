@@ -18,7 +18,7 @@ pub(crate) fn named<T: Copy>(
     all: &[T],
     key_of: fn(T) -> &'static str,
 ) -> Result<T, String> {
-    let keys = || Vec::from_iter(all.iter().map(|it| key_of(*it))).join(", ");
+    let keys = || all.iter().map(|it| key_of(*it)).collect::<Vec<_>>().join(", ");
     all.iter()
         .copied()
         .find(|it| key_of(*it) == key)

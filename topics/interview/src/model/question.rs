@@ -118,7 +118,7 @@ impl Question {
     }
 
     pub fn read(key: &str, format: Format) -> Result<Question, String> {
-        super::named(key, &Vec::from_iter(Question::all(format)), Question::key)
+        super::named(key, &Question::all(format).collect::<Vec<_>>(), Question::key)
     }
 
     /// `None` for a question whose answer fixes no requirement.
@@ -154,7 +154,7 @@ impl Question {
     /// All questions, in an order that does not tell which of them matter.
     pub fn menu(facts: &Facts) -> Vec<Question> {
         let (mut menu, mut chance) =
-            (Vec::from_iter(Question::all(facts.format)), stream(facts.variant.into(), "menu"));
+            (Question::all(facts.format).collect::<Vec<_>>(), stream(facts.variant.into(), "menu"));
         for last in 1..menu.len() {
             menu.swap(last, chance.below(last as u32 + 1) as usize);
         }

@@ -70,7 +70,7 @@ impl Step {
     }
 
     pub fn read(key: &str, format: Format) -> Result<Step, String> {
-        super::named(key, &Vec::from_iter(Step::all(format)), Step::key)
+        super::named(key, &Step::all(format).collect::<Vec<_>>(), Step::key)
     }
 }
 

@@ -71,7 +71,8 @@ pub fn text(facts: &Facts) -> String {
         (has_cdn, "files"),
         (matches!(problem, Problem::Tickets | Problem::Payments), "provider"),
     ];
-    let targets = Vec::from_iter(targets.into_iter().filter(|it| it.0).map(|it| it.1)).join(", ");
+    let targets =
+        targets.into_iter().filter(|it| it.0).map(|it| it.1).collect::<Vec<_>>().join(", ");
     lines.push(format!("app: service machines={} -> {targets}", served.div_ceil(per_server) + 1));
     lines.extend(has_cache.then(|| "cache: cache machines=2".into()));
     lines.push(format!(

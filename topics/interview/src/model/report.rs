@@ -118,7 +118,7 @@ impl Report {
         let counts = |(question, seen): &(Question, Seen)| {
             question.theme().is_some() && *seen < Seen::Report
         };
-        let asked = Vec::from_iter(record.asked.iter().copied().filter(counts));
+        let asked: Vec<_> = record.asked.iter().copied().filter(counts).collect();
         let decide = |matter: Matter| DecisionResult {
             matter,
             chosen: record.choice(matter).map(|choice| (choice, matter.judge(facts, choice.pick))),

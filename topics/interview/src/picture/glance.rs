@@ -112,7 +112,7 @@ fn draw_questions(sketch: &mut Sketch, area: Area, report: &Report, format: Form
             false => Look::Tinted(question.theme().map_or(Token::Soft, whiteboard::colour)),
         };
         sketch.rect(place, CELL_CORNER * sketch.em, look.style());
-        let short = String::from_iter(question.key().chars().take(3)) + ".";
+        let short = question.key().chars().take(3).collect::<String>() + ".";
         sketch.label(
             Text::new(question.key()).or(&short).small().ink(look.text()),
             Place::inside(place),

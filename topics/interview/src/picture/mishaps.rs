@@ -22,7 +22,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, engine: &Engine, mishap: Mishap) {
     sketch.legend(legend, keys);
 
     let seconds = engine.seconds().iter().map(|second| &second.figures);
-    let counts = Vec::from_iter(seconds.map(|it| (it.get(mishap.metric), mishap.sound_writes(it))));
+    let counts: Vec<_> =
+        seconds.map(|it| (it.get(mishap.metric), mishap.sound_writes(it))).collect();
     let places = counts.iter().map(|(damaged, sound)| damaged + sound).fold(LEAST_PLACES, u64::max);
     let heaps = plot.grid((engine.design().length() / SECOND) as usize, 1, sketch.space.small);
     for heap in heaps.cells() {

@@ -230,10 +230,17 @@ fn remark(estimate: &Estimate, is_judged: bool) -> Text {
 
 /// Writes one or two labels in a row, as near to their points as they can be without touching.
 fn write_apart(sketch: &mut Sketch, row: Area, labels: Vec<(Point, Text)>, scale: f32) {
-    let mut areas = Vec::from_iter(labels.iter().map(|(at, text)| {
-        Area::around(*at, sketch.width_of(&text.clone().scaled(scale)) + sketch.space.large, row.h)
+    let mut areas: Vec<_> = labels
+        .iter()
+        .map(|(at, text)| {
+            Area::around(
+                *at,
+                sketch.width_of(&text.clone().scaled(scale)) + sketch.space.large,
+                row.h,
+            )
             .moved_into(row)
-    }));
+        })
+        .collect();
     if let [first, second] = &mut areas[..]
         && first.overlaps(*second)
     {

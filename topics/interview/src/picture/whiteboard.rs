@@ -36,8 +36,8 @@ pub fn colour(theme: Theme) -> Token {
 /// room first.
 pub fn draw(sketch: &mut Sketch, world: &World, facts: &Facts, at: Micros) {
     let em = sketch.em;
-    let answers =
-        Vec::from_iter(world.record.asked.iter().map(|it| it.0).filter(|it| it.theme().is_some()));
+    let answers: Vec<_> =
+        world.record.asked.iter().map(|it| it.0).filter(|it| it.theme().is_some()).collect();
     let columns = if sketch.size == Size::Phone || answers.len() <= 6 {
         answers.len().clamp(1, 3)
     } else {

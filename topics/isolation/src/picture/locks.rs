@@ -274,9 +274,9 @@ impl Picture<'_> {
         written.retain(|(number, it)| {
             it.writer == Some(writer) && self.case.run.origin(*number) <= Some(found)
         });
-        let pairs = Vec::from_iter(
-            reads.flat_map(|read| written.iter().rev().map(move |version| (read, *version))),
-        );
+        let pairs: Vec<_> = reads
+            .flat_map(|read| written.iter().rev().map(move |version| (read, *version)))
+            .collect();
         let exact =
             pairs.iter().find(|((_, beat), (_, version))| may_need(beat, Target::Row(version.id)));
         let Some(((read, _), (number, _))) = exact.or(pairs.first()) else { return };

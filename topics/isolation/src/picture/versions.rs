@@ -144,7 +144,7 @@ impl<'a> Picture<'a> {
             seen.map_or(layout.card(*id, layout.first_y()), |number| self.card(*number))
                 .padded(-side, -pad)
         };
-        let mut cards = Vec::from_iter(layout.ids.iter().map(card));
+        let mut cards: Vec<_> = layout.ids.iter().map(card).collect();
         if !layout.is_left(session) {
             cards.reverse();
         }

@@ -197,7 +197,7 @@ impl Search<'_> {
     fn lost_update(&self, writer: u32) -> Option<Finding> {
         self.run.beats_of(writer).filter(|beat| beat.matched() > Some(0)).find_map(|beat| {
             let blind = beat.query()?.assignments().iter().filter(|(_, value)| !value.has_column());
-            let overwritten = Some(Vec::from_iter(blind.map(|(column, _)| *column)))
+            let overwritten = Some(blind.map(|(column, _)| *column).collect::<Vec<_>>())
                 .filter(|it| !it.is_empty())?;
             let own = |id: Id| {
                 self.writes.iter().find(|it| it.id == id && beat.written.contains(&it.number))
@@ -343,9 +343,9 @@ impl Search<'_> {
             .missed(reader)
             .first()
             .filter(|_| self.writes.iter().all(|write| write.by != reader))?;
-        self.run.order_of(&Vec::from_iter(
-            self.committed.iter().copied().filter(|other| *other != reader),
-        ))?;
+        self.run.order_of(
+            &self.committed.iter().copied().filter(|other| *other != reader).collect::<Vec<_>>(),
+        )?;
         let why = format!(
             "The writers alone have a serial order, but {} saw a state outside it.",
             self.name(reader)

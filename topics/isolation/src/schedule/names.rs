@@ -32,8 +32,12 @@ pub struct Index {
 
 impl Index {
     pub fn refusal(&self, names: &Names) -> String {
-        let columns =
-            Vec::from_iter(self.columns.iter().map(|column| names.schema.name(*column))).join(", ");
+        let columns = self
+            .columns
+            .iter()
+            .map(|column| names.schema.name(*column))
+            .collect::<Vec<_>>()
+            .join(", ");
         format!(
             "this depends on the index on {columns}, which is not modelled; use the primary key \
              instead"
@@ -48,13 +52,13 @@ impl Names {
 
     /// The names of the shown columns.
     pub fn value(&self) -> String {
-        Vec::from_iter(self.shown.iter().map(|column| self.schema.name(*column))).join(", ")
+        self.shown.iter().map(|column| self.schema.name(*column)).collect::<Vec<_>>().join(", ")
     }
 
     /// The values of the shown columns.
     pub fn content(&self, row: &[Datum]) -> String {
         let cells = self.shown.iter().filter_map(|column| row.get(*column));
-        Vec::from_iter(cells.map(|cell| shortened(&cell.to_string()))).join(", ")
+        cells.map(|cell| shortened(&cell.to_string())).collect::<Vec<_>>().join(", ")
     }
 
     fn text_key(&self, id: Id) -> Option<String> {

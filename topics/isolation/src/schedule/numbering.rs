@@ -22,7 +22,7 @@ impl Numbering {
         values: &[Expression],
         skips_given: bool,
     ) -> Result<Record, Failure> {
-        let mut row = Vec::from_iter(values.iter().map(|value| value.value(&[])));
+        let mut row: Vec<_> = values.iter().map(|value| value.value(&[])).collect();
         match schema.serial.and_then(|serial| row.get_mut(serial)) {
             Some(cell @ Datum::Null) => {
                 let last =

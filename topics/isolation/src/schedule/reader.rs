@@ -88,7 +88,7 @@ fn located(text: &str, fault: ParseError) -> (usize, ParseError) {
 /// The text with its steps in the order of these sessions. `None` unless that has each step exactly
 /// once.
 pub fn reordered(text: &str, schedule: &Schedule, order: &[Session]) -> Option<String> {
-    let mut left = Vec::from_iter(&schedule.steps);
+    let mut left: Vec<_> = schedule.steps.iter().collect();
     let mut order = order.iter();
     let mut lines = Vec::new();
     for (number, line) in text.split('\n').enumerate() {

@@ -158,8 +158,8 @@ impl Application {
         } else {
             output.iter().position(|it| !plan.schema.is_key(it)).unwrap_or(0)
         };
-        let values =
-            Vec::from_iter(result.iter().filter_map(|(_, cells)| cells.get(place).cloned()));
+        let values: Vec<_> =
+            result.iter().filter_map(|(_, cells)| cells.get(place).cloned()).collect();
         let rows = if plan.query.aggregates() { found } else { &result };
         let first = rows.first().and_then(|(id, _)| found.iter().find(|row| row.0 == *id));
         let key = first.and_then(|(_, cells)| cells.get(plan.schema.key.unwrap_or(0)));
@@ -201,7 +201,7 @@ impl Run {
             applications: Default::default(),
             run,
         };
-        let mut left = Vec::from_iter((0..).zip(&schedule.steps));
+        let mut left: Vec<_> = (0..).zip(&schedule.steps).collect();
         let mut turn = 0;
         while let Some(next) =
             left.iter().position(|(index, step)| runner.can_take(*index, step, &left))
@@ -371,7 +371,7 @@ impl Runner {
     /// has come.
     fn record(&mut self, mut beats: Vec<Beat>, before: &Inside) {
         let after = self.engine.inside();
-        let sessions = Vec::from_iter(beats.iter().map(|beat| beat.session));
+        let sessions: Vec<_> = beats.iter().map(|beat| beat.session).collect();
         for (number, version) in (0..).zip(&after.versions).skip(before.versions.len()) {
             let writer = sessions.iter().position(|session| Some(*session) == version.writer);
             beats[writer.unwrap_or(0)].written.push(number);

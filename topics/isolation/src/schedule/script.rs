@@ -6,7 +6,7 @@ use crate::model::sql::{Column, Datum, Expression, Kind, Operator, Query, Schema
 use crate::model::{IfLocked, Mode};
 
 fn listed(items: impl Iterator<Item = String>) -> String {
-    Vec::from_iter(items).join(", ")
+    items.into_iter().collect::<Vec<_>>().join(", ")
 }
 
 fn literal(datum: &Datum) -> String {
@@ -45,7 +45,7 @@ pub fn sql(expression: &Expression, schema: &Schema) -> String {
         }
         _ => sql(operand, schema),
     };
-    let parts = Vec::from_iter(operands.iter().enumerate().map(operand));
+    let parts: Vec<_> = operands.iter().enumerate().map(operand).collect();
     match (operator, &parts[..], infix(expression)) {
         (Operator::Not, [only], _) => format!("NOT {only}"),
         (Operator::In, [left, list @ ..], _) => format!("{left} IN ({})", list.join(", ")),
@@ -112,7 +112,10 @@ fn query_clauses(
     let order = listed(sorts.chain(key.map(|key| schema.name(key).into())));
     let order = (!order.is_empty()).then(|| format!("ORDER BY {order}"));
     clauses.push(
-        Vec::from_iter(order.into_iter().chain(query.limit.map(|most| format!("LIMIT {most}"))))
+        order
+            .into_iter()
+            .chain(query.limit.map(|most| format!("LIMIT {most}")))
+            .collect::<Vec<_>>()
             .join(" "),
     );
     if query.writes() && !query.output.is_empty() {

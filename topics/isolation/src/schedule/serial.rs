@@ -23,7 +23,7 @@ fn repeats(beat: &Beat, table: &mut Vec<Record>) -> bool {
         *table = grown;
         return beat.failure().is_none();
     }
-    let found = Vec::from_iter(table.iter().filter(|(_, cells)| plan.matches(cells)).cloned());
+    let found: Vec<_> = table.iter().filter(|(_, cells)| plan.matches(cells)).cloned().collect();
     let is_result = |rows: &[Record]| {
         plan.result(rows).iter().map(|it| &it.1).eq(beat.result.iter().map(|it| &it.1))
     };
@@ -65,7 +65,7 @@ impl Run {
         let first_rows = (0..)
             .zip(&self.first.versions)
             .filter_map(|(number, it)| Some((it.id, self.cells(number)?.clone())));
-        self.continued(&Vec::from_iter(first_rows), transactions)
+        self.continued(&first_rows.into_iter().collect::<Vec<_>>(), transactions)
     }
 
     fn continued(&self, table: &[Record], left: &[u32]) -> Option<Vec<u32>> {
@@ -85,7 +85,7 @@ impl Run {
             if !is_next || !self.beats_of(next).all(|beat| repeats(beat, &mut table)) {
                 return None;
             }
-            let rest = Vec::from_iter(left.iter().copied().filter(|other| *other != next));
+            let rest: Vec<_> = left.iter().copied().filter(|other| *other != next).collect();
             Some([vec![next], self.continued(&table, &rest)?].concat())
         })
     }

@@ -159,13 +159,14 @@ impl Setup {
     pub fn finish(self, schedule: &mut Schedule) {
         let names = &mut schedule.names;
         let schema = &names.schema;
-        let queries = Vec::from_iter(schedule.steps.iter().flat_map(Step::queries));
-        let others =
-            Vec::from_iter((0..schema.columns.len()).filter(|column| schema.key != Some(*column)));
+        let queries: Vec<_> = schedule.steps.iter().flat_map(Step::queries).collect();
+        let others: Vec<_> =
+            (0..schema.columns.len()).filter(|column| schema.key != Some(*column)).collect();
         let is_assigned = |column: &usize| queries.iter().any(|query| query.assigns(*column));
         // A text that never changes and tells the rows apart names them, unless the key is a text.
         let is_title = |column: &usize| {
-            let cells = Vec::from_iter(self.rows.iter().map(|((_, cells), _)| cells.get(*column)));
+            let cells: Vec<_> =
+                self.rows.iter().map(|((_, cells), _)| cells.get(*column)).collect();
             let are_distinct =
                 cells.iter().enumerate().all(|(nth, cell)| !cells[..nth].contains(cell));
             matches!(schema.kind(*column), Kind::Text { .. })
@@ -178,13 +179,12 @@ impl Setup {
             && !schema.key.is_some_and(|key| schema.kind(key).is_text());
         let title = others.iter().copied().find(is_title).filter(|_| needs_title);
         let those = |test: &dyn Fn(&usize) -> bool| {
-            Vec::from_iter(
-                others
-                    .iter()
-                    .copied()
-                    .filter(|it| Some(*it) != title && test(it))
-                    .take(MOST_SHOWN_COLUMNS),
-            )
+            others
+                .iter()
+                .copied()
+                .filter(|it| Some(*it) != title && test(it))
+                .take(MOST_SHOWN_COLUMNS)
+                .collect::<Vec<_>>()
         };
         let choices = [
             those(&is_assigned),

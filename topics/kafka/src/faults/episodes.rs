@@ -107,8 +107,8 @@ impl Episodes<'_> {
 
     fn broker_crashes(&self) -> Vec<Episode> {
         let replicas = self.replicas();
-        let followers =
-            Vec::from_iter(replicas[1..].iter().map(|id| fail(*id).after(MOMENTS_LATER)));
+        let followers: Vec<_> =
+            replicas[1..].iter().map(|id| fail(*id).after(MOMENTS_LATER)).collect();
         let mut whole_outage = followers.clone();
         whole_outage.push(fail(replicas[0]).after(self.failover()));
         whole_outage.extend(replicas.iter().rev().map(|id| repair(*id).after(SECONDS_LATER)));

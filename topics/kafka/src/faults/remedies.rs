@@ -11,7 +11,7 @@ const CLEAN_ELECTIONS_COMMAND: &str = "kafka-configs.sh --bootstrap-server BROKE
                                        TOPIC --add-config unclean.leader.election.enable=false";
 
 pub fn against_loss(settings: &Settings) -> Vec<Remedy> {
-    let mut changes = Vec::from_iter(acks_all(settings));
+    let mut changes: Vec<_> = acks_all(settings).into_iter().collect();
     if settings.unclean_election {
         changes.push(
             Remedy::new("clean elections", vec![Setting::UncleanElection.to(false)]).in_product(
@@ -83,11 +83,11 @@ fn idempotence(settings: &Settings) -> Option<Remedy> {
     );
     // The lines for idempotence set acks, too.
     let acks = acks_all(settings).map(|it| with_instructions(it, Vec::new()));
-    Some(Remedy::together("idempotence", &Vec::from_iter(acks.into_iter().chain([own]))))
+    Some(Remedy::together("idempotence", &acks.into_iter().chain([own]).collect::<Vec<_>>()))
 }
 
 pub fn against_duplicates(settings: &Settings) -> Vec<Remedy> {
-    Vec::from_iter(idempotence(settings))
+    idempotence(settings).into_iter().collect()
 }
 
 pub fn against_skips(settings: &Settings) -> Vec<Remedy> {
@@ -123,7 +123,7 @@ pub fn against_skips(settings: &Settings) -> Vec<Remedy> {
 pub fn against_repeats(settings: &Settings) -> Vec<Remedy> {
     let idempotence = idempotence(settings);
     if settings.commit == Commit::Transaction {
-        return Vec::from_iter(idempotence);
+        return idempotence.into_iter().collect::<Vec<_>>();
     }
     let risk = recipes::risk_of_transactions(settings.client);
     let own = Remedy::new("transactions", vec![Setting::Commit.to(Commit::Transaction)])
@@ -147,7 +147,10 @@ fn with_instructions(remedy: Remedy, instructions: Vec<Instruction>) -> Remedy {
 }
 
 fn together(changes: &[Remedy]) -> Remedy {
-    Remedy::together(Vec::from_iter(changes.iter().map(|it| it.name.as_str())).join(", "), changes)
+    Remedy::together(
+        changes.iter().map(|it| it.name.as_str()).collect::<Vec<_>>().join(", "),
+        changes,
+    )
 }
 
 fn singly_then_together(mut changes: Vec<Remedy>) -> Vec<Remedy> {

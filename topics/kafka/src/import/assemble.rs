@@ -58,9 +58,8 @@ impl Played {
         let topics = self.group.topics.iter();
         let keys = topics
             .flat_map(|topic| topic.partitions.iter().map(|it| (topic.name.clone(), it.number)));
-        let lines = Vec::from_iter(
-            keys.map(|key| cluster.partitions.get(&key).and_then(|lines| lines.first())),
-        );
+        let lines: Vec<_> =
+            keys.map(|key| cluster.partitions.get(&key).and_then(|lines| lines.first())).collect();
         // `None` sorts first, so one partition without a value leaves the setting unstated.
         let replicas = lines
             .iter()
@@ -77,9 +76,8 @@ impl Played {
     /// The group's partitions in the order of the paste, then the others of its topics. Without a
     /// group, those of all topics but Kafka's own.
     fn choose_partitions(&mut self, first: &Snapshot, cluster: &Cluster) -> Vec<Key> {
-        let mut own = BTreeSet::from_iter(
-            first.partitions.iter().map(|(key, row)| (row.at(Column::Partition), key)),
-        );
+        let mut own: BTreeSet<_> =
+            first.partitions.iter().map(|(key, row)| (row.at(Column::Partition), key)).collect();
         own.extend(
             first
                 .assigned
@@ -87,13 +85,13 @@ impl Played {
                 .filter(|(key, _)| !key.0.is_empty())
                 .map(|(key, id)| (id.at, key)),
         );
-        let topics = BTreeSet::from_iter(own.iter().map(|(_, key)| &key.0));
+        let topics: BTreeSet<_> = own.iter().map(|(_, key)| &key.0).collect();
         let is_read = |topic: &String| {
             topics.contains(topic) || (topics.is_empty() && !topic.starts_with("__"))
         };
         let described = cluster.counts.iter().chain(cluster.partitions.keys()).map(|it| &it.0);
         self.left_out.push((
-            BTreeSet::from_iter(described.filter(|it| !is_read(it))).len() as u64,
+            described.filter(|it| !is_read(it)).collect::<BTreeSet<_>>().len() as u64,
             "other topic",
         ));
 
@@ -101,12 +99,10 @@ impl Played {
         let counted = counts
             .clone()
             .flat_map(|(topic, count)| (0..*count).map(|number| (topic.clone(), number)));
-        let listed = BTreeSet::from_iter(
-            cluster.partitions.iter().map(|(key, lines)| (lines[0].cells[1], key)),
-        );
-        let mut keys = Vec::from_iter(
-            own.iter().map(|it| it.1.clone()).chain(counted.take(2 * MAX_PARTITIONS)),
-        );
+        let listed: BTreeSet<_> =
+            cluster.partitions.iter().map(|(key, lines)| (lines[0].cells[1], key)).collect();
+        let mut keys: Vec<_> =
+            own.iter().map(|it| it.1.clone()).chain(counted.take(2 * MAX_PARTITIONS)).collect();
         keys.extend(listed.iter().map(|it| it.1.clone()).filter(|key| is_read(&key.0)));
         if let Some((only, _)) =
             keys.first().filter(|one| keys.iter().all(|key| key.0 == one.0)).cloned()
@@ -115,7 +111,7 @@ impl Played {
         }
         let mut seen = BTreeSet::new();
         keys.retain(|key| seen.insert(key.clone()));
-        let counts = BTreeMap::from_iter(counts.cloned());
+        let counts: BTreeMap<_, _> = counts.cloned().collect();
         let uncounted = keys.iter().filter(|key| counts.get(&key.0) <= Some(&key.1)).count() as u64;
         let all = uncounted + counts.into_values().map(u64::from).sum::<u64>();
         keys.truncate(MAX_PARTITIONS);
@@ -125,7 +121,7 @@ impl Played {
 
     fn add_partitions(&mut self, keys: &[Key], first: &Snapshot, cluster: &Cluster) {
         let Described { members, topics, .. } = &mut self.group;
-        let owners = BTreeMap::from_iter(members.iter().map(|member| &member.id).zip(0..));
+        let owners: BTreeMap<_, _> = members.iter().map(|member| &member.id).zip(0..).collect();
         let has_one_topic = keys.iter().all(|key| key.0 == keys[0].0);
         let mut places = BTreeMap::new();
         for key in keys {
@@ -167,9 +163,9 @@ impl Played {
 }
 
 fn members(first: &Snapshot) -> Vec<DescribedMember> {
-    let in_order =
-        BTreeMap::from_iter(first.members.values().map(|member| (member.at, &member.described)));
-    let mut members = Vec::from_iter(in_order.into_values().take(MAX_CONSUMERS).cloned());
+    let in_order: BTreeMap<_, _> =
+        first.members.values().map(|member| (member.at, &member.described)).collect();
+    let mut members: Vec<_> = in_order.into_values().take(MAX_CONSUMERS).cloned().collect();
     if !first.lists_members() {
         // The id of a static member of the classic protocol begins with its instance id, not with
         // its client id.
@@ -197,16 +193,15 @@ fn guess_subscriptions(group: &mut Described) {
         }
     }
     // Two topics are in the same subgroup if one member reads both.
-    let mut subgroups = Vec::from_iter(0..group.topics.len());
+    let mut subgroups: Vec<_> = (0..group.topics.len()).collect();
     for pair in reads.values().flat_map(|topics| topics.windows(2)) {
         let kept = subgroups[pair[0]];
         let merged = subgroups[pair[1]];
         subgroups.iter_mut().filter(|it| **it == merged).for_each(|it| *it = kept);
     }
-    let read = BTreeSet::from_iter(reads.values().flatten().copied());
-    let all = Vec::from_iter(
-        (0..group.topics.len()).filter(|topic| read.is_empty() || read.contains(topic)),
-    );
+    let read: BTreeSet<_> = reads.values().flatten().copied().collect();
+    let all: Vec<_> =
+        (0..group.topics.len()).filter(|topic| read.is_empty() || read.contains(topic)).collect();
     let loads = || reads.values().map(Vec::len);
     let is_uneven = loads().max() > loads().min().map(|least| least + 1);
     for (index, member) in group.members.iter_mut().enumerate() {

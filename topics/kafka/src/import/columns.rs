@@ -196,7 +196,7 @@ impl Header {
         let placed = |cell: &&str| {
             (column(cell).or(cut(cell)).unwrap_or(Column::Other), column_of(line, cell))
         };
-        let columns = Vec::from_iter(cells.iter().map(placed));
+        let columns: Vec<_> = cells.iter().map(placed).collect();
         let cut_at = cells
             .last()
             .filter(|it| column(it).is_none() && cut(it).is_some())

@@ -92,8 +92,8 @@ impl Snapshot {
             && !all.has_cut_ids
             && all.members.values().any(|it| it.partition_count.is_none())
         {
-            let others =
-                Vec::from_iter(tables.iter().copied().filter(|table| !table.lists_members()));
+            let others: Vec<_> =
+                tables.iter().copied().filter(|table| !table.lists_members()).collect();
             return Snapshot { omits_members: true, ..Snapshot::of(&others) };
         }
         all
@@ -235,7 +235,7 @@ impl Group {
 
     /// `None` if there is no such row.
     pub fn rows_where(&self, is: impl Fn(&Partition) -> bool) -> Option<Rows<'_>> {
-        Some(Vec::from_iter(self.rows().into_iter().filter(|row| is(row))))
+        Some(self.rows().into_iter().filter(|row| is(row)).collect::<Vec<_>>())
             .filter(|rows| !rows.is_empty())
     }
 
@@ -251,9 +251,8 @@ impl Group {
 
     /// How many partitions each member reads.
     pub fn loads(&self) -> BTreeMap<&str, u64> {
-        let mut loads = BTreeMap::from_iter(
-            self.by_reader().into_iter().map(|(id, rows)| (id, rows.len() as u64)),
-        );
+        let mut loads: BTreeMap<_, _> =
+            self.by_reader().into_iter().map(|(id, rows)| (id, rows.len() as u64)).collect();
         for (id, member) in &self.now.members {
             loads.entry(id).or_insert(member.partition_count.unwrap_or(0));
         }

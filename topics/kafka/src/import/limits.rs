@@ -19,7 +19,7 @@ pub fn of_paste(group: &Group) -> Vec<Finding> {
     let now = &group.now;
     let with_gaps =
         by_topic(&rows).filter(|rows| rows.iter().any(|row| row.number as usize >= rows.len()));
-    let with_gaps = Vec::from_iter(with_gaps.flatten().copied());
+    let with_gaps: Vec<_> = with_gaps.flatten().copied().collect();
     let gaps = format!("The other partitions of {} are not in the paste.", topics(&with_gaps));
     let hides_readers = now.members.is_empty() && rows.iter().any(|row| !row.has_reader_column);
     let lacks_topics = rows.is_empty() && now.assigned.keys().any(|key| key.0.is_empty());
@@ -47,9 +47,8 @@ pub fn of_simulation(
     played: &Played,
     configuration: &Configuration<Settings>,
 ) -> Vec<Finding> {
-    let left_out = Vec::from_iter(
-        played.left_out.iter().filter(|it| it.0 > 0).map(|(n, what)| count(*n, what)),
-    );
+    let left_out: Vec<_> =
+        played.left_out.iter().filter(|it| it.0 > 0).map(|(n, what)| count(*n, what)).collect();
     let omitted = format!("The simulation leaves out {}.", listed(&left_out));
     let first = &group.first;
     let differing = first.partitions.iter().filter(|(key, row)| {

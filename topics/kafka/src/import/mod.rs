@@ -130,7 +130,7 @@ fn read(text: &Text) -> Result<Reading, String> {
         return Ok(Reading::Done(imported));
     }
     played.left_out.push((groups.len().saturating_sub(1) as u64, "other group"));
-    let mut read_lines = BTreeSet::from_iter(text.marks().iter().map(|(at, _)| at.line));
+    let mut read_lines: BTreeSet<_> = text.marks().iter().map(|(at, _)| at.line).collect();
     read_lines
         .extend(text.lines().filter(|line| line.text.contains("Topic:")).map(|line| line.number));
     let configuration = KAFKA.configuration(text, Version::After, &read_lines);
@@ -210,7 +210,7 @@ fn errors(known: &[Occurrence], output: &Output, text: &Text) -> Vec<Finding> {
 }
 
 fn findings_of_several(groups: &[Group]) -> Vec<Finding> {
-    let mut by_lag = Vec::from_iter(groups);
+    let mut by_lag: Vec<_> = groups.iter().collect();
     by_lag.sort_by_cached_key(|group| u64::MAX - facts::lag(&group.rows()));
     let mut all = Vec::new();
     for group in by_lag {
@@ -247,14 +247,14 @@ fn summary(groups: &[Group], output: &Output) -> String {
             output.cluster.counts.iter().chain(output.cluster.partitions.keys()).map(|it| &it.0);
         return format!(
             "{}, and no consumer group",
-            count(BTreeSet::from_iter(topics).len(), "topic")
+            count(topics.into_iter().collect::<BTreeSet<_>>().len(), "topic")
         );
     }
     let partitions = groups.iter().map(|group| group.history.len() as u64).sum();
     let consumers = groups.iter().map(|group| group.now.consumers()).fold(0, u64::saturating_add);
     let counts =
         [(partitions, "partition"), (consumers, "consumer")].into_iter().filter(|it| it.0 > 0);
-    let counts = listed(&Vec::from_iter(counts.map(|(n, what)| count(n, what))));
+    let counts = listed(&counts.map(|(n, what)| count(n, what)).collect::<Vec<_>>());
     match groups.iter().map(Group::runs).max() {
         _ if counts.is_empty() => "Only its state".into(),
         Some(2) => format!("Two runs, with {counts}"),

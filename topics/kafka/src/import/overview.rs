@@ -43,7 +43,7 @@ fn with_loads(imported: Imported, heading: &'static str, loads: &BTreeMap<&str, 
     if loads.values().all(|rows| rows.len() == 1) {
         return imported;
     }
-    let mut loads = Vec::from_iter(loads);
+    let mut loads: Vec<_> = loads.iter().collect();
     loads.sort_by_cached_key(|(_, rows)| Reverse((lag(rows), written(rows))));
     let total = |is_known: bool, sum: u64| if is_known { number(sum) } else { "unknown".into() };
     let table = loads.into_iter().map(|(name, rows)| {
@@ -67,7 +67,7 @@ fn with_brokers(imported: Imported, cluster: &Cluster) -> Imported {
             ids.iter().for_each(|id| counts.entry(*id).or_default()[column] += 1);
         }
     }
-    let mut counts = Vec::from_iter(counts);
+    let mut counts: Vec<_> = counts.into_iter().collect();
     counts.sort_by_key(|(_, counts)| Reverse(*counts));
     let table = counts
         .into_iter()

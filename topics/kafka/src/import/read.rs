@@ -173,9 +173,8 @@ impl Parser {
             self.output.errors.push(line.mark(line.text, "ERROR"));
             return Ok(());
         }
-        let words = Vec::from_iter(
-            line.text.split([' ', '\t', ',', ';', '|']).filter(|word| !word.is_empty()),
-        );
+        let words: Vec<_> =
+            line.text.split([' ', '\t', ',', ';', '|']).filter(|word| !word.is_empty()).collect();
         let looks_like_row =
             words.windows(2).any(|pair| pair.iter().all(|word| number(word).is_some()));
         misfit
@@ -219,9 +218,11 @@ impl Parser {
                 partition.map(|it| Partition { reader: Some(member.described.id.clone()), ..it });
             shared_id = Some(member.at);
         }
-        let cells = Vec::from_iter(
-            row.fields.iter().map(|(column, it)| (*column, joined.mark(it, column.field()))),
-        );
+        let cells: Vec<_> = row
+            .fields
+            .iter()
+            .map(|(column, it)| (*column, joined.mark(it, column.field())))
+            .collect();
         self.output.errors.extend(row.get(Column::Error).map(|error| joined.span(error)));
         let key = partition.as_ref().map(|it| (it.topic.clone(), it.number));
         let repeats = self

@@ -8,7 +8,7 @@ use parsers::cells::{Separator, column_of};
 impl Header {
     /// Reads the fields of a row. An error says what was expected.
     pub fn row<'a>(&self, line: &'a str) -> Result<Row<'a>, String> {
-        let words = Vec::from_iter(line.split_whitespace());
+        let words: Vec<_> = line.split_whitespace().collect();
         let row = self.by_cells(line).filter(Row::is_sound);
         let row = row.or_else(|| self.by_places(line).filter(Row::is_sound));
         let row = row.or_else(|| self.by_words(line, &words));
@@ -20,7 +20,7 @@ impl Header {
 
     /// Reads a row in which each column has exactly one word.
     pub fn exact_row<'a>(&self, line: &'a str) -> Option<Row<'a>> {
-        let words = Vec::from_iter(line.split_whitespace());
+        let words: Vec<_> = line.split_whitespace().collect();
         // The coordinator has two words: its address and its id.
         let expected = self.columns.len() + usize::from(self.has(Column::Coordinator));
         // A list such as “orders(0,1), payments(2)” counts as one word.

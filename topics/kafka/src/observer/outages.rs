@@ -132,7 +132,7 @@ impl Observation<'_> {
     }
 
     fn on_losses(&mut self, outage: &Outage, cause: LossCause) {
-        let parts = Vec::from_iter(outage.lost.iter().map(|(part, _)| *part));
+        let parts: Vec<_> = outage.lost.iter().map(|(part, _)| *part).collect();
         let lost = outage.lost.iter().map(|(_, records)| records).sum();
         if let Some(first) = parts.first() {
             self.watch_lost(&parts, lost, cause);

@@ -185,9 +185,8 @@ impl Observation<'_> {
     }
 
     fn on_evictions(&mut self, timer: &Timer, removed: &[Id]) {
-        let gone = Vec::from_iter(
-            removed.iter().filter_map(|member| self.system.owners.consumer_of(member)),
-        );
+        let gone: Vec<_> =
+            removed.iter().filter_map(|member| self.system.owners.consumer_of(member)).collect();
         self.seen.stats.evictions += gone.len() as u32;
         for who in &gone {
             self.set_cause(format!("C{} has been silent for too long", who + 1));
@@ -231,8 +230,8 @@ impl Observation<'_> {
     fn assignor_input(&self) -> u64 {
         let view = self.system.group_view();
         let members = view.members.iter().filter_map(|member| self.system.consumer(member.who?));
-        let members =
-            Vec::from_iter(members.map(|it| (it.id, &it.topics, &it.process.known_partitions)));
+        let members: Vec<_> =
+            members.map(|it| (it.id, &it.topics, &it.process.known_partitions)).collect();
         sim::digest(&(members, self.system.cluster.partition_counts()))
     }
 
@@ -361,9 +360,8 @@ impl Observation<'_> {
                 generation: -1,
             }
         };
-        let members = Vec::from_iter(
-            self.system.consumers.iter().filter(|it| is_member(it.id)).map(as_member),
-        );
+        let members: Vec<_> =
+            self.system.consumers.iter().filter(|it| is_member(it.id)).map(as_member).collect();
         let freed = baseline.owners.iter().flatten().filter(|who| !is_member(**who)).count();
         let (least, certainty) = moves::min_partition_moves(&topics, &members);
         (least + freed as u32, certainty)

@@ -36,10 +36,9 @@ impl Picture<'_> {
         let count = self.world.consumers().len();
         let (title, below) = below.split_left(below.w / 4.0);
         let below = below.left_part(title.w * count as f32).bottom_part(0.85 * below.h);
-        let seats = Vec::from_iter(
-            (0..count)
-                .map(|index| Seat::over_name(sketch, below.column(index, count), LARGEST_GEAR)),
-        );
+        let seats: Vec<_> = (0..count)
+            .map(|index| Seat::over_name(sketch, below.column(index, count), LARGEST_GEAR))
+            .collect();
         let logs = self.logs(sketch, row);
         self.draw_partitions(sketch, row, &logs, &seats);
         self.draw_consumers(sketch, &seats);

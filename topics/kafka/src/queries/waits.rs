@@ -105,7 +105,9 @@ impl Waits {
     pub fn listed(&self) -> String {
         let whole: Micros = self.0.iter().map(|(_, time)| time).sum();
         let notable = self.0.iter().filter(|(_, time)| 20 * time >= whole);
-        Vec::from_iter(notable.map(|(wait, time)| format!("{} for {}", length(*time), wait.name())))
+        notable
+            .map(|(wait, time)| format!("{} for {}", length(*time), wait.name()))
+            .collect::<Vec<_>>()
             .join(", ")
     }
 }

@@ -37,23 +37,28 @@ impl System {
             Group::Modern(group) => Some(group.assignment_epoch()),
         };
         let members = match &self.coordinator.group {
-            Group::Classic(group) => {
-                Vec::from_iter(group.members().map(|it: ClassicView| MemberView {
+            Group::Classic(group) => group
+                .members()
+                .map(|it: ClassicView| MemberView {
                     who: self.owners.consumer_of(it.member),
-                    is_replaced:
-                        self.successor_of(it.member).is_some_and(|new| new.instance.is_none()),
+                    is_replaced: self
+                        .successor_of(it.member)
+                        .is_some_and(|new| new.instance.is_none()),
                     epoch: status.epoch,
                     session_ends: it.session_ends,
-                }))
-            }
+                })
+                .collect::<Vec<_>>(),
             Group::Modern(group) => {
-                Vec::from_iter(group.members().map(|it: ModernView| MemberView {
-                    who: self.owners.consumer_of(it.member),
-                    // A static member that has closed has a negative epoch, and frees its place.
-                    is_replaced: it.epoch >= 0 && self.successor_of(it.member).is_some(),
-                    epoch: it.epoch,
-                    session_ends: it.session_ends,
-                }))
+                group
+                    .members()
+                    .map(|it: ModernView| MemberView {
+                        who: self.owners.consumer_of(it.member),
+                        // A static member that has closed has a negative epoch, and frees its place.
+                        is_replaced: it.epoch >= 0 && self.successor_of(it.member).is_some(),
+                        epoch: it.epoch,
+                        session_ends: it.session_ends,
+                    })
+                    .collect::<Vec<_>>()
             }
         };
         GroupView { state: status.state, epoch: status.epoch, target_epoch, members }

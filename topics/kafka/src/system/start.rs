@@ -47,7 +47,7 @@ impl System {
                 let read = (0..)
                     .zip(system.cluster.topics.iter())
                     .filter(|(_, topic)| topic.role != Role::DeadLetter);
-                let read = Vec::from_iter(read.map(|(topic, _)| topic));
+                let read: Vec<_> = read.map(|(topic, _)| topic).collect();
                 for _ in 0..system.settings.consumers {
                     system.add_consumer(read.clone(), pasted.is_some());
                 }
@@ -123,7 +123,7 @@ impl System {
             let name = if member.client.is_empty() { &member.id } else { &member.client };
             let topics = if member.topics.is_empty() {
                 // Its subscriptions are unknown.
-                Vec::from_iter(0..self.cluster.topics.len() as u16)
+                (0..self.cluster.topics.len() as u16).collect::<Vec<_>>()
             } else {
                 member.topics.clone()
             };

@@ -24,16 +24,18 @@ fn answer(imported: Read) -> (String, Answer) {
     assert_eq!(inquiry.findings().len(), 1);
     let runs =
         (0..inquiry.runs.runs()).map(|run| inquiry.full(run % CASES.len(), run / CASES.len()));
-    (Vec::from_iter(runs).join("\n"), inquiry)
+    (runs.into_iter().collect::<Vec<_>>().join("\n"), inquiry)
 }
 
 /// The durations in seconds that the answer gives for a scenario such as “A rolling deploy”, one
 /// per protocol.
 fn figures(words: &str, case: &str) -> Vec<f64> {
     let lines = words.lines().filter(|line| line.starts_with(case));
-    let figures = Vec::from_iter(lines.filter_map(|line| {
-        line.split_once(": ")?.1.split_once(" s")?.0.replace(',', "").parse().ok()
-    }));
+    let figures: Vec<_> = lines
+        .filter_map(|line| {
+            line.split_once(": ")?.1.split_once(" s")?.0.replace(',', "").parse().ok()
+        })
+        .collect();
     assert!(figures.len() >= 3, "{words}");
     figures
 }

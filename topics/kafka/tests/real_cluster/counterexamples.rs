@@ -34,6 +34,6 @@ fn each_breaks_the_same_guarantee_on_kafka() {
             .to_string();
         let differences =
             table.lines().filter_map(|row| row.strip_prefix("≠ ")?.split("  ").next());
-        assert_eq!(Vec::from_iter(differences), known_differences, "{table}");
+        assert_eq!(differences.into_iter().collect::<Vec<_>>(), known_differences, "{table}");
     }
 }

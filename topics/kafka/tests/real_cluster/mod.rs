@@ -79,7 +79,7 @@ fn compare(recorded: &Value) -> Comparison {
 
 #[test]
 fn recorded_scripts_end_as_on_a_real_cluster() {
-    let scripts = Vec::from_iter(runs::truth("cluster").list("scripts").iter().map(compare));
+    let scripts: Vec<_> = runs::truth("cluster").list("scripts").iter().map(compare).collect();
     assert_all_agree(&scripts);
     runs::agrees(
         "scripts: a running cluster of Apache Kafka 4.3.1 with Java clients, on owners, \
@@ -95,15 +95,15 @@ fn readers_see_the_recorded_pauses_beside_ours() {
     // Readers see the stored recording, not a new one.
     let stored: Value =
         serde_json::from_str(&files::read(&REGISTRATION, "tests/truth/cluster.json")).unwrap();
-    let scripts =
-        Vec::from_iter(stored.list("scripts").iter().filter(|it| it.text("link").contains(STEP)));
+    let scripts: Vec<_> =
+        stored.list("scripts").iter().filter(|it| it.text("link").contains(STEP)).collect();
     assert_eq!(
         scripts.len(),
         3 * 5 + 1,
         "three protocols at five values of the slider, and the step before"
     );
-    let scripts =
-        Vec::from_iter(scripts.into_iter().filter(|it| it.text("link").contains("assignor=")));
+    let scripts: Vec<_> =
+        scripts.into_iter().filter(|it| it.text("link").contains("assignor=")).collect();
     let line = |recorded: &&Value| {
         let real = &recorded["outcome"];
         format!("{} {}\n", Script::read(recorded).own_run().script.0, real.u64("longest_pause_ms"))
@@ -111,7 +111,7 @@ fn readers_see_the_recorded_pauses_beside_ours() {
     files::assert_approved(
         &REGISTRATION,
         "measured_pauses.txt",
-        &String::from_iter(scripts.iter().map(line)),
+        &scripts.iter().map(line).collect::<String>(),
         "recorded",
     );
     if files::is_updating() {

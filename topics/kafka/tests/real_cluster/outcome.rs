@@ -68,8 +68,8 @@ impl Outcome {
         let stats = &world.observer.stats;
         let pauses = world.pauses(0, world.now);
         let delays = quantile::sorted_latest(&stats.delays, usize::MAX);
-        let errors =
-            Vec::from_iter(world.observer.exceptions.iter().map(|it| it.name().to_string()));
+        let errors: Vec<_> =
+            world.observer.exceptions.iter().map(|it| it.name().to_string()).collect();
         Outcome {
             running: world.consumers().iter().filter(|it| it.up()).map(|it| it.id + 1).collect(),
             owners: partitions().map(|it| it.holder().reader().map_or(0, |who| who + 1)).collect(),
@@ -104,7 +104,7 @@ impl Outcome {
 
     fn shares(&self) -> Vec<usize> {
         let share = |who: &u16| self.owners.iter().filter(|owner| *owner == who).count();
-        let mut shares = Vec::from_iter(self.running.iter().map(share));
+        let mut shares: Vec<_> = self.running.iter().map(share).collect();
         shares.sort_unstable();
         shares
     }

@@ -104,7 +104,7 @@ impl Sample {
     }
 
     fn delay_tasks(&mut self, due: Micros) {
-        let tasks = Vec::from_iter(std::iter::from_fn(|| self.world.system.net.queue.pop(due)));
+        let tasks: Vec<_> = std::iter::from_fn(|| self.world.system.net.queue.pop(due)).collect();
         for (_, task) in tasks {
             // Whether a poll bypasses the background thread is a race between two threads.
             if let Message::Consumer(who, ConsumerMessage::Step { step: Step::RecordDone(_), .. }) =

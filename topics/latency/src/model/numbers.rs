@@ -54,7 +54,7 @@ pub(crate) static MEASUREMENTS: LazyLock<Vec<Measurement>> = LazyLock::new(|| {
 impl Measurement {
     /// It gets `new_row` unless its first name is that of a classic number.
     pub fn parse(line: &'static str, new_row: usize) -> Option<Measurement> {
-        let cells = Vec::from_iter(line.split('\t'));
+        let cells: Vec<_> = line.split('\t').collect();
         let [names, typical, low, high, kib, rate, place, source, year, basis, conditions] =
             cells[..]
         else {

@@ -80,7 +80,7 @@ impl Percentiles {
         let one = |(share, ns): &(f64, f64)| {
             ["p", &sim::decimal::trimmed(share * 100.0, 6), " ", &time(*ns)].concat()
         };
-        Vec::from_iter(self.points.iter().map(one)).join(" ")
+        self.points.iter().map(one).collect::<Vec<_>>().join(" ")
     }
 
     pub fn words(&self) -> String {

@@ -481,8 +481,8 @@ impl Sampler {
             Share { start, took: sum.took / many, counts: sum.counts / many, ran: ran / many }
         };
         let example_of = |group: &[u32], wanted: f64| {
-            let averages = Vec::from_iter((0..n).map(|line| share(group, line).counts));
-            Vec::from_iter(self.most_like(wanted, &averages))
+            let averages: Vec<_> = (0..n).map(|line| share(group, line).counts).collect();
+            self.most_like(wanted, &averages).into_iter().collect::<Vec<_>>()
         };
         let usual = example_of(&middle, median);
         let tail = example_of(&slow, p99);

@@ -401,7 +401,7 @@ mod tests {
         let map = Area::between(Point::new(0.0, 0.0), Point::new(360.0, 140.0));
         let ends = |x: f32| {
             let ways = ways_on_map(map, Point::new(50.0, 70.0), Point::new(x, 70.0), 0.0);
-            Vec::from_iter(ways.iter().map(|way| way.point_at(1.0).x.round()))
+            ways.iter().map(|way| way.point_at(1.0).x.round()).collect::<Vec<_>>()
         };
         assert_eq!(ends(180.0), [180.0, 50.0]);
         assert_eq!(ends(320.0), [0.0, 320.0, 360.0, 50.0]);

@@ -75,7 +75,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, parts: &[&Leg]) {
     let [typical, slow, note, table, assumptions] =
         area.rows(sketch.space.medium, [panel, panel, note, table, assumptions]);
 
-    let names = Vec::from_iter(parts.iter().map(|leg| Text::soft(&leg.arranged_label())));
+    let names: Vec<_> = parts.iter().map(|leg| Text::soft(&leg.arranged_label())).collect();
     let names = sketch.column_for(&names).at_most(area.w / 4.0).only_if(!is_phone);
     let [names, plot] = area.columns(sketch.space.medium, [names, Track::rest()]);
     let slow_ns = setup.outcome().p99;
@@ -249,7 +249,7 @@ impl Trace<'_> {
             let lane = row.row(index, lanes);
             lane.flattened_to((LANE_FILL * lane.h).min(THICKEST_CALL * sketch.em))
         };
-        let all_lanes = Vec::from_iter((0..lanes).map(lane_at));
+        let all_lanes: Vec<_> = (0..lanes).map(lane_at).collect();
         let Some((lowest, others)) = all_lanes.split_last() else { return row };
         for (index, lane) in others.iter().enumerate() {
             let rank = (index * STRIDE + 1) % others.len() * times.len() / lanes;

@@ -17,7 +17,7 @@ fn assert_says(session: &mut Session<World>, wanted: &[&str]) {
         let texts = scene.shapes().filter_map(|it| {
             if let Shape::Text { text, .. } = it { Some(text.to_string()) } else { None }
         });
-        let said = Vec::from_iter(texts).join(" ").replace('\u{a0}', " ");
+        let said = texts.into_iter().collect::<Vec<_>>().join(" ").replace('\u{a0}', " ");
         assert!(wanted.iter().all(|words| said.contains(words)), "{wanted:?}: {said}");
     }
 }

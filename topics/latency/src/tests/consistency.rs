@@ -33,12 +33,11 @@ fn random_run(chance: &mut Stream) -> Session<crate::World> {
     }
     let mut session = open(&query);
     for _ in 0..chance.below(3) {
-        let offers = Vec::from_iter(
-            session
-                .action_buttons()
-                .into_iter()
-                .filter(|it| it.subject.is_some_and(|it| SubjectKind::Step.includes(it))),
-        );
+        let offers: Vec<_> = session
+            .action_buttons()
+            .into_iter()
+            .filter(|it| it.subject.is_some_and(|it| SubjectKind::Step.includes(it)))
+            .collect();
         if let Some(offer) = offers.get(chance.below(offers.len().max(1) as u32) as usize) {
             let _ = session.act(&offer.act);
         }
@@ -60,7 +59,7 @@ fn picture_and_words_have_the_numbers_of_the_readouts() {
             let scene = session.scene(&View::sized(width, height));
             assert_eq!(first_overlap(&scene), None, "{link} at {width}");
             assert_eq!(scene.left_out().find(|it| !it.is_optional), None, "{link} at {width}");
-            let picture = Vec::from_iter(texts(&scene).map(|(text, _)| text)).join(" ");
+            let picture = texts(&scene).map(|(text, _)| text).collect::<Vec<_>>().join(" ");
             for time in ["median", "p99"].into_iter().filter_map(said) {
                 let time = format!("{} {}", time.text, time.unit);
                 assert!(picture.contains(&time), "{link} at {width}: {time} is not in {picture}");
@@ -183,8 +182,8 @@ fn on_a_phone_the_names_keep_clear_of_the_budget() {
             scene.shapes().map(Shape::bounds).find(is_upright).expect("the budget's line");
         let is_beside =
             |bounds: &(f32, f32, f32, f32)| (top..bottom).contains(&bounds.1.midpoint(bounds.3));
-        let names =
-            Vec::from_iter(texts(&scene).map(|(_, shape)| shape.bounds()).filter(is_beside));
+        let names: Vec<_> =
+            texts(&scene).map(|(_, shape)| shape.bounds()).filter(is_beside).collect();
         assert_eq!(names.len(), 2, "{budget}");
         assert!(
             names.iter().all(|name| x < name.0 - 2.0 || x > name.2 + 2.0),
@@ -196,7 +195,7 @@ fn on_a_phone_the_names_keep_clear_of_the_budget() {
 #[test]
 fn a_trip_that_the_own_request_does_not_make_is_only_a_comparison() {
     let session = open("request=trips&show=journey&path=ssd%20read&t=9");
-    let heads = Vec::from_iter(session.events().iter().map(|event| event.head.clone()));
+    let heads: Vec<_> = session.events().iter().map(|event| event.head.clone()).collect();
     assert!(
         heads[0].starts_with("A request") && heads[1].starts_with("For comparison"),
         "{heads:?}"

@@ -67,7 +67,7 @@ fn segments_are_level_with_their_lines() {
     let texts = texts(&beside_editor(TYPED));
     let rows_of = |words: &str| {
         let found = texts.iter().filter(|(text, _)| text == words);
-        Vec::from_iter(found.map(|(_, y)| (*y as u16 - Worksheet::HEAD_PX) / Worksheet::ROW_PX))
+        found.map(|(_, y)| (*y as u16 - Worksheet::HEAD_PX) / Worksheet::ROW_PX).collect::<Vec<_>>()
     };
     assert_eq!(rows_of("70 ms"), [0; 3]);
     assert_eq!(rows_of("?"), [2]);
@@ -125,7 +125,7 @@ fn each_line_shows_its_role() {
     )
     .annotated_text()
     .notes;
-    let roles = Vec::from_iter(notes.iter().map(|note| note.reading.as_str()));
+    let roles: Vec<_> = notes.iter().map(|note| note.reading.as_str()).collect();
     assert_eq!(
         roles,
         [

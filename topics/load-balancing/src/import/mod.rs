@@ -84,7 +84,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     let policy = run.policy();
     run.health_checks();
     run.options();
-    let mut findings = Vec::from_iter(proxy::logged_error(text));
+    let mut findings: Vec<_> = proxy::logged_error(text).into_iter().collect();
     findings.extend(judge(&configuration, rules::RULES));
     let setup = Finding::note(format!("The policy is “{}”.", policy.label()))
         .on(group.servers.iter().map(|it| it.at));
@@ -112,13 +112,17 @@ fn summary(fleet: &Fleet) -> String {
         [(Role::Ordinary, "server"), (Role::Backup, "backup"), (Role::Disabled, "disabled server")];
     let amounts =
         roles.map(|(role, noun)| (fleet.0.iter().filter(|spec| spec.role == role).count(), noun));
-    Vec::from_iter(amounts.iter().filter(|it| it.0 > 0).map(|(amount, noun)| count(*amount, noun)))
+    amounts
+        .iter()
+        .filter(|it| it.0 > 0)
+        .map(|(amount, noun)| count(*amount, noun))
+        .collect::<Vec<_>>()
         .join(", ")
 }
 
 /// The weights, made smaller in proportion if they are too large for the run.
 fn fitted_weights(servers: &[Server]) -> Vec<u32> {
-    let weights = Vec::from_iter(servers.iter().map(|server| u64::from(server.weight.max(1))));
+    let weights: Vec<_> = servers.iter().map(|server| u64::from(server.weight.max(1))).collect();
     let fits = |weights: &Vec<u64>| {
         weights.iter().sum::<u64>() <= u64::from(MOST_TOTAL_WEIGHT)
             && weights.iter().all(|it| *it <= u64::from(MOST_WEIGHT))
@@ -132,7 +136,7 @@ fn fitted_weights(servers: &[Server]) -> Vec<u32> {
     let (divisor, heaviest) =
         weights.iter().fold((0, 1), |(divisor, most), it| (common(divisor, *it), most.max(*it)));
     let scaled = |by: u64, per: u64| {
-        Vec::from_iter(weights.iter().map(|it| ((it * by + per / 2) / per).max(1)))
+        weights.iter().map(|it| ((it * by + per / 2) / per).max(1)).collect::<Vec<_>>()
     };
     let exact = [scaled(1, 1), scaled(1, divisor.max(1))].into_iter().find(fits);
     let fitted = exact
@@ -162,13 +166,13 @@ impl<'a> Translation<'a> {
     /// The words after a directive such as `timeout queue`, which counts as taken from now on.
     fn take(&mut self, name: &'static str) -> Option<Vec<&'a str>> {
         self.taken.push(name);
-        let words = self.group.setting(&Vec::from_iter(name.split(' ')))?;
+        let words = self.group.setting(&name.split(' ').collect::<Vec<_>>())?;
         Some(words.iter().map(String::as_str).collect())
     }
 
     /// Whether an option of HAProxy is on. `no option …` turns an inherited one off.
     fn take_option(&mut self, name: &'static str) -> bool {
-        let on = Vec::from_iter(name.split(' '));
+        let on: Vec<_> = name.split(' ').collect();
         let off = [&["no"][..], &on].concat();
         self.taken.push(name);
         let mut latest_first = self.group.directives.iter().rev();
@@ -201,9 +205,9 @@ impl<'a> Translation<'a> {
                 Check::Active { .. } => spec,
             }
         };
-        let specs = Vec::from_iter(servers.iter().zip(&weights).map(spec));
+        let specs: Vec<_> = servers.iter().zip(&weights).map(spec).collect();
         if servers.iter().zip(&weights).any(|(server, weight)| server.weight.max(1) != *weight) {
-            let weights = Vec::from_iter(weights.iter().map(u32::to_string)).join(", ");
+            let weights = weights.iter().map(u32::to_string).collect::<Vec<_>>().join(", ");
             self.differences.push(format!("the weights are scaled down to {weights}"));
         }
         self.set(Setting::Servers, specs.len());
@@ -215,7 +219,8 @@ impl<'a> Translation<'a> {
         let names = servers.map(|(index, server)| {
             format!("{} is {}", Place::letter(index), shorten(&server.name))
         });
-        self.sentences.push(format!("In the run, {}", Vec::from_iter(names).join("; ")));
+        self.sentences
+            .push(format!("In the run, {}", names.into_iter().collect::<Vec<_>>().join("; ")));
     }
 
     fn policy(&mut self) -> Policy {
@@ -235,9 +240,8 @@ impl<'a> Translation<'a> {
             .directives
             .iter()
             .rfind(|directive| METHODS.contains(&directive.words[0].as_str()));
-        let words = Vec::from_iter(
-            method.iter().flat_map(|directive| &directive.words).map(String::as_str),
-        );
+        let words: Vec<_> =
+            method.iter().flat_map(|directive| &directive.words).map(String::as_str).collect();
         let (policy, difference) = match words[..] {
             ["least_conn", ..] => (Policy::LeastConnections, None),
             ["ip_hash", ..] => (Policy::IpHash, None),
@@ -288,11 +292,14 @@ impl<'a> Translation<'a> {
     }
 
     fn health_checks(&mut self) {
-        let checks = Vec::from_iter(self.group.servers.iter().map(|server| server.check));
-        let active = Vec::from_iter(checks.iter().filter_map(|check| match *check {
-            Check::Active { interval_ms, fall, rise } => Some((interval_ms, fall, rise)),
-            _ => None,
-        }));
+        let checks: Vec<_> = self.group.servers.iter().map(|server| server.check).collect();
+        let active: Vec<_> = checks
+            .iter()
+            .filter_map(|check| match *check {
+                Check::Active { interval_ms, fall, rise } => Some((interval_ms, fall, rise)),
+                _ => None,
+            })
+            .collect();
         let asks_for_page = self.take_option("option httpchk");
         let conditions = self.take("proxy_next_upstream").unwrap_or_default();
         let (health, sentence) = if let Some(&(interval_ms, fall, rise)) = active.first() {
@@ -407,8 +414,8 @@ impl<'a> Translation<'a> {
                 if matches!(words[0].as_str(), "option" | "timeout" | "stick") { 2 } else { 1 };
             words[..length.min(words.len())].join(" ")
         };
-        let directives =
-            Vec::from_iter(self.group.directives.iter().map(|directive| name(&directive.words)));
+        let directives: Vec<_> =
+            self.group.directives.iter().map(|directive| name(&directive.words)).collect();
         let options = self.group.servers.iter().flat_map(|server| &server.other_options);
         let is_missing = |name: &&str| {
             name.starts_with(char::is_lowercase)

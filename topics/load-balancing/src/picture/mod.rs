@@ -91,13 +91,17 @@ impl Drawing for Pool {
         let layout = Layout::new(&sketch, world.first(), drawn.len(), shown);
         let longest_queue =
             world.lanes.iter().map(|lane| lane.topic.longest_queue).max().unwrap_or(0);
-        let lanes = Vec::from_iter(drawn.iter().zip(&layout.lanes).map(|(lane, plan)| Lane {
-            pool: &lane.topic,
-            system: &lane.system,
-            plan,
-            shown,
-            longest_queue,
-        }));
+        let lanes: Vec<_> = drawn
+            .iter()
+            .zip(&layout.lanes)
+            .map(|(lane, plan)| Lane {
+                pool: &lane.topic,
+                system: &lane.system,
+                plan,
+                shown,
+                longest_queue,
+            })
+            .collect();
         let arriving = clients::Arriving::of(world);
         for lane in &lanes {
             heading::draw(&mut sketch, lane);

@@ -38,7 +38,7 @@ const FINDERS: [Finder; 9] = [
 pub fn draw(sketch: &mut Sketch, area: Area, lanes: &[Lane], recent: Option<RecentAction<Action>>) {
     // An event that is in both lanes is told of the lane in which it does more harm.
     let harm = |lane: &Lane| (lane.system.stats.given_up, lane.pool.longest_queue);
-    let mut order = Vec::from_iter(lanes);
+    let mut order: Vec<_> = lanes.iter().collect();
     if let [first, second] = order[..]
         && harm(second) > harm(first)
     {
@@ -134,7 +134,7 @@ fn ejection(lane: &Lane) -> Option<Note> {
         };
         has_failed && balancer.weight(*server) == 0
     };
-    let out = Vec::from_iter((0..pool.servers.len()).filter(is_out));
+    let out: Vec<_> = (0..pool.servers.len()).filter(is_out).collect();
     let server = *out.first()?;
     let name = lane.system.station_name(server);
     let are_healthy = out.iter().all(|server| lane.system.stations[*server].health == Health::Up);

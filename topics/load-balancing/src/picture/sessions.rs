@@ -36,7 +36,7 @@ fn draw_memory(sketch: &mut Sketch, lane: &Lane, server: usize) {
     draw_sessions(
         sketch,
         shelf.inset(sketch.space.tiny),
-        &Vec::from_iter(sessions),
+        &sessions.into_iter().collect::<Vec<_>>(),
         capacity,
         hue(server),
     );
@@ -61,7 +61,7 @@ fn draw_store(sketch: &mut Sketch, lane: &Lane) {
     );
     let logged_in =
         lane.pool.users.iter().enumerate().filter(|(_, state)| state.connection.is_some());
-    let sessions = Vec::from_iter(logged_in.map(|(user, _)| (user, Look::Solid(Token::Soft))));
+    let sessions: Vec<_> = logged_in.map(|(user, _)| (user, Look::Solid(Token::Soft))).collect();
     let lid = (store.w / 3.0).min(store.h / 3.0);
     let inside = store.split_top(lid).1.split_bottom(lid / 3.0).0.inset(sketch.space.small);
     draw_sessions(sketch, inside, &sessions, lane.pool.settings.users, Token::Soft);

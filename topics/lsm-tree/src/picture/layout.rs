@@ -57,7 +57,7 @@ pub struct Group<'a> {
 impl<'a> Group<'a> {
     /// Gives each table a row.
     fn stacked(name: String, remark: String, tables: &[&'a Table]) -> Group<'a> {
-        let mut rows = Vec::from_iter(tables.iter().map(|table| vec![*table]));
+        let mut rows: Vec<_> = tables.iter().map(|table| vec![*table]).collect();
         rows.resize(rows.len().max(1), Vec::new());
         Group { name, remark, rows, is_output: false }
     }
@@ -81,7 +81,7 @@ fn levels<'a>(store: &Store, tables: &[&'a Table]) -> Vec<Group<'a>> {
         .map(|table| table.level)
         .chain(store.lsm.compaction().map(|running| running.level));
     let level = |level: u32| {
-        let members = Vec::from_iter(tables.iter().copied().filter(|table| table.level == level));
+        let members: Vec<_> = tables.iter().copied().filter(|table| table.level == level).collect();
         let name = format!("level {level}");
         if level == 0 {
             return Group::stacked(name, "overlapping".into(), &members);
@@ -100,8 +100,8 @@ fn buckets<'a>(store: &Store, tables: &[&'a Table]) -> Vec<Group<'a>> {
     let min_table_size = store.lsm.size_tiered_options().min_table_size;
     let bucket = |mut positions: Vec<usize>| {
         positions.sort_unstable();
-        let members =
-            Vec::from_iter(positions.iter().filter_map(|position| tables.get(*position).copied()));
+        let members: Vec<_> =
+            positions.iter().filter_map(|position| tables.get(*position).copied()).collect();
         let remark = format!(
             "{} × {}",
             members.len(),
@@ -136,7 +136,7 @@ fn groups(store: &Store) -> Vec<Group<'_>> {
     const MOST_NAMED_TABLES: usize = 8;
     /// With so few keys, the size of each table can be seen, and needs no bucket.
     const MOST_KEYS_WITHOUT_BUCKETS: u64 = 24;
-    let tables = Vec::from_iter(store.lsm.tables().iter().map(|table| &**table));
+    let tables: Vec<_> = store.lsm.tables().iter().map(|table| &**table).collect();
     let is_tiny = store.settings.strategy == Strategy::SizeTiered
         && store.key_range() <= MOST_KEYS_WITHOUT_BUCKETS;
     let is_plain = is_tiny || tables.is_empty() || store.settings.speed == 0;

@@ -102,7 +102,8 @@ impl Metric {
         for line in
             text.lines().flat_map(|line| unjoined(line.text).map(move |part| line.with_text(part)))
         {
-            if let ["#", keyword, subject, _] = Vec::from_iter(line.text.trim().splitn(4, ' '))[..]
+            if let ["#", keyword, subject, _] =
+                line.text.trim().splitn(4, ' ').collect::<Vec<_>>()[..]
                 && subject == stem
             {
                 line.mark(line.text, keyword);
@@ -116,9 +117,11 @@ impl Metric {
                 _ if sample.name == name && (sample.bound.is_some() || is_damaged) => SUFFIX,
                 _ => continue,
             };
-            let labels = Vec::from_iter(
-                sample.other_labels.iter().map(|(key, value)| format!("{key}=\"{value}\"")),
-            );
+            let labels: Vec<_> = sample
+                .other_labels
+                .iter()
+                .map(|(key, value)| format!("{key}=\"{value}\""))
+                .collect();
             read_sample(line, &sample, series, sets.entry(labels.join(", ")).or_default())
                 .map_err(|why| format!("in line {}, {why}", line.number))?;
         }

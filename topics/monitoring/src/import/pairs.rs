@@ -23,7 +23,7 @@ fn in_json(after_label: &str) -> Option<[&str; 2]> {
 
 fn in_line(line: &str) -> Vec<[&str; 2]> {
     let entries = line.rsplit(['{', '[']).next().unwrap_or(line);
-    let values = Vec::from_iter(words(entries).filter(|word| !CAPTIONS.contains(word)));
+    let values: Vec<_> = words(entries).filter(|word| !CAPTIONS.contains(word)).collect();
     let is_map = entries.len() < line.len() || entries.contains('"');
     match values.as_chunks() {
         (pairs, []) if (is_map || pairs.len() == 1) && values.iter().all(|it| is_number(it)) => {
@@ -35,7 +35,7 @@ fn in_line(line: &str) -> Vec<[&str; 2]> {
 
 /// Each bound with its count. Only the bound +Inf shows that pairs of numbers are a histogram.
 pub fn read(text: &str) -> Option<Vec<[&str; 2]>> {
-    let mut pairs = Vec::from_iter(text.split("\"le\"").skip(1).filter_map(in_json));
+    let mut pairs: Vec<_> = text.split("\"le\"").skip(1).filter_map(in_json).collect();
     if pairs.is_empty() && (text.contains("Inf") || text.contains("inf")) {
         pairs.extend(text.lines().flat_map(in_line));
     }

@@ -59,8 +59,8 @@ pub fn checked(metric: &Metric) -> impl Iterator<Item = &'static str> {
 
 /// The labels, the count and the reported p99 of each set, the largest count first.
 pub fn totals(metric: &Metric) -> Vec<Vec<String>> {
-    let mut sets =
-        Vec::from_iter(metric.sets.iter().filter_map(|set| Some((&set.labels, set.histogram()?))));
+    let mut sets: Vec<_> =
+        metric.sets.iter().filter_map(|set| Some((&set.labels, set.histogram()?))).collect();
     sets.retain(|(_, histogram)| !histogram.upper_bounds.is_empty());
     sets.sort_by(|a, b| b.1.total().total_cmp(&a.1.total()));
     sets.iter()
@@ -250,7 +250,7 @@ fn hides_slow_set(metric: &Metric) -> Option<Finding> {
 }
 
 fn between_scrapes(metric: &Metric) -> Option<Finding> {
-    let repeated = Vec::from_iter(metric.sets.iter().filter(|set| !set.earlier.is_empty()));
+    let repeated: Vec<_> = metric.sets.iter().filter(|set| !set.earlier.is_empty()).collect();
     let at = repeated.first()?.place(f64::INFINITY);
     let growths: Option<Vec<_>> = repeated.into_iter().map(growth).collect();
     let finding = match growths.map(|parts| buckets::sum(parts.iter())) {
@@ -347,8 +347,8 @@ fn assumptions(metric: &Metric) -> Option<Finding> {
             "A scrape counts everything since the program started, so it can hide a recent fault.",
         ),
     ];
-    let sentences =
-        Vec::from_iter(all.into_iter().filter_map(|(holds, sentence)| holds.then_some(sentence)));
+    let sentences: Vec<_> =
+        all.into_iter().filter_map(|(holds, sentence)| holds.then_some(sentence)).collect();
     Some(Finding::limit("Values are in the metric’s own unit.").because(sentences.join(" ")))
 }
 

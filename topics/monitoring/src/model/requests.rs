@@ -49,8 +49,8 @@ pub fn generate(random: &mut Stream, slow: u32, slow_ms: u32) -> Vec<Request> {
             20 + random.below(80) + random.below(80) + random.below(300) * random.below(100) / 100;
         Request { trace_id: 1000 + random.below(9000), ms, healthy_ms: ms }
     };
-    let mut requests = Vec::from_iter((0..COUNT).map(healthy));
-    let mut candidates = Vec::from_iter((COUNT / 2 + 1..COUNT).step_by(2));
+    let mut requests: Vec<_> = (0..COUNT).map(healthy).collect();
+    let mut candidates: Vec<_> = (COUNT / 2 + 1..COUNT).step_by(2).collect();
     for nth in 0..slow.min(MOST_SLOW) {
         let chosen = candidates.swap_remove(random.below(candidates.len() as u32) as usize);
         let round = nth / SLOW_PERCENTS.len() as u32;

@@ -87,8 +87,8 @@ impl Picture<'_> {
     fn draw_incident(&mut self, plot: Area, highest: f32, incident: &Incident) {
         let colour = if incident.is_serious() { Token::Red } else { Token::Blue };
         let bars = plot.bottom_part((plot.h * incident.per_thousand as f32 / highest).max(MEDIUM));
-        let is_failing =
-            Vec::from_iter((0..incident.ends()).map(|minute| incident.failures_in(minute) > 0));
+        let is_failing: Vec<_> =
+            (0..incident.ends()).map(|minute| incident.failures_in(minute) > 0).collect();
         for (bar, _) in stretches(bars, &is_failing).filter(|(_, is_failing)| *is_failing) {
             self.sketch.rect(
                 if incident.is_serious() { bar } else { bar.padded(-HAIRLINE, 0.0) },

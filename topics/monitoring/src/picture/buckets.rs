@@ -119,9 +119,13 @@ impl Picture<'_> {
             self.sketch.circle(to, radius, dot);
         };
         if let Some(bucket) = spread {
-            let inside = Vec::from_iter(
-                timed.times.iter().copied().filter(|time| tray.bucket_of(*time) == bucket).zip(0..),
-            );
+            let inside: Vec<_> = timed
+                .times
+                .iter()
+                .copied()
+                .filter(|time| tray.bucket_of(*time) == bucket)
+                .zip(0..)
+                .collect();
             for request in &inside {
                 let share = inside.iter().filter(|other| *other <= request).count() as f32
                     / inside.len() as f32;

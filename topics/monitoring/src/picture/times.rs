@@ -179,7 +179,7 @@ impl Picture<'_> {
             heights[pile] += 1;
             (*time, pile, heights[pile] - 1)
         };
-        let stacked = Vec::from_iter(times.iter().map(stack));
+        let stacked: Vec<_> = times.iter().map(stack).collect();
         let width = plot.w * PILE_MS / end;
         let pitch = (width - THICK) / ABREAST as f32;
         let step = ((plot.h - THICK)

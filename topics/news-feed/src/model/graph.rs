@@ -79,7 +79,7 @@ impl Graph {
 
     /// The accounts that a user follows, those that these follow, and so on: `depth` hops.
     pub fn hops(&self, start: User, depth: usize) -> Vec<Hop> {
-        let mut is_known = Vec::from_iter((0..self.users()).map(|user| user == start));
+        let mut is_known: Vec<_> = (0..self.users()).map(|user| user == start).collect();
         let mut frontier = vec![Reached { user: start, via: 0 }];
         let mut hops = Vec::new();
         for _ in 0..depth {

@@ -105,9 +105,9 @@ impl Picture<'_> {
         let centre = disc.middle();
         let radius = disc.w / 2.0;
         let users = world.settings.users as usize;
-        let mut outside = Vec::from_iter(
-            (0..users).map(|user| Some(UNREACHED.place(disc, user * SHUFFLE % users, users))),
-        );
+        let mut outside: Vec<_> = (0..users)
+            .map(|user| Some(UNREACHED.place(disc, user * SHUFFLE % users, users)))
+            .collect();
         outside.get_mut(READER as usize).and_then(Option::take);
         let mut rings: Vec<Vec<Point>> = Vec::new();
         let moved = ease(self.shown_since(world.last_action));

@@ -111,7 +111,7 @@ impl Picture<'_> {
             self.draw_post(cell(stack, gap, rows), post, Shade::Dashed);
         }
         let places = (0..rows).filter(|row| *row != gap).map(|row| cell(stack, row, rows));
-        let cells = Vec::from_iter(timeline.posts().iter().copied().zip(places));
+        let cells: Vec<_> = timeline.posts().iter().copied().zip(places).collect();
         for (post, cell) in &cells {
             let shade = match world.service.belongs(user, *post) {
                 false => Shade::Stale,

@@ -54,22 +54,25 @@ pub fn draw_over_time(sketch: &mut Sketch, world: &World, at: Micros, layout: &L
 }
 
 fn draw_backlog(sketch: &mut Sketch, world: &World, at: Micros, area: Area) {
-    let lines = Vec::from_iter(
-        world.lanes().map(|lane| (lane.channel, history(world, lane, at, |sample| sample.backlog))),
-    );
-    let series = Vec::from_iter(lines.iter().zip([Token::Blue, Token::Green, Token::Gold]).map(
-        |((channel, values), colour)| Series {
+    let lines: Vec<_> = world
+        .lanes()
+        .map(|lane| (lane.channel, history(world, lane, at, |sample| sample.backlog)))
+        .collect();
+    let series: Vec<_> = lines
+        .iter()
+        .zip([Token::Blue, Token::Green, Token::Gold])
+        .map(|((channel, values), colour)| Series {
             label: channel.noun(),
             colour,
             is_filled: lines.len() == 1,
             values,
-        },
-    ));
-    let bands = Vec::from_iter(world.outages.iter().map(|&(from, until)| Band {
-        from,
-        until: at.min(until),
-        label: "down",
-    }));
+        })
+        .collect();
+    let bands: Vec<_> = world
+        .outages
+        .iter()
+        .map(|&(from, until)| Band { from, until: at.min(until), label: "down" })
+        .collect();
     draw_chart(sketch, area, at, "batches that wait", &series, &bands);
 }
 

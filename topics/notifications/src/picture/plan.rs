@@ -71,8 +71,8 @@ pub fn plan(world: &World, at: Micros) -> Plan {
     let opt_outs = if world.has_opted_out { "A opted out" } else { "opt-outs" };
     let contacts = map.add(Block::new(Sign::Database, "Contacts", opt_outs));
     map.join(senders, contacts, 0.0);
-    let providers =
-        Vec::from_iter(world.lanes().map(|lane| add_lane(&mut map, world, lane, at, contacts)));
+    let providers: Vec<_> =
+        world.lanes().map(|lane| add_lane(&mut map, world, lane, at, contacts)).collect();
     let sent = short(world.total(|tally| tally.sent)) + " sent";
     let phones = map.add(Block {
         subject: Some(Thing::Phone.subject()),

@@ -51,11 +51,15 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
         return;
     }
     let for_tokens = Track::rest().only_if(has_dead_tokens(world, lane));
-    let retrying = Vec::from_iter(world.agenda.iter().filter_map(|(_, due)| match *due {
-        Due::Retry(channel, job) if channel == lane.channel => Some(job),
-        _ => None,
-    }));
-    let lost = Vec::from_iter(lane.dead_letters.iter().copied());
+    let retrying: Vec<_> = world
+        .agenda
+        .iter()
+        .filter_map(|(_, due)| match *due {
+            Due::Retry(channel, job) if channel == lane.channel => Some(job),
+            _ => None,
+        })
+        .collect();
+    let lost: Vec<_> = lane.dead_letters.iter().copied().collect();
     let is_over = !lost.is_empty() && retrying.is_empty() && lane.calls.iter().all(Option::is_none);
     let [for_retries, for_lost] =
         [!is_over, !lost.is_empty()].map(|it| Track::rest().only_if(it && places.has_retry_trays));

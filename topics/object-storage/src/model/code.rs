@@ -74,7 +74,7 @@ impl Code {
         let length = file.len().div_ceil(self.data as usize);
         let mut padded = file.to_vec();
         padded.resize(length * self.data as usize, 0);
-        let known = Vec::from_iter((0..).zip(padded.chunks(length.max(1))));
+        let known: Vec<_> = (0..).zip(padded.chunks(length.max(1))).collect();
         (0..self.total()).map(|shard| compute_shard(shard, &known)).collect()
     }
 

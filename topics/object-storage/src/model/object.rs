@@ -35,7 +35,7 @@ impl Object {
             checksum: crc32(&bytes),
             bytes: Some(bytes.into()),
         };
-        let shards = Vec::from_iter((0..).zip(code.encode(file)).map(place));
+        let shards: Vec<_> = (0..).zip(code.encode(file)).map(place).collect();
         Object { code, is_rack_dead: vec![false; shards.len() + 1], shards, verifies_checksums }
     }
 

@@ -50,7 +50,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, racks: &[Area], moment: &Moment<Sto
                 area,
                 racks,
                 store,
-                &Vec::from_iter(sources.iter().copied().map(Some)),
+                &sources.iter().copied().map(Some).collect::<Vec<_>>(),
                 2.0 * motion,
             );
             let route = route_back(area, racks[*rack as usize].bottom_middle(), sketch.space.large);
@@ -66,7 +66,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, racks: &[Area], moment: &Moment<Sto
             let stored = (0..)
                 .zip(&store.object.shards)
                 .map(|(index, shard)| shard.bytes.as_ref().map(|_| index));
-            draw_reads(sketch, area, racks, store, &Vec::from_iter(stored), motion);
+            draw_reads(sketch, area, racks, store, &stored.into_iter().collect::<Vec<_>>(), motion);
         }
     }
     area
@@ -147,7 +147,7 @@ fn draw_download(
     } else {
         Text::name("damaged").ink(Token::Red)
     };
-    let computed = Vec::from_iter((0..strips).filter(|strip| strips > 1 && !is_read(*strip)));
+    let computed: Vec<_> = (0..strips).filter(|strip| strips > 1 && !is_read(*strip)).collect();
     for strip in &computed {
         sketch.rect(area.column(*strip, strips), pixels::CORNER_PX, Style::line(PARITY, THICK));
     }

@@ -22,9 +22,9 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
     sketch.label(Text::soft("Chance in a year"), Place::right_in(odds.union(shards).in_row(head)));
     let by_disks = (1..=code.parity + 1)
         .map(|dead| (count(dead, "dead disk"), dead, store.settings.yearly_chance(dead)));
-    let risks = Vec::from_iter(
-        by_disks.chain(store.counts_fire.then(|| ("A fire".into(), code.total(), FIRE_CHANCE))),
-    );
+    let risks: Vec<_> = by_disks
+        .chain(store.counts_fire.then(|| ("A fire".into(), code.total(), FIRE_CHANCE)))
+        .collect();
     let rows = ladder.grid(1, risks.len(), sketch.space.small);
     for (index, ((name, dead, chance), row)) in (0..).zip(risks.iter().zip(rows.cells())) {
         let (ground, outcome) = if *dead > code.parity {

@@ -54,7 +54,7 @@ pub fn draw_compared(
         MOUNTAIN => Some(DARK),
         mixed => [None, Some(LIGHT), Some(DARK)][usize::from(mixed % 3)],
     };
-    let pixels = Vec::from_iter(bytes.iter().zip(original).map(ink_of));
+    let pixels: Vec<_> = bytes.iter().zip(original).map(ink_of).collect();
     let rows = ROWS as usize;
     let mut paths: [Option<Path>; 4] = Default::default();
     for (index, column) in pixels.chunks(rows).enumerate() {

@@ -80,7 +80,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
         Text::soft(store.settings.noun(2)).over(Text::soft("left")),
         Place::inside(side.in_row(counts)),
     );
-    let hourly = Vec::from_iter((0..now).map(|hour| race.shards_at(hour)));
+    let hourly: Vec<_> = (0..now).map(|hour| race.shards_at(hour)).collect();
     let mut from = 0;
     for run in hourly.chunk_by(|one, next| one == next) {
         let height = counts.h * run[0] as f32 / race.code.total() as f32;

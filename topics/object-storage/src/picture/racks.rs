@@ -84,7 +84,7 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
     let racks = Track::rest().at_most(WIDEST_RACK * sketch.em * count as f32);
     let [side, row] = row
         .columns(sketch.space.small, [sketch.column_for(&heading).only_if(has_checksums), racks]);
-    let racks = Vec::from_iter(row.grid(count, 1, sketch.space.large).cells());
+    let racks: Vec<_> = row.grid(count, 1, sketch.space.large).cells().collect();
     if has_checksums {
         let above = Area::between(side.top_left(), checksum_lines(sketch, side)[0].top_right());
         let [heading] = heading;
@@ -101,9 +101,10 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
     if has_zones {
         draw_zones(sketch, zones, &racks, moment);
     }
-    let slots = Vec::from_iter(
-        (0..).zip(&racks).map(|(rack, area)| draw_rack(sketch, *area, store, rack, has_checksums)),
-    );
+    let slots: Vec<_> = (0..)
+        .zip(&racks)
+        .map(|(rack, area)| draw_rack(sketch, *area, store, rack, has_checksums))
+        .collect();
     let mut origins = Vec::new();
     if has_top {
         let database = Track::rest().at_most(WIDEST_RACK * sketch.em).only_if(has(Extra::Metadata));
@@ -150,9 +151,9 @@ fn draw_original(sketch: &mut Sketch, room: Area, store: &Store) -> Vec<Area> {
     let gap = sketch.space.large;
     let strip = row.padded(gap, 0.0).fitted(pixels::shard_aspect(store) * code.total() as f32);
     let cells = (0..).zip(strip.grid(code.total() as usize, 1, sketch.space.tiny).cells());
-    let cells = Vec::from_iter(
-        cells.map(|(shard, cell)| cell.moved(if shard < code.data { -gap } else { gap }, 0.0)),
-    );
+    let cells: Vec<_> = cells
+        .map(|(shard, cell)| cell.moved(if shard < code.data { -gap } else { gap }, 0.0))
+        .collect();
     for (shard, cell) in cells.iter().enumerate() {
         pixels::draw_shard(sketch, *cell, store, shard);
     }

@@ -106,7 +106,7 @@ impl Store {
     pub fn holding_racks(&self) -> String {
         let racks = (0..self.object.racks())
             .filter(|rack| !self.is_deleted && self.object.shard_in(*rack).is_some());
-        match Vec::from_iter(racks.map(|rack| (rack + 1).to_string())).as_slice() {
+        match racks.map(|rack| (rack + 1).to_string()).collect::<Vec<_>>().as_slice() {
             [] => "no rack".into(),
             [only] => format!("rack {only}"),
             several => format!("racks {}", listed(several)),
@@ -164,9 +164,9 @@ impl Store {
         if !(1..=zones).contains(&number) {
             return Err(no_such("zone", number, zones as usize));
         }
-        let racks = Vec::from_iter(
-            (0..self.object.racks()).filter(|rack| self.object.zone_of(*rack, zones) + 1 == number),
-        );
+        let racks: Vec<_> = (0..self.object.racks())
+            .filter(|rack| self.object.zone_of(*rack, zones) + 1 == number)
+            .collect();
         if racks.is_empty() {
             return Err(format!("zone {number} has no racks; choose another one"));
         }
@@ -196,9 +196,8 @@ impl Store {
     }
 
     pub fn rebuild(&mut self, story: &mut Story<Store>) {
-        let missing = Vec::from_iter(
-            (0..self.written.len()).filter(|it| self.object.shards[*it].bytes.is_none()),
-        );
+        let missing: Vec<_> =
+            (0..self.written.len()).filter(|it| self.object.shards[*it].bytes.is_none()).collect();
         if missing.is_empty() {
             self.flow = Flow::Idle;
             let note =
@@ -229,7 +228,7 @@ impl Store {
             let shard = &self.object.shards[*index];
             shard.bytes.is_some() && !self.object.is_trusted(shard)
         };
-        let damaged = Vec::from_iter((0..self.written.len()).filter(is_damaged));
+        let damaged: Vec<_> = (0..self.written.len()).filter(is_damaged).collect();
         let note = if self.settings.verifies_checksums {
             format!(
                 "The scrub finds {} with a wrong checksum.",

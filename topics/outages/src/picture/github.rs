@@ -113,9 +113,8 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
 }
 
 fn map(sketch: &mut Sketch, area: Area) {
-    let border = Vec::from_iter(
-        UNITED_STATES.iter().map(|(x, y)| (f32::from(*x) / 255.0, f32::from(*y) / 255.0)),
-    );
+    let border: Vec<_> =
+        UNITED_STATES.iter().map(|(x, y)| (f32::from(*x) / 255.0, f32::from(*y) / 255.0)).collect();
     sketch.path(&Path::in_area(area, &border).close(), Style::filled(Token::Wash));
 }
 

@@ -39,7 +39,7 @@ struct State {
 /// Searches the runs of Paxos for one value, with up to five acceptors and three proposers.
 pub fn shortest_conflict(config: Config) -> Finding {
     let start = State { system: System::new(config), requests: Vec::new(), has_lost_disk: false };
-    let mut seen = BTreeSet::from_iter(Some(start.key()));
+    let mut seen: BTreeSet<_> = Some(start.key()).into_iter().collect();
     // For each state but the first: its predecessor's place in this list, and the step from there.
     let mut trail: Vec<(Option<usize>, Step)> = Vec::new();
     let mut levels = vec![1];
@@ -55,9 +55,8 @@ pub fn shortest_conflict(config: Config) -> Finding {
             trail.push((place, step));
             let place = Some(trail.len() - 1);
             if next.system.conflict().is_some() {
-                let mut run = Vec::from_iter(
-                    std::iter::successors(place, |at| trail[*at].0).map(|at| trail[at].1),
-                );
+                let mut run: Vec<_> =
+                    std::iter::successors(place, |at| trail[*at].0).map(|at| trail[at].1).collect();
                 run.reverse();
                 return Finding { run: Some(run), states: seen.len() as u32, levels };
             }
@@ -81,7 +80,7 @@ impl State {
             .requests
             .iter()
             .filter(|request| has_no_twin(request.acceptor) && is_granted(request));
-        let mut steps = Vec::from_iter(useful.map(|request| Step::Exchange(*request)));
+        let mut steps: Vec<_> = useful.map(|request| Step::Exchange(*request)).collect();
         let able = (0..)
             .zip(proposers)
             .filter(|(index, proposer)| proposer.next_ballot(config, *index) <= BALLOTS);

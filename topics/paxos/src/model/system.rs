@@ -26,8 +26,10 @@ pub struct System {
 impl System {
     pub fn new(config: Config) -> System {
         let proposer = |proposer| {
-            let wishes =
-                Vec::from_iter((!config.is_log).then_some(Value::Wish { proposer, number: 0 }));
+            let wishes: Vec<_> = (!config.is_log)
+                .then_some(Value::Wish { proposer, number: 0 })
+                .into_iter()
+                .collect();
             Proposer { wishes, ..Proposer::default() }
         };
         System {

@@ -30,9 +30,11 @@ fn named<'s>(sample: &'s Sample, words: &str) -> Vec<&'s Field> {
     let has_angles = |field: &Field| {
         !field.is_mostly(is_pair) && field.filled().any(|it| point::degrees(it).is_some())
     };
-    let mut fields = Vec::from_iter(
-        sample.fields.iter().filter(|it| names::has_word(&it.name, words) && has_angles(it)),
-    );
+    let mut fields: Vec<_> = sample
+        .fields
+        .iter()
+        .filter(|it| names::has_word(&it.name, words) && has_angles(it))
+        .collect();
     if fields.iter().any(|field| !names::has_word(&field.name, BOX)) {
         fields.retain(|field| !names::has_word(&field.name, BOX));
     }
@@ -63,7 +65,7 @@ fn point_fields<'s>(sample: &'s Sample) -> Vec<&'s Field> {
     let has_points = |field: &&Field| {
         is_array(field) || field.is_mostly(|it| is_pair(it) || point::is_geometry(it))
     };
-    let mut fields = Vec::from_iter(sample.fields.iter().filter(is_whole).filter(has_points));
+    let mut fields: Vec<_> = sample.fields.iter().filter(is_whole).filter(has_points).collect();
     fields.sort_by_key(|field| {
         !is_array(field) && !field.is_mostly(|text| point::read(text).is_ok())
     });
@@ -134,7 +136,7 @@ fn settle_order(
 }
 
 fn settle_point(sample: &Sample, field: &Field, picker: &mut Picker) -> Source {
-    let points = Vec::from_iter(field.filled().filter_map(|text| point::read(text).ok()));
+    let points: Vec<_> = field.filled().filter_map(|text| point::read(text).ok()).collect();
     let is_geojson = field.name.strip_suffix("coordinates").is_some_and(|outer| {
         let shape = sample.field(&Place::Member(format!("{outer}type")));
         shape.is_some_and(|shape| shape.filled().any(|name| name.eq_ignore_ascii_case("point")))
@@ -188,7 +190,7 @@ pub fn settle(
     }
     let fields = point_fields(sample);
     if fields.is_empty() && are_points(lines) {
-        let points = Vec::from_iter(lines.iter().filter_map(|line| point::read(line).ok()));
+        let points: Vec<_> = lines.iter().filter_map(|line| point::read(line).ok()).collect();
         return Ok(Source::Lines(settle_order(&points, None, Order::LatitudeFirst, picker)));
     }
     let guess = |first: &&'_ Field| {

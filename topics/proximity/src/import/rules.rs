@@ -37,7 +37,7 @@ fn at_zero(places: &[Coordinates]) -> Option<Finding> {
 }
 
 fn repeated_positions(places: &[Coordinates]) -> Option<Finding> {
-    let repeated = places.len() - BTreeSet::from_iter(places).len();
+    let repeated = places.len() - places.iter().collect::<BTreeSet<_>>().len();
     let head = format!("A position is repeated {}.", count(repeated, "time"));
     (repeated > 0)
         .then(|| Finding::note(head).because("No cell is small enough to separate such places."))

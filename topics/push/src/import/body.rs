@@ -33,7 +33,10 @@ pub struct Body<'a> {
 
 fn is_heartbeat(text: &str) -> bool {
     let first_member = text.split(',').next().unwrap_or_default();
-    let letters = String::from_iter(first_member.chars().filter(char::is_ascii_alphabetic))
+    let letters = first_member
+        .chars()
+        .filter(char::is_ascii_alphabetic)
+        .collect::<String>()
         .to_ascii_lowercase();
     HEARTBEATS.contains(&letters.trim_start_matches("type").trim_start_matches("event"))
 }

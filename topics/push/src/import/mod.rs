@@ -119,7 +119,7 @@ fn read(text: &Text) -> Result<Reading, String> {
             .checked_for(body.has_ids().then_some("repeated or falling ids"));
     } else if head.status.is_some() && !http::concerns_event_stream(text.as_str()) {
         // It is an ordinary response, which the page offers to another topic.
-        return Err(Vec::from_iter(imported.findings.iter().map(refusal)).join(" "));
+        return Err(imported.findings.iter().map(refusal).collect::<Vec<_>>().join(" "));
     }
     Ok(Reading::Done(imported))
 }

@@ -132,9 +132,13 @@ fn joined_events(Stream { body, .. }: &Stream) -> Option<Finding> {
             || payload.lines().all(is_whole_message)
             || payload.contains("\n}\n{")
     };
-    let joined = Vec::from_iter(
-        body.events.iter().filter(|it| it.data.len() > 1).filter(is_joined).flat_map(Block::cells),
-    );
+    let joined: Vec<_> = body
+        .events
+        .iter()
+        .filter(|it| it.data.len() > 1)
+        .filter(is_joined)
+        .flat_map(Block::cells)
+        .collect();
     if joined.is_empty() {
         let only =
             body.events.first().filter(|only| only.data.len() > 1 && body.events.len() == 1)?;
@@ -309,7 +313,7 @@ fn is_smaller_number(id: &str, other: &str) -> bool {
 }
 
 fn resuming(Stream { head, body, .. }: &Stream) -> Option<Finding> {
-    let ids = Vec::from_iter(body.messages().filter_map(|event| event.id));
+    let ids: Vec<_> = body.messages().filter_map(|event| event.id).collect();
     let last = head.request.get("last-event-id");
     let without = body.messages().count() - ids.len();
     let mut seen = BTreeSet::new();
@@ -355,9 +359,13 @@ fn named_events(Stream { head, body, .. }: &Stream) -> Option<Finding> {
         .messages()
         .filter_map(|event| event.name)
         .filter(|name| !["", "message"].contains(&name.value));
-    let names = Vec::from_iter(
-        BTreeSet::from_iter(names.map(|it| it.value)).into_iter().take(MOST_NAMES).map(quoted),
-    );
+    let names: Vec<_> = names
+        .map(|it| it.value)
+        .collect::<BTreeSet<_>>()
+        .into_iter()
+        .take(MOST_NAMES)
+        .map(quoted)
+        .collect();
     let finding = Finding::note("Named events do not reach onmessage.").on_field("event");
     let advice = format!("Use addEventListener for names such as {}.", listed(&names));
     (!names.is_empty() && head.may_be_get()).then(|| finding.remedy(advice))

@@ -115,7 +115,7 @@ pub fn event_loop(messages: &[Message], readiness: Readiness, awaits: bool) -> S
                 ready.iter().filter_map(|connection| inboxes[*connection].pop_front()).collect()
             }
         };
-        let ended = Vec::from_iter(calls.extract_if(.., |(ends, _)| *ends <= now));
+        let ended: Vec<_> = calls.extract_if(.., |(ends, _)| *ends <= now).collect();
         if batch.is_empty() && ended.is_empty() {
             let next_message = upcoming.peek().map(|(_, message)| message.at);
             let Some(next) = calls.iter().map(|(ends, _)| *ends).chain(next_message).min() else {

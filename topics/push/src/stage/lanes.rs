@@ -262,7 +262,7 @@ impl Stage for Lanes {
         let has_webhook = self.lanes.iter().any(|lane| lane.way == Way::Webhook);
         let applicable =
             [Some(COMPLETE), has_webhook.then_some(ONCE), self.rules.idle_timeout.map(|_| OPEN)];
-        violations.checks(&Vec::from_iter(applicable.into_iter().flatten()))
+        violations.checks(&applicable.into_iter().flatten().collect::<Vec<_>>())
     }
 
     fn readouts(&self, now: Ms) -> Vec<Readout> {

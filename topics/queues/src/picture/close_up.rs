@@ -80,7 +80,7 @@ impl Planner<'_> {
             seats,
             tray: self.has_tray().then(|| tray.bottom_part(tray.w / TRAY_ASPECT)),
         };
-        let panels = Vec::from_iter(panel.map(|panel| (panel, strip)));
+        let panels: Vec<_> = panel.map(|panel| (panel, strip)).into_iter().collect();
         Layout {
             queues: vec![queue],
             producer,

@@ -192,9 +192,8 @@ impl Planner<'_> {
         let [run, doorstep, producer] = self.pipe_row(top, DOORSTEP_WIDTH);
 
         let at_side = self.wanted.iter().copied().find(|panel| !panel.is_over_time());
-        let mut below = Vec::from_iter(
-            self.wanted.iter().copied().filter(|panel| Some(*panel) != at_side).take(2),
-        );
+        let mut below: Vec<_> =
+            self.wanted.iter().copied().filter(|panel| Some(*panel) != at_side).take(2).collect();
         let lowest_body = LOWEST_ROW * em * self.moment.broker.workers_per_queue() as f32;
         let note_column = stage.split_left(bore + space.large).1;
         let divided = |strip: Track| {
@@ -233,7 +232,7 @@ impl Planner<'_> {
             seats: self.seats_in_rows(machine.split_bottom(space.small).0, bore),
             tray: self.has_tray().then_some(tray.top_part(HIGHEST_TRAY * em)),
         };
-        let mut panels = Vec::from_iter(at_side.map(|panel| (panel, side)));
+        let mut panels: Vec<_> = at_side.map(|panel| (panel, side)).into_iter().collect();
         panels.extend(self.side_by_side(strip, &below));
         Some(Layout {
             queues: vec![queue],

@@ -28,8 +28,8 @@ fn shown(moment: Moment, room: usize) -> Vec<Entry> {
         free -= usize::from(was_free && !is_pinned(entry));
         was_free || is_pinned(entry)
     };
-    let mut entries =
-        Vec::from_iter(records.ledger.iter().rev().filter(has_room).take(room).copied());
+    let mut entries: Vec<_> =
+        records.ledger.iter().rev().filter(has_room).take(room).copied().collect();
     entries.reverse();
     entries
 }

@@ -51,16 +51,19 @@ pub fn draw_bars(sketch: &mut Sketch, moment: Moment, area: Area) -> Option<Note
         stretches: vec![(wait.unwrap_or(0.0), look)],
         scale,
     };
-    let mut rows = Vec::from_iter(load.map(|load| Bar {
-        label: "load",
-        value: whole_percent(load) + " busy",
-        remark: Text::soft(&(whole_percent(1.0 - load) + " spare")).ink(Token::Green),
-        stretches: vec![
-            (BLOCKS * load, Look::Plain),
-            (BLOCKS * (1.0 - load), Look::Solid(Token::Green)),
-        ],
-        scale: BLOCKS,
-    }));
+    let mut rows: Vec<_> = load
+        .map(|load| Bar {
+            label: "load",
+            value: whole_percent(load) + " busy",
+            remark: Text::soft(&(whole_percent(1.0 - load) + " spare")).ink(Token::Green),
+            stretches: vec![
+                (BLOCKS * load, Look::Plain),
+                (BLOCKS * (1.0 - load), Look::Solid(Token::Green)),
+            ],
+            scale: BLOCKS,
+        })
+        .into_iter()
+        .collect();
     if moment.has_theory && moment.broker.wait_by_theory().is_some() {
         rows.push(wait_bar("wait by theory", theory, Look::Ghost(MEASURED)));
     }

@@ -66,8 +66,11 @@ impl<'a> Episodes<'a> {
         });
         let lost_disks = self.on_each_replica(&|id| {
             let wipe = |id| self.fault(id, &Action::Wipe, "loses disk").after(HOP..self.request);
-            [self.after_write(&[wipe(id)]), self.after_write(&Vec::from_iter((0..=id).map(wipe)))]
-                .concat()
+            [
+                self.after_write(&[wipe(id)]),
+                self.after_write(&(0..=id).map(wipe).collect::<Vec<_>>()),
+            ]
+            .concat()
         });
         let kind = |name, is_default, episodes| FaultKind { name, is_default, episodes };
         vec![
@@ -146,7 +149,10 @@ impl<'a> Episodes<'a> {
         let centre = |first: NodeId| (first..nodes).step_by(centres);
         let row = |skipped, length: u8| {
             let by_centre = (0..centres as NodeId).flat_map(centre);
-            Vec::from_iter(by_centre.skip(skipped).take(NodeId::from(length).min(nodes - 1).into()))
+            by_centre
+                .skip(skipped)
+                .take(NodeId::from(length).min(nodes - 1).into())
+                .collect::<Vec<_>>()
         };
         let mut all = vec![row(0, 1), row(0, w), row(1, r)];
         if centres > 1 {
@@ -157,8 +163,8 @@ impl<'a> Episodes<'a> {
     }
 
     fn cuts(&self) -> Vec<Episode> {
-        let cuts =
-            Vec::from_iter(self.sides().iter().map(|side| self.cut(side).after(self.pause())));
+        let cuts: Vec<_> =
+            self.sides().iter().map(|side| self.cut(side).after(self.pause())).collect();
         let mut all = Vec::new();
         for cut in &cuts {
             all.extend(self.around(cut.clone(), Move::ordinary(Action::Heal, "Network heals")));

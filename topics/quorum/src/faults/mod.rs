@@ -202,9 +202,11 @@ fn decision_and_answer(events: &[Event]) -> Option<(&Event, &Event)> {
     /// The request, and its arrival or refusal.
     const OPENING_EVENTS: usize = 2;
     let op = events.first()?.subject;
-    let later = Vec::from_iter(
-        events.iter().filter(|it| it.subject == op && it.tone != Tone::Bad).skip(OPENING_EVENTS),
-    );
+    let later: Vec<_> = events
+        .iter()
+        .filter(|it| it.subject == op && it.tone != Tone::Bad)
+        .skip(OPENING_EVENTS)
+        .collect();
     later
         .iter()
         .rev()

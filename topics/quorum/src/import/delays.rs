@@ -133,7 +133,7 @@ impl Delays {
         let mean = self.ping_mean_us.map(|mean| format!("a mean of {} ms", grouped_ms(mean)));
         let loss = (lost > 0.0).then(|| format!("{}% loss", quantity(lost)));
         if mean.is_some() || (lost > 0.0 && lost < 100.0) {
-            let figures = Vec::from_iter(mean.into_iter().chain(loss)).join(" and ");
+            let figures = mean.into_iter().chain(loss).collect::<Vec<_>>().join(" and ");
             return Some(format!(
                 "This is only the summary of ping, with {figures}. Paste the single replies, \
                  which ping prints unless it has -q."
@@ -230,10 +230,9 @@ fn has_line_numbers(lines: &[&str]) -> bool {
         .iter()
         .map(|line| line.trim())
         .filter(|line| line.starts_with(|c: char| c.is_ascii_digit()));
-    let numbers =
-        Vec::from_iter(data.map(|line| {
-            line.split_once(',').filter(|it| it.1.parse::<u32>().is_ok())?.0.parse().ok()
-        }));
+    let numbers: Vec<_> = data
+        .map(|line| line.split_once(',').filter(|it| it.1.parse::<u32>().is_ok())?.0.parse().ok())
+        .collect();
     numbers.len() > 2
         && [0usize, 1]
             .into_iter()

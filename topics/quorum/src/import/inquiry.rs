@@ -60,8 +60,8 @@ impl Rows for HistoryReader {
 }
 
 fn mark_records(text: &Text, read: &Read) {
-    let mut numbers =
-        Vec::from_iter(read.lines.iter().take(MARKED_RECORDS).flat_map(|(_, lines)| lines.clone()));
+    let mut numbers: Vec<_> =
+        read.lines.iter().take(MARKED_RECORDS).flat_map(|(_, lines)| lines.clone()).collect();
     numbers.dedup();
     for line in numbers.into_iter().filter_map(|number| text.line(number)) {
         line.mark(line.text, "Record");
@@ -219,8 +219,9 @@ impl ImportAnalysis for HistoryCheck {
     }
 
     fn findings(&self) -> Vec<Finding> {
-        Vec::from_iter(self.verdict.as_ref().map(|verdict| {
-            match verdict {
+        self.verdict
+            .as_ref()
+            .map(|verdict| match verdict {
                 Verdict::Linearizable => self.linearizable(""),
                 Verdict::If(held) => {
                     let index = self
@@ -252,8 +253,9 @@ impl ImportAnalysis for HistoryCheck {
                 ))
                 .because("No violation was found on other keys.")
                 .remedy("Try a shorter part of the history, or one with fewer unknown outcomes."),
-            }
-        }))
+            })
+            .into_iter()
+            .collect()
     }
 
     fn scene(&self, width: f32) -> Scene {

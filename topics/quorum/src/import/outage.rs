@@ -25,11 +25,10 @@ impl Shortfall {
     fn in_message(message: &str) -> Option<Shortfall> {
         /// As in “2 responses were required”.
         const MOST_WORDS_BETWEEN: usize = 3;
-        let words = Vec::from_iter(
-            message
-                .split(|it: char| !it.is_alphanumeric() && it != '_')
-                .filter(|it| !it.is_empty()),
-        );
+        let words: Vec<_> = message
+            .split(|it: char| !it.is_alphanumeric() && it != '_')
+            .filter(|it| !it.is_empty())
+            .collect();
         let after = |signs: &[&str]| {
             words
                 .windows(2)
@@ -123,9 +122,8 @@ pub fn script(
 
     // The first nodes hold the key, in one data centre after the other. The next node coordinates.
     let counted = (0..replicas).filter(|node| level.counts(node % centres, 0));
-    let crashes = String::from_iter(
-        counted.skip(present.into()).map(|node| format!("0:crash({});", node + 1)),
-    );
+    let crashes: String =
+        counted.skip(present.into()).map(|node| format!("0:crash({});", node + 1)).collect();
     let placement = match (centres, settings.data_centres) {
         (1, 1) => format!("n=!{replicas}"),
         (1, _) => format!("n=!{replicas}&rf=!0&dcs=!1"),

@@ -98,7 +98,7 @@ fn draw_title(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
 /// replicas.
 fn draw_tally(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
     let reply_of = |node| desk.op?.replies.iter().find(|reply| reply.counted && reply.from == node);
-    let replies = Vec::from_iter(shown.nodes().into_iter().rev().filter_map(reply_of));
+    let replies: Vec<_> = shown.nodes().into_iter().rev().filter_map(reply_of).collect();
     let count = desk.needed.max(replies.len()).max(1);
     let slots =
         area.narrowed_to(WIDEST_SLOT * sketch.em * count as f32).grid(count, 1, sketch.space.small);

@@ -92,7 +92,7 @@ fn draw(sketch: &mut Sketch, world: &World, at: Micros, op: &Op) {
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(Token::Soft, THIN));
     sketch.time_axis(TimeScale { plot, from: 0, to: length });
     let icon = |lane: usize| icons.row(lane, lanes).inset(sketch.space.tiny).fitted(0.9);
-    let icons = Vec::from_iter((0..lanes).map(icon));
+    let icons: Vec<_> = (0..lanes).map(icon).collect();
     for (lane, (icon, node)) in
         icons.into_iter().zip([None].into_iter().chain(members(nodes).map(Some))).enumerate()
     {

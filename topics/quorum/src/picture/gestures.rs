@@ -52,7 +52,7 @@ impl Strokes<World> for Gestures {
         }
         let middles =
             (0..world.nodes.len() as NodeId).map(|node| Some(layout.disk(node)?.middle().into()));
-        let side = cluster::side::cut_along(&Vec::from_iter(middles), from, to)
+        let side = cluster::side::cut_along(&middles.into_iter().collect::<Vec<_>>(), from, to)
             .ok_or("all nodes are on one side of it, so it cuts nothing")?;
         Ok(Drawn::Act(Action::Cut(side)))
     }

@@ -136,7 +136,7 @@ pub fn involves(world: &World, view: &View, client: ClientId) -> bool {
     let ops = match (SubjectKind::of(lit), index(lit)) {
         (Some(SubjectKind::Check), Some(check)) => ops_of_counterexample(world, check),
         (Some(SubjectKind::Op | SubjectKind::Message), _) => {
-            Vec::from_iter(op_of(world, lit).map(|op| op.id))
+            op_of(world, lit).map(|op| op.id).into_iter().collect::<Vec<_>>()
         }
         _ => Vec::new(),
     };

@@ -240,12 +240,18 @@ fn stored_history(shown: &Shown, node: NodeId) -> Vec<(Micros, Vec<Entry>)> {
     let world = shown.world;
     let messages =
         world.ops.iter().flat_map(|op| &op.messages).chain(world.background.iter().map(|it| &**it));
-    let arrived = Vec::from_iter(messages.filter(|it| {
-        let brings_price =
-            it.key == shown.key && matches!(it.kind, Write | Repair | Replay | Stream);
-        brings_price && it.replica() == Some(node) && it.lost.is_none() && it.arrives <= shown.at
-    }));
-    let by_arrival = order::sorted_indices(&Vec::from_iter(arrived.iter().map(|it| it.arrives)));
+    let arrived: Vec<_> = messages
+        .filter(|it| {
+            let brings_price =
+                it.key == shown.key && matches!(it.kind, Write | Repair | Replay | Stream);
+            brings_price
+                && it.replica() == Some(node)
+                && it.lost.is_none()
+                && it.arrives <= shown.at
+        })
+        .collect();
+    let by_arrival =
+        order::sorted_indices(&arrived.iter().map(|it| it.arrives).collect::<Vec<_>>());
     let mut held = Vec::new();
     let mut history = Vec::new();
     for message in by_arrival.into_iter().filter_map(|index| arrived.get(index as usize)) {

@@ -426,7 +426,7 @@ fn of_failure(shown: &Shown, op: &Op) -> Option<Note> {
 fn cause_of_timeout(shown: &Shown, op: &Op) -> String {
     let world = shown.world;
     let lost = op.messages.iter().filter(|it| it.lost.is_some()).filter_map(Message::replica);
-    let silent = set_of(&Vec::from_iter(lost));
+    let silent = set_of(&lost.into_iter().collect::<Vec<_>>());
     let would_do =
         |nodes: NodeSet| world.lacking(op.kind, op.key, op.coordinator, nodes & !silent) == 0;
     let reachable = set_of(world.replicas(op.key)) & !world.unreachable_from(op.coordinator);

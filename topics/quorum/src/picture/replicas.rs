@@ -232,7 +232,7 @@ pub fn stamp_text(naming: &Naming, entry: &Entry) -> String {
 /// The rest of a dotted version vector, such as “, saw A1 B1”. Empty if the writer had seen
 /// nothing.
 pub fn seen_text(naming: &Naming, entry: &Entry) -> String {
-    let counters = Vec::from_iter(entry.seen().entries().map(|it| naming.counter(it)));
+    let counters: Vec<_> = entry.seen().entries().map(|it| naming.counter(it)).collect();
     if counters.is_empty() { String::new() } else { format!(", saw {}", counters.join(" ")) }
 }
 

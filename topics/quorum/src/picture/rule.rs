@@ -147,7 +147,7 @@ fn worst_sets(shown: &Shown, pool: Pool, (w, r, n): (usize, usize, usize)) -> [V
     let can_drag = is_by_number(world, OpKind::Write) || is_by_number(world, OpKind::Read);
     let spread = world.replicas_per_dc(shown.key).map(usize::from);
     let choose = |kind: OpKind, op, size: usize, taken: &[usize]| {
-        let mut places = Vec::from_iter(0..n);
+        let mut places: Vec<_> = (0..n).collect();
         if world.is_local(kind) && pool == Pool::Replicas && !can_drag {
             let dc = shown.dc_at_desk(kind, op);
             places = (spread.iter().take(dc).sum()..spread.iter().take(dc + 1).sum()).collect();
@@ -157,8 +157,8 @@ fn worst_sets(shown: &Shown, pool: Pool, (w, r, n): (usize, usize, usize)) -> [V
         }
         let (shared, free): (Vec<usize>, Vec<usize>) =
             places.into_iter().partition(|place| taken.contains(place));
-        let chosen = Vec::from_iter(free.into_iter().chain(shared).take(size));
-        Vec::from_iter((0..n).filter(|place| chosen.contains(place)))
+        let chosen: Vec<_> = free.into_iter().chain(shared).take(size).collect();
+        (0..n).filter(|place| chosen.contains(place)).collect::<Vec<_>>()
     };
     if world.is_local(OpKind::Read) {
         let read = choose(OpKind::Read, shown.read, r, &[]);

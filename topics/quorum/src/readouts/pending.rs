@@ -47,9 +47,8 @@ fn stranded_write(world: &World, key: KeyId) -> Option<String> {
 }
 
 fn missed_delete(world: &World, key: KeyId) -> Option<String> {
-    let tombstones = Vec::from_iter(
-        world.watch().newest_acked(key).iter().copied().filter(|it| it.is_tombstone),
-    );
+    let tombstones: Vec<_> =
+        world.watch().newest_acked(key).iter().copied().filter(|it| it.is_tombstone).collect();
     match world.replicas_behind(key, &tombstones) {
         0 => None,
         behind => Some(format!(

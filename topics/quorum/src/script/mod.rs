@@ -138,7 +138,11 @@ fn without_complaints<T>((value, complaints): (T, Vec<Complaint>)) -> Result<T, 
     if complaints.is_empty() {
         return Ok(value);
     }
-    Err(Vec::from_iter(complaints.iter().map(|it| format!("{}: {}", it.part, it.why))).join("\n"))
+    Err(complaints
+        .iter()
+        .map(|it| format!("{}: {}", it.part, it.why))
+        .collect::<Vec<_>>()
+        .join("\n"))
 }
 
 fn open(link: &Link) -> Result<Box<dyn Player>, String> {

@@ -120,7 +120,7 @@ impl Trace {
 
     fn note_faults(&mut self, at: Micros, before: &World, world: &World) {
         let nodes = || 0..world.nodes.len() as NodeId;
-        let down = |world: &World| Vec::from_iter(nodes().filter(|node| !world.is_up(*node)));
+        let down = |world: &World| nodes().filter(|node| !world.is_up(*node)).collect::<Vec<_>>();
         let wiped_at = |world: &World, node| world.node(node).and_then(|it| it.wiped);
         for node in nodes().filter(|node| wiped_at(before, *node) != wiped_at(world, *node)) {
             self.events.push((at, Event::Wipe { node }));
@@ -246,12 +246,11 @@ fn requests(op: &Op) -> String {
     ];
     let mut parts = Vec::new();
     for (name, kind) in kinds {
-        let mut receivers = Vec::from_iter(
-            op.messages.iter().filter(|it| it.kind == kind).filter_map(Message::replica),
-        );
+        let mut receivers: Vec<_> =
+            op.messages.iter().filter(|it| it.kind == kind).filter_map(Message::replica).collect();
         receivers.sort_unstable();
         if !receivers.is_empty() {
-            parts.push(format!("{name} {}", String::from_iter(receivers.into_iter().map(letter))));
+            parts.push(format!("{name} {}", receivers.into_iter().map(letter).collect::<String>()));
         }
     }
     parts.join(", ")
@@ -268,15 +267,18 @@ fn state(world: &World) -> String {
         _ => format!("{}:-", letter(node)),
     };
     let of_key = |key| {
-        Vec::from_iter(members(set_of(world.replicas(key))).map(|node| stored(node, key))).join(" ")
+        members(set_of(world.replicas(key)))
+            .map(|node| stored(node, key))
+            .collect::<Vec<_>>()
+            .join(" ")
     };
-    let mut parts = Vec::from_iter(world.keys().map(of_key));
+    let mut parts: Vec<_> = world.keys().map(of_key).collect();
     for (node, holder) in world.nodes.iter().zip(0..).filter(|(node, _)| !node.hints.is_empty()) {
-        let owners = set_of(&Vec::from_iter(node.hints.iter().map(|hint| hint.owner)));
+        let owners = set_of(&node.hints.iter().map(|hint| hint.owner).collect::<Vec<_>>());
         parts.push(format!(
             "{} hints {}",
             letter(holder),
-            String::from_iter(members(owners).map(letter))
+            members(owners).map(letter).collect::<String>()
         ));
     }
     parts.join(", ")

@@ -30,7 +30,8 @@ pub const IMPORTS: &[Import] = &[Import {
 
 fn fit(text: &str) -> Fit {
     let is_own = |line: &str| {
-        let cells = Vec::from_iter(line.trim().trim_matches('|').split([',', '|']).map(str::trim));
+        let cells: Vec<_> =
+            line.trim().trim_matches('|').split([',', '|']).map(str::trim).collect();
         (line.contains("ENDPOINT") && line.contains("DB SIZE"))
             || member::status_header(&cells).is_some()
     };

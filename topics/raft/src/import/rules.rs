@@ -108,9 +108,8 @@ fn separate_clusters(status: &Status) -> Option<Finding> {
 fn alarm(status: &Status, name: &str, effect: &str) -> Option<Finding> {
     let raised = status.errors.iter().find(|error| error.text.contains(name))?;
     let words = status.errors.iter().flat_map(|error| error.text.split([' ', ',']));
-    let ids = BTreeSet::from_iter(
-        words.filter_map(|word| word.strip_prefix("memberID:")?.parse::<u64>().ok()),
-    );
+    let ids: BTreeSet<_> =
+        words.filter_map(|word| word.strip_prefix("memberID:")?.parse::<u64>().ok()).collect();
     let named =
         names(status.members.iter().filter(|member| member.id.is_some_and(|id| ids.contains(&id))));
     let finding =
@@ -192,8 +191,8 @@ fn ahead_of_leader(status: &Status) -> Option<Finding> {
 fn lag(status: &Status) -> Option<Finding> {
     let newest = status.newest().filter(|_| status.strangers().is_none())?;
     let index = newest.committed.value;
-    let mut behind =
-        Vec::from_iter(status.members.iter().filter(|member| member.applied.value < index));
+    let mut behind: Vec<_> =
+        status.members.iter().filter(|member| member.applied.value < index).collect();
     behind.sort_by_key(|member| member.applied.value);
     let finding = if newest.is_far_ahead_of(behind.first()?.applied.value) {
         behind.retain(|member| newest.is_far_ahead_of(member.applied.value));
@@ -430,9 +429,8 @@ fn aliases(status: &Status) -> Option<Finding> {
 }
 
 fn versions(status: &Status) -> Option<Finding> {
-    let all = BTreeSet::from_iter(
-        status.members.iter().filter_map(|it| it.row.get("VERSION")).map(Cell::brief),
-    );
+    let all: BTreeSet<_> =
+        status.members.iter().filter_map(|it| it.row.get("VERSION")).map(Cell::brief).collect();
     let versions = some_of(Some(all).filter(|all| all.len() > 1)?)?;
     Some(
         Finding::note(format!("The members run different versions: {versions}."))

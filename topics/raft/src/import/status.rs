@@ -144,7 +144,7 @@ impl Status {
             let list = if is_alias { &mut self.aliases } else { &mut self.members };
             list.push(member);
         }
-        if BTreeSet::from_iter(self.members.iter().map(|member| &member.name)).len()
+        if self.members.iter().map(|member| &member.name).collect::<BTreeSet<_>>().len()
             < self.members.len()
         {
             for (member, number) in self.members.iter_mut().zip(1..) {

@@ -236,7 +236,7 @@ fn draw_tally(
         return;
     }
     let voters = server.members();
-    let letters = String::from_iter(members((yes & voters) >> 1).map(letter));
+    let letters: String = members((yes & voters) >> 1).map(letter).collect();
     let [seats, yes, no] = [voters, yes & voters, no & voters].map(|set| set.count_ones() as usize);
     let area = match is_in_row {
         true => sketch.tally_area(line.left_middle(), seats).left_part(line.w - sketch.space.small),

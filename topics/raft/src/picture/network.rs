@@ -191,7 +191,7 @@ fn draw_cut(sketch: &mut Sketch, frame: &Frame) {
 fn draw_regions(sketch: &mut Sketch, frame: &Frame) {
     let Frame { world, layout, .. } = frame;
     let ground = Style::filled(Token::Wash);
-    let ids = Vec::from_iter(frame.ids());
+    let ids: Vec<_> = frame.ids().collect();
     for region in
         ids.chunk_by(|a, b| region_of(&world.settings, *a) == region_of(&world.settings, *b))
     {

@@ -110,7 +110,7 @@ fn draw_gap(sketch: &mut Sketch, frame: &Frame, all: TimeScale, head: Area) -> O
 
 fn draw_lane(sketch: &mut Sketch, lane: &Lane, phases: &[Phase], now: Micros) {
     let ends = phases.iter().skip(1).map(|next| next.since).chain([now]);
-    let spans = Vec::from_iter(phases.iter().zip(ends).filter(|(_, end)| *end > lane.scale.from));
+    let spans: Vec<_> = phases.iter().zip(ends).filter(|(_, end)| *end > lane.scale.from).collect();
     for stretch in spans.chunk_by(|a, b| (a.0.role, a.0.term) == (b.0.role, b.0.term)) {
         let (Some((first, _)), Some((last, end))) = (stretch.first(), stretch.last()) else {
             continue;

@@ -28,7 +28,7 @@ pub fn is_for_site(limit: &Limit) -> bool {
 
 /// Names and lights the limits of which a finding holds, if there are any.
 fn about(limits: &[Limit], holds: fn(&Limit) -> bool, finding: Finding) -> Option<Finding> {
-    let found = Vec::from_iter(limits.iter().filter(|limit| holds(limit)));
+    let found: Vec<_> = limits.iter().filter(|limit| holds(limit)).collect();
     let reason = format!(
         "Zone {}: {}",
         listed(found.iter().map(|limit| limit.zone.as_str())),
@@ -161,7 +161,7 @@ fn described(limit: &Limit) -> [String; 2] {
 
 fn allowance(limits: &[Limit]) -> Option<Finding> {
     let shown = &limits[..limits.len().min(MOST_DESCRIBED)];
-    let sentences = Vec::from_iter(shown.iter().flat_map(described));
+    let sentences: Vec<_> = shown.iter().flat_map(described).collect();
     let (head, rest) = sentences.split_first()?;
     let finding =
         Finding::note(head).because(rest.join(" ")).on(shown.iter().map(|limit| limit.at));

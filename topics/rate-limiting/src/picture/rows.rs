@@ -84,7 +84,7 @@ pub fn draw_lanes(sketch: &mut Sketch, area: Area, lanes: &[Lane], users: usize)
     let mechanisms = Track::share(if is_pair { 1.3 } else { 0.6 });
     let [mechanisms, tracks] =
         body.split_right(space.medium).0.columns(space.large, [mechanisms, Track::rest()]);
-    let all = Vec::from_iter(lanes.iter().map(|lane| &lane.topic.trail.everyone));
+    let all: Vec<_> = lanes.iter().map(|lane| &lane.topic.trail.everyone).collect();
     let tallest = history::tallest(sketch, history::scale(first, tracks), &all);
     let (note, subject) = notes::about_lanes(lanes);
 

@@ -93,7 +93,7 @@ pub fn draw_two(sketch: &mut Sketch, area: Area, world: &World) {
         area.rows(space.medium, [notes::row(sketch, area), sketch.lines(1), Track::rest(), tracks]);
     let tracks = tracks.split_bottom(LINE_HEIGHT * sketch.em).0;
     let columns = area.grid(2, 1, space.huge);
-    let all = Vec::from_iter(world.lanes.iter().map(|lane| &lane.topic.trail.everyone));
+    let all: Vec<_> = world.lanes.iter().map(|lane| &lane.topic.trail.everyone).collect();
     let tallest = history::tallest(sketch, history::scale(world.first(), columns.cell(0)), &all);
 
     sketch.line(titles.top_middle(), area.bottom_middle(), Style::line(Token::Line, HAIRLINE));

@@ -58,7 +58,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane, count: usize) {
     let [people, counters, tracks] = body.columns(space.huge, [1.0, 6.3, 8.0].map(Track::share));
     let users = Users { lane, people, counters, tracks, rows: body.grid(1, count, space.medium) };
     let scale = history::scale(lane, tracks);
-    let by_user = Vec::from_iter(lane.topic.trail.by_user.iter().take(count));
+    let by_user: Vec<_> = lane.topic.trail.by_user.iter().take(count).collect();
     let tallest = history::tallest(sketch, scale, &by_user);
     let note = notes::about_users(lane, group_name(lane.topic.settings.scope));
 

@@ -39,9 +39,8 @@ impl Lock {
 
     /// Returns which servers have agreed. A client without a majority takes its keys back.
     pub fn acquire(&mut self, client: usize) -> Vec<bool> {
-        let votes = Vec::from_iter(
-            self.servers.iter_mut().map(|server| server.run(&command(client)) == Ok(OK)),
-        );
+        let votes: Vec<_> =
+            self.servers.iter_mut().map(|server| server.run(&command(client)) == Ok(OK)).collect();
         self.is_working[client] = true;
         if votes.iter().filter(|it| **it).count() < self.majority() {
             self.release(client, true);

@@ -55,7 +55,7 @@ impl Reply {
             }
             Reply::List(items) if items.is_empty() => "(empty array)".into(),
             Reply::List(items) => {
-                format!("[{}]", Vec::from_iter(items.iter().map(Reply::text)).join(", "))
+                format!("[{}]", items.iter().map(Reply::text).collect::<Vec<_>>().join(", "))
             }
         }
     }

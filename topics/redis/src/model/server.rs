@@ -81,11 +81,12 @@ impl Server {
 
     /// The keys with a deadline, in the order in which samples will reach them.
     pub fn expiring_keys(&self) -> Vec<Bytes> {
-        let keys =
-            Vec::from_iter(self.keys.iter().filter(|(_, entry)| entry.deadline_ms.is_some()));
-        let distances = Vec::from_iter(
-            keys.iter().map(|(key, _)| u64::from(hash(key).wrapping_sub(self.expiry_cursor))),
-        );
+        let keys: Vec<_> =
+            self.keys.iter().filter(|(_, entry)| entry.deadline_ms.is_some()).collect();
+        let distances: Vec<_> = keys
+            .iter()
+            .map(|(key, _)| u64::from(hash(key).wrapping_sub(self.expiry_cursor)))
+            .collect();
         sim::order::sorted_indices(&distances)
             .into_iter()
             .map(|index| keys[index as usize].0.clone())

@@ -251,7 +251,7 @@ fn draw_search(sketch: &mut Sketch, towers: &Towers, console: &Console, motion: 
 
 fn draw_sum(sketch: &mut Sketch, row: Area, console: &Console) {
     if let Some(last) = console.jumps().last() {
-        let spans = Vec::from_iter(console.jumps().map(|jump| number(jump.to - jump.from)));
+        let spans: Vec<_> = console.jumps().map(|jump| number(jump.to - jump.from)).collect();
         let place = format!("place {}", number(last.to));
         let sum = format!("{} = {place}", spans.join(" + "));
         let summary = format!("{} to {place}", count(spans.len(), "hop"));

@@ -25,9 +25,12 @@ pub fn draw_expiry(sketch: &mut Sketch, body: Area, console: &Console, items: &[
         [Track::rest().at_most(body.w / 2.0), sketch.lines(1), sketch.lines(1)],
     );
     if !console.samples.is_empty() {
-        let counts =
-            Vec::from_iter(console.samples.iter().map(|sample| sample.expired.to_string()))
-                .join(", ");
+        let counts = console
+            .samples
+            .iter()
+            .map(|sample| sample.expired.to_string())
+            .collect::<Vec<_>>()
+            .join(", ");
         let text = sketch.clipped(Text::new(&format!("deleted per sample: {counts}")), history.w);
         sketch.label(text, Place::left_in(history));
     }

@@ -104,7 +104,7 @@ fn draw_value(sketch: &mut Sketch, room: Area, value: &Value) {
 }
 
 fn contents(value: &Value) -> Vec<String> {
-    let texts = |items: &[Bytes]| Vec::from_iter(items.iter().map(|item| printable(item)));
+    let texts = |items: &[Bytes]| items.iter().map(|item| printable(item)).collect::<Vec<_>>();
     match value {
         Value::Text { bytes, .. } => vec![printable(bytes)],
         Value::List(items) => texts(items),
@@ -135,9 +135,8 @@ pub fn draw_sets(sketch: &mut Sketch, body: Area, console: &Console, items: &[It
         (both, online, friends, true),
         (right, friends, online, false),
     ] {
-        let people = Vec::from_iter(
-            set.iter().filter(|it| other.contains(it) == is_shared).take(MOST_PEOPLE),
-        );
+        let people: Vec<_> =
+            set.iter().filter(|it| other.contains(it) == is_shared).take(MOST_PEOPLE).collect();
         let seats = area.inset(sketch.space.large).grid(
             people.len().clamp(1, 2),
             people.len().div_ceil(2).max(1),

@@ -63,8 +63,8 @@ fn read(text: &Text) -> Result<Reading, String> {
             }),
         ),
     ];
-    let mut backlogs =
-        Vec::from_iter(standbys.iter().filter_map(|it| Some((it.backlog_bytes?, &it.name))));
+    let mut backlogs: Vec<_> =
+        standbys.iter().filter_map(|it| Some((it.backlog_bytes?, &it.name))).collect();
     backlogs.sort_by_key(|(bytes, _)| std::cmp::Reverse(*bytes));
     let rows = backlogs.into_iter().map(|(bytes, name)| vec![name.clone(), rules::size(bytes)]);
     let imported =

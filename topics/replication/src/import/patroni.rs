@@ -58,10 +58,11 @@ impl Cluster {
                        header. If it is empty, check that Patroni runs.";
             return if is_list(text.as_str()) { Err(why) } else { Ok(None) };
         };
-        if BTreeSet::from_iter(
-            rows.iter().map(|row| (&row.cell("Cluster").text, &row.cell("Group").text)),
-        )
-        .len()
+        if rows
+            .iter()
+            .map(|row| (&row.cell("Cluster").text, &row.cell("Group").text))
+            .collect::<BTreeSet<_>>()
+            .len()
             > 1
         {
             return Err("This list has several clusters or Citus groups; paste the list of one.");
@@ -141,7 +142,7 @@ fn lag_bytes(member: &Row) -> Option<u64> {
 
 fn is_barred(member: &Row) -> bool {
     let pairs = member.cells.iter().map(|cell| format!("{}:{};", cell.column, cell.text));
-    let tags = String::from_iter(pairs).to_lowercase().replace([' ', '"', '\''], "");
+    let tags = pairs.into_iter().collect::<String>().to_lowercase().replace([' ', '"', '\''], "");
     tags.contains("nofailover:true") || tags.contains("failover_priority:0")
 }
 
@@ -200,8 +201,8 @@ fn not_following(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn lag(cluster: &Cluster) -> Option<Finding> {
-    let mut behind =
-        Vec::from_iter(cluster.replicas.iter().filter(|replica| lag_bytes(replica) != Some(0)));
+    let mut behind: Vec<_> =
+        cluster.replicas.iter().filter(|replica| lag_bytes(replica) != Some(0)).collect();
     behind.sort_by_key(|replica| Reverse(lag_bytes(replica)));
     let lags = some_of(behind.iter().map(|replica| match lag_bytes(replica) {
         Some(bytes) => format!("{} is {} behind", name(replica), size(bytes)),

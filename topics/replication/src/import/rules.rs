@@ -67,9 +67,11 @@ fn worst(
     measure: fn(&Standby) -> Option<u64>,
     words: fn(u64) -> String,
 ) -> Option<(&Standby, u64, String)> {
-    let mut all = Vec::from_iter(
-        view.standbys.iter().filter_map(|it| Some((it, measure(it).filter(|it| *it >= least)?))),
-    );
+    let mut all: Vec<_> = view
+        .standbys
+        .iter()
+        .filter_map(|it| Some((it, measure(it).filter(|it| *it >= least)?)))
+        .collect();
     all.sort_by_key(|(_, value)| Reverse(*value));
     let ((standby, value), others) = all.split_first()?;
     let others =

@@ -27,9 +27,9 @@ fn own_columns() -> impl Iterator<Item = Meaning> {
 
 /// A text is the view if it names two of its columns, of which at least one is its own.
 pub fn fit(text: &str) -> Fit {
-    let head = Vec::from_iter(text.lines().take(EXAMINED_LINES)).join("\n").to_lowercase();
-    let words =
-        BTreeSet::from_iter(head.split(|sign: char| !sign.is_alphanumeric() && sign != '_'));
+    let head = text.lines().take(EXAMINED_LINES).collect::<Vec<_>>().join("\n").to_lowercase();
+    let words: BTreeSet<_> =
+        head.split(|sign: char| !sign.is_alphanumeric() && sign != '_').collect();
     let found = |names: &[&str]| names.iter().filter(|name| words.contains(*name)).count();
     let own =
         own_columns().filter(|column| column.names().any(|name| words.contains(name))).count();
@@ -86,22 +86,26 @@ fn standbys(text: &Text, table: &Table) -> Result<Vec<Standby>, String> {
             gap.line
         ));
     }
-    let pids = Vec::from_iter(
-        table.rows.iter().filter_map(|row| row.cell("pid").text.parse::<u32>().ok()),
-    );
-    if BTreeSet::from_iter(&pids).len() < pids.len() {
+    let pids: Vec<_> =
+        table.rows.iter().filter_map(|row| row.cell("pid").text.parse::<u32>().ok()).collect();
+    if pids.iter().collect::<BTreeSet<_>>().len() < pids.len() {
         return Err("A pid appears twice, so this is more than one result; paste only one.".into());
     }
     let rows = table.rows.iter().filter(|row| !row.is("state", "backup"));
     let mut all: Vec<_> = rows.map(|row| Standby::read(text, row)).collect::<Result<_, _>>()?;
     let newest =
         all.iter().filter_map(|it| it.primary.max(it.sent).max(it.flushed).max(it.replayed)).max();
-    let replies =
-        named_rows::times_ms(text, &Vec::from_iter(all.iter().map(|it| it.row.cell("reply_time"))));
+    let replies = named_rows::times_ms(
+        text,
+        &all.iter().map(|it| it.row.cell("reply_time")).collect::<Vec<_>>(),
+    );
     // Unless somebody has named them, all standbys are called “walreceiver”.
     let naming =
         ["application_name", "client_hostname", "client_addr"].into_iter().find(|column| {
-            BTreeSet::from_iter(all.iter().filter_map(|it| Some(it.row.get(column)?.brief()))).len()
+            all.iter()
+                .filter_map(|it| Some(it.row.get(column)?.brief()))
+                .collect::<BTreeSet<_>>()
+                .len()
                 == all.len()
         });
     for ((standby, reply_ms), number) in all.iter_mut().zip(replies).zip(1..) {

@@ -41,8 +41,8 @@ fn draw_lag_chart(sketch: &mut Sketch, world: &World, area: Area) {
     let from = now.saturating_sub(KEPT_FOR);
     let to = now.max(SHORTEST_SPAN);
     let moments = (from.div_ceil(STEP)..=now / STEP).map(|index| index * STEP).chain([now]);
-    let samples = Vec::from_iter(moments.map(|at| (at, history.at(at))));
-    let values = Vec::from_iter(samples.iter().map(|(at, sample)| (*at, f64::from(sample.lag))));
+    let samples: Vec<_> = moments.map(|at| (at, history.at(at))).collect();
+    let values: Vec<_> = samples.iter().map(|(at, sample)| (*at, f64::from(sample.lag))).collect();
     let mut bands: Vec<Band> = Vec::new();
     for ((from, sample), (to, _)) in samples.iter().zip(samples.iter().skip(1)) {
         let label = match sample.trouble {
@@ -169,11 +169,8 @@ fn legs(stage: &Stage, value: u32, write: &Write) -> Vec<Leg> {
     }
     let held_until = released.unwrap_or(end);
     let until = |at: Option<Micros>| at.unwrap_or(held_until).min(held_until);
-    let mut legs = Vec::from_iter(stages.into_iter().map(|(name, look, at)| Leg {
-        name,
-        until: until(at),
-        look,
-    }));
+    let mut legs: Vec<_> =
+        stages.into_iter().map(|(name, look, at)| Leg { name, until: until(at), look }).collect();
     legs.push(Leg { name: "ack", until: end, look: Look::Tinted(Token::Green) });
     legs
 }

@@ -49,12 +49,11 @@ impl Marker {
 }
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, strips: &Strips) {
-    let deciders = Vec::from_iter(
-        stage
-            .servers()
-            .filter(Server::has_lane)
-            .filter_map(|leader| Some(gate::decider(stage, leader)?.id)),
-    );
+    let deciders: Vec<_> = stage
+        .servers()
+        .filter(Server::has_lane)
+        .filter_map(|leader| Some(gate::decider(stage, leader)?.id))
+        .collect();
     for server in stage.servers().filter(|server| !server.has_led()) {
         let decisive =
             Marker::of(stage.world.settings.commit()).filter(|_| deciders.contains(&server.id));
@@ -82,9 +81,9 @@ fn draw_markers(
     let is_shown = |marker: &Marker| {
         server.is_up && (stage.shows(Extra::Markers) || Some(*marker) == decisive)
     };
-    let markers = Vec::from_iter(Marker::ALL.into_iter().filter(is_shown));
-    let tips =
-        Vec::from_iter(markers.iter().map(|marker| stage.gliding_x(server.id, marker.position())));
+    let markers: Vec<_> = Marker::ALL.into_iter().filter(is_shown).collect();
+    let tips: Vec<_> =
+        markers.iter().map(|marker| stage.gliding_x(server.id, marker.position())).collect();
     let width = sketch.width_of(&Text::name(Marker::Received.name()).small()) + sketch.space.medium;
     let anchor =
         markers.iter().position(|marker| Some(*marker) == decisive).unwrap_or(markers.len() / 2);

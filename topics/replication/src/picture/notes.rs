@@ -496,7 +496,7 @@ fn after_write(stage: &Stage) -> Option<Note> {
     let has_on_disk = |server: &Server| {
         server.index_of(value).is_some_and(|index| index < server.node.replica.flushed)
     };
-    let disks = Vec::from_iter(stage.servers().filter(has_on_disk).map(|server| server.id));
+    let disks: Vec<_> = stage.servers().filter(has_on_disk).map(|server| server.id).collect();
     let place = match disks[..] {
         [] => "on no disk yet".into(),
         [only] => format!("only on {}’s disk", world.name(only)),

@@ -50,7 +50,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
             flight.from != deposed || !(is(flight, COPY) || is(flight, HEARTBEAT))
         });
     }
-    let flying = Vec::from_iter(flights.iter().filter(|flight| is_flying(flight, now)));
+    let flying: Vec<_> = flights.iter().filter(|flight| is_flying(flight, now)).collect();
     let is_crowded = flying.iter().filter(|flight| !flight.label.is_routine()).count() > MOST_PILLS;
     let mut dots: [Vec<Point>; Token::COUNT] = Default::default();
     let is_watched = |flight: &Flight| {
@@ -232,7 +232,7 @@ fn route(sketch: &Sketch, stage: &Stage, flight: &Flight) -> Option<Path> {
     let from = stage.server(flight.from);
     let to = stage.server(flight.to);
     let number = flight.label.number();
-    let backwards = |points: Vec<Point>| Vec::from_iter(points.into_iter().rev());
+    let backwards = |points: Vec<Point>| points.into_iter().rev().collect::<Vec<_>>();
     let points = match (client_of(flight.from), client_of(flight.to)) {
         (Some(client), _) if is(flight, WRITE) => clients::write_route(stage, client, to?),
         (Some(client), _) => clients::read_route(stage, client, to?),

@@ -132,7 +132,11 @@ fn draw_heap(sketch: &mut Sketch, foot: Point, heap: Heap, abreast: usize, pitch
     };
     let mut below = 0;
     for (count, colour) in heap.into_iter().zip(COLOURS) {
-        sketch.dots(Vec::from_iter((below..below + count).map(place)), FILL * pitch / 2.0, colour);
+        sketch.dots(
+            (below..below + count).map(place).collect::<Vec<_>>(),
+            FILL * pitch / 2.0,
+            colour,
+        );
         below += count;
     }
     place(below.saturating_sub(1)).up(pitch / 2.0)

@@ -22,9 +22,8 @@ const SCORE_LABEL_WIDTH: Em = Em(12.6);
 
 /// A value for each whole second, and the last once more at the end of its second.
 fn values(lane: Lane, value: &dyn Fn(&Second) -> f64) -> Vec<(Micros, f64)> {
-    let mut values = Vec::from_iter(
-        lane.calls.records.seconds.iter().map(|second| (second.began, value(second))),
-    );
+    let mut values: Vec<_> =
+        lane.calls.records.seconds.iter().map(|second| (second.began, value(second))).collect();
     values.extend(values.last().map(|&(at, value)| (at + SECOND, value)));
     values
 }

@@ -168,7 +168,7 @@ pub fn draw_tray(sketch: &mut Sketch, area: Area, lane: Lane) {
     tries::draw(
         sketch,
         lane,
-        &Vec::from_iter(shown.map(|(index, request)| (place(index), *request))),
+        &shown.map(|(index, request)| (place(index), *request)).collect::<Vec<_>>(),
         radius,
     );
 }

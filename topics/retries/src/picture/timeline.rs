@@ -373,9 +373,10 @@ pub fn summary(lane: Lane) -> Text {
         || lane.calls.records.clients.all().iter().filter_map(|client| client.stories.back());
     let born = latest().map(|story| story.born).max();
     let together = latest().filter(|story| Some(story.born) == born);
-    let calls = Vec::from_iter(together.filter_map(|story| story.tries.first()));
+    let calls: Vec<_> = together.filter_map(|story| story.tries.first()).collect();
     let refused = calls.iter().filter(|call| call.admitted.is_none() && !was_held(call)).count();
-    let held = Vec::from_iter(calls.iter().filter(|call| was_held(call)).map(|call| call.admitted));
+    let held: Vec<_> =
+        calls.iter().filter(|call| was_held(call)).map(|call| call.admitted).collect();
     Text::new(&match held.as_slice() {
         _ if !calls.iter().any(|call| call.is_trial) => String::new(),
         [] if refused == 0 => String::new(),

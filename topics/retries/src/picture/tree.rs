@@ -103,8 +103,8 @@ fn places(tree: &Tree, lane: Lane, level: usize) -> Vec<Point> {
     if level == 0 {
         return vec![tree.place(&CallPath::default(), 0)];
     }
-    let mut places =
-        Vec::from_iter(followed.calls.iter().map(|call| tree.place(&call.path, level)));
+    let mut places: Vec<_> =
+        followed.calls.iter().map(|call| tree.place(&call.path, level)).collect();
     if level < tree.levels {
         places.dedup();
     }
@@ -116,9 +116,11 @@ fn draw_calls(sketch: &mut Sketch, tree: &Tree, lane: Lane) -> Option<Point> {
     let followed = lane.calls.records.followed.as_ref()?;
     let hue = lane.colour(&followed.request);
     for level in 1..=tree.levels {
-        let mut ends = Vec::from_iter(
-            followed.calls.iter().map(|it| [level - 1, level].map(|at| tree.place(&it.path, at))),
-        );
+        let mut ends: Vec<_> = followed
+            .calls
+            .iter()
+            .map(|it| [level - 1, level].map(|at| tree.place(&it.path, at)))
+            .collect();
         ends.dedup();
         let short = if level == tree.levels { tree.radius(level - 1) } else { 0.0 };
         let branches = ends.into_iter().fold(Path::default(), |path, [from, to]| {

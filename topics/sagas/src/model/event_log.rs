@@ -239,7 +239,8 @@ impl EventLog {
     }
 
     pub fn beat(&mut self) -> Vec<Happening> {
-        let mut happenings = Vec::from_iter(self.downtime.beat().then_some(Happening::Restarted));
+        let mut happenings: Vec<_> =
+            self.downtime.beat().then_some(Happening::Restarted).into_iter().collect();
         happenings.extend(self.project());
         happenings.extend(self.answer());
         happenings.extend(
@@ -256,7 +257,7 @@ impl EventLog {
             return None;
         }
         self.shown += if self.has_bug { amount.max(0) } else { amount };
-        self.position = self.position + 1;
+        self.position += 1;
         self.worked = 0;
         Some(Happening::Applied(self.position))
     }

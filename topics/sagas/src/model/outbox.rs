@@ -155,7 +155,7 @@ impl Outbox {
 
     /// The parts work from the consumer backwards, so that an event makes one hop in a beat.
     pub fn beat(&mut self) -> Vec<Happening> {
-        let mut happenings = Vec::from_iter(self.consume());
+        let mut happenings: Vec<_> = self.consume().into_iter().collect();
         happenings.extend(self.travelling.iter().map(|id| Happening::Stored(*id)));
         self.broker.append(&mut self.travelling);
         happenings.extend(self.relay_downtime.beat().then_some(Happening::RelayRestarted));

@@ -124,7 +124,7 @@ fn draw_events(sketch: &mut Sketch, cells: Cells, log: &EventLog) {
 
 /// A bar for the balance after each event, and a line at the height of the read model's balance.
 fn draw_balances(sketch: &mut Sketch, area: Area, cells: Cells, log: &EventLog, position: f32) {
-    let balances = Vec::from_iter((1..=log.version()).map(|version| log.balance_at(version)));
+    let balances: Vec<_> = (1..=log.version()).map(|version| log.balance_at(version)).collect();
     let highest = balances.iter().copied().fold(log.shown.max(LEAST_TOP_BALANCE), i32::max);
     let lowest = balances.iter().copied().fold(log.shown.min(0), i32::min);
     let [_, plot] = area.padded(0.0, sketch.space.tiny).rows(0.0, [sketch.lines(1), Track::rest()]);

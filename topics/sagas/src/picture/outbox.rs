@@ -179,9 +179,8 @@ fn draw_broker(sketch: &mut Sketch, area: Area, outbox: &Outbox) -> (Area, Optio
             true => (*id, Look::Tinted(colour(*id))),
             false => (*id, Look::Solid(colour(*id))),
         });
-    let events = Vec::from_iter(
-        stored.chain(outbox.lost().first().map(|id| (*id, Look::Ghost(Token::Red)))),
-    );
+    let events: Vec<_> =
+        stored.chain(outbox.lost().first().map(|id| (*id, Look::Ghost(Token::Red)))).collect();
     let queue = pipe
         .padded(end + sketch.space.small, 0.0)
         .flattened_to((FILLED * pipe.h).max(ICON * sketch.em));

@@ -71,7 +71,7 @@ fn write_head(sketch: &mut Sketch, head: Area, saga: &Saga, shown: usize) {
 fn shown_orders(saga: &Saga, room: usize) -> Vec<Order> {
     let numbers = |is_open: bool| {
         let orders = saga.orders.iter().filter(move |order| order.status.is_open() == is_open);
-        Vec::from_iter(orders.map(|order| order.number))
+        orders.map(|order| order.number).collect::<Vec<_>>()
     };
     let mut shown = numbers(true);
     shown.truncate(room);

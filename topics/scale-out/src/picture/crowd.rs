@@ -138,7 +138,7 @@ impl Picture<'_> {
         if crowd.figures <= MOST_PERSONS && size >= SMALLEST_PERSON_PX {
             return places.for_each(|(at, turn)| self.sketch.person(at, size, ink_at(turn)));
         }
-        let places = Vec::from_iter(places);
+        let places: Vec<_> = places.into_iter().collect();
         for ink in (0..groups.max(1)).map(|group| hue(group).into()).chain([LOGGED_OUT]) {
             let own = places.iter().filter(|(_, turn)| ink_at(*turn) == ink).map(|(at, _)| *at);
             self.sketch.dots(own, DOT_SHARE * size, ink);

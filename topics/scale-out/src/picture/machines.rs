@@ -170,7 +170,7 @@ impl Picture<'_> {
         let [columns, rows] = [pile.w, pile.h].map(|side| (side / pitch) as usize);
         let cells =
             pile.inset(THIN).grid(columns.max(1), rows.max(1), 0.0).cells().take(columns * rows);
-        self.sketch.dots(Vec::from_iter(cells.map(Area::middle)), pitch / 3.0, Token::Red);
+        self.sketch.dots(cells.map(Area::middle).collect::<Vec<_>>(), pitch / 3.0, Token::Red);
     }
 
     /// The dashed line at which machines are full, along the top of an area. Its word stands beside

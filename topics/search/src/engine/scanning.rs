@@ -51,9 +51,8 @@ impl Engine {
             step(Touch::Moved).saying(head, "The documents are read one after the other."),
         );
 
-        let documents = Vec::from_iter(
-            self.stored().map(|(document, text)| (document, tokenizer.tokens(text))),
-        );
+        let documents: Vec<_> =
+            self.stored().map(|(document, text)| (document, tokenizer.tokens(text))).collect();
         for batch in documents.chunks(documents.len().div_ceil(MOST_STEPS).max(1)) {
             for (document, tokens) in batch {
                 scan.reached = *document;

@@ -94,7 +94,7 @@ fn is_word(piece: &str) -> bool {
 /// How many letters the words of a field have. A value that repeats, such as a category, counts
 /// once.
 fn letters(field: &Field) -> usize {
-    let words = BTreeSet::from_iter(field.filled()).into_iter().flat_map(str::split_whitespace);
+    let words = field.filled().collect::<BTreeSet<_>>().into_iter().flat_map(str::split_whitespace);
     words.filter(|piece| is_word(piece)).map(|word| word.chars().count()).sum()
 }
 
@@ -115,7 +115,7 @@ fn is_named(field: &Field) -> bool {
 pub fn text<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
     /// A field with another name must have this many times as much text to be preferred.
     const NAME_WEIGHT: usize = 3;
-    let texts = Vec::from_iter(sample.fields.iter().filter(|field| has_text(field)));
+    let texts: Vec<_> = sample.fields.iter().filter(|field| has_text(field)).collect();
     let weight = |field: &&Field| letters(field) * if is_named(field) { NAME_WEIGHT } else { 1 };
     let best = texts.iter().copied().rev().max_by_key(weight);
     let is_doubtful =

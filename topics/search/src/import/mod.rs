@@ -154,8 +154,8 @@ impl Rows for Documents {
     fn line(&mut self, line: Line) -> Result<(), String> {
         match &mut self.table {
             Some((records, place)) => records.line(line, &mut |row| {
-                let parts =
-                    Vec::from_iter([row.get(Some(place))].into_iter().chain(row.further(place)));
+                let parts: Vec<_> =
+                    [row.get(Some(place))].into_iter().chain(row.further(place)).collect();
                 if parts == [""] {
                     return Err("the indexed field is empty, so this document is left out".into());
                 }

@@ -16,7 +16,7 @@ fn markup(collection: &Collection) -> Option<Finding> {
 }
 
 fn terms(collection: &Collection) -> Option<Finding> {
-    let numbered = Vec::from_iter((1..).zip(collection.texts.iter().map(|text| &**text)));
+    let numbered: Vec<_> = (1..).zip(collection.texts.iter().map(|text| &**text)).collect();
     let [words, stems] = [Tokenizer::Unicode61, Tokenizer::Porter]
         .map(|it| Segment::of(0, &numbered, it).lists.len());
     let head =

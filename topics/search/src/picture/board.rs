@@ -42,7 +42,8 @@ impl Board {
     }
 
     pub fn under_database(sketch: &Sketch, area: Area, engine: &Engine, rows: usize) -> Board {
-        let board = Board::new(sketch, area, Vec::from_iter(1..=engine.last_document()), rows);
+        let board =
+            Board::new(sketch, area, (1..=engine.last_document()).collect::<Vec<_>>(), rows);
         let sheets = Track::fixed((area.h / 5.0).min(HIGHEST_SHEET * sketch.em).min(area.w / 12.0));
         let [sheets, index] = board.lists.rows(sketch.space.small, [sheets, Track::rest()]);
         let (titles, lists) = index.split_top(LINE_HEIGHT * sketch.em + sketch.space.tiny);

@@ -60,7 +60,7 @@ pub fn write(sketch: &mut Sketch, page: Area, head: Text, text: &str, marker: Ma
         head,
         Place::left_in(top.split_right(LARGEST_FOLD * sketch.em).0.moved(sketch.space.tiny, 0.0)),
     );
-    let words = Vec::from_iter(text.split_whitespace().take(MOST_WORDS));
+    let words: Vec<_> = text.split_whitespace().take(MOST_WORDS).collect();
     let first_mark = words.iter().position(|word| marker(word).is_some());
     let scale = (page.w / (LARGE_PRINT_FROM * sketch.em)).min(LARGEST_PRINT);
     let from_mark =

@@ -317,11 +317,10 @@ fn draw_list(
     let Some((word, list)) = search.query.words.get(row).zip(search.lists.get(row)) else { return };
     let phrase = search.query.phrase_of(row);
     let colour = hue(phrase);
-    let read =
-        Vec::from_iter(done.iter().filter(|read| read.word == row).map(|read| read.document));
-    let unread = Vec::from_iter(
-        list.iter().copied().filter(|document| read.binary_search(document).is_err()),
-    );
+    let read: Vec<_> =
+        done.iter().filter(|read| read.word == row).map(|read| read.document).collect();
+    let unread: Vec<_> =
+        list.iter().copied().filter(|document| read.binary_search(document).is_err()).collect();
     let is_waiting = |document: &u32| {
         let has_word = |text| {
             engine.settings.tokenizer().tokens(text).iter().any(|token| word.fits(&token.term))
@@ -330,7 +329,7 @@ fn draw_list(
             && board.has_column(*document)
             && engine.text(*document).is_some_and(has_word)
     };
-    let waiting = Vec::from_iter(search.missed.iter().copied().filter(is_waiting));
+    let waiting: Vec<_> = search.missed.iter().copied().filter(is_waiting).collect();
 
     board.draw_term(
         sketch,
@@ -382,7 +381,7 @@ fn draw_positions(
         {
             let positions =
                 posting.positions.iter().take(MOST_POSITIONS).map(|at| (at + 1).to_string());
-            let positions = Vec::from_iter(positions).join(",");
+            let positions = positions.into_iter().collect::<Vec<_>>().join(",");
             let text = Text::soft(&format!("word {positions}")).or(&positions);
             let place = Place::inside(
                 board

@@ -20,7 +20,8 @@ fn query_of(action: &Action, show: Show) -> Result<(Origin, Position), String> {
         Action::Find(text) => {
             let word = text.trim().to_lowercase();
             let position = position_of(&word).ok_or_else(|| {
-                let known = Vec::from_iter(OTHER_WORDS.iter().map(|(word, _)| *word)).join(", ");
+                let known =
+                    OTHER_WORDS.iter().map(|(word, _)| *word).collect::<Vec<_>>().join(", ");
                 format!(
                     "this made-up shop knows few words; type a product’s name, or one of: {known}"
                 )

@@ -103,7 +103,7 @@ const ON_SALE: &[&str] = &[
 ];
 
 pub static INDEX: LazyLock<VectorIndex> = LazyLock::new(|| {
-    let vectors = Vec::from_iter(PRODUCTS.iter().map(|(_, position)| vector(*position)));
+    let vectors: Vec<_> = PRODUCTS.iter().map(|(_, position)| vector(*position)).collect();
     let centres = vectors.iter().step_by(vectors.len() / CELLS).take(CELLS).cloned().collect();
     (0..TRAINING_ROUNDS).fold(VectorIndex::new(vectors, centres), |index, _| index.recentred())
 });

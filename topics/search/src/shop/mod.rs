@@ -54,7 +54,9 @@ impl Lookup {
         let exact = INDEX.exact(&query, most, &passes);
         let without_cells = |results| Neighbours { cells: Vec::new(), results };
         let found = match (settings.show, &origin) {
-            (Show::Names, Origin::Word(word)) => without_cells(Vec::from_iter(product_named(word))),
+            (Show::Names, Origin::Word(word)) => {
+                without_cells(product_named(word).into_iter().collect::<Vec<_>>())
+            }
             (Show::Cells, _) => {
                 let probes = if settings.widens { Probes::AtLeast } else { Probes::Exactly };
                 INDEX.probe(&query, most, probes(settings.probes as usize), &passes)
@@ -139,7 +141,7 @@ impl Lookup {
     }
 
     fn outcome(&self) -> String {
-        let names = Vec::from_iter(self.results().iter().map(|product| name(*product)));
+        let names: Vec<_> = self.results().iter().map(|product| name(*product)).collect();
         if names.is_empty() {
             self.note()
         } else {

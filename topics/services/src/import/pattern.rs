@@ -52,7 +52,7 @@ pub fn example(regex: &Regex) -> Option<String> {
                 _ = letters.find(|it| matches!(it, ':' | '>' | ')'))
             }
             '[' => {
-                let class = String::from_iter(letters.by_ref().take_while(|it| *it != ']'));
+                let class: String = letters.by_ref().take_while(|it| *it != ']').collect();
                 path.push(class.chars().next().filter(char::is_ascii_alphanumeric).unwrap_or('7'));
             }
             '{' => _ = letters.find(|it| *it == '}'),

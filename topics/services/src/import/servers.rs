@@ -32,7 +32,9 @@ enum Block {
 /// nginx drops a backslash before a quote or another backslash, even in a regular expression.
 pub fn unescaped(word: &str) -> String {
     let word = TEMPLATE_TAGS.into_iter().fold(word.into(), with_placeholders);
-    Vec::from_iter(word.split(r"\\").map(|part| part.replace("\\\"", "\"").replace("\\'", "'")))
+    word.split(r"\\")
+        .map(|part| part.replace("\\\"", "\"").replace("\\'", "'"))
+        .collect::<Vec<_>>()
         .join("\\")
 }
 
@@ -126,7 +128,7 @@ fn statement(
     words: &[String],
     opens: bool,
 ) -> Result<Block, String> {
-    let words = Vec::from_iter(words.iter().map(|word| unescaped(word)));
+    let words: Vec<_> = words.iter().map(|word| unescaped(word)).collect();
     let (Block::Server(_) | Block::Location(_), [name, arguments @ ..]) =
         (within, words.as_slice())
     else {

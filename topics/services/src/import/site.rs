@@ -170,7 +170,7 @@ impl Site {
     /// The directives with this name in the nearest block that has any.
     pub fn in_force(&self, block: usize, name: &str) -> Vec<&Directive> {
         let NginxBlock { directives, parent, .. } = &self.blocks[block];
-        let own = Vec::from_iter(directives.iter().filter(|it| it.word(0) == name));
+        let own: Vec<_> = directives.iter().filter(|it| it.word(0) == name).collect();
         if own.is_empty() && block > 0 { self.in_force(*parent, name) } else { own }
     }
 

@@ -141,7 +141,7 @@ impl Release {
                 );
                 let unfinished =
                     log.after(now.saturating_sub(REQUEST_TIME)).filter(|(_, it)| it.is_in(index));
-                for request in Vec::from_iter(unfinished.map(|(number, _)| number)) {
+                for request in unfinished.map(|(number, _)| number).collect::<Vec<_>>() {
                     log.fail(request, now, "An instance stops in the middle of a request.");
                 }
             }
@@ -188,9 +188,10 @@ impl Release {
             Stage::Trial { .. } => OLD,
             _ => 0..NEW.end,
         };
-        let listed = Vec::from_iter(
-            among.clone().filter(|index| self.gets_requests(*index, now, settings.strategy)),
-        );
+        let listed: Vec<_> = among
+            .clone()
+            .filter(|index| self.gets_requests(*index, now, settings.strategy))
+            .collect();
         let turn = &mut self.turns[usize::from(among == NEW)];
         *turn += 1;
         let chosen = (*turn as usize).checked_rem(listed.len()).map(|place| listed[place]);

@@ -199,8 +199,8 @@ impl Rows for Columns {
         }
         let chosen =
             self.columns.iter().position(|(place, _)| *place == self.chosen).ok_or(NO_KEY)?;
-        let mut candidates =
-            Vec::from_iter(self.columns.iter().map(|(_, column)| Candidate::of(column)));
+        let mut candidates: Vec<_> =
+            self.columns.iter().map(|(_, column)| Candidate::of(column)).collect();
         candidates[..=chosen].rotate_right(1);
         let mut findings = judge(&candidates[..], RULES);
         findings.extend(

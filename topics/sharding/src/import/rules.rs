@@ -107,12 +107,11 @@ fn chosen_key(candidates: &[Candidate]) -> Option<Finding> {
 }
 
 fn other_columns(candidates: &[Candidate]) -> Option<Finding> {
-    let others = Vec::from_iter(
-        candidates
-            .iter()
-            .skip(1)
-            .map(|it| format!("{} ({}).", it.sentence, whole_percent(it.fullest))),
-    );
+    let others: Vec<_> = candidates
+        .iter()
+        .skip(1)
+        .map(|it| format!("{} ({}).", it.sentence, whole_percent(it.fullest)))
+        .collect();
     let finding =
         Finding::note("Here is each other column as a key, with its fullest shard in brackets.");
     (!others.is_empty()).then(|| finding.because(others.join(" ")).on_field("column"))

@@ -166,8 +166,8 @@ impl Picture<'_> {
             return;
         }
         for shard in 0..world.router.shards() {
-            let suffixes =
-                Vec::from_iter(world.router.salts_of(shard).map(|suffix| format!("#{suffix}")));
+            let suffixes: Vec<_> =
+                world.router.salts_of(shard).map(|suffix| format!("#{suffix}")).collect();
             if !suffixes.is_empty() {
                 let keys = format!("{CELEBRITY}{}", suffixes.join(&format!(", {CELEBRITY}")));
                 let text = Text::tag(&keys, Look::Plain).or(&count(suffixes.len(), "key"));
@@ -247,7 +247,7 @@ impl Picture<'_> {
             let mark = if moving.phase == Phase::Copy { Mark::Plain } else { Mark::Ringed };
             let dot = |nth: u32| (curve.at((offset + nth as f32 / IN_FLIGHT as f32).fract()), mark);
             self.draw_rows(
-                &Vec::from_iter((0..IN_FLIGHT).map(dot)),
+                &(0..IN_FLIGHT).map(dot).collect::<Vec<_>>(),
                 MARK_ARM * self.sketch.em,
                 colour(moving.from),
             );

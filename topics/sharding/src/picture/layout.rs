@@ -107,9 +107,9 @@ impl Layout {
                 || last_move.is_some_and(|it| machine == it.from || machine == it.to)
         };
         let shards_on = |machine| {
-            Vec::from_iter((0..world.router.shards()).filter(|shard| has_cell(machine, *shard)))
+            (0..world.router.shards()).filter(|shard| has_cell(machine, *shard)).collect::<Vec<_>>()
         };
-        let tenants = Vec::from_iter((0..world.machines()).map(shards_on));
+        let tenants: Vec<_> = (0..world.machines()).map(shards_on).collect();
         let slots = |shards: &Vec<ShardId>| shards.len().max(1) as f32;
         self.slot = floor.w / tenants.iter().map(slots).sum::<f32>() - 2.0 * MEDIUM;
         let cases = floor.columns_of(

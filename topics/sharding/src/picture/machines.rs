@@ -211,9 +211,8 @@ impl Picture<'_> {
         let mut doubled = BTreeSet::new();
         let rows =
             rows.iter().filter(|row| self.mark(**row) != Mark::Doubled || doubled.insert(**row));
-        let dots = Vec::from_iter(
-            rows.enumerate().map(|(index, row)| (stack.place(index), self.mark(*row))),
-        );
+        let dots: Vec<_> =
+            rows.enumerate().map(|(index, row)| (stack.place(index), self.mark(*row))).collect();
         self.draw_rows(&dots, stack.radius(), colour(machine));
         if !is_owner {
             return;

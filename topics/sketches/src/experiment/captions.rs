@@ -130,8 +130,8 @@ impl Experiment {
         };
         let text = match &*self.summary {
             Summary::Bloom(_) | Summary::Counting(_) => {
-                let places =
-                    Vec::from_iter(self.summary.places(&focus.item).into_iter().map(number));
+                let places: Vec<_> =
+                    self.summary.places(&focus.item).into_iter().map(number).collect();
                 format!("Each hash function chooses a {}: {}.", self.cell_noun(), listed(&places))
             }
             Summary::CountMin(..) => "In each row, a hash function chooses one counter.".into(),

@@ -189,11 +189,10 @@ impl Experiment {
         self.truth.change_by_hand(item, -(removed as i32));
         self.measure();
 
-        let cleared = Vec::from_iter(
-            places
-                .into_iter()
-                .filter(|it| before.summary.cell(*it) > 0 && self.summary.cell(*it) == 0),
-        );
+        let cleared: Vec<_> = places
+            .into_iter()
+            .filter(|it| before.summary.cell(*it) > 0 && self.summary.cell(*it) == 0)
+            .collect();
         for (other, _) in self.truth.items().take_while(|_| !cleared.is_empty()) {
             if let Some(place) =
                 self.summary.places(&other).into_iter().find(|place| cleared.contains(place))

@@ -97,7 +97,7 @@ fn fields_of_totals(sample: &Sample, count: &Field, mut picker: Picker) -> Resul
 fn fields_of_items(all: &Sample, mut picker: Picker) -> Result<Fields, String> {
     let (sample, filter) = picker.filter(all, Filter::for_requests(all, "http_req_duration"));
     let delay = find::delay(&sample);
-    let client = find::client(&sample, &Vec::from_iter(delay.value)).value;
+    let client = find::client(&sample, &delay.value.into_iter().collect::<Vec<_>>()).value;
     let found = find::key(&sample);
     let likely = client.or(found.key);
     let is_constant =
@@ -210,8 +210,8 @@ impl Collected {
         /// 2³² divided by the golden ratio: its multiples spread neighbours evenly.
         const STRIDE: u32 = 0x9e37_79b9;
         let repeated = self.totals.iter().flat_map(|(item, count)| (0..*count).map(move |_| item));
-        let mut arrivals =
-            Vec::from_iter((0..MOST_ITEMS).map(|at| at.wrapping_mul(STRIDE)).zip(repeated));
+        let mut arrivals: Vec<_> =
+            (0..MOST_ITEMS).map(|at| at.wrapping_mul(STRIDE)).zip(repeated).collect();
         arrivals.sort_unstable_by_key(|arrival| arrival.0);
         self.list.ids.extend(arrivals.iter().map(|(_, item)| self.list.names.id(item)));
     }

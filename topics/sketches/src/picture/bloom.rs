@@ -162,9 +162,9 @@ fn shown_items(sketch: &Sketch, stage: &Stage, row: Area) -> Vec<Shown> {
     let new = |item: &str, colour| Shown { item: item.into(), colour, area: row };
     let is_removing = stage.done().is_some_and(|focus| focus.verb == Verb::Remove);
     let mut shown: Vec<Shown> = Vec::new();
-    let order = sim::order::sorted_indices(&Vec::from_iter(
-        others(stage).iter().map(|(place, _)| u64::from(*place)),
-    ));
+    let order = sim::order::sorted_indices(
+        &others(stage).iter().map(|(place, _)| u64::from(*place)).collect::<Vec<_>>(),
+    );
     for (_, item) in order.iter().filter_map(|index| others(stage).get(*index as usize)) {
         if shown.len() < room && shown.iter().all(|known| *known.item != **item) {
             shown.push(new(
@@ -294,9 +294,9 @@ fn draw_hashes(sketch: &mut Sketch, stage: &Stage, row: Area, cells: &Cells, pla
     );
     let boxes =
         row.narrowed_to(WIDEST_HASH * sketch.em * count as f32).grid(count, 1, sketch.space.small);
-    let order = sim::order::sorted_indices(&Vec::from_iter(
-        places.iter().map(|place| cells.at(*place).x as u64),
-    ));
+    let order = sim::order::sorted_indices(
+        &places.iter().map(|place| cells.at(*place).x as u64).collect::<Vec<_>>(),
+    );
     // The first half of the way leads to the boxes, and the second half to the cells.
     let reach = 2.0 * stage.reach();
     let name = |place: u32| format!("{} {}", stage.now.cell_noun(), number(place));

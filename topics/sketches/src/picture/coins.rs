@@ -17,9 +17,11 @@ const FEWEST_COINS: u8 = 4;
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note {
     let truth = &stage.now.truth;
-    let items = Vec::from_iter(
-        truth.items().skip(truth.distinct().saturating_sub(MOST_ROWS)).map(|(item, _)| item),
-    );
+    let items: Vec<_> = truth
+        .items()
+        .skip(truth.distinct().saturating_sub(MOST_ROWS))
+        .map(|(item, _)| item)
+        .collect();
     let highest = registers.registers().iter().copied().max().unwrap_or(0);
     let list = stage.area.padded(sketch.space.medium, 0.0);
     let mut record = None;

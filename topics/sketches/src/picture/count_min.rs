@@ -45,7 +45,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, table: &CountMin, top: Option<&T
         draw_top(sketch, stage, list, &top.ranked(table));
     }
     let focus = stage.focus.filter(|_| stage.reach() >= 1.0)?;
-    let values = Vec::from_iter(stage.places().into_iter().map(|place| table.counter(place)));
+    let values: Vec<_> = stage.places().into_iter().map(|place| table.counter(place)).collect();
     let own = stage.now.truth.count(&focus.item);
     let least = *values.iter().min()?;
     let winner = draw_shares(sketch, shares, &values, &focus.item, own);

@@ -26,7 +26,7 @@ pub fn panels(sketch: &Sketch, has: impl Fn(Extra) -> bool) -> Vec<Panel> {
     let all: [(Extra, Panel); 3] =
         [(Extra::Error, draw_gauge), (Extra::History, draw_history), (Extra::Memory, draw_memory)];
     let room = (sketch.frame().w / (NARROWEST_PANEL * sketch.em)).max(1.0) as usize;
-    let mut asked = Vec::from_iter(all.into_iter().filter(|(part, _)| has(*part)));
+    let mut asked: Vec<_> = all.into_iter().filter(|(part, _)| has(*part)).collect();
     if asked.len() > room {
         asked.retain(|(part, _)| *part != Extra::History);
     }

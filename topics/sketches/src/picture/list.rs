@@ -46,7 +46,7 @@ fn draw_letters(sketch: &mut Sketch, stage: &Stage) -> Option<Area> {
         sketch.space.small,
     );
     let square = |index| grid.cell(index).flattened_to(HIGHEST_LETTER * sketch.em);
-    let squares = Vec::from_iter((0..squares).map(square));
+    let squares: Vec<_> = (0..squares).map(square).collect();
     stage.side_label(sketch, stage.area, "memory", "a byte a letter");
     let mut end = 0;
     for (nth, (item, _)) in truth.items().enumerate() {
@@ -58,7 +58,8 @@ fn draw_letters(sketch: &mut Sketch, stage: &Stage) -> Option<Area> {
         let start = start_of(end, item.len());
         end = start + item.len();
         for (byte, cell) in squares.get(start..end)?.iter().enumerate() {
-            let letter = String::from_iter(item.get(byte..).and_then(|rest| rest.chars().next()));
+            let letter: String =
+                item.get(byte..).and_then(|rest| rest.chars().next()).into_iter().collect();
             sketch.rect(*cell, CELL_CORNER * sketch.em, look.style());
             sketch.label(
                 Text::name(&letter).scaled(2.0).shrinking().ink(look.text()).optional(),

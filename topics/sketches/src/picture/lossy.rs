@@ -197,10 +197,11 @@ fn shown_entries<'a>(stage: &Stage<'a>, table: &'a Lossy, room: usize) -> Vec<(&
     let absent = stage
         .focus
         .filter(|focus| focus.phase != Phase::Batch && table.entry(&focus.item).is_none());
-    let all = Vec::from_iter(
-        table.entries().chain(absent.map(|focus| (&*focus.item, Entry { count: 0, missed: 0 }))),
-    );
-    let keys = Vec::from_iter(all.iter().map(|(_, entry)| u64::from(u32::MAX - entry.at_most())));
+    let all: Vec<_> = table
+        .entries()
+        .chain(absent.map(|focus| (&*focus.item, Entry { count: 0, missed: 0 })))
+        .collect();
+    let keys: Vec<_> = all.iter().map(|(_, entry)| u64::from(u32::MAX - entry.at_most())).collect();
     let sorted =
         sim::order::sorted_indices(&keys).into_iter().map(|index| all[index as usize]).enumerate();
     let is_followed = |item: &str| stage.focus.is_some_and(|focus| *focus.item == *item);

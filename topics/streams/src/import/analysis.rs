@@ -17,7 +17,8 @@ const WINDOWS_PLAYED: Ms = SPAN_MS / SECOND_MS / WINDOW_SECONDS;
 
 /// The least value that this many per cent of some values do not exceed.
 pub fn percentile(values: &[Ms], percent: usize) -> Ms {
-    let order = sorted_indices(&Vec::from_iter(values.iter().map(|value| value.abs_diff(Ms::MIN))));
+    let order =
+        sorted_indices(&values.iter().map(|value| value.abs_diff(Ms::MIN)).collect::<Vec<_>>());
     values[order[(values.len() * percent).div_ceil(100).max(1) - 1] as usize]
 }
 
@@ -26,7 +27,7 @@ fn in_order_of_arrival(mut events: Vec<(Times, Span)>) -> (Vec<Times>, Vec<Span>
     if events.first().map(|it| it.0.arrived) > events.last().map(|it| it.0.arrived) {
         events.reverse();
     }
-    let order = sorted_indices(&Vec::from_iter(events.iter().map(|it| it.0.arrived as u64)));
+    let order = sorted_indices(&events.iter().map(|it| it.0.arrived as u64).collect::<Vec<_>>());
     order.into_iter().map(|index| events[index as usize]).collect()
 }
 
@@ -113,11 +114,10 @@ impl Log {
         let size = window_size(events, &self.delays);
         let first = events.iter().map(|it| it.happened / size).min().unwrap_or(0);
         let start = (worst.happened / size - 1).max(first) * size;
-        let within = Vec::from_iter(
-            events
-                .iter()
-                .filter(|it| (start..start + WINDOWS_PLAYED * size).contains(&it.happened)),
-        );
+        let within: Vec<_> = events
+            .iter()
+            .filter(|it| (start..start + WINDOWS_PLAYED * size).contains(&it.happened))
+            .collect();
         let stride = within.len().div_ceil(MOST_VIEWS).max(1);
         let skipped = within.iter().position(|it| **it == worst).unwrap_or(0) % stride;
         let second_ms = size / WINDOW_SECONDS;
@@ -126,7 +126,7 @@ impl Log {
             happened: scaled(it.happened),
             arrived: scaled(it.arrived).clamp(0, LAST_ARRIVAL_MS),
         };
-        let views = Vec::from_iter(within.iter().skip(skipped).step_by(stride).map(view));
+        let views: Vec<_> = within.iter().skip(skipped).step_by(stride).map(view).collect();
         let sample = if stride > 1 { "a sample of " } else { "" };
         let mut sentences = vec![format!(
             "The run plays {sample}{} in windows of {}",
@@ -148,7 +148,7 @@ impl Log {
 
 /// The shortest window that is longer than most delays, and usually has a few events.
 fn window_size(events: &[Times], delays: &[Ms]) -> Ms {
-    let pauses = Vec::from_iter(events.windows(2).map(|pair| pair[1].arrived - pair[0].arrived));
+    let pauses: Vec<_> = events.windows(2).map(|pair| pair[1].arrived - pair[0].arrived).collect();
     let least = percentile(delays, 80).max(2 * percentile(&pauses, 50));
     WINDOW_SIZES.into_iter().find(|size| *size >= least).unwrap_or(DAY_MS)
 }

@@ -69,7 +69,7 @@ pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
     let console = Console::of(lines);
     if !matches!(console, Console::Other) {
         let texts = console.records(lines);
-        let lines = &Vec::from_iter(texts.iter().map(|text| &**text));
+        let lines = &texts.iter().map(|text| &**text).collect::<Vec<_>>();
         return Fit::Likely.only_if(time_fields(&Sample::of(lines), lines).len() > 1);
     }
     match &time_fields(sample, lines)[..] {
@@ -125,7 +125,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let lines = &records::first_lines(text)?;
     let console = Console::of(lines);
     let texts = Console::of(lines).records(lines);
-    let lines = &Vec::from_iter(texts.iter().map(|text| &**text));
+    let lines = &texts.iter().map(|text| &**text).collect::<Vec<_>>();
     let sample = Sample::of(lines);
     let mut picker = Picker::new(&sample, text);
     let (event, arrival) =

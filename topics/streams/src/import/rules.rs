@@ -11,8 +11,8 @@ pub const RULES: &[Rule<Log>] =
 
 fn clock_ahead(log: &Log) -> Option<Finding> {
     let least = log.delays.iter().min().filter(|delay| **delay < 0)?;
-    let early =
-        Vec::from_iter(log.delays.iter().zip(&log.cells).filter(|it| *it.0 < 0).map(|it| *it.1));
+    let early: Vec<_> =
+        log.delays.iter().zip(&log.cells).filter(|it| *it.0 < 0).map(|it| *it.1).collect();
     let head = format!(
         "For {}, the clock was ahead, by up to {}.",
         count(early.len(), "event"),

@@ -55,11 +55,13 @@ impl Job {
             }
             Job::Storage(storage) => {
                 let has_recounted = storage.take_step();
-                Vec::from_iter(captions::storage_step(storage, has_recounted))
+                captions::storage_step(storage, has_recounted).into_iter().collect::<Vec<_>>()
             }
-            Job::Workers(flow) => {
-                Vec::from_iter(flow.take_step().map(|progress| captions::progress(flow, progress)))
-            }
+            Job::Workers(flow) => flow
+                .take_step()
+                .map(|progress| captions::progress(flow, progress))
+                .into_iter()
+                .collect::<Vec<_>>(),
         }
     }
 }

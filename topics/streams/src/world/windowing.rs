@@ -51,9 +51,9 @@ impl Windowing {
     pub fn new(settings: &Settings, views: Vec<Times>) -> Windowing {
         Windowing {
             settings: settings.clone(),
-            order: sim::order::sorted_indices(&Vec::from_iter(
-                views.iter().map(|it| it.arrived as u64),
-            )),
+            order: sim::order::sorted_indices(
+                &views.iter().map(|it| it.arrived as u64).collect::<Vec<_>>(),
+            ),
             views,
             switches: Vec::new(),
             edited: None,

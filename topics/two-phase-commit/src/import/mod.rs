@@ -35,7 +35,7 @@ pub const IMPORTS: &[Import] = &[Import {
 fn fit(text: &str) -> Fit {
     let cells =
         text.lines().take(EXAMINED_LINES).flat_map(|line| line.split(['|', '│', ',', ';', '\t']));
-    let cells = Vec::from_iter(cells.map(|cell| cell.trim().trim_matches('"')));
+    let cells: Vec<_> = cells.map(|cell| cell.trim().trim_matches('"')).collect();
     let has = |name: &str| cells.iter().any(|cell| cell.eq_ignore_ascii_case(name));
     Fit::Certain
         .only_if(has("gid") && has("prepared"))

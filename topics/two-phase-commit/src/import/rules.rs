@@ -13,9 +13,8 @@ const ORPHAN_MS: u64 = 10 * MINUTE_MS;
 fn holds_locks(view: &View) -> Option<Finding> {
     let oldest = view.transactions.first()?;
     let newest = view.transactions.last()?;
-    let orphans = Vec::from_iter(
-        view.transactions.iter().filter(|it| newest.time_ms - it.time_ms >= ORPHAN_MS),
-    );
+    let orphans: Vec<_> =
+        view.transactions.iter().filter(|it| newest.time_ms - it.time_ms >= ORPHAN_MS).collect();
     let finding = if orphans.is_empty() {
         Finding::risk(format!(
             "“{}” has held its locks since {}.",

@@ -30,12 +30,12 @@ impl View {
     pub fn read(text: &Text) -> Result<View, String> {
         let mut results = named_rows::tables(text, implied_header);
         results.retain(|table| table.has("gid"));
-        let rows = Vec::from_iter(results.iter().flat_map(|table| &table.rows));
+        let rows: Vec<_> = results.iter().flat_map(|table| &table.rows).collect();
         let times = named_rows::times_ms(
             text,
-            &Vec::from_iter(rows.iter().map(|row| row.cell("prepared"))),
+            &rows.iter().map(|row| row.cell("prepared")).collect::<Vec<_>>(),
         );
-        let mut gaps = Vec::from_iter(results.iter().flat_map(|table| table.gaps.clone()));
+        let mut gaps: Vec<_> = results.iter().flat_map(|table| table.gaps.clone()).collect();
         let mut transactions = Vec::new();
         for (row, time_ms) in rows.into_iter().zip(times) {
             let [gid, prepared] = ["gid", "prepared"].map(|column| row.cell(column).clone());

@@ -46,7 +46,7 @@ impl Situation {
 pub fn reachable(participants: NodeId) -> BTreeSet<Situation> {
     let participants = vec![State::Working; participants.into()];
     let mut open = vec![Situation { participants, coordinator: Votes::default(), sent_yes: 0 }];
-    let mut seen = BTreeSet::from_iter(open.clone());
+    let mut seen: BTreeSet<_> = open.clone().into_iter().collect();
     while let Some(situation) = open.pop() {
         open.extend(situation.successors().into_iter().filter(|next| seen.insert(next.clone())));
     }

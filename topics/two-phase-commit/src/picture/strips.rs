@@ -78,7 +78,8 @@ fn draw_points_of(sketch: &mut Sketch, stage: &Stage, id: NodeId, line: Area) {
     let is_own = |point: Point| {
         point != Point::Never && point.is_of_participant() == stage.is_participant(id)
     };
-    let points = Vec::from_iter(stage.world.settings.points().filter(|(point, ..)| is_own(*point)));
+    let points: Vec<_> =
+        stage.world.settings.points().filter(|(point, ..)| is_own(*point)).collect();
     let track = |point: Point| {
         let [long, short] =
             wordings(point).map(|words| sketch.width_of(&Text::tag(words, Look::Plain)));

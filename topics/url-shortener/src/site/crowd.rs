@@ -74,9 +74,15 @@ impl Site {
         let mut browsers = vec![Browser::default(); visitors];
 
         let is_other = |link: &&Link| link.key != self.link.key && link.is_live(self.now);
-        let others = Vec::from_iter(
-            self.service.table().history().iter().rev().filter(is_other).map(|link| link.key),
-        );
+        let others: Vec<_> = self
+            .service
+            .table()
+            .history()
+            .iter()
+            .rev()
+            .filter(is_other)
+            .map(|link| link.key)
+            .collect();
         let ordinary_rate = if others.is_empty() { 0 } else { ORDINARY_CLICKS * TICKS_A_SECOND };
         let mut crowd = Crowd { visitors: vec![None; visitors], ticks: Vec::new(), ordinary_rate };
         let mut visitor = 0;

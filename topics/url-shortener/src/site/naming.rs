@@ -75,7 +75,7 @@ impl Site {
             "A custom alias is a key like any other.",
         );
         self.tell(story, Stage::Naming(naming.clone()), 400 * MS, caption);
-        let mut writers = Vec::from_iter(users.clone());
+        let mut writers: Vec<_> = users.clone().collect();
         if looks_first {
             for user in users {
                 let is_free = self.service.look_up(name);

@@ -50,8 +50,14 @@ impl OwnData for OwnLadder {
     }
 
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
-        let bitrates = Vec::from_iter(self.0.iter().map(u32::to_string));
-        (Vec::from_iter((!bitrates.is_empty()).then(|| (KEY, bitrates.join(",")))), None)
+        let bitrates: Vec<_> = self.0.iter().map(u32::to_string).collect();
+        (
+            (!bitrates.is_empty())
+                .then(|| (KEY, bitrates.join(",")))
+                .into_iter()
+                .collect::<Vec<_>>(),
+            None,
+        )
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
@@ -74,7 +80,7 @@ fn read(text: &Text) -> Result<Reading, String> {
     let playlist = Playlist::read(text)?;
     let mut limits = vec!["The video files themselves were not examined.".to_string()];
     let mut set = Vec::new();
-    let mut ladder = Vec::from_iter(playlist.ladder().iter().map(|variant| variant.bitrate));
+    let mut ladder: Vec<_> = playlist.ladder().iter().map(|variant| variant.bitrate).collect();
     if !ladder.is_empty() {
         limits.push(
             "The run uses BANDWIDTH, which is the peak; most real segments are smaller.".into(),
@@ -106,10 +112,12 @@ fn read(text: &Text) -> Result<Reading, String> {
     let mut findings = judge(&playlist, rules::RULES);
     findings.push(Finding::limit(limits.join(" ")));
     let parts = [(playlist.variants.len(), "video variant"), (playlist.durations.len(), "segment")];
-    let summary = Vec::from_iter(
-        parts.into_iter().filter(|(many, _)| *many > 0).map(|(many, what)| count(many, what)),
-    )
-    .join(" and ");
+    let summary = parts
+        .into_iter()
+        .filter(|(many, _)| *many > 0)
+        .map(|(many, what)| count(many, what))
+        .collect::<Vec<_>>()
+        .join(" and ");
     let imported = Imported::new("Your playlist", summary, findings)
         .checked_for(["unreadable numbers", "missing quotation marks"])
         .checked_for(

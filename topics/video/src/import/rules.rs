@@ -91,8 +91,8 @@ fn target_duration(playlist: &Playlist) -> Option<Finding> {
                 .on([playlist.durations.first()?.at]),
         );
     };
-    let too_long =
-        Vec::from_iter(playlist.durations.iter().filter(|it| it.value.round() > target.value));
+    let too_long: Vec<_> =
+        playlist.durations.iter().filter(|it| it.value.round() > target.value).collect();
     let head = format!(
         "The target duration of {} is exceeded by {}.",
         seconds(target.value),
@@ -119,7 +119,7 @@ fn delay(playlist: &Playlist) -> Option<Finding> {
             .on_field("#EXT-X-TARGETDURATION");
     playlist
         .is_live()
-        .then(|| finding.because(Vec::from_iter(usual.into_iter().chain(low)).join(" ")))
+        .then(|| finding.because(usual.into_iter().chain(low).collect::<Vec<_>>().join(" ")))
 }
 
 fn short_window(playlist: &Playlist) -> Option<Finding> {
@@ -161,7 +161,7 @@ fn left_out(playlist: &Playlist) -> Option<Finding> {
         playlist.has_more_playlists.then(|| "all but the first playlist of each kind".into()),
         playlist.skips_segments.then(|| "the older segments, which this update skips".into()),
     ];
-    let parts = Vec::from_iter(parts.into_iter().flatten());
+    let parts: Vec<_> = parts.into_iter().flatten().collect();
     (!parts.is_empty()).then(|| {
         Finding::note("Not everything is counted.")
             .because(format!("Left out: {}.", listed(&parts)))

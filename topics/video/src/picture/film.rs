@@ -43,7 +43,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
     draw_title(sketch, world, head, has_ladder);
 
     let lowest = if has_ladder { 0 } else { playback.best() };
-    let names = Vec::from_iter((lowest..=playback.best()).map(|rung| rung_name(world, rung)));
+    let names: Vec<_> = (lowest..=playback.best()).map(|rung| rung_name(world, rung)).collect();
 
     let [name_column, plot] = body.columns(
         sketch.space.medium,
@@ -87,8 +87,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
     if has_ladder && !is_close {
         let middles = (0..).map(|segment| segment * length + length / 2).zip(&playback.loaded);
         let seen = middles.filter(|(at, _)| scale.shows(*at));
-        let trail =
-            Vec::from_iter(seen.map(|(at, rung)| scale.point(at, row_of(usize::from(*rung)))));
+        let trail: Vec<_> =
+            seen.map(|(at, rung)| scale.point(at, row_of(usize::from(*rung)))).collect();
         sketch.path(&Path::through(trail.iter().copied()), Style::line(Token::Ink, THIN));
         sketch.dots(
             trail,

@@ -254,7 +254,7 @@ fn draw_score(sketch: &mut Sketch, world: &World, rooms: &Rooms, is_full: bool) 
             Token::Ink,
         ));
     }
-    let mut tracks = Vec::from_iter(figures.chunks(1).map(|figure| sketch.column_for(figure)));
+    let mut tracks: Vec<_> = figures.chunks(1).map(|figure| sketch.column_for(figure)).collect();
     tracks.push(Track::rest());
     for (figure, column) in
         figures.into_iter().zip(rooms.score.columns_of(sketch.space.medium, tracks))

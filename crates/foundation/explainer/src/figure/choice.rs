@@ -32,8 +32,8 @@ pub fn buttons(control: &Control, run: &dyn Player) -> Vec<ChoiceButton> {
         }
     };
     let button = |value: i64| {
-        let mut items =
-            Vec::from_iter(listed.iter().filter(|(known, _)| *known != value).map(written));
+        let mut items: Vec<_> =
+            listed.iter().filter(|(known, _)| *known != value).map(written).collect();
         let is_listed = items.len() < listed.len();
         if !is_listed {
             items.push(spec.write(value));

@@ -68,7 +68,7 @@ fn length_error(what: &str, text: &str, most: usize) -> Option<String> {
 /// Replaces line breaks and control characters, which an SVG file cannot hold, by single spaces.
 fn on_one_line(text: &str) -> String {
     let words = text.split(|letter: char| letter == ' ' || letter.is_control());
-    Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ")
+    words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
 /// Escapes whatever a lesson would read as markup.

@@ -121,19 +121,19 @@ fn button_label(run: &dyn Player, offer: &ActionButton, all: &[ActionButton]) ->
 /// first.
 fn settings(run: &dyn Player) -> Vec<Offered> {
     let steps = run.lessons().iter().flat_map(|lesson| lesson.steps);
-    let taught = Vec::from_iter(steps.flat_map(|step| &step.controls));
+    let taught: Vec<_> = steps.flat_map(|step| &step.controls).collect();
     let mut ranked: Vec<(usize, Offered)> = Vec::new();
     for (index, spec) in run.schema().iter().enumerate() {
         if !run.setting_matters(index) || run.is_setting_overridden(index) {
             continue;
         }
-        let uses = Vec::from_iter(taught.iter().filter(|control| name_of(control) == spec.key));
+        let uses: Vec<_> = taught.iter().filter(|control| name_of(control) == spec.key).collect();
         let ranges = uses.iter().filter_map(|control| match control.input(run.schema()) {
             Ok(Input::Slider { spec, .. }) => Some(spec.range()),
             _ => None,
         });
         let value = run.setting_value(index);
-        let (min, max) = range(spec, value, &Vec::from_iter(ranges));
+        let (min, max) = range(spec, value, &ranges.into_iter().collect::<Vec<_>>());
         let max = run.setting_limit(index).map_or(max, |limit| max.min(limit).max(value));
         if min == max {
             continue;

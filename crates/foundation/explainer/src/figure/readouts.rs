@@ -22,7 +22,7 @@ pub fn find(run: &dyn Player, id: &str) -> Result<KeyResult, String> {
         return Ok(result);
     }
     let all = offered(run);
-    let known = Vec::from_iter(all.iter().map(KeyResult::id)).join(", ");
+    let known = all.iter().map(KeyResult::id).collect::<Vec<_>>().join(", ");
     all.into_iter().find(|it| it.id() == id).ok_or_else(|| match &*known {
         "" => "this run has no readouts".into(),
         known => ["the readouts of this run are ", known].concat(),

@@ -107,7 +107,8 @@ impl Draft {
         own: Option<Own>,
         guesses: Guesses,
     ) -> Lesson {
-        let steps = Vec::from_iter(self.steps.into_iter().map(|step| step.publish(guesses))).leak();
+        let steps =
+            self.steps.into_iter().map(|step| step.publish(guesses)).collect::<Vec<_>>().leak();
         let title_or = |title: String, usual| if title.is_empty() { usual } else { &*title.leak() };
         Lesson {
             file,
@@ -188,17 +189,19 @@ impl DraftStep {
     /// The finished step. Its texts stay in memory until the program ends.
     pub fn publish(self, guesses: Guesses) -> Step {
         let text = |text: String| &*text.leak();
-        let keys = |keys: Vec<String>| &*Vec::from_iter(keys.into_iter().map(text)).leak();
+        let keys = |keys: Vec<String>| &*keys.into_iter().map(text).collect::<Vec<_>>().leak();
         let ask = self.question.map(|question| Predict {
             guess: guesses(&self.topic).filter(|guess| {
                 question.choices.is_empty() && (guess.applies_to)(&question.readout)
             }),
             question: text(question.text),
             remarks: keys(question.choices.iter().map(|it| it.remark.clone()).collect()),
-            options: Vec::from_iter(
-                question.choices.into_iter().map(|it| (text(it.label), it.value)),
-            )
-            .leak(),
+            options: question
+                .choices
+                .into_iter()
+                .map(|it| (text(it.label), it.value))
+                .collect::<Vec<_>>()
+                .leak(),
             readout: text(question.readout),
         });
         // On a slide without a run, the lines are the author's layout.

@@ -138,7 +138,7 @@ impl<'a> Lines<'a> {
         let (text, rest) =
             self.0.split_at(self.0.iter().take_while(|line| !line.is_structure()).count());
         self.0 = rest;
-        Vec::from_iter(text.iter().map(|line| line.whole)).join("\n").trim().into()
+        text.iter().map(|line| line.whole).collect::<Vec<_>>().join("\n").trim().into()
     }
 }
 
@@ -170,7 +170,7 @@ pub fn escaped(text: &str, start: Start) -> String {
             line.whole.into()
         }
     };
-    Vec::from_iter(lines.iter().map(written).chain(missing_fence)).join("\n")
+    lines.iter().map(written).chain(missing_fence).collect::<Vec<_>>().join("\n")
 }
 
 /// An item such as “- Run: …” gets its backslash before the colon, so that it stays an item.

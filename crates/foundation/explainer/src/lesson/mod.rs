@@ -386,8 +386,11 @@ impl Lesson {
     /// The link that opens a step, counted from 0, and names no run of its own.
     pub fn link(&self, step: usize) -> Link {
         let slug = self.steps.get(step).map_or("", |step| step.topic).into();
-        let parts =
-            Vec::from_iter(self.own.map(|own| (own::KEY.to_string(), own.packed.to_string())));
+        let parts: Vec<_> = self
+            .own
+            .map(|own| (own::KEY.to_string(), own.packed.to_string()))
+            .into_iter()
+            .collect();
         Link { slug, parts, lesson: Some((self.slug.into(), step + 1)), ..Link::default() }
     }
 

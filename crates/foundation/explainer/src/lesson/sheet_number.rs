@@ -18,7 +18,7 @@ impl SheetNumber {
         let mut names = Vec::new();
         for (nth, slider) in sliders.iter().enumerate() {
             let earlier = sliders.iter().take(nth).filter(|it| it.name == slider.name).count();
-            let label = Vec::from_iter(slider.name.split_whitespace()).join(" ");
+            let label = slider.name.split_whitespace().collect::<Vec<_>>().join(" ");
             names.push(if earlier == 0 { label } else { format!("{label} ({})", earlier + 1) });
         }
         names

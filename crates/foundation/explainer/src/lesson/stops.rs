@@ -19,8 +19,8 @@ impl<'a> Stops<'a> {
         let values = values.split(',').map(str::trim);
         let own = values.clone().position(|value| value.starts_with('*'));
         let values = values.map(|value| value.trim_start_matches('*'));
-        let stops =
-            Vec::from_iter(values.map(|value| value.split_once(':').unwrap_or((value, value))));
+        let stops: Vec<_> =
+            values.map(|value| value.split_once(':').unwrap_or((value, value))).collect();
         Some(match own {
             Some(own) if stops.len() > 1 => Ok(Stops { start, stops, own }),
             _ => Err("write two values or more, with * before the one that the run has".into()),

@@ -127,9 +127,10 @@ fn answers_around_a_figure_are_distinct_and_one_is_clearly_nearest() {
                 unit,
                 label: String::new(),
             };
-            let values = Vec::from_iter(
-                authoring::choices_around(&readout, seed).iter().map(|choice| choice.value),
-            );
+            let values: Vec<_> = authoring::choices_around(&readout, seed)
+                .iter()
+                .map(|choice| choice.value)
+                .collect();
             assert!(
                 values[0] >= 0.0 && values[0] < values[1] && values[1] < values[2],
                 "{value}: {values:?}"
@@ -195,7 +196,7 @@ fn a_new_step_or_lesson_comes_early_without_renumbering_the_others() {
     let lessons =
         ["00-new.md", "01-old.md"].map(|file| read(file, &text, "rate-limiting", None).unwrap());
     assert_eq!(
-        Vec::from_iter(lessons[0].reading_order().iter().map(|(index, _)| *index)),
+        lessons[0].reading_order().iter().map(|(index, _)| *index).collect::<Vec<_>>(),
         [0, 2, 1]
     );
     assert_eq!(default_of(&lessons).unwrap().slug, "old");

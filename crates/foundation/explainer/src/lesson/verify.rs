@@ -39,7 +39,7 @@ pub fn faults_without_run(texts: &[&str]) -> Vec<String> {
         )),
         _ => None,
     };
-    let blocks = Vec::from_iter(texts.iter().flat_map(|text| blocks(text)));
+    let blocks: Vec<_> = texts.iter().flat_map(|text| blocks(text)).collect();
     blocks.iter().flat_map(Block::spans).flat_map(pieces).filter_map(error).collect()
 }
 
@@ -64,10 +64,10 @@ fn unknown(what: &str, key: &str, known: &[&str]) -> Option<String> {
 fn fault_of_condition(player: &dyn Player, text: &str) -> Option<String> {
     match Condition::read(text) {
         Ok(Condition::Readout { key, .. }) => {
-            unknown("readout", key, &Vec::from_iter(player.readouts().iter().map(|it| it.key)))
+            unknown("readout", key, &player.readouts().iter().map(|it| it.key).collect::<Vec<_>>())
         }
         Ok(Condition::Check { key, .. }) => {
-            unknown("check", key, &Vec::from_iter(player.checks().iter().map(|it| it.key)))
+            unknown("check", key, &player.checks().iter().map(|it| it.key).collect::<Vec<_>>())
         }
         Err(why) => Some(why),
     }
@@ -100,8 +100,8 @@ fn faults_of_text(player: &dyn Player, text: &str) -> Vec<String> {
         _ => None,
     };
     let blocks = blocks(text);
-    let mut all =
-        Vec::from_iter(blocks.iter().flat_map(Block::spans).flat_map(pieces).filter_map(error));
+    let mut all: Vec<_> =
+        blocks.iter().flat_map(Block::spans).flat_map(pieces).filter_map(error).collect();
     for block in &blocks {
         if let Block::Code(lines) = block {
             all.extend(lines.iter().filter_map(|line| fault_of_condition(player, line.lit_when?)));
@@ -113,7 +113,7 @@ fn faults_of_text(player: &dyn Player, text: &str) -> Vec<String> {
 /// Whether one of the step's controls makes this move in this run.
 fn can_move(step: &DraftStep, player: &mut dyn Player, change: &str) -> bool {
     let parts =
-        Parts::named(player.parts(), &Vec::from_iter(step.parts.iter().map(String::as_str)));
+        Parts::named(player.parts(), &step.parts.iter().map(String::as_str).collect::<Vec<_>>());
     let scene = player.scene(&View { parts, ..Screen::POST.view() });
     step.controls.iter().filter_map(|control| control.input(player.schema()).ok()).any(|input| {
         match input {
@@ -204,7 +204,7 @@ impl StepRun {
         stops.choose(stops.own, &mut attempt);
         let (marked, _) = (self.entry.open)(&attempt.link_at(attempt.until));
         let values = |run: &dyn Player| {
-            Vec::from_iter(run.readouts().into_iter().map(|readout| readout.text))
+            run.readouts().into_iter().map(|readout| readout.text).collect::<Vec<_>>()
         };
         let differs = values(&*marked) != values(&*self.player);
         differs.then(|| "the value with * changes the run; mark the one that the run has".into())
@@ -239,8 +239,8 @@ impl StepRun {
         if let Some(error) = fault_of_early_end(task, &*solved) {
             return vec![error];
         }
-        let mut all =
-            Vec::from_iter(task.goal.iter().filter_map(|text| fault_of_condition(&*solved, text)));
+        let mut all: Vec<_> =
+            task.goal.iter().filter_map(|text| fault_of_condition(&*solved, text)).collect();
         if all.is_empty() && !task.is_solved(&*solved) {
             all.push(why_unsolved(task, &*solved));
         }
@@ -291,18 +291,18 @@ impl StepRun {
             texts.push(&question.text);
             texts.extend(question.choices.iter().map(|choice| &choice.remark));
         }
-        let mut all =
-            Vec::from_iter(texts.into_iter().flat_map(|text| faults_of_text(player, text)));
+        let mut all: Vec<_> =
+            texts.into_iter().flat_map(|text| faults_of_text(player, text)).collect();
         let answer =
             step.question.as_ref().map(|question| &question.readout).filter(|key| !key.is_empty());
         all.extend(answer.and_then(|key| unknown("readout", key, &keys_with_values(player))));
 
-        let checks = Vec::from_iter(player.checks().iter().map(|check| check.key));
+        let checks: Vec<_> = player.checks().iter().map(|check| check.key).collect();
         all.extend(match &step.fact {
             Fact::Readout(key) | Fact::Named(key, _) => unknown(
                 "readout",
                 key,
-                &Vec::from_iter(player.readouts().iter().map(|readout| readout.key)),
+                &player.readouts().iter().map(|readout| readout.key).collect::<Vec<_>>(),
             ),
             Fact::Check(key) => unknown("check", key, &checks),
             Fact::Auto | Fact::None => None,
@@ -314,9 +314,11 @@ impl StepRun {
     fn faults_of_run(&self, step: &DraftStep) -> Vec<String> {
         let player = &self.player;
         let link = step.link();
-        let mut all = Vec::from_iter(
-            self.complaints.iter().map(|it| format!("in the run, {}: {}", it.part, it.why)),
-        );
+        let mut all: Vec<_> = self
+            .complaints
+            .iter()
+            .map(|it| format!("in the run, {}: {}", it.part, it.why))
+            .collect();
         if step.until > player.end() {
             all.push(format!(
                 "the run ends at {}; choose an earlier moment for Until",
@@ -347,8 +349,8 @@ impl StepRun {
     fn faults_of_picture(&self, step: &DraftStep) -> Vec<String> {
         let player = &self.player;
         let parts = crate::Parts::keys(player.parts());
-        let mut all =
-            Vec::from_iter(step.parts.iter().filter_map(|key| unknown("part", key, &parts)));
+        let mut all: Vec<_> =
+            step.parts.iter().filter_map(|key| unknown("part", key, &parts)).collect();
         if !step.charts.is_empty() {
             let charts = player
                 .charts()

@@ -60,11 +60,14 @@ pub fn write(draft: &Draft) -> String {
         }
     }
     blocks.retain(|block| !block.is_empty());
-    Vec::from_iter(blocks.iter().map(|block| block.trim_end())).join("\n\n") + "\n"
+    blocks.iter().map(|block| block.trim_end()).collect::<Vec<_>>().join("\n\n") + "\n"
 }
 
 fn one_line(text: &str) -> String {
-    Vec::from_iter(text.split(['\n', '\r']).map(str::trim).filter(|line| !line.is_empty()))
+    text.split(['\n', '\r'])
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+        .collect::<Vec<_>>()
         .join(" ")
 }
 
@@ -161,7 +164,7 @@ fn run(step: &DraftStep) -> String {
 fn task(Task { text, goal, hint, solution }: &Task) -> [String; 2] {
     let item = |text: &String| format!("`{}`", one_line(text).replace('`', ""));
     let [goal, solution] =
-        [goal, solution].map(|list| Vec::from_iter(list.iter().map(item)).join(", "));
+        [goal, solution].map(|list| list.iter().map(item).collect::<Vec<_>>().join(", "));
     [
         format!("> {}", one_line(text)),
         format!("- Goal: {goal}\n- Hint: {}\n- Solution: {solution}", one_line(hint)),

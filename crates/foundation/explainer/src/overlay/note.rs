@@ -82,11 +82,10 @@ pub fn note_of(scene: &Scene) -> Option<String> {
 
 impl NoteChoice {
     pub(super) fn read(typed: &str) -> Result<NoteChoice, String> {
-        let printable = String::from_iter(
-            typed.chars().map(|it| if it.is_control() && it != '\n' { ' ' } else { it }),
-        );
-        let lines =
-            Vec::from_iter(printable.split('\n').map(str::trim).filter(|line| !line.is_empty()));
+        let printable: String =
+            typed.chars().map(|it| if it.is_control() && it != '\n' { ' ' } else { it }).collect();
+        let lines: Vec<_> =
+            printable.split('\n').map(str::trim).filter(|line| !line.is_empty()).collect();
         let text = lines.join("\n");
         match note_length(&text) {
             0 => Ok(NoteChoice::Hidden),

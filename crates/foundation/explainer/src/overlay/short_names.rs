@@ -18,7 +18,7 @@ pub struct ShortNames {
 impl ShortNames {
     pub fn of(names: Vec<String>) -> ShortNames {
         let mut short = ShortNames { levels: vec![names.clone()] };
-        let all = Vec::from_iter(names.iter().map(|name| words(name)));
+        let all: Vec<_> = names.iter().map(|name| words(name)).collect();
         let (prefix, suffix) = common_words(&all);
         let from = |index: usize, start: usize| &all[index][start..all[index].len() - suffix];
         let core = |index: usize| from(index, prefix);
@@ -73,8 +73,8 @@ impl ShortNames {
     /// Adds a level, if it is distinct and shorter than the last one.
     fn add(&mut self, form: &dyn Fn(usize) -> String) {
         let Some(last) = self.levels.last() else { return };
-        let level = Vec::from_iter((0..last.len()).map(form));
-        let mut digests = Vec::from_iter(level.iter().map(|form| (sim::digest(form), 0)));
+        let level: Vec<_> = (0..last.len()).map(form).collect();
+        let mut digests: Vec<_> = level.iter().map(|form| (sim::digest(form), 0)).collect();
         sim::order::sort(&mut digests);
         let is_distinct = digests.windows(2).all(|pair| pair[0] != pair[1]);
         if is_distinct && !level.iter().any(String::is_empty) && longest(&level) < longest(last) {

@@ -82,7 +82,7 @@ fn short_forms_drop_what_all_names_share() {
         ("缓存节点甲 缓存节点乙", "点甲 甲"),
     ] {
         let short = ShortNames::of(names.split(' ').map(String::from).collect());
-        assert_eq!(Vec::from_iter(short.forms(0).skip(1)).join(" "), expected);
+        assert_eq!(short.forms(0).skip(1).collect::<Vec<_>>().join(" "), expected);
     }
 }
 

@@ -29,7 +29,7 @@ impl Advice {
             ("Check", text) => Some(Advice::Check(text.into())),
             ("Remedy", text) => Some(Advice::Remedy(text.into())),
             ("Decision", text) => {
-                let [choice, risk, procedure] = Vec::from_iter(text.split(" | "))[..] else {
+                let [choice, risk, procedure] = text.split(" | ").collect::<Vec<_>>()[..] else {
                     return None;
                 };
                 Some(Advice::Decision { choice: choice.into(), risk: risk.into(), procedure })
@@ -56,7 +56,7 @@ impl Advice {
     pub fn words(&self) -> String {
         let parts =
             self.labelled_texts().into_iter().chain(self.procedure().map(|url| ("Procedure", url)));
-        Vec::from_iter(parts.map(|(label, text)| [label, ": ", text].concat())).join(" ")
+        parts.map(|(label, text)| [label, ": ", text].concat()).collect::<Vec<_>>().join(" ")
     }
 }
 

@@ -147,10 +147,12 @@ impl<'a> Block<'a> {
 
 /// The words of a text without markup and code, on one line.
 pub fn plain(text: &str, readouts: &[Readout]) -> String {
-    Vec::from_iter(
-        blocks(text).iter().flat_map(Block::spans).map(|span| super::plain(span, readouts)),
-    )
-    .join(" ")
+    blocks(text)
+        .iter()
+        .flat_map(Block::spans)
+        .map(|span| super::plain(span, readouts))
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 #[cfg(test)]
@@ -181,7 +183,7 @@ mod tests {
         let text = with_hard_breaks("a\nb\n\n- c\n  d\n```\ne\n```");
         let blocks = blocks(&text);
         assert_eq!(
-            Vec::from_iter(blocks.iter().flat_map(Block::spans)),
+            blocks.iter().flat_map(Block::spans).collect::<Vec<_>>(),
             ["a\u{2028}b", "c\u{2028}d"]
         );
         assert_eq!(blocks[2], Block::Code(vec![CodeLine { text: "e", lit_when: None }]));

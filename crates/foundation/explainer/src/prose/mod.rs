@@ -225,9 +225,10 @@ mod tests {
     #[test]
     fn only_runs_and_web_addresses_are_links() {
         let found = |text| {
-            Vec::from_iter(
-                pieces(text).into_iter().filter(|piece| !matches!(piece, Piece::Plain(_))),
-            )
+            pieces(text)
+                .into_iter()
+                .filter(|piece| !matches!(piece, Piece::Plain(_)))
+                .collect::<Vec<_>>()
         };
         assert_eq!(
             found(

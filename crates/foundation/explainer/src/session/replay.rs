@@ -154,7 +154,7 @@ impl<E: Explainer> Session<E> {
             world.advance(*at);
             // The action cannot fail, because only actions that were possible are in the run.
             let _ = world.act(*at, action);
-            *done = *done + 1;
+            *done += 1;
             last = *at;
         }
         last

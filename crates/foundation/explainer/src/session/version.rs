@@ -40,9 +40,10 @@ impl<E: Explainer> Snapshot for Input<E> {
     }
 
     fn begin(&self, actions: &[(Micros, String)]) -> Box<dyn Opening> {
-        let actions = Vec::from_iter(
-            actions.iter().filter_map(|(at, text)| Some((*at, link::call::read(text).ok()?))),
-        );
+        let actions: Vec<_> = actions
+            .iter()
+            .filter_map(|(at, text)| Some((*at, link::call::read(text).ok()?)))
+            .collect();
         let world = E::named(&self.settings, self.seed, &self.data, &self.overlay.names);
         let mut session = Session {
             settings: self.settings.clone(),

@@ -312,7 +312,7 @@ mod tests {
                 "{text}: {read:?}"
             );
             assert_eq!(
-                Vec::from_iter(read.suggestions.iter().map(|it| &*it.label)).join("|"),
+                read.suggestions.iter().map(|it| &*it.label).collect::<Vec<_>>().join("|"),
                 labels,
                 "{text}"
             );

@@ -359,7 +359,7 @@ mod tests {
             Some(format!("{}={}", spec.key, spec.write(spec.value_in(&assignments)?)))
         };
         assert_eq!(
-            Vec::from_iter(Sample::SCHEMA.iter().filter_map(spelt)),
+            Sample::SCHEMA.iter().filter_map(spelt).collect::<Vec<_>>(),
             ["timeout=20", "to=any"]
         );
     }

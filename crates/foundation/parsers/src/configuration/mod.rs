@@ -165,7 +165,7 @@ impl<S: SettingRules> Configuration<S> {
         skipped_lines: &BTreeSet<u32>,
     ) -> Self {
         let real_names = S::real_names();
-        let mut stated = Vec::from_iter(client);
+        let mut stated: Vec<_> = client.into_iter().collect();
         let of_client: S = with_defaults(&stated, &[]);
         let mut lines = scanner::lines(text, version);
         lines.retain(|(number, _)| !skipped_lines.contains(number));

@@ -13,7 +13,7 @@ impl<S: SettingRules> Configuration<S> {
         let shown = S::SCHEMA
             .iter()
             .filter_map(|it| Some(format!("{}: {}", it.label, it.show(it.value_in(assignments)?))));
-        Vec::from_iter(shown).join("; ")
+        shown.into_iter().collect::<Vec<_>>().join("; ")
     }
 
     /// A setting that is stated twice counts once.

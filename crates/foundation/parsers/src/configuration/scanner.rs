@@ -38,9 +38,8 @@ pub struct Entry {
 
 /// The lines of one version, with their numbers and without comments.
 pub fn lines(text: &Text, version: Version) -> Vec<(u32, &str)> {
-    let unwrapped = BTreeMap::from_iter(
-        text.commands.iter().chain(&text.diff_lines).map(|(at, line)| (*at, &**line)),
-    );
+    let unwrapped: BTreeMap<_, _> =
+        text.commands.iter().chain(&text.diff_lines).map(|(at, line)| (*at, &**line)).collect();
     let all = text
         .lines()
         .map(|line| (line.number, unwrapped.get(&line.number).copied().unwrap_or(line.text)));

@@ -128,7 +128,7 @@ pub fn field_name(text: &Text, heading: &str) -> Option<&'static str> {
     if heading.len() > LONGEST_NAME || !heading.starts_with(char::is_alphabetic) {
         return None;
     }
-    let words = Vec::from_iter(heading.split_whitespace());
+    let words: Vec<_> = heading.split_whitespace().collect();
     let joints: &[&str] = if words.len() > 1 { &[" ", "_"] } else { &[""] };
     joints.iter().find_map(|joint| text.field(&words.join(joint))).map(|field| field.name())
 }
@@ -149,7 +149,7 @@ pub fn times_ms(text: &Text, cells: &[&Cell]) -> Vec<Option<u64>> {
     let mut picker = Picker::new(&sample, text);
     text.interpretation.borrow_mut().format = "a table";
     let mut timeline = Timeline::new(&sample, &field, &mut picker);
-    let pushed = Vec::from_iter(cells.iter().map(|cell| timeline.push("", &cell.text)));
+    let pushed: Vec<_> = cells.iter().map(|cell| timeline.push("", &cell.text)).collect();
     let mut times = timeline.finish(&mut picker).into_iter();
     pushed.into_iter().map(|result| result.ok().and_then(|()| times.next())).collect()
 }
@@ -158,7 +158,7 @@ pub fn times_ms(text: &Text, cells: &[&Cell]) -> Vec<Option<u64>> {
 pub fn some_of(names: impl IntoIterator<Item = String>) -> Option<String> {
     const MOST_NAMED: usize = 3;
     let mut names = names.into_iter();
-    let mut first = Vec::from_iter(names.by_ref().take(MOST_NAMED));
+    let mut first: Vec<_> = names.by_ref().take(MOST_NAMED).collect();
     first.extend(Some(names.count()).filter(|more| *more > 0).map(|more| format!("{more} more")));
     (!first.is_empty()).then(|| listed(&first))
 }

@@ -139,7 +139,7 @@ impl<'a> Echo<'a> {
         {
             return (1..=self.answer.lines).collect();
         }
-        let mut all = BTreeSet::from_iter((1..).take(FIRST_LINES));
+        let mut all: BTreeSet<_> = (1..).take(FIRST_LINES).collect();
         all.extend(self.marks.keys().take(FIRST_LINES));
         all.extend(self.unjudged_lines().take(LATER_LINES));
         all.extend(self.rejected.iter().map(|(line, _)| line));
@@ -197,7 +197,7 @@ impl<'a> Echo<'a> {
     }
 
     fn pieces(&self, line: u32, text: &str) -> Vec<Piece> {
-        let lights = Vec::from_iter(self.lights.iter().filter(|light| light.at.line == line));
+        let lights: Vec<_> = self.lights.iter().filter(|light| light.at.line == line).collect();
         let shown = text.floor_char_boundary(LINE_BYTES);
         let marked =
             self.marks_in(line).iter().map(|(at, _)| *at).filter(|at| (at.from as usize) < shown);
@@ -206,10 +206,13 @@ impl<'a> Echo<'a> {
         let borders =
             borders.map(|at| text.floor_char_boundary(at as usize)).chain([0, shown, text.len()]);
         let mut pieces: Vec<Piece> = Vec::new();
-        for pair in Vec::from_iter(BTreeSet::from_iter(borders)).windows(2) {
+        for pair in
+            borders.into_iter().collect::<BTreeSet<_>>().into_iter().collect::<Vec<_>>().windows(2)
+        {
             let at = Span { line, from: pair[0] as u32, to: pair[1] as u32 };
             let words = &text[pair[0]..pair[1]];
-            let lights = Vec::from_iter(lights.iter().copied().filter(|light| light.at.covers(at)));
+            let lights: Vec<_> =
+                lights.iter().copied().filter(|light| light.at.covers(at)).collect();
             if pair[0] < shown || (!lights.is_empty() && words.len() < LINE_BYTES) {
                 pieces.extend(without_margins(self.piece(at, words, &lights)));
             } else if pieces.last().is_none_or(|last| last.sense != Sense::Omitted) {

@@ -49,12 +49,12 @@ pub fn import_report_with(
 
 fn unjudged_in_words(answer: &Answer) -> Option<String> {
     const MOST_RANGES: usize = 12;
-    let lines = Vec::from_iter(Echo::new(answer, &[]).unjudged_lines());
+    let lines: Vec<_> = Echo::new(answer, &[]).unjudged_lines().collect();
     let mut ranges = lines.chunk_by(|one, next| one + 1 == *next).map(|range| match range {
         [first, .., last] => format!("{first}–{last}"),
         one => one[0].to_string(),
     });
-    let listed = Vec::from_iter(ranges.by_ref().take(MOST_RANGES)).join(", ");
+    let listed = ranges.by_ref().take(MOST_RANGES).collect::<Vec<_>>().join(", ");
     let more = if ranges.next().is_some() { " and more" } else { "" };
     (!lines.is_empty()).then(|| format!("\nLines not judged: {listed}{more}"))
 }

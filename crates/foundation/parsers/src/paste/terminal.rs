@@ -100,7 +100,7 @@ pub fn without_escape_sequences(text: &str) -> String {
         bytes.extend(terminal.finish());
         String::from_utf8_lossy(&bytes).into_owned()
     };
-    Vec::from_iter(text.split(NON_BREAKING_SPACE).map(stripped)).join(NON_BREAKING_SPACE)
+    text.split(NON_BREAKING_SPACE).map(stripped).collect::<Vec<_>>().join(NON_BREAKING_SPACE)
 }
 
 #[cfg(test)]

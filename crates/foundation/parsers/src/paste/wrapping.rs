@@ -286,7 +286,7 @@ impl Wrapping {
         let lines = text
             .split('\n')
             .map(|line| self.data_in(line.trim_end_matches('\r')).unwrap_or_default());
-        Vec::from_iter(lines).join("\n")
+        lines.into_iter().collect::<Vec<_>>().join("\n")
     }
 }
 

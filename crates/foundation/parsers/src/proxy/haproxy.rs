@@ -45,7 +45,7 @@ pub fn is_configuration(lines: &[&str]) -> bool {
     }
     let mut is_in_section = false;
     lines.iter().any(|line| {
-        let words = Vec::from_iter(line.split_whitespace().take(5));
+        let words: Vec<_> = line.split_whitespace().take(5).collect();
         let is_typical = match words[..] {
             ["server", _] => false,
             [first, _, ..] if is_in_section && is_one_of(COMMON_KEYWORDS, first) => true,

@@ -21,8 +21,8 @@ const WITH_OPTIONS: [&str; 7] = [
 pub fn mark(text: &Text, product: Product) {
     if product == Product::Nginx {
         let (blocks, _) = scanner::blocks(text.as_str());
-        let mut all =
-            Vec::from_iter(blocks.iter().flat_map(|it| it.directives.iter().chain([&it.opening])));
+        let mut all: Vec<_> =
+            blocks.iter().flat_map(|it| it.directives.iter().chain([&it.opening])).collect();
         all.sort_by_key(|directive| directive.at);
         all.into_iter().for_each(|directive| mark_directive(text, directive));
     }
@@ -57,7 +57,9 @@ fn mark_directive(text: &Text, directive: &Directive) {
 /// The cause of an error message in the paste.
 pub fn logged_error(text: &Text) -> Option<Finding> {
     ERRORS.lines().find_map(|row| {
-        let [message, cause, advice] = Vec::from_iter(row.splitn(3, '\t'))[..] else { return None };
+        let [message, cause, advice] = row.splitn(3, '\t').collect::<Vec<_>>()[..] else {
+            return None;
+        };
         let line = text
             .lines()
             .find(|line| line.text.contains(message) && !line.text.trim_start().starts_with('#'))?;

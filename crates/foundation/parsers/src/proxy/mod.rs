@@ -138,7 +138,7 @@ impl Product {
         let code = text
             .lines()
             .map(|line| line.split('#').next().unwrap_or_default().trim().trim_matches('`'));
-        let lines = Vec::from_iter(code.filter(|line| !line.is_empty()));
+        let lines: Vec<_> = code.filter(|line| !line.is_empty()).collect();
         if nginx::is_configuration(&lines) {
             Some(Product::Nginx)
         } else {
@@ -233,8 +233,8 @@ impl Directive {
 /// Lists names without repeating any: “a, b, c and 2 more”.
 pub fn listed<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let mut seen = std::collections::BTreeSet::new();
-    let names = Vec::from_iter(names.into_iter().filter(|name| seen.insert(*name)));
-    let shown = Vec::from_iter(names.iter().take(SHOWN).map(|name| shorten(name))).join(", ");
+    let names: Vec<_> = names.into_iter().filter(|name| seen.insert(*name)).collect();
+    let shown = names.iter().take(SHOWN).map(|name| shorten(name)).collect::<Vec<_>>().join(", ");
     if names.len() > SHOWN { format!("{shown} and {} more", names.len() - SHOWN) } else { shown }
 }
 

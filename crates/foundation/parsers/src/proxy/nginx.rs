@@ -31,7 +31,7 @@ pub fn is_configuration(lines: &[&str]) -> bool {
 fn is_typical(line: &str) -> bool {
     let head = line.split(['{', ';']).next().unwrap_or_default();
     let end = line[head.len()..].chars().next();
-    match (Vec::from_iter(head.split_whitespace().take(6)).as_slice(), end) {
+    match (head.split_whitespace().take(6).collect::<Vec<_>>().as_slice(), end) {
         (
             ["http" | "stream" | "events" | "server"] | ["upstream", _] | ["location", _, ..],
             Some('{'),
@@ -89,8 +89,8 @@ impl Tree {
 pub fn read(text: &str) -> Configuration {
     let (blocks, open_quote) = blocks(text);
     let tree = Tree::new(blocks);
-    let mut mistakes =
-        Vec::from_iter(open_quote.map(|line| (line, "this quote is never closed".into())));
+    let mut mistakes: Vec<_> =
+        open_quote.map(|line| (line, "this quote is never closed".into())).into_iter().collect();
     let groups = groups(&tree, &mut mistakes);
     let limits = limits(&tree, &mut mistakes);
     Configuration { product: Product::Nginx, groups, limits, mistakes }

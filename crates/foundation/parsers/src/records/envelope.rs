@@ -80,12 +80,13 @@ impl Candidate {
         let outers =
             std::iter::once("").chain(middle.match_indices('.').map(|(at, _)| &middle[..=at]));
         let outer = outers.take(DEEPEST).find(|outer| {
-            let inner = Vec::from_iter(
-                self.names.iter().filter_map(|name| name.strip_prefix(outer)?.split_once('.')),
-            );
-            let records = Vec::from_iter(
-                inner.chunk_by(|one, next| one.0 == next.0).map(|members| members[0]),
-            );
+            let inner: Vec<_> = self
+                .names
+                .iter()
+                .filter_map(|name| name.strip_prefix(outer)?.split_once('.'))
+                .collect();
+            let records: Vec<_> =
+                inner.chunk_by(|one, next| one.0 == next.0).map(|members| members[0]).collect();
             let is_alike = |(_, first): &(&str, &str)| {
                 *first == records[0].1 && first.contains(char::is_alphabetic)
             };
@@ -174,13 +175,13 @@ pub fn refusal(lines: &[&str]) -> Option<&'static str> {
 pub fn records_in(lines: &[&str], is_line_a_document: bool) -> String {
     let examine = |path: &str| Candidate::of(path, lines, is_line_a_document);
     let documents = examine("");
-    let arrays = Vec::from_iter(documents.arrays.iter().map(|path| examine(path)));
+    let arrays: Vec<_> = documents.arrays.iter().map(|path| examine(path)).collect();
     let has_list = arrays.iter().any(|it| it.is_named(LISTS) && it.count > 1);
     if let Some(path) = documents.by_ids().filter(|_| !has_list) {
         return path;
     }
     let is_bare = |outer: &&Candidate| !arrays.iter().any(|inner| outer.wraps(inner));
-    let bare = Vec::from_iter([&documents].into_iter().chain(&arrays).filter(is_bare));
+    let bare: Vec<_> = [&documents].into_iter().chain(&arrays).filter(is_bare).collect();
     let score = |it: &&&Candidate| {
         let is_part = bare.iter().any(|outer| outer.count > 1 && outer.contains(it));
         let is_list = it.is_named(LISTS) && !it.has_scalars();

@@ -56,7 +56,7 @@ pub const MOST_BYTES: usize = 64 << 20;
 /// The lines for a `Sample`. Refuses a reply that has only an error.
 pub fn first_lines(text: &Text) -> Result<Vec<&str>, String> {
     let (head, rest) = text.as_str().split_at(text.as_str().floor_char_boundary(HEAD));
-    let mut lines = Vec::from_iter(head.lines());
+    let mut lines: Vec<_> = head.lines().collect();
     // The last line may be cut off. If it is most of the text, it is JSON without line breaks.
     lines.pop_if(|last| !rest.is_empty() && last.len() < HEAD / 2);
     lines.retain(|line| !line.trim_ascii().is_empty());
@@ -67,8 +67,8 @@ pub fn first_lines(text: &Text) -> Result<Vec<&str>, String> {
 /// that are not blank.
 pub fn fit(text: &str, judge: impl Fn(&Sample, &[&str]) -> Fit) -> Fit {
     const MOST_LINES: usize = 120;
-    let lines =
-        Vec::from_iter(text.lines().filter(|line| !line.trim_ascii().is_empty()).take(MOST_LINES));
+    let lines: Vec<_> =
+        text.lines().filter(|line| !line.trim_ascii().is_empty()).take(MOST_LINES).collect();
     if lines.is_empty() || is_binary(text.as_bytes()) {
         Fit::No
     } else {

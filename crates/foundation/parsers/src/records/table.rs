@@ -246,8 +246,8 @@ struct Trial<'a> {
 impl<'a> Trial<'a> {
     fn of(lines: &[&'a str], separator: Separator) -> Trial<'a> {
         let single = Trial::with(lines, separator, false);
-        let with_odd_quotes =
-            Vec::from_iter(lines.iter().filter(|line| line.matches('"').count() % 2 == 1));
+        let with_odd_quotes: Vec<_> =
+            lines.iter().filter(|line| line.matches('"').count() % 2 == 1).collect();
         let (Separator::Byte(byte), false) = (separator, with_odd_quotes.is_empty()) else {
             return single;
         };

@@ -6,7 +6,7 @@ use explainer::own_data::{Mark, Text};
 /// The values of the field whose name ends with `name`, and the number of lines that were listed as
 /// faulty.
 fn read(text: &str, name: &str) -> (Vec<String>, usize) {
-    let lines = Vec::from_iter(text.lines().filter(|line| !line.trim_ascii().is_empty()));
+    let lines: Vec<_> = text.lines().filter(|line| !line.trim_ascii().is_empty()).collect();
     let sample = Sample::of(&lines);
     let field = sample.fields.iter().find(|field| field.name.to_lowercase().ends_with(name));
     let mut records = super::layout::Parser::new(&sample.layout);
@@ -124,9 +124,9 @@ const JSON: &[&str] = &[
 #[test]
 fn decoration_and_envelopes_are_no_data() {
     let found = PRINTED.iter().chain(JSON).map(|text| (text, read(text, "ware")));
-    let wrong = Vec::from_iter(
-        found.filter(|(_, (values, faulty))| *values != ["tea pot", "rug"] || *faulty > 0),
-    );
+    let wrong: Vec<_> = found
+        .filter(|(_, (values, faulty))| *values != ["tea pot", "rug"] || *faulty > 0)
+        .collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
@@ -232,7 +232,7 @@ fn marks(paste: &str, name: &str) -> String {
         .iter()
         .filter(|(at, _)| !is_skipped(*at))
         .map(|(at, _)| format!("{}:{}", at.line, text.at(*at)));
-    Vec::from_iter(shown).join(" ")
+    shown.into_iter().collect::<Vec<_>>().join(" ")
 }
 
 #[test]

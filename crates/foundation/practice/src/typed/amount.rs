@@ -57,7 +57,7 @@ impl Amount {
         let is_measure = !matches!(result.dimension, Dimension::NONE | Dimension::RATE);
         let nouns =
             result.nouns().filter(|noun| !(is_measure && text.contains(&estimate::plural(noun))));
-        Amount { number, unit }.counting(&Vec::from_iter(nouns), field)
+        Amount { number, unit }.counting(&nouns.into_iter().collect::<Vec<_>>(), field)
     }
 
     /// Reads `1/2 s` and `100 + 20 ms`, whose unit belongs to the whole calculation.

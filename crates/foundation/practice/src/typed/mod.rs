@@ -61,7 +61,7 @@ pub fn read(typed: &str, field: &Field) -> Result<Reading, String> {
     }
     let [meaning] = &meanings[..] else { return Ok(Reading::Ambiguous(meanings)) };
     let is_plain = Number::parse(typed, Separators::Plain).is_ok() && !typed.contains(['e', 'E']);
-    let squeezed = |text: &str| String::from_iter(text.split_whitespace());
+    let squeezed = |text: &str| text.split_whitespace().collect::<String>();
     if is_plain || squeezed(typed) == squeezed(&meaning.words) {
         Ok(Reading::Obvious(meaning.clone()))
     } else {
@@ -119,7 +119,7 @@ fn plausible_values(text: &str, field: &Field) -> Result<Vec<f64>, String> {
     let readings = numbers
         .iter()
         .flat_map(|number| [Some(number.value), number.alternative.filter(|_| may_swap)]);
-    let mut values = Vec::from_iter(readings.flatten());
+    let mut values: Vec<_> = readings.flatten().collect();
     let is_share = |percent: &f64| (0.0..=100.0).contains(percent);
     if field.unit() == Unit::PERCENT && values.iter().any(is_share) {
         values.retain(is_share);

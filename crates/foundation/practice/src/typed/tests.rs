@@ -11,7 +11,7 @@ fn shown(typed: &str, field: &Field) -> String {
         Ok(Reading::Obvious(_)) => String::new(),
         Ok(Reading::Interpreted(meaning)) => meaning.words,
         Ok(Reading::Ambiguous(all)) => {
-            Vec::from_iter(all.into_iter().map(|it| it.words)).join(" or ")
+            all.into_iter().map(|it| it.words).collect::<Vec<_>>().join(" or ")
         }
         Err(why) => format!("error: {why}"),
     };
@@ -21,7 +21,7 @@ fn shown(typed: &str, field: &Field) -> String {
 fn assert_shown(cases: &[(&str, &str, &str)]) {
     let found =
         cases.iter().map(|(suffix, typed, wanted)| (typed, shown(typed, &field(suffix)), wanted));
-    assert_eq!(Vec::from_iter(found.filter(|(_, found, wanted)| found != **wanted)), []);
+    assert_eq!(found.filter(|(_, found, wanted)| found != **wanted).collect::<Vec<_>>(), []);
 }
 
 #[test]
@@ -114,7 +114,7 @@ fn an_error_names_its_cause() {
     let wrong = found
         .into_iter()
         .filter(|(_, found, cause)| !found.starts_with("error") || !found.contains(cause));
-    assert_eq!(Vec::from_iter(wrong), []);
+    assert_eq!(wrong.into_iter().collect::<Vec<_>>(), []);
 }
 
 #[test]
@@ -123,9 +123,9 @@ fn the_words_of_all_our_fields_can_be_typed() {
         std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../topics")).unwrap();
     let exercises = topics
         .flat_map(|it| crate::library::of(it.unwrap().file_name().to_str().unwrap()).unwrap());
-    let lines = Vec::from_iter(
-        exercises.filter_map(|it| Some(it.get(crate::exercise::Key::Field)?.text.clone())),
-    );
+    let lines: Vec<_> = exercises
+        .filter_map(|it| Some(it.get(crate::exercise::Key::Field)?.text.clone()))
+        .collect();
     assert!(lines.len() > 100);
     for line in lines {
         let (label, suffix) = line.split_once('_').unwrap();
@@ -156,9 +156,8 @@ fn no_operand_is_dropped() {
     for case in 0..3_000 {
         let field = field(pick(&["", "ms", "keys", "%", "a second", "MB", "dollars"]));
         let operands = &["71", "13", "29"][..2 + case % 2];
-        let mut parts = Vec::from_iter(
-            operands.iter().flat_map(|operand| [*operand, pick(&UNITS), pick(&JOINTS)]),
-        );
+        let mut parts: Vec<_> =
+            operands.iter().flat_map(|operand| [*operand, pick(&UNITS), pick(&JOINTS)]).collect();
         parts.pop();
         let typed = parts.concat();
         let Ok(reading) = read(&typed, &field) else { continue };

@@ -33,12 +33,11 @@ pub fn faults(answer: &Answer) -> Vec<String> {
 }
 
 fn fault(finding: &Finding, lesson: Option<&str>) -> Option<&'static str> {
-    let texts = Vec::from_iter(
-        finding.advice.iter().flat_map(Advice::labelled_texts).map(|(_, text)| text),
-    );
+    let texts: Vec<_> =
+        finding.advice.iter().flat_map(Advice::labelled_texts).map(|(_, text)| text).collect();
     let mut sentences =
         texts.iter().copied().chain([&*finding.reason]).flat_map(|text| text.split(". "));
-    let procedures = Vec::from_iter(finding.advice.iter().filter_map(Advice::procedure));
+    let procedures: Vec<_> = finding.advice.iter().filter_map(Advice::procedure).collect();
     let begins_with_check = matches!(finding.advice.first(), Some(Advice::Check(_)));
     if !texts.iter().all(|text| is_sentence(text)) {
         Some("has advice without a full stop")

@@ -20,7 +20,7 @@ pub fn run_of(topic: &Registration, text: &str) -> Option<Link> {
 pub fn taken(topic: &Registration, text: &str) -> String {
     let set =
         paste::read(import(topic), text.as_bytes()).result.map(|it| it.set).unwrap_or_default();
-    Vec::from_iter(set.iter().map(|(key, value)| format!("{key}={value}"))).join("&")
+    set.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join("&")
 }
 
 /// The findings on a paste in their order, each without its advice.

@@ -6,7 +6,7 @@ use parsers::paste::{self, Answer};
 
 pub fn lost_findings(import: &'static Import, answer: &Answer) -> Vec<String> {
     let Ok(imported) = &answer.result else { return Vec::new() };
-    let mut lines = Vec::from_iter(answer.text.lines().map(|line| line.text.to_string()));
+    let mut lines: Vec<_> = answer.text.lines().map(|line| line.text.to_string()).collect();
     for (number, command) in &answer.text.commands {
         lines[*number as usize - 1].clone_from(command);
     }
@@ -46,9 +46,11 @@ pub fn lost_findings(import: &'static Import, answer: &Answer) -> Vec<String> {
 /// in each row.
 fn with_column(answer: &Answer, mut lines: Vec<String>) -> Option<Vec<String>> {
     let marks = answer.text.marks();
-    let headings = Vec::from_iter(
-        marks.iter().filter(|(_, mark)| matches!(mark, Mark::Heading(_))).map(|(at, _)| *at),
-    );
+    let headings: Vec<_> = marks
+        .iter()
+        .filter(|(_, mark)| matches!(mark, Mark::Heading(_)))
+        .map(|(at, _)| *at)
+        .collect();
     let first = headings.first()?.line;
     if headings.len() < 2 || headings.iter().any(|at| at.line != first) {
         return None;

@@ -101,7 +101,7 @@ fn unaccounted_lines(answer: &Answer) -> Vec<String> {
             Shown::Line { number, pieces, .. } => {
                 counted += 1;
                 explains |= pieces.iter().any(|piece| piece.meaning().is_some());
-                let shown = String::from_iter(pieces.iter().map(|piece| &*piece.text));
+                let shown: String = pieces.iter().map(|piece| &*piece.text).collect();
                 let is_whole = shown.ends_with(answer.text.line(counted).expect("kept").text);
                 if number != counted
                     || (!is_whole && pieces.iter().all(|piece| piece.sense != Sense::Omitted))
@@ -122,12 +122,14 @@ fn unaccounted_lines(answer: &Answer) -> Vec<String> {
 /// A finding is short, and one that warns lights what it rests on.
 fn faults_of_findings(answer: &Answer) -> Vec<String> {
     let findings = answer.findings();
-    let pieces = Vec::from_iter(Echo::new(answer, &findings).shown().into_iter().flat_map(
-        |shown| match shown {
+    let pieces: Vec<_> = Echo::new(answer, &findings)
+        .shown()
+        .into_iter()
+        .flat_map(|shown| match shown {
             Shown::Line { pieces, .. } => pieces,
             Shown::Gap(_) => Vec::new(),
-        },
-    ));
+        })
+        .collect();
     let mut faults = Vec::new();
     for (index, finding) in findings.iter().enumerate() {
         let mut demand = |is_so: bool, why: &str| {

@@ -158,8 +158,8 @@ pub fn contradictions(answer: &Answer) -> Vec<String> {
     for finding in answer.findings() {
         for evidence in &finding.evidence {
             let Evidence::Sum(spans) = evidence else { continue };
-            let cells =
-                Vec::from_iter(spans.iter().map(|at| text.at(*at)).filter(|cell| !cell.is_empty()));
+            let cells: Vec<_> =
+                spans.iter().map(|at| text.at(*at)).filter(|cell| !cell.is_empty()).collect();
             let sums = ["", "."]
                 .map(|comma| sum(spans.iter().filter_map(|at| read_cell(text, *at, comma))));
             if !cells.is_empty() && !sums.iter().flatten().any(|sum| says(&finding.words(), *sum)) {

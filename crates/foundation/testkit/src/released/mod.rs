@@ -19,8 +19,8 @@ const MOST_REPORTED: usize = 40;
 fn links(topic: &Registration) -> Vec<String> {
     let slug = topic.entry.meta.slug;
     let mut all: Vec<String> = files::read(topic, LINKS).lines().map(String::from).collect();
-    let mut wanted =
-        Vec::from_iter(steps(topic).map(|at| format!("lesson={}.{}", at.lesson.slug, at.number)));
+    let mut wanted: Vec<_> =
+        steps(topic).map(|at| format!("lesson={}.{}", at.lesson.slug, at.number)).collect();
     for spec in open(topic, "").0.schema() {
         let (min, max) = spec.range();
         wanted.extend([min, max].map(|value| format!("{}={}", spec.key, spec.write(value))));
@@ -129,7 +129,7 @@ fn second_run(
 /// Adds the moments of a run's events, and its results at the link's moment (`t.NAME`) and at the
 /// end (`NAME`).
 fn add_run(player: &mut dyn Player, prefix: &str, values: &mut Values) {
-    let moments = Vec::from_iter(player.all_events().iter().map(|event| event.at));
+    let moments: Vec<_> = player.all_events().iter().map(|event| event.at).collect();
     values.insert(format!("{prefix}#events"), format!("{:016x}", digest(&moments)));
     if player.now() > 0 {
         add_results(player, &format!("{prefix}t."), values);

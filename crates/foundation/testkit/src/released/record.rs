@@ -40,13 +40,13 @@ impl Record {
         let line = |(number, values): (&usize, &Values)| {
             format!(
                 "{number}{}\n",
-                String::from_iter(values.iter().map(|(name, value)| format!(" {name}={value}")))
+                values.iter().map(|(name, value)| format!(" {name}={value}")).collect::<String>()
             )
         };
         format!(
             "corrections {}\n{}",
             self.corrections,
-            String::from_iter(self.runs.iter().map(line))
+            self.runs.iter().map(line).collect::<String>()
         )
     }
 
@@ -74,7 +74,7 @@ pub fn readout(value: Option<f64>, text: &str) -> String {
     let numbers = text
         .split(|letter: char| !letter.is_ascii_digit() && letter != '.')
         .map(|it| it.trim_matches('.'));
-    let shown = Vec::from_iter(numbers.filter(|digits| !digits.is_empty())).join(",");
+    let shown = numbers.filter(|digits| !digits.is_empty()).collect::<Vec<_>>().join(",");
     if shown.is_empty() || shown == exact { exact } else { format!("{exact}({shown})") }
 }
 

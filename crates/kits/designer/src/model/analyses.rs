@@ -558,9 +558,12 @@ impl Judge {
                 .copied()
         };
         let asked = runs.first().map_or(Vec::new(), |run| run.design.goals_or_usual());
-        let goals = Vec::from_iter(
-            asked.iter().map(|goal| goal.metric).chain([Metric::Growth]).filter_map(worst),
-        );
+        let goals: Vec<_> = asked
+            .iter()
+            .map(|goal| goal.metric)
+            .chain([Metric::Growth])
+            .filter_map(worst)
+            .collect();
         let mut objections = self.objections.clone();
         let meets_goals = goals.iter().all(|goal| goal.is_met);
         if meets_goals {

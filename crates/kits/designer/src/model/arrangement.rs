@@ -37,7 +37,7 @@ impl Spot {
 
 impl StickyNote {
     pub fn new(spot: Spot, words: &str) -> Result<StickyNote, String> {
-        let words = Vec::from_iter(words.split_whitespace()).join(" ");
+        let words = words.split_whitespace().collect::<Vec<_>>().join(" ");
         match words.chars().count() {
             0 => Err("A note needs some words. Write them, or remove it.".into()),
             1..=LONGEST_NOTE => Ok(StickyNote { spot, words }),

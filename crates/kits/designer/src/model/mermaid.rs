@@ -32,9 +32,9 @@ pub fn mermaid(design: &Design) -> String {
 
 fn label(design: &Design, wire: &Wire) -> Option<String> {
     let named = || {
-        Vec::from_iter(
-            sense::members(wire.named).map(|clients| design.parts[clients].name.as_str()),
-        )
+        sense::members(wire.named)
+            .map(|clients| design.parts[clients].name.as_str())
+            .collect::<Vec<_>>()
     };
     match (wire.way, wire.reads, wire.writes) {
         (Way::Named, ..) => Some(named().join(", ")),

@@ -238,9 +238,8 @@ pub fn problems(design: &Design) -> Vec<Problem> {
             format!("A design has at most {MOST_MACHINES} machines. Use fewer, with more slots."),
         );
     }
-    let views = Vec::from_iter(
-        design.clients().map(|clients| (clients, ways::as_seen_by(design, clients))),
-    );
+    let views: Vec<_> =
+        design.clients().map(|clients| (clients, ways::as_seen_by(design, clients))).collect();
     let mut streams = Vec::new();
     for op in Op::BOTH {
         let senders = views.iter().filter(|(clients, _)| sends(design, *clients, op));

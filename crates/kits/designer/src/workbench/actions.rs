@@ -116,7 +116,7 @@ impl Run {
     }
 
     fn no_such_part(&self) -> String {
-        let names = Vec::from_iter(self.design().parts.iter().map(|part| part.name.as_str()));
+        let names: Vec<_> = self.design().parts.iter().map(|part| part.name.as_str()).collect();
         format!("there is no such part: the parts are {}", names.join(", "))
     }
 

@@ -13,7 +13,7 @@ pub fn note_key(verb: &str, note: usize) -> String {
 
 /// Spots as the value of a command.
 pub fn write_spots(spots: &[Spot]) -> String {
-    Vec::from_iter(spots.iter().map(|spot| format!("{},{}", spot.along, spot.across))).join(" ")
+    spots.iter().map(|spot| format!("{},{}", spot.along, spot.across)).collect::<Vec<_>>().join(" ")
 }
 
 fn read_spots(value: &str) -> Result<Vec<Spot>, String> {
@@ -28,7 +28,7 @@ fn read_spots(value: &str) -> Result<Vec<Spot>, String> {
 /// `value` has a spot for each part of the run, and then for the one that `text` adds.
 pub fn place(run: &Run, text: &str, added: Option<&str>, value: &str) -> Result<String, String> {
     let names = run.written().parts.iter().map(|part| part.name.as_str()).chain(added);
-    edit::place(text, &Vec::from_iter(names.zip(read_spots(value)?)))
+    edit::place(text, &names.zip(read_spots(value)?).collect::<Vec<_>>())
 }
 
 /// New notes stand in two rows along the edges, where the automatic layout leaves most room.
@@ -76,11 +76,11 @@ pub fn command(run: &Run, words: &[&str], value: &str) -> Result<Change, String>
         _ => return Err(unknown()),
     };
     // A new text would drop the reader's actions, so they are played again.
-    let actions = Vec::from_iter(
-        run.actions
-            .iter()
-            .map(|(at, action)| format!("{}.{:06}s:{action}", at / SECOND, at % SECOND)),
-    );
+    let actions: Vec<_> = run
+        .actions
+        .iter()
+        .map(|(at, action)| format!("{}.{:06}s:{action}", at / SECOND, at % SECOND))
+        .collect();
     effect.play = (!actions.is_empty()).then(|| actions.join(";"));
     Ok(Change { text, effect })
 }

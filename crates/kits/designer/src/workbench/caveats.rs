@@ -21,9 +21,11 @@ pub fn losses(figures: &Figures) -> Option<String> {
         (figures.clashes, "lost update"),
         (figures.errors, "failed request"),
     ];
-    let harms = Vec::from_iter(
-        all.iter().filter(|it| it.0 > 0).map(|(number, noun)| count(*number as usize, noun)),
-    );
+    let harms: Vec<_> = all
+        .iter()
+        .filter(|it| it.0 > 0)
+        .map(|(number, noun)| count(*number as usize, noun))
+        .collect();
     (!harms.is_empty()).then(|| listed(&harms))
 }
 
@@ -76,7 +78,7 @@ fn unsampled_clients(run: &Run) -> String {
         part.get(Key::Rate) > 0 && seconds.iter().all(|second| second.parts[*index].calls == 0)
     };
     let left_out = run.design().parts.iter().enumerate().filter(is_left_out);
-    let names = Vec::from_iter(left_out.map(|(_, part)| format!("“{}”", part.name)));
+    let names: Vec<_> = left_out.map(|(_, part)| format!("“{}”", part.name)).collect();
     if scale == 1 || names.is_empty() {
         return String::new();
     }

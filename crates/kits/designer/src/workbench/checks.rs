@@ -75,9 +75,12 @@ impl Run {
             DURABLE => Claim { promise: "Not judged: no goal limits lost writes", ..it },
             _ => it,
         };
-        violations.checks(&Vec::from_iter(
-            claims.filter(|it| !(violations.holds(*it) && is_open(*it))).map(worded),
-        ))
+        violations.checks(
+            &claims
+                .filter(|it| !(violations.holds(*it) && is_open(*it)))
+                .map(worded)
+                .collect::<Vec<_>>(),
+        )
     }
 
     /// Whether a missed goal stays missed if all further requests go well, at the same rate.

@@ -40,7 +40,7 @@ pub fn owns(command: &Command) -> bool {
 pub fn command(run: &Run, follow: Option<Subject>, command: &Command) -> Result<Change, String> {
     let design = run.written();
     let value = command.value.as_str();
-    let words = Vec::from_iter(command.key.strip_prefix(PREFIX).unwrap_or_default().split('/'));
+    let words: Vec<_> = command.key.strip_prefix(PREFIX).unwrap_or_default().split('/').collect();
     if let ["board", rest @ ..] = &words[..] {
         return arranging::command(run, rest, value);
     }

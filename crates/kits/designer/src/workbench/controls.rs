@@ -137,7 +137,7 @@ fn inspector(run: &Run, index: usize) -> Vec<Control> {
         controls.extend([Control::Heading(["More about ", &part.name].concat()), inputs(more)]);
     }
     let given = |spec: &Spec| format!("{}: {}.", spec.label, spec.unit.show(part.get(spec.key)));
-    let fixed = Vec::from_iter(specs().filter(|spec| !is_open(spec)).map(given));
+    let fixed: Vec<_> = specs().filter(|spec| !is_open(spec)).map(given).collect();
     if !fixed.is_empty() {
         controls.push(TextStyle::Soft.text(&["Fixed by the task. ", &fixed.join(" ")].concat()));
     }
@@ -145,7 +145,7 @@ fn inspector(run: &Run, index: usize) -> Vec<Control> {
         let remark = if door.is_scaled { " (scaled down)" } else { "" };
         (["How it works: ", door.label, remark].concat(), ["#/", &door.link].concat())
     };
-    let links = Vec::from_iter(run.doors(index).into_iter().map(link));
+    let links: Vec<_> = run.doors(index).into_iter().map(link).collect();
     controls.extend((!links.is_empty()).then_some(Control::Links(links)));
     controls
 }
@@ -163,9 +163,9 @@ fn joins(design: &Design, index: usize) -> Vec<Control> {
         let is_joined = design.wires_from(index).any(|wire| wire.to == to);
         Button::new(&key(&["join", &part.name, &other.name]), &other.name).switch(is_joined)
     };
-    let ticks = Vec::from_iter(others.map(tick));
-    let mut controls =
-        Vec::from_iter((!ticks.is_empty()).then(|| Control::Ticks("Sends to".into(), ticks)));
+    let ticks: Vec<_> = others.map(tick).collect();
+    let mut controls: Vec<_> =
+        (!ticks.is_empty()).then(|| Control::Ticks("Sends to".into(), ticks)).into_iter().collect();
     let way = |wire| way_choice(design, wire);
     let has_choice = design.wires_from(index).count() > 1
         || design.wires_from(index).any(|it| it.way != WAYS[0].0);

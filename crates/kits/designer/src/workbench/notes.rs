@@ -15,7 +15,8 @@ pub fn page(run: &Run) -> Page {
         let mut note = Note::default();
         if let Some(index) = run.written().parts.iter().position(|part| part.line == number) {
             let kind = run.written().parts[index].kind;
-            let options = Vec::from_iter(kind.options().iter().map(|spec| spec.word)).join(", ");
+            let options =
+                kind.options().iter().map(|spec| spec.word).collect::<Vec<_>>().join(", ");
             let remarks = run.remarks(
                 index,
                 &recent.parts.get(index).copied().unwrap_or_default(),

@@ -81,7 +81,7 @@ pub fn join(text: &str, design: &Design, from: &str, to: &str) -> Result<String,
             && wire.way == Way::Usual
             && design.parts[wire.to].kind != Kind::Store
     };
-    let others = Vec::from_iter(design.wires.iter().filter(is_to_app));
+    let others: Vec<_> = design.wires.iter().filter(is_to_app).collect();
     let text = edit::join(text, from, to, if others.is_empty() { Way::Usual } else { Way::Reads })?;
     others.iter().try_fold(text, |text, wire| {
         edit::join(&text, from, &design.parts[wire.to].name, Way::Writes)

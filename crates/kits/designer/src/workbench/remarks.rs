@@ -49,7 +49,8 @@ impl Run {
             return vec!["down".into()];
         }
         let percent = |share: u64| Unit::Count.show((share + WHOLE / 200) / (WHOLE / 100)) + "%";
-        let mut remarks = Vec::from_iter(figures.hit_ratio().map(|ratio| percent(ratio) + " hits"));
+        let mut remarks: Vec<_> =
+            figures.hit_ratio().map(|ratio| percent(ratio) + " hits").into_iter().collect();
         if part.kind == Kind::Limiter {
             remarks.push(percent(figures.refused * WHOLE / figures.calls.max(1)) + " refused");
         }

@@ -360,7 +360,7 @@ impl Run {
                 let time = Unit::Time.show(span.ended.saturating_sub(span.began));
                 format!("{} {time}, {}", self.part_name(span.part), span.ending.label())
             };
-            return Some(Vec::from_iter(trace.spans.iter().map(call)).join("; "));
+            return Some(trace.spans.iter().map(call).collect::<Vec<_>>().join("; "));
         }
         let part = self.part(Some(subject))?;
         let figures = self.engine.recent().parts.get(part).copied().unwrap_or_default();
@@ -373,8 +373,8 @@ impl Run {
         let mut sentences =
             vec![format!("The picture shows a design of {}.", count(design.parts.len(), "part"))];
         for (index, part) in design.parts.iter().enumerate() {
-            let targets =
-                Vec::from_iter(design.wires_from(index).map(|wire| self.part_name(wire.to)));
+            let targets: Vec<_> =
+                design.wires_from(index).map(|wire| self.part_name(wire.to)).collect();
             let sends = if targets.is_empty() {
                 String::new()
             } else {

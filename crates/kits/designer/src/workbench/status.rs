@@ -57,8 +57,8 @@ pub fn verdict(run: &Run) -> Vec<Control> {
              headroom."
         ))];
     }
-    let mut missed =
-        Vec::from_iter(goals.into_iter().filter(|goal| goal.standing() == Standing::Misses));
+    let mut missed: Vec<_> =
+        goals.into_iter().filter(|goal| goal.standing() == Standing::Misses).collect();
     // Failures matter more than the latency of the requests that are left.
     if let Some(errors) = missed.iter().position(|it| it.goal.metric == Metric::Errors) {
         missed[..=errors].rotate_right(1);
@@ -254,7 +254,7 @@ fn advice_on_part(run: &Run, bottleneck: &Bottleneck) -> &'static str {
     let callers =
         design.wires.iter().filter(|wire| wire.to == bottleneck.part).map(|wire| wire.from);
     let neighbours = callers.flat_map(|from| design.wires_from(from).map(|wire| wire.to));
-    let caches = Vec::from_iter(neighbours.filter(|to| design.parts[*to].kind == Kind::Cache));
+    let caches: Vec<_> = neighbours.filter(|to| design.parts[*to].kind == Kind::Cache).collect();
     let mut callers =
         design.wires.iter().filter(|wire| wire.to == bottleneck.part && wire.writes).peekable();
     let is_queued = callers.peek().is_some()

@@ -236,7 +236,7 @@ impl Naive {
             newcomers.push(item.key);
         }
         let mut gone = Vec::new();
-        let mut in_window = Vec::from_iter(self.held[0].iter().map(|item| item.key));
+        let mut in_window: Vec<_> = self.held[0].iter().map(|item| item.key).collect();
         while self.used() > self.cap {
             if newcomers.is_empty() {
                 newcomers.append(&mut in_window);

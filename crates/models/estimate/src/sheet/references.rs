@@ -121,11 +121,8 @@ fn replace_names(expr: &mut Expr, replacement: &mut dyn FnMut(&str, &Expr) -> Op
 impl Sheet {
     pub(super) fn laid_out(text: &str, parts: fn(&str) -> Parts, prices: &[Price]) -> Sheet {
         let mut sheet = Sheet::split(text, parts);
-        let texts = Vec::from_iter(text.lines().take(if text.len() <= MOST_BYTES {
-            MOST_LINES
-        } else {
-            0
-        }));
+        let texts: Vec<_> =
+            text.lines().take(if text.len() <= MOST_BYTES { MOST_LINES } else { 0 }).collect();
         for (i, layout) in notepad::layout(&texts).into_iter().enumerate() {
             let is_first = i == 0 || texts[i - 1].trim().is_empty();
             let line = &mut sheet.lines[i];

@@ -60,7 +60,7 @@ fn has_order(order: &mut Vec<Op>, rest: &[Op], must_precede: Relation, sees: Rel
                 return false;
             }
             order.push(*next);
-            let rest = Vec::from_iter(rest.iter().copied().filter(|op| op != next));
+            let rest: Vec<_> = rest.iter().copied().filter(|op| op != next).collect();
             let is_found = has_order(order, &rest, must_precede, sees);
             order.pop();
             is_found
@@ -73,8 +73,8 @@ fn is_causal_by_definition(ops: &[Op]) -> bool {
     let is_read_by =
         |a: &Op, b: &Op| a.key == b.key && a.gives().is_some() && a.gives() == b.needs();
     let row =
-        |a| Vec::from_iter(ops.iter().map(|b| is_earlier_of_client(a, b) || is_read_by(a, b)));
-    let mut causes = Vec::from_iter(ops.iter().map(row));
+        |a| ops.iter().map(|b| is_earlier_of_client(a, b) || is_read_by(a, b)).collect::<Vec<_>>();
+    let mut causes: Vec<_> = ops.iter().map(row).collect();
     for via in 0..ops.len() {
         for (a, b) in (0..ops.len()).flat_map(|a| (0..ops.len()).map(move |b| (a, b))) {
             causes[a][b] |= causes[a][via] && causes[via][b];
@@ -112,7 +112,7 @@ fn both_checkers_agree_with_brute_force_and_the_guarantees_are_nested() {
 #[test]
 fn a_history_of_another_kind_is_undecided() {
     let writes =
-        |count| history(&Vec::from_iter((1..=count).map(|value| (0, 0, Kind::Write(value)))));
+        |count| history(&(1..=count).map(|value| (0, 0, Kind::Write(value))).collect::<Vec<_>>());
     let repeated = history(&[(0, 0, Kind::Write(1)), (1, 0, Kind::Write(1))]);
     let excerpt = History { before: Before::Midway, ..writes(1) };
     for history in [writes(129), repeated, excerpt, history(&[(0, 0, Kind::Cas(0, 1))])] {

@@ -74,12 +74,16 @@ impl Collected {
         let dropped = self.drop_words_among_numbers();
         let keys = self.kind_of_keys();
         let (ranks, distinct) = self.ranks(keys);
-        let ranked =
-            Vec::from_iter(self.operations.iter().zip(ranks).map(|((kind, _), rank)| match kind {
+        let ranked: Vec<_> = self
+            .operations
+            .iter()
+            .zip(ranks)
+            .map(|((kind, _), rank)| match kind {
                 Kind::Write => Operation::Put(rank),
                 Kind::Read => Operation::Get(rank),
                 Kind::Delete => Operation::Delete(rank),
-            }));
+            })
+            .collect();
         let writes = Writes::of(&ranked, distinct);
         let summary = contents(&ranked, distinct);
         let list = if keys == Keys::Small {
@@ -125,8 +129,8 @@ impl Collected {
     /// The rank of each operation's key, from 1, and the number of different keys.
     fn ranks(&self, keys: Keys) -> (Vec<u64>, usize) {
         let sortable = |key| if keys == Keys::Text { (None, key) } else { (number(key), "") };
-        let mut sorted =
-            Vec::from_iter(self.operations.iter().map(|(_, key)| sortable(key)).zip(0..));
+        let mut sorted: Vec<_> =
+            self.operations.iter().map(|(_, key)| sortable(key)).zip(0..).collect();
         sorted.sort_unstable();
         let mut ranks = vec![0; sorted.len()];
         let mut distinct = 0;
@@ -146,7 +150,7 @@ fn contents(ranked: &[Operation], distinct: usize) -> String {
     ];
     let counts =
         kinds.map(|(kind, name)| (ranked.iter().filter(|it| it.with_key(0) == kind).count(), name));
-    let named =
-        Vec::from_iter(counts.iter().filter(|(n, _)| *n > 0).map(|(n, name)| count(*n, name)));
+    let named: Vec<_> =
+        counts.iter().filter(|(n, _)| *n > 0).map(|(n, name)| count(*n, name)).collect();
     format!("{} of {}", named.join(", "), count(distinct, "key"))
 }

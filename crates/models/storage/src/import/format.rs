@@ -77,8 +77,8 @@ fn row_key<'s>(sample: &'s Sample) -> Option<&'s Field> {
 
 pub fn read(text: &Text) -> Result<Reading, String> {
     let lines = records::first_lines(text)?;
-    let first =
-        Vec::from_iter(lines.iter().copied().filter(|line| !is_comment(line)).take(EXAMINED_LINES));
+    let first: Vec<_> =
+        lines.iter().copied().filter(|line| !is_comment(line)).take(EXAMINED_LINES).collect();
     let are_most =
         |holds: fn(&str) -> bool| first.iter().filter(|line| holds(line)).count() * 2 > first.len();
     let sample = Sample::of(&lines);

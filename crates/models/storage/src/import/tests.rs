@@ -62,7 +62,7 @@ fn other_keys_are_numbered_in_their_order() {
 #[test]
 fn the_first_sentence_says_where_the_writes_land() {
     let said = |keys: &mut dyn Iterator<Item = u32>| {
-        import(&String::from_iter(keys.map(|key| format!("{key}\n")))).findings()[0].words()
+        import(&keys.map(|key| format!("{key}\n")).collect::<String>()).findings()[0].words()
     };
     assert!(said(&mut (0..500).map(|key| key * 7)).starts_with("Your keys ascend. 100"));
     assert!(said(&mut (0..500).map(|key| key ^ 3)).starts_with("Your keys ascend"));

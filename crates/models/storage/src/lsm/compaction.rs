@@ -147,10 +147,10 @@ impl Lsm {
 
     /// Begins a compaction that was planned for the present tables.
     pub fn begin_compaction(&mut self, plan: &Plan) {
-        let inputs =
-            Vec::from_iter(plan.inputs.iter().filter_map(|index| self.tables.get(*index).cloned()));
+        let inputs: Vec<_> =
+            plan.inputs.iter().filter_map(|index| self.tables.get(*index).cloned()).collect();
         let is_outside = |table: &&Rc<Table>| inputs.iter().all(|input| input.id != table.id);
-        let others = Vec::from_iter(self.tables.iter().filter(is_outside).cloned());
+        let others: Vec<_> = self.tables.iter().filter(is_outside).cloned().collect();
         let merged = if plan.reason == Reason::Expired { &[] } else { inputs.as_slice() };
         let to_read = total_size(merged);
         let table_size =

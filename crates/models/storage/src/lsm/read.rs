@@ -94,7 +94,7 @@ impl Lsm {
     /// Finds the first key from `from` on that has a value. Bloom filters know no ranges, so all
     /// tables are merged.
     pub fn scan(&self, from: u64) -> Scan {
-        let in_memory = Vec::from_iter(self.memtable.range(from..).map(|(_, entry)| *entry));
+        let in_memory: Vec<_> = self.memtable.range(from..).map(|(_, entry)| *entry).collect();
         let runs =
             self.tables.iter().map(|table| table.starting_at(from)).chain([in_memory.as_slice()]);
         let mut tombstones = 0;

@@ -164,7 +164,7 @@ fn stale_on(entries: &[Entry], config: &Config) -> Option<u16> {
     let death = |entry: &Entry| {
         if entry.is_tombstone { Some(entry.day) } else { entry.day.checked_add(config.ttl_days?) }
     };
-    let days = Vec::from_iter(entries.iter().filter_map(death).map(u64::from));
+    let days: Vec<_> = entries.iter().filter_map(death).map(u64::from).collect();
     let needed = entries.len() / STALE_SHARE;
     days.get(needed)?;
     let index = *sim::order::sorted_indices(&days).get(needed)?;

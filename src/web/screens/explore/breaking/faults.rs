@@ -32,7 +32,7 @@ pub fn Faults(
         format!("The search changes {}", count(report.replaced_settings.len(), "setting"))
     });
     let kinds = Memo::new(move |_| {
-        Vec::from_iter(report.get().kinds.iter().map(|it| (it.name, it.is_possible)))
+        report.get().kinds.iter().map(|it| (it.name, it.is_possible)).collect::<Vec<_>>()
     });
     let boxes = move |kinds: Vec<(&'static str, bool)>| {
         let chosen = State::new(report.get_untracked().kinds_where(|kind| kind.is_allowed));

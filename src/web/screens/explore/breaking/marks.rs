@@ -62,8 +62,8 @@ fn place_beside(scene: &Scene, subject: Subject, taken: &[Place]) -> Option<Plac
     let neighbours =
         others.iter().filter(|(_, hit)| hit.subject.is_some_and(|it| it.kind == subject.kind));
     let texts = scene.shapes().filter(|shape| matches!(shape, Shape::Text { .. }));
-    let mut obstacles =
-        Vec::from_iter(neighbours.chain(&own).map(|(shape, _)| *shape).chain(texts).map(edges));
+    let mut obstacles: Vec<_> =
+        neighbours.chain(&own).map(|(shape, _)| *shape).chain(texts).map(edges).collect();
     obstacles.extend(taken.iter().map(|&(x, y)| [x, y, x + WIDTH, y + WIDTH]));
     let covered = |&(x, y): &Place| {
         let shared = |it: &[i32; 4]| {
@@ -87,7 +87,7 @@ pub fn PictureMarks(breaking: Breaking) -> impl IntoView {
     let placed = Memo::new(move |_| {
         let mut placed: Vec<(Mark, Place)> = Vec::new();
         for mark in breaking.marks.get() {
-            let taken = Vec::from_iter(placed.iter().map(|(_, place)| *place));
+            let taken: Vec<_> = placed.iter().map(|(_, place)| *place).collect();
             let place = pane.with_scene(|run, scene| {
                 place_beside(scene, mark.subject.filter(|_| mark.at <= run.now())?, &taken)
             });

@@ -30,7 +30,7 @@ fn marks(state: &PageState, check: &str, found: &Counterexample) -> Vec<Mark> {
         is_bad: what.is_fault,
         subject: what.subject,
     };
-    let mut marks = Vec::from_iter((1..).zip(found.steps.clone()).map(mark));
+    let mut marks: Vec<_> = (1..).zip(found.steps.clone()).map(mark).collect();
     let verdict =
         state.run().all_checks().into_iter().find(|it| it.key == check).map(|it| it.verdict);
     if let Some(Verdict::Broken(at, _)) = verdict {

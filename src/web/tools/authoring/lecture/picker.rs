@@ -201,7 +201,7 @@ fn Groups(groups: Vec<Group>, outcome: Outcome) -> impl IntoView {
     let desk = use_desk();
     let is_empty = groups.is_empty();
     let section = |Group { title, is_chapter, steps }| {
-        let all = Vec::from_iter(steps.iter().map(|offer: &Offer| offer.step.clone()));
+        let all: Vec<_> = steps.iter().map(|offer: &Offer| offer.step.clone()).collect();
         let label = (is_chapter && all.len() > 1).then(|| format!("Add all {}", all.len()));
         let add_all = move |_| _ = outcome.set(Some(add_slides(desk, all.clone())));
         view! {

@@ -116,9 +116,10 @@ fn scroll_at_edge(y: f32) {
 /// How many slides stand in a row.
 fn columns() -> usize {
     let cells = bind::body().find_all("[data-slide]");
-    let tops = Vec::from_iter(
-        cells.iter().filter_map(|cell| Some(cell.element()?.get_bounding_client_rect().top())),
-    );
+    let tops: Vec<_> = cells
+        .iter()
+        .filter_map(|cell| Some(cell.element()?.get_bounding_client_rect().top()))
+        .collect();
     tops.iter().take_while(|top| Some(*top) == tops.first()).count().max(1)
 }
 

@@ -246,7 +246,8 @@ fn OfferGroups(chooser: Chooser, offers: Vec<Offered>) -> impl IntoView {
         view! { <button type="button" on:click=move |_| chooser.add(&control)>{offer.control.label.clone()}</button> }
     };
     let group = |kind: ControlKind| {
-        let buttons = Vec::from_iter(offers.iter().filter(|offer| offer.kind == kind).map(button));
+        let buttons: Vec<_> =
+            offers.iter().filter(|offer| offer.kind == kind).map(button).collect();
         (!buttons.is_empty()).then(|| view! { <div><h4>{kind.heading()}</h4> {buttons}</div> })
     };
     view! {

@@ -28,7 +28,7 @@ pub fn EditedRun(children: ChildrenFn) -> impl IntoView {
     let content = move |opened| {
         let page = PageContext::new(opened, Host::Article);
         if let Some(keys) = &source.figure.parts {
-            let keys = Vec::from_iter(keys.iter().map(String::as_str));
+            let keys: Vec<_> = keys.iter().map(String::as_str).collect();
             page.update(|state| state.set_parts(Parts::named(state.run().parts(), &keys)));
         }
         let view = Screen::ARTICLE.view();

@@ -13,7 +13,7 @@ pub async fn weight(page: PageContext, has_extras: bool) -> Option<String> {
     let slug = page.topic();
     let file = browser::text_of("figures.txt").await?;
     let line = file.lines().find_map(|line| line.strip_prefix(slug)?.strip_prefix(' '))?;
-    let sizes = Vec::from_iter(line.split(' ').filter_map(|bytes| bytes.parse::<u32>().ok()));
+    let sizes: Vec<_> = line.split(' ').filter_map(|bytes| bytes.parse::<u32>().ok()).collect();
     let kilobytes = |&[plain, with_lesson, shared, editor]: &[u32; 4]| {
         let own = match (has_extras, has_editor) {
             (true, _) => with_lesson,

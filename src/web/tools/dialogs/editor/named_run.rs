@@ -140,7 +140,7 @@ fn renames(player: &dyn Player) -> Vec<(String, String)> {
         }
     }
     // A name that the author uses, too, may already be theirs in a label.
-    let own_names = Vec::from_iter(all.iter().map(|(_, theirs)| theirs.clone()));
+    let own_names: Vec<_> = all.iter().map(|(_, theirs)| theirs.clone()).collect();
     all.retain(|(ours, _)| !own_names.contains(ours));
     all
 }

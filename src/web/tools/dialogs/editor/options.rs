@@ -145,7 +145,7 @@ fn StepRange(count: usize) -> impl IntoView {
     };
     let set_first = move |first| set((first, steps().1.max(first)));
     let set_last = move |last| set((steps().0.min(last), last));
-    let numbers = move || Vec::from_iter((1..=count).map(|step| (step, step.to_string())));
+    let numbers = move || (1..=count).map(|step| (step, step.to_string())).collect::<Vec<_>>();
     view! {
         <Row title="Steps" attr:hidden=move || editor.content() != Content::Lesson>
             <div class="row">

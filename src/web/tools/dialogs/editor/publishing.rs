@@ -101,7 +101,7 @@ pub fn Footer() -> impl IntoView {
         .iter()
         .enumerate()
         .filter(|(_, it)| it.form != Form::File || !site::is_single_file());
-    let options = Vec::from_iter(possible.map(|(index, it)| (index, it.name.to_string())));
+    let options: Vec<_> = possible.map(|(index, it)| (index, it.name.to_string())).collect();
     let chosen = Memo::new(move |_| editor.draft.get().destination);
     let on_choose = move |index| {
         editor.edit(&|draft| draft.destination = index);

@@ -16,18 +16,17 @@ pub fn Readouts(run: NamedRun) -> impl IntoView {
     // source can miss the source's change.
     let missing = move || {
         let Some(offered) = offered.get() else { return Vec::new() };
-        Vec::from_iter(
-            editor
-                .draft
-                .get()
-                .readouts
-                .into_iter()
-                .filter(|id| offered.iter().all(|it| it.0 != *id)),
-        )
+        editor
+            .draft
+            .get()
+            .readouts
+            .into_iter()
+            .filter(|id| offered.iter().all(|it| it.0 != *id))
+            .collect::<Vec<_>>()
     };
     let all = move || {
         let missing = missing().into_iter().map(|id| (id.clone(), id));
-        Vec::from_iter(offered.get().into_iter().flatten().chain(missing))
+        offered.get().into_iter().flatten().chain(missing).collect::<Vec<_>>()
     };
     effect(move || {
         let mistake = missing()

@@ -58,7 +58,7 @@ impl Source {
         let lesson = step.map(|(place, _)| {
             link_for_students(place.lesson.link(if is_own_lesson { 0 } else { place.step }))
         });
-        let choices = Vec::from_iter(run.parts.iter().filter(|(key, _)| is_authors_key(key)));
+        let choices: Vec<_> = run.parts.iter().filter(|(key, _)| is_authors_key(key)).collect();
         let storage_key =
             format!("moving-parts.figure.{}", sim::digest(&(&run.slug, &run.back, choices)));
         Source { run, figure, lesson, settled, is_own_lesson, storage_key }

@@ -127,7 +127,7 @@ pub fn NamesField(group: NameGroup) -> impl IntoView {
 fn paste_lines_as_list(event: &ClipboardEvent) -> Option<()> {
     let text = event.clipboard_data()?.get_data("text").ok()?;
     let lines = text.split(['\n', '\t']).map(|line| line.trim().trim_end_matches(','));
-    let names = Vec::from_iter(lines.filter(|name| !name.is_empty()));
+    let names: Vec<_> = lines.filter(|name| !name.is_empty()).collect();
     let field = event.target()?.dyn_into::<HtmlInputElement>().ok().filter(|_| names.len() > 1)?;
     let start = field.selection_start().ok()??;
     let end = field.selection_end().ok()??;

@@ -123,11 +123,12 @@ impl FilmedRuns {
     fn open(&mut self, run: usize) -> &mut Vec<Box<dyn Player>> {
         if self.open.as_ref().is_none_or(|open| open.0 != run) {
             let runs = match self.steps.get(run) {
-                Some(step) => Vec::from_iter(
-                    self.page
-                        .with_untracked(|state| state.entry_of(step))
-                        .map(|entry| handout::opened(entry, step)),
-                ),
+                Some(step) => self
+                    .page
+                    .with_untracked(|state| state.entry_of(step))
+                    .map(|entry| handout::opened(entry, step))
+                    .into_iter()
+                    .collect::<Vec<_>>(),
                 None => self.page.with_untracked(|state| state.runs.copies()),
             };
             self.open = Some((run, runs));

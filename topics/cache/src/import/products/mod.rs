@@ -86,9 +86,8 @@ fn fit(text: &str) -> Fit {
 /// A pasted eviction policy replaces the stock explanation of an OOM error.
 fn read(text: &Text) -> Result<Reading, String> {
     let mut reading = CACHES.read(text)?;
-    let lines = BTreeSet::from_iter(
-        text.lines().filter(|line| line.text.contains(OOM)).map(|line| line.number),
-    );
+    let lines: BTreeSet<_> =
+        text.lines().filter(|line| line.text.contains(OOM)).map(|line| line.number).collect();
     if let Reading::Done(imported) = &mut reading
         && let Some(oom) = imported
             .findings

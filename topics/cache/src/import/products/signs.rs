@@ -42,7 +42,7 @@ pub fn find(lines: &[CodeLine]) -> Vec<Found> {
     let has_annotation = lines.iter().any(|(_, line)| line.contains("@Cacheable"));
     let mut all = Vec::new();
     for (number, line) in lines {
-        let joined = String::from_iter(line.split_whitespace()).to_ascii_lowercase();
+        let joined = line.split_whitespace().collect::<String>().to_ascii_lowercase();
         let signs = SIGNS
             .iter()
             .filter(|(_, phrases)| phrases.iter().any(|phrase| joined.contains(phrase)));
@@ -60,7 +60,11 @@ pub fn find(lines: &[CodeLine]) -> Vec<Found> {
 /// `None` if the paste shows no product, or two.
 pub fn product(text: &str) -> Option<Product> {
     let is_code = |line: &&str| !line.trim_start().starts_with(['#', '/', '*']);
-    let code = String::from_iter(text.lines().filter(is_code).flat_map(str::split_whitespace))
+    let code = text
+        .lines()
+        .filter(is_code)
+        .flat_map(str::split_whitespace)
+        .collect::<String>()
         .to_ascii_lowercase();
     let has = |signs: &[&str]| signs.iter().any(|sign| code.contains(sign));
     let is_spring =

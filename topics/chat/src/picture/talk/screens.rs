@@ -56,7 +56,7 @@ pub fn draw(sketch: &mut Sketch, talk: &Talk, index: usize, area: Area, shows_id
     sketch.handle(signal, &[client.name, ": go ", verb].concat(), &action);
 
     let missing = client.missing.iter().map(|message| Bubble { message: *message, entry: None });
-    let bubbles = Vec::from_iter(client.device.screen().iter().copied().chain(missing));
+    let bubbles: Vec<_> = client.device.screen().iter().copied().chain(missing).collect();
     // Bubbles have the same size on all devices, so that their screens can be compared.
     let most = talk
         .clients

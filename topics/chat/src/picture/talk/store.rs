@@ -150,7 +150,7 @@ pub fn draw_log(
         return target;
     }
     let next = |cursor: Cursor| slot(shown.len().saturating_sub(talk.log.after(cursor).len()));
-    let nexts = Vec::from_iter(talk.clients.iter().map(|client| next(client.device.cursor())));
+    let nexts: Vec<_> = talk.clients.iter().map(|client| next(client.device.cursor())).collect();
     draw_cursors(sketch, talk, layout, &nexts, foot.flattened_to(FLAG_SIDE * em));
     let place = if is_upright {
         Place::inside(slot(shown.len()).top_part(foot.h))

@@ -154,7 +154,7 @@ impl Talk {
     fn mark_read(&mut self, client: usize) {
         let user = self.clients[client].user;
         let receipt = |message| Receipt { message, user, mark: Mark::Read };
-        let receipts = Vec::from_iter(self.clients[client].unread.drain(..).map(receipt));
+        let receipts: Vec<_> = self.clients[client].unread.drain(..).map(receipt).collect();
         if !receipts.is_empty() {
             self.send_up(client, Packet::Receipts(receipts));
         }

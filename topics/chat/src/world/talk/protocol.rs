@@ -82,7 +82,7 @@ impl Talk {
         let is_member = |server: &super::Server| {
             server.crashed.is_none_or(|since| self.now < since + DETECTION)
         };
-        let members = Vec::from_iter(self.servers.iter().map(is_member));
+        let members: Vec<_> = self.servers.iter().map(is_member).collect();
         let directory = Directory::new(&members, &USERS[..self.directory.users.len()]);
         let before = std::mem::replace(&mut self.directory, directory);
         if before.points == self.directory.points {

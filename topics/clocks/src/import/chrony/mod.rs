@@ -40,9 +40,8 @@ pub fn fit(text: &str) -> Fit {
 
 /// A row for each report of `chronyc tracking`.
 fn reports(text: &Text) -> Vec<Row> {
-    let columns = Vec::from_iter(
-        Meaning::all_in(include_str!("fields.tsv")).take(CSV_COLUMNS).map(|it| it.name()),
-    );
+    let columns: Vec<_> =
+        Meaning::all_in(include_str!("fields.tsv")).take(CSV_COLUMNS).map(|it| it.name()).collect();
     let mut table = Table::default();
     for line in text.lines() {
         if let Some(values) = csv_values(line.text) {

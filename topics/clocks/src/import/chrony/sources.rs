@@ -35,7 +35,7 @@ pub struct Source {
 
 fn source(line: Line) -> Option<Source> {
     let words = line.text.split(|sign: char| sign.is_whitespace() || "[]".contains(sign));
-    let values = Vec::from_iter(words.filter(|word| !["", "+/-"].contains(word)));
+    let values: Vec<_> = words.filter(|word| !["", "+/-"].contains(word)).collect();
     let [marks, _, _, poll, reach, age, _, ..] = values[..] else { return None };
     let &[b'^' | b'=' | b'#', state] = marks.as_bytes() else { return None };
     let answers = u8::from_str_radix(reach, 8).ok()? > 0;
@@ -110,15 +110,14 @@ fn selection(sources: &[Source]) -> Option<Finding> {
 fn outvoted(sources: &[Source]) -> Option<Finding> {
     let sample = |row: &Row| row.read("Last sample", micros).zip(row.read("+/-", micros));
     let (own, own_error) = sample(selected(sources)?)?;
-    let answering =
-        Vec::from_iter(sources.iter().filter(|it| it.answers).filter_map(|it| sample(&it.row)));
+    let answering: Vec<_> =
+        sources.iter().filter(|it| it.answers).filter_map(|it| sample(&it.row)).collect();
     [1.0, -1.0].into_iter().find_map(|side| {
         let gaps = answering
             .iter()
             .map(|(offset, error)| (side * (offset.value - own.value), error.value));
-        let gaps = Vec::from_iter(
-            gaps.filter(|(gap, error)| *error > 0.0 && *gap > error + own_error.value),
-        );
+        let gaps: Vec<_> =
+            gaps.filter(|(gap, error)| *error > 0.0 && *gap > error + own_error.value).collect();
         let least = gaps
             .iter()
             .map(|(gap, _)| *gap)
@@ -136,9 +135,8 @@ fn outvoted(sources: &[Source]) -> Option<Finding> {
 }
 
 fn unusable(sources: &[Source]) -> Option<Finding> {
-    let bad = Vec::from_iter(
-        sources.iter().filter(|source| !source.is_usable).map(|it| it.row.cell("MS").at),
-    );
+    let bad: Vec<_> =
+        sources.iter().filter(|source| !source.is_usable).map(|it| it.row.cell("MS").at).collect();
     let rank = if sources.len() - bad.len() >= bad.len().min(ENOUGH_SOURCES) {
         Rank::Note
     } else {

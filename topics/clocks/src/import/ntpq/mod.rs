@@ -15,7 +15,7 @@ const NO_SOURCE: &str = "The row of the selected peer, marked *, must end with d
                          jitter, such as “21.480 -3.112 0.644”.";
 
 fn is_header(line: &str) -> bool {
-    let words = Vec::from_iter(line.split_whitespace().map(str::to_ascii_lowercase));
+    let words: Vec<_> = line.split_whitespace().map(str::to_ascii_lowercase).collect();
     ["remote", "refid", "delay", "offset"]
         .iter()
         .all(|column| words.iter().any(|word| word == column))
@@ -32,7 +32,7 @@ pub fn fit(text: &str) -> Fit {
 fn machines(text: &Text) -> Result<Vec<Machine>, String> {
     let mut all = Vec::new();
     for line in text.lines() {
-        let words = Vec::from_iter(line.text.split_whitespace());
+        let words: Vec<_> = line.text.split_whitespace().collect();
         if is_header(line.text) {
             words.iter().for_each(|word| _ = text.mark_heading(line.span(word), word));
             all.push(Machine { peers: Vec::new(), has_coded_refids: words.contains(&"assid") });
@@ -65,6 +65,6 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     Ok(conclude(
         machines.len(),
         findings,
-        &Vec::from_iter(machines.iter().filter_map(Machine::estimate)),
+        &machines.iter().filter_map(Machine::estimate).collect::<Vec<_>>(),
     ))
 }

@@ -68,8 +68,8 @@ fn unsynchronised(machine: &Machine) -> Option<Finding> {
 
 /// What the servers say about a clock that follows none of them.
 fn evidence(peers: &[Peer]) -> String {
-    let offsets =
-        Vec::from_iter(peers.iter().filter(|peer| peer.gives_time()).map(|peer| peer.ahead));
+    let offsets: Vec<_> =
+        peers.iter().filter(|peer| peer.gives_time()).map(|peer| peer.ahead).collect();
     let extreme = |pick: fn(f64, f64) -> f64| offsets.iter().copied().reduce(pick);
     let Some((least, most)) = extreme(f64::min).zip(extreme(f64::max)) else {
         let kiss = KISS_CODES
@@ -161,13 +161,12 @@ fn jitter(machine: &Machine) -> Option<Finding> {
 }
 
 fn silent_servers(machine: &Machine) -> Option<Finding> {
-    let silent = Vec::from_iter(
-        machine
-            .peers
-            .iter()
-            .filter(|it| it.is_server() && !it.gives_time())
-            .map(|it| it.at("reach")),
-    );
+    let silent: Vec<_> = machine
+        .peers
+        .iter()
+        .filter(|it| it.is_server() && !it.gives_time())
+        .map(|it| it.at("reach"))
+        .collect();
     let finding =
         Finding::note(format!("No time comes from {}.", count(silent.len(), "listed server")));
     (machine.source().is_some() && !silent.is_empty()).then(|| finding.on(silent))

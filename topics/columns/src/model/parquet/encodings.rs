@@ -51,7 +51,7 @@ pub fn codes(codes: &[u64], width: u32) -> Vec<u8> {
 
 /// Definition levels: a bit for each row, which says whether it has a value.
 pub fn levels(ranks: &[u32]) -> Vec<u8> {
-    runs_and_packs(&Vec::from_iter(ranks.iter().map(|rank| u64::from(*rank != NULL_RANK))), 1)
+    runs_and_packs(&ranks.iter().map(|rank| u64::from(*rank != NULL_RANK)).collect::<Vec<_>>(), 1)
 }
 
 /// Runs of equal codes, and packed bits between them.
@@ -86,10 +86,10 @@ pub fn deltas(numbers: &[i64], kind: Kind) -> Vec<u8> {
         .map(|it| varint::unsigned(it as u64))
         .concat();
     out.extend(varint::zigzag(numbers.first().copied().unwrap_or(0)));
-    let deltas = Vec::from_iter(numbers.windows(2).map(|pair| pair[1].wrapping_sub(pair[0])));
+    let deltas: Vec<_> = numbers.windows(2).map(|pair| pair[1].wrapping_sub(pair[0])).collect();
     for block in deltas.chunks(per_miniblock * MINIBLOCKS) {
         let least = block.iter().copied().min().unwrap_or(0);
-        let excess = Vec::from_iter(block.iter().map(|delta| delta.wrapping_sub(least) as u64));
+        let excess: Vec<_> = block.iter().map(|delta| delta.wrapping_sub(least) as u64).collect();
         out.extend(varint::zigzag(least));
         let widths_at = out.len();
         out.extend([0; MINIBLOCKS]);

@@ -112,12 +112,16 @@ pub fn chunk(
 ) -> Vec<u8> {
     let bytes = pages.dictionary.len() + pages.data.len();
     let has_dictionary = !pages.dictionary.is_empty();
-    let mut used = Vec::from_iter(has_dictionary.then_some(Encoding::Plain as usize));
+    let mut used: Vec<_> = has_dictionary.then_some(Encoding::Plain as usize).into_iter().collect();
     used.push(LEVEL_ENCODING);
     used.extend(pages.encodings.first().map(|encoding| *encoding as usize));
     let mut about = Struct::default()
         .i32(1, physical_type(column))
-        .list(2, I32, &Vec::from_iter(used.iter().map(|encoding| varint::zigzag(*encoding as i64))))
+        .list(
+            2,
+            I32,
+            &used.iter().map(|encoding| varint::zigzag(*encoding as i64)).collect::<Vec<_>>(),
+        )
         .list(3, BINARY, &[thrift::binary(column.name.as_bytes())])
         .i32(4, UNCOMPRESSED)
         .i64(5, rows.len())

@@ -50,9 +50,8 @@ impl<'a> ColumnWriter<'a> {
         while !rows.is_empty() {
             let ranks = next_page(self.column, &rows);
             if self.encoding == Encoding::Delta {
-                let numbers = Vec::from_iter(
-                    ranks.iter().filter_map(|rank| self.column.value(*rank).number()),
-                );
+                let numbers: Vec<_> =
+                    ranks.iter().filter_map(|rank| self.column.value(*rank).number()).collect();
                 self.add_page(
                     &mut pages,
                     &mut rows,

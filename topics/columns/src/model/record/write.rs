@@ -29,7 +29,7 @@ impl Message {
         // Protobuf writes fields by their numbers, and the others as they are declared.
         let key =
             |field: &Field| if self.format == Format::Protobuf { field.number.into() } else { 0 };
-        let order = sim::order::sorted_indices(&Vec::from_iter(fields.iter().map(key)));
+        let order = sim::order::sorted_indices(&fields.iter().map(key).collect::<Vec<_>>());
         if self.format == Format::Json {
             self.put(Role::Mark, b"{");
         }

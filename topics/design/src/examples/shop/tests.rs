@@ -37,7 +37,10 @@ fn the_controls_do_what_the_article_says() {
         let player = open(query);
         if !conditions.split(", ").all(|text| Condition::read(text).unwrap().is_met(&*player)) {
             let named = player.readouts().into_iter().filter(|it| conditions.contains(it.key));
-            wrong.push(format!("{line}: {:?}", Vec::from_iter(named.map(|it| (it.key, it.text)))));
+            wrong.push(format!(
+                "{line}: {:?}",
+                named.map(|it| (it.key, it.text)).collect::<Vec<_>>()
+            ));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
@@ -46,7 +49,7 @@ fn the_controls_do_what_the_article_says() {
 #[test]
 fn a_released_step_runs_the_design_that_it_was_released_with() {
     let figures =
-        |player: &dyn Player| Vec::from_iter(player.readouts().into_iter().map(|it| it.value));
+        |player: &dyn Player| player.readouts().into_iter().map(|it| it.value).collect::<Vec<_>>();
     for line in include_str!("../../../tests/released_steps.txt").lines() {
         let (name, query) = line.split_once(' ').expect(line);
         let step = testkit::steps::steps(&crate::REGISTRATION)

@@ -95,7 +95,7 @@ fn ring_of(members: &[Member], group_of: impl Fn(usize, &Member) -> Option<usize
             tokens.extend(member.tokens.iter().map(|value| Token { value: *value, node, group }));
         }
     }
-    let positions = Vec::from_iter(tokens.iter().map(|token| token.value.abs_diff(i64::MIN)));
+    let positions: Vec<_> = tokens.iter().map(|token| token.value.abs_diff(i64::MIN)).collect();
     order::sorted_indices(&positions).into_iter().map(|index| tokens[index as usize]).collect()
 }
 
@@ -117,6 +117,6 @@ fn part_way(from: i64, to: i64, part: f64) -> i64 {
 
 /// The indices of the values, the largest first.
 fn largest_first(values: &[f64]) -> Vec<usize> {
-    let keys = Vec::from_iter(values.iter().map(|value| !order::sort_key(*value)));
+    let keys: Vec<_> = values.iter().map(|value| !order::sort_key(*value)).collect();
     order::sorted_indices(&keys).into_iter().map(|index| index as usize).collect()
 }

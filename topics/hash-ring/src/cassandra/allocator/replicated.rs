@@ -13,8 +13,8 @@ pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer, group: usize, replicas: u
     }
     let node = ring.iter().map(|token| token.node + 1).max().unwrap_or(0);
     let middle = |index: usize| part_way(previous(&ring, index).value, ring[index].value, 0.5);
-    let candidates =
-        Vec::from_iter((0..ring.len()).map(|index| Token { value: middle(index), node, group }));
+    let candidates: Vec<_> =
+        (0..ring.len()).map(|index| Token { value: middle(index), node, group }).collect();
     let mut ring = Ring::new(ring, node, wanted, replicas);
 
     let rate = |ring: &Ring, candidate: usize, taken: usize| {
@@ -23,8 +23,8 @@ pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer, group: usize, replicas: u
             candidate,
         )
     };
-    let mut queue =
-        BinaryHeap::from_iter((0..candidates.len()).map(|candidate| rate(&ring, candidate, 0)));
+    let mut queue: BinaryHeap<_> =
+        (0..candidates.len()).map(|candidate| rate(&ring, candidate, 0)).collect();
     let mut chosen = Vec::new();
     while chosen.len() < wanted
         && let Some((_, candidate)) = queue.pop()

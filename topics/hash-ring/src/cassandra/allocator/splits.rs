@@ -8,7 +8,7 @@ const CUT_LEEWAY: f64 = 0.075;
 
 pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer) -> Vec<i64> {
     let mut random = JavaRandom::new(ring.len() as u64);
-    let mut ring = Vec::from_iter(ring.iter().map(|token| token.value));
+    let mut ring: Vec<_> = ring.iter().map(|token| token.value).collect();
     let mut chosen = Vec::new();
     while chosen.len() < newcomer.token_count {
         let token = match longest_range(&ring) {

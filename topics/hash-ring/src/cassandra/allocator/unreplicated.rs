@@ -8,9 +8,9 @@ const SMALLEST_PART: f64 = 0.1;
 
 pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer) -> Vec<i64> {
     let wanted = newcomer.token_count;
-    let lengths = Vec::from_iter(
-        (0..ring.len()).map(|index| share(previous(&ring, index).value, ring[index].value)),
-    );
+    let lengths: Vec<_> = (0..ring.len())
+        .map(|index| share(previous(&ring, index).value, ring[index].value))
+        .collect();
     let mut owned = vec![0.0; ring.iter().map(|token| token.node + 1).max().unwrap_or(0)];
     for (token, length) in ring.iter().zip(&lengths) {
         owned[token.node] += length;
@@ -27,9 +27,8 @@ pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer) -> Vec<i64> {
     let mut chosen = Vec::new();
     for (nth, giver) in givers.iter().copied().enumerate() {
         let cuts = wanted / givers.len() + usize::from(nth < wanted % givers.len());
-        let ranges = Vec::from_iter(
-            longest_first.iter().copied().filter(|it| ring[*it].node == giver).take(cuts),
-        );
+        let ranges: Vec<_> =
+            longest_first.iter().copied().filter(|it| ring[*it].node == giver).take(cuts).collect();
         let keeps = mean + spread / 2.0 - spread * nth as f64 / givers.len() as f64;
         let part = (owned[giver] - keeps) / ranges.iter().map(|range| lengths[*range]).sum::<f64>();
         let part = part.clamp(SMALLEST_PART, 1.0 - SMALLEST_PART);

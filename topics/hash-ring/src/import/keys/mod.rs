@@ -57,9 +57,13 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         is_dump: text.as_str().contains(" s]\n") || text.as_str().contains(" exp="),
         ..Keys::default()
     };
-    keys.find_header(&Vec::from_iter(
-        text.lines().filter(|line| !line.text.trim().is_empty()).take(HEAD_LINES + 1),
-    ))?;
+    keys.find_header(
+        &text
+            .lines()
+            .filter(|line| !line.text.trim().is_empty())
+            .take(HEAD_LINES + 1)
+            .collect::<Vec<_>>(),
+    )?;
     Ok(Reading::Rows(Box::new(keys)))
 }
 
@@ -160,7 +164,7 @@ impl Rows for Keys {
         let keys = &self.list.keys;
         let (shown, joint) =
             if keys.len() > 3 { (1, ", the first of them") } else { (keys.len() as u32, ":") };
-        let first = Vec::from_iter((0..shown).map(|id| keys.text(id)));
+        let first: Vec<_> = (0..shown).map(|id| keys.text(id)).collect();
         let names = list_names(first.iter().map(String::as_str)).ok_or("No keys were found.")?;
         let summary = format!("{}{joint} {names}", count(keys.len(), "key"));
         let imported = Imported::new("Your keys", summary, judge(&self.list, rules::RULES));

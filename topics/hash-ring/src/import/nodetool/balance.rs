@@ -41,9 +41,8 @@ struct Spread<'a> {
 impl<'a> Spread<'a> {
     /// `values` has an entry for each member.
     fn of(centre: &'a Centre, values: impl Iterator<Item = Option<f64>>) -> Option<Spread<'a>> {
-        let known = Vec::from_iter(
-            centre.members().zip(values).filter_map(|(node, value)| Some((node, value?))),
-        );
+        let known: Vec<_> =
+            centre.members().zip(values).filter_map(|(node, value)| Some((node, value?))).collect();
         let (low, least) = *known.iter().min_by(|a, b| a.1.total_cmp(&b.1))?;
         let (high, most) = *known.iter().rev().max_by(|a, b| a.1.total_cmp(&b.1))?;
         let mean = known.iter().map(|(_, value)| value).sum::<f64>() / known.len() as f64;
@@ -91,7 +90,7 @@ fn token_shares(cluster: &Cluster, centre: &Centre) -> Vec<Option<f64>> {
         return vec![None; centre.members().count()];
     }
     let server = |tokens| Server { name: String::new(), weight: 100, tokens };
-    let servers = Vec::from_iter(centre.scaled_tokens().into_iter().map(server));
+    let servers: Vec<_> = centre.scaled_tokens().into_iter().map(server).collect();
     Placement::build(&Method::Cassandra, &servers)
         .shares(servers.len())
         .into_iter()

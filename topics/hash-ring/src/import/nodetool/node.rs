@@ -121,7 +121,8 @@ impl<'a> Node<'a> {
         };
         let (rack, status) = status.split_at(status.len() - status_at_end(status)?.len());
         let mut node = Node { address: row.cell(address, "Address"), ..Node::default() };
-        match Vec::from_iter(places.iter().copied().chain([rack]).filter(|it| !it.is_empty()))[..] {
+        match places.iter().copied().chain([rack]).filter(|it| !it.is_empty()).collect::<Vec<_>>()[..]
+        {
             [centre, rack, ..] => {
                 node.centre = Some(row.cell(centre, "Datacenter").value);
                 node.rack = row.cell(rack, "Rack");

@@ -191,9 +191,8 @@ fn views_differ(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn states_differ(cluster: &Cluster) -> Option<Finding> {
-    let changing = Vec::from_iter(
-        cluster.listings().flat_map(Listing::nodes).filter(|it| it.state.value != NORMAL),
-    );
+    let changing: Vec<_> =
+        cluster.listings().flat_map(Listing::nodes).filter(|it| it.state.value != NORMAL).collect();
     let nodes = nodes_with(cluster, |node| {
         node.state.value == NORMAL && changing.iter().any(|it| it.is_same(node))
     })?;

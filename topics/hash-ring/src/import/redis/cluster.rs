@@ -219,7 +219,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn line(&mut self, row: &Row, line: &'a str, listed: &mut Vec<Node<'a>>) -> Result<(), String> {
-        let words = Vec::from_iter(line.split_whitespace());
+        let words: Vec<_> = line.split_whitespace().collect();
         let node = |id: &'a str, address: &str, flags: &'a str| {
             row.mark(id, "Node ID");
             let at = row.mark(address, "Address");
@@ -264,7 +264,7 @@ impl<'a> Cluster<'a> {
                     .next()
                     .unwrap_or_default()
                     .replace(['[', ']', ','], " ");
-                last.slots = slot_ranges(&Vec::from_iter(list.split_whitespace()))?;
+                last.slots = slot_ranges(&list.split_whitespace().collect::<Vec<_>>())?;
                 row.mark(line, "Slots");
             }
             (["replicates", id], Some(last)) => {

@@ -78,7 +78,7 @@ fn host_totals(cluster: &Cluster) -> Vec<Vec<String>> {
         *masters += u32::from(node.is_master());
         *replicas += u32::from(node.is_replica());
     }
-    let mut hosts = Vec::from_iter(hosts);
+    let mut hosts: Vec<_> = hosts.into_iter().collect();
     hosts.sort_by_key(|(_, totals)| Reverse(*totals));
     hosts
         .into_iter()

@@ -71,7 +71,7 @@ impl<'a> Reply<'a> {
         let mut nodes = Vec::new();
         while !self.0.is_empty() && nodes.len() <= MOST_NODES {
             let is_shard = self.take_if("Slots", |name| name == "slots").is_some();
-            let slots = Vec::from_iter(std::iter::from_fn(|| self.range()));
+            let slots: Vec<_> = std::iter::from_fn(|| self.range()).collect();
             let mut shard = if is_shard { self.nodes_of_shard()? } else { self.nodes_of_range()? };
             let masters = shard.iter().enumerate().filter(|(_, node)| !node.is_replica());
             let master = shard.remove(masters.min_by_key(|(_, node)| node.is_failed())?.0);

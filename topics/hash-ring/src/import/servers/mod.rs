@@ -147,7 +147,7 @@ fn summary(ring: &[OwnServer]) -> Option<String> {
         let weight = weight.trim_end_matches('0').trim_end_matches('.');
         if has_weights { format!("{name} with weight {weight}") } else { name }
     });
-    Some(format!("{servers}: {}", Vec::from_iter(described).join(", ")))
+    Some(format!("{servers}: {}", described.into_iter().collect::<Vec<_>>().join(", ")))
 }
 
 impl Servers {
@@ -197,12 +197,13 @@ impl Servers {
 
     /// Only the ratio of weights matters. If some are out of range, the median is taken as normal.
     fn normal_weight(&self) -> f64 {
-        let weights = Vec::from_iter(self.weights());
+        let weights: Vec<_> = self.weights().collect();
         if weights.iter().all(|weight| WEIGHT_RANGE.contains(weight)) {
             return 1.0;
         }
-        let order =
-            sim::order::sorted_indices(&Vec::from_iter(self.weights().map(sim::order::sort_key)));
+        let order = sim::order::sorted_indices(
+            &self.weights().map(sim::order::sort_key).collect::<Vec<_>>(),
+        );
         weights[order[order.len() / 2] as usize]
     }
 }

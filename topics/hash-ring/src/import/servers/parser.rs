@@ -57,8 +57,11 @@ pub fn parse(text: &Text) -> Servers {
     let numbers = text.lines().filter_map(|line| {
         line.text.trim().split([' ', '\t', ',', ';']).next()?.parse::<u32>().ok()
     });
-    let is_numbered =
-        Vec::from_iter(numbers).windows(2).all(|pair| pair[0].checked_add(1) == Some(pair[1]));
+    let is_numbered = numbers
+        .into_iter()
+        .collect::<Vec<_>>()
+        .windows(2)
+        .all(|pair| pair[0].checked_add(1) == Some(pair[1]));
     let mut parser = Parser { is_numbered, ..Parser::default() };
     for line in text.lines() {
         parser.line(line).unwrap_or_else(|why| line.reject(why));
@@ -231,9 +234,8 @@ impl Parser {
         let marked = |index: Option<usize>, field| {
             index.and_then(cell).inspect(|cell| _ = line.mark(cell, field))
         };
-        let statuses = Vec::from_iter(
-            columns.statuses.iter().filter_map(|index| marked(Some(*index), "Status")),
-        );
+        let statuses: Vec<_> =
+            columns.statuses.iter().filter_map(|index| marked(Some(*index), "Status")).collect();
         let field = if self.servers.numbers == Numbers::Counts { "Count" } else { "Weight" };
         let given = marked(columns.weight, field).filter(|cell| !cell.is_empty());
         let given = given.map_or(Ok(1.0), |word| weight(word).ok_or_else(|| not_a_weight(word)))?;

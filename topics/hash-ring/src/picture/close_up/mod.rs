@@ -67,7 +67,7 @@ impl CloseUp {
 
 /// The placement if the first `servers` servers were up, so that its indices are their ids.
 fn placement_of(world: &World, servers: usize) -> Placement {
-    let ids = Vec::from_iter(0..servers as u16);
+    let ids: Vec<_> = (0..servers as u16).collect();
     start::placement(
         &world.setup.settings,
         &world.servers,

@@ -83,7 +83,8 @@ impl Picture<'_> {
 
     fn about_replicas(&self) -> (String, String) {
         let world = self.world;
-        let down = Vec::from_iter(world.failures.iter().map(|failure| self.short_name(failure.id)));
+        let down: Vec<_> =
+            world.failures.iter().map(|failure| self.short_name(failure.id)).collect();
         let head = match down.len() {
             0 => format!("Each key has {}.", count(world.replicas_per_key(), "replica")),
             1 => format!("{} is down.", listed(&down)),

@@ -98,7 +98,8 @@ impl Picture<'_> {
             };
             sketch.label(text, Place::inside(numbers.column(column, columns)));
         }
-        let landings = Vec::from_iter(stops.iter().map(|stop| landing(world.id_of(*stop).into())));
+        let landings: Vec<_> =
+            stops.iter().map(|stop| landing(world.id_of(*stop).into())).collect();
         let mut at = landings[0];
         for (nth, pair) in landings.windows(2).enumerate() {
             let done = way * (landings.len() - 1) as f32 - nth as f32;

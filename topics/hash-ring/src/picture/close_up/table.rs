@@ -46,7 +46,8 @@ impl Picture<'_> {
         let world = self.world;
         let entries = world.placement.table().map(<[u32]>::len);
         let cells = entries.unwrap_or(SAMPLED_SLOTS).max(1);
-        let table = Vec::from_iter(owners(&world.placement, cells).map(|index| world.id_of(index)));
+        let table: Vec<_> =
+            owners(&world.placement, cells).map(|index| world.id_of(index)).collect();
         let owner = self.present_owner(lookup);
         let way = self.lookup_progress(lookup);
         let head = match entries {
@@ -76,7 +77,7 @@ impl Picture<'_> {
         let strip = row(rows - 2);
         sketch.label(Text::name("Table"), Place::left_in(heads.row(rows - 2, rows)));
         if world.change.is_some() {
-            let before = Vec::from_iter(owners(first, cells).map(|id| id as u16));
+            let before: Vec<_> = owners(first, cells).map(|id| id as u16).collect();
             sketch.label(
                 Text::soft("Table before").or("Before"),
                 Place::left_in(heads.row(servers, rows)),

@@ -155,7 +155,7 @@ impl Verdict {
     }
 
     pub fn sentence(&self) -> String {
-        let missed = Vec::from_iter(self.missed.iter().map(|it| self.describe(it)));
+        let missed: Vec<_> = self.missed.iter().map(|it| self.describe(it)).collect();
         (if self.works() { self.headline() } else { missed.join(". ") }) + "."
     }
 }

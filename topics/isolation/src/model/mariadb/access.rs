@@ -150,7 +150,7 @@ impl MariaDb {
         }
         while work.passed < work.ranges.len() && !work.has_enough() {
             self.scan(session, work)?;
-            work.passed = work.passed + 1;
+            work.passed += 1;
             work.cursor = Id::MIN;
         }
         Ok(work.answer())

@@ -243,7 +243,7 @@ impl Locks {
             mode: lock.mode,
             kind: Kind::Gap,
         };
-        for request in Vec::from_iter(inherited.map(as_gap)) {
+        for request in inherited.map(as_gap).collect::<Vec<_>>() {
             self.grant(request);
         }
     }

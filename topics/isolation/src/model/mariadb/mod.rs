@@ -50,7 +50,7 @@ fn locks_gaps(level: Level) -> bool {
 
 impl MariaDb {
     pub fn new(rows: &[Row]) -> Self {
-        Self::with_records(&Vec::from_iter(rows.iter().map(record_of)))
+        Self::with_records(&rows.iter().map(record_of).collect::<Vec<_>>())
     }
 
     pub fn with_records(rows: &[Record]) -> Self {

@@ -42,7 +42,7 @@ struct Block {
 
 impl Postgres {
     pub fn new(rows: &[Row]) -> Postgres {
-        Postgres::with_records(&Vec::from_iter(rows.iter().map(record_of)))
+        Postgres::with_records(&rows.iter().map(record_of).collect::<Vec<_>>())
     }
 
     pub fn with_records(rows: &[Record]) -> Postgres {
@@ -195,7 +195,7 @@ impl Engine for Postgres {
                 }
                 (_, None) => Plan::of(statement).and_then(|plan| self.start(session, plan, None)),
             };
-        let mut answers = Vec::from_iter(answer.map(|answer| (session, answer)));
+        let mut answers: Vec<_> = answer.map(|answer| (session, answer)).into_iter().collect();
         self.wake(&mut answers);
         answers
     }
@@ -250,7 +250,7 @@ impl SqlEngine for Postgres {
         level: Option<Level>,
     ) -> Vec<(Session, Answer)> {
         let answer = if self.is_waiting(session) { None } else { self.start(session, plan, level) };
-        let mut answers = Vec::from_iter(answer.map(|answer| (session, answer)));
+        let mut answers: Vec<_> = answer.map(|answer| (session, answer)).into_iter().collect();
         self.wake(&mut answers);
         answers
     }

@@ -132,11 +132,11 @@ impl Postgres {
             return self.ahead_in_queue(running, place);
         }
         let first = running.claim.as_ref().and_then(|claim| claim.awaited.first());
-        Vec::from_iter(
-            first
-                .filter(|holder| self.heap.is_open(**holder))
-                .map(|holder| self.heap.session(*holder)),
-        )
+        first
+            .filter(|holder| self.heap.is_open(**holder))
+            .map(|holder| self.heap.session(*holder))
+            .into_iter()
+            .collect()
     }
 
     pub(super) fn can_go_on(&self, place: usize) -> bool {

@@ -201,7 +201,7 @@ impl Postgres {
 
     /// Follows an index entry to the version that the statement sees.
     fn fetch(&mut self, running: &Running, entry: VersionId) -> Result<Option<VersionId>, Failure> {
-        for version in Vec::from_iter(self.heap.chain(entry)) {
+        for version in self.heap.chain(entry).collect::<Vec<_>>() {
             if self.look_at(running, version)? {
                 if self.heap.tuple(version).writer != Some(running.transaction) {
                     self.watch.lock(running.transaction, Granule::Version(version));

@@ -160,9 +160,9 @@ impl Watch {
             .iter()
             .flat_map(|granule| self.marks.iter().filter(move |(_, mark)| mark == granule));
         let readers = marks.map(|&(reader, _)| reader);
-        let readers = Vec::from_iter(
-            readers.filter(|id| *id != me && self.watched.get(id).is_some_and(is_concurrent)),
-        );
+        let readers: Vec<_> = readers
+            .filter(|id| *id != me && self.watched.get(id).is_some_and(is_concurrent))
+            .collect();
         readers.into_iter().try_for_each(|reader| self.add_conflict(reader, me, me, heap))
     }
 
@@ -233,9 +233,12 @@ impl Watch {
     pub fn prepare(&mut self, me: TransactionId) -> Result<(), Failure> {
         self.is_watched(me)?;
         let is_alive = |watched: &Watched| watched.committed.is_none() && !watched.is_doomed;
-        for near in Vec::from_iter(
-            self.readers_before(me).filter(|(_, near)| is_alive(near)).map(|(id, _)| id),
-        ) {
+        for near in self
+            .readers_before(me)
+            .filter(|(_, near)| is_alive(near))
+            .map(|(id, _)| id)
+            .collect::<Vec<_>>()
+        {
             let is_pivot = self.readers_before(near).any(|(_, far)| is_alive(far));
             self.watched.entry(near).and_modify(|near| near.is_doomed = is_pivot);
         }

@@ -80,7 +80,7 @@ impl Expression {
             Expression::Column(column) => row.get(*column).cloned().unwrap_or(Datum::Null),
             Expression::Variable(_) => Datum::Null,
             Expression::Apply(operator, operands) => operator
-                .apply(&Vec::from_iter(operands.iter().map(|it| it.value(row))))
+                .apply(&operands.iter().map(|it| it.value(row)).collect::<Vec<_>>())
                 .unwrap_or(Datum::Null),
         }
     }
@@ -119,7 +119,7 @@ impl Expression {
         match (known(self), self) {
             (Some(datum), _) => Expression::Constant(datum),
             (None, Expression::Apply(operator, operands)) => {
-                let operands = Vec::from_iter(operands.iter().map(|it| it.filled(known)));
+                let operands: Vec<_> = operands.iter().map(|it| it.filled(known)).collect();
                 let are_constant = operands.iter().all(|it| it.constant().is_some());
                 let whole = Expression::Apply(*operator, operands);
                 if are_constant && !whole.has_aggregate() {
@@ -142,7 +142,7 @@ impl Expression {
                 rows.iter().map(|row| operands.first().map_or(1.into(), |it| it.value(row)));
             Some(
                 aggregate
-                    .of(&Vec::from_iter(values.filter(|it| *it != Datum::Null)))
+                    .of(&values.filter(|it| *it != Datum::Null).collect::<Vec<_>>())
                     .unwrap_or(Datum::Null),
             )
         })
@@ -197,7 +197,7 @@ impl Operator {
             (Operator::Is, [left, Datum::Null]) => Some(Datum::Boolean(*left == Datum::Null)),
             (Operator::Is, [left, right]) => Some(Datum::Boolean(left.truth() == right.truth())),
             (Operator::In, [left, list @ ..]) => {
-                decided_by(true, &Vec::from_iter(list.iter().map(|it| compares(left, "=", it))))
+                decided_by(true, &list.iter().map(|it| compares(left, "=", it)).collect::<Vec<_>>())
             }
             (Operator::Between, [it, from, to]) => {
                 decided_by(false, &[compares(it, ">=", from), compares(it, "<=", to)])

@@ -111,7 +111,7 @@ impl Plan {
     pub fn result(&self, found: &[Record]) -> Vec<Record> {
         let output = &self.query.output;
         if self.query.aggregates() {
-            let rows = Vec::from_iter(found.iter().map(|(_, cells)| &**cells));
+            let rows: Vec<_> = found.iter().map(|(_, cells)| &**cells).collect();
             return vec![(0, output.iter().map(|it| it.aggregated(&rows).value(&[])).collect())];
         }
         let mut sorted: Vec<Record> = Vec::new();

@@ -78,7 +78,7 @@ impl Query {
     /// The query with values in place of its variables. `None` if one has no value.
     pub fn filled(&self, known: &dyn Fn(&Expression) -> Option<Datum>) -> Option<Query> {
         let mut query = self.clone();
-        let mut parts = Vec::from_iter(query.output.iter_mut().chain(&mut query.filter));
+        let mut parts: Vec<_> = query.output.iter_mut().chain(&mut query.filter).collect();
         match &mut query.verb {
             Verb::Update(assignments) => {
                 parts.extend(assignments.iter_mut().map(|(_, value)| value))

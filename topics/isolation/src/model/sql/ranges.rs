@@ -78,7 +78,8 @@ pub fn ranges(condition: &Expression, schema: &Schema) -> Option<Vec<Range>> {
         (_, [key, values @ ..]) if schema.is_key(key) => {
             let positions = values.iter().map(|value| schema.id(value.constant()?).map(position));
             let positions: Vec<i64> = positions.collect::<Option<_>>()?;
-            let points = Vec::from_iter(positions.iter().map(|at| Range { first: *at, last: *at }));
+            let points: Vec<_> =
+                positions.iter().map(|at| Range { first: *at, last: *at }).collect();
             let range = match (operator, &positions[..]) {
                 (Operator::In | Operator::Compare("="), _) => return Some(union(&points)),
                 (Operator::Between, &[first, last]) => Range { first, last },

@@ -195,9 +195,13 @@ impl Parser<'_> {
     }
 
     fn row(&mut self, columns: &[usize]) -> Result<Vec<Expression>, ParseError> {
-        let mut row = Vec::from_iter(
-            self.names.schema.columns.iter().map(|it| Expression::Constant(it.default.clone())),
-        );
+        let mut row: Vec<_> = self
+            .names
+            .schema
+            .columns
+            .iter()
+            .map(|it| Expression::Constant(it.default.clone()))
+            .collect();
         for (nth, column) in columns.iter().enumerate() {
             self.tokens.require(if nth == 0 { "(" } else { "," })?;
             if let Some(cell) = row.get_mut(*column).filter(|_| !self.tokens.take("DEFAULT")) {
@@ -427,7 +431,7 @@ impl Parser<'_> {
             return Ok(column);
         }
         if self.names.is_declared {
-            let all = Vec::from_iter(columns.iter().map(|column| &*column.name)).join(", ");
+            let all = columns.iter().map(|column| &*column.name).collect::<Vec<_>>().join(", ");
             return Err(self
                 .tokens
                 .expected(&format!("a column ({all}), or a text in single quotes")));

@@ -222,7 +222,7 @@ impl<'a> Transcript<'a> {
     /// Reads a line of a Markdown table that has a column for each session. Returns whether it is
     /// one.
     fn table_row(&mut self, number: usize, mut start: usize, line: &'a str) -> bool {
-        let heads = Vec::from_iter(line.split('|').map(labels::heading));
+        let heads: Vec<_> = line.split('|').map(labels::heading).collect();
         let are_sessions = labels::mentioned(line).len() > 1 && !line.contains(';');
         if are_sessions
             && heads.iter().flatten().count() > 1
@@ -367,7 +367,7 @@ pub fn fit(text: &str) -> Fit {
         is_one_of(first_word(&piece.code).0, "SELECT UPDATE INSERT DELETE")
             && piece.code.split(' ').any(|word| is_one_of(word, "FROM SET INTO"))
     };
-    let statements = Vec::from_iter(pieces.iter().filter(|piece| begins_statement(&piece.code)));
+    let statements: Vec<_> = pieces.iter().filter(|piece| begins_statement(&piece.code)).collect();
     if statements.len() * 2 <= pieces.len() || !pieces.iter().any(uses_rows) {
         return Fit::No;
     }

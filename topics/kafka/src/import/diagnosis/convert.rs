@@ -140,13 +140,15 @@ fn topic(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
         "replication.factor" => it.count().is_some(),
         name => name == "replicas" && is_beside_partitions(it),
     });
-    let replicas = match (statement.name, &Vec::from_iter(statement.value.split(','))[..]) {
+    let replicas = match (statement.name, &statement.value.split(',').collect::<Vec<_>>()[..]) {
         ("default.replication.factor", _) if states_own_factor => {
             return Some(unused("the topic’s own replication factor counts"));
         }
         ("replication.factor", _) => statement.count(),
         ("replicas", _) if is_beside_partitions(statement) => statement.count(),
-        ("replicas", _) => return Some(unused("without partitions beside it, it may count pods")),
+        ("replicas", _) => {
+            return Some(unused("without partitions beside it, it may count pods"));
+        }
         ("NewTopic", [_, _, last]) if !last.contains('=') => {
             last.replace("(short)", "").trim().parse().ok()
         }

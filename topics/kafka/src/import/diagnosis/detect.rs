@@ -67,7 +67,7 @@ pub fn client(text: &str) -> Option<Client> {
         return None;
     }
     let shown = SIGNS.iter().filter(|(_, signs)| shows(text, signs)).map(|(client, _)| *client);
-    match Vec::from_iter(shown)[..] {
+    match shown.into_iter().collect::<Vec<_>>()[..] {
         [] if shows(text, JAVA) => Some(Client::Java),
         [only] => Some(only),
         // Spring Boot configures Streams, too. Plain consumers beside it would have other defaults.

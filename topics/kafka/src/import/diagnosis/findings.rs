@@ -100,9 +100,10 @@ impl Paste<'_> {
 
     fn weak_acks(&self) -> Option<Finding> {
         let acks = Some(self.settings.acks).filter(|acks| *acks != Acks::All)?.property();
-        let places = Vec::from_iter(
-            [Setting::Acks, Setting::MinInSync].into_iter().filter_map(|it| self.place(it)),
-        );
+        let places: Vec<_> = [Setting::Acks, Setting::MinInSync]
+            .into_iter()
+            .filter_map(|it| self.place(it))
+            .collect();
         let head = format!("With {acks}, a leader’s crash can lose records that count as sent.");
         let mut reasons = Vec::new();
         if self.place(Setting::Acks).is_none() {

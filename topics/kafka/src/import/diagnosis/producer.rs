@@ -179,7 +179,7 @@ impl Producer<'_> {
             .filter(|(name, _)| self.last(name).is_none())
             .map(|(_, setting)| setting);
         Conversion::unmodelled(
-            &Vec::from_iter(unstated),
+            &unstated.into_iter().collect::<Vec<_>>(),
             "before 3.0, the defaults were acks=1 and no idempotence",
         )
     }

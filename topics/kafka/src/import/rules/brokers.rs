@@ -28,15 +28,15 @@ fn about(
     what: &str,
     is: impl Fn(&Replicated) -> bool,
 ) -> Option<(Finding, String)> {
-    let rows = Vec::from_iter(cluster.latest().filter(|row| is(row)));
+    let rows: Vec<_> = cluster.latest().filter(|row| is(row)).collect();
     let first =
         rows.first().map(|first| format!("{} of “{}”", first.number, shorten(&first.topic)))?;
     let head = match rows.len() {
         1 => format!("Partition {first} has {what}."),
         many => format!("{}, such as {first}, have {what}.", count(many, "partition")),
     };
-    let ids = BTreeSet::from_iter(rows.iter().flat_map(|row| row.lacking()));
-    let names = Vec::from_iter(ids.iter().map(|id| format!("broker {id}")));
+    let ids: BTreeSet<_> = rows.iter().flat_map(|row| row.lacking()).collect();
+    let names: Vec<_> = ids.iter().map(|id| format!("broker {id}")).collect();
     let brokers =
         if names.len() > MAX_NAMED { count(names.len(), "broker") } else { listed(&names) };
     Some((rank(head).on(rows.iter().flat_map(|row| row.cells)), brokers))
@@ -115,7 +115,8 @@ fn out_of_sync(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn unfinished(cluster: &Cluster) -> Option<Finding> {
-    let signs = Vec::from_iter(BTreeSet::from_iter(cluster.signs.iter().map(|sign| sign.value)));
+    let signs: Vec<_> =
+        cluster.signs.iter().map(|sign| sign.value).collect::<BTreeSet<_>>().into_iter().collect();
     let finding = Finding::risk(format!("The paste shows {}.", listed(&signs))).check(LIVE_BROKERS);
     (!signs.is_empty()).then(|| finding.on(cluster.signs.iter().map(|sign| sign.at)))
 }

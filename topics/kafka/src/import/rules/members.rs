@@ -99,7 +99,7 @@ pub fn partitions_without_reader(group: &Group) -> Option<Finding> {
 /// leaves possible.
 fn explain_assignment(finding: Finding, group: &Group, difference: u64) -> Finding {
     let names = group.history.keys().chain(group.now.assigned.keys()).map(|key| &key.0);
-    let topics = BTreeSet::from_iter(names.filter(|name| !name.is_empty())).len() as u64;
+    let topics = names.filter(|name| !name.is_empty()).collect::<BTreeSet<_>>().len() as u64;
     let finding = finding.lesson("kafka/group.3").check(format!(
         "{} shows the assignor, and whether the group is stable.",
         describe_group(group, " --state")

@@ -57,8 +57,8 @@ fn cells(rows: &[&Partition], columns: &[Column]) -> Vec<Span> {
 
 /// For a finding that says the lag of these rows.
 fn with_lag(finding: Finding, rows: &[&Partition]) -> Finding {
-    let lags =
-        Vec::from_iter(rows.iter().filter(|row| row.lag.is_some()).map(|row| row.at(Column::Lag)));
+    let lags: Vec<_> =
+        rows.iter().filter(|row| row.lag.is_some()).map(|row| row.at(Column::Lag)).collect();
     if lags.is_empty() || lags.contains(&Span::default()) {
         return finding.on(cells(rows, &[Column::Partition]));
     }
@@ -66,7 +66,8 @@ fn with_lag(finding: Finding, rows: &[&Partition]) -> Finding {
 }
 
 pub fn topics(rows: &[&Partition]) -> String {
-    let names = Vec::from_iter(by_topic(rows).map(|rows| format!("“{}”", shorten(&rows[0].topic))));
+    let names: Vec<_> =
+        by_topic(rows).map(|rows| format!("“{}”", shorten(&rows[0].topic))).collect();
     if names.len() > 1 && names.concat().len() > 50 {
         count(names.len(), "topic")
     } else {
@@ -79,7 +80,7 @@ fn named(rows: &[&Partition]) -> String {
     if rows.len() > MAX_NAMED || by_topic(rows).count() > 1 {
         return format!("{} of {}", count(rows.len(), "partition"), topics(rows));
     }
-    let numbers = Vec::from_iter(rows.iter().map(|row| row.number.to_string()));
+    let numbers: Vec<_> = rows.iter().map(|row| row.number.to_string()).collect();
     format!(
         "partition{} {} of {}",
         if rows.len() == 1 { "" } else { "s" },

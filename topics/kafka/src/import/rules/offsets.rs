@@ -90,7 +90,7 @@ fn outliers<'a>(
     value: fn(&Partition) -> Option<u64>,
     least: u64,
 ) -> Vec<&'a Partition> {
-    let mut values = Vec::from_iter(rows.iter().filter_map(|row| value(row)));
+    let mut values: Vec<_> = rows.iter().filter_map(|row| value(row)).collect();
     values.sort_unstable();
     let gap = values.windows(2).rfind(|pair| pair[1] >= least && pair[1] / OUTLIER >= pair[0]);
     rows.iter().copied().filter(|row| gap.is_some_and(|pair| value(row) >= Some(pair[1]))).collect()
@@ -100,8 +100,8 @@ fn outliers<'a>(
 fn lag_outliers(group: &Group) -> Vec<&Partition> {
     let read =
         group.rows_where(|row| row.reader.is_some() || !row.has_reader_column).unwrap_or_default();
-    let rows =
-        Vec::from_iter(by_topic(&read).flat_map(|rows| outliers(rows, |row| row.lag, NOTABLE_LAG)));
+    let rows: Vec<_> =
+        by_topic(&read).flat_map(|rows| outliers(rows, |row| row.lag, NOTABLE_LAG)).collect();
     if lag(&rows) > lag(&group.rows()) / 2 { rows } else { Vec::new() }
 }
 
@@ -113,7 +113,7 @@ pub fn uneven_lag(group: &Group) -> Option<Finding> {
         all.iter().filter(|row| row.reader.as_deref().is_some_and(|id| slow.contains(id))).count();
     let hot = by_topic(&all)
         .flat_map(|rows| outliers(rows, |row| row.end.filter(|_| row.has_offsets), NOTABLE_LAG));
-    let cause = if lag(&Vec::from_iter(hot)) >= lag(&rows) {
+    let cause = if lag(&hot.into_iter().collect::<Vec<_>>()) >= lag(&rows) {
         " Far more was written there, too, as with a hot key."
     } else if slow.len() == 1 && of_slow == rows.len() {
         " One consumer has all of that lag."
@@ -134,8 +134,8 @@ pub fn uneven_lag(group: &Group) -> Option<Finding> {
 
 pub fn uneven_writes(group: &Group) -> Option<Finding> {
     let all = group.rows_where(|row| row.has_offsets)?;
-    let rows =
-        Vec::from_iter(by_topic(&all).flat_map(|rows| outliers(rows, |row| row.end, FEW_RECORDS)));
+    let rows: Vec<_> =
+        by_topic(&all).flat_map(|rows| outliers(rows, |row| row.end, FEW_RECORDS)).collect();
     let is_all = all.iter().filter(|row| row.end != Some(0)).count() == rows.len();
     let (how_much, others) =
         if is_all { ("Everything", ", and nothing") } else { ("Far more", " than") };

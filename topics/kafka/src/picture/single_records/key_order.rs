@@ -99,8 +99,8 @@ impl Picture<'_> {
         let has_key =
             |part: PartitionView| part.number == new.1 || part.log.iter().any(|it| it.key == KEY);
         let shows_all = sketch.size != Size::Phone || self.rows.len() <= 2;
-        let shown =
-            Vec::from_iter(self.rows.iter().filter(|(_, part)| shows_all || has_key(*part)));
+        let shown: Vec<_> =
+            self.rows.iter().filter(|(_, part)| shows_all || has_key(*part)).collect();
         let places = shown.iter().map(|(_, part)| part.end() + 1).fold(FEWEST_CELLS, u64::max);
         let switch = producer.fitted(1.0);
         for (index, &&(id, part)) in shown.iter().enumerate() {

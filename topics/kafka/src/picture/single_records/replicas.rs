@@ -282,9 +282,8 @@ impl Picture<'_> {
             .over(Text::name(acks.property()).small().ink(Token::Green));
         let below = Area { y: person.bottom(), h: 2.0 * (PILL_HEIGHT * sketch.em), ..column };
         sketch.label(name, Place::inside(below));
-        let unsent = Vec::from_iter(
-            self.pending().filter(|it| it.is_retry || it.state == SendState::Queued),
-        );
+        let unsent: Vec<_> =
+            self.pending().filter(|it| it.is_retry || it.state == SendState::Queued).collect();
         let pile = below.moved(0.0, below.h);
         if !unsent.is_empty() && pile.bottom() < column.bottom() {
             for (cell, pending) in pile.scaled(0.9).grid(unsent.len(), 1, THIN).cells().zip(&unsent)

@@ -36,9 +36,11 @@ impl Cluster {
         let pasted = pasted.filter(|group| group.parts() > 0);
         let ids = pasted.map(Described::brokers).unwrap_or_default();
         let brokers = match pasted {
-            Some(group) if !ids.is_empty() => Vec::from_iter(
-                ids.iter().take(MAX_BROKERS).map(|id| Broker::new(is_pasted_broker_up(group, *id))),
-            ),
+            Some(group) if !ids.is_empty() => ids
+                .iter()
+                .take(MAX_BROKERS)
+                .map(|id| Broker::new(is_pasted_broker_up(group, *id)))
+                .collect::<Vec<_>>(),
             _ => vec![Broker::new(true); settings.brokers],
         };
         let offsets = Tp {
@@ -77,9 +79,8 @@ impl Cluster {
 
     fn create_topics(&mut self, settings: &Settings) {
         let each = settings.partitions_per_topic() as usize;
-        let mut plan = Vec::from_iter(
-            (0..settings.topics).map(|index| (topic_name(index), each, Role::Source)),
-        );
+        let mut plan: Vec<_> =
+            (0..settings.topics).map(|index| (topic_name(index), each, Role::Source)).collect();
         if settings.has_retry_topic() {
             plan.extend([
                 ("retry".into(), each, Role::Retry),
@@ -114,7 +115,7 @@ impl Cluster {
         copies: usize,
     ) {
         let known =
-            |pasted: &[i32]| Vec::from_iter(pasted.iter().filter_map(|id| place_of(ids, *id)));
+            |pasted: &[i32]| pasted.iter().filter_map(|id| place_of(ids, *id)).collect::<Vec<_>>();
         let leader = pasted.leader.and_then(|id| place_of(ids, id));
         let mut replicas = known(&pasted.replicas);
         if replicas.is_empty() {

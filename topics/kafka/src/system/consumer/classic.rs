@@ -124,13 +124,17 @@ impl Consumer {
             topic.partitions = *known;
             topic.id = None;
         }
-        let members = Vec::from_iter(joined.members.iter().map(|it| assign::Member {
-            id: it.member.to_string(),
-            instance: it.instance.as_ref().map(|id| id.to_string()),
-            topics: it.subscription.topics.to_vec(),
-            owned: it.subscription.owned.to_vec(),
-            generation: it.subscription.generation.unwrap_or(-1),
-        }));
+        let members: Vec<_> = joined
+            .members
+            .iter()
+            .map(|it| assign::Member {
+                id: it.member.to_string(),
+                instance: it.instance.as_ref().map(|id| id.to_string()),
+                topics: it.subscription.topics.to_vec(),
+                owned: it.subscription.owned.to_vec(),
+                generation: it.subscription.generation.unwrap_or(-1),
+            })
+            .collect();
         let plan = assign::assign(cx.settings.assignor.into(), &topics, &members);
         let report = ConsumerReport::Assigned {
             generation: joined.generation,

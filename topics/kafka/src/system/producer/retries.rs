@@ -162,7 +162,7 @@ impl Producer {
         // A producer that cannot send refreshes its metadata.
         self.refresh_metadata(cx);
         let due = self.queues.iter().filter(|it| it.retry_at.is_some_and(|at| at <= cx.now));
-        for part in Vec::from_iter(due.map(|queue| queue.part)) {
+        for part in due.map(|queue| queue.part).collect::<Vec<_>>() {
             self.retry(part, cx);
         }
         if let Some(next) = self.queues.iter().filter_map(|it| it.retry_at).min() {

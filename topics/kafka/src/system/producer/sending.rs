@@ -207,7 +207,7 @@ impl PendingRecord {
 /// record.
 fn first_offsets(partition: &Partition, records: Vec<Record>) -> Vec<(RecordId, u64)> {
     let Some(earliest) = records.iter().map(|record| record.at).min() else { return Vec::new() };
-    let mut ids = Vec::from_iter(records.iter().map(|record| (u64::from(record.id), 0)));
+    let mut ids: Vec<_> = records.iter().map(|record| (u64::from(record.id), 0)).collect();
     order::sort(&mut ids);
     let mut offsets = vec![None; ids.len()];
     let start = partition.log.partition_point(|record| record.at < earliest);

@@ -17,9 +17,13 @@ impl Parser<'_> {
         let blank = |(index, letter): (usize, char)| {
             if is_used(index) || "=~≈|`@".contains(letter) { ' ' } else { letter }
         };
-        let rest = String::from_iter(self.line.char_indices().map(blank));
-        let rest =
-            Vec::from_iter(rest.split_whitespace()).join(" ").replace(" ,", ",").replace("( )", "");
+        let rest: String = self.line.char_indices().map(blank).collect();
+        let rest = rest
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" ")
+            .replace(" ,", ",")
+            .replace("( )", "");
         let mut name = rest.trim_matches([' ', ',', ':', '+', '.']);
         // After a single time, the last word is meant as it is: “log in 5 ms”.
         let connects = |word: &str| {

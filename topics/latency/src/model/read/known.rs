@@ -185,8 +185,13 @@ pub fn named(text: &str) -> Option<usize> {
 fn lookup(line: &str, name: &[Token], term: &[Token], numbers: NumberSet) -> Option<Value> {
     let find = |tokens: &[Token], with_remarks: bool| {
         let is_word = |it: &&Token| it.is_word() || (with_remarks && it.kind == Kind::Name);
-        let text =
-            Vec::from_iter(tokens.iter().filter(is_word).map(|it| it.text)).join(" ").lowercase();
+        let text = tokens
+            .iter()
+            .filter(is_word)
+            .map(|it| it.text)
+            .collect::<Vec<_>>()
+            .join(" ")
+            .lowercase();
         meant(&meaningful_words(&text), name, numbers)
     };
     let is_elsewhere =

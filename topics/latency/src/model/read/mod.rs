@@ -121,7 +121,7 @@ pub fn budget(text: &str, mentions: &[Mention], numbers: NumberSet) -> Result<f6
 /// A line's limits, and its other words if it has no other number.
 pub fn own_limits(text: &str, is_retried: bool) -> Option<(Limits, Option<String>)> {
     let (limits, clauses) = Limits::split(&token::tokens(text).ok()?, is_retried);
-    let words = Vec::from_iter(clauses.rest.iter().map(|it| it.text)).join(" ");
+    let words = clauses.rest.iter().map(|it| it.text).collect::<Vec<_>>().join(" ");
     clauses.taken.first()?;
     Some((limits, Some(words).filter(|_| !clauses.rest.iter().any(Token::is_operand))))
 }

@@ -31,7 +31,7 @@ impl Problem {
         let why = [
             &self.why,
             ": write “",
-            &Vec::from_iter(replacements.iter().map(|it| it.trim())).join("” or “"),
+            &replacements.iter().map(|it| it.trim()).collect::<Vec<_>>().join("” or “"),
             "”",
         ]
         .concat();
@@ -55,7 +55,7 @@ impl Problem {
             label: text.trim().into(),
             line: [before, text, after].concat(),
         };
-        let choices = Vec::from_iter(self.replacements.iter().map(choice));
+        let choices: Vec<_> = self.replacements.iter().map(choice).collect();
         if choices.is_empty() { None } else { Some(Question { text: self.question, choices }) }
     }
 }

@@ -51,7 +51,8 @@ impl<'a> Parser<'a> {
         let mut tokens = resolved.unwrap_or_else(|| typed.to_vec());
         self.mark_per(&mut tokens);
         names::mark_in_product(&mut tokens);
-        let places = Vec::from_iter((0..tokens.len()).filter(|index| tokens[*index].is_operand()));
+        let places: Vec<_> =
+            (0..tokens.len()).filter(|index| tokens[*index].is_operand()).collect();
         let (Some(&first), Some(&last)) = (places.first(), places.last()) else {
             return Err(Problem::new(&span, NO_TIME));
         };
@@ -83,7 +84,7 @@ impl<'a> Parser<'a> {
         let fans_out = has(&tokens, FAN_OUT) && !tokens.iter().any(|it| it.text == "×");
         let is_parallel =
             (parallel_word(&tokens).is_some() || fans_out) && tokens.iter().any(Token::is_count);
-        let mut factors = Vec::from_iter(tokens.iter().filter_map(|it| Some(("", it.value()?))));
+        let mut factors: Vec<_> = tokens.iter().filter_map(|it| Some(("", it.value()?))).collect();
         if let [(_, speed), (_, size)] = *factors.as_slice()
             && speed.is_speed()
             && size.dimension == Dimension::DATA
@@ -335,9 +336,10 @@ fn multiplied(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
         return Ok(result);
     };
     let one = Value::count(1.0);
-    let others = Vec::from_iter(
-        factors.iter().map(|&(sign, value)| (sign, if value.is_time() { &one } else { value })),
-    );
+    let others: Vec<_> = factors
+        .iter()
+        .map(|&(sign, value)| (sign, if value.is_time() { &one } else { value }))
+        .collect();
     let count = Value::calculated("", &others, span)?.amount;
     if *sign == OVER {
         return Ok(result);

@@ -14,8 +14,12 @@ pub fn around_amount(text: &str, numbers: NumberSet) -> (String, String) {
     let Some(original) = step(text, numbers) else { return (String::new(), text.into()) };
     let (text, remark) = text.split_at(without_remark(text).len());
     let (head, tail) = without_count(text, &original).unwrap_or(("", text.into()));
-    let times =
-        Vec::from_iter(original.delays.iter().map(|delay| written(delay, exact_time))).join(" + ");
+    let times = original
+        .delays
+        .iter()
+        .map(|delay| written(delay, exact_time))
+        .collect::<Vec<_>>()
+        .join(" + ");
     let times = if original.delays.len() > 1 { ["(", &times, ")"].concat() } else { times };
     let candidates = [
         (head.to_string(), tail.clone()),

@@ -393,7 +393,7 @@ fn applied(function: &str, arguments: &[Value], span: &Span) -> Result<Value, Pr
         .iter()
         .enumerate()
         .map(|(index, value)| (if index == 0 { "" } else { "; " }, value));
-    Value::calculated(function, &Vec::from_iter(separated), span)
+    Value::calculated(function, &separated.into_iter().collect::<Vec<_>>(), span)
 }
 
 fn added(terms: &[Term], values: &[Value], span: &Span) -> Result<Value, Problem> {
@@ -402,7 +402,7 @@ fn added(terms: &[Term], values: &[Value], span: &Span) -> Result<Value, Problem
         Kind::Minus => MINUS,
         _ => PLUS,
     };
-    let signed = Vec::from_iter(terms.iter().map(sign).zip(values));
+    let signed: Vec<_> = terms.iter().map(sign).zip(values).collect();
     let mut result = Value::calculated("", &signed, span)?;
     if signed.iter().all(|(sign, value)| *sign != MINUS && value.is_time()) {
         result.delays.clear();

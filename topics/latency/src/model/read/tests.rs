@@ -32,13 +32,13 @@ fn first_line(text: &str) -> Line {
 
 #[test]
 fn what_people_type_is_read_or_refused() {
-    let wrong = Vec::from_iter(examples().filter_map(|(text, expected)| {
-        match (median(&text), expected.strip_prefix('?')) {
+    let wrong: Vec<_> = examples()
+        .filter_map(|(text, expected)| match (median(&text), expected.strip_prefix('?')) {
             (Err(why), Some(cause)) if why.contains(cause.trim()) => None,
             (Ok(ns), None) if (ns / time_ns(expected).unwrap() - 1.0).abs() < 1e-9 => None,
             (found, _) => Some(format!("{text} ⇒ {:?}, not {expected}", found.map(time))),
-        }
-    }));
+        })
+        .collect();
     assert!(wrong.is_empty(), "{} of {}:\n{}", wrong.len(), examples().count(), wrong.join("\n"));
 }
 
@@ -71,7 +71,8 @@ fn a_line_says_how_it_was_read() {
     ] {
         let label = first_line(text).label;
         let reading = first_reading(text);
-        let marked = Vec::from_iter(reading.operands.into_iter().map(|span| &text[span])).join("|");
+        let marked =
+            reading.operands.into_iter().map(|span| &text[span]).collect::<Vec<_>>().join("|");
         assert_eq!([label, marked, reading.words], [name, operands, words]);
     }
     assert_eq!(

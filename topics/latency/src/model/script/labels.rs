@@ -21,7 +21,7 @@ fn specific(label: &str) -> String {
             && percentile(word).is_none()
             && quantity::Unit::named(word).is_none()
     });
-    Vec::from_iter(kept).join(" ")
+    kept.into_iter().collect::<Vec<_>>().join(" ")
 }
 
 pub fn is_general(label: &str) -> bool {
@@ -104,7 +104,7 @@ pub fn is_surcharge(text: &str) -> bool {
 
 /// Whether the line says that the request does not wait for it.
 pub fn is_excluded(text: &str) -> bool {
-    let words = Vec::from_iter(words(text).filter(|word| !is_among(word, "on in the and")));
+    let words: Vec<_> = words(text).filter(|word| !is_among(word, "on in the and")).collect();
     let has_pair = |first, second| {
         words.windows(2).any(|pair| is_among(pair[0], first) && is_among(pair[1], second))
     };

@@ -14,10 +14,12 @@ pub fn attach(sources: &mut [Source], entries: &[Entry]) -> bool {
         let is_event = limits.timeout.is_some()
             && !limits.is_retried()
             && labels::is_waited(&entry.source.text);
-        let owner = Vec::from_iter(words(owner.as_deref()?).filter(|word| {
-            !is_among(word, "per each attempt try call retry policy base initial fixed")
-        }))
-        .join(" ");
+        let owner = words(owner.as_deref()?)
+            .filter(|word| {
+                !is_among(word, "per each attempt try call retry policy base initial fixed")
+            })
+            .collect::<Vec<_>>()
+            .join(" ");
         if is_variable || is_event { None } else { Some((limits, owner)) }
     };
     let mut has_changed = false;

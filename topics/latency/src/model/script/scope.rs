@@ -16,7 +16,8 @@ impl Script {
             .rev()
             .zip(0..)
             .filter(|(it, _)| it.name.contains(char::is_alphabetic));
-        let names = Names::new(&Vec::from_iter(named.map(|(it, back)| (it.name.as_str(), back))));
+        let names =
+            Names::new(&named.map(|(it, back)| (it.name.as_str(), back)).collect::<Vec<_>>());
         let lookup = |start: usize| {
             let rest = &text[start..];
             let word = rest.split(|letter: char| !letter.is_alphanumeric()).next()?;

@@ -119,7 +119,7 @@ impl Source {
 }
 
 pub fn all(text: &str, numbers: NumberSet) -> Vec<Source> {
-    let lines = Vec::from_iter(text.lines());
+    let lines: Vec<_> = text.lines().collect();
     let printed = percentiles::roles(text, MOST_LINES);
     let mut sources: Vec<Source> = Vec::new();
     let mut head_indent = None;

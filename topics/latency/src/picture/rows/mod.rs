@@ -63,7 +63,7 @@ impl Layout {
             axis,
             body,
             total,
-            lines: Vec::from_iter(0..count),
+            lines: (0..count).collect(),
             has_icons,
         })
     }
@@ -75,7 +75,7 @@ impl Layout {
             .iter()
             .enumerate()
             .filter(|(_, line)| matches!(line.kind, Kind::Step | Kind::Faulty(_)));
-        let lines = Vec::from_iter(drawn.map(|(index, _)| index));
+        let lines: Vec<_> = drawn.map(|(index, _)| index).collect();
         let least = LOWEST_ROW * sketch.em * lines.len() as f32;
         let tracks = [
             sketch

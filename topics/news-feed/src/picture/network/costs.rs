@@ -27,8 +27,8 @@ impl NetworkPicture<'_> {
     pub(super) fn draw_lists(&mut self, area: Area) {
         let network = self.network;
         let line = LINE_HEIGHT * self.sketch.em;
-        let read =
-            Vec::from_iter(lists_read(network.levels()).map(|(side, _)| colour_of(side).into()));
+        let read: Vec<_> =
+            lists_read(network.levels()).map(|(side, _)| colour_of(side).into()).collect();
         match (self.settings.query, self.settings.ends) {
             (Query::Path, Ends::Both) => {
                 let rows = area.flattened_to(2.0 * line + self.sketch.space.small);
@@ -80,7 +80,7 @@ impl NetworkPicture<'_> {
             room.narrowed_to(area.w / leaves as f32).scaled(PAGE_SIZE)
         };
         // The people are sorted from left to right, so that few lookups cross each other.
-        let across = Vec::from_iter((0..PEOPLE).map(|person| home(person).0));
+        let across: Vec<_> = (0..PEOPLE).map(|person| home(person).0).collect();
         let leaf_of =
             |person| across.iter().filter(|x| **x < home(person).0).count() * leaves / across.len();
         let mut used = Vec::new();

@@ -43,9 +43,8 @@ impl NetworkPicture<'_> {
                 Place::at(name.middle()),
             );
             let room = room.inset(self.radius + self.sketch.space.tiny);
-            let people = Vec::from_iter(
-                (0..PEOPLE).filter(|person| network.placement.shard(*person) == shard),
-            );
+            let people: Vec<_> =
+                (0..PEOPLE).filter(|person| network.placement.shard(*person) == shard).collect();
             for (nth, person) in (0..).zip(&people) {
                 let (x, y) = seat(nth, people.len() as u32);
                 let seat = room.point((1.0 + x) / 2.0, (1.0 + y) / 2.0);

@@ -184,10 +184,10 @@ impl Design<'_> {
 
     /// The messages that wait, the oldest at the bottom.
     fn draw_inbox(&self, sketch: &mut Sketch, area: Area, connection: u8) {
-        let waiting = Vec::from_iter(
-            self.arrived()
-                .filter(|(it, handled)| it.connection == connection && handled.began > self.now),
-        );
+        let waiting: Vec<_> = self
+            .arrived()
+            .filter(|(it, handled)| it.connection == connection && handled.began > self.now)
+            .collect();
         let height = (area.h / waiting.len().max(2) as f32).min(area.w / ENVELOPE_ASPECT);
         for (index, (message, _)) in waiting.iter().enumerate() {
             let seat = area.bottom_part(height).moved(0.0, -height * index as f32);

@@ -169,7 +169,7 @@ fn quorums(configuration: &Configuration) -> Option<Finding> {
     if factors.len() > 1 {
         let local =
             |(index, factor)| format!("{} of {factor}", Level::LocalQuorum.needed(&factors, index));
-        let mut each = Vec::from_iter(factors.iter().enumerate().map(local));
+        let mut each: Vec<_> = factors.iter().enumerate().map(local).collect();
         each.dedup();
         finding = finding.because(format!(
             "It counts across all data centres. LOCAL_QUORUM needs {} in the coordinator’s own.",

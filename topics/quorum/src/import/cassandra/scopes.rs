@@ -136,7 +136,7 @@ impl<'a> Scan<'a> {
     }
 
     fn statement(&mut self, lines: &[CodeLine<'a>]) {
-        let mut text = String::from_iter(lines.iter().map(|(_, line)| line.trim()));
+        let mut text: String = lines.iter().map(|(_, line)| line.trim()).collect();
         text.truncate(text.floor_char_boundary(MOST_STATEMENT_BYTES));
         let (number, first) = lines[0];
         if text.starts_with("import ") || text.starts_with("from ") {
@@ -226,7 +226,7 @@ impl<'a> Scan<'a> {
         {
             let open = self.open.iter().rev().take(MOST_PARENTS).rev().copied();
             let blocks = self.parents.iter().map(|(_, key)| *key).chain(open);
-            let path = words(&Vec::from_iter(blocks.chain([left])).join(" ")).concat();
+            let path = words(&blocks.chain([left]).collect::<Vec<_>>().join(" ")).concat();
             self.value(number, &Piece { key, value, path }, code);
         }
 

@@ -109,7 +109,7 @@ pub fn find(lines: &[CodeLine]) -> Vec<Found> {
     let mut all = keyspaces(lines);
     let mut centres = BTreeSet::new();
     for (number, line) in lines {
-        let joined = String::from_iter(line.split_whitespace()).to_ascii_lowercase();
+        let joined = line.split_whitespace().collect::<String>().to_ascii_lowercase();
         let signs = SIGNS
             .iter()
             .filter(|(_, phrases)| phrases.iter().any(|phrase| joined.contains(phrase)));
@@ -126,7 +126,7 @@ pub fn find(lines: &[CodeLine]) -> Vec<Found> {
 
 /// A strategy without a map that can be read gives a keyspace with an empty value.
 fn keyspaces(lines: &[CodeLine]) -> Vec<Found> {
-    let text = Vec::from_iter(lines.iter().map(|(_, line)| *line)).join("\n");
+    let text = lines.iter().map(|(_, line)| *line).collect::<Vec<_>>().join("\n");
     let mut all = Vec::new();
     let mut seen = BTreeSet::new();
     let keyspaces = Replication::all_in(&text);

@@ -58,7 +58,7 @@ pub fn scene(history: &History, verdict: Option<&Verdict>, width: f32) -> Scene 
         Some(Verdict::Broken(violation)) => (Some(violation), violation.key..violation.key + 1),
         _ => (None, 0..history.keys.len().min(KEYS) as u32),
     };
-    let plans = Vec::from_iter(keys.map(|key| draw_key(&mut sheet, history, key, broken)));
+    let plans: Vec<_> = keys.map(|key| draw_key(&mut sheet, history, key, broken)).collect();
     if broken.is_none() && history.keys.len() > KEYS {
         sheet.paragraph(Text::soft(&format!(
             "{} more keys are not drawn.",
@@ -92,8 +92,8 @@ fn draw_key<'a>(
     key: u32,
     broken: Option<&Violation>,
 ) -> Plan<'a> {
-    let of_key = Vec::from_iter(history.ops.iter().filter(|op| op.key == key));
-    let begins = Vec::from_iter(of_key.iter().map(|op| op.invoked));
+    let of_key: Vec<_> = history.ops.iter().filter(|op| op.key == key).collect();
+    let begins: Vec<_> = of_key.iter().map(|op| op.invoked).collect();
     let ops: Vec<&Op> = order::sorted_indices(&begins)
         .into_iter()
         .filter_map(|i| of_key.get(i as usize).copied())

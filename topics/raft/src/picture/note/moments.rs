@@ -110,7 +110,7 @@ impl Cluster<'_> {
         let what = command_text(entry.command);
         let Some(value) = entry.value() else {
             let majority = self.share(self.majority());
-            let listed = Vec::from_iter(cluster::members(self.members >> 1));
+            let listed: Vec<_> = cluster::members(self.members >> 1).collect();
             let names = if listed.len() > 4 {
                 format!("{} servers", listed.len())
             } else {

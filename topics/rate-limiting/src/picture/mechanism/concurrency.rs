@@ -53,9 +53,9 @@ fn requests_in_progress(counter: &CounterView) -> Vec<(f32, Token)> {
         matches!(timer, Timer::FreeSlot) && request.tag as usize == counter.index
     });
     let own = own.filter(|(_, _, request)| counter.lane.topic.holds_slot(request));
-    let own = Vec::from_iter(own.map(|(ends, _, request)| (ends, request)));
-    let attempts =
-        Vec::from_iter(own.iter().map(|(_, request)| sim::order::sort_key(request.attempt.into())));
+    let own: Vec<_> = own.map(|(ends, _, request)| (ends, request)).collect();
+    let attempts: Vec<_> =
+        own.iter().map(|(_, request)| sim::order::sort_key(request.attempt.into())).collect();
     let in_order =
         sim::order::sorted_indices(&attempts).into_iter().map(|index| own[index as usize]);
     in_order

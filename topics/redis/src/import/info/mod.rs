@@ -75,9 +75,9 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let (present, missing): (Vec<_>, Vec<_>) = SUBJECTS
         .into_iter()
         .partition(|(.., field)| reports.iter().any(|it| it.get(field).is_some()));
-    let missing = listed(&Vec::from_iter(
-        missing.iter().map(|(subject, ..)| *subject).chain(["single keys"]),
-    ));
+    let missing = listed(
+        &missing.iter().map(|(subject, ..)| *subject).chain(["single keys"]).collect::<Vec<_>>(),
+    );
     findings.push(Finding::limit(format!(
         "The paste lacks the fields to judge {missing}. The picture has sample data."
     )));
@@ -139,7 +139,7 @@ fn with_comparison(imported: Imported, reports: &[Report]) -> Imported {
             let written = if field.contains("memory") { bytes } else { number };
             report.number(field).map_or("unknown".into(), |it| written(it.value))
         });
-        Vec::from_iter([number(position)].into_iter().chain(cells))
+        [number(position)].into_iter().chain(cells).collect::<Vec<_>>()
     });
     imported.with_totals(&[&["Report"], &fields[..]].concat(), rows.collect())
 }

@@ -9,7 +9,7 @@ fn rows<const CELLS: usize>(table: &str) -> impl Iterator<Item = [&str; CELLS]> 
     table
         .lines()
         .skip(1)
-        .filter_map(|line| Vec::from_iter(line.splitn(CELLS, '\t')).try_into().ok())
+        .filter_map(|line| line.splitn(CELLS, '\t').collect::<Vec<_>>().try_into().ok())
 }
 
 /// The first row about this subject whose condition holds. In its head, `{key}` is the field's
@@ -24,7 +24,7 @@ fn apply(
     [_, condition, rank, head, reason, advice]: [&'static str; 6],
     report: &Report,
 ) -> Option<Finding> {
-    let [name, relation, operand] = Vec::from_iter(condition.split(' ')).try_into().ok()?;
+    let [name, relation, operand] = condition.split(' ').collect::<Vec<_>>().try_into().ok()?;
     let field = report.get(name)?;
     let holds = match relation {
         ">" => field.number()?.value > operand.parse().ok()?,
@@ -36,7 +36,7 @@ fn apply(
         "risk" => Finding::risk,
         _ => Finding::note,
     };
-    let finding = match Vec::from_iter(head.split(['{', '}']))[..] {
+    let finding = match head.split(['{', '}']).collect::<Vec<_>>()[..] {
         [before, unit, after] => {
             new([before, &count(field.number()?.value, unit), after].concat()).quoting(field.at)
         }
@@ -48,7 +48,7 @@ fn apply(
 pub fn messages(text: &Text, reports: &[Report]) -> Vec<Finding> {
     let explain = |[phrases, head, lesson, advice]: [&'static str; 4]| {
         let found = phrases.split('|').flat_map(|phrase| text.as_str().matches(phrase));
-        let cells = Vec::from_iter(found.map(|phrase| text.mark(phrase, "error message")));
+        let cells: Vec<_> = found.map(|phrase| text.mark(phrase, "error message")).collect();
         let finding = if head.contains("OOM") && reports.iter().all(Report::has_always_had_room) {
             Finding::risk("The OOM error probably comes from another node, or an earlier run.")
                 .because("This server is not at a limit, and shows no peak near one.")

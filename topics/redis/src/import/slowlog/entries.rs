@@ -80,7 +80,7 @@ fn read_named(text: &Text) -> Option<Log> {
         }
         rest = after;
     }
-    let entries = Vec::from_iter(objects.iter().filter_map(|object| Entry::read(text, *object)));
+    let entries: Vec<_> = objects.iter().filter_map(|object| Entry::read(text, *object)).collect();
     entries.iter().any(|it| is_real_command(&it.name.value)).then_some(Log {
         entries,
         begun: objects.len(),
@@ -112,7 +112,7 @@ fn read_in_order(paste: &Text) -> Log {
         // If the line breaks are lost, what looks like a comment holds the other entries.
         let can_have_comment = is_numbered && line.matches("(integer)").count() <= 1;
         let data = line.split(['#', '/']).next().filter(|_| can_have_comment).unwrap_or(line);
-        let words = Vec::from_iter(without_complexity(data).flat_map(words));
+        let words: Vec<_> = without_complexity(data).flat_map(words).collect();
         begun += words
             .windows(2)
             .filter(|pair| matches!(pair, ["1)", "(integer)"] | ["start_time", _]))
@@ -133,18 +133,21 @@ fn read_in_order(paste: &Text) -> Log {
     }
     // The last command may have no argument.
     values.push(("", None));
-    let candidates = Vec::from_iter(values.windows(5).filter_map(|window| match *window {
-        [
-            (id, Some(number)),
-            (time, Some(seconds)),
-            (micros, Some(_)),
-            (name, None),
-            (argument, _),
-        ] if UNIX_TIMES.contains(&seconds) && name.starts_with(char::is_alphabetic) => {
-            Some((number, [id, time, micros, name, argument]))
-        }
-        _ => None,
-    }));
+    let candidates: Vec<_> = values
+        .windows(5)
+        .filter_map(|window| match *window {
+            [
+                (id, Some(number)),
+                (time, Some(seconds)),
+                (micros, Some(_)),
+                (name, None),
+                (argument, _),
+            ] if UNIX_TIMES.contains(&seconds) && name.starts_with(char::is_alphabetic) => {
+                Some((number, [id, time, micros, name, argument]))
+            }
+            _ => None,
+        })
+        .collect();
     let mut entries = Vec::new();
     // Arguments can look like an entry. A module's or a renamed command counts if its id continues
     // a neighbour's.

@@ -49,7 +49,7 @@ fn by_command(log: &Log) -> Vec<(&str, Vec<&Entry>)> {
             commands.entry(&entry.name.value).or_default().push(entry);
         }
     }
-    let mut commands = Vec::from_iter(commands);
+    let mut commands: Vec<_> = commands.into_iter().collect();
     let has_slow = |calls: &[&Entry]| calls.iter().any(|call| call.micros.value >= SLOW_MICROS);
     commands.sort_by_key(|(_, calls)| std::cmp::Reverse((has_slow(calls), total_micros(calls))));
     commands
@@ -71,9 +71,13 @@ fn has_only_ticks(log: &Log) -> bool {
 }
 
 fn resynchronisations(log: &Log) -> Option<Finding> {
-    let calls = Vec::from_iter(log.entries.iter().filter(|it| {
-        it.asks_for_all_data || (it.name.value == "PSYNC" && it.micros.value >= SLOW_MICROS)
-    }));
+    let calls: Vec<_> = log
+        .entries
+        .iter()
+        .filter(|it| {
+            it.asks_for_all_data || (it.name.value == "PSYNC" && it.micros.value >= SLOW_MICROS)
+        })
+        .collect();
     let [newest, _, .., oldest] = calls[..] else { return None };
     let gap = newest.time?.abs_diff(oldest.time?) / (calls.len() as u64 - 1);
     let finding = Finding::fault(format!(
@@ -139,11 +143,12 @@ fn other_commands(log: &Log) -> Option<Finding> {
         .into_iter()
         .skip(1)
         .filter_map(|(_, calls)| calls.into_iter().max_by_key(|it| it.micros.value));
-    let slow = Vec::from_iter(longest.filter(|entry| entry.micros.value >= SLOW_MICROS));
+    let slow: Vec<_> = longest.filter(|entry| entry.micros.value >= SLOW_MICROS).collect();
     let named = &slow[..slow.len().min(MOST_NAMED)];
-    let times = Vec::from_iter(named.iter().map(|it| {
-        format!("{} took up to {}", it.name.value, measured_time(it.micros.value as f64))
-    }));
+    let times: Vec<_> = named
+        .iter()
+        .map(|it| format!("{} took up to {}", it.name.value, measured_time(it.micros.value as f64)))
+        .collect();
     let finding =
         Finding::risk(format!("The log has {}.", count(slow.len(), "other slow command")))
             .because(listed(&times) + ".");

@@ -42,7 +42,7 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
 /// Filters apply after the buckets are read, so a reply can be empty before the scan has ended.
 fn scan_keys(server: &mut Server, cursor: u64, options: &Options) -> (u64, Vec<Bytes>) {
     let (next, entries) = server.keys.scan(cursor, options.count);
-    let mut keys = Vec::from_iter(entries.into_iter().map(|(key, _)| key));
+    let mut keys: Vec<_> = entries.into_iter().map(|(key, _)| key).collect();
     let has_type =
         |value: &Value| options.type_name.as_ref().is_none_or(|name| name == value.type_name());
     keys.retain(|key| {

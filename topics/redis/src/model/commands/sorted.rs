@@ -174,7 +174,7 @@ impl Selection {
     }
 
     fn of(&self, set: &SortedSet, is_reversed: bool) -> Vec<Node> {
-        let mut nodes = Vec::from_iter(set.list.iter());
+        let mut nodes: Vec<_> = set.list.iter().collect();
         if is_reversed {
             nodes.reverse();
         }

@@ -175,7 +175,7 @@ impl ShopPicture<'_> {
             self.sketch.keep_clear(self.emphasised(at));
         }
         let title = Text::tag(&lookup.title(), Look::Solid(Token::Ink)).important();
-        let mut named = Vec::from_iter(lookup.missed().chain(lookup.results().iter().copied()));
+        let mut named: Vec<_> = lookup.missed().chain(lookup.results().iter().copied()).collect();
         if self.settings.show == Show::Cells && lookup.progress != Progress::Done {
             named.extend(lookup.exact.first());
         }

@@ -19,7 +19,7 @@ impl ShopPicture<'_> {
         let area = self.layout.storage;
         if self.settings.show != Show::Cells {
             self.draw_tray(area, !self.compared.is_empty());
-            return self.draw_list(area, &Vec::from_iter(products()));
+            return self.draw_list(area, &products().collect::<Vec<_>>());
         }
         let widths =
             INDEX.lists.iter().map(|list| Track::share((list.len().div_ceil(ROWS) + ROWS) as f32));

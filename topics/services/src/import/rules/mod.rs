@@ -66,7 +66,7 @@ fn each(site: &Site, rule: fn(&Site, &Route) -> Option<Finding>) -> Option<Findi
     let judged = |route: &Route| {
         Some((route.name(), rule(site, route)?.on(route.pass().map(|it| it.at)).on([route.at])))
     };
-    let mut all = Vec::from_iter(site.routes.iter().filter_map(judged));
+    let mut all: Vec<_> = site.routes.iter().filter_map(judged).collect();
     let gravest = (0..all.len()).min_by_key(|index| all[*index].1.rank)?;
     let (_, mut finding) = all.remove(gravest);
     if !all.is_empty() {
@@ -112,8 +112,8 @@ fn missing_semicolon(site: &Site) -> Option<Finding> {
         .blocks
         .iter()
         .filter(|block| block.is_closed && matches!(block.opening.word(0), "server" | "location"));
-    let cells =
-        Vec::from_iter(blocks.flat_map(|block| &block.directives).filter(runs_on).map(|it| it.at));
+    let cells: Vec<_> =
+        blocks.flat_map(|block| &block.directives).filter(runs_on).map(|it| it.at).collect();
     let line = cells
         .iter()
         .map(|at| at.line)

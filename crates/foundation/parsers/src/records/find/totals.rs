@@ -12,9 +12,11 @@ const FILLERS: &str = "total num number n of row record doc hit request star sum
 
 /// The field that says how many records each row stands for.
 pub fn totals<'s>(sample: &'s Sample) -> Option<&'s Field> {
-    let own = Vec::from_iter(
-        sample.fields.iter().filter(|it| matches!(it.place, Place::Column(_) | Place::Member(_))),
-    );
+    let own: Vec<_> = sample
+        .fields
+        .iter()
+        .filter(|it| matches!(it.place, Place::Column(_) | Place::Member(_)))
+        .collect();
     let fields = if own.is_empty() { sample.positional() } else { own };
     let is_beside_unique = |field: &Field| {
         fields.len() == 2
@@ -30,7 +32,7 @@ pub fn totals<'s>(sample: &'s Sample) -> Option<&'s Field> {
         let is_named = COUNT.fits_well(name)
             || name.to_ascii_lowercase().starts_with("count(")
             || (names::has_word(name, COUNTING) && words.iter().all(is_counting));
-        let numbers = Vec::from_iter(field.filled().filter_map(Notation::whole));
+        let numbers: Vec<_> = field.filled().filter_map(Notation::whole).collect();
         let is_ranking = numbers.len() > 2
             && numbers.is_sorted_by(|one, next| one >= next)
             && numbers.first().map(|first| first / 2) >= numbers.last().copied();

@@ -290,9 +290,8 @@ impl Grid {
             width(row) == width(first)
                 && positions.iter().all(|position| ends.binary_search(position).is_ok())
         };
-        let names = Vec::from_iter(
-            index.into_iter().chain(first.split_ascii_whitespace()).map(String::from),
-        );
+        let names: Vec<_> =
+            index.into_iter().chain(first.split_ascii_whitespace()).map(String::from).collect();
         let is_name = |name: &String| name.chars().all(|c| c.is_alphabetic() || c == '_');
         let is_header = first.contains("  ")
             && names.iter().all(is_name)

@@ -23,7 +23,7 @@ fn element(line: &str) -> (usize, &str) {
     let mut depth = 0;
     let mut rest = line.trim();
     while let Some((_, after)) = rest.split_once(") ").filter(|it| it.0.parse::<u32>().is_ok()) {
-        depth = depth + 1;
+        depth += 1;
         rest = after.trim_start();
     }
     (depth, rest.strip_prefix('"').and_then(|it| it.strip_suffix('"')).unwrap_or(rest))
@@ -71,7 +71,7 @@ fn array(line: &str) -> impl Iterator<Item = &str> {
 
 impl Listing {
     pub fn of(lines: &[&str]) -> Option<Listing> {
-        let lines = Vec::from_iter(lines.iter().copied().filter(|line| !is_remark(line)));
+        let lines: Vec<_> = lines.iter().copied().filter(|line| !is_remark(line)).collect();
         let is_reply = lines.iter().all(|line| element(line).0 > 0);
         let is_position = |pair: &[&str]| is_longitude(pair[0]) && is_degrees(element(pair[1]).1);
         match lines[..] {
@@ -116,7 +116,7 @@ impl Listing {
                 }
             }
             Listing::GeoAdd => {
-                let words = Vec::from_iter(added(line).ok_or(OUTSIDE)?.split_ascii_whitespace());
+                let words: Vec<_> = added(line).ok_or(OUTSIDE)?.split_ascii_whitespace().collect();
                 let mut rest = &words[..];
                 while let [longitude, latitude, _, after @ ..] = rest {
                     let is_place = is_figure(longitude) && is_figure(latitude);

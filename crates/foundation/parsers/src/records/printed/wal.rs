@@ -7,8 +7,8 @@ pub const NAMES: [&str; 2] = ["operation", "key"];
 
 /// The operations of a batch, each with its key.
 fn batch(line: &str) -> Vec<[&str; 2]> {
-    let words =
-        Vec::from_iter(line.splitn(5, ',').nth(4).unwrap_or_default().split_ascii_whitespace());
+    let words: Vec<_> =
+        line.splitn(5, ',').nth(4).unwrap_or_default().split_ascii_whitespace().collect();
     let operations = words
         .windows(3)
         .filter(|it| !it[0].starts_with("0x") && it[1] == ":" && it[2].starts_with("0x"));

@@ -200,7 +200,7 @@ impl State {
     /// A call has the answer to its step.
     pub(super) fn finish_step(&mut self, plan: &Plan, id: u32) {
         let call = &mut self.calls[id as usize];
-        call.step = call.step + 1;
+        call.step += 1;
         call.retries = 0;
         if let Origin::Branch(_) = call.origin {
             self.end(plan, id, Ending::Done)

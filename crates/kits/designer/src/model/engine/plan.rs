@@ -307,7 +307,7 @@ fn steps(design: &Design, part: usize, clients: usize, op: Op) -> Vec<Step> {
         op == Op::Read || design.parts[design.wires[*wire].to].chosen::<OnWrite>() != OnWrite::Keep
     };
     let caches = wires().filter(is_aside).filter(is_told).map(Step::Aside);
-    let others = Vec::from_iter(wires().filter(|it| !is_aside(it)));
+    let others: Vec<_> = wires().filter(|it| !is_aside(it)).collect();
     let others = match design.parts[part].chosen() {
         Calling::InParallel if others.len() > 1 => vec![Step::Together(others)],
         _ => others.into_iter().map(Step::Call).collect(),

@@ -10,11 +10,9 @@ const POINTS_OF_A_MACHINE: u32 = 160;
 const HASH: HashFn = HashFn::Murmur3;
 
 pub fn ring(cache: &Part) -> Vec<Point> {
-    let servers = Vec::from_iter((0..cache.machines()).map(|machine| Server {
-        name: machine.to_string(),
-        weight: 100,
-        tokens: Vec::new(),
-    }));
+    let servers: Vec<_> = (0..cache.machines())
+        .map(|machine| Server { name: machine.to_string(), weight: 100, tokens: Vec::new() })
+        .collect();
     Placement::build(&Method::Ring { hash: HASH, vnodes: POINTS_OF_A_MACHINE }, &servers)
         .points()
         .to_vec()

@@ -231,7 +231,7 @@ pub fn write(design: &Design) -> String {
     for (index, part) in design.parts.iter().enumerate() {
         let join = |wire: &Wire, way| Join::to(&design.parts[wire.to].name, way);
         let general = design.wires_from(index).filter(|wire| wire.way != Way::Named);
-        let mut joins = Vec::from_iter(general.map(|wire| join(wire, wire.way)));
+        let mut joins: Vec<_> = general.map(|wire| join(wire, wire.way)).collect();
         for clients in design.clients() {
             let named = design.wires_from(index).filter(|wire| wire.named >> clients & 1 == 1);
             joins.extend(named.map(|wire| Join {

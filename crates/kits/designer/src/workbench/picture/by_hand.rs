@@ -37,7 +37,7 @@ impl Table {
             middles[part] = middles[part]
                 .or_else(|| self.free_middle(self.wish(design, &middles, part), &middles));
         }
-        let middles = Vec::from_iter(middles.into_iter().flatten());
+        let middles: Vec<_> = middles.into_iter().flatten().collect();
         (0..middles.len()).map(|part| self.squeezed(&middles, part)).collect()
     }
 

@@ -256,7 +256,7 @@ impl Picture<'_> {
                 let turn = moving
                     .filter(|_| machines.iter().any(|it| !it.is_down))
                     .map(|seconds| BRANCHES_A_SECOND * seconds);
-                figures::fan(sketch, sign, &Vec::from_iter(targets), turn);
+                figures::fan(sketch, sign, &targets.into_iter().collect::<Vec<_>>(), turn);
             }
             Kind::Limiter => {
                 let sign = figures::beside_machines(sketch, area, &machines);

@@ -319,7 +319,7 @@ pub fn pipe(sketch: &mut Sketch, area: Area, backlog: u64) {
     let place = |job: usize| row(job).right_middle().left(pitch * ((job / rows) as f32 + 0.5));
     diamonds(
         sketch,
-        &Vec::from_iter((0..marks_for(backlog).min(rows * columns)).map(place)),
+        &(0..marks_for(backlog).min(rows * columns)).map(place).collect::<Vec<_>>(),
         0.45 * pitch,
     );
 }

@@ -73,8 +73,8 @@ impl Plan {
         camera: Option<Camera>,
     ) -> Plan {
         let ranks = ranks(design);
-        let wires =
-            Vec::from_iter(design.wires.iter().map(|wire| (ranks[wire.from], ranks[wire.to])));
+        let wires: Vec<_> =
+            design.wires.iter().map(|wire| (ranks[wire.from], ranks[wire.to])).collect();
         let layers = Layout::layer_count(ranks.len(), &wires) as f32;
         let within =
             |pixels: f32, limits: Range<Em>| pixels.max(limits.start * em).min(limits.end * em);

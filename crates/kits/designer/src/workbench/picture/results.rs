@@ -89,9 +89,8 @@ fn draw_tiles(sketch: &mut Sketch, area: Area, run: &Run, rows: usize) {
     let is_idle = |it: Metric| {
         it == Metric::P50 || (matches!(it, Metric::Stale | Metric::Lost) && totals.get(it) == 0)
     };
-    let shown = Vec::from_iter(
-        shown.into_iter().filter(|tile| sketch.size != Size::Phone || !is_idle(tile.0)),
-    );
+    let shown: Vec<_> =
+        shown.into_iter().filter(|tile| sketch.size != Size::Phone || !is_idle(tile.0)).collect();
     let tiles = area.split_top(sketch.space.small).1.grid(shown.len().div_ceil(rows), rows, 0.0);
     for ((metric, label, short), tile) in shown.into_iter().zip(tiles.cells()) {
         let is_known = match metric {
@@ -161,12 +160,10 @@ fn draw_metric(sketch: &mut Sketch, area: Area, run: &Run, metric: Metric) {
         .iter()
         .find(|goal| goal.metric == metric)
         .map(|goal| (goal.most as f64 / unit, "goal"));
-    let series = &Vec::from_iter(stretches.iter().map(|values| Series {
-        label: "",
-        colour,
-        is_filled: true,
-        values,
-    }));
+    let series = &stretches
+        .iter()
+        .map(|values| Series { label: "", colour, is_filled: true, values })
+        .collect::<Vec<_>>();
     let chart = TimeChart {
         title,
         from: 0,

@@ -13,15 +13,15 @@ const PADDING: Em = Em(0.5);
 const LONGEST_WORD: usize = 18;
 
 fn text(note: &StickyNote) -> Text {
-    let letters = Vec::from_iter(note.words.chars());
+    let letters: Vec<_> = note.words.chars().collect();
     let words = letters.split(|letter| *letter == ' ').flat_map(|word| word.chunks(LONGEST_WORD));
-    Text::new(&Vec::from_iter(words.map(String::from_iter)).join(" ")).wrapping()
+    Text::new(&words.map(String::from_iter).collect::<Vec<_>>().join(" ")).wrapping()
 }
 
 pub fn area(sketch: &Sketch, plan: &Plan, note: &StickyNote) -> Area {
     let text = text(note);
     let widest_word = note.words.split(' ').map(|word| {
-        sketch.width_of(&Text::new(&String::from_iter(word.chars().take(LONGEST_WORD))))
+        sketch.width_of(&Text::new(&word.chars().take(LONGEST_WORD).collect::<String>()))
     });
     let width =
         widest_word.fold(sketch.width_of(&text).min(WIDEST * sketch.em), f32::max) + HAIRLINE;

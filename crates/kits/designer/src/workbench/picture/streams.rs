@@ -159,9 +159,11 @@ impl Picture<'_> {
             let traffic = self.traffic(index);
             // A part may have been put at the very edge.
             let reach = self.whole_width(index, em) / 2.0 + BREAK_ARM * em;
-            let stations = Vec::from_iter(
-                self.stations(index, em).into_iter().map(|it| sketch.disc_inside(it, reach)),
-            );
+            let stations: Vec<_> = self
+                .stations(index, em)
+                .into_iter()
+                .map(|it| sketch.disc_inside(it, reach))
+                .collect();
             let route = &self.plan.route(&stations, em);
             let [reads, writes] =
                 [traffic.reads, traffic.writes].map(|rate| self.width(index, rate, em));
@@ -279,9 +281,8 @@ impl Picture<'_> {
                 streams.into_iter().filter(|stream| stream.2 > 0.0 && !machine.is_down)
             {
                 let shift = if op == Op::Read { width - whole } else { whole - width } / 2.0;
-                let shifted = Vec::from_iter(
-                    points.iter().map(|point| self.plan.direction.aside(*point, shift)),
-                );
+                let shifted: Vec<_> =
+                    points.iter().map(|point| self.plan.direction.aside(*point, shift)).collect();
                 self.draw_stream(sketch, &shifted, op, rate, width);
             }
             if traffic.failed > 0 && whole > 0.0 && (machine.is_down || !forks) {

@@ -40,7 +40,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, run: &Run, trace: &Trace) {
         .iter()
         .map(|span| indent_of(span) + sketch.width_of(&name_of(span)))
         .fold(0.0, f32::max);
-    let endings = Vec::from_iter(spans.iter().map(ending));
+    let endings: Vec<_> = spans.iter().map(ending).collect();
     let names = Track::fixed(widest.min(NAMES_SHARE * body.w));
     let bars = Track::rest().at_least(BARS_SHARE * body.w);
     let [names, plot, results] =

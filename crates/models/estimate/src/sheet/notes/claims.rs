@@ -84,7 +84,7 @@ impl Checker {
             return None;
         }
         let own = Side::of(sheet, i)?;
-        let mut links = Vec::from_iter(line.links().into_iter().map(|place| &line.text[place]));
+        let mut links: Vec<_> = line.links().into_iter().map(|place| &line.text[place]).collect();
         let name =
             line.parts.name.clone().and_then(|place| line.text.get(place)).unwrap_or_default();
         let mut first = Some(own.clone());
@@ -120,7 +120,7 @@ impl Checker {
         mut label: &'a str,
         links: &[&'a str],
     ) -> Vec<Side> {
-        let mut sides = Vec::from_iter(before.clone());
+        let mut sides: Vec<_> = before.clone().into_iter().collect();
         for (place, link) in
             links.iter().enumerate().filter(|(_, link)| link.contains(char::is_numeric))
         {
@@ -227,9 +227,8 @@ impl Checker {
     /// Checks `keep 90 days → 8 TB`, whose other operand stands above. Returns the factor that
     /// corrects the claim.
     fn derive(&mut self, label: &str, claim: &Side) -> f64 {
-        let factors = Vec::from_iter(
-            wording::amounts(label).into_iter().filter_map(|it| Side::read(it, None)),
-        );
+        let factors: Vec<_> =
+            wording::amounts(label).into_iter().filter_map(|it| Side::read(it, None)).collect();
         for (base, correction) in self.stated.iter().rev().take(RECENT) {
             for factor in factors.iter().filter(|it| it.kind().1 + base.kind().1 == claim.kind().1)
             {
@@ -295,7 +294,7 @@ fn lend_unit(sheet: &mut Sheet, i: usize, own: &Side, claim: &Side) -> Option<()
     let line = &mut sheet.lines[i];
     line.program.extend([Op::Size(factor.to_bits()), Op::Mul]);
     let outcome = line.outcome.as_mut()?.as_mut().ok()?;
-    outcome.value = outcome.value * factor;
+    outcome.value *= factor;
     outcome.dim = claim.dim.clone();
     line.parsed.as_mut()?.shown_in = Some(unit.clone()).filter(|unit| !unit.words.is_empty());
     Some(())

@@ -27,7 +27,7 @@ pub fn apply(expr: &mut Expr, dim: &Dim) -> bool {
         factors(expr, 1, &mut all);
     }
     let durations = all.iter().filter(|(it, _)| it.unit.dim == time && it.low > 2.0);
-    let durations = Vec::from_iter(durations.map(|(it, sign)| (it.at(0.5), *sign)));
+    let durations: Vec<_> = durations.map(|(it, sign)| (it.at(0.5), *sign)).collect();
     let mut has_changed = false;
     for (literal, sign) in all {
         let Some((word, power)) = literal.unit.words.last() else { continue };

@@ -41,13 +41,13 @@ impl Sheet {
     /// Like [`read_notes`](Sheet::read_notes), with prices that lines may use by name.
     pub fn read_with_prices(text: &str, prices: &[Price]) -> (Sheet, Vec<Option<Claim>>) {
         let (sheet, mut claims) = Sheet::check_lines(text, prices);
-        let clauses = Vec::from_iter(sheet.lines.iter().map(clauses::split));
+        let clauses: Vec<_> = sheet.lines.iter().map(clauses::split).collect();
         let all = clauses.concat();
         if all.len() > clauses.len() && all.len() <= MOST_LINES {
             // The values stay those of whole lines. Only the checks come from the clauses.
             let mut checks = Sheet::check_lines(&all.join("\n"), prices).1.into_iter();
             for (i, own) in clauses.iter().enumerate() {
-                let mut checks = Vec::from_iter(checks.by_ref().take(own.len()));
+                let mut checks: Vec<_> = checks.by_ref().take(own.len()).collect();
                 let lends_unit = claims[i].as_ref().is_some_and(|it| it.lends_unit);
                 if own.len() > 1 {
                     claims[i] = Some(Claim { lends_unit, ..Claim::joined(own, checks) });
@@ -78,8 +78,8 @@ impl Sheet {
             sheet.calculate(Sheet::evaluate_as_meant);
         }
         let mut checker = claims::Checker::default();
-        let mut claims =
-            Vec::from_iter((0..sheet.lines.len()).map(|i| checker.check(&mut sheet, i)));
+        let mut claims: Vec<_> =
+            (0..sheet.lines.len()).map(|i| checker.check(&mut sheet, i)).collect();
         prose::check(&sheet, &checker, &mut claims);
         (sheet, claims)
     }

@@ -58,7 +58,8 @@ fn attach(operand: &mut Expr, operator: Operator, unit: Unit) {
 /// Gives the factors of line `i` the units that its result, of the dimension `dim`, lacks. Returns
 /// whether it has.
 pub fn apply(sheet: &Sheet, i: usize, expr: &mut Expr, dim: &Dim) -> bool {
-    let values = Vec::from_iter(multipliers(expr).iter().filter_map(|it| value_of(it, sheet).ok()));
+    let values: Vec<_> =
+        multipliers(expr).iter().filter_map(|it| value_of(it, sheet).ok()).collect();
     let mut product = Product { sheet, line: i, dim: dim.clone(), values };
     for factor in multipliers(expr) {
         let Kind::Name(name) = &factor.kind else { continue };

@@ -280,9 +280,9 @@ pub fn check(sheet: &Sheet, checker: &Checker, claims: &mut [Option<Claim>]) {
     if sheet.lines.iter().all(|line| line.is_formula() || line.parts.is_blank()) {
         return;
     }
-    let words = Vec::from_iter(sheet.lines.iter().map(words_of));
-    let mut all =
-        Vec::from_iter(words.iter().enumerate().flat_map(|(i, words)| Stated::all_in(i, words)));
+    let words: Vec<_> = sheet.lines.iter().map(words_of).collect();
+    let mut all: Vec<_> =
+        words.iter().enumerate().flat_map(|(i, words)| Stated::all_in(i, words)).collect();
     for (i, line) in sheet.lines.iter().enumerate() {
         let places = all.partition_point(|it| it.line < i)..all.partition_point(|it| it.line <= i);
         let mut claim = claims[i].clone().unwrap_or_default();
@@ -297,7 +297,7 @@ pub fn check(sheet: &Sheet, checker: &Checker, claims: &mut [Option<Claim>]) {
             claim.results.extend(own_period(sheet, i).filter(|_| line.parts.result.is_none()));
         } else if !wording::calculates(&line.text.replace("**", "")) {
             let is_input = sheet.lines.iter().any(|it| it.uses.contains(&i));
-            let mut open = Vec::from_iter(places.clone());
+            let mut open: Vec<_> = places.clone().collect();
             for at in places.clone() {
                 if let Some(way) = judge(&mut all, at, is_input, &mut claim) {
                     open.retain(|place| *place != at && way.iter().all(|it| it.place != *place));

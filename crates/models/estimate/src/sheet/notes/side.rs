@@ -70,7 +70,7 @@ impl Side {
     /// What `B` and `Tb` mean depends on the side before.
     pub fn read(text: &str, before: Option<&Side>) -> Option<Side> {
         let mut bare =
-            Vec::from_iter(wording::bare(text, &Names::default()).split_whitespace()).join(" ");
+            wording::bare(text, &Names::default()).split_whitespace().collect::<Vec<_>>().join(" ");
         let typed = text
             .trim_end_matches('.')
             .trim_matches([' ', '`', '*', '~'])

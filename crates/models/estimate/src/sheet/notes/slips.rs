@@ -38,8 +38,8 @@ pub fn mean_called_peak(line: &str, sides: &[Side]) -> Option<String> {
 /// The reads for each write, if the words have one ratio such as `4:1 read:write` or
 /// `write-to-read ratio of 1:4`.
 fn reads_per_write(words: &[&str]) -> Option<f64> {
-    let words =
-        Vec::from_iter(words.iter().copied().filter(|it| !is_among(it, "- ( ) ~ = ratio of is")));
+    let words: Vec<_> =
+        words.iter().copied().filter(|it| !is_among(it, "- ( ) ~ = ratio of is")).collect();
     let mut ratios = words
         .windows(3)
         .enumerate()
@@ -66,11 +66,13 @@ fn rate<'a>(all: &'a [Stated], noun: &str) -> Option<&'a Stated<'a>> {
 
 /// Compares the reads and writes in the clauses of a line with their ratio.
 pub fn check_ratio(clauses: &[&str], claim: &mut Option<Claim>) {
-    let words = Vec::from_iter(
-        clauses.iter().filter(|it| it.len() <= MOST_NOTE_BYTES).map(|it| words(without_remark(it))),
-    );
+    let words: Vec<_> = clauses
+        .iter()
+        .filter(|it| it.len() <= MOST_NOTE_BYTES)
+        .map(|it| words(without_remark(it)))
+        .collect();
     let Some(ratio) = reads_per_write(&words.concat()).filter(|it| it.is_normal()) else { return };
-    let all = Vec::from_iter(words.iter().flat_map(|it| Stated::all_in(0, it)));
+    let all: Vec<_> = words.iter().flat_map(|it| Stated::all_in(0, it)).collect();
     let (Some(reads), Some(writes)) = (rate(&all, "read"), rate(&all, "write")) else { return };
     let claim = claim.get_or_insert(Claim { is_unchecked: true, ..Claim::default() });
     let times = writes.value() * ratio / reads.value();
@@ -95,9 +97,10 @@ pub fn changed_size(above: &[Line], sides: &[Side]) -> Option<String> {
     {
         return None;
     }
-    let amounts = Vec::from_iter(
-        wording::amounts(&sentence.text).into_iter().filter_map(|it| Side::read(it, None)),
-    );
+    let amounts: Vec<_> = wording::amounts(&sentence.text)
+        .into_iter()
+        .filter_map(|it| Side::read(it, None))
+        .collect();
     let mut sizes = amounts.iter().filter(|it| it.unit() == Some(&size.unit));
     let assumed = sizes.next().filter(|_| sizes.next().is_none())?;
     let times = assumed.readings[0] / size.at(0.5);

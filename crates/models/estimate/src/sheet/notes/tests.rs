@@ -48,7 +48,7 @@ const CASES: &[(&str, &str)] = &[
 #[test]
 fn notes_are_read_as_they_are_meant() {
     let found = CASES.iter().map(|(text, wanted)| (text, answer(text), wanted));
-    assert_eq!(Vec::from_iter(found.filter(|(_, read, wanted)| read != *wanted)), []);
+    assert_eq!(found.filter(|(_, read, wanted)| read != *wanted).collect::<Vec<_>>(), []);
 }
 
 #[test]

@@ -63,7 +63,7 @@ fn listed(tables: &[Summary], is_wanted: impl Fn(&Summary) -> bool) -> Vec<Liste
 
 /// The sort is stable.
 fn sorted<'a>(tables: &[Listed<'a>], key: fn(&Summary) -> u64) -> Vec<Listed<'a>> {
-    let keys = Vec::from_iter(tables.iter().map(|(_, table)| key(table)));
+    let keys: Vec<_> = tables.iter().map(|(_, table)| key(table)).collect();
     sim::order::sorted_indices(&keys).into_iter().map(|index| tables[index as usize]).collect()
 }
 
