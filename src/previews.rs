@@ -158,7 +158,7 @@ fn card(title: &str, question: &str, picture: &str) -> String {
 /// Renders `scene` as SVG and overlays the SVG markup `more`.
 fn svg_with_overlay(scene: &Scene, theme: Theme, title: &str, more: &str) -> String {
     let frame = svg(scene, theme, title);
-    [frame.trim_end().trim_end_matches("</svg>"), more, "</svg>\n"].concat()
+    format!("{}{more}</svg>\n", frame.trim_end().trim_end_matches("</svg>"))
 }
 
 /// Creates a player for the run and timestamp shown on the explainer's poster.

@@ -18,7 +18,7 @@ pub fn of_topic(
     entry: &Entry,
     Thumbnail { run, parts, edges }: Thumbnail,
 ) -> (Sheet, Vec<Complaint>) {
-    let (link, unread) = link::parse(&["#/", entry.meta.slug, "?", run].concat());
+    let (link, unread) = link::parse(&format!("#/{}?{run}", entry.meta.slug));
     let (mut player, refused) = (entry.open)(&link);
     handout::refine(&mut *player);
     let view = View {

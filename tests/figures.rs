@@ -77,7 +77,7 @@ fn a_slider_on_a_sheet_keeps_its_unit() {
             "gateway, db: count, db: time, search: time, search: p99",
         ),
     ] {
-        let mut own = run(&[start, &link::encode(text), "&t=5"].concat());
+        let mut own = run(&format!("{start}{}&t=5", link::encode(text)));
         assert_eq!(SheetNumber::names(&*own).join(", "), names);
         assert_eq!(figure::offered(&*own)[0].kind, ControlKind::SheetInput);
         let step = Figure::default().step(&*own);
@@ -104,7 +104,7 @@ fn a_slider_on_a_sheet_keeps_its_unit() {
 
 #[test]
 fn a_slider_stays_with_its_line_when_the_sheet_changes() {
-    let with_path = |text| run(&["#/latency?show=sheet&path=", &link::encode(text)].concat());
+    let with_path = |text| run(&format!("#/latency?show=sheet&path={}", link::encode(text)));
     let before = with_path("gateway 2 ms\ndb 20 ms\nsearch 7 ms");
     let number = SheetNumber::find(&*before, "db").unwrap();
     for after in ["db 20 ms\nsearch 7 ms", "gateway 2 × 2 ms\ndb 3 × 20 ms"] {

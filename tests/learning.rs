@@ -216,8 +216,7 @@ fn a_stored_course_opens_with_the_files_of_its_lessons() {
     );
     assert_eq!(course.sections[1].about, "Bring your results.");
     let ring = listed.iter().find(|it| it.slug == "ring").unwrap().minutes;
-    let items: Vec<_> =
-        course.items().map(|item| (item.lesson.clone(), item.minutes)).into_iter().collect();
+    let items: Vec<_> = course.items().map(|item| (item.lesson.clone(), item.minutes)).collect();
     assert_eq!(
         items,
         [
@@ -271,7 +270,7 @@ fn a_missed_prediction_is_settled_only_by_a_right_answer_some_days_later() {
             is_right,
             day * DAY,
         );
-        progress.missed().map(|(_, missed)| missed.due / DAY).into_iter().collect::<Vec<_>>()
+        progress.missed().map(|(_, missed)| missed.due / DAY).collect::<Vec<_>>()
     };
     assert_eq!(
         [answer(false, 10), answer(true, 11), answer(false, 14), answer(true, 17)],

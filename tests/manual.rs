@@ -24,7 +24,7 @@ fn the_readme_lists_every_topic_on_its_shelf() {
             links.into_iter().collect::<Vec<_>>().join(" · ")
         )
     });
-    let current = [before, HEAD, &rows.into_iter().collect::<String>(), "\n", after].concat();
+    let current = format!("{before}{HEAD}{}\n{after}", rows.into_iter().collect::<String>());
     if testkit::files::is_updating() {
         return fs::write(root().join("README.md"), current).expect("the README");
     }

@@ -112,10 +112,7 @@ fn a_table_goes_first_to_the_explainer_that_its_names_suggest() {
 fn a_list_of_names_is_offered_as_keys_and_as_servers() {
     let offers = offers::of(b"sessions-fra-01\nsessions-fra-02\nsessions-ams-01\n");
     let of_ring = offers.iter().filter(|offer| offer.topic.slug == "hash-ring");
-    assert_eq!(
-        of_ring.map(|offer| offer.kind).into_iter().collect::<Vec<_>>(),
-        ["keys", "servers"]
-    );
+    assert_eq!(of_ring.map(|offer| offer.kind).collect::<Vec<_>>(), ["keys", "servers"]);
 }
 
 #[test]
@@ -162,10 +159,7 @@ fn every_field_leads_to_a_step_that_exists() {
         .flat_map(|topic| topic.imports)
         .flat_map(|import| Meaning::all_in(import.fields));
     let steps = fields.map(|field| field.step).filter(|step| !step.is_empty());
-    assert_eq!(
-        steps.filter(|step| step_at(step).is_none()).into_iter().collect::<Vec<_>>(),
-        [""; 0]
-    );
+    assert_eq!(steps.filter(|step| step_at(step).is_none()).collect::<Vec<_>>(), [""; 0]);
 }
 
 /// `Finding::advice_in` leaves out a cell that it cannot read, and no sample paste reaches some of

@@ -184,7 +184,7 @@ fn every_crate_of_the_page_has_the_lints_of_the_workspace() {
 /// Whether a line multiplies the text size by a number without a name, as in `0.4 * em`.
 fn has_bare_length(line: &str) -> bool {
     let words: Vec<_> =
-        line.split([' ', '(', ',', ';', '[']).filter(|word| !word.is_empty()).into_iter().collect();
+        line.split([' ', '(', ',', ';', '[']).filter(|word| !word.is_empty()).collect();
     let is_em = |word: &str| word.trim_end_matches([')', ']']).rsplit('.').next() == Some("em");
     let is_number = |word: &str| word.contains('.') && word.parse::<f32>().is_ok();
     words.windows(3).any(|it| {

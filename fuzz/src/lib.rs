@@ -286,12 +286,7 @@ fn queries() -> Vec<Vec<u8>> {
 
 fn actions() -> Vec<Vec<u8>> {
     let opened = REGISTRY.iter().flat_map(|entry| open(entry, "").0.action_buttons());
-    opened
-        .map(|offer| offer.act.into_bytes())
-        .into_iter()
-        .collect::<BTreeSet<_>>()
-        .into_iter()
-        .collect()
+    opened.map(|offer| offer.act.into_bytes()).collect::<BTreeSet<_>>().into_iter().collect()
 }
 
 /// The example texts that a calculator offers.

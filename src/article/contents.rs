@@ -12,7 +12,7 @@ pub fn of_main_way(entry: &Entry) -> Html {
     let meta = entry.meta;
     let outline = outline(entry);
     let line = |id: String, title: &str, minutes: u32| {
-        link(&["#", &id].concat())
+        link(&format!("#{id}"))
             .child(tag("span").text(title))
             .child(tag("small").text(&format!(" {minutes} min")))
     };

@@ -27,7 +27,7 @@ pub fn of_main_way(topic: &Registration) -> Html {
         ]),
         None => div("ways-out").child(next.class("go-on next-topic").child(icon(ARROW))),
     };
-    let onward = onward.child(link(&["#/", slug].concat()).text("Explore the whole simulator ›"));
+    let onward = onward.child(link(&format!("#/{slug}")).text("Explore the whole simulator ›"));
     let summary = div("summary").children(recap(slug, outline.main)).child(onward);
     tag("section")
         .class("band")
@@ -168,13 +168,13 @@ fn ways_on(entry: &Entry, lessons: &[Lesson]) -> Html {
         .unwrap_or_default();
     tag("nav").class("ways-on").label("Ways on").children([
         way(
-            link(&["#/", entry.meta.slug].concat()),
+            link(&format!("#/{}", entry.meta.slug)),
             SLIDERS,
             "Explore",
             "The whole simulator, with every setting.",
         ),
         way(
-            link(&["?present", &first].concat()),
+            link(&format!("?present{first}")),
             SCREEN,
             "Present",
             "This page as slides, one figure at a time.",

@@ -151,7 +151,7 @@ fn way_to(fragment: &str) -> Option<Html> {
 fn under_top_bar(topic: &Registration, page: &str, article: Html) -> String {
     let slug = topic.entry.meta.slug;
     let read = if page == slug {
-        ["#", &address::id(slug, address::TOP)].concat()
+        format!("#{}", address::id(slug, address::TOP))
     } else {
         address::article(slug)
     };
@@ -183,8 +183,8 @@ fn chapter(entry: &Entry, lesson: &'static Lesson, head: Html, pictures: &mut Pi
     let ways = tag("p").class("chapter-ways").children([
         button("mark-done").text("Mark as done"),
         link(&steps).text("Step by step, with predictions"),
-        link(&["?present", &steps].concat()).text("Slides"),
-        link(&["?handout", &steps].concat()).text("Handout"),
+        link(&format!("?present{steps}")).text("Slides"),
+        link(&format!("?handout{steps}")).text("Handout"),
         button("add-chapter needs-program").text("Add all to my lecture"),
     ]);
     let skipped = (1..lesson.steps.len()).filter(|index| !lesson.steps[*index].is_told());

@@ -52,7 +52,7 @@ pub fn first_screen(topic: &Registration, pictures: &mut Pictures) -> Html {
 /// The step for a topic without a lesson “In short”: one with a control, and with a picture that
 /// its author has singled out.
 fn stand_in(topic: &Registration) -> Option<(&'static Lesson, usize)> {
-    let listed = link::parse(&["#/?", topic.listing.thumbnail.run].concat()).0;
+    let listed = link::parse(&format!("#/?{}", topic.listing.thumbnail.run)).0;
     let merits = |(lesson, index): &(&Lesson, usize)| {
         let step = &lesson.steps[*index];
         let run = lesson.steps[*index].link();
@@ -69,7 +69,7 @@ fn stand_in(topic: &Registration) -> Option<(&'static Lesson, usize)> {
 
 fn way_in(entry: &Entry) -> Option<Html> {
     let outline = outline(entry);
-    let start = link(&["#", &step_id(entry, outline.main.first()?, 0)].concat())
+    let start = link(&format!("#{}", step_id(entry, outline.main.first()?, 0)))
         .class("go-on")
         .text("Start reading");
     let minutes = count(timing::main_way_minutes(outline, entry.meta.pace) as usize, "minute");

@@ -93,7 +93,7 @@ fn foot(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
 fn answer(step: &Step, readouts: &[Readout]) -> Option<Html> {
     let ask = step.ask.as_ref()?;
     if step.metadata.article_mode != ArticleMode::Whole
-        || step.text.contains(&["{", ask.readout, "}"].concat())
+        || step.text.contains(&format!("{{{}}}", ask.readout))
     {
         return None;
     }

@@ -109,7 +109,7 @@ impl Exam {
                 _ => {
                     return Err(format!(
                         "an exam has no part “{}”",
-                        link::shorten(&[key, "=", value].concat())
+                        link::shorten(&format!("{key}={value}"))
                     ));
                 }
             }
@@ -162,7 +162,7 @@ impl Exam {
     pub fn code_of_variants(&self) -> String {
         match self.secret {
             Some(secret) => {
-                format!("{:08x}", secret.derive(&["code ", &self.code()].concat()) as u32)
+                format!("{:08x}", secret.derive(&format!("code {}", self.code())) as u32)
             }
             None => self.code(),
         }

@@ -20,7 +20,7 @@ fn public_seed(exam_seed: u64, exercise: &Exercise, owner: &str) -> u64 {
 }
 
 pub fn of_homework(exam_seed: u64, exercise: &Exercise, name: &Name) -> u64 {
-    public_seed(exam_seed, exercise, &["name ", &name.key()].concat())
+    public_seed(exam_seed, exercise, &format!("name {}", name.key()))
 }
 
 /// A quiz shows students its answers, so its variants are drawn apart from the paper's.

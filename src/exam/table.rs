@@ -40,7 +40,7 @@ pub fn by_student(exam: &Exam, rows: &[Row]) -> Html {
 fn student_cell(submission: &Submission) -> Html {
     let account = submission.account.as_ref().map(|account| {
         let typed = &submission.hand_in.name;
-        let id = tag("small").text(&[" ", &account.id.in_words()].concat());
+        let id = tag("small").text(&format!(" {}", account.id.in_words()));
         if typed.key() == submission.name().key() {
             id
         } else {

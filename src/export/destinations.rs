@@ -75,7 +75,7 @@ fn shortcode(figure: &Figure, placeholder: &Placeholder) -> String {
             attributes += &format!(" {flag}=\"true\"");
         }
     }
-    ["{{< moving-parts", &attributes, " >}}"].concat()
+    format!("{{{{< moving-parts{attributes} >}}}}")
 }
 
 pub struct Destination {

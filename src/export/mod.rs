@@ -335,8 +335,7 @@ mod tests {
     fn an_authors_caption_is_whole_at_every_size() {
         for caption in ["Monday’s <deploy> & more ".repeat(11), "一致性哈希的代价".repeat(30)]
         {
-            let mut player =
-                player(&["#/quorum?figure.caption=", &link::encode(&caption)].concat());
+            let mut player = player(&format!("#/quorum?figure.caption={}", link::encode(&caption)));
             for (width, height) in [(360, None), (640, Some(480)), (1920, Some(1080))] {
                 let sheet = drawn(&mut *player, &wish(width, height));
                 let [picture, below] = &sheet.parts[..] else {

@@ -6,10 +6,8 @@ use crate::markup::Html;
 pub fn document(root: Html) -> String {
     let is_forbidden =
         |letter| matches!(letter, '\0'..='\u{8}' | '\u{b}'..='\u{1f}' | '\u{fffe}' | '\u{ffff}');
-    [
-        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n",
-        &root.written().replace(is_forbidden, ""),
-        "\n",
-    ]
-    .concat()
+    format!(
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n{}\n",
+        root.written().replace(is_forbidden, "")
+    )
 }

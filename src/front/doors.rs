@@ -41,7 +41,7 @@ pub fn over(scene: &Scene, title_of: fn(&str) -> Option<&'static str>) -> Html {
             .get((hit.subject.filter(|_| hit.act.is_none())?.id as usize).checked_sub(1)?)?;
 
         let topic = main_topic(component);
-        let label = [component.names()[0], ": read “", title_of(topic)?, "”"].concat();
+        let label = format!("{}: read “{}”", component.names()[0], title_of(topic)?);
         let (left, top, right, bottom) =
             opened.iter().try_fold(large_enough(shape.bounds()), beside)?;
         opened.push((left, top, right, bottom));
@@ -59,7 +59,7 @@ pub fn over(scene: &Scene, title_of: fn(&str) -> Option<&'static str>) -> Html {
     // The topmost part comes first, and keeps its room. The keyboard visits them as they were
     // drawn.
     let doors: Vec<_> = scene.hits().filter_map(door).collect();
-    let size = ["0 0 ", &number(scene.width), " ", &number(scene.height)].concat();
+    let size = format!("0 0 {} {}", number(scene.width), number(scene.height));
     tag("svg").class("doors").attr("viewBox", &size).children(doors.into_iter().rev())
 }
 

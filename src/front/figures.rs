@@ -39,7 +39,7 @@ pub struct Figure {
 
 impl Figure {
     pub fn link(&self) -> Link {
-        link::parse(&["#/", self.topic, "?", self.run].concat()).0
+        link::parse(&format!("#/{}?{}", self.topic, self.run)).0
     }
 }
 

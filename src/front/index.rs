@@ -242,13 +242,8 @@ fn practice_records() -> io::Result<String> {
     ];
     let mut records = String::new();
     for ((page, title, about, terms), pictured) in PAGES.into_iter().zip(TOPICS) {
-        records += &page_record(
-            Kind::Other,
-            &["#/", page].concat(),
-            title,
-            about,
-            pictured.entry.meta.slug,
-        );
+        records +=
+            &page_record(Kind::Other, &format!("#/{page}"), title, about, pictured.entry.meta.slug);
         records +=
             &Passage { names: &names(title, terms), ..Passage::default() }.record(Place::Names);
     }

@@ -151,7 +151,7 @@ mod tests {
             let mut earlier = None;
             for line in history.lines() {
                 let numbers: Vec<_> =
-                    line.split(' ').map(|it| it.parse::<f64>().unwrap()).into_iter().collect();
+                    line.split(' ').map(|it| it.parse::<f64>().unwrap()).collect();
                 let [minute, right, stability, difficulty, days] = numbers[..] else {
                     panic!("{line}")
                 };
@@ -169,7 +169,7 @@ mod tests {
                     minute + right * days * f64::from(DAY),
                     "{line}: {memory:?}"
                 );
-                earlier = Memory::read(&memory.write().split('\t').into_iter().collect::<Vec<_>>());
+                earlier = Memory::read(&memory.write().split('\t').collect::<Vec<_>>());
             }
         }
     }

@@ -24,7 +24,7 @@ pub const TEACHERS: &str = "teachers";
 pub const MARKS: [&str; 2] = ["<!--written-->", "<!--/written-->"];
 
 pub fn article(topic: &str) -> String {
-    [topic, ".html"].concat()
+    format!("{topic}.html")
 }
 
 /// The name of the page that has a lesson.
@@ -41,13 +41,13 @@ pub fn topic_of(page: &str) -> &str {
 
 /// A place on one of a topic's pages.
 pub fn on_page(page: &str, place: &str) -> String {
-    [&article(page), "#", &id(topic_of(page), place)].concat()
+    format!("{}#{}", article(page), id(topic_of(page), place))
 }
 
 /// The place on a page that says what real systems do.
 pub fn real_systems(page: &str) -> String {
     page.split_once(CHAPTER)
-        .map_or(REAL_SYSTEMS.into(), |(_, lesson)| [lesson, ".", REAL_SYSTEMS].concat())
+        .map_or(REAL_SYSTEMS.into(), |(_, lesson)| format!("{lesson}.{REAL_SYSTEMS}"))
 }
 
 /// Where a step is read. If the article skips it, that is the head of its chapter.
@@ -57,7 +57,7 @@ pub fn near_step(topic: &str, lesson: &Lesson, step: usize) -> String {
 }
 
 pub fn id(topic: &str, place: &str) -> String {
-    ["/", topic, "/", place].concat()
+    format!("/{topic}/{place}")
 }
 
 pub fn on_front_page(place: &str) -> String {
@@ -75,7 +75,7 @@ pub fn in_article(fragment: &str) -> String {
     let link = link::parse(fragment).0;
     let step = link
         .lesson
-        .map(|(lesson, number)| ["#", &id(&link.slug, &step_name(&lesson, number - 1))].concat());
+        .map(|(lesson, number)| format!("#{}", id(&link.slug, &step_name(&lesson, number - 1))));
     article(&link.slug) + &step.unwrap_or_default()
 }
 
@@ -84,8 +84,8 @@ pub fn as_fragment(address: &str) -> String {
     match address.split_once(".html") {
         Some((FRONT, "")) => "#/".into(),
         Some((page, "")) => match page.split_once(CHAPTER) {
-            Some((topic, lesson)) => ["#", &id(topic, &step_name(lesson, 0))].concat(),
-            None => ["#", &id(page, TOP)].concat(),
+            Some((topic, lesson)) => format!("#{}", id(topic, &step_name(lesson, 0))),
+            None => format!("#{}", id(page, TOP)),
         },
         Some((_, fragment)) => fragment.into(),
         None => address.into(),
@@ -93,9 +93,9 @@ pub fn as_fragment(address: &str) -> String {
 }
 
 pub fn topic_thumbnail(topic: &str) -> String {
-    ["thumbnails/", topic, ".svg"].concat()
+    format!("thumbnails/{topic}.svg")
 }
 
 pub fn step_thumbnail(topic: &str, lesson: &str, step: usize) -> String {
-    ["thumbnails/", topic, "/", &step_name(lesson, step), ".svg"].concat()
+    format!("thumbnails/{topic}/{}.svg", step_name(lesson, step))
 }

@@ -19,7 +19,7 @@ pub fn control(control: &Control, run: &dyn Player) -> Html {
     let label = |usual| if control.label.is_empty() { usual } else { &*control.label };
     let name = |usual| prose::plain(label(usual), &[]);
     let frame = |usual| {
-        let class = ["control ", words.first_colour(&control.label)].concat();
+        let class = format!("control {}", words.first_colour(&control.label));
         div(&class).child(tag("span").class("control-name").child(words.line(label(usual))))
     };
     let slider = |usual, [min, max, position]: [i64; 3], value: &str| {

@@ -73,7 +73,7 @@ pub fn escaped(text: &str) -> String {
 
 impl Html {
     pub fn attr(mut self, name: &'static str, value: &str) -> Html {
-        self.attributes += &[" ", name, "=\"", &escaped(value), "\""].concat();
+        self.attributes += &format!(" {name}=\"{}\"", escaped(value));
         self
     }
 
@@ -107,8 +107,8 @@ impl Html {
     pub fn written(self) -> String {
         match self.name {
             "" => self.content,
-            name if WITHOUT_END.contains(&name) => ["<", name, &self.attributes, ">"].concat(),
-            name => ["<", name, &self.attributes, ">", &self.content, "</", name, ">"].concat(),
+            name if WITHOUT_END.contains(&name) => format!("<{name}{}>", self.attributes),
+            name => format!("<{name}{}>{}</{name}>", self.attributes, self.content),
         }
     }
 }

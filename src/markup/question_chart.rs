@@ -101,7 +101,7 @@ fn curve(chart: &Chart, series: &Series, position: Option<usize>) -> Html {
         .children(levels)
         .child(band_label(series))
         .children(position.map(|stop| dot(series, &axis, stop)));
-    div(&["curve ", colour_class(series)].concat())
+    div(&format!("curve {}", colour_class(series)))
         .child(heading)
         .child(div("curve-plot").child(plot))
 }
@@ -155,7 +155,7 @@ fn level(Level { value, label: text }: Level, series: &Series, axis: &Axis) -> H
 fn band_label(series: &Series) -> Html {
     match series.metric.band {
         "" => fragment(),
-        band => label(&["shaded: ", band].concat(), 50.0, 0.0).attr("dy", "0.8em"),
+        band => label(&format!("shaded: {band}"), 50.0, 0.0).attr("dy", "0.8em"),
     }
 }
 

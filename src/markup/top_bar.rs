@@ -37,7 +37,7 @@ pub fn neighbours(all: &[Topic], here: Topic) -> [Topic; 2] {
 
 /// The first link of a page, which only the keyboard reaches.
 pub fn skip_link(page: &str) -> Html {
-    link(&["#", &address::id(page, address::CONTENT)].concat())
+    link(&format!("#{}", address::id(page, address::CONTENT)))
         .class("to-content")
         .text("Skip to the content")
 }
@@ -63,7 +63,7 @@ pub fn logo() -> Html {
 }
 
 pub fn to_practice() -> Html {
-    link(&["#/", practice::url::PRACTICE].concat()).text("Practice")
+    link(&format!("#/{}", practice::url::PRACTICE)).text("Practice")
 }
 
 /// `widgets::search` makes it work.
@@ -105,7 +105,7 @@ pub fn top_bar(all: &[Topic], here: Topic, depth: Depth, read: &str) -> Html {
     let depths = tag("nav").class("switch").label("Ways into this topic").children([
         marked(link(read).text("Read"), depth == Depth::Read),
         marked(
-            link(&["#/", here.slug].concat()).class("to-explore").text("Explore"),
+            link(&format!("#/{}", here.slug)).class("to-explore").text("Explore"),
             depth == Depth::Explore,
         ),
     ]);

@@ -86,7 +86,7 @@ impl Words<'_> {
                         Some(readout) => {
                             line.child(tag("b").class("figure").text(&format.write(readout)))
                         }
-                        None => line.text(&["{", name, "}"].concat()),
+                        None => line.text(&format!("{{{name}}}")),
                     }
                 }
                 Piece::Link(words, run) if run.starts_with('#') => {
@@ -116,7 +116,7 @@ impl Words<'_> {
     /// Words that point at a thing in the picture.
     fn about(self, words: &str, thing: &str, names: &[String]) -> Html {
         let span =
-            tag("span").class(&["about ", self.colour(thing)].concat()).attr("data-thing", thing);
+            tag("span").class(&format!("about {}", self.colour(thing))).attr("data-thing", thing);
         // A server that joins later in the step has no name yet.
         let name = self.run.and_then(|run| run.subject_name(run.parse_subject(thing)?));
         if is_proper_name(words) && name.is_none_or(|name| name.ends_with(words)) {

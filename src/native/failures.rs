@@ -14,8 +14,7 @@ pub fn search(fragment: &str, kinds: &[&str]) -> Result<()> {
     let searchable = || TOPICS.iter().filter_map(|topic| Some((topic.entry, topic.faults?)));
     let Some((entry, planner)) = searchable().find(|(entry, _)| entry.meta.slug == link.slug)
     else {
-        let topics =
-            listed(&searchable().map(|(entry, _)| entry.meta.slug).into_iter().collect::<Vec<_>>());
+        let topics = listed(&searchable().map(|(entry, _)| entry.meta.slug).collect::<Vec<_>>());
         return Err(Error::other(format!(
             "“{}” has no search for failures; these have one: {topics}",
             link.slug

@@ -102,8 +102,7 @@ pub fn write(
                 card: meta.slug,
                 alt: meta.question,
             };
-            let end_of_head =
-                [&learning_resource(&written, meta.question, url), "</head>"].concat();
+            let end_of_head = format!("{}</head>", learning_resource(&written, meta.question, url));
             let content = Content { name: &written.name, screen: "article", html: written.html };
             fs::write(
                 dir.join(&file),
@@ -137,7 +136,7 @@ fn learning_resource(page: &article::Page, question: &str, url: &str) -> String 
         text.replace('\\', "\\\\").replace('"', "\\\"").replace('<', "\\u003c").replace('\n', " ")
     };
     let facts: String =
-        facts.map(|(name, text)| format!("\"{name}\":\"{}\",", json(text))).into_iter().collect();
+        facts.map(|(name, text)| format!("\"{name}\":\"{}\",", json(text))).collect();
     format!(
         "<script type=\"application/ld+json\">{{{facts}\"isAccessibleForFree\":true}}</script>\n"
     )

@@ -15,7 +15,7 @@ const MOST_PIXELS: f32 = 100_000.0;
 fn size(text: &str) -> Result<View> {
     let pixels =
         |number: &str| number.parse().ok().filter(|pixels| (1.0..=MOST_PIXELS).contains(pixels));
-    match text.split('x').map(pixels).into_iter().collect::<Vec<_>>()[..] {
+    match text.split('x').map(pixels).collect::<Vec<_>>()[..] {
         [Some(width), Some(height)] => Ok(View::sized(width, height)),
         [Some(width), Some(height), Some(text)] => Ok(View { text, ..View::sized(width, height) }),
         _ => Err(Error::other(format!(
@@ -26,7 +26,7 @@ fn size(text: &str) -> Result<View> {
 
 fn crop(text: &str) -> Result<[u8; 4]> {
     let percent = |edge: &str| edge.parse::<u8>().ok().filter(|percent| *percent <= 100);
-    match text.split(',').map(percent).into_iter().collect::<Vec<_>>()[..] {
+    match text.split(',').map(percent).collect::<Vec<_>>()[..] {
         [Some(left), Some(top), Some(right), Some(bottom)] if left < right && top < bottom => {
             Ok([left, top, right, bottom])
         }
@@ -39,7 +39,7 @@ fn crop(text: &str) -> Result<[u8; 4]> {
 fn part_keys<'a>(player: &dyn Player, list: &'a str) -> Result<Vec<&'a str>> {
     let known: Vec<_> =
         player.parts().iter().map(|part| part.key).chain([Parts::HIDE_NOTE]).collect();
-    let keys: Vec<_> = list.split(',').filter(|key| !key.is_empty()).into_iter().collect();
+    let keys: Vec<_> = list.split(',').filter(|key| !key.is_empty()).collect();
     match keys.iter().find(|key| !known.contains(key)) {
         Some(key) => {
             Err(Error::other(format!("“{key}” is not a layer; use one of {}", known.join(", "))))

@@ -28,7 +28,7 @@ const POSITIONS: [&str; 5] = [" x=", " y=", " cx=", " cy=", " d="];
 /// Rounds positions, which saves a fifth of a poster's download. Rounding could join the ends of an
 /// arc, so paths with arcs stay as they are.
 fn with_whole_pixels(svg: &str) -> String {
-    let mut pieces: Vec<_> = svg.split('"').map(String::from).into_iter().collect();
+    let mut pieces: Vec<_> = svg.split('"').map(String::from).collect();
     // Texts have their quotation marks escaped, so every second piece is an attribute's value.
     for pair in pieces.chunks_exact_mut(2) {
         if POSITIONS.iter().any(|name| pair[0].ends_with(name)) && !pair[1].contains('A') {

@@ -28,9 +28,7 @@ fn unusable_input_fails_with_its_cause() {
         ("lessons Cargo.toml", "Cargo.toml"),
         ("search qqqqzzzz", "nothing matches"),
     ] {
-        let error = run(&command.split(' ').into_iter().collect::<Vec<_>>())
-            .expect_err(command)
-            .to_string();
+        let error = run(&command.split(' ').collect::<Vec<_>>()).expect_err(command).to_string();
         assert!(error.contains(cause), "{command}: {error}");
     }
     assert_eq!(run(&["read", "nosuch", "Cargo.toml"]).unwrap(), ExitCode::FAILURE);
@@ -45,7 +43,7 @@ fn unusable_input_fails_with_its_cause() {
 fn read_fails_for_a_choice_that_it_cannot_follow() {
     let file =
         std::env::temp_dir().join(format!("moving-parts-choices-{}.csv", std::process::id()));
-    std::fs::write(&file, ["key,user\n", &"a,x\nb,y\nc,x\n".repeat(10)].concat()).unwrap();
+    std::fs::write(&file, format!("key,user\n{}", "a,x\nb,y\nc,x\n".repeat(10))).unwrap();
     let read =
         |choice| run(&["read", "requests", file.to_str().unwrap(), choice, "read=anyway"]).unwrap();
     let codes = ["key=user", "key=nosuch", "nosuch=user"].map(read);

@@ -94,7 +94,7 @@ impl PageState {
     pub fn file_stem(&self, at: sim::Micros) -> String {
         let slug = self.entry.meta.slug;
         if self.run().is_playable() {
-            [slug, "-", &sim::time::label(at, self.pace()).replace(' ', "")].concat()
+            format!("{slug}-{}", sim::time::label(at, self.pace()).replace(' ', ""))
         } else {
             slug.into()
         }

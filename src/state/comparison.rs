@@ -235,7 +235,7 @@ impl PageState {
             }
             _ => &differences.join(", "),
         };
-        [side.name(), ": ", about].concat()
+        format!("{}: {about}", side.name())
     }
 
     /// The titles of the compared runs; one empty title if there is a single run.
@@ -260,7 +260,11 @@ impl PageState {
         let value = second.setting_value(index);
         let differs = second.setting_matters(index) && value != first.setting_value(index);
         if differs || first.is_setting_overridden(index) {
-            Some([spec.label, ": ", &spec.show(self.runs.get(side)?.setting_value(index))].concat())
+            Some(format!(
+                "{}: {}",
+                spec.label,
+                spec.show(self.runs.get(side)?.setting_value(index))
+            ))
         } else {
             None
         }

@@ -81,7 +81,7 @@ fn normalised(name: &str) -> String {
 
 /// The names that begin with `typed`, and then those in which a later word does.
 fn fitting(typed: &str, known: &[KnownName]) -> Vec<KnownName> {
-    let as_later_word = [" ", typed].concat();
+    let as_later_word = format!(" {typed}");
     let (first, rest): (Vec<_>, Vec<_>) =
         known.iter().partition(|it| normalised(&it.name).starts_with(typed));
     let later = rest.into_iter().filter(|it| normalised(&it.name).contains(&as_later_word));

@@ -17,7 +17,7 @@ pub struct Difference {
 
 /// The most important result that gets better, and the most important one that gets worse.
 fn gain_and_cost(before: &[KeyResult], after: &[KeyResult]) -> Vec<Difference> {
-    let shown = |it: &KeyResult| [&it.text, " ", it.unit].concat().trim_end().to_string();
+    let shown = |it: &KeyResult| format!("{} {}", it.text, it.unit).trim_end().to_string();
     let difference = |new: &KeyResult| {
         let old = before.iter().find(|old| old.name == new.name && shown(old) != shown(new))?;
         let is_gain = match new.better {

@@ -20,7 +20,7 @@ impl Drafts {
     }
 
     pub fn write(&self) -> String {
-        self.0.iter().map(|text| [&text.len().to_string(), "\n", text].concat()).collect()
+        self.0.iter().map(|text| format!("{}\n{text}", text.len())).collect()
     }
 
     pub fn has(&self, text: &str) -> bool {

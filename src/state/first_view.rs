@@ -17,7 +17,7 @@ const RELEASED: [(&str, &str); 5] = [
 ];
 
 fn parsed(entry: &Entry, query: &str) -> Link {
-    link::parse(&["#/", entry.meta.slug, "?", query].concat()).0
+    link::parse(&format!("#/{}?{query}", entry.meta.slug)).0
 }
 
 /// The link to open in place of this one; `None` if it is opened as it is.

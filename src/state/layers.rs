@@ -25,7 +25,7 @@ impl PageState {
         let keys: Vec<_> = list.split(',').filter(|key| !key.is_empty()).collect();
         if let Some(unknown) = keys.iter().find(|key| all.iter().all(|part| part.key != **key)) {
             self.messages
-                .say(&[Parts::LINK_KEY, "=", unknown].concat(), "this picture has no such layer");
+                .say(&format!("{}={unknown}", Parts::LINK_KEY), "this picture has no such layer");
         }
         self.chosen_parts = Parts::named(all, &keys);
     }

@@ -25,7 +25,7 @@ pub fn take_question(
     let find = |name: &str| all.iter().find(|question| question.name == name);
     let named = name.as_deref().and_then(find);
     if let (Some(name), None) = (&name, named) {
-        let part = [QUESTION_KEY, "=", &link::shorten(name)].concat();
+        let part = format!("{QUESTION_KEY}={}", link::shorten(name));
         complaints.push(Complaint::new(
             part,
             "this topic has no such question; press the title to choose one",

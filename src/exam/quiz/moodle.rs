@@ -35,7 +35,7 @@ fn category(quiz: &str, exercise: &str) -> Html {
     let path = [quiz, exercise].map(|name| name.replace('/', "∕")).join("/");
     tag("question")
         .attr("type", "category")
-        .child(with_text("category", &["$course$/top/", &path].concat()))
+        .child(with_text("category", &format!("$course$/top/{path}")))
 }
 
 fn question(name: &str, item: &Item) -> Html {
@@ -51,7 +51,7 @@ fn question(name: &str, item: &Item) -> Html {
         .attr("type", kind)
         .child(with_text("name", name))
         .child(
-            with_html("questiontext", &item.question(&["@@PLUGINFILE@@/", PICTURE].concat()))
+            with_html("questiontext", &item.question(&format!("@@PLUGINFILE@@/{PICTURE}")))
                 .children(file),
         )
         .child(with_html("generalfeedback", &html(&item.variant.explanation)))

@@ -84,7 +84,7 @@ fn an_exam_comes_back_from_its_address() {
     for (parts, why) in
         [("", "cut off"), ("seed=1&students=301", "1 to 300"), ("seed=1&show=keys", "show=keys")]
     {
-        assert!(read(&["#/exam?", parts].concat()).unwrap_err().contains(why), "{parts}");
+        assert!(read(&format!("#/exam?{parts}")).unwrap_err().contains(why), "{parts}");
     }
 }
 

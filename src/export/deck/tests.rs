@@ -132,7 +132,7 @@ fn every_part_has_a_type_and_every_reference_a_target() {
             reached.insert(
                 target
                     .strip_prefix("../")
-                    .map_or([folder, target].concat(), |rest| ["ppt/", rest].concat()),
+                    .map_or([folder, target].concat(), |rest| format!("ppt/{rest}")),
             );
         }
         let source = files

@@ -138,7 +138,7 @@ impl Paragraph {
                 | Piece::About(words, _)
                 | Piece::Term(words, _)
                 | Piece::Link(words, _) => Span::plain(words),
-                Piece::Readout(name, _) => Span::plain(&["{", name, "}"].concat()),
+                Piece::Readout(name, _) => Span::plain(&format!("{{{name}}}")),
             };
             if !span.text.is_empty() {
                 spans.push(Span { style: Style { is_code: span.style.is_code, ..style }, ..span });

@@ -43,10 +43,10 @@ fn figure(
     let (scenes, description) = stills(figure);
     let still = match is_first {
         true => div("by-window").children(scenes.iter().map(|scene| drawing(scene, &description))),
-        false => pictures.add(&["front/", figure.topic].concat(), scenes, &description),
+        false => pictures.add(&format!("front/{}", figure.topic), scenes, &description),
     };
     let read =
-        link(&address::article(figure.topic)).class("to-read").label(&["Read: ", name].concat());
+        link(&address::article(figure.topic)).class("to-read").label(&format!("Read: {name}"));
     let bar = div("headline-bar")
         .children(presses.first().map(|(label, _)| button("press needs-program").text(label)))
         .children([

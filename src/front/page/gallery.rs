@@ -48,7 +48,7 @@ pub fn write(pictures: &mut Pictures) -> Html {
 /// The last shelf has tools, and a section of its own.
 pub fn workshop() -> Html {
     let tool = |meta: &Meta| {
-        let open = link(&["#/", meta.slug].concat()).class("open-tool needs-program");
+        let open = link(&format!("#/{}", meta.slug)).class("open-tool needs-program");
         exhibit(meta).child(open.text("Start ").text(&meta.title.to_lowercase()))
     };
     let tools = categories().remove(&Category::Workshop).unwrap_or_default().into_iter().map(tool);

@@ -18,7 +18,7 @@ pub fn write(pictures: &mut Pictures) -> Html {
     let doors = div("door-place")
         .child(div("by-window").children(scenes.iter().map(|it| doors::over(it, title_of))));
     let picture =
-        frame(pictures.add(&["front/", GROWTH.topic].concat(), scenes, &description)).child(doors);
+        frame(pictures.add(&format!("front/{}", GROWTH.topic), scenes, &description)).child(doors);
 
     let first = GROWTH.link().parts.first().and_then(|(_, users)| users.parse().ok()).unwrap_or(1);
     let world = world_of(first);

@@ -63,7 +63,7 @@ pub fn write(courses: &[OurCourse], repository: &str, pictures: &mut Pictures) -
 fn section(place: &str, title: &str, about: &str) -> Html {
     let head = [tag("h2").text(title), tag("p").class("section-about").text(about)];
     tag("section")
-        .class(&["home-", place].concat())
+        .class(&format!("home-{place}"))
         .attr("id", &address::id(FRONT, place))
         .children(head)
 }
@@ -134,7 +134,7 @@ fn for_teachers() -> Html {
         tag("li").children([tag("h3").child(icon(sign)).text(title), tag("p").text(about), ways])
     };
     let ways = || div("offer-ways needs-program");
-    let build = link(&["#/", writing::SLUG].concat()).text("Build a lecture");
+    let build = link(&format!("#/{}", writing::SLUG)).text("Build a lecture");
     let offers = tag("ul").class("bare").children([
         offer(
             "M4 20l1-5L16 4l4 4L9 19z",
@@ -146,14 +146,14 @@ fn for_teachers() -> Html {
             "M3 4h18v12H3zM12 16v4M8 20h8",
             "Present",
             "Any lesson fills a projector, one step at a time, and prints as a handout.",
-            ways().child(link(&["?present", SAMPLE_LESSON].concat()).text("Present a lesson")),
+            ways().child(link(&format!("?present{SAMPLE_LESSON}")).text("Present a lesson")),
         ),
         offer(
             "M5 3h14v18H5zM9 12l2 2 4-5",
             "Exams and homework",
             "Each student gets other numbers: on paper, as homework that marks itself, or in \
              Moodle and Canvas.",
-            ways().child(link(&["#/", practice::url::EXAM].concat()).text("Make an exam")),
+            ways().child(link(&format!("#/{}", practice::url::EXAM)).text("Make an exam")),
         ),
         offer(
             "M8 7l-5 5 5 5M16 7l5 5-5 5",

@@ -61,7 +61,7 @@ fn sentences_in(markdown: &str) -> Vec<String> {
                     all.extend(
                         split(text)
                             .iter()
-                            .map(|sentence| [&plain(subject), ": ", sentence].concat()),
+                            .map(|sentence| format!("{}: {sentence}", plain(subject))),
                     );
                 }
             }
@@ -80,7 +80,7 @@ fn split(paragraph: &str) -> Vec<String> {
     while !rest.is_empty() {
         let (before, last) = sentences::split_last(rest);
         match all.first_mut() {
-            Some(next) if last.ends_with(':') => *next = [last, " ", next].concat(),
+            Some(next) if last.ends_with(':') => *next = format!("{last} {next}"),
             _ => all.insert(0, last.into()),
         }
         rest = before;

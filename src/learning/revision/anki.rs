@@ -43,8 +43,8 @@ fn with_gaps(text: &str) -> (String, usize) {
             | Piece::About(words, _)
             | Piece::Link(words, _)
             | Piece::Term(words, _) => escaped(words),
-            Piece::Readout(name, _) => escaped(&["{", name, "}"].concat()),
-            Piece::Code(code) => ["<code>", &escaped(code), "</code>"].concat(),
+            Piece::Readout(name, _) => escaped(&format!("{{{name}}}")),
+            Piece::Code(code) => format!("<code>{}</code>", escaped(code)),
             Piece::Begin(InlineStyle::Strong) => {
                 gaps += 1;
                 format!("{{{{c{gaps}::")

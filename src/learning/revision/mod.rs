@@ -132,7 +132,7 @@ impl<'a> Library<'a> {
             self.exercises.iter().filter(|it| it.topic == slug && has_exercise(it)).collect();
         let recaps = || topic.recaps.iter().filter(|recap| has_recap(recap));
         let line = |recap: &Recap| Line {
-            id: [slug, "/", recap.name].concat(),
+            id: format!("{slug}/{}", recap.name),
             text: recap.text.into(),
             exercises: exercises.iter().copied().filter(|it| it.remembers == recap.name).collect(),
         };

@@ -26,7 +26,7 @@ fn sheet_of(lessons: &[LessonRef]) -> Sheet<'static> {
 fn a_course_asks_only_what_its_lessons_teach() {
     let sheet =
         sheet_of(&[ours("quorum", "majority"), ours("cache", "why"), ours("quorum", "one-copy")]);
-    let ids: Vec<_> = sheet.lines().map(|line| &line.id).into_iter().collect();
+    let ids: Vec<_> = sheet.lines().map(|line| &line.id).collect();
     assert_eq!(ids, ["quorum/one-copy.1", "quorum/majority.1", "quorum/majority.2", "cache/why.1"]);
     assert!(sheet.exercises().iter().any(|it| it.remembers == "majority.1"));
     assert!(sheet.exercises().iter().all(|it| it.remembers != "repair.1"));

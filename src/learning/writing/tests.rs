@@ -5,8 +5,7 @@ use explainer::lesson::{Lesson, StepRun, authoring};
 
 fn published(text: &str) -> Result<Lesson, LineError> {
     let slugs: Vec<_> = REGISTRY.iter().map(|entry| entry.meta.slug).collect();
-    let draft =
-        own::resolve(own::read(text, "", &slugs)?, &REGISTRY.into_iter().collect::<Vec<_>>())?;
+    let draft = own::resolve(own::read(text, "", &slugs)?, &REGISTRY.iter().collect::<Vec<_>>())?;
     Ok(own::publish(draft, text, &|_| None))
 }
 
@@ -117,7 +116,7 @@ fn slides_move_and_the_first_title_slide_names_the_lecture() {
 fn eighty_slides_fit_even_as_copies_and_more_change_nothing() {
     let entry = find("kafka").unwrap();
     let ours = (entry.lessons)().iter().flat_map(|lesson| authoring::draft_of(lesson).steps);
-    let copies: Vec<_> = ours.map(|step| step.resolved(&[entry]).unwrap()).into_iter().collect();
+    let copies: Vec<_> = ours.map(|step| step.resolved(&[entry]).unwrap()).collect();
     let mut writing = Writing::new(String::new());
     writing.add_steps(copies.iter().cycle().take(79).cloned().collect()).unwrap();
     let before = writing.text().to_string();

@@ -37,7 +37,7 @@ impl Bound {
     pub fn find(&self, selector: &str) -> Bound {
         self.try_find(selector).unwrap_or_else(|| {
             web_sys::console::error_1(
-                &["No element matches the selector ", selector].concat().into(),
+                &format!("No element matches the selector {selector}").into(),
             );
             Bound(None)
         })

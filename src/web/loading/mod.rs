@@ -29,7 +29,7 @@ pub async fn load_once<T>(
     if kept.get().is_none() {
         // The head of the page has the file's name with its hash. Within the single file, names
         // have no hashes.
-        let file = browser::meta(name).unwrap_or_else(|| [name, ".txt"].concat());
+        let file = browser::meta(name).unwrap_or_else(|| format!("{name}.txt"));
         if let Some(content) = browser::text_of(&file).await.and_then(|text| read(text.leak())) {
             return Ok(kept.get_or_init(|| content));
         }

@@ -66,10 +66,7 @@ impl PaneHandle {
             let words = |hit: &&Hit| {
                 let named =
                     hit.subject.and_then(|it| run.subject_name(it).zip(run.subject_state(it)));
-                named.map_or_else(
-                    || hit.label.clone(),
-                    |(name, state)| [&name, ": ", &state].concat(),
-                )
+                named.map_or_else(|| hit.label.clone(), |(name, state)| format!("{name}: {state}"))
             };
             let mut all: Vec<_> = things.iter().take(MOST_LISTED).map(words).collect();
             if things.len() > MOST_LISTED {

@@ -6,7 +6,7 @@ use explainer::revision::names_run;
 use link::Link;
 
 fn key(slug: &str) -> String {
-    ["moving-parts.explored.1.", slug].concat()
+    format!("moving-parts.explored.1.{slug}")
 }
 
 /// The run to open in place of a link that only names the topic.

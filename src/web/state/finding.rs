@@ -56,9 +56,9 @@ pub fn go_to_setting(page: PageContext, FoundSetting { index, spec, real }: Foun
 }
 
 fn focus_control(spec: &SettingSpec) {
-    let control = ["#knob-", spec.key].concat();
+    let control = format!("#knob-{}", spec.key);
     if let Ok(Some(fold)) =
-        leptos::prelude::document().query_selector(&["details:has(", &control, ")"].concat())
+        leptos::prelude::document().query_selector(&format!("details:has({control})"))
     {
         let _ = fold.set_attribute("open", "");
     }

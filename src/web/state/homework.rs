@@ -38,7 +38,7 @@ pub fn would_reload_lose_received() -> bool {
 }
 
 fn key_of_answers(code: &str, name: &Name) -> String {
-    [KEY, code, ".", &name.key()].concat()
+    format!("{KEY}{code}.{}", name.key())
 }
 
 /// The student who has last worked on the homework with this code.

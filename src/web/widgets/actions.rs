@@ -166,10 +166,8 @@ pub fn TextActionForm(action: &'static TextAction) -> impl IntoView {
             text if let Err(why) = super::field::check_length(text) => {
                 state.messages.refuse(label, why)
             }
-            text => state.act_named(
-                &format!("{act}({})", link::encode(text)),
-                &[label, ": ", text].concat(),
-            ),
+            text => state
+                .act_named(&format!("{act}({})", link::encode(text)), &format!("{label}: {text}")),
         });
     };
     view! {

@@ -73,7 +73,7 @@ pub fn Announcer() -> impl IntoView {
     let removal = Timer::new();
     let announce = move || {
         let sentence =
-            |event: &Event| [&event.head, closing_stop(&event.head), " ", &event.text].concat();
+            |event: &Event| format!("{}{} {}", event.head, closing_stop(&event.head), event.text);
         announcement.set(events.get_untracked().iter().map(sentence).collect::<Vec<_>>().join(" "));
         announced_at.set_value(browser::now_ms());
         removal.start(HEARD_MS as u32, move || _ = announcement.set(String::new()));

@@ -12,7 +12,7 @@ pub fn Computing() -> impl IntoView {
         None => String::new(),
         // It shares the row of the question's title.
         Some(_) if state.question().is_some() => "Fast-forward".into(),
-        Some(hurry) => ["Fast-forward to: ", &hurry.awaited].concat(),
+        Some(hurry) => format!("Fast-forward to: {}", hurry.awaited),
     });
     view! {
         <div class="contents">

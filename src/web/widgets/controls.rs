@@ -190,7 +190,7 @@ pub fn bind_task(root: &Bound, page: PageContext, step: &'static Step) {
         Some(true) => "Done: this run meets the goal.".into(),
         Some(false) => {
             let why = page.run().with(|run| shortfall::explain(step, run)).flatten();
-            why.map_or("Not yet.".into(), |why| ["Not yet: ", &why].concat())
+            why.map_or("Not yet.".into(), |why| format!("Not yet: {why}"))
         }
         None => String::new(),
     };

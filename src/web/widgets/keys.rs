@@ -83,7 +83,7 @@ pub fn follow_window(page: PageContext) {
     // resolution. The browser reports the new ratio only a moment after this event, so painting
     // waits.
     for ratio in ["1.2", "1.4", "1.9"] {
-        media(&["(min-resolution: ", ratio, "dppx)"].concat(), |page| {
+        media(&format!("(min-resolution: {ratio}dppx)"), |page| {
             browser::after_ms(100, move || page.pictures().refresh())
         });
     }

@@ -135,5 +135,5 @@ pub fn ReadoutFact(readout: Readout) -> impl IntoView {
 }
 
 fn unit_suffix(readout: &Readout) -> String {
-    [" ", if readout.value.is_some() { readout.unit } else { "" }].concat()
+    format!(" {}", if readout.value.is_some() { readout.unit } else { "" })
 }

@@ -57,7 +57,7 @@ fn links_to(neighbour: RelatedLink) -> Vec<(String, String)> {
         RelatedLink::Component(component) => {
             let door = |card: &Card| {
                 let (_, name) = card.map_link.filter(|(at, _)| *at == component)?;
-                Some((format!("{}: {name}", component.names()[0]), ["#/", card.slug].concat()))
+                Some((format!("{}: {name}", component.names()[0]), format!("#/{}", card.slug)))
             };
             CARDS.iter().filter_map(door).collect()
         }

@@ -163,7 +163,7 @@ fn description(page: PageContext, side: Side, which: PaneKind) -> Option<String>
             let what = page.run().with(|player| player.diagram_description()).unwrap_or_default();
             let things = page.pane(side, which).list_things();
             let all = if things.is_empty() { "It is still empty" } else { &things };
-            Some([what, " ", all, "."].concat())
+            Some(format!("{what} {all}."))
         }
     }
 }

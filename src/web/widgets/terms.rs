@@ -97,7 +97,7 @@ fn Definition(name: String) -> impl IntoView {
         return view! { <span>"The glossary does not have this term."</span> }.into_any();
     };
     let (title, step) = &term.taught;
-    let label = [title, " ›"].concat();
+    let label = format!("{title} ›");
     let taught = if frame::embedded() {
         view! { <SiteLink fragment=address::as_fragment(&address::in_article(step))>{label}</SiteLink> }.into_any()
     } else {

@@ -114,7 +114,7 @@ impl WorkerHandle {
     pub fn compute_job(&self, number: u32, slug: &str, job: &str) {
         self.send(
             request::JOB,
-            &Array::of2(&number.into(), &[slug, "\n", job].concat().into()),
+            &Array::of2(&number.into(), &format!("{slug}\n{job}").into()),
             Array::new(),
         );
     }

@@ -26,7 +26,7 @@ impl Subjects for World {
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
-        let worker = || Some(["Worker ", &worker_name(self.worker(subject)?, &self.run)].concat());
+        let worker = || Some(format!("Worker {}", worker_name(self.worker(subject)?, &self.run)));
         self.task(subject).map(task_name).or_else(worker)
     }
 
@@ -38,15 +38,15 @@ impl Subjects for World {
             let task = run
                 .running_on(worker, at)
                 .map(|attempt| task_name(attempt.task).to_ascii_lowercase());
-            return Some(task.map_or(idle.into(), |task| ["runs ", &task].concat()));
+            return Some(task.map_or(idle.into(), |task| format!("runs {task}")));
         }
         Some(
             match run.leading(self.task(subject)?, at).map(|attempt| (attempt.state(at), attempt)) {
                 Some((State::Running, attempt)) => {
-                    ["runs on worker ", &worker_name(attempt.worker, run)].concat()
+                    format!("runs on worker {}", worker_name(attempt.worker, run))
                 }
                 Some((State::Done, attempt)) => {
-                    ["done with ", &count(attempt.records, "record")].concat()
+                    format!("done with {}", count(attempt.records, "record"))
                 }
                 Some(_) => "lost".into(),
                 None => "waits".into(),

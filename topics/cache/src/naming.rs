@@ -181,7 +181,7 @@ impl Naming {
         let product = Product::nth(key as usize).name();
         match key / KINDS {
             _ if self.is_plain => plain_key(key),
-            0 => ["the ", product].concat(),
+            0 => format!("the {product}"),
             round => format!("{product} {}", round + 1),
         }
     }
@@ -238,7 +238,7 @@ impl Naming {
 
     /// What a client reads or writes: “the price of the mug”, or “key:1”.
     pub fn value_of(&self, key: KeyId) -> String {
-        if self.is_plain { self.brief_key(key) } else { ["the price of ", &self.key(key)].concat() }
+        if self.is_plain { self.brief_key(key) } else { format!("the price of {}", self.key(key)) }
     }
 
     pub fn key_noun(&self) -> &'static str {

@@ -351,7 +351,7 @@ impl World {
                 Some(dirty) => {
                     format!("{} in the flush buffer", self.naming.value(key, dirty.version))
                 }
-                None => ["not in ", &self.naming.cache(home)].concat(),
+                None => format!("not in {}", self.naming.cache(home)),
             },
             Some(entry) => {
                 let stale = if self.stale_since(entry).is_some() { ", stale" } else { "" };

@@ -26,7 +26,7 @@ fn in_time_unit(time: f64) -> (String, &'static str) {
 /// A time in µs: “200 ms”, “60 s”, “1.5 h”.
 pub fn rounded_time(time: f64) -> String {
     let (number, unit) = in_time_unit(time);
-    [&number, "\u{a0}", unit].concat()
+    format!("{number}\u{a0}{unit}")
 }
 
 /// A time of a run: “24.0 ms”, and from ten seconds on as [`rounded_time`].
@@ -59,7 +59,7 @@ fn share_number(share: f64) -> String {
     let decimals = if share < 0.5 { zeros + 2 } else { zeros + 1 };
     match decimals {
         ..=MOST_DECIMALS => decimal::fixed(percent, decimals),
-        _ => ["≈", &decimal::fixed(percent, 0)].concat(),
+        _ => format!("≈{}", decimal::fixed(percent, 0)),
     }
 }
 

@@ -139,7 +139,7 @@ pub fn markdown(world: &World, view_cache: &ViewCache, notes: &[Note]) -> String
     if let Some(notice) = eval.price_notice() {
         verdicts += &format!("\n{}\n", notice.text());
     }
-    let mut text = ["## Capacity estimate\n", &verdicts].concat();
+    let mut text = format!("## Capacity estimate\n{verdicts}");
     for (heading, last_column, rows) in [
         ("Order", "meaning", order),
         ("Inputs", "remark", inputs),

@@ -33,10 +33,10 @@ pub(crate) use list_remark;
 pub fn with_own_prices(text: &str) -> String {
     let Some((before, after)) = text.split_once(list_remark!()) else { return text.into() };
     let eval = Eval::new(text, Preset::Empty, PriceList::Aws, &[]);
-    let mut own = [before, "# These are AWS’s prices, without tiers: put in yours"].concat();
+    let mut own = format!("{before}# These are AWS’s prices, without tiers: put in yours");
     for row in PriceList::Aws.rows().filter(|row| row.from.is_empty()) {
         if (0..eval.sheet.lines.len()).any(|line| eval.uses_price(line, row.name)) {
-            own += &["\n", row.name, " = ", row.price].concat();
+            own += &format!("\n{} = {}", row.name, row.price);
         }
     }
     own + after
@@ -134,33 +134,17 @@ impl PriceList {
     pub fn citation(self, name: &str) -> Option<String> {
         let mut rows = self.rows().filter(|row| row.name == name);
         let Row { price, product, date, evidence, source, .. } = rows.next()?;
-        let mut text = [name, " is ", price].concat();
+        let mut text = format!("{name} is {price}");
         for tier in rows {
-            text += &[", from ", tier.from, " ", tier.price].concat();
+            text += &format!(", from {} {}", tier.from, tier.price);
         }
         if text.contains(" from ") {
             text += ", by the amount that it multiplies in a month";
         }
         if let Some(rate) = self.rows().find(|row| row.name == EXCHANGE_RATE) {
-            text += &[", with $1 = ", rate.price].concat();
+            text += &format!(", with $1 = {}", rate.price);
         }
-        Some(
-            [
-                &text,
-                " (",
-                self.provider(),
-                ", ",
-                product,
-                ", ",
-                date,
-                ", ",
-                evidence,
-                ": ",
-                source,
-                ")",
-            ]
-            .concat(),
-        )
+        Some(format!("{text} ({}, {product}, {date}, {evidence}: {source})", self.provider()))
     }
 }
 
@@ -173,7 +157,7 @@ pub struct PriceNotice {
 
 impl PriceNotice {
     pub fn text(&self) -> String {
-        [&self.origin, " ", &self.omissions].concat().trim_end().into()
+        format!("{} {}", self.origin, self.omissions).trim_end().into()
     }
 }
 

@@ -164,7 +164,7 @@ impl Number<'_> {
     /// What the reader has typed, with this number's unit if it has none.
     fn completed(&self, typed: &str) -> Result<String, String> {
         const HOW: &str = "write one number or range, from 0 up; calculations go into the sheet";
-        let sheet = Sheet::read(&["x = ", typed].concat());
+        let sheet = Sheet::read(&format!("x = {typed}"));
         let ([line], false) = (&sheet.lines[..], typed.contains(['#', '='])) else {
             return Err(HOW.into());
         };
@@ -200,7 +200,7 @@ pub fn with_unit_of_input(world: &World, name: &str, value: &str) -> Option<Stri
     let expr = world.eval.expression(line)?;
     let Kind::Literal(literal) = &expr.kind else { return None };
     let old = &literal.unit.dim;
-    let new = Sheet::read(&["x = ", value].concat()).outcome(0)?.dim.clone();
+    let new = Sheet::read(&format!("x = {value}")).outcome(0)?.dim.clone();
     let may_lack_unit = new.is_plain() || new.exponent(&Base::Time) == old.exponent(&Base::Time);
     if new == *old || old.is_plain() || !may_lack_unit {
         return None;

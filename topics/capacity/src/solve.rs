@@ -102,7 +102,7 @@ impl World {
         let is_name =
             |word: &&str| self.eval.sheet.find(word).is_some() || self.plan_called(word).is_some();
         let name = request.split(' ').skip(1).take_while(|word| *word != "by").find(is_name)?;
-        if request.contains('=') { None } else { Some([name, " = ", request].concat()) }
+        if request.contains('=') { None } else { Some(format!("{name} = {request}")) }
     }
 
     /// The lines to vary for a result: its inputs in the order of the sheet, then calculations that

@@ -54,7 +54,7 @@ impl Subjects for World {
             (0..eval.sheet.lines.len()).filter(|i| eval.is_input(*i)).map(|i| eval.title(i));
         let inputs: Vec<String> = inputs.take(12).collect();
         let prices =
-            eval.price_notice().map(|notice| [" ", &notice.text()].concat()).unwrap_or_default();
+            eval.price_notice().map(|notice| format!(" {}", notice.text())).unwrap_or_default();
         match results.is_empty() {
             true => "A sheet with no results yet.".into(),
             false => format!(

@@ -26,8 +26,9 @@ impl Subjects for World {
         let is_told = |place: &Place| !matches!(place, Place::User(user) if self.last_outcome(*user).is_none());
         let sentence = |place: Place| format!(" {} {}.", place.name(), state(self, place));
         let states: String = self.places().filter(is_told).map(sentence).collect();
-        let home =
-            |user| [site::user_name(user), " in ", site::region(site::home_of(user)).name].concat();
+        let home = |user| {
+            format!("{} in {}", site::user_name(user), site::region(site::home_of(user)).name)
+        };
         let homes = (0..NAMED_USERS).map(home).collect::<Vec<_>>().join(", ");
         format!("A map of the world, with the origin in Frankfurt.{states} The users are {homes}.")
     }

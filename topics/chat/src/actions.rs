@@ -87,14 +87,14 @@ fn power(talk: &Talk, server: usize, key: char) -> Option<ActionButton<Action>> 
 fn of_talk(talk: &Talk) -> Vec<ActionButton<Action>> {
     const B: usize = 1;
     let say = |device: usize, key| {
-        let label = [talk.clients[device].name, " writes"].concat();
+        let label = format!("{} writes", talk.clients[device].name);
         (!talk.is_full()).then(|| ActionButton::new(&label, Action::Say(number_of(device)), key))
     };
     let toggle = |device: usize, key| {
         Some(signal(talk.clients[device].name, device, talk.clients[device].has_signal, key))
     };
     let read = |device: usize, key| {
-        let label = [talk.clients[device].name, " reads"].concat();
+        let label = format!("{} reads", talk.clients[device].name);
         (!talk.clients[device].unread.is_empty())
             .then(|| ActionButton::new(&label, Action::Read(number_of(device)), key))
     };

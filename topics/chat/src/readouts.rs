@@ -121,7 +121,7 @@ fn of_talk(talk: &Talk) -> Vec<Readout> {
         Readout::word(
             "top",
             top.map(|it| {
-                (f64::from(it + 1), [USERS[talk.message(it).user], "’s message"].concat())
+                (f64::from(it + 1), format!("{}’s message", USERS[talk.message(it).user]))
             }),
             "is at the top of B’s phone",
         ),

@@ -105,7 +105,7 @@ fn state(talk: &Talk, client: &Client) -> String {
     let screen = client.device.screen();
     let last = screen
         .last()
-        .map(|bubble| [", ending with ", &talk.quoted(bubble.message)].concat())
+        .map(|bubble| format!(", ending with {}", talk.quoted(bubble.message)))
         .unwrap_or_default();
     format!("{link}, and shows {}{last}", count(screen.len(), "message"))
 }

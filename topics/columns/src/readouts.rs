@@ -188,7 +188,7 @@ impl World {
         }
         let keys = ["json", "protobuf", "thrift", "avro"];
         readouts.extend(
-            Format::ALL.map(|it| size(keys[it as usize], length(it), &["as ", it.name()].concat())),
+            Format::ALL.map(|it| size(keys[it as usize], length(it), &format!("as {}", it.name()))),
         );
         readouts.push(size(
             "names",

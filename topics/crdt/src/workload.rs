@@ -55,7 +55,7 @@ pub fn edit(world: &mut World, at: Micros) {
 fn rewording(text: &str, choice: usize, word: &str) -> (u32, u32, String) {
     let lengths: Vec<_> = text.split(' ').map(|word| word.chars().count() as u32).collect();
     if lengths.len() < ENOUGH_WORDS {
-        return (text.chars().count() as u32, 0, [" ", word].concat());
+        return (text.chars().count() as u32, 0, format!(" {word}"));
     }
     let chosen = choice % lengths.len();
     (lengths[..chosen].iter().map(|length| length + 1).sum(), lengths[chosen], word.into())

@@ -301,7 +301,7 @@ impl World {
 
         let fault = self.check(at, site);
         match &fault {
-            Some(fault) => text = [&text, " ", fault].concat(),
+            Some(fault) => text = format!("{text} {fault}"),
             None if self.network.is_quiet() => {
                 text += " All edits have arrived, and the replicas agree."
             }

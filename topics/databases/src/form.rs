@@ -38,11 +38,11 @@ impl Workbench<steps::World<Stores>> for MixForm {
     fn form(&self, world: &World<Stores>, _view_cache: &(), _follow: Option<Subject>) -> Form {
         let stores = world.shown();
         let ready = READY.map(|(label, mix)| {
-            Button::new(&["ready/", mix].concat(), label).switch(Mix::read(mix) == Ok(stores.mix))
+            Button::new(&format!("ready/{mix}"), label).switch(Mix::read(mix) == Ok(stores.mix))
         });
         let field = |task: Task| {
             Input::field(
-                &["times/", task.word()].concat(),
+                &format!("times/{}", task.word()),
                 task.label(),
                 &stores.mix.times(task).to_string(),
             )
@@ -148,7 +148,7 @@ fn costs(stores: &Stores) -> Control {
     let row = |layout: Layout| {
         let cost = stores.cost(layout, 1.0);
         let name = match stores.wrong.contains(&layout) {
-            true => TextStyle::Bad.cell(&[layout.label(), ": wrong answers"].concat()),
+            true => TextStyle::Bad.cell(&format!("{}: wrong answers", layout.label())),
             false => TextStyle::Plain.cell(layout.label()),
         };
         let figures = [cost.cells, cost.jumps, cost.total(stores.settings.jump)];
@@ -164,7 +164,7 @@ fn costs(stores: &Stores) -> Control {
 fn row(rule: &Rule) -> Vec<Cell> {
     let cell = |run: Option<(&str, &str)>| match run {
         Some((text, step)) => {
-            Cell::Links(vec![(text.into(), ["#/", &step.replace(' ', "?lesson=")].concat())])
+            Cell::Links(vec![(text.into(), format!("#/{}", step.replace(' ', "?lesson=")))])
         }
         None => TextStyle::Soft.cell("No explainer shows this."),
     };

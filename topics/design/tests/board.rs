@@ -108,7 +108,7 @@ fn a_note_keeps_its_words_and_cannot_add_lines() {
     );
     drag(player, &view(), (300.0, 120.0), (500.0, 500.0));
     assert_near(middle(player, &view(), "Note"), (500.0, 500.0));
-    press(player, &[&["design/board/write-note/0=", &"Q".repeat(120)].concat()]);
+    press(player, &[&format!("design/board/write-note/0={}", "Q".repeat(120))]);
     let letters = |shape: &Shape| {
         if let Shape::Text { text, .. } = shape { text.matches('Q').count() } else { 0 }
     };
@@ -165,7 +165,7 @@ fn a_crash_keeps_its_time_when_a_part_is_moved() {
 fn parts_that_are_dropped_from_left_to_right_form_a_chain() {
     let player = &mut *with_text(crate::workbench::NOTHING);
     for (kind, x) in [("balancer", 320.0), ("service", 540.0), ("database", 760.0)] {
-        drop_at(player, &["design/add/", kind].concat(), (x, 300.0));
+        drop_at(player, &format!("design/add/{kind}"), (x, 300.0));
     }
     assert!(
         player

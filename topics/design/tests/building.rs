@@ -103,7 +103,7 @@ fn every_kind_of_part_is_joined_when_it_is_added() {
     {
         for selected in 0..5 {
             let run = Run::new(EXAMPLES[0].text, None, 1);
-            let add = Command::new(&["design/add/", kind.word()].concat(), "");
+            let add = Command::new(&format!("design/add/{}", kind.word()), "");
             let text = crate::workbench::command(&run, Some(part_subject(selected)), &add)
                 .expect("room for it")
                 .text;
@@ -175,7 +175,7 @@ fn a_challenge_fixes_its_load_and_gives_a_verdict() {
 #[test]
 fn every_example_meets_its_goals_and_fits_every_room() {
     for example in EXAMPLES {
-        let player = &mut *run(&["design?example=", example.slug].concat());
+        let player = &mut *run(&format!("design?example={}", example.slug));
         player.seek(player.end());
         assert_eq!(verdict(player).0, TextStyle::Good, "{}: {}", example.slug, verdict(player).1);
         for (width, height) in [(838.0, 384.0), (320.0, 240.0)] {

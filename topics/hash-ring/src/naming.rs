@@ -86,7 +86,7 @@ impl World {
         let is_replaced =
             self.naming.own.is_plain() && !self.naming.has_pasted_keys && product_of(key).is_some();
         match text.split_once(':') {
-            Some((_, article)) if is_replaced => ["key ", article].concat(),
+            Some((_, article)) if is_replaced => format!("key {article}"),
             _ => text.into(),
         }
     }

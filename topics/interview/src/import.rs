@@ -165,7 +165,7 @@ impl OwnData for Data {
         }
         let asked = record.asked.iter().map(|(question, seen)| match seen {
             Seen::Nothing => question.key().to_string(),
-            seen => [question.key(), ":", seen.key()].concat(),
+            seen => format!("{}:{}", question.key(), seen.key()),
         });
         let values: [Option<String>; KEYS.len()] = [
             Some(record.format.key().into()),

@@ -59,7 +59,7 @@ impl Subjects for World {
             );
         };
         if let Some(report) = &self.report {
-            return ["The report has a panel for each step. ", &report.summary()].concat();
+            return format!("The report has a panel for each step. {}", report.summary());
         }
         if let Some(run) = &self.run {
             return run.live.describe();
@@ -79,11 +79,10 @@ impl Subjects for World {
             };
             format!("{}: {}, {verdict}.", estimate.quantity.label(), estimate.result())
         });
-        [
-            "Four logarithmic scales show the estimates. ",
-            &lines.into_iter().collect::<Vec<_>>().join(" "),
-        ]
-        .concat()
+        format!(
+            "Four logarithmic scales show the estimates. {}",
+            lines.into_iter().collect::<Vec<_>>().join(" ")
+        )
     }
 }
 
@@ -158,7 +157,7 @@ impl Strokes<World> for Pointer {
         match world.step() {
             None => {
                 let problem = problem_at(view, from).ok_or("")?;
-                Ok(Drawn::Command(Command::new(&["start/", problem.profile().key].concat(), "")))
+                Ok(Drawn::Command(Command::new(&format!("start/{}", problem.profile().key), "")))
             }
             Some(step) => {
                 let run = world.run.as_ref().filter(|_| step == Step::Build).ok_or("")?;

@@ -25,7 +25,7 @@ pub fn answer_of(world: &World, step: u32) -> Option<String> {
     let answer = Some(words::answer(beat, &case.schedule.names))
         .filter(|it| !it.is_empty())
         .unwrap_or("done".into());
-    Some(if beat.has_waited { ["waits, then ", &answer].concat() } else { answer })
+    Some(if beat.has_waited { format!("waits, then {answer}") } else { answer })
 }
 
 impl Calculator<World> for Editor {
@@ -98,8 +98,8 @@ impl Calculator<World> for Editor {
 
     fn table(&self, world: &World, _view_cache: &()) -> Option<Table> {
         if world.settings.show == Show::Table {
-            let levels =
-                COLUMNS.map(|(product, level)| [option(product).1, ": ", option(level).1].concat());
+            let levels = COLUMNS
+                .map(|(product, level)| format!("{}: {}", option(product).1, option(level).1));
             let rows =
                 ROWS.iter().zip(world.cells.chunks(COLUMNS.len())).map(|((anomaly, _), cells)| {
                     [anomaly.name()]

@@ -33,7 +33,7 @@ impl Subjects for World {
             ));
         }
         if let Some(session) = session_of(self, subject) {
-            return Some(["Session ", letter(session)].concat());
+            return Some(format!("Session {}", letter(session)));
         }
         let step = self.case.schedule.steps.get(self.case.step_of(subject)? as usize)?;
         Some(format!(
@@ -45,7 +45,7 @@ impl Subjects for World {
 
     fn state(&self, subject: Subject) -> Option<String> {
         if let Some(cell) = cell_of(self, subject) {
-            return Some([self.cells.get(cell)?.words(), "; click to open its schedule"].concat());
+            return Some(format!("{}; click to open its schedule", self.cells.get(cell)?.words()));
         }
         if let Some(session) = session_of(self, subject) {
             let inside = self.case.run.inside(self.told as usize);

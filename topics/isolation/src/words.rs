@@ -87,23 +87,21 @@ pub fn answer(beat: &Beat, names: &Names) -> String {
         Outcome::Skipped => "not sent".into(),
         Outcome::Waits => "waits".into(),
         Outcome::Answered(Answer::Rows(_)) if beat.result.is_empty() => "sees no row".into(),
-        Outcome::Answered(_) if !beat.result.is_empty() => [
-            "sees ",
-            &beat
-                .result
+        Outcome::Answered(_) if !beat.result.is_empty() => format!(
+            "sees {}",
+            beat.result
                 .iter()
                 .map(|line| result_line(beat, line, names))
                 .collect::<Vec<_>>()
-                .join(", "),
-        ]
-        .concat(),
+                .join(", ")
+        ),
         Outcome::Answered(Answer::Changed { changed, matched }) if changed != matched => {
             format!("{} matched, {changed} changed", count(*matched as usize, "row"))
         }
         Outcome::Answered(Answer::Changed { changed, .. }) => {
             count(*changed as usize, "row") + " changed"
         }
-        Outcome::Answered(Answer::Failed(why)) => ["error: ", failure(*why)].concat(),
+        Outcome::Answered(Answer::Failed(why)) => format!("error: {}", failure(*why)),
         Outcome::Answered(_) if beat.transaction.is_none() => "no open transaction".into(),
         Outcome::Answered(Answer::RolledBack) if beat.statement == Some(Command::Commit) => {
             "rolled back".into()
@@ -254,7 +252,7 @@ pub fn order(run: &Run, order: &[u32]) -> String {
         order.iter().filter_map(|index| Some(&*run.transactions.get(*index as usize)?.name));
     match names.into_iter().collect::<Vec<_>>()[..] {
         [] => "no transaction at all".into(),
-        [only] => [only, " alone"].concat(),
+        [only] => format!("{only} alone"),
         ref all => all.join(", then "),
     }
 }

@@ -243,10 +243,10 @@ impl World {
         let default = option(self.settings.level).1.to_ascii_lowercase();
         let level = match self.case.schedule.steps.iter().any(has_own_level) {
             true if self.is_own => "levels as in the SQL".into(),
-            true => ["default: ", &default].concat(),
+            true => format!("default: {default}"),
             false => default,
         };
-        [option(self.settings.product).1, ", ", &level].concat()
+        format!("{}, {level}", option(self.settings.product).1)
     }
 
     fn schedule_word(&self) -> &'static str {

@@ -80,12 +80,12 @@ fn the_later_steps_of_a_waiting_session_move_to_when_it_is_free() {
                  B: SELECT * FROM t\n";
     let order = |run: &Run| run.beats.iter().map(|beat| beat.step).collect::<Vec<_>>();
     assert_eq!(
-        order(&run(&[TABLE, steps, "A: COMMIT\nA: SELECT * FROM t"].concat())),
+        order(&run(&format!("{TABLE}{steps}A: COMMIT\nA: SELECT * FROM t"))),
         [0, 1, 2, 4, 2, 3, 5]
     );
     assert_eq!(run(&[TABLE, steps].concat()).unsent, [3]);
     let timed_out =
-        run(&[TABLE, "A: BEGIN\nA: DELETE FROM t\nB: DELETE FROM t\nB: TIMEOUT"].concat());
+        run(&format!("{TABLE}A: BEGIN\nA: DELETE FROM t\nB: DELETE FROM t\nB: TIMEOUT"));
     assert_eq!(
         timed_out.beats.last().and_then(|beat| beat.failure()),
         Some(isolation::model::Failure::LockTimeout)

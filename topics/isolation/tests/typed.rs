@@ -70,11 +70,11 @@ fn a_read_is_judged_at_its_sessions_level_once_it_has_ended() {
     let steps =
         "B: SET SESSION tx_isolation = 'READ-UNCOMMITTED'\nA: BEGIN\nA: UPDATE crew SET pay = 9\n";
     assert_eq!(
-        verdict("db=mariadb", &[steps, "B: SELECT pay FROM crew\nA: ROLLBACK"].concat()),
+        verdict("db=mariadb", &format!("{steps}B: SELECT pay FROM crew\nA: ROLLBACK")),
         "Dirty read"
     );
     assert_eq!(
-        verdict("db=mariadb", &[steps, "B: BEGIN\nB: SELECT pay FROM crew\nA: ROLLBACK"].concat()),
+        verdict("db=mariadb", &format!("{steps}B: BEGIN\nB: SELECT pay FROM crew\nA: ROLLBACK")),
         "No verdict"
     );
 }
@@ -115,7 +115,7 @@ fn sessions_are_named_in_many_ways() {
         "Transaction 2 (T2)",
     ];
     for heading in headings {
-        assert_eq!(session(&[heading, "\n…"].concat()), Some(1), "{heading}");
+        assert_eq!(session(&format!("{heading}\n…")), Some(1), "{heading}");
     }
     for form in [
         "[T2] …",

@@ -368,7 +368,7 @@ pub fn state(world: &World, subject: Subject) -> Option<String> {
             });
             let error = if message.error.is_empty() { "" } else { ", " };
             let lost = if message.lost.is_some() { ", lost" } else { "" };
-            Some(["sent at ", &secs(message.sent), &epoch, error, message.error, lost].concat())
+            Some(format!("sent at {}{epoch}{error}{}{lost}", secs(message.sent), message.error))
         }
         _ => None,
     }

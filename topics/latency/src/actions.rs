@@ -112,7 +112,7 @@ impl Actions for World {
 /// The label and the action that select `NUMBERS[place]`.
 pub fn look_button(place: usize) -> (String, Action) {
     (
-        ["Look at ", NUMBERS.get(place).map_or("", |it| it.name)].concat(),
+        format!("Look at {}", NUMBERS.get(place).map_or("", |it| it.name)),
         Action::Look(place as u32 + 1),
     )
 }
@@ -120,8 +120,8 @@ pub fn look_button(place: usize) -> (String, Action) {
 /// The label and the action that add the trip of `NUMBERS[place]`.
 pub fn add_button(setup: &Setup, place: usize) -> (String, Action) {
     let label = match edit::step_with_trip(setup, place).filter(|leg| leg.is_renamed()) {
-        Some(leg) => ["Repeat “", &leg.label, "”"].concat(),
-        None => ["Add ", &Trip::of(place).many()].concat(),
+        Some(leg) => format!("Repeat “{}”", leg.label),
+        None => format!("Add {}", Trip::of(place).many()),
     };
     (label, Action::Add(place as u32 + 1))
 }

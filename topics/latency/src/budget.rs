@@ -74,6 +74,6 @@ impl Budget {
     pub fn uncertainty(&self) -> String {
         // Rounding can widen the shown distance beyond the error.
         let error = self.p99_error.max((self.shown_p99 - self.ns).abs());
-        ["sampling may be off by ", &rounded(error, 2)].concat()
+        format!("sampling may be off by {}", rounded(error, 2))
     }
 }

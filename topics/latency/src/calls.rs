@@ -18,7 +18,7 @@ const MOST_PARTS: usize = 4;
 fn call_time(median: Millis, p99: Millis) -> String {
     let median = median.to_integer();
     let p99 = p99.to_integer();
-    [&number(median), " ms p99 ", &number(p99.max(median)), " ms"].concat()
+    format!("{} ms p99 {} ms", number(median), number(p99.max(median)))
 }
 
 impl Settings {
@@ -28,7 +28,7 @@ impl Settings {
         let mut text =
             String::from("# Calls in series, and then a fan-out that waits for every answer");
         if self.calls > 0 {
-            text += &["\nfirst calls: ", &number(self.calls), " × ", &call].concat();
+            text += &format!("\nfirst calls: {} × {call}", number(self.calls));
         }
         if self.fan_out > 0 {
             let call = if self.has_fan_out_times {
@@ -36,15 +36,15 @@ impl Settings {
             } else {
                 call
             };
-            text += &["\nfan-out: all of ", &number(self.fan_out)].concat();
+            text += &format!("\nfan-out: all of {}", number(self.fan_out));
             if self.replicas > 1 {
                 text +=
-                    &[":\n    the fan-out’s replicas: first of ", &number(self.replicas)].concat();
+                    &format!(":\n    the fan-out’s replicas: first of {}", number(self.replicas));
             }
-            text += &[" × ", &call].concat();
+            text += &format!(" × {call}");
         }
         if self.budget.to_integer() > 0 {
-            text += &["\nbudget ", &number(self.budget.to_integer()), " ms"].concat();
+            text += &format!("\nbudget {} ms", number(self.budget.to_integer()));
         }
         text
     }

@@ -69,15 +69,10 @@ pub fn cause(world: &World) -> String {
     };
     let percent = slow_percent(&outcome, row.slow.counts);
     let roughly = if outcome.requests > 1 { "about " } else { "" };
-    [
-        "Slow requests spend ",
-        roughly,
-        &percent,
-        "% of their time in “",
-        &shortened(&line.label),
-        "”.",
-    ]
-    .concat()
+    format!(
+        "Slow requests spend {roughly}{percent}% of their time in “{}”.",
+        shortened(&line.label)
+    )
 }
 
 /// The median of the whole request, with as many digits as its sampling error allows.
@@ -112,7 +107,7 @@ pub fn unread_lines(world: &World) -> Option<String> {
     match world.setup.path.faults().count() {
         0 => None,
         1 => Some("without the line that is not understood".into()),
-        n => Some(["without the ", &n.to_string(), " lines that are not understood"].concat()),
+        n => Some(format!("without the {} lines that are not understood", n)),
     }
 }
 
@@ -124,19 +119,19 @@ pub fn verdict(world: &World) -> String {
         return "No step yet.".into();
     }
     let mut text = match outcome.requests {
-        0 | 1 => ["Always ", &median(world)].concat(),
-        _ => ["Median ", &median(world), "; p99 ", &p99(world)].concat(),
+        0 | 1 => format!("Always {}", median(world)),
+        _ => format!("Median {}; p99 {}", median(world), p99(world)),
     };
     if let Some(budget) = Budget::of(&world.setup) {
         let comparison = match budget.standing {
             Standing::TooClose => ": too close to call against the budget of ".to_string(),
-            Standing::Kept => [": ", &budget.margin(), " below the budget of "].concat(),
-            Standing::Missed => [": ", &budget.margin(), " over the budget of "].concat(),
+            Standing::Kept => format!(": {} below the budget of ", budget.margin()),
+            Standing::Missed => format!(": {} over the budget of ", budget.margin()),
         };
         text = [text, comparison, budget.time()].concat();
     }
     if let Some(without) = unread_lines(world) {
-        text = [&text, ", ", &without].concat();
+        text = format!("{text}, {without}");
     }
     text.push('.');
     text
@@ -163,7 +158,7 @@ pub fn median_and_p99(world: &World, line: usize) -> String {
     let Some(row) = outcome.rows.get(line) else { return String::new() };
     let [median, p99] = step_times(row);
     let own = pair(median, p99);
-    if world.setup.path.runs_often(line) { ["each ", &own].concat() } else { own }
+    if world.setup.path.runs_often(line) { format!("each {own}") } else { own }
 }
 
 /// The median and 99th percentile of the whole request.
@@ -174,7 +169,7 @@ pub fn request_median_and_p99(setup: &Setup) -> String {
 
 /// Two times with a slash between them, or one time if both are the same.
 fn pair(a: String, b: String) -> String {
-    if a == b { a } else { [&a, " / ", &b].concat() }
+    if a == b { a } else { format!("{a} / {b}") }
 }
 
 /// A fan-out: parallel copies of one step, with their latencies in a typical request.

@@ -42,7 +42,7 @@ impl Change {
     /// The label and the action of its button, if the step allows the change.
     pub fn button(self, leg: &Leg) -> Option<(String, Action)> {
         self.result(leg).ok()?;
-        let vary = ["Vary, with a p99 of ", &number(TAIL), " times the median: "].concat();
+        let vary = format!("Vary, with a p99 of {} times the median: ", number(TAIL));
         let line = leg.line as u32 + 1;
         let (label, act) = match self {
             Change::Vary => (vary.as_str(), Action::Vary(line)),
@@ -121,7 +121,7 @@ fn fixed_ns(leg: &Leg) -> Option<f64> {
 fn with_tail(line: &str, leg: &Leg, numbers: NumberSet) -> String {
     let ns = fixed_ns(leg).unwrap_or(0.0);
     let p99 = time(ns * f64::from(TAIL));
-    let tail = [" p99 ", &p99].concat();
+    let tail = format!(" p99 {p99}");
     let appended = [line.trim_end(), &tail].concat();
     if let Some(step) = read::step(without_bullet(appended.trim()), numbers)
         && step.delays == [Distribution::LogNormal(ns, read::time_ns(&p99).unwrap_or(0.0))]
@@ -131,7 +131,7 @@ fn with_tail(line: &str, leg: &Leg, numbers: NumberSet) -> String {
     // A calculation or a name from the table takes no p99, so its time is written out.
     let indent = line.strip_suffix(line.trim_start()).unwrap_or_default();
     with_amount(
-        &[indent, &leg.written_name, ": ", &time(ns), &tail].concat(),
+        &format!("{indent}{}: {}{tail}", leg.written_name, time(ns)),
         leg.amount,
         leg.count,
         numbers,
@@ -149,7 +149,7 @@ fn with_amount(line: &str, amount: Amount, count: u32, numbers: NumberSet) -> St
         Amount::Fan { need: Some(1), .. } => "first of ".into(),
         Amount::Fan { need: Some(need), .. } => number(need.min(count)) + " of ",
     };
-    [indent, &before, &awaited, &number(count), " × ", &after].concat()
+    format!("{indent}{before}{awaited}{} × {after}", number(count))
 }
 
 /// The text with the trip of the latency number `id`, counted from 1, or with more of it if it is
@@ -160,7 +160,7 @@ pub fn added(setup: &Setup, id: u32) -> Result<String, String> {
     match (step_with_trip(setup, place), setup.text.trim_end()) {
         (Some(leg), _) => changed(setup, leg, Change::More),
         (None, "") => Ok(trip),
-        (None, text) => Ok([text, "\n", &trip].concat()),
+        (None, text) => Ok(format!("{text}\n{trip}")),
     }
 }
 

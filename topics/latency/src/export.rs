@@ -47,7 +47,7 @@ pub fn table(world: &World, view_cache: &ViewCache) -> Table {
 }
 
 pub fn source_url(source: &str, year: &str) -> Option<&'static str> {
-    SOURCES_TSV.lines().find_map(|line| line.strip_prefix(&[source, "\t", year, "\t"].concat()))
+    SOURCES_TSV.lines().find_map(|line| line.strip_prefix(&format!("{source}\t{year}\t")))
 }
 
 fn row(

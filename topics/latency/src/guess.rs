@@ -36,29 +36,23 @@ fn nearest(guess: f64, value: f64) -> Option<(f64, String)> {
 /// the nearest value from any source.
 fn judge(guess: f64, value: f64) -> String {
     let off = |ns: f64| (guess / ns).max(ns / guess);
-    let begin = ["You said ", &time(guess), ". "].concat();
+    let begin = format!("You said {}. ", time(guess));
     let end = if off(value) <= 1.25 {
         "Spot on.".to_string()
     } else if off(value) <= CLOSE {
         "Close enough: within a factor of three.".to_string()
     } else if let Some((ns, names)) = nearest(guess, value).filter(|(ns, _)| off(*ns) <= CLOSE) {
-        ["Close enough to another source: ", &time(ns), " (", &names, ")."].concat()
+        format!("Close enough to another source: {} ({names}).", time(ns))
     } else if let Some((ns, names)) = nearest(guess, value).filter(|(ns, _)| *ns != value) {
         let way = if guess > value { " times too long" } else { " times too short" };
-        [
-            "That is ",
-            &two(off(ns)),
-            way,
-            ", even compared with the nearest source: ",
-            &time(ns),
-            " (",
-            &names,
-            ").",
-        ]
-        .concat()
+        format!(
+            "That is {}{way}, even compared with the nearest source: {} ({names}).",
+            two(off(ns)),
+            time(ns)
+        )
     } else {
         let way = if guess > value { " times too long." } else { " times too short." };
-        ["That is ", &two(off(value)), way].concat()
+        format!("That is {}{way}", two(off(value)))
     };
     begin + &end
 }

@@ -139,7 +139,7 @@ impl Leg {
     /// Such as “shards × 100”, for its label or a short form of it.
     pub fn counted(&self, label: &str) -> String {
         if self.count > 1 {
-            [label, " × ", &words::number(self.count)].concat()
+            format!("{label} × {}", words::number(self.count))
         } else {
             label.into()
         }
@@ -152,7 +152,7 @@ impl Leg {
         }
         let how = if self.is_parallel() { " in parallel" } else { " in series" };
         if self.count > 1 {
-            [label, ", ", &words::number(self.count), how].concat()
+            format!("{label}, {}{how}", words::number(self.count))
         } else {
             label.into()
         }

@@ -48,7 +48,7 @@ impl Settings {
             }
             Preset::FanOut => FAN_OUT.replace(
                 "{servers}",
-                &[&number(self.servers), ":\n    first of ", &number(self.replicas)].concat(),
+                &format!("{}:\n    first of {}", number(self.servers), number(self.replicas)),
             ),
             Preset::Cache => CACHE.replace("{hit}", &number(self.hit_ratio.to_integer())),
             Preset::Calls => self.calls_text(),

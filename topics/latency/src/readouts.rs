@@ -102,8 +102,11 @@ impl Readouts for World {
             |broken: Option<String>| broken.map_or(Verdict::Holds, |why| Verdict::Broken(0, why));
         let link = |line: usize| {
             let label = path.lines.get(line).map_or("", |line| line.label.as_str());
-            ["[", &label.replace(['[', ']', '(', ')'], ""), "](", &subjects::step(line).word(), ")"]
-                .concat()
+            format!(
+                "[{}]({})",
+                label.replace(['[', ']', '(', ')'], ""),
+                subjects::step(line).word()
+            )
         };
         let budget = Budget::of(&self.setup);
         let missed = budget.as_ref().and_then(|budget| {
@@ -122,8 +125,8 @@ impl Readouts for World {
                 }
             };
             let most = slowest(self)
-                .map(|line| ["; slow requests spend most of their time in ", &link(line)].concat());
-            let without = unread_lines(self).map(|without| [" (", &without, ")"].concat());
+                .map(|line| format!("; slow requests spend most of their time in {}", link(line)));
+            let without = unread_lines(self).map(|without| format!(" ({without})"));
             Some([why, most.unwrap_or_default(), without.unwrap_or_default()].concat())
         });
         let fast = path.lines.iter().position(|line| line.too_fast);
@@ -134,13 +137,13 @@ impl Readouts for World {
             } else {
                 "; the results leave out this line"
             };
-            ["line ", &(line + 1).to_string(), ": ", &fault.why, rest].concat()
+            format!("line {}: {}{rest}", (line + 1), fault.why)
         });
         let mut all = vec![Invariant::Read.judged(verdict(fault))];
         // After a parse error the request is incomplete, so show the remaining checks only if they
         // fail.
         if faults == 0 || fast.is_some() {
-            let why = fast.map(|line| [&link(line), " is faster than light"].concat());
+            let why = fast.map(|line| format!("{} is faster than light", link(line)));
             all.push(Invariant::Light.judged(verdict(why)));
         }
         if let Some(budget) = budget.filter(|_| faults == 0 || missed.is_some()) {
@@ -179,7 +182,7 @@ impl World {
             1 => "how long the request takes".to_string(),
             // If a formula gives the median, it is exact, so the label does not mention samples.
             _ if outcome.median_error == 0.0 => "the request’s median".to_string(),
-            n => ["the request’s median, from ", &grouped(n as i64), " samples"].concat(),
+            n => format!("the request’s median, from {} samples", grouped(n as i64)),
         };
         let mut p99_label = if outcome.p99 <= outcome.median {
             "99th percentile: at most one request in a hundred takes longer"
@@ -198,7 +201,7 @@ impl World {
             median_label = "no step yet".into();
             p99_label = median_label.clone();
         } else if let Some(without) = unread_lines(self) {
-            median_label = [&median_label, ", ", &without].concat();
+            median_label = format!("{median_label}, {without}");
         }
         vec![
             self.time_readout("median", outcome.median, median(self), median_label),
@@ -212,8 +215,10 @@ impl World {
         let Some(budget) = Budget::of(&self.setup) else { return Vec::new() };
         let label = match budget.standing {
             Standing::TooClose => {
-                ["between p99 and the budget: too close to call, as ", &budget.uncertainty()]
-                    .concat()
+                format!(
+                    "between p99 and the budget: too close to call, as {}",
+                    budget.uncertainty()
+                )
             }
             Standing::Kept => "p99 is below the budget by this time".into(),
             Standing::Missed => "p99 is over the budget by this time".into(),
@@ -239,7 +244,7 @@ impl World {
             slowest(self).and_then(|line| Some((line, outcome.rows.get(line)?)))
         {
             let name = self.setup.path.lines.get(line).map_or("", |line| line.label.as_str());
-            let label = ["of the time of slow requests is spent in: ", name].concat();
+            let label = format!("of the time of slow requests is spent in: {name}");
             all.push(Readout {
                 key: "share",
                 value: Some(slow_share(&outcome, row.slow.counts) * 100.0),
@@ -260,7 +265,7 @@ impl World {
                     key,
                     row.p99,
                     said,
-                    ["p99 of this part alone: ", &leg.arranged_label()].concat(),
+                    format!("p99 of this part alone: {}", leg.arranged_label()),
                 ));
             }
         }
@@ -276,15 +281,12 @@ impl World {
     fn current_number_readouts(&self) -> Vec<Readout> {
         let Some(it) = &self.number(self.current_number()) else { return Vec::new() };
         let long = humanised(it.ns);
-        let label = [
+        let label = format!(
+            "{}{}{}; {long} if a nanosecond were a second",
             story::aside(self),
             it.name,
-            &story::conditions(it),
-            "; ",
-            &long,
-            " if a nanosecond were a second",
-        ]
-        .concat();
+            story::conditions(it)
+        );
         // A readout without a label is not shown. These two are shown only while the picture has
         // their numbers.
         let is_drawn = self.shows_numbers() && story::moved_trip(self).is_none();
@@ -299,7 +301,7 @@ impl World {
         });
         if let Some(before) = self.compared_with().and_then(|place| self.number(place)) {
             let times = it.ns / before.ns;
-            let label = if_drawn(["as long as ", before.name].concat());
+            let label = if_drawn(format!("as long as {}", before.name));
             all.push(Readout {
                 key: "times",
                 value: Some(times),

@@ -123,7 +123,7 @@ impl User {
     pub fn line(self) -> String {
         match self {
             User::Amsterdam => "ocean".into(),
-            _ => [self.label(), " to California ", &time(self.round_trip_ns())].concat(),
+            _ => format!("{} to California {}", self.label(), time(self.round_trip_ns())),
         }
     }
 }

@@ -90,7 +90,7 @@ fn total(world: &World) -> Total {
     let unread: Vec<_> =
         setup.path.faults().filter_map(|(line, _)| setup.text.lines().nth(line)).collect();
     let left_out = match unread.as_slice() {
-        [line] => ["without “", &shortened(line.trim(), MOST_QUOTED), "”"].concat(),
+        [line] => format!("without “{}”", shortened(line.trim(), MOST_QUOTED)),
         _ => costs::unread_lines(world).unwrap_or_default(),
     };
     let value = if setup.legs.is_empty() {
@@ -99,7 +99,7 @@ fn total(world: &World) -> Total {
         calculated(world, setup.outcome().median)
     };
     if setup.path.varies() {
-        let detail = ["p99 ", &costs::p99(world)].concat();
+        let detail = format!("p99 {}", costs::p99(world));
         return Total { label: "Total (median)", value: costs::median(world), detail, left_out };
     }
     Total { label: "Total", value, detail: String::new(), left_out }
@@ -114,9 +114,9 @@ fn budget(world: &World, ns: f64) -> Note {
     let result = match budget.standing {
         Standing::TooClose => "too close to call".to_string(),
         Standing::Kept => budget.margin() + " to spare",
-        Standing::Missed => ["over by ", &budget.margin()].concat(),
+        Standing::Missed => format!("over by {}", budget.margin()),
     };
-    let range = [&part(world.setup.outcome().within.unwrap_or(0.0)), "% in time"].concat();
+    let range = format!("{}% in time", part(world.setup.outcome().within.unwrap_or(0.0)));
     Note { result, range, ..Note::default() }
 }
 
@@ -129,7 +129,7 @@ fn step_note(world: &World, i: usize) -> Note {
         return Note { result: "never runs".into(), ..Note::default() };
     }
     let [median, p99] = step_times(row);
-    let range = if median == p99 { String::new() } else { ["p99 ", &p99].concat() };
+    let range = if median == p99 { String::new() } else { format!("p99 {p99}") };
     let rough = slow_phrase(&outcome, row).unwrap_or_default();
     let result =
         if !row.drawn && row.median == row.p99 { calculated(world, row.median) } else { median };

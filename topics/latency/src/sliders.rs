@@ -55,7 +55,7 @@ impl<'a> Number<'a> {
             "km" | "miles" => "distance",
             _ => "time",
         };
-        [step, ": ", kind].concat()
+        format!("{step}: {kind}")
     }
 
     fn round_values(&self) -> Vec<f64> {

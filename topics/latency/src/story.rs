@@ -18,15 +18,15 @@ use sim::Micros;
 pub fn conditions(number: &Number) -> String {
     let is_in_name = number.name.contains(number.conditions)
         || (number.conditions == "round trip" && number.name.ends_with("and back"));
-    if is_in_name { String::new() } else { [", ", number.conditions].concat() }
+    if is_in_name { String::new() } else { format!(", {}", number.conditions) }
 }
 
 /// Formats the ratio of two latencies: “200 times as long as” or “1/15 of the time of”.
 fn ratio_in_words(times: f64) -> String {
     match times {
         times if times > 0.95 && times < 1.05 => "as long as".into(),
-        times if times > 0.1 => [&two(times), " times as long as"].concat(),
-        times => ["1/", &two(1.0 / times), " of the time of"].concat(),
+        times if times > 0.1 => format!("{} times as long as", two(times)),
+        times => format!("1/{} of the time of", two(1.0 / times)),
     }
 }
 
@@ -34,7 +34,7 @@ fn ratio_in_words(times: f64) -> String {
 pub fn sources_text(world: &World, place: usize) -> String {
     let one = |(ns, derived, names): &(f64, bool, Vec<&str>)| {
         let about = if *derived { "computed from a rate, " } else { "" };
-        [&time(*ns), ": ", about, &names.join(", ")].concat()
+        format!("{}: {about}{}", time(*ns), names.join(", "))
     };
     world.number_set().values(place).iter().map(one).collect::<Vec<_>>().join(" · ")
 }
@@ -49,8 +49,11 @@ pub fn moved_trip(world: &World) -> Option<String> {
     let has_globe = !world.is_table_open && !settings.table();
     let is_moved = has_globe && world.current_number() == OCEAN && settings.user != User::Amsterdam;
     is_moved.then(|| {
-        [settings.user.label(), " to California and back: ", &time(settings.user.round_trip_ns())]
-            .concat()
+        format!(
+            "{} to California and back: {}",
+            settings.user.label(),
+            time(settings.user.round_trip_ns())
+        )
     })
 }
 
@@ -74,30 +77,26 @@ pub fn number_caption(world: &World, at: Micros) -> Event {
         };
     };
     if let Some(trip) = moved_trip(world) {
-        let text = ["From Amsterdam, it takes ", &time(it.ns), "."].concat();
+        let text = format!("From Amsterdam, it takes {}.", time(it.ns));
         return Event {
             at,
-            head: [aside(world), &trip, "."].concat(),
+            head: format!("{}{trip}.", aside(world)),
             text,
             tone: Tone::Plain,
             subject: Some(number(place)),
         };
     }
-    let head = [aside(world), it.name, ": ", &time(it.ns), &conditions(&it), "."].concat();
+    let head = format!("{}{}: {}{}.", aside(world), it.name, time(it.ns), conditions(&it));
     let with = world.compared_with().and_then(|place| world.number(place));
     let mut text = match with {
-        Some(with) => [
-            "This is ",
-            &ratio_in_words(it.ns / with.ns),
-            " “",
+        Some(with) => format!(
+            "This is {} “{}” ({}).",
+            ratio_in_words(it.ns / with.ns),
             with.name,
-            "” (",
-            &time(with.ns),
-            ").",
-        ]
-        .concat(),
+            time(with.ns)
+        ),
         None => {
-            ["If a nanosecond were a second, this would take ", &humanised(it.ns), "."].concat()
+            format!("If a nanosecond were a second, this would take {}.", humanised(it.ns))
         }
     };
     // Append as many sentences of the number’s note as fit. Stop at the first one that cites a
@@ -112,7 +111,7 @@ pub fn number_caption(world: &World, at: Micros) -> Event {
         if letters(&head) + letters(&text) + letters(sentence) + 2 > CAPTION {
             break;
         }
-        text = [text.trim_end(), " ", sentence].concat();
+        text = format!("{} {sentence}", text.trim_end());
     }
     Event {
         at,
@@ -143,8 +142,7 @@ pub fn path_given(setup: &Setup, at: Micros) -> Event {
                 "Its bar is as long as the step takes."
             };
             (
-                ["A request with one step: ", &shortened(setup.title().unwrap_or(WHOLE)), "."]
-                    .concat(),
+                format!("A request with one step: {}.", shortened(setup.title().unwrap_or(WHOLE))),
                 text.into(),
             )
         }
@@ -190,10 +188,9 @@ pub fn path(world: &World, at: Micros) -> Event {
         Some((previous, ns)) if !setup.path.varies() => {
             let name = match previous.title() {
                 None => "the previous request".to_string(),
-                Some(title) => ["“", &shortened(title), "”"].concat(),
+                Some(title) => format!("“{}”", shortened(title)),
             };
-            ["This is ", &ratio_in_words(outcome.median / ns), " ", &name, " (", &time(ns), ")."]
-                .concat()
+            format!("This is {} {name} ({}).", ratio_in_words(outcome.median / ns), time(ns))
         }
         _ if !setup.path.varies() => "Every request takes the same time.".into(),
         _ if has_one_step => PERCENTILES.into(),
@@ -202,8 +199,9 @@ pub fn path(world: &World, at: Micros) -> Event {
     let head =
         match setup.path.varies() || setup.path.body.is_empty() || setup.path.budget.is_some() {
             true => costs::verdict(world),
-            false => [&shortened(setup.title().unwrap_or(WHOLE)), ": ", &time(outcome.median), "."]
-                .concat(),
+            false => {
+                format!("{}: {}.", shortened(setup.title().unwrap_or(WHOLE)), time(outcome.median))
+            }
         };
     Event { at, head, text, tone: Tone::Plain, subject: None }
 }

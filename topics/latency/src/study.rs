@@ -123,7 +123,7 @@ impl Study for LatencyDistribution {
         let mut marks = Vec::new();
         let mut note = "sampled in your browser".to_string();
         if self.done > 0 {
-            note = [&grouped(i64::from(self.done)), " requests sampled"].concat();
+            note = format!("{} requests sampled", grouped(i64::from(self.done)));
             if let Some((budget, _)) = setup.path.budget {
                 // Take the over-budget share from `outcome` so that it matches the rest of the
                 // page. The histogram bins would give a slightly different value.
@@ -132,9 +132,10 @@ impl Study for LatencyDistribution {
                     if share <= 0.0 { "0".to_string() } else { percent_number(share / 100.0) };
                 let said =
                     if share > 0.0 && share < 0.01 { "fewer than 0.01".to_string() } else { said };
-                note =
-                    [&note, "; ", &said, "% take longer than the budget of ", &exact_time(budget)]
-                        .concat();
+                note = format!(
+                    "{note}; {said}% take longer than the budget of {}",
+                    exact_time(budget)
+                );
                 if budget / MS >= low && budget / MS <= high {
                     let label = "budget".to_string();
                     marks.push(Mark {

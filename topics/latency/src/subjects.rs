@@ -53,7 +53,7 @@ impl Subjects for World {
 
     fn state(&self, subject: Subject) -> Option<String> {
         if let Some(line) = step_of(self, subject) {
-            return Some(["median / p99: ", &costs::median_and_p99(self, line)].concat());
+            return Some(format!("median / p99: {}", costs::median_and_p99(self, line)));
         }
         let place = number_of(subject)?;
         let number = self.number(place)?;
@@ -65,7 +65,7 @@ impl Subjects for World {
             return Some(time(number.ns));
         }
         let role = if self.current_number() == place { "current number" } else { "in the table" };
-        Some([role, ": ", &time(number.ns), "; ", &story::sources_text(self, place)].concat())
+        Some(format!("{role}: {}; {}", time(number.ns), story::sources_text(self, place)))
     }
 
     /// Describes the picture for screen readers.
@@ -81,7 +81,7 @@ impl Subjects for World {
             return sentences.join(" ");
         }
         if !self.shows_numbers() {
-            return [WATERFALL, " ", &total(self)].concat();
+            return format!("{WATERFALL} {}", total(self));
         }
         if self.is_named_journey() && !self.is_table_open && !self.setup.settings.table() {
             let mut sentences = vec![WATERFALL.into(), total(self)];
@@ -90,19 +90,16 @@ impl Subjects for World {
         }
         let Some(it) = self.number(self.current_number()) else { return String::new() };
         let current = story::moved_trip(self).unwrap_or_else(|| {
-            [
+            format!(
+                "{}, {} ({})",
                 it.name,
-                ", ",
-                &time(it.ns),
-                " (",
-                &story::sources_text(self, self.current_number()),
-                ")",
-            ]
-            .concat()
+                time(it.ns),
+                story::sources_text(self, self.current_number())
+            )
         });
         let trips =
             "Trips from the shortest to the longest, each with its time. The current one is ";
-        [trips, &current, ". The request: ", &total(self)].concat()
+        format!("{trips}{current}. The request: {}", total(self))
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {
@@ -122,30 +119,23 @@ impl Subjects for World {
             let outcome = self.setup.outcome();
             let row = outcome.rows.get(line)?;
             let label = &self.setup.path.lines.get(line)?.label;
-            let most = slow_phrase(&outcome, row)
-                .map(|phrase| ["; ", &phrase].concat())
-                .unwrap_or_default();
-            return Some(
-                ["Step ", label, ": median / p99 ", &median_and_p99(self, line), &most, "."]
-                    .concat(),
-            );
+            let most =
+                slow_phrase(&outcome, row).map(|phrase| format!("; {phrase}")).unwrap_or_default();
+            return Some(format!(
+                "Step {label}: median / p99 {}{most}.",
+                median_and_p99(self, line)
+            ));
         }
         let place = number_of(subject).filter(|place| self.shown(*place))?;
         let it = self.number(place)?;
-        let why = if it.why.is_empty() { String::new() } else { [" ", it.why].concat() };
-        Some(
-            [
-                it.name,
-                ": ",
-                &time(it.ns),
-                &story::conditions(&it),
-                "; ",
-                &story::sources_text(self, place),
-                ".",
-                &why,
-            ]
-            .concat(),
-        )
+        let why = if it.why.is_empty() { String::new() } else { format!(" {}", it.why) };
+        Some(format!(
+            "{}: {}{}; {}.{why}",
+            it.name,
+            time(it.ns),
+            story::conditions(&it),
+            story::sources_text(self, place)
+        ))
     }
 }
 

@@ -80,8 +80,8 @@ fn only_a_step_that_takes_most_of_the_time_is_named() {
         broken.unwrap_or_else(|| panic!("{text}: within the budget"))
     };
     for time in ["25 ms", "10 ms p99 60 ms"] {
-        let text = ["a", "b", "c", "d"].map(|name| [name, " ", time].concat()).join("\n");
-        let why = said(&["budget 40 ms\n", &text].concat());
+        let text = ["a", "b", "c", "d"].map(|name| format!("{name} {time}")).join("\n");
+        let why = said(&format!("budget 40 ms\n{text}"));
         assert!(!why.contains("most of their time"), "{why}");
     }
     for text in ["budget 40 ms\na 1 ms\nb 60 ms", "budget 40 ms\na 1 ms\nb 10 ms p99 60 ms"] {

@@ -92,6 +92,6 @@ impl Trip {
 
     /// Such as “200 reads from memory”.
     pub fn counted(self, count: &str) -> String {
-        [count, " ", &if count == "1" { self.one() } else { self.many() }].concat()
+        format!("{count} {}", if count == "1" { self.one() } else { self.many() })
     }
 }

@@ -76,7 +76,7 @@ fn no_part_of_a_configuration_causes_a_panic() {
             for part in [
                 text[..at].to_string(),
                 text[at..].to_string(),
-                [&text[..at], "é\\", &text[at..]].concat(),
+                format!("{}é\\{}", &text[..at], &text[at..]),
             ] {
                 let mut paste = Paste::of(&load_balancing::import::CONFIGURATION);
                 paste.push(part.as_bytes());

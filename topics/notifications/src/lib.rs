@@ -89,7 +89,7 @@ impl Explainer for World {
             picture::plan::retries_door(&self.settings),
         ));
         for channel in self.lanes().map(|lane| lane.channel) {
-            let text = ["Rate limiting: the limit of the ", channel.noun(), " provider"].concat();
+            let text = format!("Rate limiting: the limit of the {} provider", channel.noun());
             links.push(RelatedLink::Link(text, picture::plan::limit_door(channel)));
         }
         if self.cap.is_some() {

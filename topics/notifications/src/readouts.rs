@@ -51,7 +51,7 @@ impl Readouts for World {
             Readout::count(
                 "workers",
                 lane.workers as usize,
-                &["workers for ", lane.channel.noun()].concat(),
+                &format!("workers for {}", lane.channel.noun()),
             ),
             ESTIMATE.readout("average", "average", "on average, by the estimate"),
             Readout {

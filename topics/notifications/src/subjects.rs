@@ -34,7 +34,7 @@ pub fn state(world: &World, thing: Thing) -> String {
     match thing {
         Thing::Queue(channel) => {
             let lane = world.lane(channel);
-            ["holds ", &count(lane.messages_in(lane.waiting()) as usize, "message")].concat()
+            format!("holds {}", count(lane.messages_in(lane.waiting()) as usize, "message"))
         }
         Thing::Workers(channel) => {
             let lane = world.lane(channel);
@@ -45,8 +45,8 @@ pub fn state(world: &World, thing: Thing) -> String {
             )
         }
         Thing::Provider(channel) => {
-            ["has sent ", &count(world.lane(channel).tally.sent as usize, "message")].concat()
+            format!("has sent {}", count(world.lane(channel).tally.sent as usize, "message"))
         }
-        Thing::Phone => ["shows ", &count(world.shown(), "notification")].concat(),
+        Thing::Phone => format!("shows {}", count(world.shown(), "notification")),
     }
 }

@@ -43,7 +43,7 @@ pub fn design(settings: &Settings) -> String {
         Incident::GitHub => github(settings),
         Incident::Netflix => netflix(settings),
     };
-    ["design 2\n", &lines].concat()
+    format!("design 2\n{lines}")
 }
 
 pub fn studio_link(design: &str) -> String {

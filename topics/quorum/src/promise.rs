@@ -187,8 +187,10 @@ impl Protocol {
         let is_even = spread.iter().take(centres).all(|replicas| *replicas == spread[0]);
         match () {
             () if self.always_succeeds(kind) => {
-                ["1 or ", if self.setup.settings.hinted_handoff { "a hint" } else { "a timeout" }]
-                    .concat()
+                format!(
+                    "1 or {}",
+                    if self.setup.settings.hinted_handoff { "a hint" } else { "a timeout" }
+                )
             }
             () if self.is_local(kind) => format!("{needed} in centre {}", dc + 1),
             () if self.waits_for_each_dc(kind) && is_even => {

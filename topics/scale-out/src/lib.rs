@@ -63,7 +63,7 @@ impl Explainer for World {
             .iter()
             .rfind(|stage| self.system.shows(stage.adds))
             .unwrap_or(&stages::STAGES[0]);
-        let design = ["#/design?example=", stage.key, "&play=1"].concat();
+        let design = format!("#/design?example={}&play=1", stage.key);
         let links = [
             ("Open the assumptions as a sheet", self.sheet_link()),
             ("Load-test a design at this stage", design),

@@ -104,7 +104,7 @@ impl Stage {
 
     /// The load on the limit that forces this stage. Above 1, the stage is needed.
     pub fn load_ratio(&self, estimate: &Estimate) -> f64 {
-        estimate.value(&[self.key, "_need"].concat())
+        estimate.value(&format!("{}_need", self.key))
     }
 
     pub fn is_needed(&self, estimate: &Estimate) -> bool {

@@ -47,7 +47,7 @@ impl World {
             Cdn => self.estimate.fill_template("{traffic}"),
             SecondSite => count(value("machines") as usize / 2, "host"),
             Balancer => self.estimate.fill_template("{requests}/s"),
-            Monitoring => ["of ", &counted("machines", "host")].concat(),
+            Monitoring => format!("of {}", counted("machines", "host")),
             Sessions => "all logins".into(),
             Web => counted("web_servers", "server"),
             Queue => "slow jobs".into(),

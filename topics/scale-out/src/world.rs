@@ -169,11 +169,10 @@ impl World {
             }
             Action::Add(key) => {
                 let stage = STAGES.iter().find(|stage| stage.key == key).ok_or_else(|| {
-                    [
-                        "name one of these parts: ",
-                        &STAGES.each_ref().map(|stage| stage.key).join(", "),
-                    ]
-                    .concat()
+                    format!(
+                        "name one of these parts: {}",
+                        STAGES.each_ref().map(|stage| stage.key).join(", ")
+                    )
                 })?;
                 self.may_add(stage)?;
                 self.system.built |= 1 << stage.adds as u16;
@@ -190,7 +189,7 @@ impl World {
                     if is_only_machine {
                         "The only machine crashes.".into()
                     } else {
-                        [failure.name(), "."].concat()
+                        format!("{}.", failure.name())
                     },
                     None,
                 )

@@ -29,7 +29,7 @@ impl Actions for World {
             at,
             Tone::Warn,
             &head,
-            &["The run so far is computed anew. ", &self.summary()].concat(),
+            &format!("The run so far is computed anew. {}", self.summary()),
         );
         Ok(())
     }

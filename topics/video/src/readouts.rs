@@ -15,7 +15,7 @@ const QUICK: Claim =
 const QUICK_START: Micros = 3 * SECOND;
 
 pub fn dollars(amount: u32) -> String {
-    ["$", &number(amount)].concat()
+    format!("${}", number(amount))
 }
 
 /// A time, written as the picture writes it.

@@ -89,7 +89,7 @@ impl Subjects for World {
         self.followable().contains(&subject).then(|| match subject {
             CDN => "The CDN".into(),
             Subject { kind: WORKER, id } => format!("Worker {id}"),
-            _ => ["The ", subject.kind].concat(),
+            _ => format!("The {}", subject.kind),
         })
     }
 

@@ -204,6 +204,6 @@ pub trait Subjects: Simulation {
     }
     /// A sentence about the highlighted object, for screen readers.
     fn about(&self, subject: Subject) -> Option<String> {
-        Some([&self.name(subject)?, ": ", &self.state(subject)?, "."].concat())
+        Some(format!("{}: {}.", self.name(subject)?, self.state(subject)?))
     }
 }

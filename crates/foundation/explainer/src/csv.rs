@@ -59,7 +59,7 @@ impl Cell {
 }
 
 fn quoted(text: &str) -> String {
-    ["\"", &text.replace('"', "\"\""), "\""].concat()
+    format!("\"{}\"", text.replace('"', "\"\""))
 }
 
 fn is_number(text: &str) -> bool {

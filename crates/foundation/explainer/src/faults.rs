@@ -206,7 +206,7 @@ impl Move {
 /// The usual `Plan::sentence`, for a topic that logs each action.
 pub fn logged_sentence(step: &Move, events: &[Event]) -> String {
     let head = events.first().map_or(&step.label, |event| &event.head);
-    [head.trim_end_matches('.'), "."].concat()
+    format!("{}.", head.trim_end_matches('.'))
 }
 
 /// A run's settings as the topic's own type.

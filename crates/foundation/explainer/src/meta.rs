@@ -68,7 +68,7 @@ pub const AGREES_WITH: &str =
 impl Meta {
     /// `first` as a link.
     pub fn first_link(&self) -> link::Link {
-        link::parse(&["#/", self.slug, "?", self.first].concat()).0
+        link::parse(&format!("#/{}?{}", self.slug, self.first)).0
     }
 
     /// The lines of `agreement`, as readers see them: “1,200 replies: Redis 7.0”.
@@ -76,7 +76,7 @@ impl Meta {
         let line = |line: &str| {
             let (cases, what) = line.split_once(' ')?;
             let cases: i64 = cases.parse().ok()?;
-            Some([&*sim::decimal::grouped(cases), " ", what].concat())
+            Some(format!("{} {what}", sim::decimal::grouped(cases)))
         };
         self.agreement.lines().filter_map(line).collect()
     }

@@ -189,9 +189,9 @@ impl Table {
             out
         };
         let line = |row: &Vec<String>| {
-            ["| ", &row.iter().map(cell).collect::<Vec<_>>().join(" | "), " |\n"].concat()
+            format!("| {} |\n", row.iter().map(cell).collect::<Vec<_>>().join(" | "))
         };
-        let rule = ["|", &" --- |".repeat(self.head.len()), "\n"].concat();
+        let rule = format!("|{}\n", " --- |".repeat(self.head.len()));
         [line(&self.head), rule, self.rows.iter().map(line).collect()].concat()
     }
 }

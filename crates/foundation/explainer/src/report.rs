@@ -63,7 +63,7 @@ fn singular(label: &str) -> String {
     }
     let (noun, comma) = words[subject].split_at(words[subject].trim_end_matches(',').len());
     words[subject] = match noun.strip_suffix("ies") {
-        Some(stem) => [stem, "y", comma].concat(),
+        Some(stem) => format!("{stem}y{comma}"),
         None => [&noun[..noun.len() - 1], comma].concat(),
     };
     if let Some(verb) = words.get_mut(subject + 1) {

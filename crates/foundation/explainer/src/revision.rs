@@ -79,9 +79,8 @@ pub fn opened(meta: &Meta, link: &Link) -> (Link, Option<String>) {
         Some(since) => {
             let changes: Vec<_> =
                 since.iter().filter(|it| it.affects(&link)).map(|it| it.what).collect();
-            (!changes.is_empty()).then(|| {
-                ["Made with an earlier model. Since then: ", &changes.join("; "), "."].concat()
-            })
+            (!changes.is_empty())
+                .then(|| format!("Made with an earlier model. Since then: {}.", changes.join("; ")))
         }
     };
     (link, line)

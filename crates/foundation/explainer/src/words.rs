@@ -43,7 +43,7 @@ pub fn count(n: impl TryInto<i64>, what: &str) -> String {
 }
 
 fn with_noun(number: String, what: &str) -> String {
-    [number.as_str(), " ", what, if number == "1" { "" } else { "s" }].concat()
+    format!("{number} {what}{}", if number == "1" { "" } else { "s" })
 }
 
 /// “1 entry”, “2,000 entries”.
@@ -85,7 +85,7 @@ pub fn bytes_and_unit(bytes: u64) -> (String, &'static str) {
 /// A size: “1 byte”, “12.5 kB”, “250 MB”.
 pub fn bytes(bytes: u64) -> String {
     let (number, unit) = bytes_and_unit(bytes);
-    [&number, "\u{a0}", unit].concat()
+    format!("{number}\u{a0}{unit}")
 }
 
 /// A time that changes from frame to frame. It keeps its decimal, so that the text keeps its width:

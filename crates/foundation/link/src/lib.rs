@@ -66,7 +66,7 @@ pub const NO_SUCH_SUBJECT: &str = "there is no explainer with this name; choose 
 pub fn typed(label: &str, text: &str) -> String {
     match text.trim() {
         "" => label.into(),
-        text => [label, ": ", text].concat(),
+        text => format!("{label}: {text}"),
     }
 }
 
@@ -109,7 +109,7 @@ fn with_brackets(action: &str) -> String {
     let action =
         if action.contains('(') { action.to_string() } else { action.replacen("%28", "(", 1) };
     match action.strip_suffix("%29") {
-        Some(open) => [open, ")"].concat(),
+        Some(open) => format!("{open})"),
         None => action,
     }
 }

@@ -9,7 +9,7 @@ pub fn read(bundle: &str) -> Result<Vec<Exercise>, FileError> {
     let read_one = |(path, text): (&str, &str)| {
         let (topic, file) = path.split_once('/').unwrap_or_default();
         let exercise = match slug_of(file) {
-            Some(slug) => markdown::parse(text, Origin::Ours([topic, "/", slug].concat()), topic),
+            Some(slug) => markdown::parse(text, Origin::Ours(format!("{topic}/{slug}")), topic),
             None => Err((1, "name the file like 01-smallest-read.md, the easiest first".into())),
         };
         exercise.map_err(|(line, why)| FileError {
@@ -26,7 +26,7 @@ pub fn read(bundle: &str) -> Result<Vec<Exercise>, FileError> {
 pub fn bundle(topic: &str) -> std::io::Result<String> {
     let folder = explainer::topic_folder(topic).join("exercises");
     if folder.exists() {
-        library::bundle_folder(folder, &[topic, "/"].concat())
+        library::bundle_folder(folder, &format!("{topic}/"))
     } else {
         Ok(String::new())
     }

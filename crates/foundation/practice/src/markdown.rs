@@ -167,7 +167,7 @@ fn described(mut exercise: Exercise) -> Result<Exercise, LineError> {
         exercise.seconds = (takes / SECOND) as u32;
     }
     if let Some(line) = exercise.get(Key::TaughtIn) {
-        let named = link::parse(&["#/?lesson=", line.code()].concat()).0.lesson;
+        let named = link::parse(&format!("#/?lesson={}", line.code())).0.lesson;
         let (lesson, number) =
             named.ok_or(line.error("write a lesson and a step, such as `majority.2`"))?;
         exercise.taught_in = Some((lesson, number - 1));

@@ -65,7 +65,7 @@ impl Run {
             }
         }
         let line = exercise.require(lines[0].0)?.line;
-        refuse(&link::parse(&["#/?", &step.state].concat()).1, line)?;
+        refuse(&link::parse(&format!("#/?{}", step.state)).1, line)?;
         let mut attempt = Attempt::new(revision::opened(entry.meta, &step.link()).0, step.until);
         // Of two values for one setting, the later counts.
         for (key, value) in std::mem::take(&mut attempt.link.parts) {

@@ -128,7 +128,7 @@ impl Solver<'_> {
     }
 
     fn in_words(&self, value: f64) -> String {
-        [&self.label, " ", &with_unit(value, &self.unit)].concat().trim().into()
+        format!("{} {}", self.label, with_unit(value, &self.unit)).trim().into()
     }
 
     /// The answer that the one run's readouts give.

@@ -26,7 +26,7 @@ pub fn with_exercises<'a>(page: &str, exercises: impl IntoIterator<Item = &'a Ex
 
 /// The fragment of one of those pages with all exercises of these topics.
 pub fn with_topics(page: &str, topics: &[&str]) -> String {
-    ["#/", page, "?", TOPICS, "=", &topics.join(",")].concat()
+    format!("#/{page}?{TOPICS}={}", topics.join(","))
 }
 
 pub fn of_variant(exercise: &Exercise, seed: u64) -> Link {

@@ -67,7 +67,7 @@ impl Number {
         }
         let value_of = |whole: &[Group], fraction: &str| {
             finite(
-                decimal::parse(&[sign, first, &joined(whole), ".", fraction, exponent].concat()),
+                decimal::parse(&format!("{sign}{first}{}.{fraction}{exponent}", joined(whole))),
                 source,
             )
         };

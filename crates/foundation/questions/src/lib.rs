@@ -174,7 +174,7 @@ impl Question {
 
     /// What a figure's link calls the chart of one of the settings.
     pub fn chart_name(&self, setting: &Setting) -> String {
-        [self.name, ".", setting.key].concat()
+        format!("{}.{}", self.name, setting.key)
     }
 }
 

@@ -60,7 +60,7 @@ impl Parser {
         }
         let Some(property) = line.strip_prefix("- ") else {
             let setting = question.settings.last_mut().ok_or("only a setting has a sentence")?;
-            setting.sentence = [&setting.sentence, " ", line].concat().trim().into();
+            setting.sentence = format!("{} {line}", setting.sentence).trim().into();
             return Ok(());
         };
         let (name, value) = property.split_once(": ").ok_or("write a name, a colon and a value")?;
@@ -236,7 +236,7 @@ impl Property {
 
     fn link(&self) -> Result<Link, String> {
         let (link, complaints) =
-            link::parse(&["#/", self.slug, "?", code_and_rest(self.value)?.0.trim()].concat());
+            link::parse(&format!("#/{}?{}", self.slug, code_and_rest(self.value)?.0.trim()));
         complaints.first().map_or(Ok(link), |it| Err(format!("{}: {}", it.part, it.why)))
     }
 

@@ -77,7 +77,7 @@ impl Unit {
                 let (value, unit) = in_byte_unit(value);
                 with_unit(value, unit)
             }
-            Unit::Dollars => ["$", &rounded(to_three_digits(value))].concat(),
+            Unit::Dollars => format!("${}", rounded(to_three_digits(value))),
             Unit::Noun { one, many } => {
                 with_unit(value, if rounded(value) == "1" { one } else { many })
             }

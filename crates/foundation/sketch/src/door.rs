@@ -42,7 +42,7 @@ impl Sketch {
 
     /// Makes an area open a link. Draw a `door_sign` in it.
     pub fn door_handle(&mut self, area: Area, name: &str, link: &str) {
-        self.clickable(area, &["Open the explainer: ", name].concat(), link.into());
+        self.clickable(area, &format!("Open the explainer: {name}"), link.into());
     }
 
     /// An open door, `size` high.

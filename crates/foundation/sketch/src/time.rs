@@ -95,7 +95,7 @@ impl Sketch {
         for at in
             (scale.from.div_ceil(step)..=scale.to / step).take(MOST_TICKS).map(|index| index * step)
         {
-            let words = [&decimal::trimmed(at as f64 / unit as f64, 3), " ", name].concat();
+            let words = format!("{} {name}", decimal::trimmed(at as f64 / unit as f64, 3));
             self.label(
                 Text::soft(&words).optional(),
                 Place::below(Point::new(scale.x(at), scale.plot.bottom())),

@@ -169,7 +169,7 @@ pub fn every_steps_words_fit_their_places(topic: &Registration) {
         limit("the task", at.step.task.as_ref().map_or("", |task| &task.text), 200);
         for player in [&at.begun(), &player] {
             let caption =
-                player.events().last().map(|event| [&event.head, " ", &event.text].concat());
+                player.events().last().map(|event| format!("{} {}", event.head, event.text));
             limit("the caption", &caption.unwrap_or_default(), 170);
         }
         if let Some(ask) = &at.step.ask {

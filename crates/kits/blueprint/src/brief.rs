@@ -31,7 +31,7 @@ impl Brief {
             let caption = Text::name(words).scaled(scale).ink(hue(index)).wrapping().shrinking();
             sketch.label(caption, Place::aligned_in(column.in_row(captions), 0.5, 0.0));
         }
-        let left_out = ["Left out: ", &self.leaves_out.join(". "), "."].concat();
+        let left_out = format!("Left out: {}.", self.leaves_out.join(". "));
         sketch.label(Text::soft(&left_out).wrapping(), Place::inside(foot));
     }
 

@@ -106,10 +106,8 @@ impl Plan {
                 .iter()
                 .any(|known| matches!(known, RelatedLink::Link(_, link) if link == door))
             {
-                links.push(RelatedLink::Link(
-                    ["How it works: ", &block.name].concat(),
-                    door.clone(),
-                ));
+                links
+                    .push(RelatedLink::Link(format!("How it works: {}", block.name), door.clone()));
             }
         }
         links

@@ -42,7 +42,7 @@ pub fn warning(sheet: &Sheet, i: usize) -> Option<String> {
     if let Some(word) = words(line.calculation()).find(|it| {
         units::unit(it).is_some() && sheet.find(it).is_none() && sheet.defined_in_list(it).is_some()
     }) {
-        return Some(["“", word, "” is read as a unit: define it in a line of its own"].concat());
+        return Some(format!("“{word}” is read as a unit: define it in a line of its own"));
     }
     let nodes = expr.nodes();
     let source = |expr: &Expr| line.text.get(expr.from..expr.to).unwrap_or_default();

@@ -221,7 +221,7 @@ fn bytes_or_billions(sheet: &Sheet, i: usize) -> Option<String> {
     let outcome = sheet.outcome(i)?;
     let is_literal = matches!(parsed.expr.kind, Kind::Literal(_));
     let as_bytes = || {
-        let noun = if is_literal { [" ", &noun].concat() } else { String::new() };
+        let noun = if is_literal { format!(" {noun}") } else { String::new() };
         Some(format!("“{written}” is read as bytes: for billions, write {number} billion{noun}"))
     };
     if outcome.dim.exponent(&Base::Data) == 0 {
@@ -295,7 +295,7 @@ fn ambiguous(sheet: &Sheet, i: usize) -> Option<&str> {
     });
     let other = |word: &&str| {
         let line = sheet.find(word).filter(|line| *line != i && plural(word) != **word);
-        line.is_some_and(|line| !sheet.lines[line].text.contains(&["/", word].concat()))
+        line.is_some_and(|line| !sheet.lines[line].text.contains(&format!("/{word}")))
     };
     per.map(|(word, _)| word.as_str()).find(other)
 }
@@ -527,7 +527,7 @@ mod tests {
             "requests / (24 × 3600)",
             "requests / 24 / 3600",
         ] {
-            let text = ["requests = 5 M requests/day\nqps = ", text].concat();
+            let text = format!("requests = 5 M requests/day\nqps = {text}");
             assert!(
                 says(&text).contains("already a rate: write “in requests/s”"),
                 "{text}: {}",

@@ -36,7 +36,7 @@ pub fn clipped(text: &str, most_lines: usize, most_bytes: usize) -> Cow<'_, str>
         // Dropping only a trailing newline does not count as truncation.
         Some(kept) if end + 1 < text.len() => {
             let why = "# The rest was left out: the text is too long to be a sheet";
-            Cow::Owned([kept.trim_end(), "\n", why].concat())
+            Cow::Owned(format!("{}\n{why}", kept.trim_end()))
         }
         _ => Cow::Borrowed(text),
     }

@@ -80,7 +80,7 @@ fn half_typed_input_never_panics() {
     for (text, _) in cases() {
         for (at, _) in text.char_indices() {
             let _ = answer(&text[..at]);
-            let _ = evaluate(&[&text[..at], "é", &text[at..]].concat());
+            let _ = evaluate(&format!("{}é{}", &text[..at], &text[at..]));
         }
     }
 }

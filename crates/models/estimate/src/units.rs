@@ -93,7 +93,7 @@ fn data_symbol(word: &str, bytes: f64) -> String {
         "K" => "k".into(),
         _ => letter,
     };
-    let in_bytes = [&prefix, "B"].concat();
+    let in_bytes = format!("{prefix}B");
     if quantity::Unit::named(&in_bytes).is_some_and(|unit| unit.factor() == bytes) {
         in_bytes
     } else {

@@ -124,7 +124,7 @@ impl Relationships {
 fn relative(folder: &str, path: &str) -> String {
     match path.strip_prefix(folder) {
         Some(rest) => rest.into(),
-        None => ["../", &relative(folder_of(folder.trim_end_matches('/')), path)].concat(),
+        None => format!("../{}", relative(folder_of(folder.trim_end_matches('/')), path)),
     }
 }
 

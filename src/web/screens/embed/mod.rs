@@ -63,9 +63,10 @@ pub fn Figure() -> impl IntoView {
 
 /// Starts a figure, and tells the host.
 fn start(page: PageContext, main: impl Target) {
-    browser::set_title(
-        &[page.entry().map_or("", |entry| entry.meta.title), " · Moving Parts"].concat(),
-    );
+    browser::set_title(&format!(
+        "{} · Moving Parts",
+        page.entry().map_or("", |entry| entry.meta.title)
+    ));
     if frame::autoplay() && !browser::reduced_motion() {
         page.update(|state| state.play());
     }

@@ -99,7 +99,7 @@ fn FrontPage(root: Bound) -> impl IntoView {
         headline::bind(place, headline);
     }
     growth::bind(root.find(".growth"));
-    let sample = ["#/", HEADLINES[0].figure.topic].concat();
+    let sample = format!("#/{}", HEADLINES[0].figure.topic);
     root.find(".to-embed").on(ev::click, move |_| arrival::go_and(&sample, Some(Arrival::Share)));
     root.find(".present-ready").on(ev::click, |_| {
         browser::fullscreen(true);

@@ -50,7 +50,7 @@ impl Offer {
 }
 
 fn fragment_of(page: &str) -> String {
-    ["#/", page].concat()
+    format!("#/{page}")
 }
 
 /// “3 lessons”.

@@ -159,13 +159,10 @@ fn MorePractice(
             "A mixed round",
         )
     } else {
-        (["#/", PRACTICE].concat(), "Keep practising")
+        (format!("#/{PRACTICE}"), "Keep practising")
     };
-    let revision = if practised.is_empty() {
-        ["#/", REVISE].concat()
-    } else {
-        with_topics(REVISE, &practised)
-    };
+    let revision =
+        if practised.is_empty() { format!("#/{REVISE}") } else { with_topics(REVISE, &practised) };
     let kept = if is_progress_kept() {
         "Your answers are kept in this browser only."
     } else {

@@ -104,8 +104,7 @@ fn Links(exercise: Exercise, seed: u64, in_round: Option<InRound>) -> impl IntoV
 #[component]
 pub fn ReadAgain(exercise: Exercise) -> impl IntoView {
     let (lesson, step) = exercise.taught_in.as_ref()?;
-    let fragment =
-        ["#", &address::id(&exercise.topic, &address::step_name(lesson, *step))].concat();
+    let fragment = format!("#{}", address::id(&exercise.topic, &address::step_name(lesson, *step)));
     Some(view! { <SiteLink class="exercise-link" fragment>"Read this again"</SiteLink> })
 }
 

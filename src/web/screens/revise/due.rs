@@ -57,12 +57,8 @@ fn NextRound<'a>(
 ) -> impl IntoView + use<> {
     let round = &waiting[..waiting.len().min(QUESTIONS)];
     let is_asked = |group: &&Group| round.iter().any(|it| group.exercises.contains(it));
-    let topics: Vec<_> = sheet
-        .groups
-        .iter()
-        .filter(is_asked)
-        .map(|group| ["“", &group.title, "”"].concat())
-        .collect();
+    let topics: Vec<_> =
+        sheet.groups.iter().filter(is_asked).map(|group| format!("“{}”", group.title)).collect();
     let topics = if topics.len() > 2 { count(topics.len(), "topic") } else { listed(&topics) };
     let label = match waiting.len() {
         1 => "Practise it".into(),

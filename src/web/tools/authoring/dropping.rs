@@ -106,7 +106,7 @@ pub fn save_markdown(title: &str, text: &str) {
         title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
     let name = words.take(8).collect::<Vec<_>>().join("-").to_ascii_lowercase();
     if !browser::save(
-        &[if name.is_empty() { "my-lesson" } else { &name }, ".md"].concat(),
+        &format!("{}.md", if name.is_empty() { "my-lesson" } else { &name }),
         "text/markdown",
         text,
     ) {

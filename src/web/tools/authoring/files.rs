@@ -117,7 +117,7 @@ fn open(texts: Vec<(String, String)>) {
             }
             (opened, None) => {
                 change_progress(|progress| progress.merge(opened));
-                go_and(&["#/", course::SLUG].concat(), None);
+                go_and(&format!("#/{}", course::SLUG), None);
             }
         },
         Err(why) => refuse(&name, &why),

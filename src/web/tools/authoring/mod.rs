@@ -66,7 +66,7 @@ fn authoring_module() -> Result<Authoring, SplitLoaderError> {
 
 /// The address of the lecture's page.
 pub fn lecture_fragment() -> String {
-    ["#/", writing::SLUG].concat()
+    format!("#/{}", writing::SLUG)
 }
 
 #[component]

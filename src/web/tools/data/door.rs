@@ -49,7 +49,7 @@ impl Carrier {
         };
         // A topic that is open already keeps its settings.
         let here = Some(browser::fragment()).filter(|here| link::parse(here).0.slug == topic.slug);
-        go_and(&here.unwrap_or_else(|| ["#/", topic.slug].concat()), Some(arrival));
+        go_and(&here.unwrap_or_else(|| format!("#/{}", topic.slug)), Some(arrival));
     }
 }
 

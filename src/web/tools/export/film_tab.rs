@@ -212,7 +212,7 @@ impl FilmMaker {
 
 /// Saves a film, and returns its summary.
 fn save(export: Export, film: &Film) -> String {
-    let name = export.file_name(&[".", film.ending].concat());
+    let name = export.file_name(&format!(".{}", film.ending));
     export.say(&download_status(&name, browser::save_file(&name, &film.blob)));
     let size = film.blob.size() as u64;
     let warning =
@@ -244,6 +244,6 @@ fn describe(plan: &Plan) -> String {
 /// A sentence to append, with its space; or nothing.
 fn gif_warning(frames: usize, bytes: u64) -> String {
     destinations::gif_warning(frames, bytes)
-        .map(|warning| [" ", &warning].concat())
+        .map(|warning| format!(" {warning}"))
         .unwrap_or_default()
 }

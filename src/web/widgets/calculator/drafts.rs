@@ -33,7 +33,7 @@ impl DraftStore {
     }
 
     fn key(self) -> String {
-        ["moving-parts.texts.1.", self.page.topic()].concat()
+        format!("moving-parts.texts.1.{}", self.page.topic())
     }
 
     fn load(self) -> Drafts {

@@ -55,7 +55,7 @@ impl Line {
         let long =
             LONG_LINES.iter().find(|(most, _)| self.width() > *most).map_or("", |(_, class)| class);
         let asks = if note.is_some_and(|note| note.clarification.is_some()) { " asks" } else { "" };
-        ["pad-row", lit, alone, long, asks].concat()
+        format!("pad-row{lit}{alone}{long}{asks}")
     }
 }
 
@@ -96,9 +96,8 @@ pub fn Row(line: Line) -> impl IntoView {
 
 #[component]
 fn LineResult(note: Note) -> impl IntoView {
-    let summary = || {
-        [&note.result, " ", &note.range, " ", note.doubt.as_deref().unwrap_or_default()].concat()
-    };
+    let summary =
+        || format!("{} {} {}", note.result, note.range, note.doubt.as_deref().unwrap_or_default());
     let title =
         note.error.as_ref().map_or_else(summary, |fault| fault.why.clone()).trim().to_string();
     let content = if let Some(fault) = note.error {

@@ -71,7 +71,7 @@ pub fn ChartPanel(from: Source) -> impl IntoView {
     let title = Memo::new(move |_| {
         let title = chart.read().as_ref().map(|chart| chart.title.clone()).unwrap_or_default();
         match from {
-            Source::Run(side, _) if page.is_comparing() => [side.name(), ": ", &title].concat(),
+            Source::Run(side, _) if page.is_comparing() => format!("{}: {title}", side.name()),
             _ => title,
         }
     });

@@ -232,7 +232,7 @@ fn Verdict(answering: Answering) -> impl IntoView {
         None => "",
     };
     let right = if variant.question_kind == QuestionKind::Choice {
-        ["“", &right, "”"].concat()
+        format!("“{right}”")
     } else {
         right
     };

@@ -74,7 +74,7 @@ fn played(variant: &Variant, answer: Option<Answer>) -> &Candidate {
 fn headline(variant: &Variant, candidate: &Candidate, given: Option<Answer>) -> (String, String) {
     if !variant.runs_the_answer() {
         let said = given
-            .map(|answer| ["You said: ", &variant.in_words(answer)].concat())
+            .map(|answer| format!("You said: {}", variant.in_words(answer)))
             .unwrap_or_default();
         return ("What really happens. ".into(), said);
     }
@@ -93,7 +93,7 @@ fn headline(variant: &Variant, candidate: &Candidate, given: Option<Answer>) -> 
         _ => " works, but so does less",
     };
     let words = match variant.question_kind {
-        QuestionKind::Choice => ["“", &variant.in_words(candidate.answer), "”"].concat(),
+        QuestionKind::Choice => format!("“{}”", variant.in_words(candidate.answer)),
         _ if variant.label.ends_with(':') => variant.in_words(candidate.answer),
         _ => candidate.words.clone(),
     };
@@ -105,7 +105,7 @@ fn switch_label(variant: &Variant, answer: Answer) -> String {
         QuestionKind::Choice if variant.accepts(answer) => "Run the right answer".into(),
         QuestionKind::Choice => "Run your answer".into(),
         QuestionKind::Number | QuestionKind::Slider => {
-            ["Run it with ", &variant.in_words(answer)].concat()
+            format!("Run it with {}", variant.in_words(answer))
         }
     }
 }

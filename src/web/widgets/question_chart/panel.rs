@@ -29,9 +29,9 @@ pub fn NamedPanel(name: String) -> impl IntoView {
     let Some((question, setting)) =
         names.iter().position(|known| *known == name).map(|index| all[index])
     else {
-        let part = [CHART_KEY, "=", &link::shorten(&name)].concat();
+        let part = format!("{CHART_KEY}={}", link::shorten(&name));
         page.update(|state| {
-            state.messages.say(&part, &["this topic’s charts are: ", &names.join(", ")].concat())
+            state.messages.say(&part, &format!("this topic’s charts are: {}", names.join(", ")))
         });
         return None;
     };

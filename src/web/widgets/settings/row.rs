@@ -35,7 +35,7 @@ impl Row {
 }
 
 pub fn control_id(spec: &SettingSpec) -> String {
-    ["knob-", spec.key].concat()
+    format!("knob-{}", spec.key)
 }
 
 #[component]

@@ -133,7 +133,7 @@ fn scroll_to_explanation(column: NodeRef<Div>, explanation: NodeRef<Div>) {
 #[component]
 fn Introduction(ask: &'static Predict) -> impl IntoView {
     let write = |words: Words| {
-        let recalled = tag("span").class("recalled").text(&[" ", &ask.asked()].concat());
+        let recalled = tag("span").class("recalled").text(&format!(" {}", ask.asked()));
         tag("p").child(words.line(ask.parts().0)).child(recalled)
     };
     about_run(&[], &write, &|_| ())

@@ -104,8 +104,10 @@ impl Order<'_> {
             .map(|fields| format!("{{{fields}}}"))
             .collect::<Vec<_>>()
             .join(",");
-        [r#"{"data":{"me":{"name":""#, self.user, r#"","order":{"products":["#, &products, "]}}}}"]
-            .concat()
+        format!(
+            "{}{}{}{products}]}}}}}}}}",
+            r#"{"data":{"me":{"name":""#, self.user, r#"","order":{"products":["#
+        )
     }
 
     /// `Screen { string name = 1; repeated Product products = 2; }`, `Product { string name = 1;

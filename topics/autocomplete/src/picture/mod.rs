@@ -124,5 +124,5 @@ fn draw_box(sketch: &mut Sketch, service: &Service) -> Area {
 /// The reader's text, short enough for a sentence.
 fn quoted(text: &str) -> String {
     const MOST_LETTERS: usize = 12;
-    ["“", &shortened(text, MOST_LETTERS), "”"].concat()
+    format!("“{}”", shortened(text, MOST_LETTERS))
 }

@@ -74,7 +74,7 @@ fn draw_stage(
     let tally = [number(done), number(leading.len())].join(" of ");
     let [head, body] = moment.titled(sketch, area);
     sketch.label(
-        Text::name(name).then(Text::soft(&[&tally, " tasks done"].concat()).or(&tally)),
+        Text::name(name).then(Text::soft(&format!("{tally} tasks done")).or(&tally)),
         Place::left_in(head),
     );
 

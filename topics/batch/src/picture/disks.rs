@@ -58,16 +58,13 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
     for (worker, machine) in machines.iter().enumerate() {
         let name = worker_name(worker, run);
         let is_down = run.is_down(worker, at);
-        sketch.hit_area(machine.case, worker_subject(worker), &["Worker ", &name].concat());
+        sketch.hit_area(machine.case, worker_subject(worker), &format!("Worker {name}"));
         sketch.card(
             machine.case,
             CARD_CORNER * sketch.em,
             if is_down { Look::Ghost(Token::Red) } else { Look::Plain },
         );
-        sketch.label(
-            Text::soft(&["disk of ", &name].concat()).or(&name),
-            Place::inside(machine.name),
-        );
+        sketch.label(Text::soft(&format!("disk of {name}")).or(&name), Place::inside(machine.name));
         pieces::harm_handle(sketch, machine.name, worker, Harm::Crash, moment);
     }
     let latest = |worker| {

@@ -222,7 +222,7 @@ fn draw_worker(sketch: &mut Sketch, area: Area, attempt: Option<&Attempt>, momen
         sketch.hit_area(
             name.fitted(1.0),
             worker_subject(attempt.worker),
-            &["Worker ", &letter].concat(),
+            &format!("Worker {letter}"),
         );
         if is_named {
             sketch.label(Text::soft(&letter).bold().optional(), Place::inside(name));

@@ -124,12 +124,12 @@ fn draw_note(sketch: &mut Sketch, band: Area, target: Option<Point>, moment: Mom
     let key = || key_name(&run.file, HOTTEST);
     let head = match run.settings.salts {
         1 if is_calm_end && moment.follows_one_key => {
-            ["Every “", &key(), "” meets at one reducer."].concat()
+            format!("Every “{}” meets at one reducer.", key())
         }
         salts @ 2.. if is_calm_end => format!("“{}” is now {salts} keys.", key()),
-        _ => [&notice.head, "."].concat(),
+        _ => format!("{}.", notice.head),
     };
-    let text = Text::note(&[&head, " ", &notice.detail].concat()).or(&head);
+    let text = Text::note(&format!("{head} {}", notice.detail)).or(&head);
     match target {
         Some(target) => sketch.note(band, text, target),
         None => sketch.label(text, Place::inside(band)),

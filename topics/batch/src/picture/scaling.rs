@@ -24,7 +24,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, run: &Run) {
             Style::filled(Token::Orange),
         ),
         Key::line(
-            Text::soft(&["one machine alone: ", &duration(run.time_alone())].concat())
+            Text::soft(&format!("one machine alone: {}", duration(run.time_alone())))
                 .or("one machine"),
             alone,
         ),

@@ -168,7 +168,7 @@ fn draw_worker(sketch: &mut Sketch, area: Area, worker: usize, moment: Moment) {
     let name = worker_name(worker, moment.run);
     let is_down = moment.run.is_down(worker, moment.at);
     let (icon, label) = area.split_left(0.6 * area.w);
-    sketch.hit_area(area, worker_subject(worker), &["Worker ", &name].concat());
+    sketch.hit_area(area, worker_subject(worker), &format!("Worker {name}"));
     sketch.server(icon.scaled(0.8).fitted(1.0), if is_down { Look::Down } else { Look::Plain });
     sketch.label(Text::name(&name).small().optional(), Place::at(label.middle()));
     pieces::harm_handle(sketch, area, worker, Harm::Crash, moment);

@@ -138,7 +138,7 @@ fn ending(run: &Run) -> Notice {
             [0, 0] => say("No map task or reducer ran again", None),
             [maps, reducers] => {
                 let more = if reducers > 0 {
-                    [" and ", &count(reducers, "reducer")].concat()
+                    format!(" and {}", count(reducers, "reducer"))
                 } else {
                     String::new()
                 };

@@ -69,7 +69,7 @@ fn clients(settings: &Settings) -> std::ops::Range<ClientId> {
 }
 
 fn label(id: ClientId, verb: &str) -> String {
-    [&default_client(id.into(), false), " ", verb].concat()
+    format!("{} {verb}", default_client(id.into(), false))
 }
 
 fn read(id: ClientId) -> Move {

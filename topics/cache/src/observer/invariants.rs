@@ -32,7 +32,7 @@ explainer::checks! {
 
 /// Writes a link to an object, for the text of a counterexample.
 fn link_to(subject: Subject, words: &str) -> String {
-    ["[", words, "](", &subject.word(), ")"].concat()
+    format!("[{words}]({})", subject.word())
 }
 
 fn linked(id: RequestId) -> String {
@@ -89,7 +89,7 @@ impl Protocol {
             (Some(Outcome::Hit), _) if self.deletes_before_every_write() => {
                 ", which a read stored between the delete and the write".into()
             }
-            (Some(Outcome::Hit), _) => [", which was still in ", &self.naming.cache(home)].concat(),
+            (Some(Outcome::Hit), _) => format!(", which was still in {}", self.naming.cache(home)),
             (Some(Outcome::Shared), _) => ", which another read had loaded".into(),
             _ if self.settings().replica_lag.is_zero() => {
                 ", because the database did not have that write".into()

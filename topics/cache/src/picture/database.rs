@@ -76,11 +76,8 @@ fn draw_drum(sketch: &mut Sketch, Picture { world, layout, .. }: &Picture) -> Ar
     let [name, drum] = layout.database.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
     let state = match world.db.slow {
         _ if !world.db.up => Text::soft("is down").ink(Token::Red),
-        1 => Text::soft(&["holds all ", &number(world.setup.keys)].concat()).or(&[
-            "holds ",
-            &number(world.setup.keys),
-        ]
-        .concat()),
+        1 => Text::soft(&format!("holds all {}", number(world.setup.keys)))
+            .or(&format!("holds {}", number(world.setup.keys))),
         factor => Text::soft(&format!("{factor}× as slow")).or("slow").ink(Token::Red),
     };
     sketch.hit_area(drum, subjects::DB, &world.naming.database());
@@ -175,7 +172,7 @@ fn draw_stock(sketch: &mut Sketch, picture: &Picture, area: Area) {
 fn draw_slots(sketch: &mut Sketch, Picture { world, at, .. }: &Picture, caption: Area, area: Area) {
     let db = &world.db;
     let busy = format!("{} of {}", db.serving.len(), db.slots);
-    let text = Text::soft(&[&busy, " slots busy"].concat()).or(&[&busy, " busy"].concat());
+    let text = Text::soft(&format!("{busy} slots busy")).or(&format!("{busy} busy"));
     sketch.label(text.optional(), Place::inside(caption));
     let grid = area.packed(db.slots, 1.0, 1.0);
     if pieces::is_dot(grid.cell(0)) {

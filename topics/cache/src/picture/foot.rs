@@ -57,7 +57,7 @@ fn draw_hit_ratio(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Ar
     let (all, bypassing) =
         all.split_right(all.w * stats.direct as f32 / (asked + stats.direct).max(1) as f32);
     if stats.direct > 0 {
-        let words = Text::soft(&[&number(stats.direct), " found it down"].concat()).or("down");
+        let words = Text::soft(&format!("{} found it down", number(stats.direct))).or("down");
         sketch
             .label(words.on_patch().optional(), Place::at(bypassing.middle()).within(bypassing.w));
     }
@@ -68,7 +68,7 @@ fn draw_hit_ratio(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Ar
     bar(sketch, hits, Style::filled(HIT));
     bar(sketch, misses, Style::filled(faded(MISS)));
     if stats.failed_misses > 0 {
-        let words = Text::soft(&[&number(stats.failed_misses), " failed"].concat()).ink(Token::Red);
+        let words = Text::soft(&format!("{} failed", number(stats.failed_misses))).ink(Token::Red);
         sketch.label(words.on_patch().optional(), Place::at(misses.middle()).within(misses.w));
     }
     let words = match asked {

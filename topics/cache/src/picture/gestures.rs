@@ -129,6 +129,6 @@ pub(super) fn draw_dragged_edge(
     let shelf = Area { w: width, ..layout.shelves };
     sketch.begin_overlay();
     sketch.rect(shelf, sketch.space.small, Style::line(Token::Blue, THICK).dashed());
-    let text = Text::tag(&["holds ", &number(capacity)].concat(), Look::Solid(Token::Blue));
+    let text = Text::tag(&format!("holds {}", number(capacity)), Look::Solid(Token::Blue));
     sketch.label(text, Place::at(Point::new(shelf.right(), shelf.middle().y)));
 }

@@ -192,9 +192,10 @@ impl Lanes<'_> {
                 let behind = self.scale.during(since, self.at.min(since + lag), self.database);
                 let strip = behind.bottom_part(THICK).moved(0.0, THICK);
                 sketch.rect(strip, 0.0, Style::filled(Token::Ink));
-                let words =
-                    ["the replica still has ", &pieces::price(self.world, self.key, version - 1)]
-                        .concat();
+                let words = format!(
+                    "the replica still has {}",
+                    pieces::price(self.world, self.key, version - 1)
+                );
                 sketch.label(Text::soft(&words).optional(), Place::below(strip));
             }
         }
@@ -225,7 +226,7 @@ impl Lanes<'_> {
             let tip = Point::new(self.scale.x(now), from.y - rise);
             sketch.arrow(from, tip, Style::line(WRITE, THIN).dashed());
             if now == commit.at + lag {
-                let words = Text::name(&[&duration(lag), " later"].concat()).small().ink(WRITE);
+                let words = Text::name(&format!("{} later", duration(lag))).small().ink(WRITE);
                 sketch.label(
                     words.optional(),
                     Place::starting_at(tip.moved(sketch.space.small, rise / 2.0)),
@@ -250,8 +251,7 @@ impl Lanes<'_> {
         };
         let bar = self.scale.during(miss.sent, end.map_or(latest, |it| it.arrives), row);
         sketch.card(bar, CELL_CORNER * sketch.em, Look::Tinted(Token::Blue));
-        let name =
-            Text::name(&[&self.world.naming.client(holder), "’s lease"].concat()).or("lease");
+        let name = Text::name(&format!("{}’s lease", self.world.naming.client(holder))).or("lease");
         sketch.label(
             name.small().on_patch().optional(),
             Place::inside(bar.padded(sketch.space.medium, 0.0)),
@@ -282,7 +282,7 @@ impl Lanes<'_> {
         let text = match request.outcome {
             Some(Outcome::Failed) => Text::tag("error", Look::Solid(colour)),
             Some(Outcome::Written) => {
-                Text::tag(&["ok, ", &duration(took)].concat(), Look::Solid(Token::Green)).or("ok")
+                Text::tag(&format!("ok, {}", duration(took)), Look::Solid(Token::Green)).or("ok")
             }
             _ => Text::tag(
                 &pieces::price(self.world, self.key, request.version),
@@ -344,9 +344,10 @@ impl Lanes<'_> {
         let delay = self.scale.during(answer.arrives, until, self.row(answer.to));
         sketch.card(delay, CELL_CORNER * sketch.em, Look::Ghost(Token::Soft));
         let text = match answer.carries() {
-            true => Text::soft(
-                &["paused, holds ", &pieces::price(self.world, self.key, answer.version)].concat(),
-            )
+            true => Text::soft(&format!(
+                "paused, holds {}",
+                pieces::price(self.world, self.key, answer.version)
+            ))
             .or("paused"),
             false => Text::soft("waits"),
         };
@@ -368,8 +369,8 @@ impl Lanes<'_> {
             message.request.and_then(|id| self.world.request(id)).is_some_and(|it| it.void);
         let price = pieces::price(self.world, self.key, message.version);
         let words = match message.kind {
-            Kind::Set if is_revoked && self.at >= message.arrives => [&price, " refused"].concat(),
-            Kind::Set => ["store ", &price].concat(),
+            Kind::Set if is_revoked && self.at >= message.arrives => format!("{price} refused"),
+            Kind::Set => format!("store {price}"),
             Kind::Delete | Kind::Invalidate => "delete".into(),
             Kind::Flush => "flush".into(),
             _ => String::new(),

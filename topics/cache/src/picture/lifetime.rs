@@ -71,7 +71,7 @@ fn draw_bracket(sketch: &mut Sketch, scale: TimeScale, row: Area, stored: Micros
     } else {
         sketch.arrow_along(&open, style);
     }
-    let words = ["TTL ", &rounded_time(ttl as f64)].concat();
+    let words = format!("TTL {}", rounded_time(ttl as f64));
     sketch.label(
         Text::name(&words).or("TTL").small().on_patch().optional(),
         Place::below(life).within(life.w),

@@ -169,7 +169,7 @@ fn on_latest_trip(picture: &Picture, shelved: &[Shelved]) -> Option<Note> {
 fn own_request(world: &World, request: &Request, state: Option<Note>) -> Note {
     let state = state.or_else(|| Some((consequence(world, request)?, None)));
     match action_note::result(world, request).zip(state) {
-        Some((result, (state, target))) => ([&result, " ", &state].concat(), target),
+        Some((result, (state, target))) => (format!("{result} {state}"), target),
         None => (story(world, request), None),
     }
 }
@@ -212,7 +212,7 @@ fn unsaved(world: &World) -> String {
         }
         None => count(world.dirty(), naming.value_noun()) + " in the database",
     };
-    ["Write-back has yet to save ", &what, "."].concat()
+    format!("Write-back has yet to save {what}.")
 }
 
 fn lost_writes(world: &World) -> String {
@@ -297,14 +297,11 @@ fn chosen(sketch: &Sketch, picture: &Picture, shelved: &[Shelved]) -> Option<(St
             WriteStrategy::Back => "The flush has reached the database",
             WriteStrategy::Around => "The stale entry left, and a miss replaced it",
             WriteStrategy::Set => {
-                &["The writer stored the new ", world.naming.value_noun()].concat()
+                &format!("The writer stored the new {}", world.naming.value_noun())
             }
             _ => "The entry was invalidated, and a miss replaced it",
         };
-        Some((
-            [how, ": both places say ", &world.naming.value(latest.key, version), "."].concat(),
-            road,
-        ))
+        Some((format!("{how}: both places say {}.", world.naming.value(latest.key, version)), road))
     } else {
         None
     }
@@ -336,14 +333,11 @@ fn victim(
     let last =
         shelved.last().filter(|_| node.used == world.room && node.cache.rule() == Policy::Lru)?;
     Some((
-        [
-            "One more ",
+        format!(
+            "One more {}, and {} is evicted.",
             world.naming.key_noun(),
-            ", and ",
-            &world.naming.brief_key(last.key),
-            " is evicted.",
-        ]
-        .concat(),
+            world.naming.brief_key(last.key)
+        ),
         last.cell.point(0.25, 0.3),
     ))
 }

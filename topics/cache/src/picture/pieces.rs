@@ -192,7 +192,7 @@ pub fn read_handle(sketch: &mut Sketch, picture: &Picture, area: Area, key: KeyI
     if picture.offered.contains(&key) {
         sketch.handle(
             area,
-            &["Read ", &picture.world.naming.value_of(key)].concat(),
+            &format!("Read {}", picture.world.naming.value_of(key)),
             &Action::Read(1, key + 1),
         );
     }

@@ -138,11 +138,8 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture) {
     if waiting > 0 {
         let (people, caption) = layout.crowd.split_bottom(LINE_HEIGHT * sketch.em);
         pieces::crowd(sketch, people, waiting, ICON * sketch.em, pieces::MISS);
-        let text = Text::name(&[&number(waiting), " in the queue"].concat()).or(&[
-            &number(waiting),
-            " wait",
-        ]
-        .concat());
+        let text = Text::name(&format!("{} in the queue", number(waiting)))
+            .or(&format!("{} wait", number(waiting)));
         sketch.label(text.small().optional(), Place::right_in(caption));
     }
 }
@@ -184,7 +181,7 @@ fn draw_trail(sketch: &mut Sketch, picture: &Picture, errand: &Message) {
         trip.and_then(|trip| trip.road_step()).filter(|_| ways::are_numbered(sketch, picture));
     let words = step.map_or(word.into(), |step| format!("{step} · {word}"));
     let text = if is_earlier {
-        Text::soft(&["earlier ", word].concat())
+        Text::soft(&format!("earlier {word}"))
     } else {
         Text::tag(&words, Look::Solid(colour))
     };

@@ -83,7 +83,7 @@ fn draw_server(
     let name = if world.naming.is_plain {
         Text::name(&owner)
     } else {
-        Text::name(&[&owner, "’s server"].concat())
+        Text::name(&format!("{owner}’s server"))
     };
     sketch.label(name.small().optional(), Place::left_in(head));
     let state =
@@ -140,7 +140,7 @@ fn draw_road(sketch: &mut Sketch, picture: &Picture, id: ClientId, area: Area) {
     let waiting = world.db.waiting.iter().filter(|job| is_ours(job.message.from)).count();
     if waiting > 0 {
         sketch.label(
-            Text::soft(&[&number(waiting), " in the queue"].concat()).on_patch().optional(),
+            Text::soft(&format!("{} in the queue", number(waiting))).on_patch().optional(),
             Place::inside(area.row(1, 2)),
         );
     }

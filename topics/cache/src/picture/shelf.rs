@@ -64,7 +64,7 @@ fn draw_name(sketch: &mut Sketch, picture: &Picture, node: &Node, id: NodeId) {
         let share = whole_percent(
             (world.tally(node).hits + world.tally(node).misses) as f64 / all.max(1) as f64,
         );
-        let of = |base: &str| [&share, " of ", base].concat();
+        let of = |base: &str| format!("{share} of {base}");
         let reads = match all {
             0 => Text::soft(""),
             _ => Text::soft(&of(&count(all, "read"))).or(&of(&abbreviated(all as f64))).or(&share),
@@ -86,14 +86,14 @@ fn draw_name(sketch: &mut Sketch, picture: &Picture, node: &Node, id: NodeId) {
         CapacityUnit::Kilobytes => format!("holds {} of {}", bytes(node.used), bytes(world.room)),
     };
     if picture.has(Extra::Order) {
-        state += &[", ", node.cache.rule().name()].concat();
+        state += &format!(", {}", node.cache.rule().name());
         state += match settings.write {
             WriteStrategy::Through => ", write-through",
             WriteStrategy::Back => ", write-back",
             _ => "",
         };
     }
-    let unsaved = ["unsaved ", world.naming.value_noun()].concat();
+    let unsaved = format!("unsaved {}", world.naming.value_noun());
     let pending = [
         (node.loads.len(), "load"),
         (node.leases.len(), "lease"),
@@ -102,7 +102,7 @@ fn draw_name(sketch: &mut Sketch, picture: &Picture, node: &Node, id: NodeId) {
     for (many, what) in
         pending.into_iter().filter(|(many, _)| *many > 0 && picture.has(Extra::Pending))
     {
-        state += &[", ", &count(many, what)].concat();
+        state += &format!(", {}", count(many, what));
     }
     let name =
         world.naming.own_caches.label(sketch, 0, layout.shelves.w).unwrap_or(Text::name("Cache"));

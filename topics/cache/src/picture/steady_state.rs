@@ -146,7 +146,7 @@ fn draw(sketch: &mut Sketch, world: &World, state: &SteadyState, detail: Detail)
     }
     let row = |index: usize| by_key.row(index, state.by_key.len() + 1);
     let title =
-        Text::soft(&["single keys by popularity; time to live: ", &ttl_name(chosen)].concat());
+        Text::soft(&format!("single keys by popularity; time to live: {}", ttl_name(chosen)));
     sketch.label(title.optional(), Place::left_in(row(0).padded(sketch.space.small, 0.0)));
     for (key, index) in state.by_key.iter().zip(1..) {
         let (icon, name) =
@@ -160,12 +160,12 @@ fn draw(sketch: &mut Sketch, world: &World, state: &SteadyState, detail: Detail)
             0.8 * icon.shorter_side(),
             world.naming.colour(id),
         );
-        let mut text = Text::name(&["#", &number(key.rank)].concat())
-            .or(&["#", &abbreviated(key.rank)].concat())
+        let mut text = Text::name(&format!("#{}", number(key.rank)))
+            .or(&format!("#{}", abbreviated(key.rank)))
             .small();
         if key.writes_per_second > 0.0 {
             let gap = rounded_time(SECOND as f64 / key.writes_per_second);
-            text = text.then(Text::soft(&["· a write every ", &gap].concat()).optional());
+            text = text.then(Text::soft(&format!("· a write every {gap}")).optional());
         }
         sketch.label(text, Place::left_in(name));
     }
@@ -191,7 +191,7 @@ fn draw_head(sketch: &mut Sketch, row: Area, state: &SteadyState, detail: Detail
     }
     sketch.label(Text::soft("misses").ink(MISS), Place::right_in(misses));
     if !rival.is_empty() {
-        sketch.label(Text::soft(&["stale ", state.rival_name()].concat()), Place::right_in(rival));
+        sketch.label(Text::soft(&format!("stale {}", state.rival_name())), Place::right_in(rival));
     }
 }
 

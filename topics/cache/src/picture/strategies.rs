@@ -140,12 +140,8 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
                 .or(&format!("{who} writes {}", world.naming.value(MUG, 1)))
                 .or(&change)
         }
-        Some(_) => Text::name(&format!("{who} raises the price from {change}")).or(&[
-            who.as_str(),
-            " writes ",
-            &world.naming.value(MUG, 1),
-        ]
-        .concat()),
+        Some(_) => Text::name(&format!("{who} raises the price from {change}"))
+            .or(&format!("{who} writes {}", world.naming.value(MUG, 1))),
         None => Text::soft(if world.naming.is_plain {
             "Nobody has written yet"
         } else {
@@ -260,7 +256,7 @@ fn draw_result(sketch: &mut Sketch, run: &World, area: Area) {
 fn verdict(run: &World) -> Text {
     match run.row(MUG).version {
         _ if run.stats().lost > 0 => {
-            Text::name(&[&run.naming.value(MUG, 1), " is lost"].concat()).or("lost").ink(Token::Red)
+            Text::name(&format!("{} is lost", run.naming.value(MUG, 1))).or("lost").ink(Token::Red)
         }
         0 => Text::new(""),
         _ => Text::name("safe").ink(Token::Green),

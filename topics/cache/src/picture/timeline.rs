@@ -199,10 +199,10 @@ fn state(world: &World, key: KeyId) -> String {
     let name = world.naming.brief_key_head(key);
     let stored = world.row(key).version;
     let cached = match world.entry(key) {
-        _ if world.absent(key) => return [&name, " does not exist."].concat(),
+        _ if world.absent(key) => return format!("{name} does not exist."),
         None => "and is not in the cache".into(),
         Some(entry) if entry.version == stored => "and the cache agrees".into(),
-        Some(entry) => ["but the cache says ", &world.naming.value(key, entry.version)].concat(),
+        Some(entry) => format!("but the cache says {}", world.naming.value(key, entry.version)),
     };
     format!(
         "{name} {} {} in the database, {cached}.",

@@ -157,8 +157,8 @@ impl World {
         if (self.stats().loads as usize) < CROWD {
             return String::new();
         }
-        let cap = self.capped_rate().map_or(String::new(), |rate| [", simulated ", &rate].concat());
-        ["loads of one key at once, at the peak of a stampede", &cap].concat()
+        let cap = self.capped_rate().map_or(String::new(), |rate| format!(", simulated {rate}"));
+        format!("loads of one key at once, at the peak of a stampede{cap}")
     }
 
     fn add_hits(&self, add: &mut AddReadout) {

@@ -14,7 +14,7 @@ impl SteadyState {
     /// The answer: how many reads are stale, and how old their values are.
     pub fn result(&self) -> String {
         let ttl = match self.settings.time_to_live() {
-            Some(ttl) => ["With a time to live of ", &rounded_time(ttl as f64)].concat(),
+            Some(ttl) => format!("With a time to live of {}", rounded_time(ttl as f64)),
             None => "With no time to live".into(),
         };
         let Some((mean, longest)) = self.reads.mean_age().zip(self.longest_age()) else {
@@ -50,7 +50,7 @@ impl SteadyState {
         } else if self.race_share > self.rival_stale_share / 2.0 {
             ", mostly from races with loads".into()
         } else {
-            [", mostly because ", &self.lost_deletes()].concat()
+            format!(", mostly because {}", self.lost_deletes())
         };
         let rough = if self.is_rival_rough { ROUGH } else { "" };
         format!("If each write deletes the entry, {stale} are stale{cause}.{rough}")
@@ -137,12 +137,11 @@ impl SteadyState {
         } else {
             "stale-with-deletes"
         };
-        let rival = [
-            "would be stale ",
+        let rival = format!(
+            "would be stale {}{}",
             self.rival_name(),
-            if self.is_rival_rough { ", roughly" } else { "" },
-        ]
-        .concat();
+            if self.is_rival_rough { ", roughly" } else { "" }
+        );
         vec![
             share_readout("stale-share", Some(reads.stale_share()), &stale),
             share_readout(rival_key, Some(self.rival_stale_share), &rival),

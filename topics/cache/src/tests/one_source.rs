@@ -173,7 +173,7 @@ fn the_steady_state_says_the_same_everywhere() {
                 "{query}, {width} px"
             );
         }
-        let cell = [&stale.text, "%"].concat();
+        let cell = format!("{}%", stale.text);
         let has_cell = scene(&world, 838.0, 460.0)
             .shapes()
             .any(|it| matches!(it, Shape::Text { text, .. } if **text == *cell));

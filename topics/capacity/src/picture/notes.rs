@@ -48,7 +48,7 @@ impl Painter<'_> {
         };
         let subject = self.panels.last().filter(|_| remark.is_some()).map(|it| it.line);
         let remark = remark.unwrap_or_default();
-        let with_key = [&remark, " ", self.outline_key().unwrap_or_default()].concat();
+        let with_key = format!("{remark} {}", self.outline_key().unwrap_or_default());
         (Text::note(with_key.trim()).or(&remark).optional(), subject)
     }
 

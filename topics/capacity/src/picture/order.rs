@@ -314,7 +314,7 @@ fn draw_zones(sketch: &mut Sketch, area: Area, fleet: &Fleet, zones: Option<u64>
         draw_racks(sketch, racks, largest.div_ceil(per_slot) as usize, 0, &ink);
         let short = format!("zone {}: {}", zone + 1, number(size));
         let long = if is_lost { format!("{short}, may fail") } else { short.clone() };
-        let short = if is_lost { [&number(size), " may fail"].concat() } else { short };
+        let short = if is_lost { format!("{} may fail", number(size)) } else { short };
         sketch.label(
             Text::soft(&long).or(&short).or(&number(size)).optional(),
             Place::inside(caption),

@@ -224,7 +224,7 @@ fn with_cause(
     };
     let is_repeated = earlier.last().is_some_and(is_same_miss);
     let risk = |cause: &str| {
-        let reason = [&finding.reason, " ", cause].concat();
+        let reason = format!("{} {cause}", finding.reason);
         Finding { rank: Rank::Risk, ..finding }.because(reason.trim())
     };
     Some(match (report.outcome, obstacle(exchange)) {

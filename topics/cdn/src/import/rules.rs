@@ -178,7 +178,7 @@ fn browser_lifetime(Responses { last, .. }: &Responses) -> Option<Finding> {
         false => "There is no ETag or Last-Modified, so a stale copy is downloaded again in full.",
     };
     let finding = lifetime("A browser", last, BROWSER);
-    let reason = [&finding.reason, " ", afterwards].concat();
+    let reason = format!("{} {afterwards}", finding.reason);
     last.shows_lifetime().then(|| finding.because(reason.trim()))
 }
 

@@ -29,7 +29,7 @@ impl Directory {
     pub fn new(is_member: &[bool], users: &[&str]) -> Directory {
         let ring = ring(is_member, 1);
         let place = |user: &&str| {
-            let key = ["member_", user].concat();
+            let key = format!("member_{user}");
             (
                 ring.position(key.as_bytes()),
                 ring.owner(key.as_bytes()).map(|server| server as usize),

@@ -86,7 +86,7 @@ pub fn draw(sketch: &mut Sketch, channel: &Channel, at: Micros, note: Area, stag
         );
     }
     draw_new_comments(sketch, channel, at, &inlet, &ways);
-    let dot = ["A dot is ", &count(per_dot as usize, "reader")].concat();
+    let dot = format!("A dot is {}", count(per_dot as usize, "reader"));
     let ending = |end: &str| [&dot, end].concat();
     let words = Text::soft(&ending(", in the colour of the latest comment received."));
     sketch.label(
@@ -120,7 +120,7 @@ fn remark(channel: &Channel, at: Micros) -> String {
 fn waiting_words(waiting: u32) -> Text {
     let bare = waiting.to_string();
     let verb = if waiting == 1 { " waits" } else { " wait" };
-    Text::name(&[&bare, " waiting"].concat()).or(&[&bare, verb].concat()).or(&bare).small()
+    Text::name(&format!("{bare} waiting")).or(&[&bare, verb].concat()).or(&bare).small()
 }
 
 /// Returns the way from the authors to the store.
@@ -316,7 +316,7 @@ fn draw_last_reader(sketch: &mut Sketch, channel: &Channel, area: Area) {
         (channel.delivered.saturating_sub(rows) + 1..=channel.delivered).enumerate()
     {
         let name = comment_name(comment);
-        let words = Text::new(&["comment ", &name].concat()).or(&name);
+        let words = Text::new(&format!("comment {name}")).or(&name);
         let pill = list.row(row, rows as usize).padded(0.0, sketch.space.tiny);
         sketch.pill(pill, Look::Tinted(hue(comment as usize - 1)), words);
     }

@@ -76,7 +76,7 @@ pub fn cut_to_fit(words: &str) -> Text {
     let mut text = Text::new(words);
     let mut kept = String::from(words);
     while kept.pop().is_some() {
-        text = text.or(&[kept.trim_end(), "…"].concat());
+        text = text.or(&format!("{}…", kept.trim_end()));
     }
     text
 }

@@ -82,7 +82,7 @@ fn draw_phone(sketch: &mut Sketch, presence: &Presence, area: Area) {
         let [heart, words] =
             screen.rows(sketch.space.small, [Track::fixed(2.0 * radius), sketch.lines(2)]);
         sketch.heart(heart.middle(), radius);
-        let interval = ["every ", &duration(presence.settings.beat.micros())].concat();
+        let interval = format!("every {}", duration(presence.settings.beat.micros()));
         sketch.label(Text::soft(&interval).wrapping(), Place::inside(words));
     } else {
         sketch.label(Text::soft("connected").or("signal"), Place::inside(screen));
@@ -123,7 +123,7 @@ fn draw_server(sketch: &mut Sketch, presence: &Presence, at: Micros, ring: Area)
         let timeout = presence.settings.timeout.micros();
         let left = presence.tracker.deadline().map_or(0, |deadline| deadline.saturating_sub(at));
         sketch.timer_ring(ring.middle(), radius, left as f32 / timeout as f32, Token::Green);
-        ["timeout ", &duration(timeout)].concat()
+        format!("timeout {}", duration(timeout))
     } else {
         sketch.circle(ring.middle(), radius, Style::line(Token::Line, THIN));
         "B’s server".into()

@@ -169,7 +169,7 @@ impl Picture<'_> {
         let text = if kept.is_empty() {
             Text::name("no x")
         } else {
-            Text::name(&["x=", &values].concat()).or(&values)
+            Text::name(&format!("x={values}")).or(&values)
         };
         let writer = kept.first().filter(|_| kept.len() == 1).and_then(|id| self.run.event(*id));
         let look = writer.map_or(Look::Plain, |write| Look::Tinted(colour(write.machine)));

@@ -154,7 +154,7 @@ impl Strip<'_> {
         for (code, rank) in entries.iter().enumerate().take(known) {
             self.draw_value(sketch, entry(code), *rank, Light::Read);
             let name = if self.index() == CITY {
-                [": ", &column.written(column.value(*rank))].concat()
+                format!(": {}", column.written(column.value(*rank)))
             } else {
                 String::new()
             };

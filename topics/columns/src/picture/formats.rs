@@ -41,7 +41,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
         let size =
             count(length.min(written), "byte") + if written < length { " so far" } else { "" };
         sketch.label(
-            Text::name(&[message.format.name(), ": ", &size].concat()),
+            Text::name(&format!("{}: {size}", message.format.name())),
             Place::left_in(title),
         );
         let lines = body.grid(1, lines_of(message, per_line), sketch.space.tiny);

@@ -186,7 +186,7 @@ impl Frame<'_> {
         if scanned > 0 {
             let amount = match world.query {
                 Query::Row(_) => {
-                    ["from ", &count(places_read(&cells[..scanned]), "place")].concat()
+                    format!("from {}", count(places_read(&cells[..scanned]), "place"))
                 }
                 _ => bytes(bytes_read(&cells[..scanned])),
             };

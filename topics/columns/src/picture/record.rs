@@ -142,7 +142,7 @@ fn caption(piece: &Piece, field: &Field, format: Format) -> Option<Text> {
         (Role::Name, _) => Text::soft("name"),
         (Role::Tag, _) => Text::soft("tag"),
         (Role::Length, _) => Text::soft("length").or("len"),
-        (Role::Number, value) => Text::soft(&["= ", &shown(value)].concat()).or(&shown(value)),
+        (Role::Number, value) => Text::soft(&format!("= {}", shown(value))).or(&shown(value)),
         (Role::Letters, Value::Text(_)) => Text::soft("letters"),
         (Role::Letters, _) => Text::soft("digits"),
         (Role::Mark, _) if format == Format::Thrift => Text::soft("stop"),

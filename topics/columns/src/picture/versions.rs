@@ -144,9 +144,7 @@ fn draw_read_fields(sketch: &mut Sketch, world: &World, exchange: &Exchange, car
             None if lacks_defaults && !is_sent => ("no default".into(), Look::Ghost(colour)),
             None => ("?".into(), Look::Ghost(colour)),
             Some((None, _)) => ("unset".into(), Look::Ghost(colour)),
-            Some((Some(value), None)) => {
-                (["default ", &shown(value)].concat(), Look::Ghost(colour))
-            }
+            Some((Some(value), None)) => (format!("default {}", shown(value)), Look::Ghost(colour)),
             Some((Some(value), Some(_))) => (shown(value), Look::Tinted(colour)),
         };
         let is_wrong = slot.is_some() && fates[index] >= Fate::Lost;

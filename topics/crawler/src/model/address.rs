@@ -44,8 +44,12 @@ pub fn normalise(text: &str) -> Result<String, &'static str> {
     let (path, query) = cut(address.target, '?');
     let query = normal_query(query);
     let mark = if query.is_empty() { "" } else { "?" };
-    Ok([address.scheme, "://", &normal_host(address.host)?, &normal_path(path), mark, &query]
-        .concat())
+    Ok(format!(
+        "{}://{}{}{mark}{query}",
+        address.scheme,
+        normal_host(address.host)?,
+        normal_path(path)
+    ))
 }
 
 fn normal_host(host: &str) -> Result<String, &'static str> {
@@ -81,7 +85,7 @@ fn normal_path(path: &str) -> String {
     kept.push(last);
     let path = encode(&decode(&kept.join("/"), SEPARATORS), PATH_SIGNS);
     let mark = if parameters.is_empty() { "" } else { ";" };
-    ["/", &path, mark, &encode(parameters.as_bytes(), PARAMETER_SIGNS)].concat()
+    format!("/{path}{mark}{}", encode(parameters.as_bytes(), PARAMETER_SIGNS))
 }
 
 fn normal_query(query: &str) -> String {

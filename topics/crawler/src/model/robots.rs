@@ -155,7 +155,7 @@ impl Robots {
         if file == "/robots.txt" && !parameters.contains('/') {
             return Ruling::default();
         }
-        let path = ["/", &uniform(target.strip_prefix('/').unwrap_or(target), b"/%")].concat();
+        let path = format!("/{}", uniform(target.strip_prefix('/').unwrap_or(target), b"/%"));
         let obeyed = self
             .lines
             .iter()
@@ -215,7 +215,7 @@ fn patterns(field: Field, value: &str) -> Vec<String> {
     let folder = literal
         .strip_suffix("/index.html")
         .filter(|_| field == Field::Allow)
-        .map(|it| [it, "/$"].concat());
+        .map(|it| format!("{it}/$"));
     [Some(literal), anchored, folder].into_iter().flatten().collect()
 }
 

@@ -86,14 +86,11 @@ impl Link {
             CART => "cart".into(),
             page => (page + 1).to_string(),
         };
-        [
-            "https://",
+        format!(
+            "https://{}.test/{path}{}",
             self.host().name(),
-            ".test/",
-            &path,
-            if self.has_fragment { "#top" } else { "" },
-        ]
-        .concat()
+            if self.has_fragment { "#top" } else { "" }
+        )
     }
 }
 

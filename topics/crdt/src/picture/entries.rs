@@ -153,7 +153,7 @@ fn write_entry(world: &World, write: &Write) -> Entry {
                 own,
             ]
         }
-        RegisterRule::Arrival => [["by ", letter(write.id.author)].concat(), String::new()],
+        RegisterRule::Arrival => [format!("by {}", letter(write.id.author)), String::new()],
     };
     Entry {
         heads,

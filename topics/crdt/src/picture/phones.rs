@@ -93,7 +93,7 @@ pub fn caption(world: &World, at: Micros, site: Author, has_merged: bool) -> Tex
         _ if world.settings.has_clocks() => {
             let [long, short] = times_of_day(world.clock(site, at));
             let is_behind = world.clock(site, at) < world.clock(Author::A, at);
-            Text::soft(&["clock ", &long].concat()).or(&long).or(&short).ink(if is_behind {
+            Text::soft(&format!("clock {long}")).or(&long).or(&short).ink(if is_behind {
                 Token::Red
             } else {
                 Token::Soft

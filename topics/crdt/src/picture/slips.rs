@@ -81,7 +81,7 @@ pub fn is_wrong(world: &World) -> bool {
 pub fn title(world: &World, site: Author, is_shared: bool) -> Text {
     let replica = world.replica(site);
     let who = match world.sites().len() {
-        _ if !is_shared => [letter(site), " reads: "].concat(),
+        _ if !is_shared => format!("{} reads: ", letter(site)),
         2 => "Both read: ".into(),
         _ => "All read: ".into(),
     };
@@ -90,7 +90,7 @@ pub fn title(world: &World, site: Author, is_shared: bool) -> Text {
     let text = [28, 18, 12, 8, 4].iter().fold(text, |text, most| text.or(&clipped(&value, *most)));
     let fault = match world.missed_value().filter(|meant| meant.value() != replica.value()) {
         Some(Replica::Register(_)) => "but a write is lost".into(),
-        Some(meant) => ["instead of ", reading(meant).trim_matches(['“', '”'])].concat(),
+        Some(meant) => format!("instead of {}", reading(meant).trim_matches(['“', '”'])),
         None if is_wrong(world) && world.missed_value().is_none() => return text.ink(Token::Red),
         None => return text,
     };

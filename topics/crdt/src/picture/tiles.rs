@@ -94,7 +94,7 @@ impl Tray {
             match world.replica(Author::A) {
                 Replica::Counter(_) => {
                     draw_amount(sketch, world, body, entry, is_phone);
-                    caption = Text::name(&[long, " ", &entry.body].concat())
+                    caption = Text::name(&format!("{long} {}", entry.body))
                         .or(&[short.as_str(), &entry.body].concat())
                         .or(&entry.body)
                         .small();

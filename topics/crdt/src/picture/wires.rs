@@ -99,7 +99,7 @@ fn state_tag(world: &World, state: &Replica, look: Look) -> Text {
     };
     let words: Vec<_> = entries.iter().map(word).collect();
     let summary = match state {
-        Replica::Counter(_) => ["sum ", &clipped(&state.value(), 6)].concat(),
+        Replica::Counter(_) => format!("sum {}", clipped(&state.value(), 6)),
         _ if words.is_empty() => return Text::tag("empty", look),
         _ => explainer::words::entries(words.len() as u64),
     };

@@ -178,9 +178,9 @@ fn draw_candidate(sketch: &mut Sketch, row: Area, contest: &Contest, layout: Lay
             Style::filled(if is_chosen { colour.into() } else { faded(colour) }),
         );
         let cost = number(cost as usize);
-        let cells = [&cost, " cells"].concat();
+        let cells = format!("{cost} cells");
         let text = if is_chosen {
-            Text::name(&["costs ", &cells].concat()).or(&cells)
+            Text::name(&format!("costs {cells}")).or(&cells)
         } else {
             Text::new(&cells)
         }

@@ -166,7 +166,7 @@ fn draw_overview(sketch: &mut Sketch, area: Area, moment: &Moment<Stores>, view:
                 Text::new("right").ink(Token::Green)
             }
             None if has_answers || painter.usage.cost.cells == 0 => continue,
-            None => Text::new(&["cost ", &cost].concat()).or(&cost).ink(ink),
+            None => Text::new(&format!("cost {cost}")).or(&cost).ink(ink),
         };
         sketch.label(result.small(), Place::left_in(after));
     }

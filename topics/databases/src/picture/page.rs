@@ -33,7 +33,7 @@ pub fn draw(sketch: &mut Sketch, row: Area, stores: &Stores) {
     let pictures = if stores.is_done && texts.len() <= MOST_PICTURES { texts.len() } else { 0 };
     let title = match words::answer(*operation, answer).filter(|_| stores.is_done && pictures == 0)
     {
-        Some(found) => title.then(Text::soft(&["→ ", &found].concat()).optional()),
+        Some(found) => title.then(Text::soft(&format!("→ {found}")).optional()),
         None => title,
     };
     let gap = sketch.space.medium;
@@ -69,10 +69,10 @@ fn title(stores: &Stores) -> Text {
                 .map(|(task, times)| task.counted(times))
                 .collect::<Vec<_>>()
                 .join(", ");
-            Text::name(&["The cost of ", &list].concat()).or(&list).or("The cost of the mix")
+            Text::name(&format!("The cost of {list}")).or(&list).or("The cost of the mix")
         }
         Activity::Mix { task, .. } => {
-            Text::name(&["Now: ", &task.counted(stores.mix.times(*task))].concat())
+            Text::name(&format!("Now: {}", task.counted(stores.mix.times(*task))))
         }
     }
 }

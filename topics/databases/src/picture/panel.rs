@@ -234,8 +234,8 @@ fn draw_counts(sketch: &mut Sketch, row: Area, painter: &Painter) {
     let is_stacked =
         matches!(painter.direction, Direction::Across) && stores.settings.shown().len() > 1;
     let needs_name = is_stacked && sketch.size != Size::Phone && layout != Layout::Graph;
-    let name = if needs_name { [layout.label(), ": "].concat() } else { String::new() };
-    let counts = Text::name(&[name.as_str(), &jumps, ", ", &cells].concat()).or(&jumps);
+    let name = if needs_name { format!("{}: ", layout.label()) } else { String::new() };
+    let counts = Text::name(&format!("{name}{jumps}, {cells}")).or(&jumps);
     let text = wrong_answer(stores, layout).unwrap_or(counts.ink(if is_best {
         Token::Green
     } else {
@@ -276,7 +276,7 @@ pub fn wrong_answer(stores: &Stores, layout: Layout) -> Option<Text> {
         _ => None,
     };
     let words = city.map_or("wrong answers".into(), |city| {
-        ["wrong: says ", &Field::City.of(city).label()].concat()
+        format!("wrong: says {}", Field::City.of(city).label())
     });
     (stores.is_done && stores.wrong.contains(&layout))
         .then(|| Text::name(&words).or("wrong").ink(Token::Red))

@@ -23,7 +23,7 @@ pub fn add_verdict(
         Some(verdict) if verdict.passes => {
             let next = CHALLENGES.iter().skip_while(|it| it.slug != task.slug).nth(1);
             let button = |it: &Challenge| {
-                Button::new(&["challenge/", it.slug].concat(), "Next challenge").primary()
+                Button::new(&format!("challenge/{}", it.slug), "Next challenge").primary()
             };
             status.drain(..usize::from(is_good));
             let worst =
@@ -48,7 +48,7 @@ pub fn add_verdict(
                     Unit::Time.show(length)
                 )
             });
-            status.splice(..1, [TextStyle::Bad.text(&["Not passed. ", &when, &words].concat())]);
+            status.splice(..1, [TextStyle::Bad.text(&format!("Not passed. {when}{words}"))]);
         }
         None if is_good => status[0] = TextStyle::Soft.text(" The verdict is being computed."),
         _ => {}
@@ -110,7 +110,7 @@ pub fn task(task: &Challenge, world: &World, desk: &Desk) -> Vec<Control> {
     let failed = verdict.iter().flat_map(|verdict| &verdict.runs).find(|run| !run.meets_goals());
     buttons.extend(failed.map(|run| play_button(world, run, "Play the run that fails")));
     buttons.extend(
-        world.is_edited.then(|| Button::new(&["challenge/", task.slug].concat(), "Start again")),
+        world.is_edited.then(|| Button::new(&format!("challenge/{}", task.slug), "Start again")),
     );
     let mut controls = vec![
         TextStyle::Plain.text(task.story),

@@ -88,7 +88,7 @@ fn examples() -> Vec<Control> {
     let buttons = |is_stage: bool| {
         let examples = EXAMPLES.iter().filter(|example| example.is_stage == is_stage);
         Control::Buttons(
-            examples.map(|it| Button::new(&["example/", it.slug].concat(), it.title)).collect(),
+            examples.map(|it| Button::new(&format!("example/{}", it.slug), it.title)).collect(),
         )
     };
     vec![
@@ -101,7 +101,7 @@ fn examples() -> Vec<Control> {
 
 fn challenges() -> Vec<Control> {
     let button = |(number, it): (u32, &crate::model::Challenge)| {
-        Button::new(&["challenge/", it.slug].concat(), &format!("{number}. {}", it.title))
+        Button::new(&format!("challenge/{}", it.slug), &format!("{number}. {}", it.title))
     };
     vec![
         TextStyle::Soft.text(
@@ -128,7 +128,7 @@ impl Workbench<World> for DesignForm {
         let task = world.challenge();
         let pages = PAGES.iter().filter(|(page, _)| task.is_some() || *page != Page::Task);
         let switch = |(it, label): &(Page, &str)| {
-            Button::new(&["page/", label].concat(), label).switch(*it == page)
+            Button::new(&format!("page/{label}"), label).switch(*it == page)
         };
         let mut controls: Vec<_> =
             task.map(|task| Control::Title(task.title.into())).into_iter().collect();

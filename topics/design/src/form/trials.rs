@@ -48,7 +48,7 @@ pub fn play_button(world: &World, outcome: &Outcome, label: &str) -> Button {
     let keeps_faults = tried.faults.starts_with(&own.faults);
     let mut actions = Vec::new();
     if !keeps_faults || tried.rate() != own.rate() {
-        actions.push(["0s:", &Action::Rate(tried.rate() as u32).to_link()].concat());
+        actions.push(format!("0s:{}", Action::Rate(tried.rate() as u32).to_link()));
     }
     for fault in tried.faults.iter().skip(if keeps_faults { own.faults.len() } else { 0 }) {
         if let Trouble::Crash(target) = &fault.trouble {
@@ -56,7 +56,7 @@ pub fn play_button(world: &World, outcome: &Outcome, label: &str) -> Button {
             actions.push(format!("{}:{crash}", sim::time::with_unit(fault.at)));
         }
     }
-    Button::new(&["play/", &actions.join(";")].concat(), label)
+    Button::new(&format!("play/{}", actions.join(";")), label)
 }
 
 impl Trials {
@@ -141,7 +141,7 @@ impl Trials {
 
         controls.push(Control::Heading("Follow one request".into()));
         let mut buttons: Vec<_> = REQUESTS
-            .map(|(word, label)| Button::new(&["follow/", word].concat(), label))
+            .map(|(word, label)| Button::new(&format!("follow/{word}"), label))
             .into_iter()
             .collect();
         buttons.extend(

@@ -124,13 +124,13 @@ impl Picture<'_> {
                 return or_cut(plain(&entry.name), &entry.name);
             }
             Data::NameServers => {
-                or_cut(plain(&["NS of ", &entry.name].concat()).or(&entry.name), &entry.name)
+                or_cut(plain(&format!("NS of {}", entry.name)).or(&entry.name), &entry.name)
             }
             Data::Alias(_) => {
-                strong(&[label, " = ", what].concat()).or(&[label, ": CNAME"].concat()).or("alias")
+                strong(&format!("{label} = {what}")).or(&format!("{label}: CNAME")).or("alias")
             }
             _ if self.detail == Detail::Bare => or_cut(strong(what), what),
-            _ => or_cut(strong(&[label, ": ", what].concat()).or(what), what),
+            _ => or_cut(strong(&format!("{label}: {what}")).or(what), what),
         };
         match entry.data {
             Data::Alias(_) => text,

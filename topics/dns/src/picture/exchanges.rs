@@ -16,8 +16,8 @@ const LOWEST_WITH_QUESTION: Em = Em(3.6);
 fn reply_text(reply: &Reply) -> Text {
     let Some(record) = reply else { return strong("no answer") };
     match &record.data {
-        Data::NameServers => plain(&["ask ", &record.name].concat()).or("referral"),
-        Data::Alias(other) => plain(&["see ", other].concat()).or("alias"),
+        Data::NameServers => plain(&format!("ask {}", record.name)).or("referral"),
+        Data::Alias(other) => plain(&format!("see {other}")).or("alias"),
         data => or_cut(strong(value(data)), value(data)),
     }
 }
@@ -47,7 +47,7 @@ impl Picture<'_> {
             return;
         };
         self.draw_message(arrows.top_left(), arrows.top_right(), exchange.sent, Token::Soft);
-        self.sketch.label(Text::soft(&[name, "?"].concat()).optional(), Place::inside(above));
+        self.sketch.label(Text::soft(&format!("{name}?")).optional(), Place::inside(above));
         let Some(reply) = &exchange.reply else { return };
         let ink = reply.as_ref().map_or(Token::Red, |record| self.colour_of(&record.data));
         match reply {

@@ -52,7 +52,7 @@ impl<'a> Picture<'a> {
             if let Some(text) = action_note {
                 return self.sketch.label(text, Place::left_in(beside));
             }
-            let text = Text::note(&["The alias starts a new search, for ", name, "."].concat())
+            let text = Text::note(&format!("The alias starts a new search, for {name}."))
                 .or("The alias starts a new search.");
             self.sketch
                 .note_line(beside.left_middle().left(space.medium), first_row.right_middle());
@@ -114,7 +114,7 @@ impl<'a> Picture<'a> {
         let name = walk.map_or(&self.world.site.name, |walk| &walk.name);
         self.sketch.person(person.middle(), person.h, Token::Soft);
         self.sketch.label(
-            or_cut(plain(&["Where is ", name, "?"].concat()), name).over(self.client_status()),
+            or_cut(plain(&format!("Where is {name}?")), name).over(self.client_status()),
             Place::left_in(words),
         );
         let Some(walk) = walk else { return };

@@ -123,5 +123,5 @@ fn or_cut(text: Text, name: &str) -> Text {
     let starts = LETTERS
         .iter()
         .filter_map(|letters| name.get(..*letters).filter(|start| start.len() + 1 < name.len()));
-    starts.fold(text, |text, start| text.or(&[start, "…"].concat()))
+    starts.fold(text, |text, start| text.or(&format!("{start}…")))
 }

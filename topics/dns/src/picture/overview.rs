@@ -246,10 +246,10 @@ impl Picture<'_> {
         let least_top = f64::from(self.world.settings.resolvers);
         let mark = world
             .change
-            .map(|it| ["; the dashed line is the ", it.noun].concat())
+            .map(|it| format!("; the dashed line is the {}", it.noun))
             .unwrap_or_default();
         let chart = TimeChart {
-            title: &["resolvers, by their answer", &mark].concat(),
+            title: &format!("resolvers, by their answer{mark}"),
             from: 0,
             to: end,
             series: &series,

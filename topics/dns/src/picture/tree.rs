@@ -86,7 +86,7 @@ impl Picture<'_> {
             );
         }
         self.sketch.label(or_cut(strong(zone_name(&zone.name)), &zone.name), Place::inside(title));
-        self.sketch.label(Text::soft(&["TTL ", &span(ttl)].concat()), Place::inside(timer));
+        self.sketch.label(Text::soft(&format!("TTL {}", span(ttl))), Place::inside(timer));
         if !is_site {
             let what = record.map_or("no record", |it| value(&it.data));
             return self.sketch.label(or_cut(plain(what), what), Place::inside(first));

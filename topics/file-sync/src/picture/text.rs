@@ -175,7 +175,7 @@ impl Picture<'_> {
         match self.edit() {
             Some(edit) => sketch.note(
                 self.layout.note,
-                Text::note(&[&self.editor.change(), " here. ", words].concat()).or(words),
+                Text::note(&format!("{} here. {words}", self.editor.change())).or(words),
                 edit,
             ),
             None => sketch.label(Text::note(words), Place::inside(self.layout.note)),

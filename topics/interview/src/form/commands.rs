@@ -32,7 +32,7 @@ fn play(actions: &str) -> Effect {
 
 /// Plays the run from its start, where this action happens.
 fn play_with(action: &Action) -> Effect {
-    play(&["0s:", &action.to_link()].concat())
+    play(&format!("0s:{}", action.to_link()))
 }
 
 fn watch() -> Effect {
@@ -121,7 +121,7 @@ fn take_step(
         (("trial" | "next", key), Step::Break) => record.trial = Trial::read(key)?,
         (("predict", key), Step::Break) => {
             if let Some(objection) = world.run.as_ref().and_then(|run| run.objections.first()) {
-                return Err(["finish the design first. ", objection].concat());
+                return Err(format!("finish the design first. {objection}"));
             }
             record.predict(record.trial, Harm::read(key)?)?;
             return Ok(watch());

@@ -17,13 +17,13 @@ pub fn decide(record: &Record, facts: &Facts, run: Option<&Run>) -> Vec<Control>
     let matter = record.matter;
     let decision = record.matter.decision(facts.problem);
     let tab = |it: Matter| {
-        Button::new(&["decision/", it.key()].concat(), it.title()).switch(it == matter)
+        Button::new(&format!("decision/{}", it.key()), it.title()).switch(it == matter)
     };
     let offer = |pick: Pick| {
         let approach = matter.approach(facts.problem, pick);
         let button = Button::new(
-            &["pick/", pick.key()].concat(),
-            &[approach.name, ". ", approach.words].concat(),
+            &format!("pick/{}", pick.key()),
+            &format!("{}. {}", approach.name, approach.words),
         );
         if record.shown_pick() == Some(pick) { button.switch(true) } else { button }
     };
@@ -37,9 +37,7 @@ pub fn decide(record: &Record, facts: &Facts, run: Option<&Run>) -> Vec<Control>
         )),
         match (record.has_asked(matter.question()), run) {
             (true, _) => TextStyle::Strong.text(&exchange),
-            (false, Some(_)) => {
-                TextStyle::Doubtful.text(&["You did not ask: ", &exchange].concat())
-            }
+            (false, Some(_)) => TextStyle::Doubtful.text(&format!("You did not ask: {exchange}")),
             (false, None) => TextStyle::Doubtful
                 .text("This depends on an answer that you lack. You can go back and ask."),
         },
@@ -54,7 +52,7 @@ pub fn decide(record: &Record, facts: &Facts, run: Option<&Run>) -> Vec<Control>
         .into_iter()
         .find(|it| record.choice(*it).is_none())
     {
-        Some(next) => Button::new(&["next/", next.key()].concat(), "Next decision").primary(),
+        Some(next) => Button::new(&format!("next/{}", next.key()), "Next decision").primary(),
         None => go_on(Step::Build, "Go on to build"),
     }]));
     if let Some(verdict) = run.verdict(facts) {

@@ -84,13 +84,13 @@ fn head(world: &World, facts: &Facts) -> Vec<Control> {
 }
 
 fn go_to(step: Step, label: &str) -> Button {
-    Button::new(&["step/", step.key()].concat(), label)
+    Button::new(&format!("step/{}", step.key()), label)
 }
 
 /// The button for the usual next step. Its key differs from that of the same step in the form's
 /// head.
 fn go_on(step: Step, label: &str) -> Button {
-    Button::new(&["on/", step.key()].concat(), label).primary()
+    Button::new(&format!("on/{}", step.key()), label).primary()
 }
 
 fn start_anew() -> [Button; 2] {
@@ -108,7 +108,7 @@ fn table(head: &[&str], rows: Vec<Vec<explainer::form::Cell>>) -> Control {
 fn marked(standing: Standing, measured: &str) -> (TextStyle, String) {
     match standing {
         Standing::Meets => (TextStyle::Good, measured.into()),
-        Standing::TooClose => (TextStyle::Doubtful, [measured, ", too close to call"].concat()),
+        Standing::TooClose => (TextStyle::Doubtful, format!("{measured}, too close to call")),
         Standing::Misses => (TextStyle::Bad, measured.into()),
     }
 }

@@ -81,7 +81,7 @@ fn questions(record: &Record, facts: &Facts, report: &Report) -> Vec<Control> {
             .join(" ");
         controls.push(
             TextStyle::Doubtful
-                .text(&["You also asked these, which fix no requirement: ", &words].concat()),
+                .text(&format!("You also asked these, which fix no requirement: {words}")),
         );
     }
     controls
@@ -101,8 +101,9 @@ pub fn estimates(record: &Record, estimates: &[Estimate], facts: &Facts) -> Vec<
             text_style.cell(&estimate.verdict()),
         ]
     };
-    let workings =
-        estimates.iter().map(|it| [it.quantity.key(), " = ", &it.quantity.working(facts)].concat());
+    let workings = estimates
+        .iter()
+        .map(|it| format!("{} = {}", it.quantity.key(), it.quantity.working(facts)));
     let mut controls = vec![
         table(&["Quantity", "You", "True", "Difference"], estimates.iter().map(row).collect()),
         TextStyle::Soft.text(
@@ -151,7 +152,7 @@ fn predictions(facts: &Facts, report: &Report) -> Vec<Control> {
         let predicted = match (&result.prediction, result.was_right()) {
             (None, _) => TextStyle::Soft.cell("no prediction"),
             (Some(it), None) if it.is_late => {
-                TextStyle::Soft.cell(&[it.harm.range(), ", made too late"].concat())
+                TextStyle::Soft.cell(&format!("{}, made too late", it.harm.range()))
             }
             (Some(it), None) => TextStyle::Soft.cell(it.harm.range()),
             (Some(it), Some(is_right)) => {
@@ -167,11 +168,14 @@ fn predictions(facts: &Facts, report: &Report) -> Vec<Control> {
             run += " with the design at that time";
         }
         if let Some(outcome) = result.watched.as_ref().filter(|outcome| outcome.cause.is_some()) {
-            run += &[". ", &outcome.why()].concat();
+            run += &format!(". {}", outcome.why());
         }
         if has_changed {
-            run = [run.trim_end_matches('.'), ". With your final design: ", &failed(&result.last)]
-                .concat();
+            run = format!(
+                "{}. With your final design: {}",
+                run.trim_end_matches('.'),
+                failed(&result.last)
+            );
         }
         vec![
             TextStyle::Plain.cell(result.trial.words(facts.problem).0),

@@ -15,8 +15,8 @@ pub fn choose(record: &Record) -> Vec<Control> {
     let start = |problem: Problem| {
         let profile = problem.profile();
         Button::new(
-            &["start/", profile.key].concat(),
-            &[profile.title, ". ", profile.prompt].concat(),
+            &format!("start/{}", profile.key),
+            &format!("{}. {}", profile.title, profile.prompt),
         )
     };
     let hint = "Each number has other answers.".into();
@@ -42,7 +42,7 @@ pub fn ask(record: &Record, facts: &Facts) -> Vec<Control> {
     let profile = facts.problem.profile();
     let most = Question::most(facts.format);
     let button = |question: Question| {
-        let key = ["ask/", question.key()].concat();
+        let key = format!("ask/{}", question.key());
         let words = question.words(facts.problem);
         match record.has_asked(question) {
             true => {
@@ -54,7 +54,7 @@ pub fn ask(record: &Record, facts: &Facts) -> Vec<Control> {
     let mut buttons = vec![go_on(Step::Estimate, "Go on to the estimates")];
     buttons.extend(start_anew());
     vec![
-        TextStyle::Strong.text(&["“", profile.prompt, "”"].concat()),
+        TextStyle::Strong.text(&format!("“{}”", profile.prompt)),
         TextStyle::Plain.text(&format!(
             "That is all you are told. There is time for {most} questions, and not all of these \
              are useful. A requirement holds even if you do not ask for it."
@@ -113,9 +113,9 @@ fn field(estimate: &Estimate) -> [Control; 2] {
     let label = format!("{} (“{}”)", quantity.field_label(), quantity.key());
     let result = match &estimate.guess {
         Guess::Missing => {
-            TextStyle::Soft.text(&["The result is ", quantity.unit_words(), "."].concat())
+            TextStyle::Soft.text(&format!("The result is {}.", quantity.unit_words()))
         }
-        Guess::Unreadable(why) => TextStyle::Doubtful.text(&["No result: ", why].concat()),
+        Guess::Unreadable(why) => TextStyle::Doubtful.text(&format!("No result: {why}")),
         Guess::WrongUnit(_) => TextStyle::Doubtful.text(&format!(
             "That gives {}, but the result must be {}.",
             estimate.result(),
@@ -125,11 +125,11 @@ fn field(estimate: &Estimate) -> [Control; 2] {
             "That gives {}. A small b means bits, and a capital B bytes.",
             estimate.result()
         )),
-        Guess::Value(_) => TextStyle::Plain.text(&["= ", &estimate.result()].concat()),
+        Guess::Value(_) => TextStyle::Plain.text(&format!("= {}", estimate.result())),
     };
     [
         Control::Inputs(vec![Input::field(
-            &["estimate/", quantity.key()].concat(),
+            &format!("estimate/{}", quantity.key()),
             &label,
             &estimate.typed,
         )]),

@@ -62,11 +62,11 @@ pub fn build(
 pub fn predict(record: &Record, facts: &Facts, run: &Run) -> Vec<Control> {
     if let Some(objection) = run.objections.first() {
         return vec![
-            TextStyle::Doubtful.text(&["The design is not finished. ", objection].concat()),
+            TextStyle::Doubtful.text(&format!("The design is not finished. {objection}")),
             Control::Buttons(vec![go_on(Step::Build, "Go back to build")]),
         ];
     }
-    let choose = |trial: Trial, label: &str| Button::new(&["trial/", trial.key()].concat(), label);
+    let choose = |trial: Trial, label: &str| Button::new(&format!("trial/{}", trial.key()), label);
     let trials = Trial::ALL
         .map(|trial| choose(trial, trial.words(facts.problem).0).switch(trial == record.trial));
     let (name, story) = record.trial.words(facts.problem);
@@ -79,7 +79,7 @@ pub fn predict(record: &Record, facts: &Facts, run: &Run) -> Vec<Control> {
         let button = |harm: Harm| {
             let label =
                 format!("{} fail: {}", explainer::words::capitalised(harm.key()), harm.range());
-            Button::new(&["predict/", harm.key()].concat(), &label)
+            Button::new(&format!("predict/{}", harm.key()), &label)
         };
         controls.push(TextStyle::Strong.text("How many of the run’s requests will fail?"));
         controls.push(Control::Menu(Harm::ALL.map(button).into()));
@@ -115,7 +115,7 @@ pub fn predict(record: &Record, facts: &Facts, run: &Run) -> Vec<Control> {
         }
     });
     let next = match Trial::ALL.into_iter().find(|trial| record.prediction(*trial).is_none()) {
-        Some(trial) => Button::new(&["next/", trial.key()].concat(), "Next prediction").primary(),
+        Some(trial) => Button::new(&format!("next/{}", trial.key()), "Next prediction").primary(),
         None => go_on(Step::Report, "Finish, and see the report"),
     };
     let mend = Button::new("on/build", "Mend the design");

@@ -120,7 +120,7 @@ pub fn advice(report: &Report, problem: Problem) -> Vec<Advice> {
         .find(|earlier| earlier.lesson == lesson)
     {
         Some(earlier) if earlier.reason.contains(&reason) => {}
-        Some(earlier) => earlier.reason += &[" ", &reason].concat(),
+        Some(earlier) => earlier.reason += &format!(" {reason}"),
         None => all.push(Advice { lesson, reason }),
     };
     let cause_in =

@@ -76,7 +76,7 @@ impl Quantity {
 
     /// The calculation of the true value, as a line of a sheet would have it.
     pub fn working(self, facts: &Facts) -> String {
-        let users = [&*decimal::grouped(facts.daily_users as i64), " users"].concat();
+        let users = format!("{} users", decimal::grouped(facts.daily_users as i64));
         let size = bytes(facts.item_bytes as f64).replace('\u{a0}', " ");
         match self {
             Quantity::Writes => format!("{users} × {}/user/day", facts.daily_writes_per_user()),
@@ -135,7 +135,7 @@ pub fn shown_factor(factor: f64) -> String {
 
 pub fn bytes(value: f64) -> String {
     let (value, unit) = in_byte_unit(value);
-    [&rounded(value), "\u{a0}", unit].concat()
+    format!("{}\u{a0}{unit}", rounded(value))
 }
 
 /// What the reader's sheet says about a quantity.
@@ -260,7 +260,7 @@ pub fn judge(text: &str, facts: &Facts) -> [Estimate; 4] {
 /// The sheet with another calculation for a quantity. An empty calculation removes the line.
 pub fn with_line(text: &str, quantity: Quantity, calculation: &str) -> String {
     let calculation = calculation.trim().replace(['\n', '\r'], " ");
-    let new = (!calculation.is_empty()).then(|| [quantity.key(), " = ", &calculation].concat());
+    let new = (!calculation.is_empty()).then(|| format!("{} = {calculation}", quantity.key()));
     let mut lines: Vec<&str> = text.lines().collect();
     let place = line_of(&Sheet::read(text), quantity)
         .map_or(lines.len()..lines.len(), |index| index..index + 1);
@@ -305,7 +305,7 @@ impl Estimate {
     pub fn result(&self) -> String {
         match &self.guess {
             Guess::Missing => "–".into(),
-            Guess::Unreadable(why) => ["no result: ", why].concat(),
+            Guess::Unreadable(why) => format!("no result: {why}"),
             Guess::WrongUnit(shown) => shown.clone(),
             Guess::Value(value) => self.quantity.shown(*value),
         }

@@ -38,7 +38,7 @@ impl Facts {
         let profile = problem.profile();
         let draw = |question: Question| {
             let options = question.options(profile);
-            let mut chance = stream(variant.into(), &[profile.key, "/", question.key()].concat());
+            let mut chance = stream(variant.into(), &format!("{}/{}", profile.key, question.key()));
             options.get(chance.below(options.len() as u32) as usize).copied().unwrap_or_default()
         };
         let mut facts = Facts {

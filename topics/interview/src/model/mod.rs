@@ -22,5 +22,5 @@ pub(crate) fn named<T: Copy>(
     all.iter()
         .copied()
         .find(|it| key_of(*it) == key)
-        .ok_or_else(|| ["write one of ", &keys()].concat())
+        .ok_or_else(|| format!("write one of {}", keys()))
 }

@@ -86,7 +86,7 @@ pub fn text(facts: &Facts) -> String {
     lines.extend(has_cdn.then(|| "files: store".into()));
     lines.extend(
         matches!(problem, Problem::Notifications | Problem::Tickets | Problem::Payments)
-            .then(|| ["provider: outside", idempotent].concat()),
+            .then(|| format!("provider: outside{idempotent}")),
     );
     lines.join("\n") + "\n"
 }

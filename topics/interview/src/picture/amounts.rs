@@ -135,7 +135,7 @@ pub fn draw_years(sketch: &mut Sketch, area: Area, estimate: &Estimate, facts: &
             _ if counted < ENOUGH => "only the blue part of the first month.",
             _ => "only the blue months.",
         };
-        let words = ["Your estimate of ", &estimate.result(), " holds ", reach].concat();
+        let words = format!("Your estimate of {} holds {reach}", estimate.result());
         sketch.note(note, Text::note(&words), disk(0).top_middle());
     }
 }

@@ -93,7 +93,7 @@ fn draw_decisions(sketch: &mut Sketch, row: Area, report: &Report) {
         sketch.labelled_bar(
             cell,
             look,
-            Text::new(&[result.matter.title(), ": ", words].concat()).or(words).small(),
+            Text::new(&format!("{}: {words}", result.matter.title())).or(words).small(),
         );
     }
 }
@@ -203,7 +203,7 @@ fn draw_goals(sketch: &mut Sketch, area: Area, report: &Report) {
             .filter(|_| finding.goal.question().is_some())
             .unwrap_or("");
         let remark = match report.is_unasked(finding.goal) {
-            true => Text::soft(&[measured, ", not asked"].concat()).or("not asked"),
+            true => Text::soft(&format!("{measured}, not asked")).or("not asked"),
             false => Text::soft(measured),
         };
         sketch.label(remark.optional(), Place::right_in(rest));

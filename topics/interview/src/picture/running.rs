@@ -131,10 +131,8 @@ fn draw_choice(sketch: &mut Sketch, row: Area, record: &Record, facts: &Facts, p
     let (_, rest) = row.split_left(sketch.width_of(&name) + sketch.space.large);
     let (value, label) = record.matter.question().note(facts);
     sketch.label(name, Place::left_in(row));
-    sketch.label(
-        Text::new(&[&*value, " ", &label].concat()).or(&value).optional(),
-        Place::right_in(rest),
-    );
+    sketch
+        .label(Text::new(&format!("{value} {label}")).or(&value).optional(), Place::right_in(rest));
 }
 
 fn draw_verdict(sketch: &mut Sketch, row: Area, verdict: Option<Verdict>) {
@@ -154,7 +152,7 @@ fn draw_title(sketch: &mut Sketch, row: Area, facts: &Facts, trial: Trial, faile
     let (name, _) = trial.words(facts.problem);
     let Some(failed) = failed.map(|failed| Unit::Share.show(failed)) else {
         return sketch.label(
-            Text::name(&["Coming: ", &name.to_ascii_lowercase()].concat()),
+            Text::name(&format!("Coming: {}", name.to_ascii_lowercase())),
             Place::left_in(row),
         );
     };

@@ -192,7 +192,7 @@ fn draw_scale(sketch: &mut Sketch, area: Area, estimate: &Estimate, shown: Optio
         sketch.circle(guess, radius, Look::Solid(Token::Blue).style());
         labels.push((
             in_row(guess, values),
-            Text::name(&["you: ", &estimate.result()].concat()).ink(Token::Blue),
+            Text::name(&format!("you: {}", estimate.result())).ink(Token::Blue),
         ));
     }
     if let Some(shown) = shown {
@@ -206,7 +206,7 @@ fn draw_scale(sketch: &mut Sketch, area: Area, estimate: &Estimate, shown: Optio
         sketch.path(&diamond.close(), Style::filled(Token::Ink).outlined(Token::Card, HAIRLINE));
         labels.push((
             in_row(place(truth), values),
-            Text::name(&["true: ", &quantity.shown(estimate.truth)].concat()),
+            Text::name(&format!("true: {}", quantity.shown(estimate.truth))),
         ));
     }
     write_apart(sketch, values, labels, 0.9 * size);

@@ -73,7 +73,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, facts: &Facts, at: Micros) {
 pub fn draw_sticky(sketch: &mut Sketch, facts: &Facts, question: Question, area: Area) {
     let em = sketch.em;
     let (value, label) = question.note(facts);
-    sketch.hit_area(area, question_subject(question), &[&*value, " ", &label].concat());
+    sketch.hit_area(area, question_subject(question), &format!("{value} {label}"));
     sketch.rect(
         area,
         STICKY_CORNER * em,
@@ -246,7 +246,7 @@ fn draw_doubt(sketch: &mut Sketch, area: Area, world: &World, facts: &Facts, at:
         }
     }
     let range = if least == most { format!("{most}") } else { format!("{least} to {most}") };
-    let words = ["If the lightest load needs one server, yours may need ", &range, "."].concat();
+    let words = format!("If the lightest load needs one server, yours may need {range}.");
     sketch.note(
         note,
         Text::note(&words),

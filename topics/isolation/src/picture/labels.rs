@@ -166,7 +166,7 @@ impl StepLabel<'_> {
             _ if answer.has_booked => booked_tag(ink),
             Outcome::Skipped => line(&["no write"], ink),
             _ if beat.read().is_some() => {
-                line(&[&["sees ", short.trim_end_matches(" rows")].concat(), short], ink)
+                line(&[&format!("sees {}", short.trim_end_matches(" rows")), short], ink)
             }
             _ if answer.long.is_empty() || beat.matched() > Some(0) => self.statement(ink),
             _ if self.keyword == "COMMIT" && beat.failure().is_none() => {
@@ -180,7 +180,7 @@ impl StepLabel<'_> {
         if answer.long.is_empty() || beat.matched() > Some(0) {
             return self.statement(answer.ink);
         }
-        let answered = |statement: &str| [statement, ": ", &answer.short].concat();
+        let answered = |statement: &str| format!("{statement}: {}", answer.short);
         line(
             &[&answered(&self.brief), &answered(self.keyword), &answered(self.verb), &answer.short],
             answer.ink,
@@ -264,7 +264,7 @@ impl StepLabel<'_> {
             }
             _ => long.clone(),
         };
-        let seen = if beat.read().is_some() { ["sees ", short].concat() } else { short.clone() };
+        let seen = if beat.read().is_some() { format!("sees {short}") } else { short.clone() };
         Some(line(&[&longest, long, answer.without_prefix(), &seen, short], answer.ink))
     }
 }

@@ -129,7 +129,7 @@ impl Picture<'_> {
         let mut named: Vec<String> = Vec::new();
         for span in spans {
             let Lock { session, target, mode } = span.lock;
-            let words = |kind: &str| [letter(session), "’s ", kind].concat();
+            let words = |kind: &str| format!("{}’s {kind}", letter(session));
             let (words, text, place) = match (target, self.gap_area(span)) {
                 (Target::Row(id), _) => {
                     let Some(place) = self.draw_padlock(span, id) else { continue };

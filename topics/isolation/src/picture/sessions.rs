@@ -94,7 +94,7 @@ impl Picture<'_> {
     fn label_role(&mut self, session: Session, shares_side: bool) {
         let role = &self.case.schedule.names.roles[usize::from(session)];
         let words = if shares_side && !role.is_empty() {
-            [letter(session), ": ", role].concat()
+            format!("{}: {role}", letter(session))
         } else {
             role.clone()
         };

@@ -101,7 +101,7 @@ impl<'a> Tokens<'a> {
     }
 
     pub fn require(&mut self, words: &str) -> Result<(), ParseError> {
-        if self.take(words) { Ok(()) } else { Err(self.expected(&["“", words, "”"].concat())) }
+        if self.take(words) { Ok(()) } else { Err(self.expected(&format!("“{words}”"))) }
     }
 
     /// A fault at the next token.

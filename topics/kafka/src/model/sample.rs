@@ -31,7 +31,7 @@ pub fn large(
         // look random.
         let high = number.wrapping_mul(0x9e37_79b9_7f4a_7c15);
         let low = number.wrapping_mul(0x5851_f42d_4c95_7f2d);
-        let name = ["topic-", &place.to_string()].concat();
+        let name = format!("topic-{}", place);
         Topic {
             name,
             partitions: PARTITIONS / u32::from(topics.max(1)),
@@ -45,7 +45,7 @@ pub fn large(
         };
         // The first member subscribes to all topics.
         let topics = (0..topics).filter(|topic| place == 0 || spread(topic)).collect();
-        let id = ["consumer-group-1-", &place.wrapping_mul(2_654_435_761).to_string()].concat();
+        let id = format!("consumer-group-1-{}", place.wrapping_mul(2_654_435_761));
         Member { id, instance: None, topics, owned: Vec::new(), generation: -1 }
     };
     let mut members: Vec<Member> = (0..MEMBERS).map(member).collect();
@@ -79,7 +79,7 @@ pub fn cases() -> Vec<(String, Assignor, u16, Subscriptions)> {
             (100, Subscriptions::Unequal, "100 topics, unequal subscriptions"),
             (100, Subscriptions::OneHasAll, "100 topics, unequal, one had all"),
         ] {
-            let name = ["10,000 partitions, 500 members, ", words, ", ", assignor.word()].concat();
+            let name = format!("10,000 partitions, 500 members, {words}, {}", assignor.word());
             cases.push((name, assignor, topics, subscriptions));
         }
     }

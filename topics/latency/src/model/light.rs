@@ -79,30 +79,21 @@ pub fn fibre(text: &str) -> Result<(Distribution, String), String> {
     let city = |name: &str| {
         cities::find(name).ok_or_else(|| {
             let names: Vec<&str> = cities::CITIES.iter().map(|city| city.name).collect();
-            ["“", name.trim(), "” is not among the cities here: ", &names.join(", ")].concat()
+            format!("“{}” is not among the cities here: {}", name.trim(), names.join(", "))
         })
     };
     let a = city(a)?;
     let b = city(b)?;
     let km = distance_km(a, b);
     let ns = ways * light_ns(km);
-    let mut said = [&two(km), " km along the globe, light at 204,000 km/s"].concat();
+    let mut said = format!("{} km along the globe, light at 204,000 km/s", two(km));
     if ways > 1.0 {
         said.push_str(", there and back");
     }
     if let Some((round, who)) = cities::measured(a, b) {
         let times = round / (2.0 * light_ns(km));
-        said = [
-            &said,
-            "; measured round trip ",
-            &time(round),
-            " (",
-            who,
-            "), ",
-            &two(times),
-            " × light",
-        ]
-        .concat();
+        said =
+            format!("{said}; measured round trip {} ({who}), {} × light", time(round), two(times));
     }
     Ok((Distribution::Fixed(ns), said))
 }

@@ -144,10 +144,10 @@ impl NumberSet {
             return Some(PUBLICATIONS.get(usize::from(figure.by))?.name.into());
         };
         let range =
-            if it.low.is_empty() { String::new() } else { [it.low, " to ", it.high].concat() };
+            if it.low.is_empty() { String::new() } else { format!("{} to {}", it.low, it.high) };
         let basis = if it.basis == "measured" { "" } else { it.basis };
         let set = if self == NumberSet::Classic { "from today’s numbers" } else { "" };
-        let mut words = [it.source, " ", it.year].concat();
+        let mut words = format!("{} {}", it.source, it.year);
         for part in [basis, &range, it.conditions, set] {
             if !part.is_empty() {
                 words.extend([", ", part]);
@@ -162,6 +162,6 @@ impl NumberSet {
             Some(number) => (number.name, number.ns),
             None => self.measurement(row).map(|it| (it.name, it.ns))?,
         };
-        Some((ns, [name, ", ", &time(ns)].concat()))
+        Some((ns, format!("{name}, {}", time(ns))))
     }
 }

@@ -78,7 +78,7 @@ impl Percentiles {
             return [time(self.at(0.5)), time(self.at(0.99))].join(" p99 ");
         }
         let one = |(share, ns): &(f64, f64)| {
-            ["p", &sim::decimal::trimmed(share * 100.0, 6), " ", &time(*ns)].concat()
+            format!("p{} {}", sim::decimal::trimmed(share * 100.0, 6), time(*ns))
         };
         self.points.iter().map(one).collect::<Vec<_>>().join(" ")
     }
@@ -88,8 +88,8 @@ impl Percentiles {
             return attempts.words();
         }
         let one =
-            |(share, ns): &(f64, f64)| [&two_or_more(share * 100.0), "% ", &time(*ns)].concat();
-        ["measured: ", &self.points.iter().map(one).collect::<Vec<_>>().join(", ")].concat()
+            |(share, ns): &(f64, f64)| format!("{}% {}", two_or_more(share * 100.0), time(*ns));
+        format!("measured: {}", self.points.iter().map(one).collect::<Vec<_>>().join(", "))
     }
 }
 

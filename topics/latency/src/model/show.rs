@@ -113,7 +113,7 @@ pub fn humanised(ns: f64) -> String {
     }
     let text = two(seconds / size);
     let unit = if text == "1" { one } else { many };
-    [&text, " ", unit].concat()
+    format!("{text} {unit}")
 }
 
 #[cfg(test)]

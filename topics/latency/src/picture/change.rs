@@ -17,7 +17,7 @@ const INVISIBLE: f64 = 0.01;
 fn counted(setup: &Setup, leg: &Leg) -> String {
     match leg.plain_trip() {
         Some(trip) => trip.counted(&number(leg.count)),
-        None => [&number(leg.count), " × ", &setup.short_label(&leg.label, MOST_LETTERS)].concat(),
+        None => format!("{} × {}", number(leg.count), setup.short_label(&leg.label, MOST_LETTERS)),
     }
 }
 
@@ -33,14 +33,17 @@ pub fn answer(world: &World) -> Option<[String; 2]> {
             "Now this step’s time varies.".into()
         }
         Some(leg) => {
-            ["Now ", &counted(setup, leg), if leg.is_parallel() { " at once." } else { "." }]
-                .concat()
+            format!(
+                "Now {}{}",
+                counted(setup, leg),
+                if leg.is_parallel() { " at once." } else { "." }
+            )
         }
         None => {
             let is_gone = |leg: &&Leg| {
                 setup.text.lines().nth(leg.line) != previous.text.lines().nth(leg.line)
             };
-            ["Dropped: ", &counted(previous, previous.legs.iter().find(is_gone)?), "."].concat()
+            format!("Dropped: {}.", counted(previous, previous.legs.iter().find(is_gone)?))
         }
     };
     Some([change, effect(previous, setup)])
@@ -50,25 +53,21 @@ fn effect(previous: &Setup, setup: &Setup) -> String {
     let [before, after] = [previous, setup].map(|setup| exact_time(shown_times(setup)[1]));
     if previous.path.varies() || setup.path.varies() {
         if before == after {
-            return ["p99 stays at about ", &after, "."].concat();
+            return format!("p99 stays at about {after}.");
         }
-        return ["p99 goes from ", &before, " to ", &after, "."].concat();
+        return format!("p99 goes from {before} to {after}.");
     }
     let earlier_ns = previous.outcome().median;
     let added_ns = setup.outcome().median - earlier_ns;
     if added_ns == 0.0 || previous.legs.is_empty() {
-        return [
-            "The request ",
-            if added_ns == 0.0 { "still " } else { "" },
-            "takes ",
-            &after,
-            ".",
-        ]
-        .concat();
+        return format!(
+            "The request {}takes {after}.",
+            if added_ns == 0.0 { "still " } else { "" }
+        );
     }
     let only = if added_ns.abs() < INVISIBLE * earlier_ns { "only " } else { "" };
     let verb = if added_ns > 0.0 { "That adds " } else { "That saves " };
-    [verb, only, &time(added_ns.abs()), ": ", &after, " in all."].concat()
+    format!("{verb}{only}{}: {after} in all.", time(added_ns.abs()))
 }
 
 /// Outlines `band` up to `x`, where the baseline ends.
@@ -85,5 +84,5 @@ pub fn draw_baseline(sketch: &mut Sketch, band: Area, x: f32, label: &str, ns: f
     } else {
         Place::starting_at(end.right(sketch.space.medium))
     };
-    sketch.label(Text::soft(&[label, ": ", &exact_time(ns)].concat()).on_patch().optional(), place);
+    sketch.label(Text::soft(&format!("{label}: {}", exact_time(ns))).on_patch().optional(), place);
 }

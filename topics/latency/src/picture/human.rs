@@ -60,7 +60,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
         };
         let mut text = match sketch.size {
             Size::Phone => Text::name(amount).over(Text::new(unit).small().or(short)),
-            _ => Text::name(&said).shrinking().or(&[amount, " ", short].concat()),
+            _ => Text::name(&said).shrinking().or(&format!("{amount} {short}")),
         };
         match ns as f32 {
             seconds if seconds < 2.0 * MINUTE => stopwatch(sketch, sign, passed / MINUTE, colour),

@@ -53,7 +53,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
             level.top_right(),
             Style::line(Token::Ink, THIN).dashed(),
         );
-        let words = Text::soft(&["budget ", &exact_time(budget)].concat()).on_patch();
+        let words = Text::soft(&format!("budget {}", exact_time(budget))).on_patch();
         sketch.label(words, Place::starting_at(level.top_left().up(sketch.em)));
     }
     for (index, ns, name, said) in [
@@ -73,8 +73,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
         );
     }
     if let Some(within) = outcome.within.map(part) {
-        let words =
-            Text::name(&[&within, "% within the budget"].concat()).or(&(within + "% in time"));
+        let words = Text::name(&format!("{within}% within the budget")).or(&(within + "% in time"));
         let colour = if misses.is_some() { Token::Soft } else { Token::Blue };
         sketch.label(words.small().ink(colour), Place::right_in(foot.column(1, 2)));
     }

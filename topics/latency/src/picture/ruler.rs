@@ -113,9 +113,9 @@ fn draw_note(sketch: &mut Sketch, area: Area, frame: Frame) {
         sketch.hit_area(area, number(place), it.name);
         "Where on the ruler does it belong?".into()
     } else if least < most {
-        ["Sources say ", &time(least), " to ", &time(most), "."].concat()
+        format!("Sources say {} to {}.", time(least), time(most))
     } else {
-        ["The sources agree on ", &time(it.ns), "."].concat()
+        format!("The sources agree on {}.", time(it.ns))
     };
     let head = Text::note(it.name).or(Trip::of(place).name).bold();
     sketch.label(head.over(Text::note(&rest).optional()), Place::left_in(area));
@@ -152,7 +152,7 @@ fn draw_flag(
         sketch.rect(sources.grown(radius), radius, Style::filled(faded(colour)));
         let grown = between(frame.at, frame.world.since, frame.world.since + GROWTH_TIME);
         sketch.line(foot, foot.along(tip, grown), Style::line(colour, THICK));
-        let words = |name: &str| [name, ": ", &time(it.ns)].concat();
+        let words = |name: &str| format!("{name}: {}", time(it.ns));
         Text::tag(&words(name), Look::Tinted(colour)).or(&words(trip.name))
     } else {
         sketch.line(foot, tip, Style::line(faded(colour), THIN));

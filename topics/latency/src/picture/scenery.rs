@@ -166,18 +166,14 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
     let some = if leg.count as usize > drawn { number(drawn) + " of " } else { String::new() };
     let name = some
         + &count(leg.count, "server")
-        + &if replicas > 1 {
-            [" × ", &count(replicas, "replica")].concat()
-        } else {
-            String::new()
-        };
+        + &if replicas > 1 { format!(" × {}", count(replicas, "replica")) } else { String::new() };
     let key = if replicas > 1 {
         Text::soft("grey: the slower one, not needed").or("grey: not needed")
     } else {
         Text::soft("the fuller, the later its response").or("fuller is slower")
     };
     let name = if leg.is_renamed() {
-        Text::name(&[&leg.label, ": ", &name].concat()).or(&name)
+        Text::name(&format!("{}: {name}", leg.label)).or(&name)
     } else {
         Text::name(&name)
     };
@@ -190,9 +186,9 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
     let which = match copies.need {
         need if need == drawn => "the slowest.".into(),
         1 => "the fastest.".into(),
-        _ => ["enough responses: ", &format_sampled_duration(awaited), "."].concat(),
+        _ => format!("enough responses: {}.", format_sampled_duration(awaited)),
     };
-    Some((Text::note(&["The user waits for ", &which].concat()), target))
+    Some((Text::note(&format!("The user waits for {which}")), target))
 }
 
 fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
@@ -241,7 +237,7 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
         let name =
             sketch.clipped_among(&leg.label, &frame.world.setup.labels(), column.w, &Text::name);
         sketch.label(
-            name.over(Text::soft(&["typically ", &usual].concat()).or(&usual)),
+            name.over(Text::soft(&format!("typically {usual}")).or(&usual)),
             Place::inside(column.in_row(names)),
         );
         let mut target = if leg.depth > 0 { road.top_middle() } else { machine.top_middle() };
@@ -254,7 +250,7 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
                     Style::filled(Token::Orange).outlined(Token::Card, HAIRLINE),
                 );
                 target = slow.up(2.0 * radius + THICK);
-                Text::note(&["One request in 100 takes over ", &p99(frame.world), "."].concat())
+                Text::note(&format!("One request in 100 takes over {}.", p99(frame.world)))
             }
             0 => Text::note("Every request comes this far."),
             _ => about_misses(share, outcome.rows.get(leg.line)?),
@@ -360,14 +356,12 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
         }
         if note.is_none() || leg.is_too_fast {
             let words = match leg.is_too_fast {
-                true => ["Even light in a fibre needs ", &time(light_ns(km)), " one way."].concat(),
-                false if frame.has(Extra::Work) => [
-                    "The server’s work is ",
-                    &part(1.0 - row.median / outcome.median),
-                    "% of the latency.",
-                ]
-                .concat(),
-                false => [name_of(to), " is ", &two(km), " km away."].concat(),
+                true => format!("Even light in a fibre needs {} one way.", time(light_ns(km))),
+                false if frame.has(Extra::Work) => format!(
+                    "The server’s work is {}% of the latency.",
+                    part(1.0 - row.median / outcome.median)
+                ),
+                false => format!("{} is {} km away.", name_of(to), two(km)),
             };
             note = Some((Text::note(&words), end.up(badge)));
         }

@@ -115,7 +115,7 @@ fn of_number(frame: Frame, place: usize, role: Role) -> Station {
         Site::Earth => {
             let short = if user == User::Amsterdam { trip.name } else { user.label() };
             (
-                Text::name(&[user.label(), " to California"].concat()).or(short),
+                Text::name(&format!("{} to California", user.label())).or(short),
                 Some(user.round_trip_ns()),
             )
         }
@@ -133,7 +133,7 @@ fn of_number(frame: Frame, place: usize, role: Role) -> Station {
         subject,
         trip: Some(trip),
         laps: 1,
-        name: ["one ", &trip.one()].concat(),
+        name: format!("one {}", trip.one()),
         caption,
         ns,
         user,
@@ -148,8 +148,7 @@ fn of_request(setup: &Setup, role: Role, is_renamed: bool) -> Station {
     let total = request_median_and_p99(setup);
     let sum = match setup.legs.as_slice() {
         [leg] if leg.count > 1 && !leg.is_parallel() && !setup.path.varies() => {
-            [&words::number(leg.count), " × ", &time(ns / f64::from(leg.count)), " = ", &total]
-                .concat()
+            format!("{} × {} = {total}", words::number(leg.count), time(ns / f64::from(leg.count)))
         }
         _ => total.clone(),
     };
@@ -204,7 +203,7 @@ pub fn note(frame: Frame, stations: &[Station], current: &Station) -> Text {
             let Some(trip) = short.trip else {
                 return two_lines(
                     &head,
-                    &[&ratio(times), " times as long as ", &short.name, "."].concat(),
+                    &format!("{} times as long as {}.", ratio(times), short.name),
                 );
             };
             let first = trip.counted(&ratio(times));
@@ -212,7 +211,7 @@ pub fn note(frame: Frame, stations: &[Station], current: &Station) -> Text {
                 .iter()
                 .find(|it| it.subject == Some(number(MEMORY)) && short.site > Site::Memory);
             let second = memory.and_then(|it| Some(it.trip?.counted(&ratio(long.ns? / it.ns?))));
-            let both = second.map_or(first.clone(), |second| [&first, ", or ", &second].concat());
+            let both = second.map_or(first.clone(), |second| format!("{first}, or {second}"));
             let head =
                 Text::note(&(head + " as long as")).or(&(capitalised(&long.name) + " =")).bold();
             return head.over(Text::note(&(both + ".")).or(&(first + ".")));
@@ -228,7 +227,7 @@ pub fn note(frame: Frame, stations: &[Station], current: &Station) -> Text {
             let metres = ns * LIGHT_METRES_PER_NS;
             let far =
                 if metres < 1.0 { two(metres * 100.0) + " cm." } else { ratio(metres) + " m." };
-            (["During ", &current.name, ","].concat(), ["light travels ", &far].concat())
+            (format!("During {},", current.name), format!("light travels {far}"))
         }
     };
     two_lines(&head, &rest)

@@ -274,7 +274,7 @@ impl Trace<'_> {
             let said = |middle: &str| [&part(within), middle, &budget.time()].concat();
             let text = match budget.standing {
                 Standing::TooClose => {
-                    Text::name(&["budget ", &budget.time(), ": too close to call"].concat())
+                    Text::name(&format!("budget {}: too close to call", budget.time()))
                         .or(&(budget.time() + ": too close to call"))
                         .or(&(budget.time() + ": too close"))
                 }

@@ -108,10 +108,7 @@ fn area_below_note(sketch: &mut Sketch, area: Area, frame: Frame) -> Area {
         _ if setup.path.varies() => Text::note(&costs::cause(frame.world)),
         Some((row, line)) => {
             let percent = costs::slow_percent(&outcome, row.slow.counts);
-            two_lines(
-                &shortened(&line.label),
-                &["takes ", &percent, "% of the request’s time."].concat(),
-            )
+            two_lines(&shortened(&line.label), &format!("takes {percent}% of the request’s time."))
         }
         None => Text::note("No single step dominates this request."),
     };
@@ -190,7 +187,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
         sketch.hit_area(
             buttons::touchable(row),
             step(leg.line),
-            &[&leg.name(), ": ", &median_and_p99(world, leg.line)].concat(),
+            &format!("{}: {}", leg.name(), median_and_p99(world, leg.line)),
         );
         if varies {
             waterfall.typical_and_slow(sketch, row, leg, times);
@@ -229,7 +226,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
         waterfall.before(sketch, last, before, label);
     } else if left_out > 0 {
         sketch.label(
-            Text::soft(&["and ", &count(left_out, "shorter step")].concat()),
+            Text::soft(&format!("and {}", count(left_out, "shorter step"))),
             Place::left_in(last),
         );
     }
@@ -267,19 +264,17 @@ fn draw_head(sketch: &mut Sketch, mut head: Area, frame: Frame) {
     }
     if world.setup.path.varies() && is_phone && world.is_journey() {
         // The buttons leave no room for a legend.
-        let typical = Text::name(&["p50 ", &median(world)].concat()).or(&median(world)).small();
-        let slow = Text::name(&["p99 ", &p99(world)].concat()).small();
+        let typical = Text::name(&format!("p50 {}", median(world))).or(&median(world)).small();
+        let slow = Text::name(&format!("p99 {}", p99(world))).small();
         return sketch
             .label(typical.ink(Token::Blue).then(slow.ink(Token::Orange)), Place::left_in(head));
     }
     if world.setup.path.varies() {
         let key = |name: &str, term: &str, said: String, colour: Token| {
-            let short = [term, ": ", &said].concat();
+            let short = format!("{term}: {said}");
             let text = match sketch.size {
-                Size::Phone => {
-                    Text::name(&[name, ": ", &said].concat()).small().or(&short).or(&said)
-                }
-                _ => Text::name(&[name, " (", term, "): ", &said].concat()).or(&short).or(&said),
+                Size::Phone => Text::name(&format!("{name}: {said}")).small().or(&short).or(&said),
+                _ => Text::name(&format!("{name} ({term}): {said}")).or(&short).or(&said),
             };
             Key::square(text, Style::filled(colour))
         };
@@ -299,7 +294,7 @@ fn draw_head(sketch: &mut Sketch, mut head: Area, frame: Frame) {
     let takes = if world.setup.legs.is_empty() {
         Text::new("is empty")
     } else {
-        Text::new(&["takes ", &total].concat()).or(&total)
+        Text::new(&format!("takes {total}")).or(&total)
     };
     let title = if frame.form() == Form::Named { "The request" } else { "Your request" };
     let title = Text::name(title).or("Request");
@@ -365,7 +360,7 @@ impl Waterfall<'_> {
         }
         for name in names {
             let alone = Text::soft(name);
-            let both = with_value(Text::soft(&[name, ":"].concat()));
+            let both = with_value(Text::soft(&format!("{name}:")));
             let width = sketch.width_of(&both);
             if width <= left.w {
                 return sketch.label(both, Place::right_in(left));
@@ -404,21 +399,20 @@ impl Waterfall<'_> {
         let names = match leg.plain_trip() {
             Some(trip) if leg.is_parallel() => vec![
                 trip.counted(&times) + ", in parallel, if none is late",
-                [&times, " at once, if none is late"].concat(),
-                [&times, ", if none is late"].concat(),
+                format!("{times} at once, if none is late"),
+                format!("{times}, if none is late"),
                 count(leg.count, "trip"),
             ],
             Some(trip) => vec![
                 trip.counted(&times),
-                [&times, " × ", trip.name].concat(),
+                format!("{times} × {}", trip.name),
                 count(leg.count, "trip"),
             ],
-            None if leg.count > 1 && leg.is_parallel() => [&leg.label, &short]
-                .map(|label| [label, ", ", &times, " in parallel"].concat())
-                .into(),
+            None if leg.count > 1 && leg.is_parallel() => {
+                [&leg.label, &short].map(|label| format!("{label}, {times} in parallel")).into()
+            }
             None if leg.count > 1 => {
-                said =
-                    [&times, " × ", &self.frame.time(share.took / f64::from(leg.count))].concat();
+                said = format!("{times} × {}", self.frame.time(share.took / f64::from(leg.count)));
                 vec![leg.label.clone(), short]
             }
             None => vec![leg.label.clone(), short],
@@ -440,9 +434,8 @@ impl Waterfall<'_> {
         let count = number(leg.count);
         let working = match leg.count {
             0 | 1 => String::new(),
-            _ if leg.is_parallel() => ["(", &count, " in parallel)"].concat(),
-            _ => ["(", &count, " × ", &self.frame.time(share.took / f64::from(leg.count)), ")"]
-                .concat(),
+            _ if leg.is_parallel() => format!("({count} in parallel)"),
+            _ => format!("({count} × {})", self.frame.time(share.took / f64::from(leg.count))),
         };
         let time = Text::name(&total).small().ink(leg.colour());
         let width = room.w - sketch.width_of(&time) - sketch.em;
@@ -457,9 +450,8 @@ impl Waterfall<'_> {
         let said = self.frame.time(each);
         let labels = self.frame.world.setup.labels();
         let room = self.bar(sketch, row, 0.0, each).w - sketch.em;
-        let fits = |label: &str| {
-            sketch.width_of(&Text::name(&[label, ": ", &said].concat()).small()) <= room
-        };
+        let fits =
+            |label: &str| sketch.width_of(&Text::name(&format!("{label}: {said}")).small()) <= room;
         let own = ShortNames::among_alike(&leg.label, &labels, &fits) + ": ";
         let there = if leg.is_renamed() {
             &own
@@ -483,7 +475,7 @@ impl Waterfall<'_> {
         }
         let between = self.bar(sketch, row, each, total - 2.0 * each);
         if between.w > 0.7 * self.plot.w {
-            let words = ["there and back: ", &self.frame.time(2.0 * each)].concat();
+            let words = format!("there and back: {}", self.frame.time(2.0 * each));
             sketch.label(Text::soft(&words).ink(leg.colour()).optional(), Place::inside(between));
         }
     }
@@ -570,7 +562,7 @@ impl Waterfall<'_> {
             _ if is_drawn => "",
             _ => " →",
         };
-        let text = Text::name(&["budget ", &exact_time(budget), remark].concat());
+        let text = Text::name(&format!("budget {}{remark}", exact_time(budget)));
         sketch.label(text.small().ink(colour), Place::at(Point::new(top.x, foot.middle().y)));
     }
 }

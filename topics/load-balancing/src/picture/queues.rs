@@ -228,8 +228,8 @@ fn draw_record(sketch: &mut Sketch, lane: &Lane) {
     let (above, record) = tracks.split_bottom(filled(lane, first, longest).h);
     sketch.line(record.top_left(), record.top_right(), Style::line(Token::Ink, HAIRLINE).dashed());
     let number = grouped(longest as i64);
-    let text = Text::new(&["longest queue so far: ", &number].concat())
-        .or(&["longest: ", &number].concat())
+    let text = Text::new(&format!("longest queue so far: {number}"))
+        .or(&format!("longest: {number}"))
         .small();
     let line = LINE_HEIGHT * sketch.em;
     let words = |row: Area| Place::left_in(row.padded(GAP, 0.0).left_part(row.w / 2.0));

@@ -69,7 +69,7 @@ impl Picture<'_> {
         let mut words = Text::name(&number(value)).small();
         if value < bar.otherwise {
             self.sketch.rect(bar_of(bar.otherwise), corner, Style::line(WIRE, HAIRLINE).dashed());
-            words = words.then(Text::soft(&["instead of ", &number(bar.otherwise)].concat()));
+            words = words.then(Text::soft(&format!("instead of {}", number(bar.otherwise))));
         }
         self.sketch.label(words, Place::right_of(bar_of(value.max(bar.otherwise))));
     }

@@ -232,7 +232,7 @@ impl Picture<'_> {
         let [_, row, foot] =
             area.rows(0.0, [Track::share(0.5), Track::rest(), self.sketch.lines(1)]);
         self.sketch.label(
-            Text::name(&["lists of ", &count(accounts.len(), "more account")].concat()).small(),
+            Text::name(&format!("lists of {}", count(accounts.len(), "more account"))).small(),
             Place::right_in(foot),
         );
         let row = row.right_part(WIDEST_OTHER_LIST * self.em * accounts.len() as f32);

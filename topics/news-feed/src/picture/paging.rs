@@ -80,7 +80,7 @@ impl Picture<'_> {
                     Style::line(Token::Red, THIN).dashed(),
                 );
                 let words =
-                    Text::new(&[&time_of(post), " deleted"].concat()).small().ink(Token::Red);
+                    Text::new(&format!("{} deleted", time_of(post))).small().ink(Token::Red);
                 self.sketch.label(words, Place::left_of(end));
             }
         }
@@ -113,7 +113,7 @@ impl Picture<'_> {
         let query = match start {
             Start::Before(id) => {
                 let time = time_of(Post { id, author: READER });
-                Text::tag(&["cursor at ", &time].concat(), look).or(&["cursor ", &time].concat())
+                Text::tag(&format!("cursor at {time}"), look).or(&format!("cursor {time}"))
             }
             Start::Offset(skipped) => Text::tag(&format!("OFFSET {skipped}"), look),
         };

@@ -135,7 +135,7 @@ impl Picture<'_> {
                 let lanes = Area::from(top).in_row(fan_out.union(lists));
                 self.sketch.line_behind_labels(lanes.top_left(), lanes.bottom_left(), style);
             }
-            let words = ["threshold ", &number(threshold as usize)].concat();
+            let words = format!("threshold {}", number(threshold as usize));
             self.sketch
                 .label(Text::tag(&words, Look::Solid(Token::Ink)).important(), Place::at(top));
         }
@@ -280,7 +280,7 @@ impl Picture<'_> {
             spot.w / 2.0,
             Style::filled(hue).outlined(Token::Card, THIN),
         );
-        let title = Text::name(&[title, ": ", &words].concat()).small().ink(hue);
+        let title = Text::name(&format!("{title}: {words}")).small().ink(hue);
         let is_left_free = spot.x > head.x + self.sketch.width_of(&title);
         self.sketch
             .label(title, if is_left_free { Place::left_in(head) } else { Place::right_in(head) });

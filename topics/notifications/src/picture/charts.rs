@@ -86,7 +86,7 @@ fn draw_workers(sketch: &mut Sketch, world: &World, at: Micros, area: Area) {
         Series { label: "all", colour: Token::Ink, is_filled: false, values: &all },
         Series { label: "busy", colour: Token::Blue, is_filled: true, values: &busy },
     ];
-    draw_chart(sketch, area, at, &[lane.channel.noun(), " workers"].concat(), &series, &[]);
+    draw_chart(sketch, area, at, &format!("{} workers", lane.channel.noun()), &series, &[]);
 }
 
 pub fn draw_funnel(sketch: &mut Sketch, world: &World, area: Area) {

@@ -124,7 +124,7 @@ fn about_code(world: &World, lane: &Lane, code: Code, at: Micros) -> Option<(Str
     {
         ("No quota is left, not even for the code.".into(), About::Provider)
     } else if let Some((due, _)) = retry {
-        (["The code is retried in ", &time_until(due, at), "."].concat(), About::Lane)
+        (format!("The code is retried in {}.", time_until(due, at)), About::Lane)
     } else if lane.dead_letters.iter().any(|id| *id == code.job) {
         ("No retry is left: the code is given up.".into(), About::Lane)
     } else {
@@ -145,7 +145,7 @@ fn about_card(world: &World, at: Micros) -> Option<(String, About)> {
         (_, Content::Code)
             if world.code.is_some_and(|code| code.job == card.job && code.was_refused) =>
         {
-            ["Refused at first, the code took ", &whole_seconds(card.took), "."].concat()
+            format!("Refused at first, the code took {}.", whole_seconds(card.took))
         }
         (Some(Flaw::Late), _) if world.code.is_some_and(|code| code.behind_in_queue > 0) => {
             return Some(("All these offers went out before the code.".into(), About::Queue));
@@ -153,7 +153,7 @@ fn about_card(world: &World, at: Micros) -> Option<(String, About)> {
         (None, Content::Code) if world.settings.has_priority && world.is_sending_campaign() => {
             return Some(("With priority, the code passes them all.".into(), About::Priority));
         }
-        (_, Content::Code) => ["The code took ", &whole_seconds(card.took), "."].concat(),
+        (_, Content::Code) => format!("The code took {}.", whole_seconds(card.took)),
         (_, Content::Likes(_)) => {
             format!(
                 "{} so far, {}.",
@@ -172,7 +172,7 @@ fn about_lane(world: &World, lane: &Lane, at: Micros) -> Option<(String, About)>
         Some((format!("The {noun} provider is down: every call fails."), About::Provider))
     } else if lane.channel == Channel::Push && at < lane.throttled_until {
         Some((
-            ["Too fast! New quota comes in ", &time_until(lane.throttled_until, at), "."].concat(),
+            format!("Too fast! New quota comes in {}.", time_until(lane.throttled_until, at)),
             About::Provider,
         ))
     } else if lane.at_provider.len() > lane.waiting().len().max(lane.workers as usize) {
@@ -180,12 +180,9 @@ fn about_lane(world: &World, lane: &Lane, at: Micros) -> Option<(String, About)>
     } else if lane.tally.withdrawn > 0 && world.has_opted_out {
         Some(("A worker saw the opt-out, and dropped A’s offer.".into(), About::Lane))
     } else if lane.tally.lost > 0 {
-        Some((["Given up and never sent: ", &number(lane.tally.lost), "."].concat(), About::Lane))
+        Some((format!("Given up and never sent: {}.", number(lane.tally.lost)), About::Lane))
     } else if lane.tally.duplicates > 0 && !world.hides_duplicates(lane.channel) {
-        Some((
-            ["Duplicates from retries: ", &number(lane.tally.duplicates), "."].concat(),
-            About::Lane,
-        ))
+        Some((format!("Duplicates from retries: {}.", number(lane.tally.duplicates)), About::Lane))
     } else if lane.workers > world.settings.workers {
         let busy = lane.calls.iter().flatten().count();
         let words = match about_campaign(world) {
@@ -201,8 +198,5 @@ fn about_lane(world: &World, lane: &Lane, at: Micros) -> Option<(String, About)>
 fn about_campaign(world: &World) -> Option<(String, About)> {
     let campaign = world.campaign?;
     let minutes = (campaign.ended? - campaign.began) as f64 / (60 * SECOND) as f64;
-    Some((
-        ["The campaign took ", &sim::decimal::fixed(minutes, 1), "\u{a0}min."].concat(),
-        About::Lane,
-    ))
+    Some((format!("The campaign took {}\u{a0}min.", sim::decimal::fixed(minutes, 1)), About::Lane))
 }

@@ -77,11 +77,11 @@ fn banner(card: &Card) -> Banner {
     let hue = colour(card.content);
     let after = match (card.took / SECOND + 30) / 60 {
         minutes @ 3.. => format!("after {minutes} min"),
-        _ => ["after ", &whole_seconds(card.took)].concat(),
+        _ => format!("after {}", whole_seconds(card.took)),
     };
     let (detail, look) = match card.flaw {
         None if card.content == Content::Code => (after, Look::Tinted(hue)),
-        None => (["by ", card.channel.noun()].concat(), Look::Tinted(hue)),
+        None => (format!("by {}", card.channel.noun()), Look::Tinted(hue)),
         Some(Flaw::Late) => (after, Look::Tinted(Token::Red)),
         Some(Flaw::Duplicate) => ("duplicate".into(), Look::Tinted(Token::Red)),
         Some(Flaw::Unwanted) => ("unwanted".into(), Look::Tinted(Token::Red)),
@@ -99,7 +99,7 @@ fn banner(card: &Card) -> Banner {
 fn banners(world: &World, at: Micros, most: usize) -> Vec<Banner> {
     let awaited = world.code.filter(|code| code.arrived.is_none()).map(|code| Banner {
         title: Text::name("No code"),
-        detail: ["for ", &whole_seconds(at.saturating_sub(code.asked))].concat(),
+        detail: format!("for {}", whole_seconds(at.saturating_sub(code.asked))),
         look: Look::Ghost(if at > code.asked + CODE_DEADLINE { Token::Red } else { Token::Orange }),
         content: Content::Code,
     });

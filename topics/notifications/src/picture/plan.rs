@@ -42,8 +42,7 @@ pub const ESTIMATE: Estimate = Estimate {
 /// The explainer of queues, with a burst that stands for the campaign.
 pub fn queue_door(settings: &Settings) -> String {
     let priority = if settings.has_priority { "&urgent=20" } else { "" };
-    ["#/queues?rev=5&rate=2&arrivals=steady&service=constant", priority, "&do=2s:burst(20)&t=2"]
-        .concat()
+    format!("#/queues?rev=5&rate=2&arrivals=steady&service=constant{priority}&do=2s:burst(20)&t=2")
 }
 
 pub fn retries_door(settings: &Settings) -> String {
@@ -57,7 +56,7 @@ pub fn limit_door(channel: Channel) -> String {
         Channel::Sms => "leaky-queue",
         Channel::Mail => "token-bucket",
     };
-    ["#/rate-limiting?algorithm=", algorithm].concat()
+    format!("#/rate-limiting?algorithm={algorithm}")
 }
 
 /// The explainer of the limiter that is the frequency cap.
@@ -95,7 +94,7 @@ fn add_lane(map: &mut Map, world: &World, lane: &Lane, at: Micros, source: usize
         subject: Some(Thing::Queue(channel).subject()),
         ..Block::new(
             Sign::Queue,
-            &[channel.label(), " queue"].concat(),
+            &format!("{} queue", channel.label()),
             &(short(lane.messages_in(lane.waiting())) + " wait"),
         )
     });

@@ -133,7 +133,7 @@ fn draw_dropped_offer(sketch: &mut Sketch, lane: &Lane, area: Area, places: &Pla
 
 fn draw_dead_tokens(sketch: &mut Sketch, world: &World, lane: &Lane, area: Area) {
     let dead = short(lane.tally.dead);
-    let plain = [&dead, " to dead tokens"].concat();
+    let plain = format!("{dead} to dead tokens");
     let fate = if world.settings.prunes { ", which are deleted" } else { ", which are kept" };
     let caption = Text::soft(&[&plain, fate].concat()).or(&plain).or(&(dead + " dead")).or("dead");
     let tray = draw_tray(sketch, area, caption);
@@ -187,10 +187,7 @@ fn draw_gate(sketch: &mut Sketch, world: &World, free: usize, gate: Area) {
         draw_door_around(sketch, head.middle(), &words, &cap_door(&world.settings));
         row
     } else {
-        let name = Text::name(&words)
-            .or(&["cap: ", &seats.to_string(), "/min"].concat())
-            .or("cap")
-            .small();
+        let name = Text::name(&words).or(&format!("cap: {}/min", seats)).or("cap").small();
         let row =
             Track::rest().at_least((LARGEST_SEAT * sketch.em * seats as f32).max(inner.w / 3.0));
         let [head, row] = inner.columns(0.0, [sketch.column_for(std::slice::from_ref(&name)), row]);

@@ -80,7 +80,7 @@ pub fn draw_backoff(sketch: &mut Sketch, world: &World, lane: &Lane, places: &Pl
     let thing = Thing::Provider(lane.channel);
     sketch.hit_area(ground, thing.subject(), &thing.name());
     for (part, words, colour) in [
-        (down, ["provider down for ", &whole_seconds(outage)].concat(), Token::Red),
+        (down, format!("provider down for {}", whole_seconds(outage)), Token::Red),
         (up, "back".into(), Token::Green),
     ] {
         sketch.rect(part.in_row(ground), 0.0, Style::filled(tint(colour)));

@@ -49,9 +49,9 @@ impl Thing {
 
     pub fn name(self) -> String {
         match self {
-            Thing::Queue(channel) => ["The ", channel.noun(), " queue"].concat(),
-            Thing::Workers(channel) => ["The ", channel.noun(), " workers"].concat(),
-            Thing::Provider(channel) => ["The ", channel.noun(), " provider"].concat(),
+            Thing::Queue(channel) => format!("The {} queue", channel.noun()),
+            Thing::Workers(channel) => format!("The {} workers", channel.noun()),
+            Thing::Provider(channel) => format!("The {} provider", channel.noun()),
             Thing::Phone => "The phone of user A".into(),
         }
     }

@@ -171,7 +171,7 @@ impl World {
         } else {
             "The provider did not accept it in time."
         };
-        self.violations.add(PROMPT, at, ["A login code is late. ", why].concat());
+        self.violations.add(PROMPT, at, format!("A login code is late. {why}"));
         self.report(at, Tone::Bad, "The login code is overdue".into(), why, Thing::Phone);
     }
 

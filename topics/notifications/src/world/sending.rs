@@ -140,7 +140,7 @@ impl World {
             && lane.waiting().len() == 0
             && ahead > 2 * lane.workers
         {
-            let head = ["Our ", channel.noun(), " queue is empty"].concat();
+            let head = format!("Our {} queue is empty", channel.noun());
             self.report(
                 at,
                 Tone::Warn,

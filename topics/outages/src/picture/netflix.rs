@@ -90,7 +90,7 @@ fn region(sketch: &mut Sketch, replay: &Replay, ground: Area, balancer: &str, ap
     sketch.pill(
         door,
         replay.look(balancer, Look::Solid(Token::Blue)),
-        Text::name(&[balancer.get(..4).unwrap_or_default(), " balancer"].concat()),
+        Text::name(&format!("{} balancer", balancer.get(..4).unwrap_or_default())),
     );
     if replay.is(balancer, Health::Crashed) {
         sketch.failure_badge(door.right_middle(), BADGE_RADIUS * sketch.em);

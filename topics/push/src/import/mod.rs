@@ -83,7 +83,7 @@ fn fit(text: &str) -> Fit {
 }
 
 fn refusal(finding: &Finding) -> String {
-    [&finding.head, " ", &finding.reason].concat().trim_end().into()
+    format!("{} {}", finding.head, finding.reason).trim_end().into()
 }
 
 fn read(text: &Text) -> Result<Reading, String> {

@@ -158,11 +158,9 @@ fn raised_levels(settings: &Settings, [write, read]: [Level; 2]) -> Option<Remed
              2, that is every restart, so check yours first.",
         ),
     };
-    let cost = [
-        cost,
-        " A statement or profile that sets a lower level keeps it, until you raise that, too.",
-    ]
-    .concat();
+    let cost = format!(
+        "{cost} A statement or profile that sets a lower level keeps it, until you raise that, too."
+    );
     Some(Remedy::new(name, changes.into_iter().flatten().collect()).in_product(
         instructions,
         cost,

@@ -316,7 +316,7 @@ fn draw_crowd(sketch: &mut Sketch, shown: &Shown, desk: &Desk, title: Area, tray
     let name = Text::name(&count(all, kind_text(desk.kind))).then(waits.optional());
     sketch.label(name, Place::left_in(left.in_row(title)));
     if wrong > 0 {
-        let text = Text::name(&[&number(wrong), " ", fault].concat()).or(&number(wrong));
+        let text = Text::name(&format!("{} {fault}", number(wrong))).or(&number(wrong));
         sketch.label(text.ink(Token::Red), Place::right_in(title));
     }
     if shown.has_part(Extra::Waits) {

@@ -170,7 +170,7 @@ pub fn draw_replicas(sketch: &mut Sketch, shown: &Shown) {
         .chain([Text::soft("reads")]);
     let keys = vec![
         Key::square(
-            Text::soft(&["lacks an acknowledged ", world.naming.value_noun()].concat())
+            Text::soft(&format!("lacks an acknowledged {}", world.naming.value_noun()))
                 .or("behind"),
             Style::filled(Token::Red),
         ),

@@ -676,7 +676,7 @@ fn of_read(shown: &Shown, read: &Op) -> Note {
             more => format!("{more} {nodes} are in both quorums,"),
         };
         let name =
-            shown.read_number(read).map_or("the read".into(), |number| ["read ", &number].concat());
+            shown.read_number(read).map_or("the read".into(), |number| format!("read {number}"));
         let rest = match overlap.pool {
             Pool::WithStandIns => "but a sloppy quorum is not sure.".into(),
             _ if exceeds_least => format!("at worst {}, so {name} meets {got}.", overlap.shared()),

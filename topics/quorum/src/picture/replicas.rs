@@ -114,7 +114,7 @@ fn draw_cut_before(sketch: &mut Sketch, shown: &Shown, layout: &Layout, desk: &D
 fn draw_disk(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node) -> Area {
     let disk = stand.disk;
     let name = shown.world.naming.node(stand.node);
-    sketch.hit_area(disk, subjects::node(stand.node), &["node ", &name].concat());
+    sketch.hit_area(disk, subjects::node(stand.node), &format!("node {name}"));
     sketch.keep_clear(disk.padded(0.0, sketch.em / 2.0));
     let outline = match () {
         () if !node.up => Style::line(faded(Token::Red), THIN).dashed(),
@@ -168,7 +168,7 @@ fn draw_contents(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node,
     } else if is_replica && shown.is_sparse() {
         draw_price(sketch, shown, node, front.flattened_to(TAG_ROW * sketch.em), held);
     } else if let ([version], true) = (held, is_compared && shown.has_part(Extra::ComparedStamps)) {
-        let stamp = ["at ", &stamp_text(&shown.world.naming, version)].concat();
+        let stamp = format!("at {}", stamp_text(&shown.world.naming, version));
         sketch.label(Text::new(&stamp).small().optional(), Place::inside(upper));
         draw_price(sketch, shown, node, lower, held);
     } else if is_replica {
@@ -271,7 +271,7 @@ fn fault(shown: &Shown, id: NodeId, node: &Node) -> Option<Text> {
     match () {
         () if !node.up => tag("down", "×"),
         () if has(world.replicas_with_deleted_price(shown.key), id) => {
-            tag(&["deleted ", world.naming.value_noun()].concat(), "deleted")
+            tag(&format!("deleted {}", world.naming.value_noun()), "deleted")
         }
         () if node.wiped.is_some()
             && world.watch().purged(shown.key).is_empty()
@@ -280,7 +280,7 @@ fn fault(shown: &Shown, id: NodeId, node: &Node) -> Option<Text> {
             tag("disk lost", "lost")
         }
         () if cut_from != 0 => {
-            tag(&["cut from ", &world.naming.nodes_within(cut_from, TAG_LETTERS)].concat(), "cut")
+            tag(&format!("cut from {}", world.naming.nodes_within(cut_from, TAG_LETTERS)), "cut")
         }
         () if node.slow > 1 => tag(&format!("{}× as slow", node.slow), "slow"),
         () if node.skew > 0 => {

@@ -170,7 +170,7 @@ impl<'a> Shown<'a> {
     /// “Ben’s read”.
     pub fn op_name(&self, op: &Op) -> String {
         let kind = if self.world.is_delete(op.value) { "delete" } else { kind_text(op.kind) };
-        let number = self.read_number(op).map(|it| [" ", &it].concat()).unwrap_or_default();
+        let number = self.read_number(op).map(|it| format!(" {it}")).unwrap_or_default();
         format!("{}’s {kind}{number}", self.client_name(op.client))
     }
 

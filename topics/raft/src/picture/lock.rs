@@ -120,7 +120,7 @@ fn draw_lock(sketch: &mut Sketch, area: Area, holder: Option<&Request>) {
     let state = match holder {
         Some(holder) => {
             let name = format!("client {}", holder.client + 1);
-            Text::soft(&["held by ", &name].concat()).or(&name)
+            Text::soft(&format!("held by {name}")).or(&name)
         }
         None => Text::soft("free"),
     };
@@ -271,7 +271,7 @@ fn draw_write(sketch: &mut Sketch, frame: &Frame, places: &Places, client: usize
     }
     let token = receipt(frame, "token", write.token);
     let short = if frame.shown.form == Form::Redlock { "write" } else { &token };
-    let tag = Text::tag(&["write, ", &token].concat(), Look::Solid(colour)).or(short);
+    let tag = Text::tag(&format!("write, {token}"), Look::Solid(colour)).or(short);
     sketch.label(
         tag,
         Place::at(from.along(door, WORDS_AT)).within(WORDS_WIDTH * from.distance_to(door)),

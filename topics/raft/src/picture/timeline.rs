@@ -130,16 +130,16 @@ fn draw_lane(sketch: &mut Sketch, lane: &Lane, phases: &[Phase], now: Micros) {
                 continue;
             }
             Some(Role::Leader) => {
-                (Look::Solid(colour), Text::new(&["leads ", &long].concat()).or(&long))
+                (Look::Solid(colour), Text::new(&format!("leads {long}")).or(&long))
             }
             Some(Role::PreCandidate) => (
                 Look::Ghost(colour),
-                Text::new(&["pre-vote, still in ", &long].concat()).or("pre-vote"),
+                Text::new(&format!("pre-vote, still in {long}")).or("pre-vote"),
             ),
             Some(Role::Candidate) => {
                 let votes = format!(": {}/{}", last.votes, last.members);
                 let text =
-                    Text::new(&[&long, &votes, " votes"].concat()).or(&[&*short, &votes].concat());
+                    Text::new(&format!("{long}{votes} votes")).or(&[&*short, &votes].concat());
                 (Look::Ghost(colour), text)
             }
         };

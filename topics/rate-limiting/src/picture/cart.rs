@@ -72,7 +72,7 @@ impl Cart {
         if has_label && (self.count > 1 || !self.name.is_empty()) {
             let count = grouped(self.count.into());
             let label = if self.count > 1 {
-                Text::name(&["×", &count].concat()).or(&count)
+                Text::name(&format!("×{count}")).or(&count)
             } else {
                 Text::name(self.name)
             };

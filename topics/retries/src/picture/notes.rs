@@ -240,7 +240,7 @@ fn hedge(lane: Lane, spots: &Spots) -> Option<Note> {
         jobs().find(|(request, _)| is_copy(request) && lane.system.is_awaited(request))
     {
         let after = duration(after);
-        let deed = [client(&copy), " has sent this copy."].concat();
+        let deed = format!("{} has sent this copy.", client(&copy));
         return Some((
             note(
                 &format!("No response came in {after}, so {deed}"),

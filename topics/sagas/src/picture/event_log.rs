@@ -90,7 +90,7 @@ fn draw_writers(sketch: &mut Sketch, row: Area, log: &EventLog) {
         let in_full = format!("{read} at version {}", writer.version);
         sketch.rect(card, CELL_CORNER * sketch.em, Style::filled(tint(colour)));
         sketch.label(
-            Text::new(&["Server ", &in_full].concat()).or(&in_full).or(&read).small(),
+            Text::new(&format!("Server {in_full}")).or(&in_full).or(&read).small(),
             Place::inside(card.row(0, 2)),
         );
         sketch.label(Text::name(&outcome).small(), Place::inside(card.row(1, 2)));
@@ -114,7 +114,7 @@ fn draw_events(sketch: &mut Sketch, cells: Cells, log: &EventLog) {
         let amount =
             Text::name(&amount).or(&amount.replace('$', "")).or(sign).ink(look.text()).shrinking();
         let number = (index + 1).to_string();
-        let number = Text::soft(&["event ", &number].concat()).or(&number).ink(look.text());
+        let number = Text::soft(&format!("event {number}")).or(&number).ink(look.text());
         let lines =
             cell.padded(sketch.space.small, 0.0).flattened_to(2.0 * (LINE_HEIGHT * sketch.em));
         sketch.label(amount.optional(), Place::inside(lines.row(0, 2)));

@@ -146,7 +146,7 @@ fn draw_relay(sketch: &mut Sketch, gear: Area, database: Area, outbox: &Outbox) 
     } else if outbox.publish == Publish::LastId && !outbox.relay_downtime.is_down() {
         let bound = format!("> {}", outbox.tables.last_id);
         sketch.label(
-            Text::name(&["id ", &bound].concat()).or(&bound).shrinking(),
+            Text::name(&format!("id {bound}")).or(&bound).shrinking(),
             Place::inside(gear.scaled(HUB)),
         );
     }

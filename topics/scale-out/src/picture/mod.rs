@@ -140,7 +140,7 @@ impl Picture<'_> {
     }
 
     fn description(&self, component: Component) -> String {
-        [component.names()[0], ": ", &self.world.detail(component)].concat()
+        format!("{}: {}", component.names()[0], self.world.detail(component))
     }
 
     /// Makes an area the handle that causes a failure, or repairs it.

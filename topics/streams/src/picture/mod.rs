@@ -86,7 +86,7 @@ fn add_handle(sketch: &mut Sketch, area: Area, offer: Option<ActionButton<Action
 }
 
 fn draw_note(sketch: &mut Sketch, band: Area, head: &str, rest: &str, target: Option<Point>) {
-    let text = Text::note(&[head, ". ", rest].concat()).or(&[head, "."].concat());
+    let text = Text::note(&format!("{head}. {rest}")).or(&format!("{head}."));
     match target {
         Some(target) => sketch.note(band, text, target),
         None => sketch.label(text, Place::left_in(band)),

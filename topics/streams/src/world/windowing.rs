@@ -189,7 +189,7 @@ impl Windowing {
 
 /// “10 to 20”.
 pub fn span(window: Window) -> String {
-    [&in_seconds(window.start), " to ", &in_seconds(window.end)].concat()
+    format!("{} to {}", in_seconds(window.start), in_seconds(window.end))
 }
 
 pub fn in_seconds(time: Ms) -> String {

@@ -37,5 +37,5 @@ pub fn read_address(typed: &str) -> Result<String, String> {
                     long URL"
             .into());
     }
-    Ok([scheme, "://", rest].concat())
+    Ok(format!("{scheme}://{rest}"))
 }

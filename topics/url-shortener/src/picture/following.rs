@@ -125,12 +125,12 @@ fn draw_browser(sketch: &mut Sketch, site: &Site, window: Area, number: usize) {
         [Track::fixed(bar_height).only_if(body.h > 4.0 * bar_height), Track::rest(), memory];
     let [bar, page, memory] = body.inset(margin).rows(margin, tracks);
 
-    sketch.hit_area(window, user(number), &["Browser ", name].concat());
+    sketch.hit_area(window, user(number), &format!("Browser {name}"));
     sketch.rect(window, CARD_CORNER * em, Style::filled(Token::Card).outlined(colour, MEDIUM));
     sketch.rect(title, CARD_CORNER * em, Style::filled(tint(colour)));
     let (icon, words) = title.split_left(HIGHEST_BAR * em);
     sketch.person(icon.middle(), em, colour);
-    sketch.label(Text::name(&["browser ", name].concat()).small(), Place::left_in(words));
+    sketch.label(Text::name(&format!("browser {name}")).small(), Place::left_in(words));
     sketch.handle(page.union(memory), "Follow the link", &Action::Click(number as u32 + 1));
     if is_remembered {
         sketch.pill(
@@ -140,7 +140,7 @@ fn draw_browser(sketch: &mut Sketch, site: &Site, window: Area, number: usize) {
         );
     }
 
-    let short = [DOMAIN, "/", tab.key.text()].concat();
+    let short = format!("{DOMAIN}/{}", tab.key.text());
     let (address, ink) = match &tab.page {
         Page::Blank => ("", Token::Ink),
         Page::Loading | Page::NotFound => (short.as_str(), Token::Ink),

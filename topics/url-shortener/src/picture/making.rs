@@ -116,7 +116,7 @@ fn draw_link(sketch: &mut Sketch, context: &Context, row: Area, making: &Making)
     let ticket = row.narrowed_to(DOMAIN_WIDTH * em + widest);
     draw_ticket(sketch, ticket, Look::Tinted(OWN), "");
     let row = ticket.padded(ticket.h / 4.0, sketch.space.small + THIN);
-    let domain = Text::new(&[DOMAIN, "/"].concat());
+    let domain = Text::new(&format!("{DOMAIN}/"));
     let least = Track::rest().at_least(sketch.width_of(&domain).max(DOMAIN_SHARE * row.w));
     let [prefix, area] = row.columns(0.0, [least, Track::content(0.0, widest)]);
     sketch.handle(prefix.right_part(DOMAIN_WIDTH * em), "Follow the link", &Action::Click(2));

@@ -52,7 +52,7 @@ pub fn draw(sketch: &mut Sketch, context: &Context, naming: &Naming) {
     let column = Area::around(body.point(across, 0.5), ROW_WIDTH * em, body.h);
     let chart = Chart { signs, names, body, column };
 
-    let title = ["row “", naming.name.text(), "”"].concat();
+    let title = format!("row “{}”", naming.name.text());
     sketch.label(Text::name(&title).or("row"), Place::at(column.in_row(names).middle()));
     if !signs.is_empty() {
         sketch.database(column.in_row(signs).fitted(SIGN_ASPECT), Look::Plain, "");
@@ -104,7 +104,7 @@ fn draw_user(sketch: &mut Sketch, chart: &Chart, asker: usize) {
         );
     } else {
         sketch.label(
-            Text::name(&[name, "’s server"].concat()),
+            Text::name(&format!("{name}’s server")),
             Place::inside(lane.in_row(chart.names)),
         );
     }

@@ -52,7 +52,7 @@ pub fn draw_divisions(sketch: &mut Sketch, area: Area, making: &Making, wheels: 
             let start =
                 Point { y: (spot.bottom() + sketch.space.tiny).min(wheel.y), ..spot.middle() };
             sketch.arrow(start, wheel.top_middle(), Style::line(faded(OWN), THIN));
-            let words = [&dividend, " ÷ 62 leaves"].concat();
+            let words = format!("{dividend} ÷ 62 leaves");
             let division = Text::new(&words).shrinking();
             sketch.label(division, Place::left_of(spot).within(spot.x - area.x));
         } else if place + 1 == known {
@@ -61,9 +61,9 @@ pub fn draw_divisions(sketch: &mut Sketch, area: Area, making: &Making, wheels: 
                 Place::right_in(row.left_part(wheels.area.x - row.x)),
             );
             let division =
-                [&dividend, " ÷ 62 = ", &grouped(rest as i64), ", leaves ", &remainder].concat();
+                format!("{dividend} ÷ 62 = {}, leaves {remainder}", grouped(rest as i64));
             sketch.label(
-                Text::new(&division).small().or(&[&dividend, " ÷ 62"].concat()),
+                Text::new(&division).small().or(&format!("{dividend} ÷ 62")),
                 Place::right_in(latest),
             );
         }

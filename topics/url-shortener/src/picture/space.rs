@@ -104,8 +104,8 @@ fn title_of(key: &str, squares: u64) -> Text {
     }
     let prefix = key.get(..key.len().saturating_sub(2)).unwrap_or_default();
     let squares = grouped(squares as i64);
-    Text::name(&["The 3,844 keys ", prefix, "··: one of ", &squares, " such squares"].concat())
-        .or(&["Keys ", prefix, "··: one square of ", &squares].concat())
+    Text::name(&format!("The 3,844 keys {prefix}··: one of {squares} such squares"))
+        .or(&format!("Keys {prefix}··: one square of {squares}"))
 }
 
 fn keys(site: &Site, space: &Space) -> Vec<Key<'static>> {
@@ -120,7 +120,7 @@ fn keys(site: &Site, space: &Space) -> Vec<Key<'static>> {
     if space.added > 0 && matches!(site.settings.guard, Guard::Lookup | Guard::Filter) {
         keys.push(Key::words(Text::name(&count(site.service.tally.lookups, "lookup")).small()));
     }
-    let own = Text::new(&["A’s key ", space.centre.key.text()].concat()).or("A’s key").small();
+    let own = Text::new(&format!("A’s key {}", space.centre.key.text())).or("A’s key").small();
     keys.push(Key::dot(own, Style { fill: None, ..Look::Tinted(OWN).style() }));
     keys
 }

@@ -165,8 +165,8 @@ impl Site {
             Some(_) => "deleted",
             None => "no row",
         };
-        let mut hops = vec![(Leg::Browser(user), false, ["GET /", key.text()].concat())];
-        let question = [key.text(), "?"].concat();
+        let mut hops = vec![(Leg::Browser(user), false, format!("GET /{}", key.text()))];
+        let question = format!("{}?", key.text());
         if self.settings.cache > 0 {
             let answer = if answerer == Answerer::Cache { "hit" } else { "miss" };
             hops.extend([(Leg::Cache, false, question.clone()), (Leg::Cache, true, answer.into())]);

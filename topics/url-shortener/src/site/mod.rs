@@ -140,7 +140,7 @@ impl Site {
     }
 
     pub fn short_link(&self) -> String {
-        [DOMAIN, "/", self.link.key.text()].concat()
+        format!("{DOMAIN}/{}", self.link.key.text())
     }
 
     /// The day on which a link expires, counted as `day` is.

@@ -59,7 +59,7 @@ pub(super) fn brief(v: f64) -> String {
 pub(super) fn with_unit(figure: &str, unit: &str) -> String {
     match unit {
         "" | "%" | "×" => [figure, unit].concat(),
-        _ => [figure, " ", unit].concat(),
+        _ => format!("{figure} {unit}"),
     }
 }
 

@@ -95,7 +95,7 @@ impl Figure {
         let mut bad = Vec::new();
         for (key, value) in link.parts.iter().filter(|(key, _)| is_key(key)) {
             if let Err(why) = figure.read_part(key, &on_one_line(value)) {
-                bad.push(Complaint::new(shorten(&[key, "=", value].concat()), why));
+                bad.push(Complaint::new(shorten(&format!("{key}={value}")), why));
             }
         }
         // Controls are left out only now, so that no label goes to another control than its own.
@@ -199,7 +199,7 @@ impl Figure {
     pub fn mistakes(&self, run: &dyn Player) -> Vec<Complaint> {
         let mut all = Vec::new();
         let mut add = |key: &str, value: &str, why: &str| {
-            all.push(Complaint::new(shorten(&[key, "=", value].concat()), why))
+            all.push(Complaint::new(shorten(&format!("{key}={value}")), why))
         };
         for control in &self.controls {
             if let Some(why) = control.error(run) {
@@ -213,7 +213,7 @@ impl Figure {
         }
         let known = Parts::keys(run.parts());
         for part in self.parts.iter().flatten().filter(|part| !known.contains(&part.as_str())) {
-            add(PARTS_KEY, part, &["the parts of this picture are ", &known.join(", ")].concat());
+            add(PARTS_KEY, part, &format!("the parts of this picture are {}", known.join(", ")));
         }
         if self.picture != self.picture_in(run) {
             add(PICTURE_KEY, "diagram", "this run has no second picture");

@@ -112,7 +112,7 @@ fn buttons(run: &dyn Player) -> Vec<Offered> {
 fn button_label(run: &dyn Player, offer: &ActionButton, all: &[ActionButton]) -> String {
     let is_shared = all.iter().any(|other| other.label == offer.label && other.act != offer.act);
     match offer.subject.and_then(|subject| run.subject_name(subject)) {
-        Some(name) if is_shared => [&name, ": ", &offer.label].concat(),
+        Some(name) if is_shared => format!("{name}: {}", offer.label),
         _ => offer.label.clone(),
     }
 }

@@ -25,7 +25,7 @@ pub fn find(run: &dyn Player, id: &str) -> Result<KeyResult, String> {
     let known = all.iter().map(KeyResult::id).collect::<Vec<_>>().join(", ");
     all.into_iter().find(|it| it.id() == id).ok_or_else(|| match &*known {
         "" => "this run has no readouts".into(),
-        known => ["the readouts of this run are ", known].concat(),
+        known => format!("the readouts of this run are {known}"),
     })
 }
 
@@ -45,7 +45,7 @@ impl Reading {
         let (value, unit) = found.map_or((NO_VALUE, ""), |it| (&it.text, it.unit));
         let before = match authors.value {
             Some(_) if authors.unit != unit => {
-                Some([&authors.text, " ", authors.unit].concat().trim_end().into())
+                Some(format!("{} {}", authors.text, authors.unit).trim_end().into())
             }
             Some(_) if authors.text != value => Some(authors.text.clone()),
             _ => None,

@@ -2,7 +2,7 @@ use super::*;
 use crate::{Kind, SettingSpec};
 
 fn read(query: &str) -> (Figure, Vec<String>) {
-    let (figure, bad) = Figure::read(&link::parse(&["#/x?", query].concat()).0);
+    let (figure, bad) = Figure::read(&link::parse(&format!("#/x?{query}")).0);
     (figure, bad.into_iter().map(|it| it.why).collect())
 }
 

@@ -191,7 +191,7 @@ pub fn option_after(options: &[(i64, String)], value: i64) -> Option<&(i64, Stri
 
 /// The action of an `Input::Text`. Whatever the reader has typed is one argument.
 pub fn with_typed(start: &str, typed: &str) -> String {
-    [start, &link::encode(typed.trim()), ")"].concat()
+    format!("{start}{})", link::encode(typed.trim()))
 }
 
 /// Splits `burst=9`. `None` for an action, which may have `=` between its brackets.

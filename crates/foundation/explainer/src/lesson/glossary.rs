@@ -48,7 +48,7 @@ pub fn read(text: &str) -> Result<Vec<Term>, LineError> {
                         "write a link such as [Tokens](#/rate-limiting?lesson=bucket.1)".into(),
                     ));
                 }
-                None => term.definition = [&term.definition, " ", line].concat().trim().into(),
+                None => term.definition = format!("{} {line}", term.definition).trim().into(),
             }
         }
     }

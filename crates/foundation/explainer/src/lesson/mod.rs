@@ -325,7 +325,7 @@ impl Step {
 
 /// A step's run may be a pasted link to a lesson. Only the run counts.
 fn run_link(topic: &str, state: &str) -> Link {
-    let mut link = link::parse(&["#/", topic, "?", state].concat()).0;
+    let mut link = link::parse(&format!("#/{topic}?{state}")).0;
     own::take_text(&mut link);
     Link { lesson: None, back: None, ..link }
 }
@@ -399,7 +399,7 @@ impl Lesson {
         let author = Some(self.own?.author)
             .filter(|name| !name.is_empty())
             .unwrap_or("this lesson’s author");
-        Some(["Words by ", author, ", not by Moving Parts."].concat())
+        Some(format!("Words by {author}, not by Moving Parts."))
     }
 
     /// Says whose words a step has, if the lesson is not ours.

@@ -51,7 +51,7 @@ pub fn set(step: &mut DraftStep, name: &str, value: &str) -> Result<(), String> 
         "built-in step" => {
             let how = "paste the link to one of our steps, such as `#/raft?lesson=elect.2`";
             let (topic, query) = topic_and_query(value.trim_matches(['`', '<', '>']));
-            let (link, _) = link::parse(&["#/?", query].concat());
+            let (link, _) = link::parse(&format!("#/?{query}"));
             step.reference = Some(link.lesson.filter(|_| !topic.is_empty()).ok_or(how)?);
             step.topic = topic.into();
         }

@@ -29,10 +29,10 @@ impl SheetNumber {
         match names.iter().position(|known| known == name) {
             Some(nth) => Ok(SheetNumber { name: name.into(), values: run.slider_values(nth) }),
             None if names.is_empty() => Err("this run has no sheet with numbers".into()),
-            None => {
-                Err(["the sheet has no such number; it has ", &link::shorten(&names.join(", "))]
-                    .concat())
-            }
+            None => Err(format!(
+                "the sheet has no such number; it has {}",
+                link::shorten(&names.join(", "))
+            )),
         }
     }
 

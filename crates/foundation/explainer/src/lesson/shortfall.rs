@@ -24,7 +24,7 @@ fn describe(missed: &Condition, step: &Step, run: &dyn Player) -> Option<String>
     match *missed {
         Condition::Check { key, holds } => {
             let check = run.checks().into_iter().find(|check| check.key == key)?;
-            Some([if holds { "" } else { "This still holds: " }, check.finding(), "."].concat())
+            Some(format!("{}{}.", if holds { "" } else { "This still holds: " }, check.finding()))
         }
         Condition::Readout { key, allowed, value: wanted } => {
             let mut readout = run.readouts().into_iter().find(|readout| readout.key == key)?;
@@ -44,7 +44,7 @@ fn describe(missed: &Condition, step: &Step, run: &dyn Player) -> Option<String>
             };
             // After a semicolon, a label has other numbers.
             let label = readout.label.split(';').next().filter(|label| !label.is_empty())?;
-            Some([&with_unit(&readout), " ", label, ".", advice].concat())
+            Some(format!("{} {label}.{advice}", with_unit(&readout)))
         }
     }
 }

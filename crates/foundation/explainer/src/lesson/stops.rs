@@ -36,7 +36,7 @@ impl<'a> Stops<'a> {
     }
 
     pub fn action(&self, position: usize) -> String {
-        [self.start, self.stops[position.min(self.last())].0, ")"].concat()
+        format!("{}{})", self.start, self.stops[position.min(self.last())].0)
     }
 
     pub fn position_of(&self, action: &str) -> Option<usize> {

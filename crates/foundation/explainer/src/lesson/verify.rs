@@ -160,7 +160,7 @@ pub struct StepRun {
 
 impl StepRun {
     pub fn new(entry: &Entry, step: &DraftStep) -> StepRun {
-        let (_, mut complaints) = link::parse(&["#/?", &step.state].concat());
+        let (_, mut complaints) = link::parse(&format!("#/?{}", step.state));
         let (mut player, more) = (entry.open)(&step.link());
         complaints.extend(more);
         player.seek(step.until.max(player.now()));

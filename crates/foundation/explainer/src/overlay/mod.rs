@@ -49,9 +49,10 @@ impl Overlay {
                 Some(group) => self.names.set(group, value)?,
                 None if groups.is_empty() => return Err("this explainer takes no names".into()),
                 None => {
-                    return Err(
-                        ["this explainer takes names only for: ", &groups.join(", ")].concat()
-                    );
+                    return Err(format!(
+                        "this explainer takes names only for: {}",
+                        groups.join(", ")
+                    ));
                 }
             },
             None if key == NOTE_KEY => self.note = NoteChoice::read(value)?,

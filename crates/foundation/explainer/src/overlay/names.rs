@@ -129,7 +129,7 @@ fn items(typed: &str) -> Vec<String> {
 fn parse(typed: &str) -> Result<Vec<String>, String> {
     let mut names = Vec::new();
     for item in items(typed).iter().map(|item| item.trim()).filter(|item| !item.is_empty()) {
-        let fault = |why: &str| ["“", &shorten(item), "” ", why].concat();
+        let fault = |why: &str| format!("“{}” {why}", shorten(item));
         if item.chars().any(|letter| letter.is_control() || MARKUP.contains(letter)) {
             return Err(fault("cannot be a name: leave out [ ] { } * ` \\ and control characters"));
         }
@@ -143,7 +143,7 @@ fn parse(typed: &str) -> Result<Vec<String>, String> {
                 )));
             }
             if names.contains(&name) {
-                return Err(["“", &name, "” is there twice: give each its own name"].concat());
+                return Err(format!("“{name}” is there twice: give each its own name"));
             }
             if names.len() == MOST_NAMES {
                 return Err(format!(

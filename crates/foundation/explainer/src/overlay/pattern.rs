@@ -106,7 +106,7 @@ pub fn continued(names: &[String], index: usize) -> Option<String> {
     let is_shared =
         |pattern: &Pattern| others.iter().any(|other| pattern.count_in(other).is_some());
     let is_port = |pattern: &Pattern| pattern.before.ends_with(':') && pattern.before.contains('.');
-    let with_hyphen = [last, "-"].concat();
+    let with_hyphen = format!("{last}-");
     let appended = Pattern { before: &with_hyphen, counter: Counter::Number(1), after: "" };
     let pattern = candidates()
         .find(is_shared)

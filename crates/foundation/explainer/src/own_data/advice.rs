@@ -56,7 +56,7 @@ impl Advice {
     pub fn words(&self) -> String {
         let parts =
             self.labelled_texts().into_iter().chain(self.procedure().map(|url| ("Procedure", url)));
-        parts.map(|(label, text)| [label, ": ", text].concat()).collect::<Vec<_>>().join(" ")
+        parts.map(|(label, text)| format!("{label}: {text}")).collect::<Vec<_>>().join(" ")
     }
 }
 

@@ -161,7 +161,7 @@ impl Finding {
 
     /// What it says without its advice.
     pub fn statement(&self) -> String {
-        [&self.head, " ", &self.reason].concat().trim_end().into()
+        format!("{} {}", self.head, self.reason).trim_end().into()
     }
 
     /// Each piece of advice has its own line.

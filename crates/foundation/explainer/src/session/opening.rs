@@ -85,9 +85,11 @@ impl<E: Explainer> SessionOpening<E> {
             follow.as_deref().and_then(E::subject).filter(|subject| session.has(*subject));
         if let (Some(word), None) = (follow, session.follow) {
             let example =
-                session.followable().first().map(|first| [", such as ", &first.word()].concat());
-            let why = ["write the name of something in the picture", &example.unwrap_or_default()]
-                .concat();
+                session.followable().first().map(|first| format!(", such as {}", first.word()));
+            let why = format!(
+                "write the name of something in the picture{}",
+                example.unwrap_or_default()
+            );
             bad.push(Complaint::new(format!("follow={word}"), why));
         }
         (session, bad)
@@ -161,14 +163,14 @@ fn read_parts<E: Explainer>(
         }
     }
     for (setting, why) in settings.caveats() {
-        let start = [setting.key(), "="].concat();
+        let start = format!("{}=", setting.key());
         if let Some(told) = bad.iter_mut().find(|told| told.part.starts_with(&start)) {
             // Only the range is kept, because `why` names the value that is really used.
             let spec = E::Settings::SCHEMA.iter().find(|spec| spec.key == setting.key());
             let mut given = link.parts.iter().filter(|(key, _)| key == setting.key());
             let range =
                 given.find_map(|(_, value)| (link_parsers::installed().range_error)(spec?, value));
-            told.why = [range.as_ref().unwrap_or(&told.why), ". ", &why].concat();
+            told.why = format!("{}. {why}", range.as_ref().unwrap_or(&told.why));
         }
     }
     settings

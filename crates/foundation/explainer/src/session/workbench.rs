@@ -23,7 +23,7 @@ fn read_actions<E: Explainer>(text: &str) -> Result<Vec<(Micros, E::Action)>, St
     if text.is_empty() {
         return Ok(Vec::new());
     }
-    let (link, complaints) = link::parse(&["#/", E::META.slug, "?do=", text].concat());
+    let (link, complaints) = link::parse(&format!("#/{}?do={text}", E::META.slug));
     if let Some(complaint) = complaints.into_iter().next() {
         return Err(complaint.why);
     }

@@ -199,7 +199,7 @@ impl AmountParser {
 }
 
 fn unit_of(symbol: &str) -> Option<Unit> {
-    Notation::printed(&[]).at_start(&["1 ", symbol].concat()).ok()?.0.unit
+    Notation::printed(&[]).at_start(&format!("1 {symbol}")).ok()?.0.unit
 }
 
 fn kind_of(unit: Unit) -> &'static str {

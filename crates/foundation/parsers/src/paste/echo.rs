@@ -191,7 +191,7 @@ impl<'a> Echo<'a> {
         let remark = match (self.rejection(number), skipped.or(frame.map(|frame| frame.what))) {
             (Some(why), _) => why.into(),
             (None, Some("") | None) => String::new(),
-            (None, Some(what)) => ["not judged: ", what].concat(),
+            (None, Some(what)) => format!("not judged: {what}"),
         };
         Shown::Line { number, pieces, remark }
     }

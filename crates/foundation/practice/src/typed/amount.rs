@@ -65,7 +65,7 @@ impl Amount {
         let (calculation, words) =
             text.split_at(text.rfind(|it: char| it.is_ascii_digit() || it == ')')? + 1);
         let one =
-            Amount::of(&["1", words].concat(), field).ok().filter(|one| one.number.value == 1.0)?;
+            Amount::of(&format!("1{words}"), field).ok().filter(|one| one.number.value == 1.0)?;
         // Words for plain factors, such as the `m` in `5 + 2m`, belong to their own number.
         let unit =
             one.unit.filter(|unit| unit.dimension != Dimension::NONE || *unit == field.unit())?;

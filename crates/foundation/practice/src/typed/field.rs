@@ -139,7 +139,7 @@ pub(super) fn kind_of(dimension: Dimension) -> &'static str {
 
 /// The unit in words such as “Gbit/s” or “writes a second”.
 pub(super) fn unit_in(words: &str) -> Option<Unit> {
-    let one = ["1 ", words].concat();
+    let one = format!("1 {words}");
     let quantity = Notation::typed(&[]).parse(&one).ok()?;
     Some(quantity.unit.unwrap_or(Unit::ONE).times(quantity.number.value))
 }

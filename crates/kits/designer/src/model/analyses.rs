@@ -346,7 +346,7 @@ fn breakage(part: usize, outcome: &Outcome, whole: &Outcome) -> Breakage {
         )
     } else if keeps_failing {
         let victim = outcome.bottleneck.as_ref().filter(|it| it.is_trouble && it.load > WHOLE);
-        let cause = victim.map_or(String::new(), |it| [" ", &it.sentence].concat());
+        let cause = victim.map_or(String::new(), |it| format!(" {}", it.sentence));
         format!(
             "{} of the requests still fail at the end of the run.{cause}",
             Unit::Share.show(outcome.last_errors)

@@ -123,7 +123,7 @@ impl Unit {
 
     /// Whether a word belongs to the number before it.
     pub(super) fn is_suffix(self, word: &str) -> bool {
-        self.steps(&["1 ", word].concat()).is_some()
+        self.steps(&format!("1 {word}")).is_some()
     }
 
     /// How many of the smallest steps a text stands for. Case and the spaces within a unit do not

@@ -85,7 +85,7 @@ fn goals_and_faults(run: &Run, is_locked: bool) -> Vec<Control> {
         let remove = |(number, fault): (usize, &Fault)| {
             Button::new(
                 &key(&["no-fault", &number.to_string()]),
-                &["Remove: ", &fault.describe()].concat(),
+                &format!("Remove: {}", fault.describe()),
             )
         };
         controls.push(Control::Menu(faults.iter().enumerate().map(remove).collect()));
@@ -111,7 +111,7 @@ fn inspector(run: &Run, index: usize) -> Vec<Control> {
     let part = &design.parts[index];
     let is_clients = part.kind == Kind::Clients;
     let mut controls =
-        vec![TextStyle::Soft.text(&[part.kind.label(), ". ", part.kind.help()].concat())];
+        vec![TextStyle::Soft.text(&format!("{}. {}", part.kind.label(), part.kind.help()))];
 
     // The load is what matters most about clients, and the size about a cache. Other hardware
     // matters least.
@@ -134,16 +134,16 @@ fn inspector(run: &Run, index: usize) -> Vec<Control> {
         )]));
     }
     if !more.is_empty() {
-        controls.extend([Control::Heading(["More about ", &part.name].concat()), inputs(more)]);
+        controls.extend([Control::Heading(format!("More about {}", part.name)), inputs(more)]);
     }
     let given = |spec: &Spec| format!("{}: {}.", spec.label, spec.unit.show(part.get(spec.key)));
     let fixed: Vec<_> = specs().filter(|spec| !is_open(spec)).map(given).collect();
     if !fixed.is_empty() {
-        controls.push(TextStyle::Soft.text(&["Fixed by the task. ", &fixed.join(" ")].concat()));
+        controls.push(TextStyle::Soft.text(&format!("Fixed by the task. {}", fixed.join(" "))));
     }
     let link = |door: crate::model::Door| {
         let remark = if door.is_scaled { " (scaled down)" } else { "" };
-        (["How it works: ", door.label, remark].concat(), ["#/", &door.link].concat())
+        (format!("How it works: {}{remark}", door.label), format!("#/{}", door.link))
     };
     let links: Vec<_> = run.doors(index).into_iter().map(link).collect();
     controls.extend((!links.is_empty()).then_some(Control::Links(links)));

@@ -269,7 +269,7 @@ impl Run {
                 Tone::Minor,
             ),
             Some(_) if figures.errors == 0 => ("But no request fails at present.".into(), tone),
-            Some(_) => ([outcome, " as a result."].concat(), tone),
+            Some(_) => (format!("{outcome} as a result."), tone),
             None if figures.errors == 0 && figures.lost + figures.clashes > 0 => {
                 ("No request fails, so nobody notices.".into(), tone)
             }
@@ -412,7 +412,7 @@ impl Run {
         let link = |part: usize, door: Door| {
             RelatedLink::Link(
                 format!("{}: {}", self.part_name(part), door.label),
-                ["#/", &door.link].concat(),
+                format!("#/{}", door.link),
             )
         };
         let parts = 0..self.design().parts.len();

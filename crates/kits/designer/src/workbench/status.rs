@@ -70,7 +70,7 @@ pub fn verdict(run: &Run) -> Vec<Control> {
             let rate = Unit::Count.show(run.design().rate());
             let busiest = bottleneck
                 .map(|it| {
-                    [" ", it.sentence.trim_end_matches('.'), " (in the busiest second)."].concat()
+                    format!(" {} (in the busiest second).", it.sentence.trim_end_matches('.'))
                 })
                 .unwrap_or_default();
             let caveats = caveats(run);
@@ -87,7 +87,7 @@ pub fn verdict(run: &Run) -> Vec<Control> {
             for other in missed.iter().skip(1) {
                 advice += &format!(" {}.", other.describe());
                 if other.goal.metric == Metric::Lost {
-                    advice += &[" ", advice_on_goal(run, *other)].concat();
+                    advice += &format!(" {}", advice_on_goal(run, *other));
                 }
             }
             buttons.extend(trouble.iter().flat_map(|it| remedies(run, it)));
@@ -122,7 +122,7 @@ fn remedies(run: &Run, bottleneck: &Bottleneck) -> Vec<Button> {
         &key(&["set", &part.name, "machines", &needed.to_string()]),
         &format!("Give {} {needed} machines", part.name),
     );
-    let change = Button::new(&key(&["inspect", &part.name]), &["Change ", &part.name].concat());
+    let change = Button::new(&key(&["inspect", &part.name]), &format!("Change {}", part.name));
     (can_grow && load > WHOLE && run.brief().is_none())
         .then_some(grow)
         .into_iter()

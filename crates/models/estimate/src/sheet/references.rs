@@ -85,7 +85,7 @@ impl Line {
 
 fn with_column_unit(mut cell: Expr, title: &str) -> Expr {
     let one =
-        notepad::column_unit(title).and_then(|unit| Some(definition(&["= 1 ", unit].concat())?.1));
+        notepad::column_unit(title).and_then(|unit| Some(definition(&format!("= 1 {unit}"))?.1));
     if let (Kind::Literal(number), Some(Kind::Literal(one))) = (&mut cell.kind, one)
         && number.unit.words.is_empty()
         && !number.percent
@@ -379,10 +379,11 @@ impl Sheet {
         if let Some((terms, sum)) = self.stated_total(i).filter(|it| !agrees(self.stored(i), it.1))
         {
             let sum = crate::shown_as(self, i, sum)?.text();
-            return Some(
-                [&line_numbers(&terms), " add up to ", &sum, ", not ", self.lines[i].calculation()]
-                    .concat(),
-            );
+            return Some(format!(
+                "{} add up to {sum}, not {}",
+                line_numbers(&terms),
+                self.lines[i].calculation()
+            ));
         }
         let terms = &self.lines[i].terms;
         terms.iter().find_map(|term| {
@@ -416,11 +417,11 @@ impl Sheet {
                     .unwrap_or_else(|| "read as text: for a value, write name = amount".into()),
             )
         } else if let Some((terms, _)) = self.stated_total(i) {
-            Some(["compared with ", &line_numbers(&terms)].concat())
+            Some(format!("compared with {}", line_numbers(&terms)))
         } else if line.terms.is_empty() {
-            Some(["from ", &line_numbers(&[line.previous?])].concat())
+            Some(format!("from {}", line_numbers(&[line.previous?])))
         } else {
-            Some(["sum of ", &line_numbers(&line.terms)].concat())
+            Some(format!("sum of {}", line_numbers(&line.terms)))
         }
     }
 }

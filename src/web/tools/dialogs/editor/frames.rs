@@ -133,7 +133,7 @@ impl Buffer {
             return None;
         }
         // After a redirect, the page has another path than the one that was asked for.
-        location.replace(&[location.href().ok()?.split('#').next()?, "#", fragment].concat()).ok()
+        location.replace(&format!("{}#{fragment}", location.href().ok()?.split('#').next()?)).ok()
     }
 }
 

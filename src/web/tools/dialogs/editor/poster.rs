@@ -61,13 +61,12 @@ impl Editor {
     /// The embedded page on this site.
     pub fn address_with(self, frame: &Frame) -> String {
         let page = browser::page_address();
-        [
+        format!(
+            "{}app.html{}{}",
             page.trim_end_matches(|letter| letter != '/'),
-            "app.html",
-            &frame::write(frame),
-            &self.fragment(),
-        ]
-        .concat()
+            frame::write(frame),
+            self.fragment()
+        )
     }
 
     /// Each version of a figure has a name of its own, so that its code never shows the poster of

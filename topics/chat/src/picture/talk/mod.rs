@@ -65,7 +65,7 @@ fn draw_servers(sketch: &mut Sketch, talk: &Talk, at: Micros, layout: &Layout) {
             let time = seconds(talk.clock(index, at));
             let ink =
                 if talk.clock(index, at) < talk.clock(0, at) { Token::Red } else { Token::Ink };
-            name = Text::name(&["clock: ", &time].concat()).or(&time).small().ink(ink);
+            name = Text::name(&format!("clock: {time}")).or(&time).small().ink(ink);
             if layout.arrangement == Arrangement::Pair {
                 let side = index as f32;
                 let beside = Area::between(
@@ -124,7 +124,7 @@ fn first_remark(talk: &Talk, say: &dyn Fn(&Client) -> Option<String>) -> Option<
     // Recipients come first, because a fault shows best on their screens.
     let mut order = (1..talk.clients.len()).chain([0]);
     order.find_map(|index| {
-        Some((index, [talk.clients[index].name, " ", &say(&talk.clients[index])?].concat()))
+        Some((index, format!("{} {}", talk.clients[index].name, say(&talk.clients[index])?)))
     })
 }
 
@@ -181,7 +181,7 @@ fn activity(talk: &Talk) -> Option<(usize, String)> {
         && let Some(words) =
             offline(client).or_else(|| detached(client)).or_else(|| waiting(client))
     {
-        return Some((index, [client.name, " ", &words].concat()));
+        return Some((index, format!("{} {words}", client.name)));
     }
     first_remark(talk, &offline)
         .or_else(|| first_remark(talk, &detached))

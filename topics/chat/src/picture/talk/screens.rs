@@ -53,7 +53,7 @@ pub fn draw(sketch: &mut Sketch, talk: &Talk, index: usize, area: Area, shows_id
     } else {
         ("online", Action::Online(number))
     };
-    sketch.handle(signal, &[client.name, ": go ", verb].concat(), &action);
+    sketch.handle(signal, &format!("{}: go {verb}", client.name), &action);
 
     let missing = client.missing.iter().map(|message| Bubble { message: *message, entry: None });
     let bubbles: Vec<_> = client.device.screen().iter().copied().chain(missing).collect();
@@ -112,7 +112,7 @@ fn draw_bubble(
         phone::cut_to_fit(&message.text).ink(if is_missing { Token::Soft } else { Token::Ink });
     let detail = match bubble.entry {
         _ if is_missing => "missing".into(),
-        _ if shows_ids && is_own => ["id ", &talk.id_of(bubble.message)].concat(),
+        _ if shows_ids && is_own => format!("id {}", talk.id_of(bubble.message)),
         Some(entry) if talk.settings.order_in_use() == Order::Clock || talk.clients.len() > 2 => {
             if sketch.size == Size::Phone && talk.settings.has_log() {
                 String::new()

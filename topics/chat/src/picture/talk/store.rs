@@ -186,9 +186,7 @@ fn draw_entry(
     let place = position(talk, entry);
     let id = talk.id_of(entry.message);
     let head = match shows_ids {
-        true => Text::name(&[&place, " · id ", &id].concat())
-            .or(&[&place, " ", &id].concat())
-            .or(&place),
+        true => Text::name(&format!("{place} · id {id}")).or(&format!("{place} {id}")).or(&place),
         false => Text::name(&place),
     };
     let words = phone::cut_to_fit(&talk.message(entry.message).text);

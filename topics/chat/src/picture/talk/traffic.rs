@@ -136,7 +136,7 @@ fn content(talk: &Talk, packet: &Packet, shows_ids: bool) -> (String, Look) {
         Packet::Send(message) => text(*message),
         Packet::Append(_, entry) | Packet::Deliver { entry, .. } => text(entry.message),
         Packet::Ack(_, entry) => (
-            ["ack ", &super::screens::position(talk, *entry)].concat().trim_end().into(),
+            format!("ack {}", super::screens::position(talk, *entry)).trim_end().into(),
             Look::Tinted(colour(entry.message)),
         ),
         Packet::Sync(..) if !talk.settings.has_log() => ("connect".into(), Look::Plain),
@@ -147,7 +147,7 @@ fn content(talk: &Talk, packet: &Packet, shows_ids: bool) -> (String, Look) {
         Packet::Page(_, entries, _) => (count(entries.len(), "message"), Look::Solid(Token::Ink)),
         Packet::Receipts(receipts) => match receipts.last() {
             Some(receipt) => (
-                [USERS[receipt.user], ": ", mark_name(receipt.mark)].concat(),
+                format!("{}: {}", USERS[receipt.user], mark_name(receipt.mark)),
                 Look::Tinted(hue(receipt.user)),
             ),
             None => (String::new(), Look::Plain),

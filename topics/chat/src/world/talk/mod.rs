@@ -206,7 +206,7 @@ impl Talk {
         const LONGEST: usize = 16;
         let text = &self.message(message).text;
         let start: String = text.chars().take(LONGEST).collect();
-        ["“", &start, if start.len() < text.len() { "…”" } else { "”" }].concat()
+        format!("“{start}{}", if start.len() < text.len() { "…”" } else { "”" })
     }
 
     /// A message's id as its sender would make it: the sender's letter, and a count.

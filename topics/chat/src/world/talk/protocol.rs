@@ -21,7 +21,7 @@ fn remember(known: &mut Vec<Receipt>, receipts: &[Receipt]) {
 
 impl Talk {
     pub(super) fn tell_of(&mut self, client: usize, tone: Tone, does: &str, text: &str) {
-        let head = [self.clients[client].name, " ", does].concat();
+        let head = format!("{} {does}", self.clients[client].name);
         self.journal.tell(self.now, tone, Some(device_subject(client)), &head, text);
     }
 
@@ -41,7 +41,7 @@ impl Talk {
             && sender.device.outbox().contains(&message)
             && self.message(message).tries == tries
         {
-            let sends = ["sends ", &self.quoted(message)].concat();
+            let sends = format!("sends {}", self.quoted(message));
             match tries {
                 0 => self.tell_of(
                     client,
@@ -190,7 +190,7 @@ impl Talk {
                 let quoted = self.quoted(message);
                 let place = match self.settings.order_in_use() {
                     Order::Clock => {
-                        ["the time ", &seconds(stamp_time(appended.entry.stamp))].concat()
+                        format!("the time {}", seconds(stamp_time(appended.entry.stamp)))
                     }
                     Order::Number | Order::Arrival => {
                         format!("number {}", appended.entry.number.unwrap_or(0))

@@ -69,24 +69,20 @@ impl Parser<'_> {
                     && !(value.known.is_some() && is_among(word, MOBILE_NETWORKS))
             });
         let mut words = match value.transfer {
-            _ if value.is_parallel => [shown, " at once"].concat(),
-            _ if many != Amount::Once => [&many.words(), ", each ", shown].concat(),
+            _ if value.is_parallel => format!("{shown} at once"),
+            _ if many != Amount::Once => format!("{}, each {shown}", many.words()),
             _ if value.known.is_some() => shown.into(),
-            _ if value.runs > 1 => [shown, ", one after another"].concat(),
+            _ if value.runs > 1 => format!("{shown}, one after another"),
             Some(transfer)
                 if value.repetition.is_none()
                     && (shown.contains("bps") || shown.contains("bit")) =>
             {
                 let size = shown.split(" ÷ ").next().unwrap_or_default().trim_start_matches('(');
-                [
-                    size,
-                    " is ",
-                    &bits(transfer.bytes),
-                    ", at ",
-                    &bits(transfer.bytes_per_second),
-                    " a second",
-                ]
-                .concat()
+                format!(
+                    "{size} is {}, at {} a second",
+                    bits(transfer.bytes),
+                    bits(transfer.bytes_per_second)
+                )
             }
             _ if is_single && !origin.is_empty() => origin.into(),
             _ if is_single

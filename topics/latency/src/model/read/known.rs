@@ -150,7 +150,7 @@ static SPELLINGS: LazyLock<Vec<Spelling>> = LazyLock::new(|| {
         for name in measurement.names.split(';') {
             add(NumberSet::Today, measurement.row, name);
             if measurement.conditions == "round trip" {
-                add(NumberSet::Today, measurement.row, &[name, " trip"].concat());
+                add(NumberSet::Today, measurement.row, &format!("{name} trip"));
             }
         }
     }

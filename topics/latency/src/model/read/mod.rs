@@ -288,7 +288,7 @@ fn group(mut step: Step, mut parser: Parser, tokens: &[Token]) -> Result<Step, P
     }
     step.reading.words = step.working();
     if !has_count && !is_parallel && tokens.iter().any(Token::is_operand) {
-        step.reading.words = ["once, named “", &step.label, "”"].concat();
+        step.reading.words = format!("once, named “{}”", step.label);
     }
     step.reading.operands = parser.operands;
     Ok(step)
@@ -368,10 +368,10 @@ fn timed<'a>(
         ]
         .concat();
     } else if let Some(budget) = limits.budget {
-        step.reading.words = ["its budget of ", &time(budget), " is not added"].concat();
+        step.reading.words = format!("its budget of {} is not added", time(budget));
     }
     if let Some(budget) = limits.budget.filter(|ns| value.amount > ns / SECOND) {
-        step.doubt = Some(["This step is over its budget of ", &time(budget), "."].concat());
+        step.doubt = Some(format!("This step is over its budget of {}.", time(budget)));
     }
     step.value = Some(value).filter(|it| !step.head && (step.many == Amount::Once || !it.varies()));
     Ok(step)

@@ -24,17 +24,15 @@ impl Problem {
     }
 
     pub fn quoting(span: &Span, quote: &str, why: &str) -> Problem {
-        Problem::new(span, &["“", quote, "” ", why].concat())
+        Problem::new(span, &format!("“{quote}” {why}"))
     }
 
     pub fn asking(self, question: &'static str, replacements: &[String]) -> Problem {
-        let why = [
-            &self.why,
-            ": write “",
-            &replacements.iter().map(|it| it.trim()).collect::<Vec<_>>().join("” or “"),
-            "”",
-        ]
-        .concat();
+        let why = format!(
+            "{}: write “{}”",
+            self.why,
+            replacements.iter().map(|it| it.trim()).collect::<Vec<_>>().join("” or “")
+        );
         Problem { why, question, replacements: replacements.to_vec(), ..self }
     }
 

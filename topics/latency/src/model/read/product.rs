@@ -144,7 +144,7 @@ impl<'a> Parser<'a> {
                     return Problem::quoting(&span, time.text, UNCLEAR_SINGLE);
                 }
                 let choices = [" each", " in total"].map(|word| [time.text, word].concat());
-                let why = ["may be for one or for all ", number.text].concat();
+                let why = format!("may be for one or for all {}", number.text);
                 return Problem::quoting(&time.span, time.text, &why)
                     .asking("Each, or in total?", &choices);
             }
@@ -152,9 +152,9 @@ impl<'a> Parser<'a> {
                 return which_unit(number);
             }
             let choices = [
-                [number.text, " ×"].concat(),
-                [number.text, " ms +"].concat(),
-                ["#", number.text].concat(),
+                format!("{} ×", number.text),
+                format!("{} ms +", number.text),
+                format!("#{}", number.text),
             ];
             let problem = Problem::quoting(
                 &number.span,
@@ -303,7 +303,7 @@ fn in_parallel(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
         _ => return Err(Problem::new(span, UNCLEAR_PARALLEL)),
     };
     let runs = copies(count.amount, span)?;
-    let shown = ["the slowest of ", &count.shown, TIMES, &each.shown].concat();
+    let shown = format!("the slowest of {}{TIMES}{}", count.shown, each.shown);
     Ok(Value {
         runs,
         is_parallel: true,

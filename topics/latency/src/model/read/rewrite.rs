@@ -20,10 +20,10 @@ pub fn around_amount(text: &str, numbers: NumberSet) -> (String, String) {
         .map(|delay| written(delay, exact_time))
         .collect::<Vec<_>>()
         .join(" + ");
-    let times = if original.delays.len() > 1 { ["(", &times, ")"].concat() } else { times };
+    let times = if original.delays.len() > 1 { format!("({times})") } else { times };
     let candidates = [
         (head.to_string(), tail.clone()),
-        (head.into(), ["(", &tail, ")"].concat()),
+        (head.into(), format!("({tail})")),
         (original.label.clone() + ": ", times.clone()),
     ];
     let means_the_same = |(head, tail): &(String, String)| {

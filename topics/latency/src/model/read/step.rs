@@ -118,10 +118,10 @@ impl Step {
             },
         ));
         if let Some(share) = self.share {
-            parts.push(
-                ["on a miss (", &two((1.0 - share) * 100.0), "%) also the steps under this line"]
-                    .concat(),
-            );
+            parts.push(format!(
+                "on a miss ({}%) also the steps under this line",
+                two((1.0 - share) * 100.0)
+            ));
         }
         parts.retain(|part| !part.is_empty());
         parts.join("; ")
@@ -132,10 +132,10 @@ pub fn words(delay: &Distribution) -> String {
     match delay {
         Distribution::Fixed(_) => String::new(),
         Distribution::LogUniform(from, to) => {
-            ["log-uniform from ", &time(*from), " to ", &time(*to)].concat()
+            format!("log-uniform from {} to {}", time(*from), time(*to))
         }
         Distribution::LogNormal(median, p99) => {
-            ["log-normal, median ", &time(*median), ", p99 ", &time(*p99)].concat()
+            format!("log-normal, median {}, p99 {}", time(*median), time(*p99))
         }
         Distribution::Measured(known) => known.words(),
     }

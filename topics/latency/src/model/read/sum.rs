@@ -54,7 +54,7 @@ impl<'a> Parser<'a> {
         }
         if let Some(claimed) = claimed.filter(|_| value.is_time()) {
             if !agrees(claimed.amount(), value.amount) {
-                let why = ["is not the result, which is ", &time(value.amount * SECOND)].concat();
+                let why = format!("is not the result, which is {}", time(value.amount * SECOND));
                 return Err(Problem::quoting(&claimed.span, claimed.text, &why));
             }
             self.signs.push(claimed.span.start..span_of(tokens).end);
@@ -166,7 +166,7 @@ impl<'a> Parser<'a> {
             self.call(previous, inner, &span)?
         } else {
             let value = self.sum(inner)?;
-            Value { shown: ["(", &value.shown, ")"].concat(), ..value }
+            Value { shown: format!("({})", value.shown), ..value }
         };
         // In `db 30 ms (2 × 15 ms)`, the brackets only explain the time.
         if previous.is_time()

@@ -20,7 +20,7 @@ pub fn as_line<'a>(header: &'a str, row: &str) -> (String, Vec<&'a str>) {
     let mut unused = Vec::new();
     for (title, cell) in titles.iter().copied().zip(cells(row)) {
         let is_bare = cell.ends_with(char::is_numeric) && !cell.contains(char::is_alphabetic);
-        let amount = [cell, " ", column_unit(title).filter(|_| is_bare).unwrap_or("")].concat();
+        let amount = format!("{cell} {}", column_unit(title).filter(|_| is_bare).unwrap_or(""));
         let is_time = tokens(&amount).is_ok_and(|all| all.iter().any(Token::is_time));
         let share = title.split([' ', '(', ')']).find(|word| percentile(word).is_some());
         let is_aside = says(title, "note notes comment comments cumulative running share")
@@ -34,7 +34,7 @@ pub fn as_line<'a>(header: &'a str, row: &str) -> (String, Vec<&'a str>) {
         } else if let Some(share) = share.filter(|_| !is_aside) {
             percentiles.push((share, amount));
         } else if !is_time && is_count_column(title) {
-            count = [cell.trim_matches(['x', '×']), " × "].concat();
+            count = format!("{} × ", cell.trim_matches(['x', '×']));
         } else if time.is_empty()
             && !is_aside
             && (is_time || titles.iter().filter(|it| !it.is_empty()).count() == 2)
@@ -51,5 +51,5 @@ pub fn as_line<'a>(header: &'a str, row: &str) -> (String, Vec<&'a str>) {
         [(_, only)] if time.is_empty() => time.clone_from(only),
         all => all.iter().for_each(|(share, amount)| time.extend([" ", share, " ", amount])),
     }
-    ([label, ": ", &count, time.trim(), &limits].concat().trim_matches([' ', ':']).into(), unused)
+    (format!("{label}: {count}{}{limits}", time.trim()).trim_matches([' ', ':']).into(), unused)
 }

@@ -167,7 +167,7 @@ proptest! {
 fn half_typed_sheets_keep_all_their_lines() {
     for (text, _) in examples().filter(|(text, _)| text.contains(['\n', ','])) {
         for (at, _) in text.char_indices().step_by(7) {
-            for typed in [&text[..at], &text[at..], &[&text[..at], "é", &text[at..]].concat()] {
+            for typed in [&text[..at], &text[at..], &format!("{}é{}", &text[..at], &text[at..])] {
                 assert_eq!(Path::read(typed).lines.len(), typed.lines().count());
             }
         }

@@ -220,7 +220,7 @@ fn irregular_number(text: &str, previous: &Token) -> Option<(Kind, usize)> {
         digits.len() > 3 && digits.bytes().all(|it| it.is_ascii_digit())
     });
     let (factor, plain) = match fraction(text).filter(|_| previous.kind != Kind::Over) {
-        Some((factor, length)) => (factor, ["1", &text[length..]].concat()),
+        Some((factor, length)) => (factor, format!("1{}", &text[length..])),
         None if is_uneven => (1.0, without_group_marks(text)),
         None => return None,
     };
@@ -335,11 +335,8 @@ fn numeric(text: &str, start: usize, previous: &Token) -> Result<Option<(Kind, u
             return Ok(Some((Kind::Operand(Rc::new(Value::count(number.value))), first.len())));
         }
         if previous.is_word() && found.unit.is_some() {
-            let choices = [
-                [first, others].concat(),
-                [first, " × ", others].concat(),
-                ["#", written].concat(),
-            ];
+            let choices =
+                [[first, others].concat(), format!("{first} × {others}"), format!("#{written}")];
             return Err(Problem::quoting(&span, written, "may be one number or two")
                 .asking("One number?", &choices));
         }
@@ -357,7 +354,7 @@ fn numeric(text: &str, start: usize, previous: &Token) -> Result<Option<(Kind, u
     let is_link = previous.is("over at @") && written.ends_with("bit");
     let value = match found.unit {
         Some(unit) if is_link => {
-            measure(found.number.value, Some(unit.per(Unit::SECOND)), &[written, "/s"].concat())
+            measure(found.number.value, Some(unit.per(Unit::SECOND)), &format!("{written}/s"))
         }
         unit => measure(found.number.value, unit, written),
     };

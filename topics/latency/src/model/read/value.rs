@@ -106,7 +106,7 @@ impl Value {
             shown.extend([operator, &value.shown]);
         }
         if !function.is_empty() {
-            shown = [function, "(", &shown, ")"].concat();
+            shown = format!("{function}({shown})");
         }
         let (amount, dimension) =
             calculate(function, &operands).map_err(|fault| Problem::new(span, &fault.why))?;

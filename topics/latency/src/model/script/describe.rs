@@ -48,7 +48,7 @@ impl Entry {
                     let start = source.start.map(|start| start + span.start).or_else(|| {
                         source
                             .typed
-                            .find(&["| ", source.text.get(span.clone())?, " |"].concat())
+                            .find(&format!("| {} |", source.text.get(span.clone())?))
                             .map(|at| at + 2)
                     })?;
                     Some(start..(start + span.len()).min(source.typed.len()))

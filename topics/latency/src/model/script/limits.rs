@@ -83,7 +83,7 @@ pub fn attach(sources: &mut [Source], entries: &[Entry]) -> bool {
         };
         for line in (first..next).filter(|line| *line != target) {
             sources[line].settled =
-                Some((Role::Limit, ["limit for ", &line_numbers(&[target])].concat()));
+                Some((Role::Limit, format!("limit for {}", line_numbers(&[target]))));
             has_changed = true;
         }
     }

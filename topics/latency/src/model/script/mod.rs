@@ -205,8 +205,7 @@ impl Script {
                 } else if let Some(first) = first {
                     entry.set(
                         Role::Limit,
-                        &["limit, not checked: ", &line_numbers(&[first]), " is the budget"]
-                            .concat(),
+                        &format!("limit, not checked: {} is the budget", line_numbers(&[first])),
                     );
                     if self.entries[first].name == entry.name {
                         entry.role = Role::Faulty(Problem::new(
@@ -249,14 +248,10 @@ impl Script {
             .copied()
             .find(|line| self.entries[*line].step().is_some()))
         {
-            entry.doubt = Some(
-                [
-                    "This is added to ",
-                    &line_numbers(&[line]),
-                    ": if it is the whole request, begin it with “total =”.",
-                ]
-                .concat(),
-            );
+            entry.doubt = Some(format!(
+                "This is added to {}: if it is the whole request, begin it with “total =”.",
+                line_numbers(&[line])
+            ));
         }
         self.take_in_copied_times(entry);
     }
@@ -264,7 +259,7 @@ impl Script {
     /// The lines that a step is calculated from are no steps themselves. A labelled step may use
     /// another, though.
     fn take_in(&mut self, entry: &Entry, mentions: &[Mention]) {
-        let words = ["value, used in ", &line_numbers(&[self.entries.len()])].concat();
+        let words = format!("value, used in {}", line_numbers(&[self.entries.len()]));
         let is_formula = entry.source.layout == Layout::Continuation
             || mentions.first().is_some_and(|it| it.span.start == 0)
             || entry.source.label().is_empty()

@@ -49,7 +49,7 @@ impl Script {
         let (faster, slower) =
             if time(earlier)? < time(later)? { (earlier, later) } else { (later, earlier) };
         self.entries[faster]
-            .set(Role::Value, &["in parallel with ", &line_numbers(&[slower])].concat());
+            .set(Role::Value, &format!("in parallel with {}", line_numbers(&[slower])));
         Some(())
     }
 }

@@ -65,7 +65,7 @@ impl Source {
                 .all(|it| it.is_numeric() || " ~.,".contains(it))
             && source.text.ends_with(char::is_numeric)
         {
-            source.text = [&source.text, " ", unit].concat();
+            source.text = format!("{} {unit}", source.text);
         }
         source
     }

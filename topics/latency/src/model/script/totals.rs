@@ -16,7 +16,7 @@ pub fn agree(one: Option<&Value>, other: Option<&Value>, test: fn(f64, f64) -> b
 impl Script {
     fn sum_up(&self, entry: &mut Entry, first: usize) {
         let steps = self.steps(first..self.entries.len());
-        entry.set(Role::Total(first), &["sum of ", &line_numbers(&steps)].concat());
+        entry.set(Role::Total(first), &format!("sum of {}", line_numbers(&steps)));
         entry.value = self.time_of(first..self.entries.len());
     }
 
@@ -106,7 +106,7 @@ impl Script {
             for line in steps {
                 self.entries[line].set(
                     Role::Value,
-                    &["not counted: ", &line_numbers(&[end]), " is the total"].concat(),
+                    &format!("not counted: {} is the total", line_numbers(&[end])),
                 );
                 self.entries[line].doubt = None;
             }
@@ -129,7 +129,7 @@ impl Script {
             return false;
         };
         let mut step = Step::fixed(&source.text, ns * share.amount);
-        step.reading.words = [&share.shown, " of the ", &time(ns), " above"].concat();
+        step.reading.words = format!("{} of the {} above", share.shown, time(ns));
         entry.value.clone_from(&step.value);
         entry.role = Role::Step(Box::new(step));
         true
@@ -159,7 +159,7 @@ impl Script {
         let is_summary = labels::is_result(&entry.name)
             || labels::sum(&entry.name).is_some()
             || (origins.len() > 1 && (entry.source.label().is_empty() || text.contains("max(")));
-        let words = ["value, used in ", &line_numbers(&[self.entries.len()])].concat();
+        let words = format!("value, used in {}", line_numbers(&[self.entries.len()]));
         for line in origins {
             let origin = &mut self.entries[line];
             if is_summary
@@ -194,10 +194,11 @@ impl Script {
 fn objection(stated: Option<&Value>, sum: Option<&Value>) -> Option<String> {
     match sum.and_then(Value::fixed_ns) {
         Some(_) if agree(stated, sum, agrees) => None,
-        Some(ns) => Some(
-            ["The steps add up to ", &time(ns), ", not ", &time(stated?.amount * SECOND), "."]
-                .concat(),
-        ),
+        Some(ns) => Some(format!(
+            "The steps add up to {}, not {}.",
+            time(ns),
+            time(stated?.amount * SECOND)
+        )),
         None => Some(
             "This time is not used: the steps vary, so compare it with the median and p99 below."
                 .into(),

@@ -195,7 +195,7 @@ impl Rows<'_> {
                 }
                 (Some(Line { kind: Kind::Budget(ns), .. }), _) => {
                     let beyond = if *ns > self.end_ns { " →" } else { "" };
-                    let words = Text::name(&["budget ", &exact_time(*ns), beyond].concat())
+                    let words = Text::name(&format!("budget {}{beyond}", exact_time(*ns)))
                         .ink(budget_colour(setup));
                     row.used =
                         Some(caption(sketch, area, Area { x: self.x(*ns), w: 0.0, ..area }, words));
@@ -223,7 +223,7 @@ impl Rows<'_> {
         let world = self.frame.world;
         let colour = leg.row_colour();
         let varies = world.setup.path.varies();
-        let described = [&leg.name(), ": ", &median_and_p99(world, leg.line)].concat();
+        let described = format!("{}: {}", leg.name(), median_and_p99(world, leg.line));
         sketch.hit_area(buttons::touchable(row.area), step(leg.line), &described);
         let band = row.area.flattened_to((0.72 * row.area.h).min(THICKEST_BAR * sketch.em));
         let (upper, lower) = band.split_bottom(if varies { SLOW_SHARE * band.h } else { 0.0 });

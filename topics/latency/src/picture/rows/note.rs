@@ -16,7 +16,7 @@ pub fn words(world: &World, size: Size) -> Option<(usize, [String; LINES])> {
     let setup = &world.setup;
     let outcome = setup.outcome();
     let letters = if size == Size::Phone { MOST_LETTERS_ON_PHONE } else { MOST_LETTERS };
-    let quoted = |label: &str| ["“", &setup.short_label(label, letters), "”"].concat();
+    let quoted = |label: &str| format!("“{}”", setup.short_label(label, letters));
     if setup.legs.len() < 2 {
         return None;
     }
@@ -24,7 +24,7 @@ pub fn words(world: &World, size: Size) -> Option<(usize, [String; LINES])> {
         let line = costs::slowest(world)?;
         let percent = costs::slow_percent(&outcome, outcome.rows.get(line)?.slow.counts);
         let name = quoted(&setup.path.lines.get(line)?.label);
-        let share = ["about ", &percent, "% of their time there."].concat();
+        let share = format!("about {percent}% of their time there.");
         return Some((line, [name + " matters most.", "Slow requests spend".into(), share]));
     }
     let took = |leg: &Leg| outcome.rows.get(leg.line).map_or(0.0, |row| row.usual.took);
@@ -48,8 +48,8 @@ pub fn words(world: &World, size: Size) -> Option<(usize, [String; LINES])> {
     };
     let faster = ns / factor;
     let head = quoted(&longest.label) + " takes the longest.";
-    let whole = ["and the whole request ", &calculated(outcome.median - ns + faster), "."].concat();
-    Some((longest.line, [head, [change, &calculated(faster), ","].concat(), whole]))
+    let whole = format!("and the whole request {}.", calculated(outcome.median - ns + faster));
+    Some((longest.line, [head, format!("{change}{},", calculated(faster)), whole]))
 }
 
 /// The free part of a row that is nearest to the bar, among those that are wide enough.

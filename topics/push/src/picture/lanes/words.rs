@@ -18,7 +18,7 @@ impl Canvas<'_> {
         let way = Text::name(name(self.lane.way)).shrinking();
         let mut cost = count(self.lane.requests(self.now), "request");
         if self.sketch.size != Size::Phone {
-            cost = [&cost, ", ", &bytes(self.lane.bytes(self.now))].concat();
+            cost = format!("{cost}, {}", bytes(self.lane.bytes(self.now)));
         }
         if self.plan.flow == Flow::Down && !self.plan.is_alone {
             self.sketch.label(way.over(Text::soft(&cost)), Place::inside(self.plan.title));

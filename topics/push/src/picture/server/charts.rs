@@ -37,7 +37,7 @@ impl Design<'_> {
             Style::filled(tint(Token::Orange)).outlined(Token::Orange, HAIRLINE),
         );
         let part =
-            |name: &str, size: u64| Text::new(&[name, " ", &bytes(size)].concat()).or(name).small();
+            |name: &str, size: u64| Text::new(&format!("{name} {}", bytes(size))).or(name).small();
         if self.kind == Kind::Threads {
             sketch.label(
                 part("threads", threads),

@@ -49,13 +49,13 @@ pub fn has_regions(design: &Design) -> bool {
 fn subtitle(design: &Design, part: &Part, machines: usize) -> Text {
     let show = |unit: Unit, key: Key| unit.show(part.get(key));
     let detail = match part.kind {
-        Kind::Clients => ["timeout ", &show(Unit::Time, Key::Timeout)].concat(),
+        Kind::Clients => format!("timeout {}", show(Unit::Time, Key::Timeout)),
         Kind::Cache | Kind::Cdn => {
             count((part.get(Key::Size) * part.machines()).min(1 << 31) as usize, "key")
         }
         Kind::Limiter => show(Unit::Count, Key::Limit) + "/s",
         Kind::Database if part.get(Key::Replicas) > 0 => {
-            [part.word(Key::Commit), ", lag ", &show(Unit::Time, Key::Lag)].concat()
+            format!("{}, lag {}", part.word(Key::Commit), show(Unit::Time, Key::Lag))
         }
         Kind::Balancer => part.word(Key::Policy).into(),
         Kind::Store | Kind::Outside => show(Unit::Time, Key::Work) + " a call",
@@ -67,13 +67,13 @@ fn subtitle(design: &Design, part: &Part, machines: usize) -> Text {
         let regions = if first == second {
             first.word().into()
         } else {
-            [first.word(), " and ", second.word()].concat()
+            format!("{} and {}", first.word(), second.word())
         };
-        return Text::soft(&[&regions, ": ", &detail].concat()).or(&regions).optional();
+        return Text::soft(&format!("{regions}: {detail}")).or(&regions).optional();
     }
     let long = match part.kind {
-        Kind::Cache | Kind::Cdn => ["room for ", &detail].concat(),
-        kind => [kind.label(), ", ", &detail].concat(),
+        Kind::Cache | Kind::Cdn => format!("room for {detail}"),
+        kind => format!("{}, {detail}", kind.label()),
     };
     Text::soft(&long).or(&detail).optional()
 }
@@ -305,6 +305,6 @@ impl Picture<'_> {
         } else {
             corner.left(sketch.space.small).up(sketch.space.tiny)
         };
-        door_badge(sketch, centre, door.label, &["#/", &door.link].concat());
+        door_badge(sketch, centre, door.label, &format!("#/{}", door.link));
     }
 }

@@ -196,9 +196,8 @@ impl Picture<'_> {
     /// What a small design says of its trouble, where the load is not the point.
     fn cause(&self, trouble: &Bottleneck) -> Option<News> {
         let part = self.run.design().parts.get(trouble.part).filter(|_| self.plan.is_open)?;
-        let say = |lead: &str| {
-            Some(News::about(Some(trouble.part), [lead, " “", &part.name, "”."].concat()))
-        };
+        let say =
+            |lead: &str| Some(News::about(Some(trouble.part), format!("{lead} “{}”.", part.name)));
         let is_queued = |trace: &Trace| {
             let whole = trace.spans.first().map_or(0, |it| it.ended.saturating_sub(it.began));
             trace
@@ -302,7 +301,7 @@ impl Picture<'_> {
         let first_sentence = news.words.split_inclusive(". ").next().unwrap_or_default().trim_end();
         let first_clause = first_sentence
             .split_once(": ")
-            .map_or(String::new(), |(clause, _)| [clause, "."].concat());
+            .map_or(String::new(), |(clause, _)| format!("{clause}."));
         let text = Text::note(&news.words).or(first_sentence).or(&first_clause);
         if let Some((part, &place)) =
             news.part.and_then(|part| Some((part, self.plan.places.get(part)?)))

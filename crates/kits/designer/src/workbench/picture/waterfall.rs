@@ -67,7 +67,7 @@ fn draw_head(sketch: &mut Sketch, area: Area, trace: &Trace, shown: usize) {
         "".into()
     };
     sketch.label(
-        Text::name(&[noun, &cut, ", from start to end"].concat()).or(&[noun, &cut].concat()),
+        Text::name(&format!("{noun}{cut}, from start to end")).or(&[noun, &cut].concat()),
         Place::left_in(area),
     );
 }
@@ -102,7 +102,7 @@ fn ending(span: &Span) -> Text {
     let time = Unit::Time.show(span.ended.saturating_sub(span.began));
     let text = match span.ending {
         Ending::Done => Text::new(&time),
-        ending => Text::new(&[&time, ", ", ending.label()].concat()).or(ending.label()),
+        ending => Text::new(&format!("{time}, {}", ending.label())).or(ending.label()),
     };
     text.small().ink(if span.ending.is_failure() || span.ending == Ending::Stale {
         Token::Red

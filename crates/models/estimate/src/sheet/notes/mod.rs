@@ -305,6 +305,6 @@ fn parts_of_note(line: &str) -> Parts {
     {
         return found;
     }
-    let label = colon(before).and_then(|at| parts(&[&before[..=at], " 1"].concat()).name);
+    let label = colon(before).and_then(|at| parts(&format!("{} 1", &before[..=at])).name);
     Parts { name: label, calculation: name, result: found.result.or(Some(found.calculation)) }
 }
