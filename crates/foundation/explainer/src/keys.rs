@@ -24,6 +24,15 @@ macro_rules! checks {
         impl $name {
             $vis const ALL: &'static [$name] = &[$($name::$variant),+];
 
+            /// All checks, for the constant `CHECKS` of a topic that is built on a kit.
+            $vis const CLAIMS: &'static [$crate::report::Claim] = &[$($name::$variant.claim()),+];
+
+            /// The check's key and wording.
+            $vis const fn claim(self) -> $crate::report::Claim {
+                use $crate::report::Claim;
+                match self { $($name::$variant => Claim::new($key, $promise, $breach),)+ }
+            }
+
             /// How links and lessons spell the check.
             $vis const fn key(self) -> &'static str {
                 match self { $($name::$variant => $key,)+ }
@@ -35,13 +44,13 @@ macro_rules! checks {
             }
 
             $vis fn judged(self, verdict: $crate::Verdict) -> $crate::Check {
-                $crate::report::Claim::from(self).judged(verdict)
+                self.claim().judged(verdict)
             }
         }
 
         impl From<$name> for $crate::report::Claim {
             fn from(check: $name) -> Self {
-                match check { $($name::$variant => Self::new($key, $promise, $breach),)+ }
+                check.claim()
             }
         }
     };

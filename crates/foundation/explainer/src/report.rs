@@ -143,15 +143,23 @@ impl<K: Copy + PartialEq> Violations<K> {
     {
         key.into().judged(self.verdict(key))
     }
+
+    /// Each of these checks with its verdict.
+    pub fn check_each(&self, keys: &[K]) -> Vec<Check>
+    where
+        K: Into<Claim>,
+    {
+        keys.iter().map(|key| self.check(*key)).collect()
+    }
 }
 
 impl Violations {
-    pub fn holds(&self, claim: Claim) -> bool {
-        !self.contains(claim.key)
+    pub fn holds(&self, claim: impl Into<Claim>) -> bool {
+        !self.contains(claim.into().key)
     }
 
-    pub fn add(&mut self, claim: Claim, at: Micros, why: String) {
-        self.add_with(claim.key, at, || why);
+    pub fn add(&mut self, claim: impl Into<Claim>, at: Micros, why: String) {
+        self.add_with(claim.into().key, at, || why);
     }
 
     pub fn checks(&self, claims: &[Claim]) -> Vec<Check> {

@@ -154,7 +154,7 @@ impl<P: Protocol> explainer::Readouts for World<P> {
 }
 
 impl<P: Protocol> explainer::Subjects for World<P> {
-    const KINDS: &'static [&'static str] = &["node", "client", "message"];
+    const KINDS: &'static [&'static str] = crate::SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let is_listed = |id: &NodeId| {

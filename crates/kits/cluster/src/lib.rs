@@ -25,6 +25,15 @@ use draw::scene::Subject;
 use explainer::Part;
 use explainer::words::{count, no_such};
 
+explainer::subject_kinds! {
+    /// The kinds of objects that every topic on this kit has.
+    pub enum SubjectKind {
+        Node = "node",
+        Client = "client",
+        Message = "message",
+    }
+}
+
 /// Nodes are numbered from 0 in the code, and from 1 in links.
 pub type NodeId = u16;
 /// The largest cluster whose nodes have letters. Larger clusters use numbers.
@@ -52,8 +61,8 @@ pub fn members(set: NodeSet) -> impl Iterator<Item = NodeId> {
 /// The `Subject` that identifies a node or client for hovering and selection.
 pub fn node(id: NodeId) -> Subject {
     match id.checked_sub(CLIENTS[0]) {
-        Some(client) => Subject { kind: "client", id: u32::from(client) + 1 },
-        None => Subject { kind: "node", id: u32::from(id) + 1 },
+        Some(client) => SubjectKind::Client.subject(u32::from(client) + 1),
+        None => SubjectKind::Node.subject(u32::from(id) + 1),
     }
 }
 

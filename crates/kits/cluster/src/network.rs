@@ -84,7 +84,7 @@ pub struct Flight {
 
 impl Flight {
     pub fn subject(&self) -> Subject {
-        Subject { kind: "message", id: self.number }
+        crate::SubjectKind::Message.subject(self.number)
     }
 
     /// Describes the message by its label, sender and receiver. `nodes` is the cluster size.

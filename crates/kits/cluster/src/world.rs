@@ -237,7 +237,7 @@ impl<P: Protocol> World<P> {
         self.network.flights(self.now.saturating_sub(span), self.now)
     }
 
-    pub fn violate(&mut self, claim: Claim, why: String) {
+    pub fn violate(&mut self, claim: impl Into<Claim>, why: String) {
         self.violations.add(claim, self.now, why);
     }
 

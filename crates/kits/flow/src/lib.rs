@@ -26,7 +26,7 @@ pub use readouts::queueing_theory;
 pub use station::{Health, Job, Station};
 pub use stats::{Counts, TICK};
 pub use subject_info::SubjectInfo;
-pub use system::{Hop, Outcome, Place, Request, RequestKind, System};
+pub use system::{Hop, Outcome, Place, Request, RequestKind, SubjectKind, System};
 pub use timer::Timer;
 pub use topic::{Actions, Drawing, Readouts, Simulation, Subjects, Topic};
 pub use traffic::{Distribution, HasTraffic, Pattern, Traffic};

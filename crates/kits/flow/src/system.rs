@@ -13,6 +13,15 @@ use sim::random::{Stream, stream};
 use sim::{MS, Micros, Queue, SECOND};
 use std::collections::VecDeque;
 
+explainer::subject_kinds! {
+    /// The kinds of objects that every topic on this kit has.
+    pub enum SubjectKind {
+        Server = "server",
+        Gate = "gate",
+        Clients = "clients",
+    }
+}
+
 /// How long a failing server takes to return an error.
 const ERROR_TAKES: Micros = 5 * MS;
 /// How many recent request movements (`Hop`) are kept for drawing.
@@ -76,9 +85,9 @@ impl Place {
 
     pub fn subject(self) -> Subject {
         match self {
-            Place::Clients => Subject { kind: "clients", id: 1 },
-            Place::Gate(index) => Subject { kind: "gate", id: index as u32 + 1 },
-            Place::Station(index) => Subject { kind: "server", id: index as u32 + 1 },
+            Place::Clients => SubjectKind::Clients.subject(1),
+            Place::Gate(index) => SubjectKind::Gate.subject(index as u32 + 1),
+            Place::Station(index) => SubjectKind::Server.subject(index as u32 + 1),
         }
     }
 }
@@ -171,7 +180,8 @@ impl System {
         self.news.push(Event { at: self.now, head, text: text.into(), tone, subject });
     }
 
-    pub fn violate(&mut self, claim: Claim, why: impl FnOnce() -> String) {
+    pub fn violate(&mut self, claim: impl Into<Claim>, why: impl FnOnce() -> String) {
+        let claim = claim.into();
         if self.violations.holds(claim) {
             self.violations.add(claim, self.now, why());
         }

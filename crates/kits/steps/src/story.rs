@@ -117,7 +117,8 @@ impl<S: Simulation> Story<S> {
 
     /// Reports that a check is broken by the step that is told next, or by the last one if none
     /// follows.
-    pub fn violate(&mut self, claim: Claim, why: String) {
+    pub fn violate(&mut self, claim: impl Into<Claim>, why: String) {
+        let claim = claim.into();
         if self.broken.iter().all(|(known, _)| *known != claim) {
             self.broken.push((claim, why));
         }
