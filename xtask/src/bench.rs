@@ -19,42 +19,51 @@ struct Row {
     unit: String,
 }
 
+/// One line of a benchmark's output.
+struct Measurement {
+    name: String,
+    value: f64,
+    unit: String,
+}
+
 pub fn run() -> Result<()> {
     eprintln!("Measuring native code");
-    let native = ["run", "--quiet", "--profile", "native", "--bin", "native", "--", "bench"];
-    let native = output_of(&native)?;
+    let native_output =
+        output_of(&["run", "--quiet", "--profile", "native", "--bin", "native", "--", "bench"])?;
+
     eprintln!("Building the page, then measuring it");
     let (_, sizes) = site::build(&Options::new(Profile::Release), Path::new("dist"))?;
-    let bytes = sizes.first_load.brotli;
-    let browser = ["--install-missing", "--dist", "dist", "bench"];
-    let browser = output_of(&[&testing::BROWSER_TESTS[..], &browser].concat())?;
-    let (about, browser) =
-        browser.split_once('\n').context("the browser benchmark printed no results")?;
+    let mut arguments = testing::BROWSER_TESTS.to_vec();
+    arguments.extend(["--install-missing", "--dist", "dist", "bench"]);
+    let browser_output = output_of(&arguments)?;
+    let (browser_description, browser_json) =
+        browser_output.split_once('\n').context("the browser benchmark printed no results")?;
 
-    let first = Row {
+    let in_browser = parse_measurements(browser_json)
+        .context("the browser benchmark did not print a JSON list")?;
+    let in_native = parse_measurements(&native_output)
+        .context("the native benchmark did not print a JSON list")?;
+
+    let mut rows = vec![Row {
         name: "first load, brotli".into(),
         native: None,
-        browser: Some(bytes as f64),
+        browser: Some(sizes.first_load.brotli as f64),
         unit: "B".into(),
-    };
-    let mut rows = vec![first];
-    for (name, value, unit) in
-        parse_rows(browser).context("the browser benchmark did not print a JSON list")?
-    {
+    }];
+    for Measurement { name, value, unit } in in_browser {
         rows.push(Row { name, native: None, browser: Some(value), unit });
     }
-    for (name, value, unit) in
-        parse_rows(&native).context("the native benchmark did not print a JSON list")?
-    {
+    for Measurement { name, value, unit } in in_native {
         match rows.iter_mut().find(|row| row.name == name && row.unit == unit) {
             Some(row) => row.native = Some(value),
             None => rows.push(Row { name, native: Some(value), browser: None, unit }),
         }
     }
-    print(&rows, about);
+    print(&rows, browser_description);
     Ok(())
 }
 
+/// Runs `cargo` with these arguments, and returns its standard output.
 pub fn output_of(arguments: &[&str]) -> Result<String> {
     let mut command = Command::new("cargo");
     // Benchmarks print JSON rows: [{"name", "value", "unit"}].
@@ -65,20 +74,22 @@ pub fn output_of(arguments: &[&str]) -> Result<String> {
     Ok(text)
 }
 
-fn parse_rows(json: &str) -> Option<Vec<(String, f64, String)>> {
+fn parse_measurements(json: &str) -> Option<Vec<Measurement>> {
     let Value::Array(rows) = serde_json::from_str(json.trim()).ok()? else { return None };
-    let row = |row: &Value| {
+    let parse_row = |row: &Value| {
         let text = |key: &str| row[key].as_str().unwrap_or_default().to_string();
-        Some((text("name"), row["value"].as_f64()?, text("unit")))
+        Some(Measurement { name: text("name"), value: row["value"].as_f64()?, unit: text("unit") })
     };
-    rows.iter().map(row).collect()
+    rows.iter().map(parse_row).collect()
 }
 
 fn format_value(value: f64) -> String {
-    match value.abs() {
-        large if large >= 1000.0 => with_thousands_separators(value),
-        large if large >= 10.0 => format!("{value:.1}"),
-        _ => format!("{value:.2}"),
+    if value.abs() >= 1000.0 {
+        with_thousands_separators(value)
+    } else if value.abs() >= 10.0 {
+        format!("{value:.1}")
+    } else {
+        format!("{value:.2}")
     }
 }
 
@@ -98,26 +109,32 @@ fn with_thousands_separators(value: f64) -> String {
 /// How many times slower the page is than native code.
 fn slowdown(row: &Row) -> Option<f64> {
     let (native, browser) = row.native.zip(row.browser)?;
-    let (less, more) = if row.unit.ends_with("/s") { (browser, native) } else { (native, browser) };
+    // Slower code has a lower rate, but a higher duration.
+    let is_rate = row.unit.ends_with("/s");
+    let (numerator, denominator) = if is_rate { (native, browser) } else { (browser, native) };
     // If one of the two values is too small for the clock's resolution, the ratio means nothing.
-    (less > 0.01).then_some(more / less)
+    (denominator > 0.01).then_some(numerator / denominator)
 }
 
+/// Describes this machine and its compiler in one line.
 fn machine() -> String {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    let known = fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
-    let model = known.lines().find_map(|line| line.strip_prefix("model name")?.split(':').nth(1));
-    let rustc = Command::new("rustc").arg("--version").output();
-    let rustc = rustc
-        .map(|output| String::from_utf8_lossy(&output.stdout).trim().to_string())
-        .unwrap_or_default();
+    let cpu_info = fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
+    let processor =
+        cpu_info.lines().find_map(|line| line.strip_prefix("model name")?.split(':').nth(1));
+    let processor = processor.unwrap_or("unknown processor").trim();
+
+    let rustc = match Command::new("rustc").arg("--version").output() {
+        Ok(output) => String::from_utf8_lossy(&output.stdout).trim().to_string(),
+        Err(_) => String::new(),
+    };
     let os = std::env::consts::OS;
     let arch = std::env::consts::ARCH;
-    format!("{}, {cores} cores, {os} {arch}, {rustc}", model.unwrap_or("unknown processor").trim())
+    format!("{processor}, {cores} cores, {os} {arch}, {rustc}")
 }
 
-fn print(rows: &[Row], about: &str) {
-    println!("{}\n{about}\n", machine());
+fn print(rows: &[Row], browser_description: &str) {
+    println!("{}\n{browser_description}\n", machine());
     let width = rows.iter().map(|row| row.name.chars().count()).max().unwrap_or(0);
     println!("{:width$} {:>14} {:>14} {:>7}  unit", "", "native", "in the page", "times");
     let text = |value: Option<f64>| value.map_or(String::new(), format_value);

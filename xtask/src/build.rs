@@ -47,8 +47,8 @@ impl Build {
         }
         if without_url {
             println!(
-                "Link previews have relative addresses, which many sites ignore. For full ones, pass the site's \
-                     future address: --url https://…/"
+                "Link previews have relative addresses, which many sites ignore. For full ones, \
+                 pass the site's future address: --url https://…/"
             );
         }
         Ok(())

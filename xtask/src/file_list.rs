@@ -44,7 +44,7 @@ const FRAME: [&str; 9] = [
     "icon.svg",
     licences::NAME,
 ];
-/// How the names begin of the front page's files, which every first visit stores.
+/// Prefixes of the names of the front page's files, which every first visit stores.
 const FRONT_PAGE: [&str; 5] = ["app", "front.wasm", "index.html", "link_parsers.wasm", "worker."];
 /// The files that are stored with the first topic, so that the reader can go from its article to
 /// Explore and to Share without a network. With those of the front page, they are the core.
@@ -61,14 +61,15 @@ const SIMULATOR: [&str; 11] = [
     "question_chart.wasm",
     "screens.wasm",
 ];
-/// How the names begin of files that are not listed: live figures replace the stills, and the
-/// others are for hosts.
+/// Prefixes of the files that are not listed. Live figures replace the static pictures in
+/// `stills/`, and the other files are for web servers.
 const UNLISTED: [&str; 5] = ["stills/", "sitemap.xml", "_headers", NOT_FOUND, WORKER];
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Role {
     /// The program and the texts of a figure.
     Figure,
+    /// The page that holds a figure: see `FRAME`.
     Frame,
     /// What only another site's page loads.
     Post,
@@ -82,13 +83,18 @@ fn purpose<'a>(name: &str, slugs: &[&'a str]) -> (Role, Option<&'a str>) {
     let stem = rest.split(['/', '.']).next().unwrap_or_default();
     // The page of a deeper chapter is `TOPIC--LESSON.html`.
     let stem = stem.split("--").next().unwrap_or(stem);
-    let slug = [EXTRAS, "-light", "-dark", "-phone"]
-        .iter()
-        .fold(stem, |stem, end| stem.trim_end_matches(end))
-        .replace('_', "-");
+    let mut slug = stem;
+    for suffix in [EXTRAS, "-light", "-dark", "-phone"] {
+        slug = slug.trim_end_matches(suffix);
+    }
+    let slug = slug.replace('_', "-");
+
+    // Other files at the top level only happen to have a topic's name, such as `search.txt`.
     let is_module = name.ends_with(".wasm");
-    let topic = slugs.iter().copied().find(|known| *known == slug);
-    let topic = topic.filter(|_| is_module || !folder.is_empty() || name.ends_with(".html"));
+    let may_have_topic = is_module || !folder.is_empty() || name.ends_with(".html");
+    let topic =
+        if may_have_topic { slugs.iter().copied().find(|known| *known == slug) } else { None };
+
     let role = match folder {
         "lessons" if stem == "exercises" => Role::Site,
         "lessons" => Role::Figure,
@@ -101,7 +107,8 @@ fn purpose<'a>(name: &str, slugs: &[&'a str]) -> (Role, Option<&'a str>) {
     (role, topic)
 }
 
-/// That includes the pictures of the front page's figures, and of the tiles that choose them.
+/// Whether the front page's first screen needs this file. It needs the pictures of its figures, and
+/// the thumbnails of the headline topics.
 fn is_for_front_page(name: &str, topic: Option<&str>) -> bool {
     match topic {
         None => FRONT_PAGE.iter().any(|start| name.starts_with(start)),
@@ -116,8 +123,8 @@ pub fn is_listed(name: &str) -> bool {
     !UNLISTED.iter().any(|start| name.starts_with(start))
 }
 
-/// The digests of the pages before they name files with hashes. With them, a page counts as
-/// unchanged if its own content is.
+/// The digests of the HTML pages, taken before hashed file names are written into them. A page thus
+/// counts as unchanged if only the files that it refers to have changed.
 pub fn page_digests(files: &Files) -> BTreeMap<String, String> {
     files
         .iter()
@@ -142,20 +149,29 @@ pub fn add(
         let is_front = is_for_front_page(&without_hash(name), topic);
         let is_core = is_front || SIMULATOR.contains(&without_hash(name).as_str());
         json!({
-            "name": name, "digest": digest, "bytes": bytes.len(), "gzip": gzip, "role": role, "topic": topic,
-            "front": is_front, "core": is_core,
+            "name": name,
+            "digest": digest,
+            "bytes": bytes.len(),
+            "gzip": gzip,
+            "role": role,
+            "topic": topic,
+            "front": is_front,
+            "core": is_core,
         })
     };
-    let list = serde_json::to_vec(&gzip.iter().map(entry).collect::<Vec<_>>())?;
-    let name = hashed_name(NAME, &list);
-    for (_, file) in
-        site.files.iter_mut().filter(|(file, _)| file.ends_with(".html") || *file == WORKER)
-    {
-        *file = str::from_utf8(file)?
-            .replacen(&format!("\"{NAME}\""), &format!("\"{name}\""), 1)
-            .into_bytes();
+    let entries: Vec<_> = gzip.iter().map(entry).collect();
+    let list = serde_json::to_vec(&entries)?;
+    let list_name = hashed_name(NAME, &list);
+
+    let old_reference = format!("\"{NAME}\"");
+    let new_reference = format!("\"{list_name}\"");
+    for (name, content) in &mut site.files {
+        if name.ends_with(".html") || name == WORKER {
+            let text = str::from_utf8(content)?;
+            *content = text.replacen(&old_reference, &new_reference, 1).into_bytes();
+        }
     }
-    site.files.insert(name, list);
+    site.files.insert(list_name, list);
     Ok(())
 }
 

@@ -38,6 +38,7 @@ pub fn shorten(script: &str, wasm: &[u8]) -> Result<(String, Vec<u8>)> {
 struct Names(BTreeMap<String, String>);
 
 impl Names {
+    /// The short name for `name`, which gets the next free one if it has none yet.
     fn of(&mut self, name: &str) -> String {
         let next = self.0.len();
         self.0.entry(name.into()).or_insert_with(|| format!("${next:x}")).clone()
@@ -46,13 +47,13 @@ impl Names {
 
 /// Replaces old names in a script by the new ones.
 fn with_names(script: &str, names: &Names) -> String {
-    let inside = |c: char| c.is_ascii_alphanumeric() || c == '_' || c == '$';
+    let is_name_char = |c: char| c.is_ascii_alphanumeric() || c == '_' || c == '$';
     let mut out = String::with_capacity(script.len());
     let mut rest = script;
-    while let Some(start) = rest.find(inside) {
+    while let Some(start) = rest.find(is_name_char) {
         out.push_str(&rest[..start]);
         rest = &rest[start..];
-        let end = rest.find(|c| !inside(c)).unwrap_or(rest.len());
+        let end = rest.find(|c| !is_name_char(c)).unwrap_or(rest.len());
         let word = &rest[..end];
         out.push_str(names.0.get(word).map_or(word, |name| name));
         rest = &rest[end..];
@@ -63,22 +64,25 @@ fn with_names(script: &str, names: &Names) -> String {
 /// Removes indentation, empty lines and whole-line comments from a script or a style sheet.
 pub fn without_comments(script: &str) -> Result<String> {
     let mut out = String::with_capacity(script.len());
-    let mut comment = false;
+    let mut is_in_block_comment = false;
     for line in script.lines().map(str::trim) {
         ensure!(
             line.matches('`').count().is_multiple_of(2),
             "the script has a template string over several lines: {line}"
         );
-        comment |= line.starts_with("/*");
-        if !(comment || line.is_empty() || line.starts_with("//")) {
+        if line.starts_with("/*") {
+            is_in_block_comment = true;
+        }
+        if is_in_block_comment {
+            ensure!(
+                !line.contains("*/") || line.ends_with("*/"),
+                "the script has code after a comment in one line: {line}"
+            );
+            is_in_block_comment = !line.ends_with("*/");
+        } else if !line.is_empty() && !line.starts_with("//") {
             out.push_str(line);
             out.push('\n');
         }
-        ensure!(
-            !comment || !line.contains("*/") || line.ends_with("*/"),
-            "the script has code after a comment in one line: {line}"
-        );
-        comment &= !line.ends_with("*/");
     }
     Ok(out)
 }
@@ -160,7 +164,8 @@ mod tests {
         let import = "__wbg_push_c9f4893fc209f768";
         let export = "wasm_bindgen__convert__closures_____invoke__h1";
         let script = format!(
-            "const a = {{\n    {import}: function(arg0) {{\n        // why\n        return `${{arg0}}`;\n    }},\n}};\n\
+            "const a = {{\n    {import}: function(arg0) {{\n        // why\n        \
+             return `${{arg0}}`;\n    }},\n}};\n\
              /**\n * @returns {{number}}\n */\nfunction {export}() {{ wasm.{export}(); }}\n"
         );
         let (short, wasm) =

@@ -13,12 +13,12 @@ use crate::site::Site;
 /// files keep their names.
 const KEEPS_ITS_NAME: &[&str] =
     &[".html", ".webmanifest", "boot.js", "embed.js", "service-worker.js", "licences.txt"];
-/// Folders of pictures, which keep their names because code puts those together.
+/// Folders of pictures, which keep their names because the app builds those names at run time.
 const PICTURES: &[&str] = &["thumbnails/", "front/"];
 /// Extensions of text files, which may refer to other files.
 const MAY_REFER: &[&str] = &[".html", ".css", ".js", ".mjs", ".json", ".webmanifest"];
 
-/// How the names begin of files that index.html refers to but that the first visit does not load.
+/// Prefixes of the files that index.html refers to, but that a first visit does not load.
 const NOT_IN_FIRST_LOAD: &[&str] = &[
     "licences.txt",
     "offline.js",
@@ -38,34 +38,45 @@ const NOT_IN_FIRST_LOAD: &[&str] = &[
 pub fn with_hashed_names(files: BTreeMap<String, Vec<u8>>, modules: &Modules) -> Result<Site> {
     let mut renaming =
         Renaming { files: &files, done: BTreeMap::new(), first_load: BTreeSet::new() };
-    renaming.finish("index.html", true, &mut vec![])?;
+    renaming.rename("index.html", Load::First, &mut vec![])?;
+
+    // The other files keep their names, but may refer to files that have been renamed.
     let reached: BTreeSet<String> = renaming.done.keys().cloned().collect();
     for name in files.keys().filter(|name| !reached.contains(*name)) {
-        let content =
-            renaming.rewrite(name, |other| reached.contains(other), false, &mut vec![])?;
+        let is_reached = |other: &str| reached.contains(other);
+        let content = renaming.rewrite(name, is_reached, Load::Later, &mut vec![])?;
         renaming.done.insert(name.clone(), (name.clone(), content));
     }
-    let done = renaming.done;
-    let first_load = renaming.first_load;
-    let new_names = |names: &Vec<String>| {
-        names.iter().filter_map(|name| Some(done.get(name)?.0.clone())).collect()
-    };
-    let modules =
-        modules.iter().map(|(module, names)| (module.clone(), new_names(names))).collect();
+
+    let Renaming { done, first_load, .. } = renaming;
+    let new_name = |name: &String| done.get(name).map(|(new_name, _)| new_name.clone());
+    let modules = modules
+        .iter()
+        .map(|(module, names)| (module.clone(), names.iter().filter_map(new_name).collect()))
+        .collect();
     Ok(Site { files: done.into_values().collect(), first_load, modules })
 }
 
+/// When a browser loads a file: with the front page, or on demand.
+#[derive(Clone, Copy, PartialEq)]
+enum Load {
+    First,
+    Later,
+}
+
+/// A depth-first walk along the references between files.
 struct Renaming<'a> {
     files: &'a BTreeMap<String, Vec<u8>>,
     /// For each file's old name: its new name and its content.
     done: BTreeMap<String, (String, Vec<u8>)>,
+    /// The new names of the files that a first visit loads.
     first_load: BTreeSet<String>,
 }
 
 impl Renaming<'_> {
     /// Renames a file after renaming the files that it refers to, because their new names affect
-    /// its hash.
-    fn finish(&mut self, name: &str, first_load: bool, path: &mut Vec<String>) -> Result<String> {
+    /// its hash. `path` lists the files that led here. Returns the new name.
+    fn rename(&mut self, name: &str, mut load: Load, path: &mut Vec<String>) -> Result<String> {
         if let Some((new_name, _)) = self.done.get(name) {
             return Ok(new_name.clone());
         }
@@ -75,10 +86,12 @@ impl Renaming<'_> {
              break the circle",
             path.join(" and ")
         );
-        let first_load =
-            first_load && !NOT_IN_FIRST_LOAD.iter().any(|start| name.starts_with(start));
+        if NOT_IN_FIRST_LOAD.iter().any(|prefix| name.starts_with(prefix)) {
+            load = Load::Later;
+        }
+
         path.push(name.into());
-        let content = self.rewrite(name, |_| true, first_load, path)?;
+        let content = self.rewrite(name, |_| true, load, path)?;
         path.pop();
         let new_name = if has_ending(name, KEEPS_ITS_NAME) {
             name.into()
@@ -87,18 +100,20 @@ impl Renaming<'_> {
         };
         // Pictures in a page's head do not belong to the first load, because they are only loaded
         // for link previews and installed apps.
-        if first_load && !name.ends_with(".png") {
+        if load == Load::First && !name.ends_with(".png") {
             self.first_load.insert(new_name.clone());
         }
         self.done.insert(name.into(), (new_name.clone(), content));
         Ok(new_name)
     }
 
+    /// Returns a file's content with new names for the files that it refers to. Only references to
+    /// files that `follow` accepts are replaced.
     fn rewrite(
         &mut self,
         name: &str,
         follow: impl Fn(&str) -> bool,
-        first_load: bool,
+        mut load: Load,
         path: &mut Vec<String>,
     ) -> Result<Vec<u8>> {
         let original = self.files.get(name).with_context(|| format!("there is no {name}"))?;
@@ -107,15 +122,15 @@ impl Renaming<'_> {
         }
         // Some files do not belong to the first load: the icons of a web manifest are loaded when
         // somebody installs the app, and the modules of the app when they are needed.
-        let first_load = first_load && !name.ends_with(".webmanifest") && name != modules::LINK;
+        if name.ends_with(".webmanifest") || name == modules::LINK {
+            load = Load::Later;
+        }
         let mut text =
             String::from_utf8(original.clone()).with_context(|| format!("{name} is not UTF-8"))?;
         let others: Vec<&String> = self.files.keys().filter(|other| *other != name).collect();
         for other in others {
-            if other.ends_with(".html")
-                || PICTURES.iter().any(|folder| other.starts_with(folder))
-                || !follow(other)
-            {
+            let is_picture = PICTURES.iter().any(|folder| other.starts_with(folder));
+            if other.ends_with(".html") || is_picture || !follow(other) {
                 continue;
             }
             let reference = relative(name, other);
@@ -123,7 +138,8 @@ impl Renaming<'_> {
             if places.is_empty() {
                 continue;
             }
-            let new_reference = relative(name, &self.finish(other, first_load, path)?);
+            let new_reference = relative(name, &self.rename(other, load, path)?);
+            // From the end, so that the earlier offsets stay valid.
             for place in places.iter().rev() {
                 text.replace_range(*place..place + reference.len(), &new_reference);
             }
@@ -136,27 +152,30 @@ fn has_ending(name: &str, endings: &[&str]) -> bool {
     endings.iter().any(|ending| name.ends_with(ending))
 }
 
+/// The first eight hexadecimal digits of the content's SHA-256.
 pub fn digest(content: &[u8]) -> String {
     Sha256::digest(content).iter().take(4).map(|byte| format!("{byte:02x}")).collect()
 }
 
+/// Turns `app.js` into a name such as `app-1f0c93ab.js`.
 pub fn hashed_name(name: &str, content: &[u8]) -> String {
     let hash = digest(content);
-    let stem_end =
-        name.rfind('.').filter(|dot| *dot > name.rfind('/').map_or(0, |slash| slash + 1));
-    let (stem, extension) = name.split_at(stem_end.unwrap_or(name.len()));
+    let file_name_start = name.rfind('/').map_or(0, |slash| slash + 1);
+    let extension_start = name.rfind('.').filter(|dot| *dot > file_name_start);
+    let (stem, extension) = name.split_at(extension_start.unwrap_or(name.len()));
     format!("{stem}-{hash}{extension}")
 }
 
 /// The name from which `hashed_name` has made this one.
 pub fn without_hash(name: &str) -> String {
-    let original = || {
-        let (stem, extension) = name.rsplit_once('.')?;
-        let (stem, hash) = stem.rsplit_once('-')?;
-        (hash.len() == 8 && hash.bytes().all(|byte| byte.is_ascii_hexdigit()))
-            .then(|| format!("{stem}.{extension}"))
-    };
-    original().unwrap_or_else(|| name.into())
+    let is_hash = |text: &str| text.len() == 8 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
+    if let Some((hashed_stem, extension)) = name.rsplit_once('.')
+        && let Some((stem, hash)) = hashed_stem.rsplit_once('-')
+        && is_hash(hash)
+    {
+        return format!("{stem}.{extension}");
+    }
+    name.into()
 }
 
 /// The relative address of `to` in the file `from`.
@@ -174,6 +193,7 @@ fn relative(from: &str, to: &str) -> String {
 fn references(text: &str, reference: &str) -> Vec<usize> {
     let stands_alone = |start: usize| {
         let before = &text[..start];
+        // `./` may precede the reference, but `../` makes it another file's.
         let before =
             before.strip_suffix("./").filter(|before| !before.ends_with('.')).unwrap_or(before);
         let after = &text[start + reference.len()..];

@@ -20,10 +20,10 @@ mod sheet;
 mod single;
 mod site;
 mod sizes;
+mod stopwatch;
 mod testing;
 mod toolchain;
 mod truth;
-mod waited;
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -92,6 +92,14 @@ fn main() -> ExitCode {
     }
 }
 
+/// Runs the program of `tests/browser`, which also draws pictures and looks for leaks.
+fn run_browser_tool(options: &[&str]) -> Result<()> {
+    let mut arguments = testing::BROWSER_TESTS.to_vec();
+    arguments.push("--install-missing");
+    arguments.extend(options);
+    commands::cargo(&arguments)
+}
+
 fn run(command: Command) -> Result<()> {
     // Relative paths start at the root of the clone, even if the command is called in a folder
     // below it.
@@ -105,17 +113,12 @@ fn run(command: Command) -> Result<()> {
         Command::Truth(truth) => truth.run(),
         Command::New { name } => new_topic::create(&name),
         Command::Sheet(sheet) => sheet.run(),
-        Command::Pictures => commands::cargo(
-            &[&testing::BROWSER_TESTS[..], &["--install-missing", "--pictures"]].concat(),
-        ),
+        Command::Pictures => run_browser_tool(&["--pictures"]),
         Command::Soak { minutes, explainer, seed } => {
             site::build(&site::Options::new(site::Profile::Release), Path::new("dist"))?;
-            let options =
-                ["soak", "--minutes", &minutes, "--explainer", &explainer, "--seed", &seed];
-            commands::cargo(
-                &[&testing::BROWSER_TESTS[..], &["--install-missing", "--dist", "dist"], &options]
-                    .concat(),
-            )
+            let mut arguments = vec!["--dist", "dist", "soak"];
+            arguments.extend(["--minutes", &minutes, "--explainer", &explainer, "--seed", &seed]);
+            run_browser_tool(&arguments)
         }
         Command::Figures { shared: true } => {
             let options = site::Options::new(site::Profile::Release);

@@ -44,6 +44,8 @@ pub fn library(package: &str, profile: Profile) -> [&str; 7] {
     ["--profile", profile.name(), "--package", package, "--lib", "--target", toolchain::TARGET]
 }
 
+/// Compiles the package, cuts it into chunks with `wasm_split`, runs wasm-bindgen on the main
+/// chunk, and reads all chunks for our linker.
 pub fn compile(package: &str, profile: Profile, progress: &Progress) -> Result<App> {
     toolchain::ensure_wasm_target()?;
     progress.cargo_build(Command::new("cargo"), &library(package, profile))?;
@@ -133,8 +135,8 @@ impl App {
     fn files(&self, plan: &[File], modules: &Modules) -> Result<Files> {
         let mut files = write::modules(&self.program, plan, self.profile)?;
         let mut script = self.script.clone();
-        if let Some(main) =
-            files.get_mut(&format!("{APP}.wasm")).filter(|_| self.profile != Profile::Quick)
+        if self.profile != Profile::Quick
+            && let Some(main) = files.get_mut(&format!("{APP}.wasm"))
         {
             (script, *main) = glue::shorten(&script, main)?;
         }
@@ -175,8 +177,8 @@ mod tests {
     use super::*;
 
     /// `serve` and `build --dev` get other output from the compiler, `wasm_split` and wasm-bindgen
-    /// than a release build does. The whole app would take minutes to compile, so a sample stands
-    /// for it.
+    /// than a release build does. The whole app would take minutes to compile, so this links a
+    /// small sample.
     #[test]
     fn a_quick_build_links() {
         let files = compile("split-sample", Profile::Quick, &Progress::PrintedByCargo)

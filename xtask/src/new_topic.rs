@@ -55,7 +55,7 @@ const TAKEN: [&str; 38] = [
 
 pub fn create(name: &str) -> Result<()> {
     let is_word = |word: &str| {
-        !word.is_empty() && word.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit())
+        !word.is_empty() && word.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit())
     };
     ensure!(
         name.split('-').all(is_word) && name.starts_with(|first: char| first.is_ascii_lowercase()),
@@ -82,9 +82,8 @@ pub fn create(name: &str) -> Result<()> {
     }
     fs::write("Cargo.toml", manifest)?;
     println!("Made {}, and listed it in Cargo.toml. Next:", folder.display());
-    println!(
-        "  cargo test -p {name}\n  cargo xtask serve --watch    # then open #/{name}?lesson=spare.1"
-    );
+    println!("  cargo test -p {name}");
+    println!("  cargo xtask serve --watch    # then open #/{name}?lesson=spare.1");
     println!(
         "Until the topic is released, delete its tests/released_*.txt whenever you rename a \
          setting or a lesson."
@@ -96,8 +95,8 @@ pub fn create(name: &str) -> Result<()> {
 /// Adds a topic after the last one in the text of `Cargo.toml`.
 fn with_topic(manifest: &str, name: &str) -> Result<String> {
     let last = manifest.rfind("path = \"topics/").context("Cargo.toml lists no topic")?;
-    let (before, after) =
-        manifest.split_at(manifest[last..].find('\n').map_or(manifest.len(), |end| last + end));
+    let line_end = manifest[last..].find('\n').map_or(manifest.len(), |offset| last + offset);
+    let (before, after) = manifest.split_at(line_end);
     Ok(format!("{before}\n{name} = {{ path = \"topics/{name}\" }}{after}"))
 }
 

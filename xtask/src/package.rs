@@ -43,7 +43,8 @@ impl Package {
 
         fs::create_dir_all(&self.out)?;
         let name = format!("moving-parts-{version}");
-        let [tgz, zip] = ["tgz", "zip"].map(|ending| self.out.join(format!("{name}.{ending}")));
+        let tgz = self.out.join(format!("{name}.tgz"));
+        let zip = self.out.join(format!("{name}.zip"));
         let packer = Packer::compile()?;
         for (file, archive) in
             [(&tgz, packer.tgz("package", &files)?), (&zip, packer.zip(&name, &files)?)]

@@ -12,6 +12,7 @@ use crate::{commands, toolchain};
 
 type File<'a> = (&'a String, &'a Vec<u8>);
 
+/// The path of the compiled program.
 pub struct Packer(PathBuf);
 
 impl Packer {
@@ -64,6 +65,7 @@ impl Packer {
     }
 }
 
+/// The packer's input: for each file, a line with its length and path, and then its content.
 fn listed<'a>(folder: &str, files: impl IntoIterator<Item = File<'a>>) -> Vec<u8> {
     let mut list = Vec::new();
     for (path, bytes) in files {

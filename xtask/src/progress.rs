@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::io::BufReader;
-use std::process::{Command, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
@@ -41,27 +41,30 @@ impl Progress {
             Progress::PrintedByCargo => cargo.status().context("could not start cargo")?,
             Progress::Counted(count) => {
                 count.needed.fetch_add(count_crates(arguments)?, Relaxed);
-                cargo
-                    .args(["--quiet", "--message-format=json-render-diagnostics"])
-                    .stdout(Stdio::piped());
-                let mut child = cargo.spawn().context("could not start cargo")?;
-                let messages =
-                    child.stdout.take().map(|output| Message::parse_stream(BufReader::new(output)));
-                let mut seen = BTreeSet::new();
-                for message in messages.into_iter().flatten() {
-                    if let Message::CompilerArtifact(built) = message?
-                        && !built.target.is_custom_build()
-                        && seen.insert(built.package_id)
-                    {
-                        count.compiled.fetch_add(1, Relaxed);
-                    }
-                }
-                child.wait()?
+                run_counting(cargo, count)?
             }
         };
         ensure!(status.success(), "the app did not compile; the compiler's message is above");
         Ok(())
     }
+}
+
+/// Runs Cargo, and counts each package once when its code is compiled.
+fn run_counting(mut cargo: Command, count: &Count) -> Result<ExitStatus> {
+    cargo.args(["--quiet", "--message-format=json-render-diagnostics"]).stdout(Stdio::piped());
+    let mut child = cargo.spawn().context("could not start cargo")?;
+    let output = child.stdout.take().context("cargo has no output")?;
+
+    let mut seen = BTreeSet::new();
+    for message in Message::parse_stream(BufReader::new(output)) {
+        if let Message::CompilerArtifact(built) = message?
+            && !built.target.is_custom_build()
+            && seen.insert(built.package_id)
+        {
+            count.compiled.fetch_add(1, Relaxed);
+        }
+    }
+    Ok(child.wait()?)
 }
 
 /// How many crates `cargo build` needs with these arguments. This downloads the missing ones.
@@ -70,11 +73,14 @@ fn count_crates(build_arguments: &[&str]) -> Result<usize> {
     let mut arguments = build_arguments.iter().copied();
     while let Some(argument) = arguments.next() {
         if ["--package", "--target"].contains(&argument) {
-            tree.extend([argument].into_iter().chain(arguments.next()));
+            tree.push(argument);
+            tree.extend(arguments.next());
         }
     }
     let lines = output_of(&tree)?;
-    Ok(lines.lines().map(|line| line.trim_end_matches(" (*)")).collect::<BTreeSet<_>>().len())
+    // `cargo tree` marks a crate that it has listed before with “(*)”.
+    let crates: BTreeSet<_> = lines.lines().map(|line| line.trim_end_matches(" (*)")).collect();
+    Ok(crates.len())
 }
 
 #[cfg(test)]

@@ -31,6 +31,7 @@ const STYLE: &str = "body { font: 14px system-ui, sans-serif; margin: 12px } sec
                      vertical-align: top } p { width: 0; min-width: 100%; margin: 2px 0 } .gone { \
                      color: #b3261e } .new { color: #0a6b3d }";
 
+// Filters for the tests that draw the pictures when `DRAW_PICTURES_INTO` is set.
 const GOLDEN_TESTS: &str = "golden::";
 const QUESTION_TESTS: &str = "no_control_of_a_question";
 
@@ -59,8 +60,9 @@ impl Sheet {
             };
             let before = list(&commit).unwrap_or_default();
             let after = list("now")?;
-            let sections =
-                changes(&before, &after, [&format!("{commit}/{topic}"), &format!("now/{topic}")]);
+            let old_folder = format!("{commit}/{topic}");
+            let new_folder = format!("now/{topic}");
+            let sections = changes(&before, &after, &old_folder, &new_folder);
             let page = folder.join(format!("{topic}.html"));
             let head = format!(
                 "<!doctype html><meta charset=utf-8><title>{topic}</title><style>{STYLE}</style>"
@@ -152,41 +154,49 @@ struct Listed<'a> {
     texts: BTreeSet<&'a str>,
 }
 
+/// Each picture has a line with its name and digest, and an indented line for each of its texts.
 fn read_list(list: &str) -> Vec<Listed<'_>> {
-    let mut all: Vec<Listed> = Vec::new();
+    let mut pictures: Vec<Listed> = Vec::new();
     for line in list.lines() {
-        match (line.strip_prefix("  "), all.last_mut()) {
-            (Some(text), Some(picture)) => drop(picture.texts.insert(text)),
-            _ => all.extend(line.split_once(' ').map(|(name, digest)| Listed {
-                name,
-                digest,
-                texts: BTreeSet::new(),
-            })),
+        if let Some(text) = line.strip_prefix("  ")
+            && let Some(picture) = pictures.last_mut()
+        {
+            picture.texts.insert(text);
+        } else if let Some((name, digest)) = line.split_once(' ') {
+            pictures.push(Listed { name, digest, texts: BTreeSet::new() });
         }
     }
-    all
+    pictures
 }
 
-/// HTML for each picture that is new, changed or gone. `folders` have the pictures of the two
-/// lists.
-fn changes(before: &str, after: &str, folders: [&str; 2]) -> Vec<String> {
-    let lists = [read_list(before), read_list(after)];
+/// HTML for each picture that is new, changed or gone. The two folders have the images of the lists
+/// `before` and `after`.
+fn changes(before: &str, after: &str, old_folder: &str, new_folder: &str) -> Vec<String> {
+    let old_list = read_list(before);
+    let new_list = read_list(after);
+
     let mut seen = BTreeSet::new();
-    let names =
-        lists.iter().rev().flatten().map(|picture| picture.name).filter(|name| seen.insert(*name));
-    let section = |name: &str| {
-        let [old, new] =
-            lists.each_ref().map(|list| list.iter().find(|picture| picture.name == name));
-        let images = [old, new].into_iter().zip(folders).filter(|(picture, _)| picture.is_some());
-        let images: String =
-            images.map(|(_, folder)| format!("<img src=\"{folder}/{name}.svg\">")).collect();
-        let texts =
-            old.zip(new).map(|(old, new)| only_in(old, new, "gone") + &only_in(new, old, "new"));
-        (old != new).then(|| {
-            format!("<section><h2>{name}</h2>{images}{}</section>", texts.unwrap_or_default())
-        })
-    };
-    names.filter_map(section).collect()
+    let mut sections = Vec::new();
+    for name in new_list.iter().chain(&old_list).map(|picture| picture.name) {
+        let old = old_list.iter().find(|picture| picture.name == name);
+        let new = new_list.iter().find(|picture| picture.name == name);
+        if !seen.insert(name) || old == new {
+            continue;
+        }
+
+        let mut content = String::new();
+        for (picture, folder) in [(old, old_folder), (new, new_folder)] {
+            if picture.is_some() {
+                content += &format!("<img src=\"{folder}/{name}.svg\">");
+            }
+        }
+        if let (Some(old), Some(new)) = (old, new) {
+            content += &only_in(old, new, "gone");
+            content += &only_in(new, old, "new");
+        }
+        sections.push(format!("<section><h2>{name}</h2>{content}</section>"));
+    }
+    sections
 }
 
 /// A paragraph with the texts that one picture has and the other lacks.
@@ -209,7 +219,7 @@ mod tests {
         let before = "same 1\n  A\nedited 2\n  A\n  x < 3\nremoved 3\n";
         let after = "same 1\n  A\nedited 4\n  A\n  B\nadded 5\n";
         assert_eq!(
-            changes(before, after, ["old", "now"]),
+            changes(before, after, "old", "now"),
             [
                 "<section><h2>edited</h2><img src=\"old/edited.svg\"><img \
                  src=\"now/edited.svg\"><p class=gone>gone: x &lt; 3</p><p class=new>new: \

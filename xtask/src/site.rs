@@ -55,8 +55,8 @@ impl Topics {
         let is_topic =
             |path: &Utf8PathBuf| path.starts_with(metadata.workspace_root.join("topics"));
         let topics = packages
-            .flat_map(|it| &it.dependencies)
-            .filter(|it| it.path.as_ref().is_some_and(is_topic));
+            .flat_map(|package| &package.dependencies)
+            .filter(|dependency| dependency.path.as_ref().is_some_and(is_topic));
         topics.map(|topic| topic.name.as_str()).collect()
     }
 
@@ -112,25 +112,26 @@ pub struct Addresses {
 
 /// Checks an address and adds a slash at its end.
 fn address(text: &str) -> std::result::Result<String, String> {
-    let known = text.starts_with("https://") || text.starts_with("http://");
-    match text {
-        "" => Ok(String::new()),
-        _ if text.ends_with(".html") => {
-            Err("give the address of the site's folder, not of a page".into())
-        }
-        _ if known && !text.contains(['?', '#', '"', '<', ' ']) => {
-            Ok(format!("{}/", text.trim_end_matches('/')))
-        }
-        _ => Err("an address such as https://example.org/figures/ was expected".into()),
+    if text.is_empty() {
+        return Ok(String::new());
     }
+    if text.ends_with(".html") {
+        return Err("give the address of the site's folder, not of a page".into());
+    }
+    let is_http = text.starts_with("https://") || text.starts_with("http://");
+    if !is_http || text.contains(['?', '#', '"', '<', ' ']) {
+        return Err("an address such as https://example.org/figures/ was expected".into());
+    }
+    Ok(format!("{}/", text.trim_end_matches('/')))
 }
 
-/// The style sheet of every page, and the one that a figure does without.
+/// The style sheet of every page.
 pub const STYLE: &str = "style.css";
+/// The style sheet of the site's own pages, which an embedded figure does not load.
 pub const SITE_STYLE: &str = "site.css";
-/// It loads with practice, revision and exams.
+/// The style sheet of practice, revision and exams.
 pub const PRACTICE_STYLE: &str = "practice.css";
-/// The files in `assets/` that each consists of.
+/// The files in `assets/` that each style sheet consists of.
 const STYLE_SOURCES: [(&str, &[&str]); 3] = [
     (PRACTICE_STYLE, &["exercise.css", "revise.css", "exam.css"]),
     (STYLE, &["loading.css", "app.css", "page.css", "words.css", "question-chart.css"]),
@@ -187,10 +188,8 @@ pub fn build(options: &Options, out: &Path) -> Result<(Site, sizes::Report)> {
     // meantime.
     let (app, pages) = thread::scope(|scope| {
         let pages = scope.spawn(|| pages(options));
-        (
-            modules::compile(options.topics.package(), options.profile, &options.progress),
-            pages.join(),
-        )
+        let app = modules::compile(options.topics.package(), options.profile, &options.progress);
+        (app, pages.join())
     });
     let app = app?;
     let pages = pages.map_err(|_| anyhow!("writing the pages panicked"))??;
@@ -210,6 +209,41 @@ pub fn build(options: &Options, out: &Path) -> Result<(Site, sizes::Report)> {
 
 /// All files besides the compiled app: pages, posters and assets.
 fn pages(options: &Options) -> Result<Files> {
+    let mut files = assets_and_generated_files(options)?;
+    for (name, page) in files.iter().filter(|(name, _)| name.ends_with(".html")) {
+        ensure_nothing_inline(name, &String::from_utf8_lossy(page))?;
+    }
+    join_style_sheets(&mut files)?;
+
+    // `embed.js` gets the code of `page-theme.js`, which it imports. A block keeps that file's
+    // names out of the host's page.
+    let embed = single::script("assets/embed.js")?;
+    files.remove("page-theme.js");
+    files.insert("embed.js".into(), format!("{{\n{embed}}}\n").into_bytes());
+
+    files.extend(notices::pages(&options.addresses.url));
+    // Finding the licences may download every library of the workspace, for which a quick build
+    // should not wait.
+    let licences = match options.profile {
+        Profile::Release => licences::text()?,
+        Profile::Quick => "A release has the notices.".into(),
+    };
+    files.insert(licences::NAME.into(), licences.into_bytes());
+    if !options.works_offline {
+        files.insert(WORKER.into(), include_str!("no_service_worker.js").into());
+    }
+
+    if options.profile == Profile::Release {
+        for name in MINIFIED {
+            let file = files.get_mut(name).with_context(|| format!("there is no {name}"))?;
+            *file = glue::without_comments(std::str::from_utf8(file)?)?.into_bytes();
+        }
+    }
+    Ok(files)
+}
+
+/// The files of `assets/`, and the lessons, posters and HTML pages that `native` writes.
+fn assets_and_generated_files(options: &Options) -> Result<Files> {
     let profile = options.profile;
     let target: PathBuf = toolchain::metadata().target_directory.clone().into();
     // The files are prepared in target/, where a half-written folder can be neither served nor
@@ -241,10 +275,10 @@ fn pages(options: &Options) -> Result<Files> {
         options.addresses.repository.trim_end_matches('/'),
     ])?;
 
-    let mut files = read_tree(&staging)?;
-    for (name, page) in files.iter().filter(|(name, _)| name.ends_with(".html")) {
-        ensure_nothing_inline(name, &String::from_utf8_lossy(page))?;
-    }
+    read_tree(&staging)
+}
+
+fn join_style_sheets(files: &mut Files) -> Result<()> {
     for (sheet, sources) in STYLE_SOURCES {
         let mut style = Vec::new();
         for name in sources {
@@ -252,29 +286,7 @@ fn pages(options: &Options) -> Result<Files> {
         }
         files.insert(sheet.into(), style);
     }
-    let embed = single::script("assets/embed.js")?;
-    files.remove("page-theme.js");
-    // A block keeps the names of the imported file out of the host's page.
-    files.insert("embed.js".into(), format!("{{\n{embed}}}\n").into_bytes());
-    files.extend(notices::pages(&options.addresses.url));
-    // Finding the notices may download every library of the workspace, for which a quick build
-    // should not wait.
-    let notices = if profile == Profile::Release {
-        licences::text()?
-    } else {
-        "A release has the notices.".into()
-    };
-    files.insert(licences::NAME.into(), notices.into_bytes());
-    if !options.works_offline {
-        files.insert(WORKER.into(), include_str!("no_service_worker.js").into());
-    }
-    if profile != Profile::Quick {
-        for name in MINIFIED {
-            let file = files.get_mut(name).with_context(|| format!("there is no {name}"))?;
-            *file = glue::without_comments(std::str::from_utf8(file)?)?.into_bytes();
-        }
-    }
-    Ok(files)
+    Ok(())
 }
 
 /// Puts the current lessons, and the articles of the `changed` topics, into a finished build,
@@ -321,6 +333,7 @@ fn assemble(
         packer.gzip_sizes(site.files.iter().filter(|(name, _)| file_list::is_listed(name)))?;
     let mut report = sizes::measure(&site, &gzip, &packer)?;
     report.float_printers = app.float_printers();
+    // The sizes become a file of the site too, so the list of files comes last.
     let figures = Files::from([(sizes::FIGURES.into(), report.for_share_dialog().into_bytes())]);
     gzip.extend(packer.gzip_sizes(&figures)?);
     site.files.extend(figures);
@@ -399,6 +412,7 @@ fn copy_tree(from: &Path, to: &Path) -> Result<()> {
     Ok(())
 }
 
+/// Reads all files below a folder. Their paths are relative to it, with `/` on every system.
 pub fn read_tree(root: &Path) -> Result<BTreeMap<String, Vec<u8>>> {
     let mut files = BTreeMap::new();
     let mut folders = vec![(root.to_path_buf(), String::new())];
@@ -430,6 +444,7 @@ pub fn read_tree(root: &Path) -> Result<BTreeMap<String, Vec<u8>>> {
     Ok(files)
 }
 
+/// Writes a hidden folder beside `out` and then renames it, so that `out` is never half written.
 fn write(site: &Site, out: &Path) -> Result<()> {
     let name = out
         .file_name()

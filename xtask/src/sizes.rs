@@ -26,7 +26,7 @@ const CALCULATOR: &str = "calculator";
 /// The topics of the post whose size is reported.
 const POST: [&str; 6] = ["hash-ring", "quorum", "kafka", "cache", "latency", "capacity"];
 
-/// How the names begin of the files in the first load that a figure does without.
+/// Prefixes of the files that the front page loads at once, but an embedded figure does not.
 const FRONT_PAGE_ONLY: [&str; 6] =
     ["index.html", "site-", "first-screen-", "front-", "icon-", "app.webmanifest"];
 
@@ -65,6 +65,14 @@ struct Figure {
     with_lesson: Size,
 }
 
+/// The files that a `Figure` measures.
+struct FigureFiles<'a> {
+    slug: String,
+    plain: BTreeSet<&'a str>,
+    with_lesson: BTreeSet<&'a str>,
+}
+
+/// Collects the set of files for each kind of page (`|` is their union), and adds up their sizes.
 pub fn measure(site: &Site, gzip: &BTreeMap<String, usize>, packer: &Packer) -> Result<Report> {
     let files_of = |module: &str| -> BTreeSet<&str> {
         site.modules.get(module).into_iter().flatten().map(String::as_str).collect()
@@ -86,14 +94,14 @@ pub fn measure(site: &Site, gzip: &BTreeMap<String, usize>, packer: &Packer) -> 
         with_lesson.extend(
             site.files.keys().map(String::as_str).filter(|name| without_hash(name) == lessons),
         );
-        figures.push((slug, plain, with_lesson));
+        figures.push(FigureFiles { slug, plain, with_lesson });
     }
 
     let editor = &files_of(CALCULATOR) - &shared;
     // Compressing all files would take a minute longer.
     let measured = figures
         .iter()
-        .flat_map(|(_, _, with_lesson)| with_lesson)
+        .flat_map(|figure| &figure.with_lesson)
         .chain(&first_load)
         .chain(&editor)
         .copied()
@@ -103,9 +111,9 @@ pub fn measure(site: &Site, gzip: &BTreeMap<String, usize>, packer: &Packer) -> 
         brotli: names.iter().filter_map(|name| sizes.get(name)).sum(),
         gzip: names.iter().filter_map(|name| gzip.get(*name)).sum(),
     };
-    let in_post = figures.iter().filter(|(slug, ..)| POST.contains(&slug.as_str()));
-    let post = total(&in_post.flat_map(|(_, plain, _)| plain).copied().collect());
-    let figure = |(slug, plain, with_lesson)| Figure {
+    let in_post = figures.iter().filter(|figure| POST.contains(&figure.slug.as_str()));
+    let post = total(&in_post.flat_map(|figure| &figure.plain).copied().collect());
+    let figure = |FigureFiles { slug, plain, with_lesson }| Figure {
         slug,
         plain: total(&plain),
         with_lesson: total(&with_lesson),
@@ -140,15 +148,14 @@ impl Report {
     /// The content of the file `FIGURES`: on each line, a slug, four sizes after Brotli, and the
     /// same after gzip.
     pub fn for_share_dialog(&self) -> String {
-        let line = |it: &Figure| {
-            let sizes = [it.plain, it.with_lesson, self.shared, self.editor];
-            let numbers = [
-                sizes.map(|size| size.brotli.to_string()),
-                sizes.map(|size| size.gzip.to_string()),
-            ];
-            format!("{} {}\n", it.slug, numbers.concat().join(" "))
-        };
-        self.figures.iter().map(line).collect()
+        let mut text = String::new();
+        for figure in &self.figures {
+            let sizes = [figure.plain, figure.with_lesson, self.shared, self.editor];
+            let brotli = sizes.map(|size| size.brotli.to_string()).join(" ");
+            let gzip = sizes.map(|size| size.gzip.to_string()).join(" ");
+            text += &format!("{} {brotli} {gzip}\n", figure.slug);
+        }
+        text
     }
 
     /// Fails with a sentence for each figure that is larger than `LIMITS` allows.
@@ -170,13 +177,18 @@ impl Report {
                 line.strip_prefix(name)?.strip_prefix(' ')?.trim().parse::<usize>().ok()
             })
         };
-        let complaint = |Figure { slug, plain: Size { brotli: plain, .. }, .. }: &Figure| {
+        let mut complaints = Vec::new();
+        for Figure { slug, plain, .. } in &self.figures {
+            let bytes = plain.brotli;
+            // Without any limit, the figure fails.
             let limit = limit_of(slug).or(limit_of("others")).unwrap_or(0);
-            (*plain > limit).then(|| {
-                format!("a figure of {slug} has {plain} bytes, and {LIMITS} allows {limit}")
-            })
-        };
-        self.figures.iter().filter_map(complaint).collect()
+            if bytes > limit {
+                complaints.push(format!(
+                    "a figure of {slug} has {bytes} bytes, and {LIMITS} allows {limit}"
+                ));
+            }
+        }
+        complaints
     }
 }
 

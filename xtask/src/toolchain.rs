@@ -62,7 +62,8 @@ fn rustup(arguments: &[&str], what: &str) -> Result<()> {
             bail!("rustup could not add {what}; its message is above. Then run this command again")
         }
         Err(_) => bail!(
-            "{what} is missing, and so is rustup, which would add it. Either install rustup (https://rustup.rs) and \
+            "{what} is missing, and so is rustup, which would add it. Either install rustup \
+             (https://rustup.rs) and \
              run this command again, or install {what} as your system packages it"
         ),
     }

@@ -3,12 +3,12 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, Output, Stdio};
 
 use anyhow::{Context, Result, bail, ensure};
 
 use crate::commands::run;
-use crate::site::read_tree;
+use crate::site::{Files, read_tree};
 use crate::toolchain;
 
 const SCRIPT: &str = "recorder/record.py";
@@ -36,6 +36,29 @@ pub struct Truth {
 
 impl Truth {
     pub fn run(&self) -> Result<()> {
+        self.validate()?;
+        let answers = self.record()?;
+        let recorded = read_tree(&answers)?;
+        ensure!(
+            !recorded.is_empty(),
+            "the recorder has written no answers to {}",
+            answers.display()
+        );
+
+        let mut tests = self.replay_tests();
+        let replay = tests.env("RECORDED_ANSWERS", &answers).stderr(Stdio::inherit()).output()?;
+        if self.link.is_some() {
+            return report_on_link(&replay, &answers);
+        }
+        report_on_seed(&replay, &answers)?;
+
+        if self.store {
+            self.store(recorded)?;
+        }
+        Ok(())
+    }
+
+    fn validate(&self) -> Result<()> {
         let known = topics_with_recorders()?;
         if !known.contains(&self.topic) {
             bail!(
@@ -51,7 +74,16 @@ impl Truth {
                 RUNS_LINKS.join(" and ")
             );
         }
-        let folder = Path::new("topics").join(&self.topic);
+        Ok(())
+    }
+
+    fn folder(&self) -> PathBuf {
+        Path::new("topics").join(&self.topic)
+    }
+
+    /// Runs the topic's recorder, and returns the folder with the real system's answers.
+    fn record(&self) -> Result<PathBuf> {
+        let folder = self.folder();
         let work =
             toolchain::metadata().target_directory.as_std_path().join("truth").join(&self.topic);
         let answers = work.join(if self.link.is_some() {
@@ -72,62 +104,49 @@ impl Truth {
         recorder.arg("-B").arg(folder.join(SCRIPT)).args(["--seed", &self.seed.to_string()]);
         recorder.args(self.link.iter().map(|link| format!("--link={}", fragment(link))));
         run(recorder.arg("--out").arg(&answers).arg("--cache").arg(&cache))?;
-        let recorded = read_tree(&answers)?;
-        ensure!(
-            !recorded.is_empty(),
-            "the recorder has written no answers to {}",
-            answers.display()
-        );
-
-        let tests = || {
-            let mut cargo = Command::new("cargo");
-            cargo.args([
-                "test",
-                "--quiet",
-                "--tests",
-                "--package",
-                &self.topic,
-                "recorded",
-                "--",
-                "--nocapture",
-            ]);
-            // With one thread, a test would inherit what the one before it has read.
-            cargo.arg("--test-threads=2");
-            cargo
-        };
-        let replay = tests().env("RECORDED_ANSWERS", &answers).stderr(Stdio::inherit()).output()?;
-        let printed = String::from_utf8_lossy(&replay.stdout);
-        if self.link.is_some() {
-            let tables = fs::read_to_string(answers.join(TABLES));
-            print!(
-                "\n{}",
-                tables.with_context(|| format!("{printed}\nno test has compared the outcomes"))?
-            );
-            ensure!(
-                replay.status.success(),
-                "the model and the real system differ in the rows marked ≠"
-            );
-            println!("The model agrees with the real system");
-            return Ok(());
-        }
-        ensure!(
-            replay.status.success(),
-            "{printed}\na test failed with the answers in {}",
-            answers.display()
-        );
-        println!("{}", counts_by_origin(&printed)?);
-        println!("The model agrees with the answers in {}", answers.display());
-        if self.store {
-            for (name, bytes) in recorded {
-                let file = folder.join("tests/truth").join(name);
-                fs::create_dir_all(file.parent().unwrap_or(&folder))?;
-                fs::write(file, bytes)?;
-            }
-            // This counts the stored cases again for “About this model”.
-            run(tests().env("UPDATE_GOLDEN", "1"))?;
-        }
-        Ok(())
+        Ok(answers)
     }
+
+    /// The command for the topic's tests that compare the model with recorded answers.
+    fn replay_tests(&self) -> Command {
+        let mut cargo = Command::new("cargo");
+        cargo.args(["test", "--quiet", "--tests", "--package", &self.topic, "recorded"]);
+        // With one thread, a test would inherit what the one before it has read.
+        cargo.args(["--", "--nocapture", "--test-threads=2"]);
+        cargo
+    }
+
+    fn store(&self, recorded: Files) -> Result<()> {
+        let folder = self.folder();
+        for (name, bytes) in recorded {
+            let file = folder.join("tests/truth").join(name);
+            fs::create_dir_all(file.parent().unwrap_or(&folder))?;
+            fs::write(file, bytes)?;
+        }
+        // This counts the stored cases again for “About this model”.
+        run(self.replay_tests().env("UPDATE_GOLDEN", "1"))
+    }
+}
+
+/// Prints the model's outcome beside the real one, and fails if they differ.
+fn report_on_link(replay: &Output, answers: &Path) -> Result<()> {
+    let printed = String::from_utf8_lossy(&replay.stdout);
+    let tables = fs::read_to_string(answers.join(TABLES))
+        .with_context(|| format!("{printed}\nno test has compared the outcomes"))?;
+    print!("\n{tables}");
+    ensure!(replay.status.success(), "the model and the real system differ in the rows marked ≠");
+    println!("The model agrees with the real system");
+    Ok(())
+}
+
+/// Prints how many answers were compared, or the output of the test that failed.
+fn report_on_seed(replay: &Output, answers: &Path) -> Result<()> {
+    let printed = String::from_utf8_lossy(&replay.stdout);
+    let answers = answers.display();
+    ensure!(replay.status.success(), "{printed}\na test failed with the answers in {answers}");
+    println!("{}", counts_by_origin(&printed)?);
+    println!("The model agrees with the answers in {answers}");
+    Ok(())
 }
 
 /// The link in a URL that was copied from the browser.
@@ -135,24 +154,22 @@ fn fragment(url: &str) -> &str {
     url.find('#').map_or(url, |start| &url[start..]).trim()
 }
 
-/// Sorts the counts that `testkit::agreement` has printed. Only new answers say anything about inputs
-/// that nobody has seen.
+/// Groups the counts that `testkit::agreement` has printed. Only new answers say anything about
+/// inputs that nobody has seen.
 fn counts_by_origin(printed: &str) -> Result<String> {
-    let [new, mixed, stored] = [
-        ("[new]", "Newly recorded"),
-        ("[mixed]", "Newly recorded and stored, in one count"),
-        ("[stored]", "Stored, and only replayed"),
-    ]
-    .map(|(mark, heading)| {
+    let section = |mark: &str, heading: &str| {
         let counts = printed.lines().filter_map(|line| line.split_once(mark));
         let lines: String = counts.map(|(_, count)| format!(" {count}\n")).collect();
         if lines.is_empty() { lines } else { format!("{heading}:\n{lines}") }
-    });
+    };
+    let new = section("[new]", "Newly recorded");
+    let mixed = section("[mixed]", "Newly recorded and stored, in one count");
+    let stored = section("[stored]", "Stored, and only replayed");
     ensure!(
         !new.is_empty() || !mixed.is_empty(),
         "no test has compared the model with the new answers"
     );
-    Ok([new, mixed, stored].concat())
+    Ok(format!("{new}{mixed}{stored}"))
 }
 
 fn topics_with_recorders() -> Result<Vec<String>> {
@@ -187,7 +204,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn new_counts_stand_apart_and_must_exist() {
+    fn counts_of_new_answers_are_listed_separately_and_required() {
         let report =
             counts_by_origin("running 2 tests\n[stored] 9 runs: A\n.[new] 4 keys: B\n").unwrap();
         assert_eq!(

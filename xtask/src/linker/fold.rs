@@ -5,9 +5,13 @@ use std::collections::BTreeMap;
 
 use super::{Call, CallSite, Function, FunctionId, Program};
 
+// Bytes of WebAssembly's binary format.
 const LOCAL_GET: u8 = 0x20;
 const NO_LOCALS: u8 = 0;
 const END: u8 = 0x0b;
+
+/// How many functions of a chain of forwarding functions are followed. A circle has no end.
+const LONGEST_CHAIN: usize = 16;
 
 impl Function {
     /// Whether only direct calls lead to this function.
@@ -18,40 +22,60 @@ impl Function {
 
 impl Program {
     pub(super) fn fold(&mut self) {
-        let ids = 0..self.functions.len() as u32;
-        let last = |id| {
-            std::iter::successors(Some(id), |id| self.forwards_to(*id))
-                .take(16)
-                .last()
-                .unwrap_or(id)
-        };
-        // Functions that forward to each other in a circle stay.
-        let target =
-            |id| Some(last(id)).filter(|last| self.forwards_to(*last).is_none()).unwrap_or(id);
-        let targets: Vec<FunctionId> = ids.clone().map(target).collect();
+        self.bypass_forwarding_functions();
+        self.merge_equal_functions();
+    }
+
+    fn ids(&self) -> std::ops::Range<FunctionId> {
+        0..self.functions.len() as FunctionId
+    }
+
+    fn bypass_forwarding_functions(&mut self) {
+        let targets: Vec<FunctionId> = self.ids().map(|id| self.end_of_forwarding(id)).collect();
         self.redirect_calls(&targets);
         for chunk in self.chunks.values_mut() {
             chunk.functions.retain(|id| {
-                targets[*id as usize] == *id || !self.functions[*id as usize].is_removable()
+                let is_bypassed = targets[*id as usize] != *id;
+                !(is_bypassed && self.functions[*id as usize].is_removable())
             });
         }
-        let mut alive: Vec<FunctionId> =
-            self.chunks.values().flat_map(|chunk| &chunk.functions).copied().collect();
-        alive.retain(|id| self.function(*id).is_removable());
-        // Of equal functions, the one with the first name stays, whatever the order of the chunks.
-        alive.sort_by_cached_key(|id| self.name(*id));
-        // Functions may become equal once their callees have been folded.
-        loop {
-            let mut known = BTreeMap::new();
-            let mut targets: Vec<_> = ids.clone().collect();
-            for &id in &alive {
-                let Function { type_index, code, calls, .. } = self.function(id);
-                targets[id as usize] = *known.entry((code, type_index, calls)).or_insert(id);
+    }
+
+    /// The function that does the work when `start` is called.
+    fn end_of_forwarding(&self, start: FunctionId) -> FunctionId {
+        let mut current = start;
+        for _ in 0..LONGEST_CHAIN {
+            match self.forwards_to(current) {
+                Some(next) => current = next,
+                None => return current,
             }
-            if targets.iter().copied().eq(ids.clone()) {
+        }
+        // Functions that forward to each other in a circle stay.
+        start
+    }
+
+    fn merge_equal_functions(&mut self) {
+        let mut remaining: Vec<FunctionId> =
+            self.chunks.values().flat_map(|chunk| &chunk.functions).copied().collect();
+        remaining.retain(|id| self.function(*id).is_removable());
+        // Of equal functions, the one with the first name stays, whatever the order of the chunks.
+        remaining.sort_by_cached_key(|id| self.name(*id));
+
+        // Functions may become equal once their callees have been merged, so repeat.
+        loop {
+            let mut first_with_body = BTreeMap::new();
+            let mut targets: Vec<_> = self.ids().collect();
+            for &id in &remaining {
+                let Function { type_index, code, calls, .. } = self.function(id);
+                let body = (code, type_index, calls);
+                targets[id as usize] = *first_with_body.entry(body).or_insert(id);
+            }
+            let has_duplicates = self.ids().any(|id| targets[id as usize] != id);
+            if !has_duplicates {
                 return;
             }
-            alive.retain(|id| targets[*id as usize] == *id);
+
+            remaining.retain(|id| targets[*id as usize] == *id);
             self.redirect_calls(&targets);
             for chunk in self.chunks.values_mut() {
                 chunk.functions = chunk.functions.iter().map(|id| targets[*id as usize]).collect();
@@ -77,6 +101,7 @@ impl Program {
             calls.retain_mut(|site| {
                 site.at -= removed_bytes;
                 let Call::Direct(callee) = site.call else { return true };
+                // The code that pushes the arguments goes too, which only simple cases allow.
                 let length = match (parameters_if_empty[callee as usize], site.plain_argument) {
                     (Some(0), _) => 0,
                     (Some(1), Some(length)) => length,
@@ -97,14 +122,17 @@ impl Program {
         let [CallSite { at, call: Call::Direct(target), .. }] = function.calls[..] else {
             return None;
         };
-        let count = self.types[function.type_index as usize].params().len() as u8;
-        let expected =
-            std::iter::once(NO_LOCALS).chain((0..count).flat_map(|i| [LOCAL_GET, i])).chain([END]);
-        let only_forwards =
-            at + 1 == function.code.len() && function.code.iter().copied().eq(expected);
+        // `code` is stored without its calls, so a forwarder only pushes its parameters and ends.
+        let parameter_count = self.types[function.type_index as usize].params().len() as u8;
+        let push_parameters = (0..parameter_count).flat_map(|index| [LOCAL_GET, index]);
+        let expected = std::iter::once(NO_LOCALS).chain(push_parameters).chain([END]);
+
+        let calls_last = at + 1 == function.code.len();
+        let only_forwards = calls_last && function.code.iter().copied().eq(expected);
         (only_forwards && self.function(target).type_index == function.type_index).then_some(target)
     }
 
+    /// Makes each direct call of function `id` call `targets[id]` instead.
     fn redirect_calls(&mut self, targets: &[FunctionId]) {
         for CallSite { call, .. } in
             self.functions.iter_mut().flat_map(|function| &mut function.calls)

@@ -9,7 +9,8 @@ use std::cmp::Reverse;
 use wasm_encoder::ValType;
 use wasmparser::Operator;
 
-/// Few functions have more parameters than this. Unused locals fill the gap.
+/// The index that the frame pointer gets. Few functions have more parameters than this; in those
+/// with fewer, unused locals fill the gap.
 const FRAME_POINTER: usize = 6;
 
 /// Changes the indices in `operators`, and returns the types of the new locals.
@@ -27,8 +28,9 @@ pub fn renumber(parameters: usize, locals: &[ValType], operators: &mut [Operator
         counts[**index as usize - parameters] += 1;
     }
     let mut order: Vec<_> = (0..locals.len()).collect();
-    order.sort_by_key(|local| {
-        (!(has_frame && *local == 0), locals[*local], Reverse(counts[*local]))
+    order.sort_by_key(|&local| {
+        let is_frame_pointer = has_frame && local == 0;
+        (Reverse(is_frame_pointer), locals[local], Reverse(counts[local]))
     });
 
     let first = if has_frame { FRAME_POINTER } else { FRAME_POINTER + 1 };

@@ -1,5 +1,8 @@
 //! Orders the functions of a file so that each follows a similar one. Brotli needs fewer bits to
 //! refer to nearby bytes.
+//!
+//! A function's *features* are hashes of short sequences of its bytes, and its callees. Two
+//! functions are the more similar, the larger the share of their features that they have in common.
 
 use std::cmp::Reverse;
 
@@ -28,6 +31,7 @@ pub fn by_similarity(program: &Program, ids: &[FunctionId]) -> Vec<FunctionId> {
 
     let mut order = Vec::new();
     let mut is_placed = vec![false; ids.len()];
+    // For each candidate, how many features it shares with the function that was placed last.
     let mut shared = vec![0; ids.len()];
     let mut rest = 0..ids.len();
     let mut next = rest.next();
@@ -50,6 +54,7 @@ pub fn by_similarity(program: &Program, ids: &[FunctionId]) -> Vec<FunctionId> {
                 shared[other] += 1;
             }
         }
+        // Continue with the most similar candidate, or else with the first unplaced function.
         let per_mille = |other: usize| {
             1000 * shared[other] / (features[function].len() + features[other].len())
         };

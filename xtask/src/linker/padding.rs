@@ -33,8 +33,10 @@ pub fn is_invisible(of: &FuncType) -> bool {
 /// Opens a block around a function's instructions, so that branches to the function's end reach the
 /// extra results.
 pub fn begin_body(of: &FuncType, code: &mut Vec<u8>) -> Result<()> {
+    if count(of) == 0 {
+        return Ok(());
+    }
     let block = match of.results() {
-        _ if count(of) == 0 => return Ok(()),
         [] => BlockType::Empty,
         [result] => BlockType::Result(RoundtripReencoder.val_type(*result)?),
         _ => bail!("a function with many parameters and several results is unexpected"),

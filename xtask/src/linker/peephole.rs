@@ -26,6 +26,7 @@ pub fn shorten<'a>(operators: Vec<Operator<'a>>) -> Vec<Operator<'a>> {
             | Br { .. }
             | BrIf { .. }
             | BrTable { .. } => fresh_block = None,
+            // `const a; add; const b; add` becomes `const a+b; add`.
             I32Add => {
                 if let [.., I32Const { value: sum }, I32Add, I32Const { value }] = &mut code[..] {
                     *sum = sum.wrapping_add(*value);
@@ -53,7 +54,11 @@ fn negate(code: &mut Vec<Operator>) {
         [I64LtU, I64GeU],
         [I64GtU, I64LeU],
     ];
-    let Some(last) = code.pop().filter(|last| *last != I32Eqz) else { return };
+    let Some(last) = code.pop() else { return };
+    if last == I32Eqz {
+        // Removing a negation negates.
+        return;
+    }
     match OPPOSITES.into_iter().find(|pair| pair.contains(&last)) {
         Some([one, other]) => code.push(if last == one { other } else { one }),
         None => code.extend([last, I32Eqz]),

@@ -1,4 +1,8 @@
 //! Decides which functions and constants go into which file.
+//!
+//! Each topic ("explainer") has two modules: `NAME` with what its figure needs, and `NAME_extras`
+//! with its charts, metrics and help. Code that most pages need goes into the main module. Other
+//! shared code is copied into each module that needs it, so that a page loads few files.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,8 +29,14 @@ pub struct File {
     pub(super) constants: BTreeSet<String>,
 }
 
-/// The module that is always loaded together with `module`, which need not repeat its code: the
-/// explainer of extras.
+impl File {
+    fn is_loaded_by_every_figure(&self) -> bool {
+        self.name == APP || self.name == FIGURE
+    }
+}
+
+/// `raft` for `raft_extras`, and `None` for a module of another kind. The two are always loaded
+/// together, so the extras need not repeat the code of their base.
 pub fn base_of(module: &str) -> Option<&str> {
     module.strip_suffix(EXTRAS)
 }
@@ -62,10 +72,7 @@ impl Program {
 
     /// The name and the bytes of each function that every figure loads.
     pub fn shared_functions(&self, modules: &ModuleChunks) -> Vec<(&str, usize)> {
-        let files = self
-            .in_modules(modules)
-            .into_iter()
-            .filter(|file| [APP, FIGURE].contains(&&*file.name));
+        let files = self.in_modules(modules).into_iter().filter(File::is_loaded_by_every_figure);
         // A call takes about three bytes.
         let size = |id| self.function(id).code.len() + 3 * self.function(id).calls.len();
         files.flat_map(|file| file.functions).map(|id| (self.name(id), size(id))).collect()
@@ -80,8 +87,8 @@ impl Program {
         };
         let mut files = self.in_modules(modules);
         files.retain(|file| {
-            [APP, FIGURE].contains(&&*file.name)
-                || modules.contains_key(&[&file.name, EXTRAS].concat())
+            let is_topic = modules.contains_key(&format!("{}{EXTRAS}", file.name));
+            file.is_loaded_by_every_figure() || is_topic
         });
         files.retain(|file| file.functions.iter().any(|id| prints_floats(self.name(*id))));
         files.into_iter().map(|file| file.name).collect()
@@ -96,20 +103,24 @@ impl Program {
     /// A file for each module, the main module first.
     pub fn in_modules(&self, modules: &ModuleChunks) -> Vec<File> {
         let app = BTreeSet::from([APP.to_string()]);
+        let common_functions = common(modules, |chunks| self.functions_of(chunks));
+        let common_chunks = common(modules, BTreeSet::clone);
         let main = File {
             name: APP.into(),
-            functions: &self.functions_of(&app)
-                | &common(modules, |chunks| self.functions_of(chunks)),
-            constants: &app | &common(modules, BTreeSet::clone),
+            functions: &self.functions_of(&app) | &common_functions,
+            constants: &app | &common_chunks,
         };
+
         let mut files = Vec::new();
         for (module, chunks) in modules {
-            let base = base_of(module).map(|base| modules[base].clone()).unwrap_or_default();
+            // A module leaves out what its base and the main module have.
+            let base_chunks = base_of(module).map(|base| modules[base].clone()).unwrap_or_default();
+            let functions = &self.functions_of(chunks) - &self.functions_of(&base_chunks);
+            let constants = chunks - &base_chunks;
             files.push(File {
                 name: module.clone(),
-                functions: &(&self.functions_of(chunks) - &self.functions_of(&base))
-                    - &main.functions,
-                constants: &(chunks - &base) - &main.constants,
+                functions: &functions - &main.functions,
+                constants: &constants - &main.constants,
             });
         }
         files.insert(0, main);

@@ -1,4 +1,8 @@
 //! Reads the chunks of `wasm_split` into one `Program`.
+//!
+//! Each chunk is a WebAssembly module that numbers its functions and types from 0. Reading gives
+//! them numbers that hold for the whole program. A chunk calls another one through a slot of the
+//! shared table of functions; reading turns those calls back into direct ones.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
@@ -7,8 +11,9 @@ use anyhow::{Context, Result, bail, ensure};
 use wasm_encoder::Encode;
 use wasm_encoder::reencode::{Error, Reencode};
 use wasmparser::{
-    ConstExpr, DataKind, ElementItems, ElementKind, ExternalKind, FuncType, FunctionBody,
-    KnownCustom, Name, Operator, Parser, Payload, TypeRef,
+    ConstExpr, DataKind, DataSectionReader, ElementItems, ElementKind, ElementSectionReader,
+    ExportSectionReader, ExternalKind, FuncType, FunctionBody, ImportSectionReader, KnownCustom,
+    Name, NameSectionReader, Operator, Parser, Payload, TypeRef, TypeSectionReader,
 };
 
 use super::{APP, Call, CallSite, Chunk, Function, FunctionId, Program, locals, padding, peephole};
@@ -19,6 +24,9 @@ pub const STACK: &str = "__wasm_split_shared0";
 /// In a development build, each chunk imports a global with this prefix, to prove that it belongs
 /// to the main chunk. No code reads it.
 const CANARY: &str = "__canary_";
+
+/// The function in each slot of the table of functions.
+type Table = BTreeMap<u32, FunctionId>;
 
 impl Program {
     /// `unsplit` is the compiler's output, and `chunks` are all chunks but the main one, by their
@@ -33,157 +41,184 @@ impl Program {
         let mut table =
             program.add(APP, &main, profile).context("could not read the main module")?;
         for (name, chunk) in chunks {
-            table.extend(
-                program
-                    .add(name, chunk, profile)
-                    .with_context(|| format!("could not read {name}"))?,
-            );
-        }
-        for CallSite { call, .. } in
-            program.functions.iter_mut().flat_map(|function| &mut function.calls)
-        {
-            if let Call::Slot(slot) = call {
-                *call = Call::Direct(*table.get(slot).context("a function calls an empty slot")?);
-            }
-        }
-        let only_called = only_called(unsplit)?;
-        for (slot, id) in table {
-            let function = &mut program.functions[id as usize];
-            function.pointers.extend((!only_called.contains(&function.name)).then_some(slot));
-        }
-        for function in program.functions.iter().filter(|function| function.is_pinned) {
-            let of = &program.types[function.type_index as usize];
-            ensure!(
-                padding::is_invisible(of),
-                "{} has too many parameters for WebKit: see padding.rs",
-                function.name
-            );
+            let slots = program.add(name, chunk, profile);
+            table.extend(slots.with_context(|| format!("could not read {name}"))?);
         }
         program.main = main;
-        while profile == Profile::Release && program.remove_empty_calls() {}
+
+        program.resolve_slots(&table)?;
+        program.record_pointers(&table, &only_called(unsplit)?);
+        program.ensure_padding_is_invisible()?;
+
+        if profile == Profile::Release {
+            while program.remove_empty_calls() {}
+        }
         program.fold();
         Ok(program)
     }
 
+    /// Replaces each call through a constant slot of the table by a direct call.
+    fn resolve_slots(&mut self, table: &Table) -> Result<()> {
+        for site in self.functions.iter_mut().flat_map(|function| &mut function.calls) {
+            if let Call::Slot(slot) = site.call {
+                let callee = table.get(&slot).context("a function calls an empty slot")?;
+                site.call = Call::Direct(*callee);
+            }
+        }
+        Ok(())
+    }
+
+    /// Records the slots that must stay as they are, because Rust code uses them as pointers.
+    fn record_pointers(&mut self, table: &Table, only_called: &BTreeSet<String>) {
+        for (slot, id) in table {
+            let function = &mut self.functions[*id as usize];
+            if !only_called.contains(&function.name) {
+                function.pointers.push(*slot);
+            }
+        }
+    }
+
+    fn ensure_padding_is_invisible(&self) -> Result<()> {
+        for function in self.functions.iter().filter(|function| function.is_pinned) {
+            ensure!(
+                padding::is_invisible(&self.types[function.type_index as usize]),
+                "{} has too many parameters for WebKit: see padding.rs",
+                function.name
+            );
+        }
+        Ok(())
+    }
+
     /// Adds the functions and the data of a chunk. Returns the slots that it fills.
-    fn add(
-        &mut self,
-        name: &str,
-        module: &[u8],
-        profile: Profile,
-    ) -> Result<BTreeMap<u32, FunctionId>> {
+    fn add(&mut self, name: &str, module: &[u8], profile: Profile) -> Result<Table> {
+        let is_main = name == APP;
         let labels = Labels::read(module)?;
-        let first = self.functions.len() as u32;
+        let first = self.functions.len() as FunctionId;
         let mut reader = BodyReader { first, ..BodyReader::default() };
         let mut chunk = Chunk::default();
+        // The function that the next entry of the code section belongs to.
         let mut next_body = self.functions.len();
+
         for payload in Parser::new(0).parse_all(module) {
             match payload? {
-                Payload::TypeSection(section) => {
-                    for of in section.into_iter_err_on_gc_types() {
-                        let of = of?;
-                        // The main chunk's types keep their indices, because its imports are copied
-                        // as they are.
-                        let known = self.type_indices.get(&of).copied().filter(|_| name != APP);
-                        let index = known.unwrap_or(self.types.len() as u32);
-                        reader.types.push(index);
-                        if known.is_none() {
-                            self.type_indices.entry(of.clone()).or_insert(index);
-                            self.types.push(of);
-                        }
-                    }
-                }
+                Payload::TypeSection(section) => reader.types = self.add_types(section, is_main)?,
                 Payload::ImportSection(section) => {
-                    for import in section.into_imports() {
-                        let import = import?;
-                        match import.ty {
-                            TypeRef::Func(type_index) if name == APP => {
-                                let name = import.name.into();
-                                self.functions.push(Function {
-                                    name,
-                                    type_index,
-                                    is_pinned: true,
-                                    ..Function::default()
-                                });
-                                self.imported_functions += 1;
-                                next_body += 1;
-                            }
-                            TypeRef::Table(_) | TypeRef::Memory(_) => {}
-                            TypeRef::Global(_) if import.name.starts_with(CANARY) => {}
-                            _ => ensure!(
-                                import.name == STACK,
-                                "the import {} is unexpected",
-                                import.name
-                            ),
-                        }
-                    }
+                    self.add_imports(section, is_main)?;
+                    // Imported functions come first, and have no body.
+                    next_body = self.functions.len();
                 }
                 Payload::FunctionSection(section) => {
-                    for of in section {
-                        let name = labels
-                            .functions
-                            .get(&(self.functions.len() as u32 - first))
-                            .cloned()
-                            .unwrap_or_default();
+                    for type_in_chunk in section {
+                        let index_in_chunk = self.functions.len() as u32 - first;
+                        let name = labels.functions.get(&index_in_chunk);
                         self.functions.push(Function {
-                            name,
-                            type_index: reader.types[of? as usize],
+                            name: name.cloned().unwrap_or_default(),
+                            type_index: reader.types[type_in_chunk? as usize],
                             ..Function::default()
                         });
                     }
                 }
                 Payload::TableSection(section) => {
-                    self.free_slot =
-                        section.into_iter().next().context("there is no table")??.ty.initial as u32;
+                    let table = section.into_iter().next().context("there is no table")??;
+                    self.free_slot = table.ty.initial as u32;
                 }
-                Payload::ExportSection(section) => {
-                    for export in section {
-                        let export = export?;
-                        ensure!(
-                            export.name != STACK || export.index == 0,
-                            "the stack pointer is not the first global"
-                        );
-                        if export.kind == ExternalKind::Func {
-                            self.functions[(first + export.index) as usize].is_pinned = true;
-                        }
-                    }
-                }
+                Payload::ExportSection(section) => self.pin_exports(section, first)?,
                 Payload::StartSection { .. } => bail!("a start function is unexpected"),
                 Payload::CodeSectionEntry(body) => {
                     let function = &mut self.functions[next_body];
-                    reader.read(
-                        &body,
-                        &self.types[function.type_index as usize],
-                        function,
-                        profile,
-                    )?;
+                    let signature = &self.types[function.type_index as usize];
+                    reader.read(&body, signature, function, profile)?;
                     next_body += 1;
                 }
-                Payload::DataSection(section) => {
-                    for (index, data) in (0..).zip(section) {
-                        let data = data?;
-                        let segments = if labels.constants.contains(&index) {
-                            &mut chunk.constants
-                        } else {
-                            &mut self.variables
-                        };
-                        match data.kind {
-                            // Memory starts with zeros.
-                            _ if data.data.iter().all(|byte| *byte == 0) => {}
-                            DataKind::Active { offset_expr, .. } => {
-                                segments.push((constant(&offset_expr)?, data.data.into()))
-                            }
-                            DataKind::Passive => bail!("passive data is unexpected"),
-                        }
-                    }
-                }
+                Payload::DataSection(section) => self.add_data(section, &labels, &mut chunk)?,
                 _ => {}
             }
         }
+
         self.block_types.extend(reader.block_types);
         chunk.functions = (first..self.functions.len() as u32).collect();
         self.chunks.insert(name.into(), chunk);
         Ok(labels.table.into_iter().map(|(slot, index)| (slot, first + index)).collect())
+    }
+
+    /// Returns the index in the program of each of the chunk's types.
+    fn add_types(&mut self, section: TypeSectionReader, is_main: bool) -> Result<Vec<u32>> {
+        let mut indices = Vec::new();
+        for signature in section.into_iter_err_on_gc_types() {
+            let signature = signature?;
+            // The main chunk's types keep their indices, because its imports are copied unchanged.
+            if !is_main && let Some(index) = self.type_indices.get(&signature) {
+                indices.push(*index);
+                continue;
+            }
+            let index = self.types.len() as u32;
+            indices.push(index);
+            self.type_indices.entry(signature.clone()).or_insert(index);
+            self.types.push(signature);
+        }
+        Ok(indices)
+    }
+
+    /// Only the main chunk imports functions, from JavaScript.
+    fn add_imports(&mut self, section: ImportSectionReader, is_main: bool) -> Result<()> {
+        for import in section.into_imports() {
+            let import = import?;
+            match import.ty {
+                TypeRef::Func(type_index) if is_main => {
+                    self.functions.push(Function {
+                        name: import.name.into(),
+                        type_index,
+                        is_pinned: true,
+                        ..Function::default()
+                    });
+                    self.imported_functions += 1;
+                }
+                TypeRef::Table(_) | TypeRef::Memory(_) => {}
+                TypeRef::Global(_) if import.name.starts_with(CANARY) => {}
+                _ => ensure!(import.name == STACK, "the import {} is unexpected", import.name),
+            }
+        }
+        Ok(())
+    }
+
+    /// Keeps exported functions in the main module. `first` is the id of the chunk's function 0.
+    fn pin_exports(&mut self, section: ExportSectionReader, first: FunctionId) -> Result<()> {
+        for export in section {
+            let export = export?;
+            if export.name == STACK {
+                ensure!(export.index == 0, "the stack pointer is not the first global");
+            }
+            if export.kind == ExternalKind::Func {
+                self.functions[(first + export.index) as usize].is_pinned = true;
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds constants to the chunk, and initial values of variables to the program.
+    fn add_data(
+        &mut self,
+        section: DataSectionReader,
+        labels: &Labels,
+        chunk: &mut Chunk,
+    ) -> Result<()> {
+        for (index, data) in (0..).zip(section) {
+            let data = data?;
+            // Memory starts with zeros.
+            if data.data.iter().all(|byte| *byte == 0) {
+                continue;
+            }
+            let DataKind::Active { offset_expr, .. } = data.kind else {
+                bail!("passive data is unexpected")
+            };
+            let segment = (constant(&offset_expr)?, data.data.into());
+            if labels.constants.contains(&index) {
+                chunk.constants.push(segment);
+            } else {
+                self.variables.push(segment);
+            }
+        }
+        Ok(())
     }
 }
 
@@ -217,39 +252,10 @@ impl Labels {
         let mut labels = Labels::default();
         for payload in Parser::new(0).parse_all(module) {
             match payload? {
-                Payload::ElementSection(section) => {
-                    for element in section {
-                        let element = element?;
-                        // `wasm_split` writes its placeholders as expressions.
-                        let ElementItems::Functions(all) = element.items else { continue };
-                        let ElementKind::Active { table_index: None | Some(0), offset_expr } =
-                            element.kind
-                        else {
-                            bail!("an element segment is unexpected")
-                        };
-                        for (slot, function) in (constant(&offset_expr)?..).zip(all) {
-                            labels.table.insert(slot, function?);
-                        }
-                    }
-                }
+                Payload::ElementSection(section) => labels.read_table(section)?,
                 Payload::CustomSection(section) => {
-                    let KnownCustom::Name(subsections) = section.as_known() else { continue };
-                    for names in subsections {
-                        match names? {
-                            Name::Function(names) => {
-                                labels.functions.extend(names.into_iter().flatten().map(|it| {
-                                    (it.index, rustc_demangle::demangle(it.name).to_string())
-                                }))
-                            }
-                            Name::Data(names) => labels.constants.extend(
-                                names
-                                    .into_iter()
-                                    .flatten()
-                                    .filter(|it| it.name == ".rodata")
-                                    .map(|it| it.index),
-                            ),
-                            _ => {}
-                        }
+                    if let KnownCustom::Name(names) = section.as_known() {
+                        labels.read_names(names)?;
                     }
                 }
                 _ => {}
@@ -257,8 +263,47 @@ impl Labels {
         }
         Ok(labels)
     }
+
+    fn read_table(&mut self, section: ElementSectionReader) -> Result<()> {
+        for element in section {
+            let element = element?;
+            // `wasm_split` writes its placeholders as expressions.
+            let ElementItems::Functions(functions) = element.items else { continue };
+            let ElementKind::Active { table_index: None | Some(0), offset_expr } = element.kind
+            else {
+                bail!("an element segment is unexpected")
+            };
+            for (slot, function) in (constant(&offset_expr)?..).zip(functions) {
+                self.table.insert(slot, function?);
+            }
+        }
+        Ok(())
+    }
+
+    fn read_names(&mut self, section: NameSectionReader) -> Result<()> {
+        for subsection in section {
+            match subsection? {
+                Name::Function(functions) => {
+                    for function in functions.into_iter().flatten() {
+                        let name = rustc_demangle::demangle(function.name).to_string();
+                        self.functions.insert(function.index, name);
+                    }
+                }
+                Name::Data(segments) => {
+                    for segment in segments.into_iter().flatten() {
+                        if segment.name == ".rodata" {
+                            self.constants.insert(segment.index);
+                        }
+                    }
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
 }
 
+/// Reads the functions' bodies of one chunk, and cuts the calls out of them.
 #[derive(Default)]
 struct BodyReader {
     /// The id of the chunk's first function.
@@ -297,12 +342,9 @@ impl BodyReader {
             starts.push(code.len());
             let site = |index: usize, call| {
                 let at = starts[index];
-                CallSite {
-                    at,
-                    call,
-                    plain_argument: plain_operand(&operators[..index])
-                        .map(|first| at - starts[first]),
-                }
+                let plain_argument =
+                    plain_operand(&operators[..index]).map(|first| at - starts[first]);
+                CallSite { at, call, plain_argument }
             };
             match (operator.clone(), &operators[..index]) {
                 (Operator::Call { function_index }, _) => {
@@ -312,6 +354,7 @@ impl BodyReader {
                     Operator::CallIndirect { table_index: 0, .. },
                     [.., Operator::I32Const { value: slot }],
                 ) => {
+                    // The constant is the slot, and so belongs to the call.
                     code.truncate(starts[index - 1]);
                     calls.push(site(index - 1, Call::Slot(*slot as u32)));
                 }
@@ -327,17 +370,7 @@ impl BodyReader {
                     _,
                 ) => bail!("an instruction is unexpected"),
                 (operator, _) => {
-                    *is_pinned |= matches!(
-                        operator,
-                        Operator::GlobalGet { global_index: 1.. }
-                            | Operator::GlobalSet { global_index: 1.. }
-                            | Operator::TableGet { .. }
-                            | Operator::TableSet { .. }
-                            | Operator::TableGrow { .. }
-                            | Operator::TableSize { .. }
-                            | Operator::TableFill { .. }
-                            | Operator::TableCopy { .. }
-                    );
+                    *is_pinned |= needs_main_module(&operator);
                     if matches!(operator, Operator::Return) {
                         padding::push_results(of, code);
                     }
@@ -348,6 +381,21 @@ impl BodyReader {
         padding::end_body(of, code);
         Ok(())
     }
+}
+
+/// Other modules can use no global but the stack pointer, and the table only for calls.
+fn needs_main_module(operator: &Operator) -> bool {
+    matches!(
+        operator,
+        Operator::GlobalGet { global_index: 1.. }
+            | Operator::GlobalSet { global_index: 1.. }
+            | Operator::TableGet { .. }
+            | Operator::TableSet { .. }
+            | Operator::TableGrow { .. }
+            | Operator::TableSize { .. }
+            | Operator::TableFill { .. }
+            | Operator::TableCopy { .. }
+    )
 }
 
 /// If the operators end by pushing a local, perhaps plus a constant: the index of the first one

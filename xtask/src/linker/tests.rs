@@ -1,3 +1,7 @@
+//! Links tiny handmade modules: a main chunk, and one other chunk. Their functions call each other
+//! through the table, as those of `wasm_split` do. `MAIN` fills the slots 1 and 2, and the other
+//! chunk the slots 3 to 7.
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use wasm_encoder::{
@@ -66,7 +70,8 @@ fn module(functions: &[Sample], first_slot: i32, in_table: &[u32]) -> Vec<u8> {
     name_section.functions(&names);
     let mut module = Module::new();
     module.section(&types).section(&list);
-    if first_slot == 1 {
+    let is_main = first_slot == 1;
+    if is_main {
         define_table_memory_and_stack(&mut module);
     }
     module.section(ElementSection::new().active(
@@ -88,12 +93,15 @@ fn program_with(chunk: &[Sample; 5]) -> Program {
 
 /// An app with two topics, in which `users` need the chunk.
 fn modules(users: &[&str]) -> ModuleChunks {
-    let chunks = |module| {
-        users.contains(&module).then(|| "chunk".to_string()).into_iter().collect::<BTreeSet<_>>()
-    };
-    ["figure", "lesson", "raft", "raft_extras", "ring", "ring_extras"]
-        .map(|it| (it.to_string(), chunks(it)))
-        .into()
+    let mut modules = ModuleChunks::new();
+    for module in ["figure", "lesson", "raft", "raft_extras", "ring", "ring_extras"] {
+        let mut chunks = BTreeSet::new();
+        if users.contains(&module) {
+            chunks.insert("chunk".to_string());
+        }
+        modules.insert(module.to_string(), chunks);
+    }
+    modules
 }
 
 #[test]
@@ -108,14 +116,12 @@ fn code_is_in_the_main_module_if_a_figure_would_load_it_anyway() {
         (&["lesson", "ring", "ring_extras"], format!("{main}; lesson: {chunk}; ring: {chunk}")),
     ] {
         let files = program.in_modules(&modules(users));
-        let contents = files.iter().filter(|file| !file.functions.is_empty()).map(|file| {
-            format!(
-                "{}: {}",
-                file.name,
-                file.functions.iter().map(|id| program.name(*id)).collect::<Vec<_>>().join(" ")
-            )
-        });
-        assert_eq!(contents.into_iter().collect::<Vec<_>>().join("; "), expected);
+        let mut contents = Vec::new();
+        for file in files.iter().filter(|file| !file.functions.is_empty()) {
+            let names: Vec<_> = file.functions.iter().map(|id| program.name(*id)).collect();
+            contents.push(format!("{}: {}", file.name, names.join(" ")));
+        }
+        assert_eq!(contents.join("; "), expected);
         for (files, profile) in
             [(files, Profile::Release), (program.plan_single_file(), Profile::Quick)]
         {

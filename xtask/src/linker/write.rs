@@ -28,18 +28,20 @@ pub fn modules(
 ) -> Result<BTreeMap<String, Vec<u8>>> {
     let orders: Vec<_> = files.iter().map(|file| function_order(program, file, profile)).collect();
     let slots = new_slots(program, files, &orders);
-    let module = |(file, order): (&File, Vec<FunctionId>)| {
+    let mut modules = BTreeMap::new();
+    for (file, order) in files.iter().zip(orders) {
+        // Imported functions keep their indices. The file's own follow them, in their order.
         let imported = if file.name == APP { program.imported_functions } else { 0 };
-        let indices = (0..imported).zip(0..).chain(order.iter().copied().zip(imported..)).collect();
-        let writer = Writer { program, file, slots: &slots, profile, order, indices };
-        let module = writer.module()?;
+        let indices = (0..imported).chain(order.iter().copied()).zip(0..).collect();
+
+        let module = Writer { program, file, slots: &slots, profile, order, indices }.module()?;
         if profile == Profile::Release {
             wasmparser::validate(&module)
                 .with_context(|| format!("the linker has made {} invalid", file.name))?;
         }
-        Ok((format!("{}.wasm", file.name), module))
-    };
-    files.iter().zip(orders).map(module).collect()
+        modules.insert(format!("{}.wasm", file.name), module);
+    }
+    Ok(modules)
 }
 
 /// A slot for each function that is called from a file without it, unless the function has one
@@ -72,12 +74,16 @@ fn function_order(program: &Program, file: &File, profile: Profile) -> Vec<Funct
     if profile == Profile::Release { order::by_similarity(program, &ids) } else { ids }
 }
 
+/// Writes one file.
 struct Writer<'a> {
     program: &'a Program,
     file: &'a File,
+    /// The result of `new_slots`.
     slots: &'a BTreeMap<FunctionId, u32>,
     profile: Profile,
+    /// The functions that the file defines.
     order: Vec<FunctionId>,
+    /// The index in this file of each function that it imports or defines.
     indices: BTreeMap<FunctionId, u32>,
 }
 
@@ -89,14 +95,15 @@ impl Writer<'_> {
         // Types have the same indices in all files. An unused type is left empty, which compresses
         // to almost nothing.
         let used = self.used_types();
-        for (index, of) in (0..).zip(&self.program.types) {
-            match used.contains(&index) {
-                true => {
-                    types.ty().func_type(&RoundtripReencoder.func_type(padding::padded_type(of))?)
-                }
-                false => types.ty().function([], []),
+        for (index, signature) in (0..).zip(&self.program.types) {
+            if used.contains(&index) {
+                let padded = RoundtripReencoder.func_type(padding::padded_type(signature))?;
+                types.ty().func_type(&padded);
+            } else {
+                types.ty().function([], []);
             }
         }
+
         for id in &self.order {
             functions.function(self.program.function(*id).type_index);
             code.raw(&self.body(*id));
@@ -110,7 +117,9 @@ impl Writer<'_> {
         if self.profile == Profile::Quick {
             let mut section = NameSection::new();
             let mut names = NameMap::new();
-            self.order.iter().for_each(|id| names.append(self.indices[id], self.program.name(*id)));
+            for id in &self.order {
+                names.append(self.indices[id], self.program.name(*id));
+            }
             section.functions(&names);
             module.section(&section);
         }
@@ -174,6 +183,7 @@ impl Writer<'_> {
                 Payload::TableSection(section) => {
                     for table in section {
                         let mut table = RoundtripReencoder.table_type(table?.ty)?;
+                        // The first table is that of functions.
                         if tables.is_empty() {
                             table.minimum += self.slots.len() as u64;
                             table.maximum = Some(table.minimum);
@@ -214,6 +224,7 @@ impl Writer<'_> {
         self.slots.get(&id).map_or(&self.program.function(id).pointers, std::slice::from_ref)
     }
 
+    /// A function's code, with its calls put back in.
     fn body(&self, id: FunctionId) -> Vec<u8> {
         let function = self.program.function(id);
         let mut body = Vec::new();
@@ -228,6 +239,7 @@ impl Writer<'_> {
         body
     }
 
+    /// Writes a direct call if the callee is in this file, and else a call through the table.
     fn call(&self, call: Call, mut code: InstructionSink) {
         match call {
             Call::Direct(callee) => match self.indices.get(&callee) {
@@ -257,11 +269,16 @@ impl Writer<'_> {
     }
 
     fn data(&self) -> DataSection {
-        let constants =
-            self.file.constants.iter().flat_map(|chunk| &self.program.chunks[chunk].constants);
-        let variables = self.program.variables.iter().filter(|_| self.file.name == APP);
+        let mut segments = Vec::new();
+        for chunk in &self.file.constants {
+            segments.extend_from_slice(&self.program.chunks[chunk].constants);
+        }
+        if self.file.name == APP {
+            segments.extend_from_slice(&self.program.variables);
+        }
+
         let mut section = DataSection::new();
-        for (address, bytes) in joined(constants.chain(variables).cloned().collect()) {
+        for (address, bytes) in joined(segments) {
             section.active(0, &ConstExpr::i32_const(address as i32), bytes);
         }
         section

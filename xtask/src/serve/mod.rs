@@ -19,7 +19,7 @@ use static_server::{Server, Site};
 use crate::prebuilt::Prebuilt;
 use crate::progress::{Count, Progress};
 use crate::site::{self, Options, Profile, Topics};
-use crate::waited::Waited;
+use crate::stopwatch::Stopwatch;
 use crate::{modules, toolchain};
 use status::Status;
 use terminal::ProgressLine;
@@ -44,7 +44,7 @@ pub struct Serve {
 
 impl Serve {
     pub fn run(self) -> Result<()> {
-        let waited = Waited::since_the_command();
+        let stopwatch = Stopwatch::since_the_command();
         let profile = if self.release { Profile::Release } else { Profile::Quick };
         let out: PathBuf = toolchain::metadata().target_directory.join("serve").into();
         let status = Arc::new(Status::new(Topics::All.slugs(), self.watch, Prebuilt::read()));
@@ -52,7 +52,8 @@ impl Serve {
         let url = server.url();
         println!("\nMoving Parts is at {url}   (stop with Ctrl-C)");
         println!(
-            "You can open that address now: the page waits for the build, and offers the latest release meanwhile.\n"
+            "You can open that address now: the page waits for the build, and offers the latest \
+             release meanwhile.\n"
         );
         if self.open {
             open_in_browser(&url);
@@ -66,18 +67,7 @@ impl Serve {
         // The file times are read before the build, so that a file saved during the build triggers
         // the next one.
         let seen = watch::snapshot();
-        let first_builds = || -> Result<()> {
-            let was_built_before = modules::compiled_file(Topics::All.package(), profile).exists();
-            if profile == Profile::Quick && !was_built_before {
-                builder.build(Topics::Headline)?;
-                println!("\nThe first topics are ready after {}. Start here:", waited.in_words());
-                println!("    {url}#/hash-ring\n");
-            }
-            builder.build(Topics::All)?;
-            println!("\nAll topics are ready after {}:\n    {url}", waited.in_words());
-            Ok(())
-        };
-        let built = first_builds();
+        let built = builder.build_at_start(&url, &stopwatch);
         if self.watch {
             if let Err(error) = &built {
                 eprintln!("\nerror: {error:#}");
@@ -86,6 +76,8 @@ impl Serve {
             watch::watch(seen, built.is_ok(), &builder)
         }
         built?;
+
+        // The server has threads of its own.
         loop {
             thread::park();
         }
@@ -121,6 +113,20 @@ struct Builder {
 }
 
 impl Builder {
+    /// Builds all topics. In a fresh clone that takes minutes, so the headline topics come first.
+    fn build_at_start(&self, url: &str, stopwatch: &Stopwatch) -> Result<()> {
+        let profile = self.options.profile;
+        let was_built_before = modules::compiled_file(Topics::All.package(), profile).exists();
+        if profile == Profile::Quick && !was_built_before {
+            self.build(Topics::Headline)?;
+            println!("\nThe first topics are ready after {}. Start here:", stopwatch.in_words());
+            println!("    {url}#/hash-ring\n");
+        }
+        self.build(Topics::All)?;
+        println!("\nAll topics are ready after {}:\n    {url}", stopwatch.in_words());
+        Ok(())
+    }
+
     fn build(&self, topics: Topics) -> Result<()> {
         let count = Arc::new(Count::default());
         let options =

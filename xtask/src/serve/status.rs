@@ -1,5 +1,8 @@
-//! What open pages learn about the build, and the page that stands in for those that are not built
-//! yet.
+//! Reports the progress of a build to open pages, and serves a waiting page in place of those that
+//! are not built yet.
+//!
+//! Pages use long polling: `status.js` requests `/__dev/after/VERSION`, and gets its answer when
+//! the status has a newer version.
 
 use std::path::Path;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
@@ -13,11 +16,12 @@ use crate::prebuilt::Prebuilt;
 const HEAD_TAIL: &str = "<link rel=\"stylesheet\" href=\"/__dev/status.css\"><script \
                          src=\"/__dev/status.js\" defer></script>";
 const SCRIPT: &str = include_str!("status.js");
+/// The line of `status.js` into which the current status is written.
 const FIRST_REPORT: &str = "const FIRST_REPORT = null;";
 /// The waiting page links to the latest release in place of this comment.
 const RELEASE_MARK: &str = "<!-- release -->";
 const RELEASE_PATH: &str = "__dev/release.html";
-/// How long a page's question for news stays open.
+/// How long a polling request waits for a change.
 const LONGEST_WAIT: Duration = Duration::from_secs(20);
 
 pub struct Status {
@@ -95,11 +99,13 @@ impl Status {
         if let Some(seen) = path.strip_prefix("__dev/after/") {
             let is_old = |state: &mut State| state.version.to_string() == seen;
             let waited = self.changed.wait_timeout_while(state, LONGEST_WAIT, is_old);
-            return Some((
-                content_type("json"),
-                self.report(&waited.unwrap_or_else(PoisonError::into_inner).0),
-            ));
+            let (state, _timeout) = waited.unwrap_or_else(PoisonError::into_inner);
+            return Some((content_type("json"), self.report(&state)));
         }
+        if self.is_unbuilt_page(&state, path) {
+            return Some((content_type("html"), self.waiting_page()));
+        }
+
         let (extension, body) = match path {
             "__dev/status.js" => (
                 "js",
@@ -107,7 +113,6 @@ impl Status {
             ),
             "__dev/status.css" => ("css", include_str!("status.css").into()),
             RELEASE_PATH => ("html", self.release.as_ref()?.html.clone()),
-            _ if self.is_unbuilt_page(&state, path) => ("html", self.waiting_page()),
             _ => return None,
         };
         Some((content_type(extension), body))
@@ -183,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn a_question_for_news_is_answered_with_the_next_change() {
+    fn a_polling_request_is_answered_with_the_next_change() {
         let status = Status::new(vec!["raft"], false, None);
         let question = format!("__dev/after/{}", status.state().version);
         let report = thread::scope(|scope| {

@@ -3,7 +3,7 @@
 use std::io::{self, IsTerminal, Write};
 use std::time::{Duration, Instant};
 
-use crate::waited::minutes_and_seconds;
+use crate::stopwatch::minutes_and_seconds;
 
 /// How often the line is printed where it cannot be overwritten, such as in a log.
 const LOG_INTERVAL: Duration = Duration::from_secs(15);

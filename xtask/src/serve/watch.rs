@@ -24,23 +24,13 @@ pub fn watch(mut seen: Snapshot, mut is_built: bool, builder: &Builder) -> ! {
         // Editors save several files at once: wait until they have finished.
         thread::sleep(Duration::from_millis(100));
         let before = std::mem::replace(&mut seen, snapshot());
-        let changed: BTreeSet<_> = before
-            .keys()
-            .chain(seen.keys())
-            .filter(|it| before.get(*it) != seen.get(*it))
-            .collect();
-        let is_lesson = |path: &Path| {
-            path.starts_with("topics")
-                && path
-                    .iter()
-                    .nth(2)
-                    .is_some_and(|it| it == "lessons" || it == "exercises" || it == QUESTIONS)
-        };
-        let lessons: Vec<_> = changed.iter().filter(|path| is_lesson(path)).collect();
-        let result = if is_built && lessons.len() == changed.len() {
-            builder.refresh_lessons(
-                &lessons.iter().filter_map(|path| path.iter().nth(1)?.to_str()).collect(),
-            )
+        let changed = changed_paths(&before, &seen);
+        let lessons: Vec<_> = changed.iter().copied().filter(|path| is_lesson(path)).collect();
+
+        let only_lessons_changed = lessons.len() == changed.len();
+        let result = if is_built && only_lessons_changed {
+            let topics = lessons.iter().filter_map(|path| path.iter().nth(1)?.to_str()).collect();
+            builder.refresh_lessons(&topics)
         } else {
             let built = builder.build(Topics::All);
             is_built = built.is_ok();
@@ -51,18 +41,35 @@ pub fn watch(mut seen: Snapshot, mut is_built: bool, builder: &Builder) -> ! {
             continue;
         }
         println!("The page reloads");
+
         // Running a lesson's steps takes longer than showing it, so that comes last.
-        for lesson in lessons.iter().filter(|path| path.is_file()).filter_map(|path| path.to_str())
-        {
-            let command = if lesson.ends_with(QUESTIONS) { "questions" } else { "check" };
-            if site::native(Topics::All, &[command, lesson]).is_ok() {
-                println!("{lesson} has no mistake");
-            }
-        }
+        check_lessons(&lessons);
     }
 }
 
 const QUESTIONS: &str = "questions.md";
+
+/// The files that were added, removed or modified.
+fn changed_paths<'a>(before: &'a Snapshot, after: &'a Snapshot) -> BTreeSet<&'a PathBuf> {
+    let paths = before.keys().chain(after.keys());
+    paths.filter(|path| before.get(*path) != after.get(*path)).collect()
+}
+
+/// Whether this is a topic's lesson, exercise or file of questions, which need no compiling.
+fn is_lesson(path: &Path) -> bool {
+    let Some(name) = path.iter().nth(2) else { return false };
+    path.starts_with("topics") && (name == "lessons" || name == "exercises" || name == QUESTIONS)
+}
+
+/// `native` prints the mistakes that it finds.
+fn check_lessons(paths: &[&PathBuf]) {
+    for lesson in paths.iter().filter(|path| path.is_file()).filter_map(|path| path.to_str()) {
+        let command = if lesson.ends_with(QUESTIONS) { "questions" } else { "check" };
+        if site::native(Topics::All, &[command, lesson]).is_ok() {
+            println!("{lesson} has no mistake");
+        }
+    }
+}
 
 /// Each watched file with its modification time and size.
 pub type Snapshot = BTreeMap<PathBuf, (Option<SystemTime>, u64)>;
@@ -82,12 +89,11 @@ pub fn snapshot() -> Snapshot {
                     || name.starts_with('.')
                     || name.ends_with('~')
             };
-            let entries = fs::read_dir(&path).into_iter().flatten().flatten();
-            paths.extend(
-                entries
-                    .filter(|it| !is_ignored(&it.file_name().to_string_lossy()))
-                    .map(|it| it.path()),
-            );
+            for entry in fs::read_dir(&path).into_iter().flatten().flatten() {
+                if !is_ignored(&entry.file_name().to_string_lossy()) {
+                    paths.push(entry.path());
+                }
+            }
         } else {
             files.insert(path, (metadata.modified().ok(), metadata.len()));
         }

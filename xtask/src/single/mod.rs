@@ -25,8 +25,9 @@ pub fn file(files: &Files, addresses: &Addresses, packer: &Packer) -> Result<Str
     let packed_files = packed_files(files);
     let list: Vec<(&String, usize)> =
         packed_files.iter().map(|(name, bytes)| (*name, bytes.len())).collect();
-    let packed = packer
-        .lzma(&packed_files.iter().map(|(_, bytes)| &bytes[..]).collect::<Vec<_>>().concat())?;
+    let contents: Vec<&[u8]> = packed_files.iter().map(|(_, bytes)| &bytes[..]).collect();
+    let packed = packer.lzma(&contents.concat())?;
+
     let program = filled(
         script("xtask/src/single/whole.js")?,
         [
@@ -64,14 +65,18 @@ pub fn script(path: impl AsRef<Path>) -> Result<String> {
     let path = path.as_ref();
     let text =
         fs::read_to_string(path).with_context(|| format!("could not read {}", path.display()))?;
-    let line =
-        |line: &str| match line.strip_prefix("import ").and_then(|rest| rest.split('"').nth(1)) {
-            Some(other) => script(path.with_file_name(other)),
-            None => Ok(format!("{}\n", line.trim_start_matches("export "))),
-        };
-    glue::without_comments(&text)?.lines().map(line).collect()
+    let mut out = String::new();
+    for line in glue::without_comments(&text)?.lines() {
+        let imported_file = line.strip_prefix("import ").and_then(|rest| rest.split('"').nth(1));
+        match imported_file {
+            Some(name) => out += &script(path.with_file_name(name))?,
+            None => out += &format!("{}\n", line.trim_start_matches("export ")),
+        }
+    }
+    Ok(out)
 }
 
+/// Replaces each placeholder in a script by the text that is paired with it.
 fn filled(mut program: String, marks: [(&str, String); 2]) -> Result<String> {
     for (old, new) in marks {
         ensure!(program.contains(old), "the script of a single file has no `{old}`");
@@ -124,7 +129,8 @@ fn page(
          <meta name=\"repository\" content=\"{}\">\n\
          <link rel=\"icon\" href=\"{icon}\">\n<style>{style}</style>\n</head>\n<body>\n\
          <p id=\"loading\" role=\"status\">Loading…</p>\n\
-         <noscript><p class=\"loading-problem\">Moving Parts runs its simulations in your browser, so it needs \
+         <noscript><p class=\"loading-problem\">Moving Parts runs its simulations in your \
+         browser, so it needs \
          JavaScript. Nothing you enter leaves the page.</p></noscript>\n\
          <script type=\"text/plain\" id=\"files\">\n{packed}</script>\n\
          <script type=\"module\" id=\"program\">{program}</script>\n<script>{boot}</script>\n\
@@ -136,17 +142,16 @@ fn page(
     ))
 }
 
-/// The files that the app fetches. Articles come without their stills. Their other pictures have no
-/// address here, so the app fetches those as well.
+/// The files that the app fetches. Articles come without their placeholder pictures (`stills/`).
+/// Their other pictures have no URL in a single file, so `src` becomes `data-src`, and the app
+/// fetches those as well.
 fn packed_files(files: &Files) -> Vec<(&String, Vec<u8>)> {
     let mut packed = Vec::new();
     for (name, bytes) in files {
         let is_picture =
             ["thumbnails/", "charts/", "front/"].iter().any(|folder| name.starts_with(folder));
-        if is_picture
-            || name.ends_with(".wasm")
-            || (name.ends_with(".txt") && name != licences::NAME)
-        {
+        let is_text = name.ends_with(".txt") && name != licences::NAME;
+        if is_picture || is_text || name.ends_with(".wasm") {
             packed.push((name, bytes.clone()));
         } else if name.ends_with(".html") {
             let page = String::from_utf8_lossy(bytes)
@@ -206,30 +211,38 @@ fn app(script: &str) -> Result<String> {
 /// Encodes bytes in base 93 (printable ASCII except space and `<`): two characters per 13 bits,
 /// lowest bits first.
 fn printable(bytes: &[u8]) -> String {
-    let digit = |value: u32| char::from(33 + value as u8 + u8::from(value > 26));
+    const BASE: u32 = 93;
+    const BITS_PER_PAIR: u32 = 13;
+    const LINE_LENGTH: usize = 1000;
+
+    let digit = |value: u32| {
+        let code = b'!' + value as u8;
+        char::from(if code < b'<' { code } else { code + 1 })
+    };
     let mut out = String::with_capacity(bytes.len() * 16 / 13 + 8);
-    let mut held = 0u32;
-    let mut bits = 0;
     let mut column = 0;
-    let mut put = |value: u32| {
-        out.extend([digit(value / 93), digit(value % 93)]);
+    let mut write_pair = |value: u32| {
+        out.extend([digit(value / BASE), digit(value % BASE)]);
         column += 2;
-        if column == 1000 {
+        if column == LINE_LENGTH {
             out.push('\n');
             column = 0;
         }
     };
+
+    let mut buffer = 0u32;
+    let mut buffered_bits = 0;
     for byte in bytes {
-        held |= u32::from(*byte) << bits;
-        bits += 8;
-        if bits >= 13 {
-            put(held & 0x1fff);
-            held >>= 13;
-            bits -= 13;
+        buffer |= u32::from(*byte) << buffered_bits;
+        buffered_bits += 8;
+        if buffered_bits >= BITS_PER_PAIR {
+            write_pair(buffer % (1 << BITS_PER_PAIR));
+            buffer >>= BITS_PER_PAIR;
+            buffered_bits -= BITS_PER_PAIR;
         }
     }
-    if bits > 0 {
-        put(held);
+    if buffered_bits > 0 {
+        write_pair(buffer);
     }
     out
 }

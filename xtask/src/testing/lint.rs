@@ -38,8 +38,9 @@ impl Lints {
             Ok(Message::CompilerMessage(message)) => {
                 let text = message.message.rendered.unwrap_or(message.message.message);
                 // A library and its tests have the same warnings.
-                if message.message.level != DiagnosticLevel::Warning || self.0.insert(text.clone())
-                {
+                let is_warning = message.message.level == DiagnosticLevel::Warning;
+                let is_repeated = is_warning && !self.0.insert(text.clone());
+                if !is_repeated {
                     println!("{text}");
                 }
             }
@@ -50,16 +51,14 @@ impl Lints {
         }
     }
 
+    /// Fails with the first two lines of each warning, if warnings are errors.
     pub fn verdict(&self) -> Result<()> {
-        let heads = self
-            .0
-            .iter()
-            .map(|text| text.lines().take(2).map(str::trim).collect::<Vec<_>>().join(" "));
-        ensure!(
-            self.0.is_empty() || !are_warnings_errors(),
-            "\n{}",
-            heads.into_iter().collect::<Vec<_>>().join("\n")
-        );
+        let summarise = |warning: &String| {
+            let lines: Vec<_> = warning.lines().take(2).map(str::trim).collect();
+            lines.join(" ")
+        };
+        let summaries: Vec<_> = self.0.iter().map(summarise).collect();
+        ensure!(summaries.is_empty() || !are_warnings_errors(), "\n{}", summaries.join("\n"));
         Ok(())
     }
 }
@@ -96,27 +95,19 @@ pub fn page(profile: Profile) -> Result<()> {
     let metadata = toolchain::metadata();
     let package = metadata.root_package().context("there is no Cargo.toml")?;
     let target = &metadata.target_directory;
-    clippy.args([
-        "src/lib.rs",
-        "--crate-name=moving_parts",
-        "--crate-type=cdylib",
-        "--emit=metadata",
-    ]);
-    clippy
-        .args(workspace_lints(&fs::read_to_string("Cargo.toml")?))
-        .args(are_warnings_errors().then_some("-Dwarnings"));
-    clippy.args([
-        "--target",
-        TARGET,
-        "--cfg",
-        "feature=\"web\"",
-        "--edition",
-        package.edition.as_str(),
-    ]);
+    // The options that Cargo would pass.
+    clippy.args(["src/lib.rs", "--crate-name=moving_parts", "--crate-type=cdylib"]);
+    clippy.args(["--emit=metadata", "--target", TARGET, "--cfg", "feature=\"web\""]);
+    clippy.args(["--edition", package.edition.as_str()]);
+    clippy.args(workspace_lints(&fs::read_to_string("Cargo.toml")?));
+    if are_warnings_errors() {
+        clippy.arg("-Dwarnings");
+    }
     clippy.arg("--out-dir").arg(target.join("lint"));
     for folder in [target.join(TARGET), target.clone()] {
         clippy.arg(format!("-Ldependency={folder}/{}/deps", profile.name()));
     }
+    // The build is up to date, so running it again only lists the files of its libraries.
     let is_used =
         |library: &str| package.dependencies.iter().any(|it| it.name.replace('-', "_") == library);
     let library = modules::library(Topics::All.package(), profile);

@@ -1,4 +1,7 @@
 //! `cargo xtask test`: the checks, the quick ones first. See docs/testing.md.
+//!
+//! *Pure* tests run in native code, without a browser. *The page* is the app, compiled to
+//! WebAssembly; it is built in the background while they run, and then tested in browsers.
 
 mod background;
 mod lint;
@@ -16,7 +19,7 @@ use cargo_metadata::Artifact;
 
 use crate::site::{self, Options, Profile, Topics};
 use crate::sizes::Report;
-use crate::waited::Waited;
+use crate::stopwatch::Stopwatch;
 use crate::{commands, modules, toolchain};
 use background::Background;
 use lint::Lints;
@@ -90,7 +93,7 @@ const NATIVE_BUILD: [&str; 3] = [
 
 impl Test {
     pub fn run(self) -> Result<()> {
-        let waited = Waited::since_the_command();
+        let stopwatch = Stopwatch::since_the_command();
         let scope = self.since.as_deref().map_or(Ok(Scope::Everything), Scope::since)?;
         let plan = Plan::new(&self, &scope);
         let packages = scope.packages();
@@ -108,42 +111,41 @@ impl Test {
         let compiling = compiling.collect::<Result<Vec<_>>>()?;
 
         let mut run = Run::default();
-        match plan.pure {
-            Some(_) => {
-                drop(run.steps.run("formatting", || commands::cargo(&["fmt", "--all", "--check"])))
-            }
-            None => run.steps.skip("formatting and pure tests", "they are not in this --part"),
+        if plan.pure.is_some() {
+            run.steps.run("formatting", || commands::cargo(&["fmt", "--all", "--check"]));
+        } else {
+            run.steps.skip("formatting and pure tests", "they are not in this --part");
         }
         run.compile_native_code(&packages, &plan);
         let programs = run.programs_for_the_page();
+
         // The page is built beside the pure tests. Browser tests have time limits, so they wait
         // until all that is done.
         let built = thread::scope(|threads| {
             let mut builds = Vec::new();
             if let Some((native, _)) = &programs {
                 for (suite, compiling) in plan.pages.iter().zip(compiling) {
-                    builds.push((
-                        suite,
-                        threads.spawn(|| self.build_the_page(compiling, suite.profile(), native)),
-                    ));
+                    let build = || self.build_the_page(compiling, suite.profile(), native);
+                    builds.push((suite, threads.spawn(build)));
                 }
             }
+
             if let Some(sweeps) = plan.pure {
                 run.test_without_page(&scope, sweeps);
             }
             run.steps.run("lints of native code", || run.lints.verdict());
-            builds
-                .into_iter()
-                .filter_map(|(suite, build)| {
-                    let name = format!("the rest of the {} build", suite.profile().name());
-                    Some((
-                        suite,
-                        run.steps
-                            .run(&name, || build.join().map_err(|_| anyhow!("it panicked"))?)?,
-                    ))
-                })
-                .collect::<Vec<_>>()
+
+            let mut built = Vec::new();
+            for (suite, build) in builds {
+                let name = format!("the rest of the {} build", suite.profile().name());
+                let wait = || build.join().map_err(|_| anyhow!("it panicked"))?;
+                if let Some(sizes) = run.steps.run(&name, wait) {
+                    built.push((suite, sizes));
+                }
+            }
+            built
         });
+
         if let Some((_, browser_tests)) = &programs {
             // All builds have the same source.
             if let Some((suite, _)) = built.first() {
@@ -163,17 +165,25 @@ impl Test {
 
         let Run { steps, counts, .. } = run;
         let outcome = steps.finish();
-        let verdict = match &self.since {
-            _ if outcome.is_err() => "Failed".into(),
-            Some(commit) => format!("The tests for the changes since {commit} passed"),
-            None if self.part.is_some() => "This part passed".into(),
-            None if plan.pure == Some(Sweeps::Sampled) => "The quick tests passed".into(),
-            None => "Everything passed".into(),
-        };
-        println!("\n{verdict} after {}", waited.in_words());
+        let verdict = if outcome.is_ok() { self.what_passed(&plan) } else { "Failed".into() };
+        println!("\n{verdict} after {}", stopwatch.in_words());
         // The numbers of tests are printed again at the end of the output, where CI looks for them.
-        counts.iter().for_each(|count| println!("{count}"));
+        for count in counts {
+            println!("{count}");
+        }
         outcome
+    }
+
+    fn what_passed(&self, plan: &Plan) -> String {
+        if let Some(commit) = &self.since {
+            format!("The tests for the changes since {commit} passed")
+        } else if self.part.is_some() {
+            "This part passed".into()
+        } else if plan.pure == Some(Sweeps::Sampled) {
+            "The quick tests passed".into()
+        } else {
+            "Everything passed".into()
+        }
     }
 
     fn build_the_page(
@@ -233,11 +243,10 @@ impl Test {
         if matches!(last, BrowserSuite::Quick { .. } | BrowserSuite::Release) {
             steps.skip("the other browser tests", "add --full");
         }
-        for other in ["chromium", "firefox", "webkit"]
-            .into_iter()
-            .filter(|it| !self.browsers.iter().any(|b| b == it))
-        {
-            steps.skip(&format!("browser tests in {other}"), "add it to --browsers");
+        for browser in ["chromium", "firefox", "webkit"] {
+            if !self.browsers.iter().any(|chosen| chosen == browser) {
+                steps.skip(&format!("browser tests in {browser}"), "add it to --browsers");
+            }
         }
     }
 
@@ -284,9 +293,10 @@ impl Run {
         let mut cargo = Command::new("cargo");
         cargo.arg("build").args(NATIVE_BUILD).args(["--package", scope::BROWSER_TESTS]);
         cargo.args(packages.iter().flat_map(|package| ["--package", package]));
-        cargo
-            .args(["--bin", "native", "--bin", scope::BROWSER_TESTS])
-            .args(plan.pure.map(|_| "--tests"));
+        cargo.args(["--bin", "native", "--bin", scope::BROWSER_TESTS]);
+        if plan.pure.is_some() {
+            cargo.arg("--tests");
+        }
         self.steps
             .run("compiling native code", || self.lints.cargo(&mut cargo, &mut self.compiled));
     }
@@ -338,7 +348,7 @@ impl Run {
 
 const PLAIN_CARGO: &str = "cargo doc, and the packages without tests";
 
-/// What a newcomer or an editor runs, as far as no other step stands for it.
+/// What a newcomer or an editor runs, and no other step covers.
 fn plain_cargo_commands() -> Result<()> {
     commands::cargo(&["doc", "--quiet", "--no-deps"])?;
     commands::cargo(&[

@@ -89,8 +89,8 @@ impl BrowserSuite {
         };
         let mut arguments = vec!["--suite".into(), name.into()];
         if !topics.is_empty() {
-            arguments
-                .extend(["--topics".into(), topics.iter().cloned().collect::<Vec<_>>().join(",")]);
+            let topics: Vec<_> = topics.iter().cloned().collect();
+            arguments.extend(["--topics".into(), topics.join(",")]);
         }
         arguments
     }

@@ -41,7 +41,10 @@ impl fmt::Display for Tally {
 impl TestProgram {
     /// `None` for a library or an ordinary program.
     pub fn of(artifact: &Artifact) -> Option<TestProgram> {
-        let executable = artifact.executable.as_ref().filter(|_| artifact.profile.test)?;
+        if !artifact.profile.test {
+            return None;
+        }
+        let executable = artifact.executable.as_ref()?;
         let source = &artifact.target.src_path;
         Some(TestProgram {
             name: source
@@ -64,9 +67,9 @@ impl TestProgram {
         let mut output = Vec::new();
         let outcome = commands::run_reading(&mut command, |line| {
             tally.passed += passed_tests(line).unwrap_or(0);
-            tally
-                .failed
-                .extend(steps::failed_test(line).map(|test| format!("{}: {test}", self.name)));
+            if let Some(test) = steps::failed_test(line) {
+                tally.failed.push(format!("{}: {test}", self.name));
+            }
             if line.contains(" has been running for over ") {
                 // A test that hangs would never be named otherwise.
                 println!("{}: {line}", self.name);

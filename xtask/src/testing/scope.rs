@@ -96,6 +96,7 @@ impl Workspace {
         Workspace(packages)
     }
 
+    /// Sorts the changed files by their paths, and then follows the packages' dependencies.
     fn scope<'a>(&self, files: impl Iterator<Item = &'a str>) -> Scope {
         let mut packages = BTreeSet::new();
         let mut changed_code = BTreeSet::new();
@@ -129,21 +130,15 @@ impl Workspace {
             }
         }
         let affected = self.with_users(&changed_code | &changed_texts);
-        let has_affected = |names: &[String]| names.iter().any(|name| affected.contains(name));
-        packages.extend(
-            self.0
-                .iter()
-                .filter(|(_, it)| has_affected(&it.tests_need))
-                .map(|(name, _)| name.clone()),
-        );
+        for (name, package) in &self.0 {
+            if package.tests_need.iter().any(|needed| affected.contains(needed)) {
+                packages.insert(name.clone());
+            }
+        }
         packages.extend(affected.iter().cloned());
 
-        let in_page = self
-            .0
-            .get(APP)
-            .into_iter()
-            .flat_map(|app| &app.needs)
-            .filter(|name| affected.contains(*name));
+        let app_needs = self.0.get(APP).map_or(&[][..], |app| &app.needs);
+        let in_page = app_needs.iter().filter(|name| affected.contains(*name));
         let (topics, shared): (BTreeSet<String>, _) =
             in_page.cloned().partition(|name| self.is_topic(name));
         let page = if is_whole_page || !shared.is_empty() {
@@ -242,7 +237,7 @@ mod tests {
         );
         assert_eq!(
             scope(&["crates/foundation/testkit/src/lib.rs"]),
-            part("laws ring ring-2 raft moving-parts", "")
+            part("testkit ring ring-2 raft moving-parts", "")
         );
     }
 

@@ -4,7 +4,7 @@ use std::time::Instant;
 
 use anyhow::{Result, bail};
 
-use crate::waited::minutes_and_seconds;
+use crate::stopwatch::minutes_and_seconds;
 
 #[derive(Default)]
 pub struct Steps {
@@ -28,7 +28,9 @@ impl Steps {
         };
         println!("=== {line}");
         self.summary.push(line);
-        self.failed.extend(result.is_err().then(|| name.into()));
+        if result.is_err() {
+            self.failed.push(name.into());
+        }
         result.ok()
     }
 

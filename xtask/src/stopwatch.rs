@@ -4,21 +4,21 @@ use std::fs;
 use std::process::{self, Command};
 use std::time::{Duration, Instant};
 
-/// Linux counts a process's start in these parts of a second.
+/// Linux gives a process's start time in clock ticks.
 const TICKS_PER_SECOND: f64 = 100.0;
 
-pub struct Waited {
+pub struct Stopwatch {
     since: Instant,
     /// The time in which Cargo compiled this tool. `None` if the system does not tell it.
     before: Option<Duration>,
 }
 
-impl Waited {
+impl Stopwatch {
     /// On Unix, `cargo run` turns into the program that it has compiled. So this process began with
     /// the typed command.
-    pub fn since_the_command() -> Waited {
+    pub fn since_the_command() -> Stopwatch {
         let before = if cfg!(unix) { age_from_proc().or_else(age_from_ps) } else { None };
-        Waited { since: Instant::now(), before }
+        Stopwatch { since: Instant::now(), before }
     }
 
     pub fn in_words(&self) -> String {
@@ -63,8 +63,8 @@ mod tests {
 
     #[test]
     fn the_time_before_the_tool_ran_is_counted() {
-        let waited = Waited { since: Instant::now(), before: clock_time("01:02:30") };
-        assert!(waited.in_words().starts_with("62 min "), "{}", waited.in_words());
+        let stopwatch = Stopwatch { since: Instant::now(), before: clock_time("01:02:30") };
+        assert!(stopwatch.in_words().starts_with("62 min "), "{}", stopwatch.in_words());
         assert_eq!(clock_time(""), None);
     }
 }
