@@ -4,6 +4,7 @@ mod articles;
 mod cargo;
 mod demonstrations;
 mod doors;
+mod examples;
 mod exercises;
 mod figures;
 mod frames;

@@ -24,16 +24,13 @@ impl Drawing for World {
         let columns = servers.grid(self.group.size(), 1, sketch.space.large);
         for (server, column) in columns.cells().enumerate() {
             let repair = self.repairs.iter().find(|repair| repair.server == server);
-            let rack =
-                draw_server(&mut sketch, column, server, repair.map(|it| share_done(self, it, at)));
+            let repaired = repair.map(|repair| share_done(self, repair, at));
+            let rack = draw_server(&mut sketch, column, server, repaired);
             if let Some(first) = self.repairs.front()
                 && first.server == server
             {
-                let words = format!(
-                    "{} is down for another {}.",
-                    name(server),
-                    seconds(first.ends.saturating_sub(at))
-                );
+                let remaining = seconds(first.ends.saturating_sub(at));
+                let words = format!("{} is down for another {remaining}.", name(server));
                 sketch.note(note, Text::note(&words), rack.top_middle());
             }
         }

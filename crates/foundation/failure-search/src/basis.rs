@@ -1,6 +1,9 @@
-//! What a verdict rests on.
+//! The assumptions behind a verdict, which are shown beside it.
+//!
+//! A guarantee depends on a few settings, its *premises*. If the user has pasted a configuration,
+//! some of those come from the paste, and the others are assumed.
 
-use explainer::faults::{Guarantee, Premise};
+use explainer::faults::Guarantee;
 use explainer::pasted::Pasted;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -17,12 +20,16 @@ impl Basis {
         if let Some(reason) = guarantee.not_judged.clone().or(doubt) {
             return Basis::NotJudged(reason);
         }
-        let is_given =
-            |premise: &&Premise| pasted.is_none_or(|pasted| pasted.states_key(premise.key));
-        let (given, assumed) =
-            guarantee.premises.iter().filter(|it| !it.words.is_empty()).partition(is_given);
-        let words = |premises: Vec<&Premise>| premises.iter().map(|it| it.words.clone()).collect();
-        Basis::Values { given: words(given), assumed: words(assumed) }
+        let mut given = Vec::new();
+        let mut assumed = Vec::new();
+        for premise in guarantee.premises.iter().filter(|premise| !premise.words.is_empty()) {
+            if pasted.is_none_or(|pasted| pasted.states_key(premise.key)) {
+                given.push(premise.words.clone());
+            } else {
+                assumed.push(premise.words.clone());
+            }
+        }
+        Basis::Values { given, assumed }
     }
 
     pub fn is_judged(&self) -> bool {
@@ -34,13 +41,14 @@ impl Basis {
         match self {
             Basis::NotJudged(reason) => format!("Reason: {reason}."),
             Basis::Values { given, assumed } => {
-                let lists = [("With", given), ("Assumed:", assumed)]
-                    .into_iter()
-                    .filter(|(_, all)| !all.is_empty());
-                lists
-                    .map(|(lead, all)| format!("{lead} {}.", all.join(", ")))
-                    .collect::<Vec<_>>()
-                    .join(" ")
+                let mut sentences = Vec::new();
+                if !given.is_empty() {
+                    sentences.push(format!("With {}.", given.join(", ")));
+                }
+                if !assumed.is_empty() {
+                    sentences.push(format!("Assumed: {}.", assumed.join(", ")));
+                }
+                sentences.join(" ")
             }
         }
     }

@@ -8,6 +8,7 @@ use sim::Micros;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Report {
+    /// The system that is being tested, in words.
     pub setup: String,
     /// The settings that the search has replaced, each with its new value.
     pub replaced_settings: Vec<String>,
@@ -54,6 +55,7 @@ pub struct Finding {
     pub offer: Offer,
 }
 
+/// The result of looking for settings that restore a broken guarantee.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Offer {
     Unchecked,
@@ -74,6 +76,7 @@ pub struct Counterexample {
     pub why: String,
 }
 
+/// A step of a counterexample, with the sentence that describes it to the user.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ToldStep {
     pub at: Micros,
@@ -99,8 +102,8 @@ impl Finding {
         }
     }
 
-    /// What stands beside the verdict. A counterexample speaks for itself, unless it may rest on a
-    /// wrong assumption.
+    /// The text beside the verdict. With a counterexample it lists only the assumed values, because
+    /// the counterexample may not apply if one of them is wrong.
     pub fn remark(&self) -> String {
         match &self.basis {
             Basis::Values { assumed, .. } if self.counterexample.is_some() => {

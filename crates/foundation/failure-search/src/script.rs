@@ -1,4 +1,7 @@
 //! Draws random scripts from a topic's plan.
+//!
+//! A script is made of *episodes*: short sequences that belong together, such as a crash and the
+//! later restart. Each episode starts at a random time in the plan's window.
 
 use crate::RUNS;
 use explainer::faults::{Episode, FaultKind, Move, Plan};
@@ -8,7 +11,8 @@ use std::ops::Range;
 
 /// How many of the first runs have only the workload.
 const RUNS_WITHOUT_FAULTS: u32 = 30;
-/// An episode that begins near another step is within the window's length, halved this many times.
+/// How near to another step an episode may begin: within the window's length, halved a random
+/// number of times from this range. That gives 1/8 to 1/256 of the window.
 const HALVINGS: Range<u32> = 3..9;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -38,10 +42,14 @@ pub fn random(plan: &Plan, allowed: &[String], seed: u64, number: u32) -> Script
     };
     let kinds: Vec<_> = plan.faults.iter().filter(is_allowed).collect();
     // Swarm testing: a failure that needs the same fault three times is rare if every run mixes all
-    // kinds.
-    let favourites: Vec<_> =
-        kinds.iter().copied().filter(|_| writer.random.below(2) == 0).collect();
-    let kinds = if favourites.is_empty() { kinds } else { favourites };
+    // kinds. So each run uses a random half of them.
+    let mut chosen = Vec::new();
+    for kind in &kinds {
+        if writer.toss_coin() {
+            chosen.push(*kind);
+        }
+    }
+    let kinds = if chosen.is_empty() { kinds } else { chosen };
     for _ in 0..fault_count(plan, number) {
         if let Some(kind) = pick(&mut writer.random, &kinds) {
             writer.add_one_of(&kind.episodes, Some(kind.name));
@@ -50,9 +58,11 @@ pub fn random(plan: &Plan, allowed: &[String], seed: u64, number: u32) -> Script
     writer.finish()
 }
 
+/// Rises evenly from 0 in the first runs to `plan.most_faults` in the last.
 fn fault_count(plan: &Plan, number: u32) -> u32 {
-    let without_faults = if plan.workload.is_empty() { 1 } else { RUNS_WITHOUT_FAULTS };
-    (plan.most_faults * (number + 1).saturating_sub(without_faults)).div_ceil(RUNS - without_faults)
+    let runs_without_faults = if plan.workload.is_empty() { 1 } else { RUNS_WITHOUT_FAULTS };
+    let runs_with_faults_so_far = (number + 1).saturating_sub(runs_without_faults);
+    (plan.most_faults * runs_with_faults_so_far).div_ceil(RUNS - runs_without_faults)
 }
 
 fn pick<'a, T>(random: &mut Stream, all: &'a [T]) -> Option<&'a T> {
@@ -78,18 +88,27 @@ impl Writer {
     fn start(&mut self) -> Micros {
         let Range { start, end } = self.window;
         let neighbour = pick(&mut self.random, &self.script).map(|step| step.at.min(end));
-        let Some(neighbour) = neighbour.filter(|_| self.random.below(2) == 0) else {
-            return self.time_in(start..end);
-        };
-        let reach = end.saturating_sub(start)
-            >> (HALVINGS.start + self.random.below(HALVINGS.len() as u32));
-        self.time_in(neighbour.saturating_sub(reach).max(start)..(neighbour + reach).min(end))
+        if let Some(neighbour) = neighbour
+            && self.toss_coin()
+        {
+            let halvings = HALVINGS.start + self.random.below(HALVINGS.len() as u32);
+            let distance = end.saturating_sub(start) >> halvings;
+            let earliest = neighbour.saturating_sub(distance).max(start);
+            let latest = (neighbour + distance).min(end);
+            return self.time_in(earliest..latest);
+        }
+        self.time_in(start..end)
+    }
+
+    fn toss_coin(&mut self) -> bool {
+        self.random.below(2) == 0
     }
 
     fn time_in(&mut self, range: Range<Micros>) -> Micros {
         range.start + self.random.next_u64() % range.end.saturating_sub(range.start).max(1)
     }
 
+    /// Sorts the steps, and moves them apart so that no two have the same millisecond.
     fn finish(mut self) -> Script {
         self.script.sort_by_key(|step| step.at);
         let mut earliest = 0;

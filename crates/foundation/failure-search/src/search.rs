@@ -1,4 +1,6 @@
-//! The course of a search: first the user's settings, then the remedies for what has broken.
+//! The two phases of a search: it looks for counterexamples with the user's settings, and then
+//! tries remedies for the guarantees that broke. Both write their progress into the shared
+//! `Report`.
 
 use crate::report::{Counterexample, Finding, Kind, Offer, Report, Stage, ToldStep};
 use crate::script::{self, Script};
@@ -32,6 +34,7 @@ pub async fn search(
 #[derive(Default)]
 struct Best {
     script: Option<Script>,
+    /// In how many runs the guarantee was checked, and in how many it broke.
     runs: u32,
     failures: u32,
 }
@@ -40,11 +43,11 @@ impl Best {
     const SHORT_STEPS: usize = 6;
     const MOST_FAILURES: u32 = 6;
 
-    /// A failure by lucky timing hardly shrinks, because removing any step shifts the random
-    /// delays. The search then goes on for a shorter one.
+    /// Whether to stop looking. A failure that depends on lucky timing hardly shrinks, because
+    /// removing any step shifts the random delays, so the search goes on after a long script.
     fn is_settled(&self) -> bool {
-        self.failures == Best::MOST_FAILURES
-            || self.script.as_ref().is_some_and(|it| it.len() <= Best::SHORT_STEPS)
+        let is_short = self.script.as_ref().is_some_and(|script| script.len() <= Best::SHORT_STEPS);
+        is_short || self.failures == Best::MOST_FAILURES
     }
 }
 
@@ -91,9 +94,8 @@ impl<'a> Searcher<'a> {
     }
 
     async fn random_run(&self, simulator: &Simulator, number: u32) -> Outcome {
-        simulator
-            .run(script::random(&simulator.plan, &self.allowed, simulator.idle.seed(), number))
-            .await
+        let script = script::random(&simulator.plan, &self.allowed, simulator.idle.seed(), number);
+        simulator.run(script).await
     }
 
     /// Returns the index of each broken guarantee with its script, in the order in which they were
@@ -127,45 +129,52 @@ impl<'a> Searcher<'a> {
     /// Reports what a run says about the guarantee with this index.
     async fn examine(&self, outcome: &Outcome, index: usize, best: &mut Best) {
         let guarantee = &self.simulator.plan.guarantees[index];
-        best.runs += u32::from(outcome.verdict(guarantee.check).is_some());
+        if outcome.verdict(guarantee.check).is_some() {
+            best.runs += 1;
+        }
         if let Some(failure) = outcome.failure(guarantee.check) {
             best.failures += 1;
             let failure = shrink::shrink(&self.simulator, guarantee.check, failure).await;
             if best.script.as_ref().is_some_and(|known| known.len() <= failure.script.len()) {
                 return;
             }
-            let counterexample = self.tell(guarantee, &failure, outcome.script.len()).await;
+            let counterexample =
+                self.counterexample(guarantee, &failure, outcome.script.len()).await;
             self.report.borrow_mut().findings[index].counterexample = Some(counterexample);
             best.script = Some(failure.script);
         } else if best.script.is_some() {
+            // The report keeps the number of the run that the counterexample comes from.
             return;
         }
         self.report.borrow_mut().findings[index].runs = best.runs;
     }
 
-    async fn tell(
+    /// Describes a shrunk failure for the user: a sentence for each step, and a link that shows it.
+    async fn counterexample(
         &self,
         guarantee: &Guarantee,
         failure: &Failure,
         random_steps: usize,
     ) -> Counterexample {
         let last_step = failure.script.last().map_or(0, |step| step.at);
-        let run = self
-            .simulator
-            .open(&failure.script, failure.at.max(last_step) + guarantee.shown_after)
-            .await;
+        let shown_at = failure.at.max(last_step) + guarantee.shown_after;
+        let run = self.simulator.open(&failure.script, shown_at).await;
+        let events = run.events();
+
         let mut steps = Vec::new();
         for (index, step) in failure.script.iter().enumerate() {
-            // Other events may have the step's time. They are also in the run without the step.
-            let earlier =
-                self.simulator.open(&failure.script[..index], step.at).await.events().len();
-            let own = earlier.max(run.events().partition_point(|event| event.at < step.at));
-            let sentence = (self.simulator.plan.sentence)(
-                &step.what,
-                run.events().get(own..).unwrap_or_default(),
-            );
+            // Find the first event that the step has caused. Other events may have the same time,
+            // but those are also in the run without the step.
+            let run_without_step = self.simulator.open(&failure.script[..index], step.at).await;
+            let earlier_events = events.partition_point(|event| event.at < step.at);
+            let first_caused = run_without_step.events().len().max(earlier_events);
+
+            let caused = events.get(first_caused..).unwrap_or_default();
+            let sentence = (self.simulator.plan.sentence)(&step.what, caused);
             steps.push(ToldStep { at: step.at, what: step.what.clone(), sentence });
         }
+
+        // The link names the picture's optional layers only if they are not the default ones.
         let mut link = revision::stamped(run.link(), run.meta().corrections.len());
         if Parts::named(run.parts(), &guarantee.parts) != run.first_parts() {
             link.parts.push((Parts::LINK_KEY.into(), guarantee.parts.join(",")));
@@ -193,16 +202,17 @@ impl<'a> Searcher<'a> {
         }
     }
 
-    /// A setting may escape one script by a lucky shift of timing, so it gets a whole search of its
-    /// own.
+    /// Whether the check holds with the remedy's settings. A setting may escape one script by a
+    /// lucky shift of timing, so it gets a whole search of its own.
     async fn withstands(&self, remedy: &Remedy, check: &str, script: &Script) -> bool {
         let Ok(simulator) =
             Simulator::new(&*self.simulator.idle, &remedy.settings, self.planner).await
         else {
             return false;
         };
-        let same = simulator.run(script.clone()).await;
-        if same.script != *script || same.verdict(check) != Some(&Verdict::Holds) {
+        let replay = simulator.run(script.clone()).await;
+        let were_all_steps_possible = replay.script == *script;
+        if !were_all_steps_possible || replay.verdict(check) != Some(&Verdict::Holds) {
             return false;
         }
         // The last runs have the most faults, and refute a remedy soonest.
@@ -235,6 +245,7 @@ fn allowed_kinds(plan: &Plan, chosen: Option<Vec<String>>) -> Result<Vec<String>
     }
 }
 
+/// “Label: value” for each of `settings` that differs from the user's.
 fn replaced_settings(run: &dyn Player, settings: &[Assignment]) -> Vec<String> {
     let replaced = |(index, spec): (usize, &SettingSpec)| {
         let value = spec.value_in(settings).filter(|value| *value != run.setting_value(index))?;

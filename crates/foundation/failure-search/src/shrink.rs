@@ -6,7 +6,7 @@ use sim::{MS, Micros, SECOND};
 
 /// Times are rounded to the first of these with which the run still fails.
 const GRAINS: [Micros; 7] = [5 * SECOND, SECOND, 500 * MS, 100 * MS, 50 * MS, 10 * MS, 5 * MS];
-/// A grain fits into the window at least this often.
+/// A grain is used only if it fits at least this often into the time in which faults happen.
 const FEWEST_GRAINS: Micros = 4;
 
 pub async fn shrink(simulator: &Simulator, check: &str, failure: Failure) -> Failure {
@@ -31,7 +31,8 @@ impl Shrinker<'_> {
     async fn attempt(&mut self, edit: &dyn Fn(&mut Script)) -> bool {
         let mut script = self.failure.script.clone();
         edit(&mut script);
-        if script == self.failure.script || !script.is_sorted_by(|one, next| one.at < next.at) {
+        let is_in_order = script.is_sorted_by(|step, next| step.at < next.at);
+        if script == self.failure.script || !is_in_order {
             return false;
         }
         let Some(failure) = self.simulator.run(script).await.failure(self.check) else {
@@ -41,7 +42,7 @@ impl Shrinker<'_> {
         true
     }
 
-    /// Afterwards, no single step can be left out. Faults go first.
+    /// Removes steps until no single one can be left out. Faults are tried first.
     async fn remove_steps(&mut self) {
         let broken_at = self.failure.at;
         self.attempt(&|script| script.retain(|step| step.at <= broken_at)).await;
@@ -57,27 +58,31 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Spares the user the wait for the first step.
+    /// Moves the whole script to the start of the window, so that the user need not wait for it.
     async fn start_earlier(&mut self) {
         let first = self.failure.script.first().map_or(0, |step| step.at);
         let wait = first.saturating_sub(self.simulator.plan.window.start) / MS * MS;
         self.attempt(&|script| script.iter_mut().for_each(|step| step.at -= wait)).await;
     }
 
+    /// Moves one step to the roundest nearby time at which the script still fails.
     async fn round(&mut self, index: usize) {
         let Some(at) = self.failure.script.get(index).map(|step| step.at) else { return };
         let window = self.simulator.plan.window.clone();
         for grain in GRAINS.into_iter().filter(|grain| grain * FEWEST_GRAINS <= window.end) {
-            for round in [at / grain * grain, at.next_multiple_of(grain)]
-                .into_iter()
-                .filter(|it| *it >= window.start)
-            {
-                let alone = |script: &mut Script| script[index].at = round;
-                // This keeps a race between the step and the next one.
+            let rounded_down = at / grain * grain;
+            for rounded in [rounded_down, at.next_multiple_of(grain)] {
+                if rounded < window.start {
+                    continue;
+                }
+                let alone = |script: &mut Script| script[index].at = rounded;
+                // Moving the later steps too keeps a race between this step and the next one.
                 let with_later = |script: &mut Script| {
-                    script[index..].iter_mut().for_each(|it| it.at = it.at + round - at)
+                    for step in &mut script[index..] {
+                        step.at = step.at + rounded - at;
+                    }
                 };
-                if round == at || self.attempt(&with_later).await || self.attempt(&alone).await {
+                if rounded == at || self.attempt(&with_later).await || self.attempt(&alone).await {
                     return;
                 }
             }

@@ -30,7 +30,7 @@ pub struct Failure {
 
 impl Outcome {
     pub fn verdict(&self, check: &str) -> Option<&Verdict> {
-        self.checks.iter().find(|it| it.key == check).map(|it| &it.verdict)
+        self.checks.iter().find(|found| found.key == check).map(|found| &found.verdict)
     }
 
     pub fn failure(&self, check: &str) -> Option<Failure> {
@@ -39,6 +39,7 @@ impl Outcome {
     }
 }
 
+/// Computes a run, and yields after each small step of that.
 pub async fn computed(mut opening: Box<dyn Opening>) -> Box<dyn Player> {
     poll_fn(|_| if opening.step() { Poll::Pending } else { Poll::Ready(()) }).await;
     opening.finish().0
@@ -53,13 +54,15 @@ impl Simulator {
     ) -> Result<Simulator, String> {
         let mut link = Link { actions: Vec::new(), at: None, follow: None, ..run.link() };
         for spec in run.schema() {
-            link.parts
-                .extend(spec.value_in(settings).map(|value| (spec.key.into(), spec.write(value))));
+            if let Some(value) = spec.value_in(settings) {
+                link.parts.push((spec.key.into(), spec.write(value)));
+            }
         }
         let idle = computed(run.begin_beside(&link)).await;
         Ok(Simulator { plan: planner(&*idle)?, idle })
     }
 
+    /// The run with the script's steps as its actions, at the time `at`.
     pub async fn open(&self, script: &[Step], at: Micros) -> Box<dyn Player> {
         let actions = script.iter().map(|step| (step.at, step.what.action.clone())).collect();
         computed(self.idle.begin_beside(&Link { actions, at: Some(at), ..self.idle.link() })).await
@@ -67,6 +70,7 @@ impl Simulator {
 
     pub async fn run(&self, mut script: Script) -> Outcome {
         let run = self.open(&script, time::MAX).await;
+        // A run drops the actions that it refuses, such as the crash of a server that is down.
         let possible = run.link().actions;
         script.retain(|step| possible.iter().any(|(at, _)| *at == step.at));
         Outcome { script, checks: run.all_checks() }

@@ -1,4 +1,10 @@
-//! Draws an exercise's numbers from a seed, and fills the gaps in its texts.
+//! Draws an exercise's numbers from a seed, and fills the gaps, such as `{n}`, in its texts.
+//!
+//! ```text
+//! - Draw: `n` 3..7
+//! - Let: `majority` floor(n / 2) + 1
+//! - Only if: `majority < n`
+//! ```
 
 use crate::exercise::{Exercise, Key, Template};
 use crate::formatting;
@@ -55,28 +61,12 @@ impl Bindings {
     fn draw_once(exercise: &Exercise, random: &mut Stream) -> Result<Option<Bindings>, LineError> {
         let mut numbers = Bindings::default();
         for (key, line) in &exercise.lines {
-            let named = || {
-                key_and_rest(&line.text)
-                    .ok_or_else(|| line.error("begin with a name between ` signs"))
-            };
             match key {
-                Key::Draw => {
-                    let (names, values) = named()?;
-                    let values = numbers.values(&line.with_text(values))?;
-                    let names: Vec<_> = names.split('/').collect();
-                    let row = &values[random.below(values.len() as u32) as usize];
-                    let cells: Vec<_> = row.splitn(names.len(), " / ").collect();
-                    if cells.len() != names.len() {
-                        return Err(
-                            line.error("write a value for each name, with “ / ” between them")
-                        );
-                    }
-                    names.iter().zip(cells).for_each(|(name, cell)| numbers.set(name, cell));
-                }
+                Key::Draw => numbers.draw_line(line, random)?,
                 Key::Let => {
-                    let (name, formula) = named()?;
-                    numbers
-                        .set(name, &formatting::exact(numbers.number(&line.with_text(formula))?));
+                    let (name, formula) = name_and_rest(line)?;
+                    let value = numbers.number(&line.with_text(formula))?;
+                    numbers.set(name, &formatting::exact(value));
                 }
                 Key::OnlyIf if !numbers.is_met(line)? => return Ok(None),
                 _ => {}
@@ -85,24 +75,43 @@ impl Bindings {
         Ok(Some(numbers))
     }
 
+    /// Draws one of a line's values. Several names are drawn together: `` `a/b` 1 / 2 | 3 / 4 ``.
+    fn draw_line(&mut self, line: &Template, random: &mut Stream) -> Result<(), LineError> {
+        let (names, values) = name_and_rest(line)?;
+        let values = self.values(&line.with_text(values))?;
+        let names: Vec<_> = names.split('/').collect();
+
+        let row = &values[random.below(values.len() as u32) as usize];
+        let cells: Vec<_> = row.splitn(names.len(), " / ").collect();
+        if cells.len() != names.len() {
+            return Err(line.error("write a value for each name, with “ / ” between them"));
+        }
+        for (name, cell) in names.iter().zip(cells) {
+            self.set(name, cell);
+        }
+        Ok(())
+    }
+
     /// Reads `3..7`, `10..90 by 20` or `a | b | c`. There is at least one value.
     pub fn values(&self, list: &Template) -> Result<Vec<String>, LineError> {
         let text = self.fill(&list.with_text(list.code()), Style::Link)?;
-        let Some((first, rest)) = text.split_once("..").filter(|_| !text.contains('|')) else {
+        let range = if text.contains('|') { None } else { text.split_once("..") };
+        let Some((first, rest)) = range else {
             return Ok(text.split('|').map(|value| value.trim().into()).collect());
         };
         let (last, step) = rest.split_once(" by ").unwrap_or((rest, "1"));
-        let [first, last, step] =
-            [first, last, step].map(|part| self.number(&list.with_text(part)));
-        let first = first?;
-        let step = step?;
-        let steps = (last? - first) / step;
+        let first = self.number(&list.with_text(first))?;
+        let step = self.number(&list.with_text(step))?;
+        let last = self.number(&list.with_text(last))?;
+
+        let steps = (last - first) / step;
         if step <= 0.0 || !(0.0..MOST_IN_RANGE).contains(&steps) {
             return Err(list.error(format!(
                 "“{}” must rise, through at most 1,000 values",
                 link::shorten(&text)
             )));
         }
+        // A rounding error must not drop the last value of a range such as `0.1..0.3 by 0.1`.
         let steps = if formula::is_equal(steps, steps.round()) { steps.round() } else { steps };
         Ok((0..=steps as u32).map(|nth| formatting::exact(first + step * f64::from(nth))).collect())
     }
@@ -124,8 +133,9 @@ impl Bindings {
     }
 
     fn evaluate(&self, line: &Template) -> Result<f64, LineError> {
-        let text =
-            self.fill(&line.with_text(&line.code().replace("`, `", " and ")), Style::Link)?;
+        // A list of conditions, each in backticks, means all of them.
+        let formula = line.code().replace("`, `", " and ");
+        let text = self.fill(&line.with_text(&formula), Style::Link)?;
         formula::evaluate(&text, self)
             .map_err(|why| line.error(format!("in “{}”: {why}", link::shorten(&text))))
     }
@@ -143,6 +153,7 @@ impl Bindings {
         self.evaluate(condition).map(formula::is_true)
     }
 
+    /// Replaces each `{gap}` by its value. A brace after a backslash begins no gap.
     pub fn fill(&self, template: &Template, style: Style) -> Result<String, LineError> {
         let mut parts = template.text.split('{');
         let mut text = String::from(parts.next().unwrap_or_default());
@@ -165,22 +176,36 @@ impl Bindings {
 
     /// A name, a formula, or `formula|words for 1|words for other values`.
     fn gap(&self, gap: &Template, style: Style) -> Result<String, LineError> {
-        if let [formula, one, other] = gap.text.split('|').collect::<Vec<_>>()[..] {
-            return Ok(
-                if self.number(&gap.with_text(formula))? == 1.0 { one } else { other }.into()
-            );
+        let parts: Vec<_> = gap.text.split('|').collect();
+        if let [formula, singular, plural] = parts[..] {
+            let is_one = self.number(&gap.with_text(formula))? == 1.0;
+            return Ok(if is_one { singular } else { plural }.into());
         }
-        Ok(match (self.drawn(&gap.text), self.readout(&gap.text), style) {
-            (Some(text), _, Style::Link) => text.into(),
-            (Some(text), _, Style::Prose) if decimal::parse(text).is_none() => text.into(),
-            (Some(text), _, Style::Prose) if has_few_decimals(text) => {
-                decimal::with_thousands_separators(text)
+
+        if let Some(text) = self.drawn(&gap.text) {
+            if style == Style::Link || decimal::parse(text).is_none() {
+                return Ok(text.into());
             }
-            (None, Some(readout), Style::Prose) => with_unit(readout),
-            (_, _, Style::Prose) => formatting::shown(self.number(gap)?),
-            (_, _, Style::Link) => formatting::exact(self.number(gap)?),
+            if has_few_decimals(text) {
+                return Ok(decimal::with_thousands_separators(text));
+            }
+        } else if style == Style::Prose
+            && let Some(readout) = self.readout(&gap.text)
+        {
+            return Ok(with_unit(readout));
+        }
+
+        let value = self.number(gap)?;
+        Ok(match style {
+            Style::Prose => formatting::shown(value),
+            Style::Link => formatting::exact(value),
         })
     }
+}
+
+/// Splits a line such as `` `n` 3..7 ``.
+fn name_and_rest(line: &Template) -> Result<(&str, &str), LineError> {
+    key_and_rest(&line.text).ok_or_else(|| line.error("begin with a name between ` signs"))
 }
 
 /// A given number such as 99.99 must not be rounded.
@@ -200,26 +225,21 @@ impl Names for Bindings {
                 Err(format!("no earlier line draws “{name}”"))
             }
             (None, None) => {
-                let known = self
-                    .drawn
-                    .iter()
-                    .map(|(name, _)| &**name)
-                    .chain(self.readouts.iter().map(|it| it.key));
+                let drawn_names = self.drawn.iter().map(|(name, _)| name.as_str());
+                let readout_keys = self.readouts.iter().map(|readout| readout.key);
+                let known: Vec<_> = drawn_names.chain(readout_keys).collect();
                 let hint =
                     if name.contains('-') { " (a minus needs spaces around it)" } else { "" };
-                Err(format!(
-                    "there is no “{name}”{hint}; the names here are: {}",
-                    known.into_iter().collect::<Vec<_>>().join(", ")
-                ))
+                Err(format!("there is no “{name}”{hint}; the names here are: {}", known.join(", ")))
             }
         }
     }
 
     fn holds(&self, name: &str) -> Result<bool, String> {
-        let known = || self.checks.iter().map(|check| check.key).collect::<Vec<_>>().join(", ");
-        let check = self.checks.iter().find(|check| check.key == name);
-        check
-            .map(|it| it.verdict == Verdict::Holds)
-            .ok_or_else(|| format!("there is no check “{name}”, only: {}", known()))
+        let Some(check) = self.checks.iter().find(|check| check.key == name) else {
+            let known: Vec<_> = self.checks.iter().map(|check| check.key).collect();
+            return Err(format!("there is no check “{name}”, only: {}", known.join(", ")));
+        };
+        Ok(check.verdict == Verdict::Holds)
     }
 }

@@ -5,7 +5,7 @@ use explainer::lesson::draft::LineError;
 /// An exercise that takes at most this many seconds needs no paper.
 const QUICK_SECONDS: u32 = 20;
 
-/// Enough of an exercise to find it again.
+/// Where an exercise comes from. A link holds this, and the exercise can be loaded from it.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Origin {
     /// The topic and the file's name without its number: `quorum/smallest-read`.
@@ -17,15 +17,16 @@ pub enum Origin {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Exercise {
     pub origin: Origin,
-    /// For lists. It does not stand beside the question.
+    /// Shown in lists, but not beside the question.
     pub title: String,
     pub topic: String,
-    /// How long a reader needs who knows the matter.
+    /// How long it takes somebody who has understood the lesson.
     pub seconds: u32,
     /// A lesson's name and a step, counted from 0.
     pub taught_in: Option<(String, usize)>,
     /// The `remember::Takeaway::name` of what it practises; may be empty.
     pub remembers: String,
+    /// The lines of the form `- Key: text`, in the order of the file.
     pub(crate) lines: Vec<(Key, Template)>,
     pub(crate) question: Template,
     /// Each numbered answer, with the remark under it.
@@ -78,7 +79,7 @@ impl Template {
         self.text.trim_matches('`')
     }
 
-    /// A part of this line.
+    /// Another text with the same line number, so that its errors point to this line.
     pub fn with_text(&self, text: &str) -> Template {
         Template { line: self.line, text: text.trim().into() }
     }

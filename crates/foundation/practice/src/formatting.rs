@@ -9,6 +9,7 @@ pub fn shown(value: f64) -> String {
     with_digits(value, 3)
 }
 
+/// Formats a value with this many significant digits, but never rounds its whole part.
 fn with_digits(value: f64, digits: u8) -> String {
     let decimals = (f64::from(digits) - 1.0 - libm::log10(value.abs()).floor()) as u32;
     with_thousands_separators(&trimmed(value, decimals.min(MOST_DECIMALS)))

@@ -1,5 +1,8 @@
 //! Arithmetic and conditions over names: `ceil(load / 2)`, `w + r > n and strong holds`. True is 1,
 //! and false is 0.
+//!
+//! A formula is evaluated while it is parsed, by precedence climbing. Students compute with decimal
+//! fractions, so the operations hide the rounding errors of binary floats.
 
 use quantity::{Number, Separators};
 
@@ -10,6 +13,7 @@ const ROUNDING: f64 = 1e-9;
 /// The share of a value that a few operations on decimal fractions can get wrong.
 const FLOAT_ERROR: f64 = 16.0 * f64::EPSILON;
 
+/// Looks up the names in a formula: numbers, and checks as in `strong holds`.
 pub trait Names {
     fn value(&self, name: &str) -> Result<f64, String>;
     fn holds(&self, check: &str) -> Result<bool, String>;
@@ -69,6 +73,7 @@ fn operator(sign: &str) -> Option<(Precedence, Operation)> {
         "or" => (Precedence::Or, |a, b| (is_true(a) || is_true(b)).into()),
         "and" => (Precedence::And, |a, b| (is_true(a) && is_true(b)).into()),
         "=" => (Precedence::Comparison, |a, b| is_equal(a, b).into()),
+        // `is_true(a - b)` is false if either is NaN, so a missing value is not “unequal” either.
         "!=" => (Precedence::Comparison, |a, b| (is_true(a - b) && !is_equal(a, b)).into()),
         "<" => (Precedence::Comparison, |a, b| (a < b && !is_equal(a, b)).into()),
         ">" => (Precedence::Comparison, |a, b| (a > b && !is_equal(a, b)).into()),
@@ -103,27 +108,37 @@ fn call(function: &str, arguments: &[f64]) -> Result<f64, String> {
     })
 }
 
-/// A dash within a name belongs to it, as in `moved-keys`.
+/// Splits a formula into numbers, names and signs.
 fn tokens(text: &str) -> Vec<&str> {
-    let mut all = Vec::new();
+    let mut tokens = Vec::new();
     let mut rest = text.trim();
     while let Some(first) = rest.chars().next() {
-        let word = |signs: &str| {
-            rest.find(|it: char| !it.is_alphanumeric() && !signs.contains(it)).unwrap_or(rest.len())
-        };
-        let length = match first {
-            '0'..='9' | '.' => match Number::at_start(rest, Separators::Plain) {
-                Ok((_, after)) => word(".").max(rest.len() - after.len()),
-                Err(_) => word("."),
-            },
-            '<' | '>' | '!' if rest[1..].starts_with('=') => 2,
-            _ if first.is_alphabetic() => word("-_"),
-            _ => first.len_utf8(),
-        };
-        all.push(&rest[..length]);
-        rest = rest[length..].trim_start();
+        let (token, after) = rest.split_at(token_length(rest, first));
+        tokens.push(token);
+        rest = after.trim_start();
     }
-    all
+    tokens
+}
+
+/// The length in bytes of the first token of `text`, whose first character is `first`.
+fn token_length(text: &str, first: char) -> usize {
+    let word_length = |allowed_signs: &str| {
+        let ends_word = |c: char| !c.is_alphanumeric() && !allowed_signs.contains(c);
+        text.find(ends_word).unwrap_or(text.len())
+    };
+    if first.is_alphabetic() {
+        // A dash within a name belongs to it, as in `moved-keys`.
+        return word_length("-_");
+    }
+    match first {
+        // `1e-20` is one token, and so is `5k`, which is refused later.
+        '0'..='9' | '.' => match Number::at_start(text, Separators::Plain) {
+            Ok((_, after)) => word_length(".").max(text.len() - after.len()),
+            Err(_) => word_length("."),
+        },
+        '<' | '>' | '!' if text[1..].starts_with('=') => 2,
+        _ => first.len_utf8(),
+    }
 }
 
 pub fn evaluate(text: &str, names: &dyn Names) -> Result<f64, String> {
@@ -147,8 +162,13 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
+    /// Consumes the next token if it is this one.
     fn skip(&mut self, token: &str) -> bool {
-        self.rest.first() == Some(&token) && self.rest.split_off_first().is_some()
+        let is_next = self.rest.first() == Some(&token);
+        if is_next {
+            self.rest = &self.rest[1..];
+        }
+        is_next
     }
 
     /// Reads on while the operators bind more tightly than `least`.
@@ -179,15 +199,23 @@ impl Reader<'_> {
                 [value] => Ok(value),
                 _ => Err("write numbers in a formula without commas".into()),
             },
-            other if !other.starts_with(char::is_alphabetic) => {
-                Number::parse(other, Separators::Plain)
-                    .map(|number| number.value)
-                    .map_err(|_| format!("“{}” is not a number", link::shorten(other)))
-            }
-            function if self.skip("(") => call(function, &self.arguments()?),
-            check if self.skip("holds") => Ok(self.names.holds(check)?.into()),
-            check if self.skip("fails") => Ok((!self.names.holds(check)?).into()),
-            name => self.names.value(name),
+            name if name.starts_with(char::is_alphabetic) => self.named_operand(name),
+            number => Number::parse(number, Separators::Plain)
+                .map(|parsed| parsed.value)
+                .map_err(|_| format!("“{}” is not a number", link::shorten(number))),
+        }
+    }
+
+    /// What follows a name decides whether it is a function, a check or a number.
+    fn named_operand(&mut self, name: &str) -> Result<f64, String> {
+        if self.skip("(") {
+            call(name, &self.arguments()?)
+        } else if self.skip("holds") {
+            Ok(self.names.holds(name)?.into())
+        } else if self.skip("fails") {
+            Ok((!self.names.holds(name)?).into())
+        } else {
+            self.names.value(name)
         }
     }
 
@@ -217,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn signs_bind_as_at_school() {
+    fn operators_have_the_usual_precedence() {
         for (text, value) in [
             ("10-4-3", 3.0),
             ("1 + 2 * 3 ^ 2", 19.0),

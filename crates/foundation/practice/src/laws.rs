@@ -1,5 +1,6 @@
-//! What a good exercise keeps to, over many seeds. The tests hold ours to it, and `native check` a
-//! teacher's.
+//! Checks the quality of an exercise by generating its variants for many seeds: the answers must be
+//! consistent, must vary, and must not be visible in the question or its picture. The tests run
+//! this on our exercises, and `native check` on a teacher's.
 
 use crate::exercise::Key;
 use crate::typed::{self, Reading};
@@ -25,7 +26,8 @@ const MOST_EXPLANATION_LETTERS: usize = 360;
 /// The first fault of a single variant, or else those that only show over all seeds.
 pub fn faults(exercise: &Exercise, entry: &Entry, seeds: u64) -> Vec<LineError> {
     let mut variants = Vec::new();
-    let mut telling = BTreeMap::<String, usize>::new();
+    // For each place in the texts, in how many variants the right answer is there.
+    let mut giveaways = BTreeMap::<String, usize>::new();
     for seed in 1..=seeds {
         let checked = exercise.variant(entry, seed).and_then(|variant| {
             check_answers(exercise, &variant)?;
@@ -36,71 +38,75 @@ pub fn faults(exercise: &Exercise, entry: &Entry, seeds: u64) -> Vec<LineError> 
             Err((line, why)) => return vec![(line, format!("with seed {seed}: {why}"))],
         };
         for place in places_of_answer(&variant, &texts) {
-            *telling.entry(place).or_default() += 1;
+            *giveaways.entry(place).or_default() += 1;
         }
         variants.push(variant);
     }
     let is_often = |count: usize| count as f64 > MOST_LUCK * seeds as f64;
-    let told = telling.iter().filter(|(_, count)| is_often(**count));
-    let mut all: Vec<_> =
-        told.map(|(place, _)| format!("the answer can be read off {place}")).collect();
-    let mostly_right = variants
-        .iter()
-        .find(|one| is_often(variants.iter().filter(|it| it.accepts(one.right.answer)).count()));
-    all.extend(
-        mostly_right
-            .map(|it| format!("the answer hardly varies: “{}” is mostly right", it.right.words)),
-    );
-    let different = variants
-        .iter()
-        .map(|it| link::write(&it.right.run.attempt.link))
-        .collect::<BTreeSet<_>>()
-        .len();
-    if different < LEAST_VARIANTS {
-        all.push(format!("{seeds} seeds give only {different} different runs; draw more numbers"));
+    let mut faults = Vec::new();
+    for (place, count) in &giveaways {
+        if is_often(*count) {
+            faults.push(format!("the answer can be read off {place}"));
+        }
     }
-    all.into_iter().map(|why| exercise.question.error(why)).collect()
+
+    let times_right = |answer| variants.iter().filter(|variant| variant.accepts(answer)).count();
+    let mostly_right = variants.iter().find(|variant| is_often(times_right(variant.right.answer)));
+    if let Some(variant) = mostly_right {
+        faults.push(format!("the answer hardly varies: “{}” is mostly right", variant.right.words));
+    }
+
+    let links: BTreeSet<_> =
+        variants.iter().map(|variant| link::write(&variant.right.run.attempt.link)).collect();
+    let different = links.len();
+    if different < LEAST_VARIANTS {
+        faults
+            .push(format!("{seeds} seeds give only {different} different runs; draw more numbers"));
+    }
+    faults.into_iter().map(|why| exercise.question.error(why)).collect()
 }
 
+/// Checks that the formulas for paper give the model's answer, and that the typical mistakes do
+/// not.
 fn check_answers(exercise: &Exercise, variant: &Variant) -> Result<(), LineError> {
     let right = variant.in_words(variant.right.answer);
     for (line, answer) in exercise.all(Key::OnPaper).zip(&variant.on_paper) {
         if !variant.accepts(*answer) {
-            return Err(line.error(format!(
-                "this gives {}, but the model {right}",
-                variant.in_words(*answer)
-            )));
+            let given = variant.in_words(*answer);
+            return Err(line.error(format!("this gives {given}, but the model {right}")));
         }
     }
     for (line, (answer, _)) in exercise.all(Key::Mistake).zip(&variant.mistakes) {
         if variant.accepts(*answer) {
-            return Err(line.error(format!(
-                "this mistake gives {}, which counts as right",
-                variant.in_words(*answer)
-            )));
+            let given = variant.in_words(*answer);
+            return Err(line.error(format!("this mistake gives {given}, which counts as right")));
         }
     }
-    let changes = variant
-        .candidates
-        .windows(2)
-        .filter(|pair| pair[0].meets_goal != pair[1].meets_goal)
-        .count();
-    let different =
-        variant.candidates.iter().map(|candidate| &candidate.words).collect::<BTreeSet<_>>().len();
-    let why = match variant.question_kind {
-        QuestionKind::Choice if different < variant.candidates.len() => {
-            "two answers have the same words".into()
+    check_candidates(variant, &right).map_err(|why| exercise.question.error(why))
+}
+
+/// `right` is the right answer as the page shows it.
+fn check_candidates(variant: &Variant, right: &str) -> Result<(), String> {
+    let candidates = &variant.candidates;
+    if variant.question_kind == QuestionKind::Choice {
+        let wordings: BTreeSet<_> = candidates.iter().map(|candidate| &candidate.words).collect();
+        if wordings.len() < candidates.len() {
+            return Err("two answers have the same words".into());
         }
-        QuestionKind::Choice => return Ok(()),
-        _ if changes > 2 => "the values that meet the goal have gaps between them".into(),
-        _ if !is_accepted(variant, &right) => {
-            format!(
-                "the answer is shown as {right}, which would count as wrong; add a line “Within”"
-            )
-        }
-        _ => return Ok(()),
-    };
-    Err(exercise.question.error(why))
+        return Ok(());
+    }
+
+    // One unbroken range of good values has at most two ends.
+    let ends = candidates.windows(2).filter(|pair| pair[0].meets_goal != pair[1].meets_goal);
+    if ends.count() > 2 {
+        return Err("the values that meet the goal have gaps between them".into());
+    }
+    if !is_accepted(variant, right) {
+        return Err(format!(
+            "the answer is shown as {right}, which would count as wrong; add a line “Within”"
+        ));
+    }
+    Ok(())
 }
 
 /// What a reader sees or hears before answering. Fails if the words point at a thing that is not
@@ -124,17 +130,13 @@ fn seen_texts(
     for screen in Screen::OPENING {
         let scene = before.scene(&mut *player, screen);
         let is_drawn = |thing: &str| {
-            scene.hits().any(|(_, hit)| hit.subject.is_some_and(|it| it.word() == thing))
+            scene.hits().any(|(_, hit)| hit.subject.is_some_and(|subject| subject.word() == thing))
         };
-        if let Some((_, thing)) = variant
-            .candidates
-            .iter()
-            .filter_map(|it| it.thing())
-            .find(|(_, thing)| !is_drawn(thing))
-        {
-            return Err(exercise
-                .question
-                .error(format!("“{thing}” cannot be pointed at on {}", screen.name)));
+        for (_, thing) in variant.candidates.iter().filter_map(|candidate| candidate.thing()) {
+            if !is_drawn(thing) {
+                let why = format!("“{thing}” cannot be pointed at on {}", screen.name);
+                return Err(exercise.question.error(why));
+            }
         }
         texts.extend(scene.shapes().filter_map(|shape| match shape {
             Shape::Text { text, size, .. } if *size > 0.0 => Some(text.clone()),
@@ -144,13 +146,13 @@ fn seen_texts(
     Ok(texts)
 }
 
+/// The first object that a text links to, as in `[Cedar](server-1)`, and that the run lacks.
 fn missing_thing<'a>(text: &'a str, run: &dyn Player) -> Option<&'a str> {
+    let exists = |thing: &str| {
+        run.parse_subject(thing).is_some_and(|subject| run.subject_name(subject).is_some())
+    };
     pieces(text).into_iter().find_map(|piece| match piece {
-        Piece::About(_, thing)
-            if run.parse_subject(thing).and_then(|it| run.subject_name(it)).is_none() =>
-        {
-            Some(thing)
-        }
+        Piece::About(_, thing) if !exists(thing) => Some(thing),
         _ => None,
     })
 }
@@ -171,9 +173,7 @@ fn places_of_answer(variant: &Variant, texts: &[String]) -> BTreeSet<String> {
     let mut counts = BTreeMap::<String, usize>::new();
     for text in texts {
         for (before, answer) in answers_in(variant, text) {
-            let mut words: Vec<_> =
-                before.split(|it: char| !it.is_alphabetic()).filter(|it| it.len() > 1).collect();
-            let words = words.split_off(words.len().saturating_sub(2)).join(" ");
+            let words = last_two_words(before);
             let count = counts.entry(words.clone()).or_default();
             *count += 1;
             if variant.accepts(answer) {
@@ -184,50 +184,67 @@ fn places_of_answer(variant: &Variant, texts: &[String]) -> BTreeSet<String> {
     places
 }
 
-/// All in a text that could be copied as an answer, each with the text before it.
+fn last_two_words(text: &str) -> String {
+    let words: Vec<_> =
+        text.split(|c: char| !c.is_alphabetic()).filter(|word| word.len() > 1).collect();
+    words[words.len().saturating_sub(2)..].join(" ")
+}
+
+/// Everything in a text that could be copied as an answer, each with the text before it.
 fn answers_in<'a>(variant: &Variant, text: &'a str) -> Vec<(&'a str, Answer)> {
     let mut all = Vec::new();
     for (at, _) in text.char_indices() {
         let (before, rest) = text.split_at(at);
-        if before.ends_with(|it: char| it.is_alphanumeric() || ".,".contains(it)) {
-            continue;
-        }
-        if variant.question_kind == QuestionKind::Choice {
-            let stands_here =
-                |words: String| rest.starts_with(&words) && reveals_answer(rest, &words);
-            let option =
-                variant.candidates.iter().find(|it| stands_here(variant.in_words(it.answer)));
-            all.extend(option.map(|it| (before, it.answer)));
-        } else if rest.starts_with(|it: char| it.is_ascii_digit()) {
-            let digits = rest
-                .split(|it: char| !it.is_ascii_digit() && !".,".contains(it))
-                .next()
-                .unwrap_or_default();
-            let number = Number::parse(digits.trim_end_matches(['.', ',']), Separators::Printed);
-            all.extend(number.map(|it| (before, Answer::Number(it.value))));
+        let is_inside_word = before.ends_with(|c: char| c.is_alphanumeric() || ".,".contains(c));
+        if !is_inside_word && let Some(answer) = answer_at_start(variant, rest) {
+            all.push((before, answer));
         }
     }
     all
+}
+
+/// The option or the number with which a text begins.
+fn answer_at_start(variant: &Variant, text: &str) -> Option<Answer> {
+    if variant.question_kind == QuestionKind::Choice {
+        let mut options = variant.candidates.iter().map(|candidate| candidate.answer);
+        return options.find(|option| {
+            let words = variant.in_words(*option);
+            text.starts_with(&words) && reveals_answer(text, &words)
+        });
+    }
+
+    if !text.starts_with(|c: char| c.is_ascii_digit()) {
+        return None;
+    }
+    let digits = text.split(|c: char| !c.is_ascii_digit() && !".,".contains(c)).next()?;
+    let number = Number::parse(digits.trim_end_matches(['.', ',']), Separators::Printed).ok()?;
+    Some(Answer::Number(number.value))
 }
 
 /// What we ask of our own exercises besides: they are complete and short, and cover the article's
 /// things to remember.
 pub fn faults_of_topic(exercises: &[Exercise], entry: &Entry) -> Vec<String> {
     let outline = Outline::of((entry.lessons)());
-    let things: Vec<_> = outline.main.iter().flat_map(remember::takeaways).collect();
-    let unasked = things
-        .iter()
-        .filter(|thing| exercises.iter().all(|exercise| exercise.remembers != thing.name));
-    let mut all: Vec<_> =
-        unasked.map(|thing| format!("no exercise has “Remember: `{}`”", thing.name)).collect();
+    let takeaways: Vec<_> = outline.main.iter().flat_map(remember::takeaways).collect();
+
+    let mut all = Vec::new();
+    for takeaway in &takeaways {
+        if !exercises.iter().any(|exercise| exercise.remembers == takeaway.name) {
+            all.push(format!("no exercise has “Remember: `{}`”", takeaway.name));
+        }
+    }
+
     let lessons = outline.main.iter().map(|lesson| lesson.slug).collect::<Vec<_>>().join(", ");
     let not_taught = format!(
         "“Taught in” must name a step on the article’s first page, whose lessons are: {lessons}. \
          Deeper lessons and skipped steps have no exercises"
     );
-    let names = things.iter().map(|thing| thing.name.as_str()).collect::<Vec<_>>().join(", ");
-    let not_remembered =
-        format!("“Remember” must name an item under “What to remember”; there are: {names}");
+    let names: Vec<_> = takeaways.iter().map(|takeaway| takeaway.name.as_str()).collect();
+    let not_remembered = format!(
+        "“Remember” must name an item under “What to remember”; there are: {}",
+        names.join(", ")
+    );
+
     for exercise in exercises {
         let mut demand = |is_so: bool, why: &str| {
             if !is_so {
@@ -236,14 +253,13 @@ pub fn faults_of_topic(exercises: &[Exercise], entry: &Entry) -> Vec<String> {
         };
         let taught_in = exercise.taught_in.as_ref();
         let step = taught_in.and_then(|(slug, step)| {
-            outline.main.iter().find(|it| it.slug == slug)?.steps.get(*step)
+            outline.main.iter().find(|lesson| lesson.slug == slug)?.steps.get(*step)
         });
         demand(step.is_some_and(|step| step.is_told()), &not_taught);
-        demand(things.iter().any(|thing| thing.name == exercise.remembers), &not_remembered);
-        demand(
-            exercises.iter().filter(|it| it.origin == exercise.origin).count() == 1,
-            "another file has its name",
-        );
+        demand(names.contains(&exercise.remembers.as_str()), &not_remembered);
+        let same_name = exercises.iter().filter(|other| other.origin == exercise.origin);
+        demand(same_name.count() == 1, "another file has its name");
+
         let Ok(variant) = exercise.variant(entry, 1) else { continue };
         let letters = |text: &str| prose::blocks::plain(text, &[]).chars().count();
         demand(

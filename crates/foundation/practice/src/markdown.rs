@@ -1,4 +1,6 @@
-//! Reads an exercise from Markdown.
+//! Reads an exercise from Markdown. The file has, in this order: a title, a list of `- Key: value`
+//! lines, the question as a quotation, numbered answers if it is a choice, a second such list, and
+//! the explanation. An error is a line number and a message.
 
 use crate::exercise::{Exercise, Key, Origin, Template};
 use explainer::lesson::draft::LineError;
@@ -15,9 +17,14 @@ const USUAL_SECONDS: u32 = 60;
 /// its text.
 pub fn is_exercise(text: &str) -> bool {
     let lines = lines_of(text);
-    let is_version =
-        |line: &Line| line.after(Key::Exercise.name()).is_some_and(|it| it.parse::<u32>().is_ok());
-    lines.iter().any(is_version) && !lines.iter().any(|line| line.heading("##").is_some())
+    let has_version = lines.iter().any(|line| version_in(line).is_some());
+    let has_sections = lines.iter().any(|line| line.heading("##").is_some());
+    has_version && !has_sections
+}
+
+/// The number in a line such as `- Exercise: 1`.
+fn version_in(line: &Line) -> Option<u32> {
+    line.after(Key::Exercise.name())?.parse().ok()
 }
 
 /// Reads a teacher's own exercise. Mistakes in its formulas and runs show when a variant is drawn.
@@ -55,30 +62,22 @@ pub(crate) fn parse(text: &str, origin: Origin, topic: &str) -> Result<Exercise,
     let options = read_options(&mut rest)?;
     read_list(&mut rest, &mut lines)?;
     let explanation = read_explanation(rest, all.len())?;
-    let question = Template { line: first.number, text: question };
-    let title = title.into();
-    let topic = topic.into();
-    let seconds = USUAL_SECONDS;
-    let remembers = String::new();
-    described(Exercise {
+    with_fixed_properties(Exercise {
         origin,
-        title,
-        topic,
-        seconds,
+        title: title.into(),
+        topic: topic.into(),
+        seconds: USUAL_SECONDS,
         taught_in: None,
-        remembers,
+        remembers: String::new(),
         lines,
-        question,
+        question: Template { line: first.number, text: question },
         options,
         explanation,
     })
 }
 
 fn check_version(lines: &[Line]) -> Result<(), LineError> {
-    match lines
-        .iter()
-        .find_map(|line| Some((line, line.after(Key::Exercise.name())?.parse::<u32>().ok()?)))
-    {
+    match lines.iter().find_map(|line| Some((line, version_in(line)?))) {
         Some((_, FORMAT)) => Ok(()),
         None | Some((_, 0)) => {
             Err((1, format!("write “- Exercise: {FORMAT}” under the title: the format’s version")))
@@ -88,10 +87,12 @@ fn check_version(lines: &[Line]) -> Result<(), LineError> {
     }
 }
 
+/// The text that begins with `first`, and may continue on the following lines.
 fn wrapped(line: Line, first: &str, rest: &mut Lines) -> Template {
     Template { line: line.number, text: rest.continued(first, is_wrapped) }
 }
 
+/// Splits a line of the form `- Key: value`.
 fn keyed(line: Line<'_>) -> Option<(Key, &str)> {
     Key::ALL.iter().find_map(|(key, name)| Some((*key, line.after(name)?)))
 }
@@ -101,8 +102,8 @@ fn read_list(rest: &mut Lines, lines: &mut Vec<(Key, Template)>) -> Result<(), L
     while let Some((line, item)) = rest.take(|line| line.item().or(line.after(Key::Answer.name())))
     {
         let Some((key, value)) = keyed(line) else {
-            let (name, known) =
-                (item.split(':').next().unwrap_or(item), Key::ALL.map(|(_, name)| name).join(", "));
+            let name = item.split(':').next().unwrap_or(item);
+            let known = Key::ALL.map(|(_, name)| name).join(", ");
             return line.error(format!(
                 "an exercise has no line “{}”: the lines are {known}",
                 link::shorten(name)
@@ -127,7 +128,8 @@ fn read_options(rest: &mut Lines) -> Result<Vec<(Template, Option<Template>)>, L
                 .error(format!("a question may have {MOST_OPTIONS} answers; remove this one"));
         }
         let option = wrapped(line, first, rest);
-        let remark = rest.take(|line| line.item().filter(|_| keyed(line).is_none()));
+        // A list item under an answer is its remark, unless it begins the second list.
+        let remark = rest.take(|line| if keyed(line).is_some() { None } else { line.item() });
         options.push((option, remark.map(|(line, first)| wrapped(line, first, rest))));
     }
     Ok(options)
@@ -135,11 +137,9 @@ fn read_options(rest: &mut Lines) -> Result<Vec<(Template, Option<Template>)>, L
 
 fn read_explanation(mut rest: Lines, last_line: usize) -> Result<Template, LineError> {
     let line = Lines(rest.0).any().map_or(last_line, |line| line.number);
-    let stray = rest
-        .0
-        .iter()
-        .copied()
-        .find(|line| !line.is_code && line.item().is_some() && keyed(*line).is_some());
+    let is_property =
+        |line: &Line| !line.is_code && line.item().is_some() && keyed(*line).is_some();
+    let stray = rest.0.iter().copied().find(is_property);
     let text = rest.text();
     match stray.or(rest.any()) {
         Some(line) => line.error("this line is out of place; the explanation comes last"),
@@ -151,7 +151,7 @@ fn read_explanation(mut rest: Lines, last_line: usize) -> Result<Template, LineE
 }
 
 /// Applies the lines that are the same in every variant.
-fn described(mut exercise: Exercise) -> Result<Exercise, LineError> {
+fn with_fixed_properties(mut exercise: Exercise) -> Result<Exercise, LineError> {
     let run = exercise.require(Key::Run)?;
     let in_run = run.code().split_once("#/").and_then(|(_, link)| link.split('?').next());
     let topic =
@@ -167,9 +167,9 @@ fn described(mut exercise: Exercise) -> Result<Exercise, LineError> {
         exercise.seconds = (takes / SECOND) as u32;
     }
     if let Some(line) = exercise.get(Key::TaughtIn) {
-        let named = link::parse(&format!("#/?lesson={}", line.code())).0.lesson;
+        let (link, _complaints) = link::parse(&format!("#/?lesson={}", line.code()));
         let (lesson, number) =
-            named.ok_or(line.error("write a lesson and a step, such as `majority.2`"))?;
+            link.lesson.ok_or(line.error("write a lesson and a step, such as `majority.2`"))?;
         exercise.taught_in = Some((lesson, number - 1));
     }
     exercise.remembers = exercise.get(Key::Remember).map_or("", Template::code).into();

@@ -1,4 +1,5 @@
-//! A run of an exercise, and its picture.
+//! The simulation of an exercise, and its picture. An exercise has up to two: the run that decides
+//! the answer, and a still picture that is shown with the question.
 
 use crate::bindings::{Bindings, Style};
 use crate::exercise::{Exercise, Key};
@@ -10,10 +11,12 @@ use explainer::{Entry, Parts, Picture, Player, View, handout, revision};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Run {
-    /// It plays from the moment of its link until it rests.
+    /// The link, and the time until which it plays.
     pub attempt: Attempt,
     pub picture: Picture,
+    /// The keys of the picture's optional layers.
     parts: Vec<String>,
+    /// The number of the line with the link, for error messages.
     line: usize,
 }
 
@@ -42,6 +45,7 @@ impl Run {
         let run = match exercise.get(Key::Before) {
             Some(line) if line.code() == "none" => return Ok(None),
             Some(_) => Key::Before,
+            // A run that contains the student's answer cannot be shown before it is given.
             None if exercise.require(Key::Run)?.text.contains("{tried") => return Ok(None),
             None => Key::Run,
         };
@@ -49,8 +53,8 @@ impl Run {
             .map(Some)
     }
 
-    /// Each line means what the line with the given name does in a lesson's step. The first has the
-    /// link.
+    /// Builds the run as a lesson's step. `lines` pairs each of the exercise's keys with the name
+    /// of the step's property that it sets. The first pair is that of the link.
     fn of_lines(
         exercise: &Exercise,
         lines: &[(Key, &str)],
@@ -65,8 +69,11 @@ impl Run {
             }
         }
         let line = exercise.require(lines[0].0)?.line;
-        refuse(&link::parse(&format!("#/?{}", step.state)).1, line)?;
-        let mut attempt = Attempt::new(revision::opened(entry.meta, &step.link()).0, step.until);
+        let (_, complaints) = link::parse(&format!("#/?{}", step.state));
+        refuse(&complaints, line)?;
+
+        let (link, _notice) = revision::opened(entry.meta, &step.link());
+        let mut attempt = Attempt::new(link, step.until);
         // Of two values for one setting, the later counts.
         for (key, value) in std::mem::take(&mut attempt.link.parts) {
             attempt.set(&key, &value);
@@ -103,8 +110,10 @@ impl Run {
     }
 }
 
+/// Turns the first complaint about a link into an error of this line.
 fn refuse(complaints: &[link::Complaint], line: usize) -> Result<(), LineError> {
-    complaints
-        .first()
-        .map_or(Ok(()), |first| Err((line, format!("in the run, {}: {}", first.part, first.why))))
+    match complaints.first() {
+        Some(first) => Err((line, format!("in the run, {}: {}", first.part, first.why))),
+        None => Ok(()),
+    }
 }

@@ -1,4 +1,8 @@
 //! Makes a variant: draws the numbers, and runs the model to find the answer.
+//!
+//! There are three ways to find it. `Answer: formula` reads it off one run's readouts. `Answer:
+//! smallest of 1..9` runs the model once for each value, which the link gets as `{tried}`, and
+//! tests the `Goal`. Numbered answers are tried in the same way.
 
 use crate::bindings::{Bindings, Style};
 use crate::exercise::{Exercise, Key, Template};
@@ -9,7 +13,7 @@ use explainer::lesson::draft::LineError;
 use explainer::lesson::properties::key_and_rest;
 use sim::random::stream;
 
-/// Each value takes a run.
+/// The most values that are tried. Each takes a simulation.
 const MOST_TRIED: usize = 24;
 
 /// Which of the candidates that meet the goal is right.
@@ -26,7 +30,7 @@ const SEARCHES: [(&str, Wanted); 3] = [
     ("one of ", Wanted::Only),
 ];
 
-/// A candidate, with the names of its run.
+/// A candidate answer, with the drawn numbers and the readouts at the end of its run.
 type Trial = (Candidate, Bindings);
 
 struct Solver<'a> {
@@ -53,6 +57,7 @@ impl Exercise {
         };
         let mut variant = solver.solve()?;
         if variant.question_kind == QuestionKind::Choice && !variant.is_pointed_at() {
+            // A Fisher–Yates shuffle, so that the right option is not always in the same place.
             let mut random = stream(seed, "options");
             for last in 1..variant.candidates.len() {
                 variant.candidates.swap(last, random.below(last as u32 + 1) as usize);
@@ -62,6 +67,7 @@ impl Exercise {
     }
 }
 
+/// An optional line with its gaps filled, or an empty text.
 fn prose(line: Option<&Template>, numbers: &Bindings) -> Result<String, LineError> {
     line.map_or(Ok(String::new()), |line| numbers.fill(line, Style::Prose))
 }
@@ -121,7 +127,7 @@ impl Solver<'_> {
         Ok((question_kind, wanted, self.try_values(&line.with_text(values))?))
     }
 
-    /// A line that would have no effect is a mistake.
+    /// Fails if the exercise has one of these lines, which would have no effect with `what`.
     fn refuse(&self, keys: &[Key], what: &str) -> Result<(), LineError> {
         let line = keys.iter().find_map(|key| self.exercise.get(*key));
         line.map_or(Ok(()), |line| Err(line.error(format!("this line does not go with {what}"))))
@@ -137,23 +143,16 @@ impl Solver<'_> {
         let ended = self.numbers.with_run(&*run.open(self.entry)?);
         let value = ended.number(formula)?;
         let caption = prose(self.exercise.get(Key::Caption), &ended)?;
-        Ok((
-            Candidate {
-                answer: Answer::Number(value),
-                words: self.in_words(value),
-                run,
-                caption,
-                meets_goal: true,
-            },
-            ended,
-        ))
+        let answer = Answer::Number(value);
+        let words = self.in_words(value);
+        Ok((Candidate { answer, words, run, caption, meets_goal: true }, ended))
     }
 
     fn try_values(&self, list: &Template) -> Result<Vec<Trial>, LineError> {
         let texts = self.numbers.values(list)?;
         let values: Vec<f64> = texts
             .iter()
-            .map(|it| self.numbers.number(&list.with_text(it)))
+            .map(|text| self.numbers.number(&list.with_text(text)))
             .collect::<Result<_, _>>()?;
         if values.len() > MOST_TRIED || !values.is_sorted() {
             return Err(
@@ -162,12 +161,9 @@ impl Solver<'_> {
         }
         let mut trials = Vec::new();
         for value in values {
-            trials.push(self.trial(
-                Answer::Number(value),
-                self.in_words(value),
-                &formatting::exact(value),
-                &trials,
-            )?);
+            let tried = formatting::exact(value);
+            let trial = self.trial(Answer::Number(value), self.in_words(value), &tried, &trials)?;
+            trials.push(trial);
         }
         Ok(trials)
     }
@@ -189,6 +185,7 @@ impl Solver<'_> {
         Ok(trials)
     }
 
+    /// Runs the model with `tried` in place of `{tried}`, unless an earlier trial has the same run.
     fn trial(
         &self,
         answer: Answer,
@@ -215,13 +212,14 @@ impl Solver<'_> {
             (Wanted::Smallest, [right, ..])
             | (Wanted::Largest, [.., right])
             | (Wanted::Only, [right]) => Ok(right),
-            _ => Err(self
-                .exercise
-                .require(Key::Goal)?
-                .error(format!("{} answers meet the goal, and one must", good.len()))),
+            _ => {
+                let goal = self.exercise.require(Key::Goal)?;
+                Err(goal.error(format!("{} answers meet the goal, and one must", good.len())))
+            }
         }
     }
 
+    /// Reads `Within: 2` or `Within: 10%`.
     fn tolerance(&self, right: Answer) -> Result<f64, LineError> {
         let (Some(line), Answer::Number(right)) = (self.exercise.get(Key::Within), right) else {
             return Ok(0.0);
@@ -245,6 +243,7 @@ impl Solver<'_> {
             .ok_or_else(|| formula.error("this must give the number of one of the answers"))
     }
 
+    /// Each typical wrong answer with its remark: the lines `Mistake`, and the wrong options.
     fn mistakes(
         &self,
         trials: &[Trial],

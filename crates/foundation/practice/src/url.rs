@@ -51,16 +51,21 @@ pub fn named(link: &Link, ours: &[Exercise]) -> Result<Vec<Exercise>, String> {
     Ok(all)
 }
 
+/// Unpacks a teacher's own exercise.
 fn own(packed: &str) -> Result<Exercise, String> {
     crate::read(&link::packed::unpack(packed)?)
         .map_err(|(line, why)| format!("line {line} of the exercise: {why}"))
 }
 
+/// The built-in exercises for a list of topics and exercise ids, separated by commas.
 fn listed(names: &str, ours: &[Exercise]) -> Result<Vec<Exercise>, String> {
     let mut all = Vec::new();
     for name in names.split(',').map(str::trim) {
-        let found: Vec<_> =
-            ours.iter().filter(|it| it.topic == name || it.id() == Some(name)).cloned().collect();
+        let found: Vec<_> = ours
+            .iter()
+            .filter(|exercise| exercise.topic == name || exercise.id() == Some(name))
+            .cloned()
+            .collect();
         if found.is_empty() {
             return Err(format!("there is no exercise for “{}”", link::shorten(name)));
         }

@@ -20,7 +20,7 @@ pub struct Variant {
     pub right: Candidate,
     /// A number is right if it is at most this far from the right one.
     pub tolerance: f64,
-    /// What honest calculations give.
+    /// The results of the formulas that a student could use on paper. Each must be accepted.
     pub on_paper: Vec<Answer>,
     /// The usual mistakes, each with what the reader is told.
     pub mistakes: Vec<(Answer, String)>,
@@ -76,11 +76,12 @@ impl Variant {
 
     /// What a reader is told who has made one of the usual mistakes.
     pub fn remark(&self, answer: Answer) -> Option<&str> {
-        let made = self
-            .mistakes
-            .iter()
-            .find(|(mistake, _)| is_near(answer, *mistake, self.tolerance_around(*mistake)));
-        if self.accepts(answer) { None } else { made.map(|(_, remark)| &**remark) }
+        if self.accepts(answer) {
+            return None;
+        }
+        let is_made = |mistake: Answer| is_near(answer, mistake, self.tolerance_around(mistake));
+        let (_, remark) = self.mistakes.iter().find(|(mistake, _)| is_made(*mistake))?;
+        Some(remark)
     }
 
     /// The tolerance, scaled from the right number to a mistaken one.
@@ -98,7 +99,7 @@ impl Variant {
         match answer {
             Answer::Number(value) => with_unit(value, &self.unit),
             Answer::Option(_) => {
-                self.candidate(answer).map(|it| plain(&it.words, &[])).unwrap_or_default()
+                self.candidate(answer).map(|option| plain(&option.words, &[])).unwrap_or_default()
             }
         }
     }
@@ -125,7 +126,7 @@ pub(crate) fn followed_by_unit(shown: String, unit: &str) -> String {
     shown + gap + &unit
 }
 
-/// A unit such as “Gbit/s” is no plural.
+/// “key” for “keys”, by the rule of readouts' labels. A symbol such as “Gbit/s” stays as it is.
 pub(crate) fn singular(unit: &str) -> String {
     let is_words = unit.chars().all(|letter| letter.is_lowercase() || letter == ' ');
     if is_words { Readout::count("", 1, unit).label } else { unit.into() }

@@ -4,8 +4,8 @@ use explainer::{ActionButton, Player};
 
 #[derive(Debug, PartialEq)]
 pub enum Action {
-    /// The first of these that the topic offers at the moment: a whole action or its name, each
-    /// with a label or none.
+    /// Alternatives, of which the first that is possible at the moment becomes the button. Each is
+    /// an action (`crash(2)`, or `crash` for any), and a label (empty for the topic's own).
     Offered(Vec<(&'static str, &'static str)>),
     /// An action for which the topic has no button.
     Fixed {
@@ -33,6 +33,8 @@ pub struct Button {
 }
 
 impl Action {
+    /// `target` is `another-sample`, `name(_)` for a text field, or alternatives such as
+    /// `crash|restart`. Their labels are separated by `|` too.
     pub(crate) fn read(target: &'static str, label: &'static str) -> Action {
         if target == "another-sample" {
             return Action::AnotherSample { label };
@@ -60,8 +62,9 @@ fn first_offered(choices: &[(&str, &str)], offered: &[ActionButton]) -> Button {
     for &(wanted, label) in choices {
         let fitting = offered
             .iter()
-            .filter(|it| it.act == wanted || it.act.split('(').next() == Some(wanted));
-        if let Some(found) = fitting.min_by_key(|it| it.subject.is_some()) {
+            .filter(|button| button.act == wanted || button.act.split('(').next() == Some(wanted));
+        // Prefer a general button to one that belongs to an object in the picture.
+        if let Some(found) = fitting.min_by_key(|button| button.subject.is_some()) {
             let label = if label.is_empty() { &found.label } else { label };
             return Button { label: label.into(), command: Some(Command::Act(found.act.clone())) };
         }

@@ -1,4 +1,7 @@
 //! What a setting does to a question's results, as numbers and words.
+//!
+//! A chart has one `Series` for each result. Its horizontal axis has a few *stops*: the values of
+//! the setting that are simulated.
 
 use crate::{Metric, Nature, Point, Scale, Setting, Shape, sentence};
 
@@ -23,12 +26,14 @@ impl Cell {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Series {
     pub metric: &'static Metric,
+    /// What the author expects of the curve, such as that it rises.
     pub shapes: Vec<&'static Shape>,
     /// One for each stop.
     pub cells: Vec<Cell>,
     /// Whether each cell is the one run that the picture shows at that stop.
     pub is_of_picture: bool,
-    /// A rough curve is drawn, but an early number, or “none seen”, would pass for the result.
+    /// Whether all runs are done. Until then the curve is drawn without numbers, because a reader
+    /// would take an early number for the result.
     pub is_final: bool,
 }
 
@@ -37,9 +42,12 @@ impl Series {
         Some(self.cells.get(stop)?.point()?.mean)
     }
 
+    /// The label of one point.
     pub fn text(&self, stop: usize) -> String {
+        // An average of zero failures does not prove that there can be none.
         let may_hide_failures = self.metric.nature == Nature::Failure && !self.is_of_picture;
-        match self.cells.get(stop).filter(|_| self.is_final) {
+        let cell = if self.is_final { self.cells.get(stop) } else { None };
+        match cell {
             None | Some(Cell::Pending) => "…".into(),
             Some(Cell::Missing) => "no result".into(),
             Some(Cell::Measured { point, can_fail }) if point.mean == 0.0 && may_hide_failures => {
@@ -54,7 +62,9 @@ impl Series {
         let above_floor = |stop| Some(self.mean(stop)? - self.metric.floor.value);
         let values: Option<Vec<f64>> = (0..self.cells.len()).map(above_floor).collect();
         let holds = |shape: &Shape| {
-            values.as_ref().is_some_and(|it| shape.holds(it, &|word| scale.position_of(word)))
+            values
+                .as_ref()
+                .is_some_and(|values| shape.holds(values, &|word| scale.position_of(word)))
         };
         self.shapes.iter().copied().filter(|shape| !holds(shape)).collect()
     }
@@ -77,9 +87,8 @@ impl Chart {
     /// The author's sentence with its numbers, if the complete chart bears it out. `**` encloses
     /// its bold part.
     pub fn sentence(&self) -> Option<String> {
-        if !self.is_complete()
-            || self.series.iter().any(|it| !it.contradicted(&self.scale).is_empty())
-        {
+        let is_contradicted = |series: &Series| !series.contradicted(&self.scale).is_empty();
+        if !self.is_complete() || self.series.iter().any(is_contradicted) {
             return None;
         }
         sentence::filled(&self.setting.sentence, &|placeholder| sentence::number(self, placeholder))
@@ -87,7 +96,10 @@ impl Chart {
 
     /// Each result with its number at one stop.
     pub fn values_at(&self, stop: usize) -> String {
-        self.series.iter().map(|it| format!("{}: {}. ", it.metric.label, it.text(stop))).collect()
+        self.series
+            .iter()
+            .map(|series| format!("{}: {}. ", series.metric.label, series.text(stop)))
+            .collect()
     }
 
     /// All numbers of one series, for screen readers.

@@ -1,9 +1,12 @@
 //! Simulates the points of a chart. A job is plain text and its results are numbers, so a worker
 //! can do it.
+//!
+//! Each point is a `Trial`. The job goes through its trials in *rounds*, each with another seed, so
+//! that a rough curve appears early and then becomes more precise.
 
 use explainer::settings::SAMPLE_KEY;
 use explainer::sweep::Samples;
-use explainer::{Entry, Opening, Player, Readout, handout};
+use explainer::{Entry, KeyResult, Opening, Player, Readout, handout};
 use link::Link;
 
 /// One readout of one link.
@@ -34,8 +37,14 @@ pub struct Job {
     pub runs: usize,
     pub trials: Vec<Trial>,
     pub samples: Samples,
-    /// The latest run with its fragment and round. The next trial may read it, too.
-    current: Option<((String, u64), Stage)>,
+    /// The latest simulation. It is kept because the next trial may read another readout of it.
+    current: Option<CurrentRun>,
+}
+
+struct CurrentRun {
+    fragment: String,
+    round: u64,
+    stage: Stage,
 }
 
 impl Job {
@@ -43,10 +52,13 @@ impl Job {
         Job { entry, runs, samples: Samples::new(trials.len(), runs), trials, current: None }
     }
 
+    /// The job as a message for the worker: the number of runs, and a line for each trial.
     pub fn write(&self) -> String {
-        let lines =
-            self.trials.iter().flat_map(|trial| ["\n", &trial.readout, "\t", &trial.fragment]);
-        self.runs.to_string() + &lines.into_iter().collect::<String>()
+        let mut text = self.runs.to_string();
+        for Trial { readout, fragment } in &self.trials {
+            text += &format!("\n{readout}\t{fragment}");
+        }
+        text
     }
 
     pub fn read(entry: &'static Entry, text: &str) -> Option<Job> {
@@ -74,25 +86,27 @@ impl Job {
         self.current = None;
     }
 
+    /// Does one small piece of work for the trial with this index: begins its simulation, continues
+    /// it, or records its result.
     fn step(&mut self, index: usize, round: u64) {
         let trial = &self.trials[index];
-        let wanted = (trial.fragment.clone(), round);
-        let stage =
-            match self.current.take().filter(|(key, _)| *key == wanted).map(|(_, stage)| stage) {
-                None => Stage::Computing((self.entry.begin)(&trial.link(self.entry, round))),
-                Some(Stage::Computing(opening)) => advanced(opening),
-                Some(Stage::Computed(run)) => {
-                    self.samples
-                        .values
-                        .push(trial.read(&*run).and_then(|it| it.value).unwrap_or(f64::NAN));
-                    Stage::Computed(run)
-                }
-                Some(Stage::Refused) => {
-                    self.samples.values.push(f64::NAN);
-                    Stage::Refused
-                }
-            };
-        self.current = Some((wanted, stage));
+        let reusable =
+            self.current.take().filter(|run| run.fragment == trial.fragment && run.round == round);
+
+        let stage = match reusable.map(|run| run.stage) {
+            None => Stage::Computing((self.entry.begin)(&trial.link(self.entry, round))),
+            Some(Stage::Computing(opening)) => advanced(opening),
+            Some(Stage::Computed(run)) => {
+                let value = trial.read(&*run).and_then(|readout| readout.value);
+                self.samples.values.push(value.unwrap_or(f64::NAN));
+                Stage::Computed(run)
+            }
+            Some(Stage::Refused) => {
+                self.samples.values.push(f64::NAN);
+                Stage::Refused
+            }
+        };
+        self.current = Some(CurrentRun { fragment: trial.fragment.clone(), round, stage });
     }
 
     /// `None` before the trial's first run.
@@ -132,15 +146,12 @@ impl Trial {
 
     /// A readout, or else a key result.
     pub(crate) fn read(&self, run: &dyn Player) -> Option<Readout> {
-        run.readouts().into_iter().find(|it| it.key == self.readout).or_else(|| {
-            let it = run.key_results().into_iter().find(|it| it.id() == self.readout)?;
-            Some(Readout {
-                key: it.key,
-                value: it.value,
-                text: it.text,
-                unit: it.unit,
-                label: it.name,
-            })
-        })
+        let readout = run.readouts().into_iter().find(|readout| readout.key == self.readout);
+        if readout.is_some() {
+            return readout;
+        }
+        let KeyResult { key, value, text, unit, name, .. } =
+            run.key_results().into_iter().find(|result| result.id() == self.readout)?;
+        Some(Readout { key, value, text, unit, label: name })
     }
 }

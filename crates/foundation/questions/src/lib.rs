@@ -4,6 +4,17 @@
 //! A [`Question`] is read from Markdown. One of its settings and the user's run give a [`Scale`],
 //! and with it a [`Plan`] of simulations. A [`Job`] computes those, in a worker or in slices, and
 //! their means make the [`Chart`].
+//!
+//! One run shows what a setting does, but not what it would do at other values. So the chart
+//! simulates every value on its axis, and no number is stored. The author only declares the
+//! [`Shape`] that theory predicts, and a sentence, which is shown only while the numbers have that
+//! shape. Each point is a link of its own and is cached by that link, so none can be outdated.
+//!
+//! # Example
+//!
+//! ```test_harness
+#![doc = include_str!("../../../../tests/examples/questions.rs")]
+//! ```
 
 mod buttons;
 mod chart;
@@ -48,11 +59,11 @@ pub struct Question {
     pub title: &'static str,
     /// What links call it.
     pub name: &'static str,
-    /// The run at rest: it has ordinary traffic, and no faults.
+    /// The run before the user does anything: it has ordinary traffic, and no faults.
     pub run: Link,
     pub story: Option<Story>,
-    /// The actions that move the chart's dot, or leave it alone. Each is a whole action or its
-    /// name.
+    /// The actions after which the chart still describes the picture, so that its dot, which marks
+    /// the current value, stays visible. Each is a whole action or its name.
     pub followed_actions: Vec<&'static str>,
     /// The moment at which a chart of the picture's own run reads its results. By default, that is
     /// the end.
@@ -70,7 +81,7 @@ pub struct Question {
     pub metrics: Vec<Metric>,
 }
 
-/// Each question is read once.
+/// Each question is parsed only once and never freed, so its address identifies it.
 impl PartialEq for Question {
     fn eq(&self, other: &Question) -> bool {
         std::ptr::eq(self, other)
@@ -88,7 +99,7 @@ pub struct Setting {
     pub values: Vec<(String, &'static str)>,
     /// `None`: the chart is of the picture's own run.
     pub workload: Option<Workload>,
-    /// Stands under the chart.
+    /// Shown under the chart.
     pub note: &'static str,
     /// Only figures that authors have already made show the chart.
     pub is_chart_retired: bool,
@@ -157,6 +168,7 @@ pub fn with_retired(entry: &Entry) -> &'static [Question] {
         return questions;
     }
     let Some(text) = library::questions(entry) else { return &[] };
+    // A topic's questions live as long as the page.
     let questions = parse(text, slug).unwrap_or_default().leak();
     known.push((slug, questions));
     questions

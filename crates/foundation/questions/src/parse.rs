@@ -1,4 +1,14 @@
-//! Reads a topic's `questions.md`.
+//! Reads a topic's `questions.md`, line by line. Each line adds to the section that was begun last:
+//!
+//! ```text
+//! ## `size` How large must the cache be?
+//! - Run: `size=100`
+//! ### Result `hits` Hit ratio
+//! - Unit: %
+//! ### Setting `size=10,100,1000`
+//! - Shape: `hits` rises
+//! The sentence under the chart.
+//! ```
 
 use crate::{
     Action, Level, MOST_ITEMS, Metric, Nature, Question, Setting, Shape, Story, Unit, Workload,
@@ -41,8 +51,8 @@ impl Parser {
             .questions
             .last_mut()
             .ok_or("begin with a question, such as ## `size` How large?")?;
-        if let Some(heading) =
-            line.strip_prefix("### Result ").filter(|_| question.settings.is_empty())
+        if let Some(heading) = line.strip_prefix("### Result ")
+            && question.settings.is_empty()
         {
             let (name, label) = code_and_rest(heading)?;
             question.metrics.push(Metric { name, readout: name, label, ..Metric::default() });
@@ -101,6 +111,7 @@ fn code_and_rest(text: Text) -> Result<(Text, Text), String> {
     Ok((code, rest.trim()))
 }
 
+/// Reads `` `key` Label ``, `` `key=1..5` `` or `` `key=value:label,value:label` ``.
 fn setting(heading: Text, defaults: &Setting) -> Result<Setting, String> {
     let (target, label) = code_and_rest(heading)?;
     let (key, list) = target.split_once('=').unwrap_or((target, ""));
@@ -108,11 +119,13 @@ fn setting(heading: Text, defaults: &Setting) -> Result<Setting, String> {
         let (value, label) = item.split_once(':').unwrap_or((item, ""));
         (value.trim().to_string(), label.trim())
     };
-    let values = match list.split_once("..").map(|(low, high)| (low.parse::<i64>(), high.parse())) {
-        Some((Ok(low), Ok(high))) => {
-            (low..=high).take(MOST_VALUES + 1).map(|it| (it.to_string(), "")).collect()
-        }
-        _ => list.split_terminator(',').map(labelled).collect::<Vec<_>>(),
+    let values: Vec<_> = if let Some((low, high)) = list.split_once("..")
+        && let (Ok(low), Ok(high)) = (low.parse::<i64>(), high.parse())
+    {
+        // One value too many is enough to refuse a huge range below.
+        (low..=high).take(MOST_VALUES + 1).map(|value| (value.to_string(), "")).collect()
+    } else {
+        list.split_terminator(',').map(labelled).collect()
     };
     if values.len() > MOST_VALUES {
         return Err(format!("a setting has at most {MOST_VALUES} values"));
@@ -143,9 +156,11 @@ impl Property {
         match (self.name, self.value) {
             ("Run", _) => question.run = self.link()?,
             ("Story", value) => {
-                question.story = Some(Story { link: self.link()?, label: code_and_rest(value)?.1 })
+                let (_, label) = code_and_rest(value)?;
+                question.story = Some(Story { link: self.link()?, label });
             }
             ("Chart follows", list) => {
+                // Every second piece is between backticks.
                 question.followed_actions = list.split('`').skip(1).step_by(2).collect()
             }
             ("Read at", moment) => {
@@ -156,7 +171,7 @@ impl Property {
             ("Parts", "none") => question.parts = Some(Vec::new()),
             ("Parts", list) => {
                 question.parts =
-                    Some(list.split(',').map(|it| it.trim_matches([' ', '`'])).collect())
+                    Some(list.split(',').map(|key| key.trim_matches([' ', '`'])).collect())
             }
             ("Timeline", "yes") => question.has_timeline = true,
             ("Diagram", "yes") => question.has_diagram = true,
@@ -197,7 +212,7 @@ impl Property {
         let (name, shape) = code_and_rest(self.value)?;
         let metric = metrics
             .iter()
-            .position(|it| it.name == name)
+            .position(|metric| metric.name == name)
             .ok_or(format!("there is no result “{name}”"))?;
         setting.shapes.push((metric, Shape::read(shape)?));
         if setting.metrics().len() > MOST_ITEMS {
@@ -235,9 +250,12 @@ impl Property {
     }
 
     fn link(&self) -> Result<Link, String> {
-        let (link, complaints) =
-            link::parse(&format!("#/{}?{}", self.slug, code_and_rest(self.value)?.0.trim()));
-        complaints.first().map_or(Ok(link), |it| Err(format!("{}: {}", it.part, it.why)))
+        let (parameters, _) = code_and_rest(self.value)?;
+        let (link, complaints) = link::parse(&format!("#/{}?{}", self.slug, parameters.trim()));
+        match complaints.first() {
+            Some(complaint) => Err(format!("{}: {}", complaint.part, complaint.why)),
+            None => Ok(link),
+        }
     }
 
     fn level(&self) -> Result<Level, String> {

@@ -11,6 +11,7 @@ use explainer::words::listed;
 use explainer::{Entry, Player, SettingSpec, overlay};
 use link::Link;
 
+/// The simulations for one metric at one stop of the axis.
 #[derive(Clone, Debug, PartialEq)]
 struct CellPlan {
     typical: Trial,
@@ -40,39 +41,45 @@ impl Plan {
         {
             return None;
         }
-        let mut pictured = question.pictured_run(run);
-        pictured.parts.retain(|(key, _)| !link::figure::is_key(key) && !overlay::is_key(key));
-        // An average does not depend on the random numbers that the user happens to see.
-        let Link { slug, mut parts, .. } = question.at_rest_with_settings_of(run);
-        parts.retain(|(key, _)| {
-            key != SAMPLE_KEY && !link::figure::is_key(key) && !overlay::is_key(key)
-        });
-        let own = Link { slug, parts, seed: question.run.seed, ..Link::default() };
-        let workload = setting
-            .workload
-            .as_ref()
-            .map_or(pictured, |workload| overlaid(own.clone(), &workload.link));
+        let user_settings = link_of_settings(question, run);
+        let workload = match &setting.workload {
+            Some(workload) => overlaid(user_settings.clone(), &workload.link),
+            None => {
+                let mut pictured = question.pictured_run(run);
+                pictured.parts.retain(|(key, _)| !is_only_presentation(key));
+                pictured
+            }
+        };
+
         let cell = |metric: &Metric, stop: &Stop| {
-            let trial = |base: &Link, more: &Link| Trial {
-                fragment: link::write(&scale.applied(stop, run, overlaid(base.clone(), more))),
-                readout: metric.readout.into(),
+            let trial = |base: &Link, additions: &Link| {
+                let link = scale.applied(stop, run, overlaid(base.clone(), additions));
+                Trial { fragment: link::write(&link), readout: metric.readout.into() }
             };
-            let counterexamples = metric.counterexamples.iter().map(|it| trial(&own, it)).collect();
+            let counterexamples =
+                metric.counterexamples.iter().map(|link| trial(&user_settings, link)).collect();
             CellPlan { typical: trial(&workload, &metric.with), counterexamples }
         };
-        let column = |index: usize| {
-            (index, scale.stops.iter().map(|it| cell(&question.metrics[index], it)).collect())
-        };
-        let columns = setting.metrics().into_iter().map(column).collect();
+        let mut columns = Vec::new();
+        for index in setting.metrics() {
+            let metric = &question.metrics[index];
+            columns.push((index, scale.stops.iter().map(|stop| cell(metric, stop)).collect()));
+        }
         Some(Plan { question, setting, note: note(question, setting, run), scale, columns })
     }
 
-    /// Stop by stop, so that the metrics of one run follow each other.
+    /// All simulations, stop by stop, so that the metrics of one run follow each other.
     pub fn trials(&self) -> Vec<Trial> {
-        let cells = (0..self.scale.stops.len())
-            .flat_map(|stop| self.columns.iter().map(move |(_, it)| &it[stop]));
-        let typical = cells.clone().map(|cell| &cell.typical);
-        typical.chain(cells.flat_map(|cell| &cell.counterexamples)).cloned().collect()
+        let mut trials = Vec::new();
+        let mut counterexamples = Vec::new();
+        for stop in 0..self.scale.stops.len() {
+            for (_, cells) in &self.columns {
+                trials.push(cells[stop].typical.clone());
+                counterexamples.extend_from_slice(&cells[stop].counterexamples);
+            }
+        }
+        trials.append(&mut counterexamples);
+        trials
     }
 
     /// Each result with its trial at one stop.
@@ -97,7 +104,7 @@ impl Plan {
             Some(typical) if !typical.mean.is_finite() => Cell::Missing,
             Some(typical) => {
                 let can_fail =
-                    plan.counterexamples.iter().filter_map(point).any(|it| it.mean > 0.0);
+                    plan.counterexamples.iter().filter_map(point).any(|found| found.mean > 0.0);
                 Cell::Measured { point: typical, can_fail }
             }
         };
@@ -123,25 +130,42 @@ impl Plan {
     }
 }
 
-/// The workload's note, and those of the user's changes that the workload replaces.
+/// Whether a link's parameter only changes how a run is shown: an author's figure, names and notes.
+fn is_only_presentation(key: &str) -> bool {
+    link::figure::is_key(key) || overlay::is_key(key)
+}
+
+/// The user's settings alone, with the question's seed. An average must not depend on the random
+/// numbers that the user happens to see.
+fn link_of_settings(question: &Question, run: &dyn Player) -> Link {
+    let Link { slug, mut parts, .. } = question.at_rest_with_settings_of(run);
+    parts.retain(|(key, _)| key != SAMPLE_KEY && !is_only_presentation(key));
+    Link { slug, parts, seed: question.run.seed, ..Link::default() }
+}
+
+/// The text under the chart: the workload's note, and which of the user's changes the chart ignores
+/// because its workload sets those settings itself.
 fn note(question: &Question, setting: &Setting, run: &dyn Player) -> String {
-    let shown = |key: &str| {
+    let shown_value = |key: &str| {
         let (index, spec) = run.schema().iter().enumerate().find(|(_, spec)| spec.key == key)?;
-        Some(spec.show(
-            spec.limited_to(run.setting_limit(index)).clamp(present_value(question, run, index)),
-        ))
+        let allowed = spec.limited_to(run.setting_limit(index));
+        Some(spec.show(allowed.clamp(present_value(question, run, index))))
     };
-    let note = sentence::filled(setting.note, &shown).unwrap_or_default();
+    let note = sentence::filled(setting.note, &shown_value).unwrap_or_default();
     let Some(workload) = &setting.workload else { return note };
+
     let is_replaced = |&(index, spec): &(usize, &SettingSpec)| {
-        let value_in =
-            |link: &Link| spec.read(&link.parts.iter().find(|(key, _)| key == spec.key)?.1).ok();
+        let value_in = |link: &Link| {
+            let (_, text) = link.parts.iter().find(|(key, _)| key == spec.key)?;
+            spec.read(text).ok()
+        };
         let present = run.setting_value(index);
-        let is_ours = present == value_in(&question.run).unwrap_or(spec.default)
-            || Some(present) == question.story.as_ref().and_then(|story| value_in(&story.link));
-        spec.key != setting.key
-            && !is_ours
-            && value_in(&workload.link).is_some_and(|it| it != present)
+        let opening_value = value_in(&question.run).unwrap_or(spec.default);
+        let story_value = question.story.as_ref().and_then(|story| value_in(&story.link));
+
+        let is_changed_by_user = present != opening_value && Some(present) != story_value;
+        let workload_differs = value_in(&workload.link).is_some_and(|value| value != present);
+        spec.key != setting.key && is_changed_by_user && workload_differs
     };
     let replaced = run.schema().iter().enumerate().filter(is_replaced);
     let labels: Vec<_> = replaced.map(|(_, spec)| format!("“{}”", spec.label)).collect();

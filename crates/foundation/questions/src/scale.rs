@@ -1,5 +1,5 @@
 //! The values that a setting's control offers. They are also the points of its chart, so the dot is
-//! never interpolated.
+//! never interpolated. Each value is a *stop*, and the *dot* marks the stop that the picture shows.
 
 use crate::{Question, Setting, set_part};
 use explainer::lesson::{Control, SheetNumber};
@@ -31,13 +31,14 @@ pub struct Scale {
     pub label: String,
     /// The run's value is one of them.
     pub stops: Vec<Stop>,
+    /// The setting's highest allowed value, if another setting limits it.
     limit: Option<i64>,
     pub question: &'static Question,
 }
 
 impl Scale {
-    /// `None` if the run lacks the setting. `before` stays if it fits, or a track would change
-    /// under the user's thumb.
+    /// `None` if the run lacks the setting. The previous scale, `before`, is kept if it still
+    /// has the run's value, so that a slider's stops do not change while the user drags it.
     pub fn of(
         question: &'static Question,
         setting: &Setting,
@@ -51,8 +52,8 @@ impl Scale {
         if !setting.label.is_empty() {
             scale.label = setting.label.into();
         }
-        let fits = |it: &&Scale| {
-            it.target == scale.target && it.limit == scale.limit && it.position(run).is_some()
+        let fits = |old: &&Scale| {
+            old.target == scale.target && old.limit == scale.limit && old.position(run).is_some()
         };
         Some(before.filter(fits).cloned().unwrap_or(scale))
     }
@@ -66,26 +67,20 @@ impl Scale {
             run.schema().iter().enumerate().find(|(_, spec)| spec.key == setting.key)?;
         let limit = run.setting_limit(index);
         let allowed = spec.limited_to(limit);
-        let mut values = match spec.kind {
-            Kind::Choice(_) if setting.values.is_empty() => {
-                (0..=spec.range().1).map(|it| (it, "")).collect()
-            }
-            _ => setting
-                .values
-                .iter()
-                .filter_map(|(it, label)| Some((allowed.read(it).ok()?, *label)))
-                .collect::<Vec<_>>(),
+        let has_all_options = matches!(spec.kind, Kind::Choice(_)) && setting.values.is_empty();
+        let mut values: Vec<(i64, &str)> = if has_all_options {
+            let (_, last_option) = spec.range();
+            (0..=last_option).map(|option| (option, "")).collect()
+        } else {
+            let listed = setting.values.iter();
+            listed.filter_map(|(text, label)| Some((allowed.read(text).ok()?, *label))).collect()
         };
+
         let present = allowed.clamp(present_value(question, run, index));
         if values.iter().all(|(value, _)| *value != present) {
-            // The highest value need not be the last one: 0 stands at the end where it means
-            // “never”.
-            let below = (0..values.len())
-                .filter(|it| values[*it].0 < present)
-                .max_by_key(|it| values[*it].0);
-            let above = values.iter().position(|(value, _)| *value > present);
-            values.insert(above.or(below.map(|it| it + 1)).unwrap_or(0), (present, ""));
+            values.insert(insertion_index(&values, present), (present, ""));
         }
+
         let stop = |(value, label): (i64, &str)| Stop {
             value: spec.write(value),
             label: if label.is_empty() { spec.show(value) } else { label.into() },
@@ -110,6 +105,7 @@ impl Scale {
         let present = run.sliders()?.into_iter().nth(nth)?.value;
         let mut values = setting.values.clone();
         if values.iter().all(|(value, _)| *value != present) {
+            // Thin out the slider's own values, in such a way that the present one stays.
             let all = run.slider_values(nth);
             let stride = all.len().div_ceil(SHEET_STOPS);
             let offset = all.iter().position(|value| *value == present)? % stride;
@@ -130,7 +126,8 @@ impl Scale {
         })
     }
 
-    /// A sheet has only numbers, so it makes a switch of two values.
+    /// Whether the control is a set of options, and not a slider. A calculator has only numbers, so
+    /// one with just two values counts as a switch.
     pub fn is_choice(&self) -> bool {
         match self.target {
             Target::Setting(_, spec) => matches!(spec.kind, Kind::Choice(_)),
@@ -149,11 +146,14 @@ impl Scale {
 
     /// The index of the stop that a run has.
     pub fn position(&self, run: &dyn Player) -> Option<usize> {
-        self.position_of(&match self.target {
-            Target::Setting(index, spec) => spec
-                .write(spec.limited_to(self.limit).clamp(present_value(self.question, run, index))),
+        let value = match self.target {
+            Target::Setting(index, spec) => {
+                let present = present_value(self.question, run, index);
+                spec.write(spec.limited_to(self.limit).clamp(present))
+            }
             Target::SheetNumber(nth) => run.sliders()?.into_iter().nth(nth)?.value,
-        })
+        };
+        self.position_of(&value)
     }
 
     /// Where the chart's dot is. It has none if the user's actions have left what the chart
@@ -183,10 +183,20 @@ impl Scale {
     }
 }
 
+/// Where a value belongs in a list: before the first greater one, or else after the greatest. That
+/// need not be at the end, because 0 comes last where it means “never”.
+fn insertion_index(values: &[(i64, &str)], new: i64) -> usize {
+    if let Some(first_greater) = values.iter().position(|(value, _)| *value > new) {
+        return first_greater;
+    }
+    let greatest = values.iter().enumerate().max_by_key(|(_, (value, _))| *value);
+    greatest.map_or(0, |(index, _)| index + 1)
+}
+
 /// The value of a setting, as the user's actions have left it.
 pub(crate) fn present_value(question: &Question, run: &dyn Player, index: usize) -> i64 {
     let is_wanted = |(spec, _): &(&SettingSpec, i64)| {
-        run.schema().get(index).is_some_and(|it| it.key == spec.key)
+        run.schema().get(index).is_some_and(|wanted| wanted.key == spec.key)
     };
     let moved = question.moved_settings(run).into_iter().find(is_wanted);
     moved.map_or(run.setting_value(index), |(_, value)| value)

@@ -1,4 +1,4 @@
-//! The computed numbers in an author's words.
+//! Fills the chart's computed numbers into the sentence that the author has written under it.
 
 use crate::Chart;
 use sim::decimal::{trimmed, with_thousands_separators};
@@ -18,11 +18,12 @@ pub fn filled(text: &str, value: &dyn Fn(&str) -> Option<String>) -> Option<Stri
 /// `hits at 8` is a result at a stop, and `mean at through / back` the ratio of two.
 pub fn number(chart: &Chart, placeholder: &str) -> Option<String> {
     let (name, stops) = placeholder.split_once(" at ")?;
-    let series = chart.series.iter().find(|it| it.metric.name == name)?;
+    let series = chart.series.iter().find(|series| series.metric.name == name)?;
     let mean = |stop| series.mean(chart.scale.position_of(stop)?);
     let Some((upper, lower)) = stops.split_once(" / ") else {
         return Some(series.metric.unit.show(mean(stops)?));
     };
-    let ratio = mean(upper)? / mean(lower).filter(|it| *it > 0.0)?;
-    Some(with_thousands_separators(&trimmed(ratio, u32::from(ratio < 10.0))))
+    let ratio = mean(upper)? / mean(lower).filter(|divisor| *divisor > 0.0)?;
+    let decimals = if ratio < 10.0 { 1 } else { 0 };
+    Some(with_thousands_separators(&trimmed(ratio, decimals)))
 }

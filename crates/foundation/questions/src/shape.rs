@@ -24,13 +24,15 @@ pub enum Shape {
 
 impl Shape {
     pub(crate) fn read(text: &'static str) -> Result<Shape, String> {
+        if text.contains(['<', '=']) {
+            return Ok(Shape::Order(text));
+        }
         Ok(match text {
             "falls" => Shape::Falls,
             "rises" => Shape::Rises,
             "flat" => Shape::Flat,
             "dips" => Shape::Dips,
             "peaks" => Shape::Peaks,
-            _ if text.contains(['<', '=']) => Shape::Order(text),
             _ => {
                 return Err(
                     "write falls, rises, flat, dips, peaks, or an order such as a < b = c".into()
@@ -78,6 +80,7 @@ fn are_equal(values: &[f64]) -> bool {
     highest(values) - lowest(values) <= EQUAL_SHARE * highest(values).abs()
 }
 
+/// Whether the curve ends clearly higher than it begins, and never falls back by more than `noise`.
 fn rises(values: &[f64], noise: f64) -> bool {
     let [first, .., last] = values else { return false };
     is_less(*first, *last)
@@ -90,7 +93,8 @@ fn peaks(values: &[f64]) -> bool {
     rises(&from_the_end, noise(values)) && rises(&values[..=top], noise(values))
 }
 
-/// `None` if a word names no stop.
+/// Checks an order such as `a < b, c = d`: every value before a `<` must be less than every value
+/// after it, and values joined by `=` must be equal. `None` if a word names no stop.
 fn is_ordered(order: &str, value: &dyn Fn(&str) -> Option<f64>) -> Option<bool> {
     let values = |list: &str| {
         list.split([',', '=']).map(|word| value(word.trim())).collect::<Option<Vec<f64>>>()

@@ -1,7 +1,10 @@
 //! How the user's run relates to a question: whether it plays the question's story, and whether the
 //! chart still describes it.
 //!
-//! A chart's dot means “this is the picture”. The chart assumes the run at rest, or the story. It
+//! The *story* is the script that the question's main button plays, and the *run at rest* is the
+//! run before any press. The *dot* on a chart marks the point that the picture shows.
+//!
+//! The chart assumes the run at rest, or the story. It
 //! follows some further actions, such as adding a consumer, by moving its dot. After any other
 //! action, it has no dot.
 
@@ -42,7 +45,7 @@ impl Question {
 
     /// Whether the story is an event that the chart counts, and not only a way to move its dot.
     pub(crate) fn counts_story(&self) -> bool {
-        let is_followed = |action: &&TimedAction| self.follows(&action.1);
+        let is_followed = |(_, action): &&TimedAction| self.follows(action);
         let story = self.story_actions();
         self.story.is_some() && (story.is_empty() || !story.iter().all(is_followed))
     }
@@ -91,8 +94,9 @@ impl Question {
     /// the chart counts it.
     pub(crate) fn pictured_run(&self, run: &dyn Player) -> Link {
         let mut link = self.at_rest_with_settings_of(run);
-        let story = self.story.as_ref().filter(|_| self.counts_story());
-        if let Some(story) = story {
+        if let Some(story) = &self.story
+            && self.counts_story()
+        {
             // Once the story has set its settings, the user may have changed them.
             let parts = if self.is_story_in(run) { Vec::new() } else { story.link.parts.clone() };
             link = overlaid(link, &Link { parts, ..story.link.clone() });

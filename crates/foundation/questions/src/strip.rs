@@ -52,18 +52,14 @@ impl Strip {
             strip.add_play(story.label, playing, &[1, 2, 4], first_chart);
         }
         for (index, button) in
-            question.actions.iter().filter_map(|it| it.button(&*at_rest.run)).enumerate()
+            question.actions.iter().filter_map(|action| action.button(&*at_rest.run)).enumerate()
         {
             let is_main = index == 0 && question.story.is_none();
             if let Some(Command::Act(action)) = button.command
                 && let Ok(playing) = at_rest.with_action(&action)
             {
-                strip.add_play(
-                    &button.label,
-                    playing,
-                    if is_main { &[1, 2, 4] } else { &[1] },
-                    first_chart,
-                );
+                let seconds: &[u64] = if is_main { &[1, 2, 4] } else { &[1] };
+                strip.add_play(&button.label, playing, seconds, first_chart);
             }
         }
         for setting in &question.settings {

@@ -3,7 +3,8 @@
 use explainer::words::{abbreviated, in_byte_unit};
 use sim::decimal::{trimmed, with_thousands_separators};
 
-/// Each with its length in nanoseconds, and the number of them from which it is used.
+/// Units of time: the name, the length in nanoseconds, and the smallest number that is shown in
+/// that unit. Two minutes are thus written as 120 s.
 const TIMES: [(&str, f64, f64); 7] = [
     ("ns", 1.0, 0.0),
     ("µs", 1e3, 1.0),
@@ -86,13 +87,14 @@ impl Unit {
 }
 
 fn with_unit(value: f64, unit: &str) -> String {
-    [&*rounded(value), if unit.starts_with('/') { "" } else { "\u{a0}" }, unit].concat()
+    let gap = if unit.starts_with('/') { "" } else { "\u{a0}" };
+    format!("{}{gap}{unit}", rounded(value))
 }
 
 /// How many decimals give two significant digits.
 fn decimals(value: f64) -> u32 {
     (0..MOST_DECIMALS)
-        .find(|it| value.abs() * 10u64.pow(*it) as f64 >= 10.0)
+        .find(|decimals| value.abs() * 10u64.pow(*decimals) as f64 >= 10.0)
         .unwrap_or(MOST_DECIMALS)
 }
 
@@ -104,7 +106,7 @@ fn rounded(value: f64) -> String {
     }
 }
 
-/// As the pictures write a bill.
+/// Rounds to three significant digits from 1,000 on, as the pictures do with prices.
 fn to_three_digits(value: f64) -> f64 {
     match (value as u64).checked_ilog10() {
         Some(exponent @ 3..) => {

@@ -1,4 +1,8 @@
 //! Recorded answers of real systems, and the count of them that “About this model” shows.
+//!
+//! A test loads a recording with `truth`, compares the model with it, and ends with `agrees`. That
+//! keeps the test's line in the topic's `agreement.txt` true. Under `cargo xtask truth`, it prints
+//! the count instead, and says whether the answers were newly recorded or stored.
 
 use crate::{Json, files};
 use explainer::Registration;
@@ -24,12 +28,17 @@ thread_local! {
 }
 
 fn note_reading(is_new: bool) {
-    let read = Some(READ.get()).filter(|read| !read.is_counted).unwrap_or_default();
-    READ.set(Read {
-        has_new: read.has_new || is_new,
-        has_stored: read.has_stored || !is_new,
-        ..read
-    });
+    let mut read = READ.get();
+    if read.is_counted {
+        // This recording belongs to the test's next count.
+        read = Read::default();
+    }
+    if is_new {
+        read.has_new = true;
+    } else {
+        read.has_stored = true;
+    }
+    READ.set(read);
 }
 
 /// The word by which `cargo xtask truth` sorts a count.
@@ -112,6 +121,7 @@ pub fn the_recorded_answers_have_been_counted(topic: &Registration) {
     files::assert_approved(topic, COUNTED, &stored_files(topic), "");
 }
 
+/// A line of `agreement.txt` without its count.
 fn subject(line: &str) -> &str {
     line.split_once(' ').map_or(line, |(_, what)| what)
 }
@@ -123,6 +133,9 @@ pub fn every_agreement_has_its_test(topic: &Registration) {
         sources.iter().filter(|path| path.extension().is_some_and(|ending| ending == "rs"));
     let code: String =
         sources.map(|path| std::fs::read_to_string(path).expect("readable")).collect();
+    // A long string continues on the next line after a backslash.
+    let code: String = code.split("\\\n").map(str::trim_start).collect();
+
     for what in files::read(topic, AGREEMENT).lines().map(subject) {
         assert!(
             code.contains(what),

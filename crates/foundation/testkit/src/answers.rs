@@ -1,4 +1,5 @@
-//! What must hold when the user leaves the script of the first view.
+//! Checks the run that a topic opens with (its “first view”): every button has a visible effect,
+//! whenever it is pressed, and the run has results to compare.
 
 use crate::tier;
 use explainer::snapshots::{Screen, first_view};
@@ -36,7 +37,7 @@ pub fn the_first_view_has_ranked_results(topic: &Registration) {
     );
     for (index, result) in results.iter().enumerate() {
         assert!(
-            results[..index].iter().all(|it| it.name != result.name),
+            results[..index].iter().all(|earlier| earlier.name != result.name),
             "two results are called “{}”",
             result.name
         );

@@ -1,5 +1,7 @@
-//! Laws for a topic's article: it is short, it is whole without an answer, and its words fit its
-//! pictures.
+//! Checks a topic's article, which shows its lessons as one scrolling page: it is short, it can be
+//! read without answering a question, and whatever its text points at is in its pictures.
+//!
+//! The *main way* is the article without its deeper chapters. It opens with the lesson “In short”.
 
 use crate::screen::{assert_none, extremes, fault};
 use crate::steps::{LessonStep, steps};
@@ -12,11 +14,13 @@ use explainer::{Player, Registration, View, handout};
 
 const MOST_MINUTES: u32 = 15;
 const MOST_FIGURES: usize = 15;
-/// What the first screen of a phone has room for, and the strip of a guess.
+// How many characters fit on a phone: in the opening text, in its caption, and in the question of a
+// guess (the reader predicts what a change does).
 const MOST_LETTERS_IN_SHORT: usize = 260;
 const MOST_LETTERS_IN_CAPTION: usize = 90;
 const MOST_LETTERS_IN_GUESS: usize = 110;
 
+/// The run at the moment at which its playback stops.
 fn at_rest(topic: &Registration, attempt: &Attempt) -> Box<dyn Player> {
     (topic.entry.open)(&attempt.link_at(attempt.until)).0
 }
@@ -128,7 +132,8 @@ fn is_drawn(run: &mut dyn Player, at: &LessonStep, thing: &str, screen: Screen) 
     svg(&lit, Default::default(), "") != svg(&plain, Default::default(), "")
 }
 
-/// On a desk and on a phone. The words before a figure may be about its first frame.
+/// Checks links such as `[Cedar](server-1)`, on a desktop and on a phone. The text before a figure
+/// may be about its first frame.
 pub fn what_a_text_points_at_is_drawn(topic: &Registration) {
     let mut wrong = Vec::new();
     for at in steps(topic) {
@@ -160,6 +165,7 @@ pub fn what_a_text_points_at_is_drawn(topic: &Registration) {
     assert_none(wrong);
 }
 
+/// Every move of a control that does not solve a step's task must get an explanation.
 pub fn a_missed_task_says_why(topic: &Registration) {
     let mut wrong = Vec::new();
     for at in tier::sample(steps(topic).filter(|at| at.step.task.is_some())) {

@@ -6,7 +6,7 @@
 //! calculator's) and `guess`.
 
 use crate::files;
-use explainer::Registration;
+use explainer::{Player, Registration};
 use link::Complaint;
 use parsers::paste;
 use practice::typed::{self, Field};
@@ -20,12 +20,7 @@ fn bytes(text: &str) -> Vec<u8> {
     let mut rest = text;
     while let Some(next) = rest.chars().next() {
         let hex = |text: &str| u8::from_str_radix(text.get(2..4)?, 16).ok();
-        let many = rest.strip_prefix('*').and_then(|text| {
-            let (times, text) = text.split_once('(')?;
-            let (what, after) = text.split_once(')')?;
-            Some((times.parse::<usize>().ok()?, what, after))
-        });
-        if let Some((times, what, after)) = many {
+        if let Some((times, what, after)) = repetition(rest) {
             out.extend(bytes(what).repeat(times));
             rest = after;
         } else if rest.starts_with("\\x") {
@@ -43,6 +38,13 @@ fn bytes(text: &str) -> Vec<u8> {
         }
     }
     out
+}
+
+/// Splits `*3(ab)rest` into 3, `ab` and `rest`.
+fn repetition(text: &str) -> Option<(usize, &str, &str)> {
+    let (times, text) = text.strip_prefix('*')?.split_once('(')?;
+    let (repeated, after) = text.split_once(')')?;
+    Some((times.parse().ok()?, repeated, after))
 }
 
 /// Writes the invisible characters of a message as escapes such as `\x07`, as they are in
@@ -76,9 +78,9 @@ fn answer(topic: &Registration, kind: &str, input: &str) -> Vec<String> {
             let mut player = open();
             let mut all = text.split(';').collect::<Vec<_>>();
             let last = all.pop().expect("an action");
-            all.iter().for_each(|act| {
-                player.act(act).unwrap_or_else(|why| panic!("{kind}, {act}: {why}"))
-            });
+            for act in all {
+                player.act(act).unwrap_or_else(|why| panic!("{kind}, {act}: {why}"));
+            }
             player.act(last).err().into_iter().collect()
         }
         ["field", key] => {
@@ -95,38 +97,12 @@ fn answer(topic: &Registration, kind: &str, input: &str) -> Vec<String> {
             let import = topic.imports.iter().find(|import| import.key == *key).expect("an import");
             let answer = paste::read(import, &data).analysed();
             let mut out: Vec<_> = answer.words().lines().map(String::from).collect();
-            out.extend(
-                answer
-                    .result
-                    .into_iter()
-                    .flat_map(|imported| as_lines(open().use_imported_data(imported))),
-            );
+            if let Ok(imported) = answer.result {
+                out.extend(as_lines(open().use_imported_data(imported)));
+            }
             out
         }
-        ["text"] => {
-            let mut player = open();
-            player.set_text(&text);
-            let page = player.annotated_text();
-            let notes = page.notes.iter().zip(text.split('\n')).enumerate();
-            notes
-                .flat_map(|(i, (note, line))| {
-                    let fault = note.error.as_ref().map(|fault| {
-                        let at = line.get(fault.from..fault.to.min(line.len())).unwrap_or_default();
-                        let at = if at.trim().is_empty() {
-                            String::new()
-                        } else {
-                            format!(", “{}”", at.trim())
-                        };
-                        format!("line {}{at}: {}", i + 1, fault.why)
-                    });
-                    fault.into_iter().chain(
-                        note.doubt
-                            .as_ref()
-                            .map(|why| format!("line {}, please check: {why}", i + 1)),
-                    )
-                })
-                .collect()
-        }
+        ["text"] => calculator_messages(&mut *open(), &text),
         ["guess"] => {
             let steps = (topic.entry.lessons)().iter().flat_map(|lesson| lesson.steps);
             let ask = steps
@@ -139,23 +115,41 @@ fn answer(topic: &Registration, kind: &str, input: &str) -> Vec<String> {
     }
 }
 
+/// The errors and warnings that a calculator shows beside the lines of this text.
+fn calculator_messages(player: &mut dyn Player, text: &str) -> Vec<String> {
+    player.set_text(text);
+    let page = player.annotated_text();
+
+    let mut messages = Vec::new();
+    for (number, (note, line)) in (1..).zip(page.notes.iter().zip(text.split('\n'))) {
+        if let Some(error) = &note.error {
+            let cause = line.get(error.from..error.to.min(line.len())).unwrap_or_default().trim();
+            let quote = if cause.is_empty() { String::new() } else { format!(", “{cause}”") };
+            messages.push(format!("line {number}{quote}: {}", error.why));
+        }
+        if let Some(why) = &note.doubt {
+            messages.push(format!("line {number}, please check: {why}"));
+        }
+    }
+    messages
+}
+
 pub fn every_bad_input_has_its_message(topic: &Registration) {
     let list = files::read(topic, FILE);
     let mut answered = String::new();
     let mut kinds = Vec::new();
     for line in list.lines().filter(|line| !line.starts_with("    ")) {
         answered += &format!("{line}\n");
-        let Some((kind, input)) = line.split_once(" | ").filter(|_| !line.starts_with('#')) else {
+        if line.starts_with('#') {
             continue;
-        };
+        }
+        let Some((kind, input)) = line.split_once(" | ") else { continue };
+
         let messages = answer(topic, kind, input);
         assert!(!messages.is_empty(), "{line}: there is no message");
-        answered.extend(
-            messages
-                .iter()
-                .flat_map(|it| it.split('\n'))
-                .map(|it| format!("    {}\n", printable(it))),
-        );
+        for message_line in messages.iter().flat_map(|message| message.split('\n')) {
+            answered += &format!("    {}\n", printable(message_line));
+        }
         kinds.push(kind);
     }
     assert!(!kinds.is_empty(), "{FILE} has no input; add a line such as “action | fly”");

@@ -6,15 +6,13 @@ use crate::steps::{open, steps};
 use explainer::{Kind, Player, Registration};
 
 pub fn every_run_has_its_recorded_digest(topic: &Registration) {
-    let line = |text: &String| {
-        format!("{text} {:016x}\n", (topic.entry.open)(&link::parse(text).0).0.digest())
-    };
-    files::assert_approved(
-        topic,
-        "tests/digests.txt",
-        &links(topic).iter().map(line).collect::<String>(),
-        "digests",
-    );
+    let mut lines = String::new();
+    for text in links(topic) {
+        let (link, _) = link::parse(&text);
+        let (run, _) = (topic.entry.open)(&link);
+        lines += &format!("{text} {:016x}\n", run.digest());
+    }
+    files::assert_approved(topic, "tests/digests.txt", &lines, "digests");
 }
 
 /// Links to the end of every lesson step; those in `tests/unusual_links.txt`, if a topic has cases
@@ -28,9 +26,10 @@ fn links(topic: &Registration) -> Vec<String> {
         all.push(link::write(&link));
     }
     all.extend(files::read(topic, "tests/unusual_links.txt").lines().map(String::from));
+    // Each combination of options gets the same script: the first and the third button.
     let (first, _) = open(topic, "");
     let act = |at: u32, i: usize| {
-        first.action_buttons().get(i).map(|offer| format!("{at}s:{}", offer.act))
+        first.action_buttons().get(i).map(|button| format!("{at}s:{}", button.act))
     };
     let acts: Vec<String> = [act(1, 0), act(4, 2)].into_iter().flatten().collect();
     all.extend(
@@ -47,18 +46,20 @@ fn links(topic: &Registration) -> Vec<String> {
 /// other applicable `Choice` setting.
 fn choices(player: &dyn Player) -> Vec<String> {
     let specs = player.schema();
-    let of = |i: usize| match specs.get(i).map(|spec| &spec.kind) {
+    let options_of = |i: usize| match specs.get(i).map(|spec| &spec.kind) {
         Some(Kind::Choice(all)) => *all,
         _ => &[],
     };
-    let Some(first) = (0..specs.len()).find(|i| !of(*i).is_empty()) else { return Vec::new() };
+    let Some(first) = (0..specs.len()).find(|i| !options_of(*i).is_empty()) else {
+        return Vec::new();
+    };
     let mut out = Vec::new();
-    for (nth, (name, _)) in of(first).iter().enumerate() {
+    for (nth, (name, _)) in options_of(first).iter().enumerate() {
         let head = format!("{}={name}", specs[first].key);
         let (trial, _) =
             player.open_beside(&link::parse(&format!("#/{}?{head}", player.meta().slug)).0);
         let rest: Vec<usize> = (first + 1..specs.len())
-            .filter(|i| !of(*i).is_empty() && trial.setting_matters(*i))
+            .filter(|i| !options_of(*i).is_empty() && trial.setting_matters(*i))
             .collect();
         // In explainers built on `flow`, traffic does not depend on the first `Choice` setting, so
         // only its first option is paired with the other settings.
@@ -67,7 +68,9 @@ fn choices(player: &dyn Player) -> Vec<String> {
             continue;
         }
         for i in rest {
-            out.extend(of(i).iter().map(|(value, _)| format!("{head}&{}={value}", specs[i].key)));
+            out.extend(
+                options_of(i).iter().map(|(value, _)| format!("{head}&{}={value}", specs[i].key)),
+            );
         }
     }
     out

@@ -1,4 +1,5 @@
-//! A topic's exercises keep their laws, and the variants that links and homework name.
+//! Validates a topic's exercises, and checks that a seed still gives the same variant, because
+//! links and homework store only the seed.
 
 use crate::{files, tier};
 use explainer::Registration;
@@ -11,7 +12,7 @@ fn exercises(topic: &Registration) -> Vec<Exercise> {
     library::of(topic.entry.meta.slug).unwrap_or_else(|mistake| panic!("{mistake}"))
 }
 
-pub fn every_exercise_keeps_the_laws(topic: &Registration) {
+pub fn every_exercise_is_valid(topic: &Registration) {
     let exercises = exercises(topic);
     let mut wrong = faults_of_topic(&exercises, topic.entry);
     for exercise in tier::sample(exercises) {

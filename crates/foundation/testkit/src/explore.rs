@@ -21,14 +21,17 @@ fn questions_of(topic: &Registration) -> &'static [Question] {
 pub fn no_control_of_a_question_teaches_the_opposite(topic: &Registration) {
     let entry = topic.entry;
     let offered: Vec<&Question> =
-        questions_of(topic).iter().filter(|it| it.successor.is_none()).collect();
+        questions_of(topic).iter().filter(|question| question.successor.is_none()).collect();
     assert!(!offered.is_empty());
     if let Some(folder) = strip::folder_for(entry) {
+        // `cargo xtask sheet --questions` wants pictures, and no checks.
         let _ = std::fs::remove_dir_all(&folder);
-        return offered
-            .iter()
-            .for_each(|question| strip::write(&folder, entry, question).expect("a strip"));
+        for question in offered {
+            strip::write(&folder, entry, question).expect("a strip");
+        }
+        return;
     }
+
     let mut faults = Vec::new();
     for question in tier::sample(offered) {
         let mut review = Review::of(entry, question);
@@ -47,7 +50,8 @@ pub fn every_released_question_and_chart_still_opens(topic: &Registration) {
             charts.map(|setting| question.chart_name(setting)).chain([question.name.into()]),
         );
         if let Some(successor) = question.successor {
-            let is_offered = all.iter().any(|it| it.name == successor && it.successor.is_none());
+            let is_offered =
+                all.iter().any(|other| other.name == successor && other.successor.is_none());
             assert!(
                 is_offered,
                 "“{}” is replaced by “{successor}”, which Explore does not offer",

@@ -1,8 +1,13 @@
-//! Holds the search for failures against a topic's `tests/known_failures.txt`, a table of answers
-//! from papers and manuals. A row is `SETTINGS | KINDS OF FAULT | ANSWERS |
-//! SOURCE`. Its kinds are `default`, `none`, or names between commas. An answer is `CHECK
-//! holds`, `CHECK breaks`, `CHECK breaks unless REMEDY` or `CHECK is not judged`; semicolons
-//! separate them.
+//! Compares the search for failures with a topic's `tests/known_failures.txt`, a table of answers
+//! from papers and manuals. A row is:
+//!
+//! ```text
+//! SETTINGS | KINDS OF FAULT | ANSWERS | SOURCE
+//! ```
+//!
+//! The kinds are `default`, `none`, or names between commas. Semicolons separate the answers, each
+//! of which is `CHECK holds`, `CHECK breaks`, `CHECK breaks unless REMEDY` or
+//! `CHECK is not judged`.
 
 use crate::tier;
 use explainer::{Registration, Verdict};
@@ -42,21 +47,22 @@ fn wrong_answers(topic: &Registration, row: &str) -> Vec<String> {
             finding.runs,
             finding.offer
         );
-        finding
-            .counterexample
-            .iter()
-            .for_each(|found| assert_minimal_and_replayable(topic, finding.check, found));
+        if let Some(counterexample) = &finding.counterexample {
+            assert_minimal_and_replayable(topic, finding.check, counterexample);
+        }
     }
+
+    // “Holds” means little if a kind of fault was never tried.
     if answers.contains(" holds") {
         let idle = report.kinds_where(|kind| kind.is_allowed && !kind.was_tried);
         assert!(
-            idle.is_empty() || report.findings.iter().all(|it| it.runs < RUNS),
+            idle.is_empty() || report.findings.iter().all(|finding| finding.runs < RUNS),
             "{row}: {idle:?} never happened"
         );
     }
     let found: Vec<_> = report.findings.iter().flat_map(true_answers).collect();
     let wrong =
-        answers.split(';').map(str::trim).filter(|answer| !found.iter().any(|it| it == answer));
+        answers.split(';').map(str::trim).filter(|answer| !found.iter().any(|said| said == answer));
     wrong
         .map(|answer| format!("{settings} | {kinds}: expected “{answer}”, found {found:?}"))
         .collect()
@@ -85,6 +91,7 @@ fn search(topic: &Registration, settings: &str, kinds: &str, needs_remedies: boo
     report
 }
 
+/// Every answer, in the table's notation, that this finding bears out.
 fn true_answers(
     Finding { check, basis, runs, counterexample, offer, .. }: &Finding,
 ) -> Vec<String> {
@@ -105,11 +112,8 @@ fn assert_minimal_and_replayable(topic: &Registration, check: &str, found: &Coun
     found.steps.iter().for_each(|step| println!("    [{}] {}", step.what.label, step.sentence));
     println!("    {}", found.why);
     let is_broken = |link: &Link| {
-        (topic.entry.open)(link)
-            .0
-            .checks()
-            .iter()
-            .any(|it| it.key == check && it.verdict != Verdict::Holds)
+        let (run, _) = (topic.entry.open)(link);
+        run.checks().iter().any(|found| found.key == check && found.verdict != Verdict::Holds)
     };
     let link = link::parse(&fragment).0;
     assert_eq!((topic.entry.open)(&link).1, [], "{fragment}");

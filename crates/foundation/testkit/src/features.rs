@@ -1,4 +1,4 @@
-//! Some laws are about a feature that only some topics have. A topic lists its features in
+//! Some invariants are about a feature that only some topics have. A topic lists its features in
 //! `suite!`, so that it gets no test with nothing to check.
 
 use crate::files;
@@ -38,38 +38,40 @@ pub fn assert_all_are_listed(topic: &Registration, listed: &[&str]) {
 #[macro_export]
 macro_rules! test_of_feature {
     (agreement) => {
-        $crate::test_of_law!(agreement::every_agreement_has_its_test);
+        $crate::test_of_invariant!(agreement::every_agreement_has_its_test);
     };
     (form) => {
-        $crate::test_of_law!(forms::any_row_of_commands_survives_its_link_and_can_be_undone);
+        $crate::test_of_invariant!(
+            forms::any_sequence_of_commands_survives_its_link_and_can_be_undone
+        );
     };
     (imports) => {
-        $crate::test_of_law!(pastes::all_pastes_keep_the_laws);
+        $crate::test_of_invariant!(pastes::all_findings_about_pastes_are_well_formed);
     };
     (notepad) => {
-        $crate::test_of_law!(random::a_calculator_accepts_any_text);
+        $crate::test_of_invariant!(random::a_calculator_accepts_any_text);
     };
     (own_names) => {
-        $crate::test_of_law!(overlay::own_names_replace_ours_and_change_no_result);
+        $crate::test_of_invariant!(overlay::own_names_replace_ours_and_change_no_result);
     };
     (pastes) => {
-        $crate::test_of_law!(pastes::all_pastes_have_their_approved_answers);
+        $crate::test_of_invariant!(pastes::all_pastes_have_their_approved_answers);
     };
     (real_names) => {
-        $crate::test_of_law!(what_if::every_real_name_leads_to_a_setting_that_matters);
+        $crate::test_of_invariant!(what_if::every_real_name_leads_to_a_setting_that_matters);
     };
     (recordings) => {
-        $crate::test_of_law!(agreement::the_recorded_answers_have_been_counted);
+        $crate::test_of_invariant!(agreement::the_recorded_answers_have_been_counted);
     };
     (script) => {
-        $crate::test_of_law!(what_if::every_slider_keeps_the_experiment_of_the_first_view);
+        $crate::test_of_invariant!(what_if::every_slider_keeps_the_experiment_of_the_first_view);
     };
     (studies) => {
-        $crate::test_of_law!(general::studies_resume_from_found_results);
+        $crate::test_of_invariant!(general::studies_resume_from_found_results);
     };
     (summary) => {
-        $crate::test_of_law!(answers::the_first_view_has_ranked_results);
-        $crate::test_of_law!(explore::no_control_of_a_question_teaches_the_opposite);
-        $crate::test_of_law!(explore::every_released_question_and_chart_still_opens);
+        $crate::test_of_invariant!(answers::the_first_view_has_ranked_results);
+        $crate::test_of_invariant!(explore::no_control_of_a_question_teaches_the_opposite);
+        $crate::test_of_invariant!(explore::every_released_question_and_chart_still_opens);
     };
 }

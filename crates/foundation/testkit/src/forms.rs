@@ -1,4 +1,6 @@
-//! The law for explainers with a form.
+//! Tests a topic that is edited through a form, such as the system design editor. It sends random
+//! commands, some with nonsense for a value. After each, the link must reproduce the run; at the
+//! end, Undo must lead back to the start.
 
 use crate::tier;
 use explainer::form::Command;
@@ -21,24 +23,25 @@ const NONSENSE: [&str; 10] = [
     "1,5",
 ];
 
-fn pick<T: Clone>(chance: &mut Stream, all: &[T]) -> Option<T> {
-    all.get(chance.below(all.len().max(1) as u32) as usize).cloned()
+fn pick<T: Clone>(random: &mut Stream, all: &[T]) -> Option<T> {
+    all.get(random.below(all.len().max(1) as u32) as usize).cloned()
 }
 
-pub fn any_row_of_commands_survives_its_link_and_can_be_undone(topic: &Registration) {
+pub fn any_sequence_of_commands_survives_its_link_and_can_be_undone(topic: &Registration) {
     for seed in tier::sample(0..WALKS) {
         let (mut player, _) =
             (topic.entry.open)(&Link { slug: topic.entry.meta.slug.into(), ..Link::default() });
-        let mut chance = stream(seed, "commands");
+        let mut random = stream(seed, "commands");
         let first = player.link().parts;
         let mut earlier = Vec::new();
         for step in 0..COMMANDS {
             let form = player.form().expect("a form");
             let mut command =
-                pick(&mut chance, &form.commands()).expect("a form that offers something");
+                pick(&mut random, &form.commands()).expect("a form that offers something");
+            // Commands carry the wall-clock time, in seconds since 1970.
             command.clock_s = 1_800_000_000 + 70 * step;
-            if chance.below(4) == 0 {
-                command.value = pick(&mut chance, &NONSENSE).unwrap_or_default().into();
+            if random.below(4) == 0 {
+                command.value = pick(&mut random, &NONSENSE).unwrap_or_default().into();
             }
             let version = player.version().expect("the extras");
             let before = player.link();
@@ -46,8 +49,8 @@ pub fn any_row_of_commands_survives_its_link_and_can_be_undone(topic: &Registrat
             if !player.version().is_some_and(|after| after.is_same(&version)) {
                 earlier.push((version, before));
             }
-            if chance.below(3) == 0 {
-                player.set_follow(pick(&mut chance, &player.followable()));
+            if random.below(3) == 0 {
+                player.set_follow(pick(&mut random, &player.followable()));
             }
         }
         assert!(player.command(&Command::new("no/such/command", "")).is_err());

@@ -42,6 +42,7 @@ pub fn every_step_has_a_caption_and_a_clear_answer(topic: &Registration) {
         else {
             continue;
         };
+        // The right option must be much nearer to the simulated value than any other one.
         let distance = |i: usize| (ask.options[i].1 - value).abs();
         let next = (0..ask.options.len())
             .filter(|i| *i != right)
@@ -75,6 +76,8 @@ pub fn a_link_gives_the_same_world_by_seeking_and_by_replaying(topic: &Registrat
         let mut stepped = open(topic, step.state).0;
         let end = direct.end();
         stepped.seek(0);
+        // One run goes forward in 97 small steps. The other jumps to some of these moments, from
+        // the start and from the end in turn.
         for i in 0..=97 {
             stepped.seek(end * i / 97);
             if i % 13 == 0 || i == 97 {
@@ -137,10 +140,11 @@ pub fn every_step_can_be_printed(topic: &Registration) {
             let at = format!("{} {}.{}", entry.meta.slug, lesson.slug, sheet.number);
             let ask = sheet.question.as_ref();
             assert_eq!(ask.is_some(), step.ask.is_some(), "{at}");
-            let asked = ask.map(|ask| (ask.words.as_str(), ask.answer.as_str()));
-            for text in
-                [sheet.text.as_str()].into_iter().chain(asked.iter().flat_map(|(a, b)| [*a, *b]))
-            {
+            let mut texts = vec![&sheet.text];
+            if let Some(ask) = ask {
+                texts.extend([&ask.words, &ask.answer]);
+            }
+            for text in texts {
                 assert!(!text.is_empty(), "{at}: a text is empty");
                 // The braces of `{tag}` may stay in the text, because Redis writes them around a
                 // part of a key.
@@ -204,11 +208,6 @@ pub fn a_step_that_mentions_a_chart_shows_it(topic: &Registration) {
 }
 
 pub fn no_lesson_says_a_unit_twice(topic: &Registration) {
-    let plain = |word: &str| {
-        let word = word.trim_matches(|c: char| !c.is_alphanumeric() && c != '%');
-        let word = word.split('/').next().unwrap_or_default();
-        word.strip_suffix('s').filter(|one| one.len() > 2).unwrap_or(word).to_string()
-    };
     let mut found = Vec::new();
     for LessonStep { place, step, .. } in steps(topic) {
         let mut player = open(topic, step.state).0;
@@ -218,26 +217,37 @@ pub fn no_lesson_says_a_unit_twice(topic: &Registration) {
             let texts = [step.text, step.ask.as_ref().map_or("", |ask| ask.question)].map(blocks);
             for span in texts.iter().flatten().flat_map(Block::spans) {
                 let said = prose::plain(span, &readouts);
-                // Finds repeated units such as “TB TB” and “1,157 posts/s posts”, but not across
-                // the end of a sentence.
-                let spaced = said.replace('%', " %");
-                let words: Vec<_> =
-                    spaced.split([' ', '\u{a0}']).filter(|word| !word.is_empty()).collect();
-                for pair in words
-                    .windows(2)
-                    .filter(|pair| !pair[0].ends_with(['.', ',', ';', ':', '?', '!']))
-                {
-                    let first = plain(pair[0]);
-                    let next = plain(pair[1]);
-                    let letters = first.chars().any(char::is_alphabetic) || first == "%";
-                    if letters && first == next {
-                        found.push(format!("{place}: “{} {}” in: {said}", pair[0], pair[1]));
-                    }
+                for pair in repeated_words(&said) {
+                    found.push(format!("{place}: “{pair}” in: {said}"));
                 }
             }
         }
     }
     assert!(found.is_empty(), "{found:#?}");
+}
+
+/// Finds repeated units such as “TB TB” and “1,157 posts/s posts”, but not across punctuation.
+fn repeated_words(text: &str) -> Vec<String> {
+    let spaced = text.replace('%', " %");
+    let words: Vec<_> = spaced.split([' ', '\u{a0}']).filter(|word| !word.is_empty()).collect();
+
+    let mut repeated = Vec::new();
+    for pair in words.windows(2) {
+        let unit = bare_unit(pair[0]);
+        let is_word = unit.chars().any(char::is_alphabetic) || unit == "%";
+        let ends_clause = pair[0].ends_with(['.', ',', ';', ':', '?', '!']);
+        if is_word && !ends_clause && unit == bare_unit(pair[1]) {
+            repeated.push(pair.join(" "));
+        }
+    }
+    repeated
+}
+
+/// “post” for “posts/s”.
+fn bare_unit(word: &str) -> &str {
+    let word = word.trim_matches(|c: char| !c.is_alphanumeric() && c != '%');
+    let word = word.split('/').next().unwrap_or_default();
+    word.strip_suffix('s').filter(|singular| singular.len() > 2).unwrap_or(word)
 }
 
 pub fn every_lesson_has_four_to_nine_steps_and_a_question(topic: &Registration) {
@@ -289,6 +299,7 @@ pub fn a_frame_does_not_depend_on_earlier_frames(topic: &Registration) {
     for LessonStep { place, number, step, .. } in tier::sample(steps(topic)) {
         let mut played = open(topic, step.state).0;
         let end = played.end();
+        // Twentieths of the run: forwards, and then back twice.
         for (nth, i) in [0, 3, 5, 8, 9, 11, 14, 20, 6, 2].into_iter().enumerate() {
             played.seek(end * i / 20);
             let seen = frame(&mut *played);
@@ -329,12 +340,14 @@ pub fn every_action_in_the_picture_is_also_a_button(topic: &Registration) {
     for LessonStep { step, .. } in steps(topic) {
         let (mut player, _) = open(topic, step.state);
         let scene = player.scene(&View::sized(815.0, 560.0));
-        let offers = player.action_buttons();
+        let buttons = player.action_buttons();
         for (_, hit) in scene.hits() {
             assert!(!hit.label.is_empty());
-            if let Some(act) = hit.act.as_ref().filter(|_| hit.door().is_none()) {
+            if let Some(act) = &hit.act
+                && hit.door().is_none()
+            {
                 assert!(
-                    offers.iter().any(|offer| offer.act == *act),
+                    buttons.iter().any(|button| button.act == *act),
                     "{act} is only in the picture"
                 );
             }
@@ -342,8 +355,9 @@ pub fn every_action_in_the_picture_is_also_a_button(topic: &Registration) {
     }
 }
 
-/// A keyboard reaches a door through the links to related explainers.
-pub fn every_door_in_a_picture_is_also_a_link(topic: &Registration) {
+/// Some objects in a picture lead to another topic. Users of a keyboard need the same link in the
+/// list of related topics.
+pub fn every_link_in_a_picture_is_also_listed(topic: &Registration) {
     for LessonStep { step, place, .. } in steps(topic) {
         let (mut player, _) = open(topic, step.state);
         let view =
@@ -353,27 +367,27 @@ pub fn every_door_in_a_picture_is_also_a_link(topic: &Registration) {
             for door in scene.hits().filter_map(|(_, hit)| hit.door()) {
                 let is_listed = related
                     .iter()
-                    .any(|it| matches!(it, RelatedLink::Link(_, link) if link == door));
+                    .any(|entry| matches!(entry, RelatedLink::Link(_, link) if link == door));
                 assert!(is_listed, "{place}: {door} is only in the picture");
             }
         }
     }
 }
 
-pub fn every_offer_can_be_done_and_survives_its_link(topic: &Registration) {
+pub fn every_button_works_and_survives_its_link(topic: &Registration) {
     // Each lesson tries each kind of action once, where it is offered first. Trying every key and
     // node at every step would take minutes.
     let mut known: Vec<(&str, String)> = Vec::new();
     for LessonStep { place, lesson, step, .. } in tier::sample(steps(topic)) {
         let (player, _) = open(topic, step.state);
-        for offer in player.action_buttons() {
-            let kind = (lesson.slug, offer.act.split('(').next().unwrap_or_default().to_string());
+        for button in player.action_buttons() {
+            let kind = (lesson.slug, button.act.split('(').next().unwrap_or_default().to_string());
             if known.contains(&kind) {
                 continue;
             }
             known.push(kind);
             let (mut trial, _) = open(topic, step.state);
-            trial.act(&offer.act).unwrap_or_else(|why| panic!("{place}: {} {why}", offer.act));
+            trial.act(&button.act).unwrap_or_else(|why| panic!("{place}: {} {why}", button.act));
             let text = link::write(&trial.link());
             let (copy, bad) = open(topic, text.split_once('?').map_or("", |(_, query)| query));
             assert!(bad.is_empty(), "{text}: {bad:?}");
@@ -387,13 +401,13 @@ pub fn acting_in_the_past_keeps_the_other_branch(topic: &Registration) {
     let (mut player, _) = (entry.open)(&Link { slug: entry.meta.slug.into(), ..Link::default() });
     // The virtual time that passes in one second of playback.
     let second = entry.meta.pace;
-    let offer = player.action_buttons()[0].act.clone();
+    let action = player.action_buttons()[0].act.clone();
     player.seek(4 * second);
-    player.act(&offer).expect("offered");
+    player.act(&action).expect("offered");
     player.seek(9 * second);
     let before = player.digest();
     player.seek(2 * second);
-    player.act(&offer).expect("offered");
+    player.act(&action).expect("offered");
     assert_eq!(player.branches().len(), 2);
     player.switch_branch(0);
     player.seek(9 * second);

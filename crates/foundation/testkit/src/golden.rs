@@ -27,13 +27,16 @@ fn listed(snapshot: &Snapshot) -> String {
     for label in snapshot.scene.left_out() {
         *counts.entry(format!("[left out] {}", label.words)).or_insert(0) += 1;
     }
-    let line = |(text, count)| {
-        if count == 1 { format!("  {text}\n") } else { format!("  {text}  ({count} times)\n") }
-    };
-    snapshot.heading() + "\n" + &counts.into_iter().map(line).collect::<String>()
+    let mut lines = snapshot.heading() + "\n";
+    for (text, count) in counts {
+        let times = if count == 1 { String::new() } else { format!("  ({count} times)") };
+        lines += &format!("  {text}{times}\n");
+    }
+    lines
 }
 
-/// The end of the first chapter and of the last one, on a desk and on a phone.
+/// Whether a snapshot is stored as SVG too. Those are the ends of the first chapter and of the last
+/// one, on a desk and on a phone.
 fn is_kept_whole(topic: &Registration, snapshot: &Snapshot) -> bool {
     let lessons = (topic.entry.lessons)();
     lessons.first().into_iter().chain(Outline::of(lessons).chapters().last()).any(|lesson| {
@@ -59,18 +62,20 @@ pub fn every_picture_looks_as_it_did(topic: &Registration) {
         return draw_into(&Path::new(&folder).join(slug), &snapshots, |_| true);
     }
     if files::is_updating() {
-        return draw_into(&files::path(topic, "tests/golden"), &snapshots, |it| {
-            is_kept_whole(topic, it)
+        return draw_into(&files::path(topic, "tests/golden"), &snapshots, |snapshot| {
+            is_kept_whole(topic, snapshot)
         });
     }
     let approved = files::read(topic, LIST);
     let drawn: String = snapshots.iter().map(listed).collect();
+    // A heading has a picture's name and digest, so a changed picture's is in only one of the
+    // lists.
     let headings =
         |list| str::lines(list).filter(|line| !line.starts_with(' ')).collect::<BTreeSet<_>>();
     let differing = &headings(&approved) ^ &headings(&drawn);
     let mut changed: BTreeSet<_> =
         differing.iter().filter_map(|heading| heading.split(' ').next()).collect();
-    for snapshot in snapshots.iter().filter(|it| is_kept_whole(topic, it)) {
+    for snapshot in snapshots.iter().filter(|snapshot| is_kept_whole(topic, snapshot)) {
         if files::read(topic, &format!("tests/golden/{}.svg", snapshot.name)) != snapshot.svg() {
             changed.insert(&snapshot.name);
         }

@@ -33,7 +33,9 @@ macro_rules! from_json {
         })+
     };
     ($($whole:ty),+) => {
-        from_json! { $($whole: concat!("a whole number of type ", stringify!($whole)), whole_number;)+ }
+        from_json! {
+            $($whole: concat!("a whole number of type ", stringify!($whole)), whole_number;)+
+        }
     };
 }
 
@@ -76,7 +78,8 @@ pub trait Json {
     #[track_caller]
     fn field<'a, T: FromJson<'a>>(&'a self, key: impl Key) -> T;
 
-    fields!(u8 -> u8, u16 -> u16, u32 -> u32, u64 -> u64, usize -> usize, i32 -> i32, i64 -> i64, f64 -> f64);
+    fields!(u8 -> u8, u16 -> u16, u32 -> u32, u64 -> u64, usize -> usize);
+    fields!(i32 -> i32, i64 -> i64, f64 -> f64);
     fields!(bool -> bool, text -> &str, list -> &[Value], object -> &Map<String, Value>);
 
     #[track_caller]

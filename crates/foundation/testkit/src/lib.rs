@@ -1,5 +1,22 @@
 //! The invariant tests that every topic must pass. A topic's `tests/main.rs` calls `suite!` to
 //! define them.
+//!
+//! With some fifty topics, nobody can remember to test each for the same faults. So every rule that
+//! holds for all topics is one function here, which takes a topic's `Registration`: a link
+//! reproduces its run, no label covers another, no input panics, a released link keeps its results.
+//! The functions use only the `Player` interface, as the page does. Their inputs are the topic's
+//! lessons and seeded random walks, so a failure can be repeated.
+//!
+//! Other modules help with a topic's own tests: `runs` opens links, and `agreement` and `json` read
+//! the recorded answers of real systems.
+//!
+//! # Example
+//!
+//! These are all tests of the template topic:
+//!
+//! ```test_harness
+#![doc = include_str!("../../../../topics/template/tests/main.rs")]
+//! ```
 
 pub mod agreement;
 pub mod answers;
@@ -37,12 +54,13 @@ pub use json::Json;
 #[doc(hidden)]
 pub use {explainer::Player, serde_json::Value};
 
+/// Pairs each function with its name.
 macro_rules! named {
-    ($($law:path),+ $(,)?) => { &[$((stringify!($law), $law)),+] };
+    ($($invariant:path),+ $(,)?) => { &[$((stringify!($invariant), $invariant)),+] };
 }
 
-/// The laws that look at the run of each lesson step. They are one test: see `shared_runs`.
-pub const LAWS_OF_STEPS: &[shared_runs::Law] = named![
+/// The invariants that look at the run of each lesson step. They are one test: see `shared_runs`.
+pub const INVARIANTS_OF_STEPS: &[shared_runs::Invariant] = named![
     general::no_lesson_has_a_mistake,
     general::every_step_has_a_caption_and_a_clear_answer,
     general::a_link_gives_the_same_world_by_seeking_and_by_replaying,
@@ -53,8 +71,8 @@ pub const LAWS_OF_STEPS: &[shared_runs::Law] = named![
     general::every_scene_stays_in_its_frame_and_no_label_on_another,
     general::a_frame_does_not_depend_on_earlier_frames,
     general::every_action_in_the_picture_is_also_a_button,
-    general::every_door_in_a_picture_is_also_a_link,
-    general::every_offer_can_be_done_and_survives_its_link,
+    general::every_link_in_a_picture_is_also_listed,
+    general::every_button_works_and_survives_its_link,
     screen::every_steps_words_fit_their_places,
     screen::every_control_changes_its_picture,
     screen::no_step_tells_its_answer_before_the_question,
@@ -68,24 +86,29 @@ pub const LAWS_OF_STEPS: &[shared_runs::Law] = named![
     pictures::every_picture_fits_and_has_its_labels_clear,
 ];
 
-/// Defines the tests of all laws, and the module `runs` with helpers for the topic's own tests.
-/// `walk_steps` is the length of the full random walk, which should take a few seconds. `must_hold`
-/// is a `walks::MustHold`. `features` selects the laws that apply to only some topics; a test says
-/// which to list.
+/// Defines the tests of all invariants, and the module `runs` with helpers for the topic's own
+/// tests. `walk_steps` is the length of the full random walk, which should take a few seconds.
+/// `must_hold` is a `walks::MustHold`. `features` selects the invariants that apply to only some
+/// topics; a test says which to list.
 #[macro_export]
 #[allow(clippy::crate_in_macro_def, reason = "`crate` is the topic's")]
 macro_rules! suite {
-    (walk_steps: $steps:expr, must_hold: $must_hold:ident, features: [$($feature:ident),* $(,)?]) => {
+    (
+        walk_steps: $steps:expr,
+        must_hold: $must_hold:ident,
+        features: [$($feature:ident),* $(,)?]
+    ) => {
         #[test]
         fn every_feature_has_its_test() {
-            $crate::features::assert_all_are_listed(&crate::REGISTRATION, &[$(stringify!($feature)),*]);
+            let listed = [$(stringify!($feature)),*];
+            $crate::features::assert_all_are_listed(&crate::REGISTRATION, &listed);
         }
 
         $($crate::test_of_feature!($feature);)*
 
         #[test]
-        fn the_steps_of_all_lessons_keep_the_laws() {
-            $crate::shared_runs::check(&crate::REGISTRATION, $crate::LAWS_OF_STEPS);
+        fn all_lesson_steps_keep_the_invariants() {
+            $crate::shared_runs::check(&crate::REGISTRATION, $crate::INVARIANTS_OF_STEPS);
         }
 
         $crate::suite! {
@@ -107,7 +130,7 @@ macro_rules! suite {
             digests:
                 every_run_has_its_recorded_digest;
             exercises:
-                every_exercise_keeps_the_laws,
+                every_exercise_is_valid,
                 a_seed_keeps_its_run_and_its_answer;
             golden:
                 every_picture_looks_as_it_did;
@@ -155,9 +178,9 @@ macro_rules! suite {
             }
         }
     };
-    ($($module:ident: $($law:ident),+;)+) => {
+    ($($module:ident: $($invariant:ident),+;)+) => {
         $(mod $module {
-            $($crate::test_of_law!($module::$law);)+
+            $($crate::test_of_invariant!($module::$invariant);)+
         })+
     };
 }
@@ -165,11 +188,11 @@ macro_rules! suite {
 #[doc(hidden)]
 #[macro_export]
 #[allow(clippy::crate_in_macro_def, reason = "`crate` is the topic's")]
-macro_rules! test_of_law {
-    ($module:ident::$law:ident) => {
+macro_rules! test_of_invariant {
+    ($module:ident::$invariant:ident) => {
         #[test]
-        fn $law() {
-            $crate::$module::$law(&crate::REGISTRATION);
+        fn $invariant() {
+            $crate::$module::$invariant(&crate::REGISTRATION);
         }
     };
 }

@@ -1,5 +1,5 @@
-//! The laws for what an author changes in a picture: its note, and the names and things of a topic
-//! that offers them.
+//! Tests what a blog author can change in a picture without changing its run: the note in it, the
+//! names of its servers or keys, and whether it shows the example shop's goods or plain things.
 
 use crate::steps::steps;
 use draw::scene::{Scene, Shape};
@@ -46,6 +46,7 @@ pub fn an_own_note_is_always_there_and_covers_no_text(topic: &Registration) {
 pub fn own_names_replace_ours_and_change_no_result(topic: &Registration) {
     let first_link = topic.entry.meta.first_link();
     let first = open_with(topic, &first_link, &[]);
+    // Each run to try: its name, link, moment and optional layers.
     let mut runs = vec![("explore".to_string(), first_link, first.end() / 2, first.first_parts())];
     let main_lesson = (topic.entry.lessons)().first().map(|lesson| lesson.slug);
     for at in steps(topic).filter(|at| Some(at.lesson.slug) == main_lesson) {
@@ -61,8 +62,11 @@ pub fn own_names_replace_ours_and_change_no_result(topic: &Registration) {
     for (place, link, end, parts) in runs {
         let link = Link { at: link.at.max(Some(end)), ..link };
         let mut ours = open_with(topic, &link, &[]);
-        let mut choices: Vec<_> =
-            ours.name_groups().iter().map(|it| (names_key(it.key), similar_names(it))).collect();
+        let mut choices: Vec<_> = ours
+            .name_groups()
+            .iter()
+            .map(|group| (names_key(group.key), similar_names(group)))
+            .collect();
         choices.push((THINGS_KEY.into(), PLAIN.into()));
         let mut named = open_with(topic, &link, &choices);
         assert_eq!(results(&*named), results(&*ours), "{place}: names have changed the run");
@@ -84,13 +88,15 @@ fn similar_names(group: &NameGroup) -> String {
     )
 }
 
+/// The state's digest, and the exact bits of each readout.
 fn results(player: &dyn Player) -> (u64, Vec<(&'static str, Option<u64>)>) {
-    (
-        player.digest(),
-        player.readouts().iter().map(|it| (it.key, it.value.map(f64::to_bits))).collect(),
-    )
+    let readouts = player.readouts();
+    let values = readouts.iter().map(|readout| (readout.key, readout.value.map(f64::to_bits)));
+    (player.digest(), values.collect())
 }
 
+/// Compares a run that has the default names (`ours`) with one that has an author's (`named`). The
+/// new names must fit, and no default name may be left anywhere.
 fn faults_of(ours: &mut dyn Player, named: &mut dyn Player, parts: Parts) -> Vec<String> {
     let groups = ours.name_groups();
     let mut faults = Vec::new();
@@ -119,9 +125,8 @@ fn faults_of(ours: &mut dyn Player, named: &mut dyn Player, parts: Parts) -> Vec
         said.extend(after.hits().map(|(_, hit)| hit.label.clone()));
     }
     // A name such as “A” or “orders” is also an ordinary word.
-    let is_telling = |name: &&str| {
-        name.len() > 1 && name.contains(|it: char| it.is_uppercase() || it.is_numeric())
-    };
+    let is_telling =
+        |name: &&str| name.len() > 1 && name.contains(|c: char| c.is_uppercase() || c.is_numeric());
     let defaults =
         groups.iter().flat_map(|group| &group.defaults).map(String::as_str).filter(is_telling);
     for word in defaults.chain(ours.shop_words().iter().copied()) {
@@ -137,7 +142,7 @@ fn words_around_picture(player: &dyn Player) -> Vec<String> {
     all.extend(
         player.all_events().iter().flat_map(|event| [event.head.clone(), event.text.clone()]),
     );
-    all.extend(player.action_buttons().into_iter().map(|offer| offer.label));
+    all.extend(player.action_buttons().into_iter().map(|button| button.label));
     all.extend(
         player.followable().into_iter().filter_map(|subject| player.describe_subject(subject)),
     );
@@ -150,10 +155,11 @@ fn words_around_picture(player: &dyn Player) -> Vec<String> {
 }
 
 fn texts(scene: &Scene) -> Vec<String> {
-    scene
-        .shapes()
-        .filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None })
-        .collect()
+    let text_of = |shape: &Shape| match shape {
+        Shape::Text { text, .. } => Some(text.clone()),
+        _ => None,
+    };
+    scene.shapes().filter_map(text_of).collect()
 }
 
 fn missing_labels(scene: &Scene) -> Vec<&str> {

@@ -1,5 +1,5 @@
-//! The laws for pictures in the places where readers see them. Each picture is drawn once, for all
-//! of these:
+//! The invariants for pictures in the places where readers see them. Each picture is drawn once,
+//! for all of these:
 //!
 //! - It has room for every label that it needs.
 //! - While it stands still, no line crosses a label.
@@ -33,7 +33,9 @@ struct Failures(BTreeMap<String, Vec<String>>);
 
 impl Failures {
     fn add(&mut self, faults: impl IntoIterator<Item = String>, place: &str) {
-        faults.into_iter().for_each(|fault| self.0.entry(fault).or_default().push(place.into()));
+        for fault in faults {
+            self.0.entry(fault).or_default().push(place.into());
+        }
     }
 
     fn check_labels(&mut self, scene: &Scene, moment: Moment, place: &str) {

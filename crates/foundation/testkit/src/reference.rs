@@ -48,6 +48,7 @@ fn reference(topic: &Registration) -> String {
     // of all lessons.
     let runs: Vec<_> = [first].into_iter().chain(steps(topic).map(|at| at.ended())).collect();
     text += &actions(topic, &words, &runs);
+    // A table of the names that `of` finds in any run, each with its first label.
     let named = |title: &str, head: &[&str], of: &dyn Fn(&dyn Player) -> Labels| {
         let mut all: BTreeMap<&str, String> = BTreeMap::new();
         for (key, label) in runs.iter().flat_map(|run| of(&**run)) {
@@ -106,8 +107,8 @@ fn settings(player: &dyn Player) -> String {
         let names: Vec<_> = player
             .real_names()
             .iter()
-            .filter(|it| it.key == spec.key)
-            .map(|it| code(it.name))
+            .filter(|real| real.key == spec.key)
+            .map(|real| code(real.name))
             .collect();
         let names =
             if names.is_empty() { String::new() } else { format!(" ({})", names.join(", ")) };
@@ -124,14 +125,14 @@ fn settings(player: &dyn Player) -> String {
 /// An action's example is a button of some run, or else from a released link, or else found by
 /// trying. An action without any is left out: a kit defines it, and this topic refuses it.
 fn actions(topic: &Registration, words: &[(String, usize)], runs: &[Box<dyn Player>]) -> String {
-    let offers =
-        runs.iter().flat_map(|run| run.action_buttons()).map(|offer| (offer.act, offer.label));
+    let buttons =
+        runs.iter().flat_map(|run| run.action_buttons()).map(|button| (button.act, button.label));
     let links = files::read(topic, "tests/released_links.txt");
     let in_links = links
         .lines()
         .flat_map(|line| link::parse(line).0.actions)
         .map(|(_, act)| (act, String::new()));
-    let examples: Vec<_> = offers.chain(in_links).collect();
+    let examples: Vec<_> = buttons.chain(in_links).collect();
     let rows = words.iter().filter_map(|(word, values)| {
         let example = examples.iter().find(|(act, _)| act.split('(').next() == Some(word));
         let (act, button) = example
@@ -142,7 +143,8 @@ fn actions(topic: &Registration, words: &[(String, usize)], runs: &[Box<dyn Play
     table("Actions", &["name", "values", "example", "its button"], rows)
 }
 
-/// The action with plain arguments, if some run accepts it so.
+/// Guesses arguments for an action that takes this many, such as `cut(1,2)`, until a run accepts
+/// it.
 fn accepted_call(word: &str, values: usize, runs: &[Box<dyn Player>]) -> Option<String> {
     let call = |last: u32| match values {
         0 => word.to_string(),

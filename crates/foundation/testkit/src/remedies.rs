@@ -1,5 +1,5 @@
-//! Holds the lines that remedies offer against `tests/truth/remedies.json`, the record of trying
-//! them with real clients.
+//! A remedy gives the user lines of configuration to copy. This compares all such lines with
+//! `tests/truth/remedies.json`, the record of trying them with real clients.
 //!
 //! A topic's `tests/remedy_settings.txt` has the settings that lead to all its remedies. A row such
 //! as `client=*&copies=2|3` stands for every combination, and `*` for every choice. Its first

@@ -1,14 +1,14 @@
-//! Laws for lessons on one screen: the picture shows what the text is about, is large enough to
-//! read, and does not give the answer away.
+//! Invariants for lessons on one screen: the picture shows what the text is about, is large enough
+//! to read, and does not give the answer away.
 
-use crate::steps::{LessonStep, steps};
+use crate::steps::{LessonStep, is_inside, overlap, steps};
 use crate::tier;
 use draw::scene::{Scene, Shape};
 use explainer::Registration;
 use explainer::fact::{evidence, reveals_answer};
 use explainer::lesson::{Attempt, Control, Input};
 use explainer::snapshots::{self, Screen};
-use explainer::{Gutters, Parts, SettingSpec, View, prose};
+use explainer::{Gutters, Parts, Player, SettingSpec, View, prose};
 use std::collections::BTreeSet;
 
 pub(crate) fn assert_none(wrong: Vec<String>) {
@@ -27,23 +27,19 @@ pub(crate) fn fault(scene: &Scene, Screen { width, height, text, .. }: Screen) -
         return Some(format!("{}×{}", scene.width, scene.height));
     }
     let least = if text > 14.0 { text * 0.9 } else { 13.0 };
-    let mut known = Vec::new();
+    let mut earlier_texts: Vec<(&Shape, &str)> = Vec::new();
     for shape in scene.shapes() {
-        let bounds = shape.bounds();
-        let (x0, y0, x1, y1) = bounds;
-        if x0 < -1.0 || y0 < -1.0 || x1 > scene.width + 1.0 || y1 > scene.height + 1.0 {
+        if !is_inside(shape, scene) {
             return Some(format!("{shape:?} leaves the picture"));
         }
         let Shape::Text { size, text, .. } = shape else { continue };
         if *size < least {
             return Some(format!("“{text}” has {size} px"));
         }
-        if let Some((_, other)) = known.iter().find(|((a0, b0, a1, b1), _)| {
-            x1.min(*a1) - x0.max(*a0) >= 1.5 && y1.min(*b1) - y0.max(*b0) >= 3.0
-        }) {
+        if let Some((_, other)) = earlier_texts.iter().find(|(other, _)| overlap(shape, other)) {
             return Some(format!("“{text}” lies on “{other}”"));
         }
-        known.push((bounds, text));
+        earlier_texts.push((shape, text));
     }
     None
 }
@@ -55,7 +51,8 @@ pub(crate) fn extremes(at: &LessonStep, control: &Control) -> Vec<Attempt> {
         change(&mut attempt);
         attempt
     };
-    let set = |spec: SettingSpec, value| changed(&|it| it.set(spec.key, &spec.write(value)));
+    let set =
+        |spec: SettingSpec, value| changed(&|attempt| attempt.set(spec.key, &spec.write(value)));
     match control.input(at.begun().schema()) {
         Ok(Input::Slider { spec, .. }) => {
             vec![set(spec, spec.range().0), set(spec, spec.range().1)]
@@ -69,11 +66,11 @@ pub(crate) fn extremes(at: &LessonStep, control: &Control) -> Vec<Attempt> {
                 return Vec::new();
             };
             [0, number.values.len() - 1]
-                .map(|end| changed(&|it| _ = number.choose(end, &*run, it)))
+                .map(|end| changed(&|attempt| _ = number.choose(end, &*run, attempt)))
                 .into()
         }
         Ok(Input::Stops(stops)) => {
-            [0, stops.last()].map(|end| changed(&|it| stops.choose(end, it))).into()
+            [0, stops.last()].map(|end| changed(&|attempt| stops.choose(end, attempt))).into()
         }
         _ => Vec::new(),
     }
@@ -134,20 +131,24 @@ pub fn every_explainer_fits_the_place_it_has_in_explore(topic: &Registration) {
                     }
                 }
             }
-            let gutters = player.is_diagram_below().then_some(Gutters { left: 122.0, right: 78.0 });
-            let (width, height) = if gutters.is_some() { (838.0, 134.0) } else { (338.0, 384.0) };
-            let diagram = player.diagram(&View { gutters, ..View::sized(width, height) });
-            // A diagram below the play bar may be taller than its container, because it scrolls.
-            let most =
-                |scene: &Scene| if gutters.is_some() { scene.height.max(height) } else { height };
-            if let Some(why) = diagram.and_then(|scene| {
-                fault(&scene, Screen { width, height: most(&scene), ..Screen::EXPLORE })
-            }) {
+            if let Some(why) = fault_of_diagram(&mut *player) {
                 wrong.push(format!("{}?{opening} at {at}, its diagram: {why}", entry.meta.slug));
             }
         }
     }
     assert_none(wrong);
+}
+
+/// Checks the second picture, which is either a strip below the play bar or beside the main one.
+fn fault_of_diagram(player: &mut dyn Player) -> Option<String> {
+    let is_below = player.is_diagram_below();
+    let (width, height) = if is_below { (838.0, 134.0) } else { (338.0, 384.0) };
+    let gutters = is_below.then_some(Gutters { left: 122.0, right: 78.0 });
+    let scene = player.diagram(&View { gutters, ..View::sized(width, height) })?;
+
+    // A diagram below the play bar may be taller than its container, because it scrolls.
+    let height = if is_below { scene.height.max(height) } else { height };
+    fault(&scene, Screen { width, height, ..Screen::EXPLORE })
 }
 
 /// A step is also a slide, so its texts have limits.
@@ -216,10 +217,10 @@ pub fn no_step_tells_its_answer_before_the_question(topic: &Registration) {
         if let Some((label, _)) = truth.right.and_then(|right| ask.options.get(right)) {
             answers.push(label.to_string());
         }
-        let word = small.and_then(|n| WORDS.get(n)).copied().unwrap_or("\0");
         let title = at.step.title.to_lowercase();
+        let number_word = small.and_then(|number| WORDS.get(number));
         if answers.iter().any(|answer| reveals_answer(&title, &answer.to_lowercase()))
-            || reveals_answer(&title, word)
+            || number_word.is_some_and(|word| reveals_answer(&title, word))
         {
             wrong.push(format!("{}: its title “{}” tells {answers:?}", at.place, at.step.title));
         }

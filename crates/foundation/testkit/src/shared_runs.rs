@@ -1,6 +1,6 @@
-//! Many laws look at the runs of all lesson steps, and computing a run takes longer than most of
-//! them. So they are one test, in which each run is computed once, and every law gets a copy. Runs
-//! cannot be shared between the threads of several tests.
+//! Many invariants look at the runs of all lesson steps, and computing a run takes longer than most
+//! of them. So they are one test, in which each run is computed once, and every invariant gets a
+//! copy. Runs cannot be shared between the threads of several tests.
 
 use crate::steps::steps;
 use explainer::{Entry, Opened, Registration};
@@ -9,8 +9,8 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::panic::{self, AssertUnwindSafe};
 
-/// A law with its name.
-pub type Law = (&'static str, fn(&Registration));
+/// An invariant with its name.
+pub type Invariant = (&'static str, fn(&Registration));
 
 thread_local! {
     /// The topic under test. `Entry::open` is a plain function, so `open_copy` cannot capture it.
@@ -19,25 +19,32 @@ thread_local! {
     static RUNS: RefCell<BTreeMap<String, Opened>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-/// Checks all laws, also after one has failed, and names those that have.
-pub fn check(topic: &Registration, laws: &[Law]) {
+/// Checks all invariants, also after one has failed, and names those that have.
+pub fn check(topic: &Registration, invariants: &[Invariant]) {
     let entry = topic.entry;
     let empty = Link { slug: entry.meta.slug.into(), ..Link::default() };
-    let links: BTreeMap<_, _> =
-        steps(topic).map(|at| at.step.link()).chain([empty]).map(|it| (key(&it), it)).collect();
+    let links: BTreeMap<_, _> = steps(topic)
+        .map(|at| at.step.link())
+        .chain([empty])
+        .map(|link| (key(&link), link))
+        .collect();
     RUNS.set(links.into_iter().map(|(key, link)| (key, (entry.open)(&link))).collect());
     ENTRY.set(Some(entry));
+    // The same topic, but opening a link copies one of these runs.
     let sharing =
         Registration { entry: Box::leak(Box::new(Entry { open: open_copy, ..*entry })), ..*topic };
 
     let mut broken = Vec::new();
-    for (name, law) in laws {
-        if panic::catch_unwind(AssertUnwindSafe(|| law(&sharing))).is_err() {
-            eprintln!("^ That is the law {name}.\n");
+    for (name, invariant) in invariants {
+        if panic::catch_unwind(AssertUnwindSafe(|| invariant(&sharing))).is_err() {
+            eprintln!("^ That is the invariant {name}.\n");
             broken.push(name);
         }
     }
-    assert!(broken.is_empty(), "these laws are broken, as the messages above say: {broken:?}");
+    assert!(
+        broken.is_empty(),
+        "these invariants are broken, as the messages above say: {broken:?}"
+    );
 }
 
 fn key(link: &Link) -> String {

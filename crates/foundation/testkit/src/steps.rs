@@ -1,4 +1,4 @@
-//! What the laws share: the steps of a topic's lessons, and the rules for a legible picture.
+//! What the invariants share: the steps of a topic's lessons, and the rules for a legible picture.
 
 use draw::scene::{Scene, Shape};
 use explainer::{Entry, Lesson, Parts, Player, Registration, Step, View, handout};
@@ -11,6 +11,7 @@ pub fn open(topic: &Registration, query: &str) -> (Box<dyn Player>, Vec<Complain
     (player, bad)
 }
 
+/// A step with its place in its lesson. The tests call it `at`.
 pub struct LessonStep {
     entry: &'static Entry,
     pub lesson: &'static Lesson,
@@ -58,8 +59,7 @@ pub fn assert_legible(scene: &Scene, at: &str) {
         })
         .collect();
     for shape in scene.shapes() {
-        let (x0, y0, x1, y1) = shape.bounds();
-        let fits = x0 >= -1.0 && y0 >= -1.0 && x1 <= scene.width + 1.0 && y1 <= scene.height + 1.0;
+        let fits = is_inside(shape, scene);
         assert!(fits, "{at}: {shape:?} leaves the {} × {} frame", scene.width, scene.height);
         if let Shape::Text { size, text, .. } = shape {
             assert!(*size >= 13.0, "{at}: “{text}” is under 13 px");
@@ -67,11 +67,22 @@ pub fn assert_legible(scene: &Scene, at: &str) {
     }
     for (i, (a, a_text)) in texts.iter().enumerate() {
         for (b, b_text) in &texts[..i] {
-            let (ax0, ay0, ax1, ay1) = a.bounds();
-            let (bx0, by0, bx1, by1) = b.bounds();
-            let across = ax1.min(bx1) - ax0.max(bx0);
-            let down = ay1.min(by1) - ay0.max(by0);
-            assert!(across < 1.5 || down < 3.0, "{at}: “{a_text}” lies on “{b_text}”");
+            assert!(!overlap(a, b), "{at}: “{a_text}” lies on “{b_text}”");
         }
     }
+}
+
+/// Whether a shape is inside the picture, give or take a pixel. One with a NaN coordinate is not.
+pub(crate) fn is_inside(shape: &Shape, scene: &Scene) -> bool {
+    let (left, top, right, bottom) = shape.bounds();
+    left >= -1.0 && top >= -1.0 && right <= scene.width + 1.0 && bottom <= scene.height + 1.0
+}
+
+/// Whether two texts overlap by more than the blank edges of their letters.
+pub(crate) fn overlap(a: &Shape, b: &Shape) -> bool {
+    let (a_left, a_top, a_right, a_bottom) = a.bounds();
+    let (b_left, b_top, b_right, b_bottom) = b.bounds();
+    let across = a_right.min(b_right) - a_left.max(b_left);
+    let down = a_bottom.min(b_bottom) - a_top.max(b_top);
+    across >= 1.5 && down >= 3.0
 }

@@ -1,8 +1,7 @@
 //! Random walks: simulated readers do anything that the page allows, in runs with all kinds of
-//! settings. Each test takes a few hundred to a few thousand steps. `WALK_STEPS=5000 cargo test
-//! --profile walk walks --
-//! --nocapture` takes a longer walk, and `WALK_SEED=7` another one. The profile `walk` has overflow
-//! checks.
+//! settings. Each test takes a few hundred to a few thousand steps. //!
+//! `WALK_STEPS=5000 cargo test --profile walk walks -- --nocapture` takes a longer walk, and
+//! `WALK_SEED=7` another one. The profile `walk` has overflow checks.
 
 use crate::facts::RunFacts;
 use crate::{steps, tier};
@@ -51,24 +50,23 @@ pub fn vocabulary(player: &mut dyn Player) -> Vec<(String, usize)> {
         // Seven arguments are too many for any action. The error message says how many the action
         // needs.
         let why = player.act(&format!("{word}(1,1,1,1,1,1,1)")).expect_err("too many");
-        let count = match why.contains(" takes no values") {
-            true => Some(0),
-            false => {
-                why.split_once(" needs ").and_then(|(_, rest)| rest.split(' ').next()?.parse().ok())
-            }
+        let count = if why.contains(" takes no values") {
+            Some(0)
+        } else {
+            why.split_once(" needs ").and_then(|(_, rest)| rest.split(' ').next()?.parse().ok())
         };
         out.push((word, count.unwrap_or_else(|| panic!("{why}"))));
     }
     out
 }
 
-fn pick<'a, T>(chance: &mut Stream, all: &'a [T]) -> &'a T {
-    &all[chance.below(all.len() as u32) as usize]
+fn pick<'a, T>(random: &mut Stream, all: &'a [T]) -> &'a T {
+    &all[random.below(all.len() as u32) as usize]
 }
 
 /// A random action argument: usually the number of an existing subject, such as a server, and
 /// sometimes nonsense.
-fn argument(chance: &mut Stream, names: &[String]) -> String {
+fn argument(random: &mut Stream, names: &[String]) -> String {
     const ODD: &[&str] = &[
         "0",
         "4294967295",
@@ -104,36 +102,36 @@ fn argument(chance: &mut Stream, names: &[String]) -> String {
         "30",
         "peak = 9000 posts/s by users",
     ];
-    match chance.below(20) {
-        0 => (*pick(chance, ODD)).to_string(),
-        1..=4 => (*pick(chance, WORDS)).to_string(),
+    match random.below(20) {
+        0 => (*pick(random, ODD)).to_string(),
+        1..=4 => (*pick(random, WORDS)).to_string(),
         // Uses the name of something in the picture as the argument.
-        7 if !names.is_empty() => pick(chance, names).clone(),
+        7 if !names.is_empty() => pick(random, names).clone(),
         8..=9 if !names.is_empty() => {
-            format!("{} = 9000 by {}", pick(chance, names), pick(chance, names))
+            format!("{} = 9000 by {}", pick(random, names), pick(random, names))
         }
-        5..=6 => chance.below(1_200).to_string(),
-        _ => (1 + chance.below(7)).to_string(),
+        5..=6 => random.below(1_200).to_string(),
+        _ => (1 + random.below(7)).to_string(),
     }
 }
 
-fn action(chance: &mut Stream, player: &dyn Player, words: &[(String, usize)]) -> String {
-    match chance.below(20) {
+fn action(random: &mut Stream, player: &dyn Player, words: &[(String, usize)]) -> String {
+    match random.below(20) {
         // In 8 of 20 cases, chooses an action that the page offers.
         0..=7 => {
-            let offers = player.action_buttons();
-            if offers.is_empty() { "?".into() } else { pick(chance, &offers).act.clone() }
+            let buttons = player.action_buttons();
+            if buttons.is_empty() { "?".into() } else { pick(random, &buttons).act.clone() }
         }
         // Repeats an action of the run, because few random arguments are valid.
         8..=9 => {
             let actions = player.link().actions;
-            if actions.is_empty() { "?".into() } else { pick(chance, &actions).1.clone() }
+            if actions.is_empty() { "?".into() } else { pick(random, &actions).1.clone() }
         }
         10..=18 => {
-            let (word, count) = pick(chance, words);
+            let (word, count) = pick(random, words);
             let names: Vec<String> =
                 player.followable().into_iter().filter_map(|it| player.subject_name(it)).collect();
-            let arguments: Vec<String> = (0..*count).map(|_| argument(chance, &names)).collect();
+            let arguments: Vec<String> = (0..*count).map(|_| argument(random, &names)).collect();
             if arguments.is_empty() {
                 word.clone()
             } else {
@@ -141,7 +139,7 @@ fn action(chance: &mut Stream, player: &dyn Player, words: &[(String, usize)]) -
             }
         }
         _ => {
-            let (word, _) = pick(chance, words);
+            let (word, _) = pick(random, words);
             let odd = [
                 format!("{word}("),
                 format!("{word})"),
@@ -149,29 +147,27 @@ fn action(chance: &mut Stream, player: &dyn Player, words: &[(String, usize)]) -
                 format!(" {word} "),
                 word.to_uppercase(),
             ];
-            pick(chance, &odd).clone()
+            pick(random, &odd).clone()
         }
     }
 }
 
 /// A random value for a setting. If `wild` is true, any valid value is possible, and most values
 /// are the minimum or maximum.
-fn value(chance: &mut Stream, spec: &SettingSpec, wild: bool) -> i64 {
+fn value(random: &mut Stream, spec: &SettingSpec, wild: bool) -> i64 {
     let (min, max) = spec.range();
-    if wild && chance.below(2) == 0 {
-        return if chance.below(2) == 0 { min } else { max };
+    if wild && random.below(2) == 0 {
+        return if random.below(2) == 0 { min } else { max };
     }
     let most =
         if wild || !matches!(spec.kind, Kind::Number { .. }) { max } else { max.min(min + 60) };
-    min + (chance.next_u64() % (most - min + 1).unsigned_abs()) as i64
+    min + (random.next_u64() % (most - min + 1).unsigned_abs()) as i64
 }
 
 /// Checks that all shapes are inside the picture.
 pub fn assert_shapes_inside(scene: &Scene, at: &str) {
     for shape in scene.shapes() {
-        let (x0, y0, x1, y1) = shape.bounds();
-        let fits = x0 >= -1.0 && y0 >= -1.0 && x1 <= scene.width + 1.0 && y1 <= scene.height + 1.0;
-        // This also fails if a coordinate is not a number (NaN).
+        let fits = steps::is_inside(shape, scene);
         assert!(fits, "{at}: {shape:?} leaves the {} × {} frame", scene.width, scene.height);
     }
 }
@@ -186,14 +182,14 @@ pub type MustHold = fn(&RunFacts, &str) -> bool;
 struct Walk<'a> {
     topic: &'a Registration,
     must_hold: MustHold,
-    chance: Stream,
+    random: Stream,
     tally: Tally,
 }
 
 impl Walk<'_> {
     /// Walks through one run and returns the number of steps.
     fn run(&mut self, number: u64, most: u64) -> u64 {
-        let Walk { topic, must_hold, chance, tally } = self;
+        let Walk { topic, must_hold, random, tally } = self;
         let entry = topic.entry;
         let slug = entry.meta.slug;
         tally.runs += 1;
@@ -202,28 +198,28 @@ impl Walk<'_> {
         // One run in twelve has extreme settings. It is short, because its steps may take long.
         let wild = number % 12 == 11;
         if wild && !player.schema().is_empty() {
-            for _ in 0..1 + chance.below(3) {
-                let i = chance.below(player.schema().len() as u32) as usize;
-                let to = value(chance, &player.schema()[i], true);
+            for _ in 0..1 + random.below(3) {
+                let i = random.below(player.schema().len() as u32) as usize;
+                let to = value(random, &player.schema()[i], true);
                 player.set_setting(i, to);
             }
         } else if number % 4 == 2 {
             // One run in four starts from a lesson, because random actions rarely reach states such
             // as a held lock.
-            player = pick(chance, &steps::steps(topic).collect::<Vec<_>>()).begun();
+            player = pick(random, &steps::steps(topic).collect::<Vec<_>>()).begun();
         } else if !number.is_multiple_of(12) {
             for i in 0..player.schema().len() {
-                if chance.below(4) == 0 {
-                    let to = value(chance, &player.schema()[i], false);
+                if random.below(4) == 0 {
+                    let to = value(random, &player.schema()[i], false);
                     player.set_setting(i, to);
                 }
             }
         }
-        let steps = if wild { 12 } else { 20 + u64::from(chance.below(60)) }.min(most);
+        let steps = if wild { 12 } else { 20 + u64::from(random.below(60)) }.min(most);
         for _ in 0..steps {
             let before = fragment(&*player);
             let stepped = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
-                step(topic, &mut player, chance, tally, &words, wild);
+                step(topic, &mut player, random, tally, &words, wild);
                 check_promises(&*player, *must_hold, tally);
             }));
             if let Err(why) = stepped {
@@ -238,11 +234,11 @@ impl Walk<'_> {
     }
 }
 
-/// Performs one random user interaction.
+/// Performs one random user interaction. Each arm's range is its probability in percent.
 fn step(
     topic: &Registration,
     player: &mut Box<dyn Player>,
-    chance: &mut Stream,
+    random: &mut Stream,
     tally: &mut Tally,
     words: &[(String, usize)],
     wild: bool,
@@ -251,10 +247,10 @@ fn step(
     let pace = entry.meta.pace;
     let end = player.end();
     let now = player.now();
-    let somewhere = |chance: &mut Stream, end: u64| chance.next_u64() % (end + 1);
-    match chance.below(100) {
+    let somewhere = |random: &mut Stream, end: u64| random.next_u64() % (end + 1);
+    match random.below(100) {
         0..=49 => {
-            let text = action(chance, &**player, words);
+            let text = action(random, &**player, words);
             let before = player.digest();
             match player.act(&text) {
                 Ok(()) => {
@@ -271,16 +267,18 @@ fn step(
             }
             assert_eq!(player.now(), now, "an action changed the current moment");
         }
-        50..=64 => player.seek(now + u64::from(chance.below(100)) * pace / 50),
+        50..=64 => player.seek(now + u64::from(random.below(100)) * pace / 50),
+        // Jumps to the next event.
         65..=69 => player.seek(
             player.all_events().iter().map(|event| event.at).find(|at| *at > now).unwrap_or(end),
         ),
+        // Seeking away and back must restore the same state.
         70..=76 => {
             let before = player.digest();
-            for _ in 0..1 + chance.below(2) {
-                player.seek(somewhere(chance, end));
+            for _ in 0..1 + random.below(2) {
+                player.seek(somewhere(random, end));
             }
-            let there = somewhere(chance, end);
+            let there = somewhere(random, end);
             player.seek(now);
             assert_eq!(
                 player.digest(),
@@ -294,22 +292,22 @@ fn step(
         }
         80..=81 => {
             let count = player.branches().len() as u32;
-            player.switch_branch(chance.below(count + 1) as usize);
+            player.switch_branch(random.below(count + 1) as usize);
         }
         82..=84 if player.schema().is_empty() => {}
         82..=84 => {
-            let i = chance.below(player.schema().len() as u32) as usize;
-            let to = value(chance, &player.schema()[i], wild);
+            let i = random.below(player.schema().len() as u32) as usize;
+            let to = value(random, &player.schema()[i], wild);
             player.set_setting(i, to);
         }
-        85 => player.set_seed(chance.next_u64()),
-        86 => player.set_follow(pick_subject(&**player, chance)),
+        85 => player.set_seed(random.next_u64()),
+        86 => player.set_follow(pick_subject(&**player, random)),
         87..=90 => assert_link_opens_same_run(entry, &**player),
-        91 => compare(&**player, chance),
-        92..=95 => look_at_everything(&mut **player, chance),
-        96..=97 => type_text(&mut **player, chance),
-        98 => load_example(topic, &mut **player, chance),
-        _ => match chance.below(4) {
+        91 => compare(&**player, random),
+        92..=95 => look_at_everything(&mut **player, random),
+        96..=97 => type_text(&mut **player, random),
+        98 => load_example(topic, &mut **player, random),
+        _ => match random.below(4) {
             0 => player.reset(),
             _ => player.seek(end),
         },
@@ -318,9 +316,9 @@ fn step(
     assert!(player.branches().iter().filter(|branch| branch.current).count() == 1);
 }
 
-fn pick_subject(player: &dyn Player, chance: &mut Stream) -> Option<draw::scene::Subject> {
+fn pick_subject(player: &dyn Player, random: &mut Stream) -> Option<draw::scene::Subject> {
     let all = player.followable();
-    if all.is_empty() { None } else { Some(*pick(chance, &all)) }
+    if all.is_empty() { None } else { Some(*pick(random, &all)) }
 }
 
 /// Checks that the run's link opens the same run.
@@ -349,7 +347,7 @@ pub fn assert_link_opens_same_run(entry: &Entry, player: &dyn Player) {
 
 /// Opens another run beside this one, as the page does for a comparison, and reads what the page
 /// would show.
-fn compare(player: &dyn Player, chance: &mut Stream) {
+fn compare(player: &dyn Player, random: &mut Stream) {
     let mut link = player.link();
     let versus = player.suggested_comparison().second_run;
     let spelt =
@@ -358,15 +356,15 @@ fn compare(player: &dyn Player, chance: &mut Stream) {
     let (mut other, _) = player.open_beside(&link);
     other.seek(player.now());
     assert_shapes_inside(&other.scene(&View::sized(420.0, 560.0)), &fragment(&*other));
-    let _ = (other.checks(), other.readouts(), chance.next_u32());
+    let _ = (other.checks(), other.readouts(), random.next_u32());
 }
 
-/// Reads everything that the page shows.
-fn look_at_everything(player: &mut dyn Player, chance: &mut Stream) {
+/// Reads everything that the page shows, and drags something in the picture.
+fn look_at_everything(player: &mut dyn Player, random: &mut Stream) {
     let at = fragment(player);
     let (width, height) =
-        *pick(chance, &[(320.0, 640.0), (500.0, 700.0), (815.0, 560.0), (1_240.0, 800.0)]);
-    let lit = pick_subject(player, chance);
+        *pick(random, &[(320.0, 640.0), (500.0, 700.0), (815.0, 560.0), (1_240.0, 800.0)]);
+    let lit = pick_subject(player, random);
     let view = View { focus: lit, follow: player.followed(), ..View::sized(width, height) };
     assert_shapes_inside(&player.scene(&view), &at);
     if let Some(diagram) = player.diagram(&view) {
@@ -407,26 +405,36 @@ fn look_at_everything(player: &mut dyn Player, chance: &mut Stream) {
             player.subject_colour(subject),
         );
     }
-    let far = |chance: &mut Stream| {
-        (chance.below(width as u32) as f32, chance.below(height as u32) as f32)
-    };
-    let from = far(chance);
-    let to = far(chance);
-    // Few points are on a thing that can be dragged, so the way between the two is searched for
-    // one.
-    let mut way = (0..20)
+    drag_something(player, random, &view, (width, height), &at);
+}
+
+/// Drags along a random line in a picture of this size, and applies what the topic makes of that.
+fn drag_something(
+    player: &mut dyn Player,
+    random: &mut Stream,
+    view: &View,
+    (width, height): (f32, f32),
+    at: &str,
+) {
+    let mut random_point =
+        || (random.below(width as u32) as f32, random.below(height as u32) as f32);
+    let from = random_point();
+    let to = random_point();
+
+    // Few points are on an object that can be dragged, so search the line for one.
+    let mut points_on_line = (0..20)
         .map(|nth| nth as f32 / 20.0)
-        .map(|it| (lerp(from.0, to.0, it), lerp(from.1, to.1, it)));
-    let grip = way.find(|point| player.gesture(&view, *point) == Some(Gesture::Drag));
+        .map(|share| (lerp(from.0, to.0, share), lerp(from.1, to.1, share)));
+    let grip = points_on_line.find(|point| player.gesture(view, *point) == Some(Gesture::Drag));
     if let Some(from) = grip {
         for to in [to, (-50.0, -50.0), (width + 50.0, height + 50.0)] {
             assert_shapes_inside(
                 &player.scene(&View { drag: Some(Drag { from, to }), ..view.clone() }),
-                &at,
+                at,
             );
         }
     }
-    match player.stroke(&view, grip.unwrap_or(from), to) {
+    match player.stroke(view, grip.unwrap_or(from), to) {
         Ok(Drawn::Act(act)) => drop(player.act(&act)),
         Ok(Drawn::Command(command)) => drop(player.command(&command)),
         Ok(Drawn::Set(settings)) => {
@@ -444,7 +452,7 @@ fn look_at_everything(player: &mut dyn Player, chance: &mut Stream) {
 }
 
 /// Types into the explainer's text, if it has one.
-fn type_text(player: &mut dyn Player, chance: &mut Stream) {
+fn type_text(player: &mut dyn Player, random: &mut Stream) {
     const PARTS: &[&str] = &[
         "a",
         "b = ",
@@ -477,17 +485,17 @@ fn type_text(player: &mut dyn Player, chance: &mut Stream) {
         return;
     }
     let mut text: Vec<char> = player.annotated_text().text.chars().collect();
-    for _ in 0..1 + chance.below(3) {
-        let at = chance.below(text.len() as u32 + 1) as usize;
-        match chance.below(3) {
+    for _ in 0..1 + random.below(3) {
+        let at = random.below(text.len() as u32 + 1) as usize;
+        match random.below(3) {
             0 => text.truncate(at),
-            1 => drop(text.drain(at..(at + chance.below(9) as usize).min(text.len()))),
-            _ => drop(text.splice(at..at, pick(chance, PARTS).chars())),
+            1 => drop(text.drain(at..(at + random.below(9) as usize).min(text.len()))),
+            _ => drop(text.splice(at..at, pick(random, PARTS).chars())),
         }
     }
     let text: String = text.into_iter().collect();
     player.set_text(&text);
-    for _ in 0..chance.below(4) {
+    for _ in 0..random.below(4) {
         player.refine();
     }
     if let Some(probe) = player.probes().first() {
@@ -500,12 +508,12 @@ fn type_text(player: &mut dyn Player, chance: &mut Stream) {
 }
 
 /// Loads the explainer's example data, if it has any.
-fn load_example(topic: &Registration, player: &mut dyn Player, chance: &mut Stream) {
+fn load_example(topic: &Registration, player: &mut dyn Player, random: &mut Stream) {
     let all = topic.imports;
     if all.is_empty() {
         return;
     }
-    let import = pick(chance, all);
+    let import = pick(random, all);
     let imported =
         paste::read(import, import.example.as_bytes()).result.expect("the example is understood");
     if imported.data.is_some() {
@@ -520,7 +528,10 @@ fn check_promises(player: &dyn Player, must_hold: MustHold, tally: &mut Tally) {
     for check in player.all_checks() {
         match &check.verdict {
             Verdict::Holds => {
-                *tally.held.entry(check.key).or_default() += u64::from(must_hold(&facts, check.key))
+                let times_held = tally.held.entry(check.key).or_default();
+                if must_hold(&facts, check.key) {
+                    *times_held += 1;
+                }
             }
             Verdict::Broken(at, why) => {
                 assert!(*at <= player.end() && !why.is_empty(), "{}: {at} {why}", check.key);
@@ -536,14 +547,14 @@ fn check_promises(player: &dyn Player, must_hold: MustHold, tally: &mut Tally) {
     }
 }
 
-/// Walks through random runs of an explainer. `default_steps` is a number of steps that takes some
-/// seconds.
+/// Walks through random runs of an explainer. `full_steps` is the number of steps in the slow
+/// tests, and should take a few seconds.
 pub fn walk(topic: &Registration, full_steps: u32, must_hold: MustHold) {
     let steps = environment("WALK_STEPS", tier::count(full_steps).into());
     let seed = environment("WALK_SEED", 1);
     let entry = topic.entry;
     let slug = topic.entry.meta.slug;
-    let mut walk = Walk { topic, must_hold, chance: stream(seed, slug), tally: Tally::default() };
+    let mut walk = Walk { topic, must_hold, random: stream(seed, slug), tally: Tally::default() };
     let mut taken = 0;
     let mut number = 0;
     while taken < steps {

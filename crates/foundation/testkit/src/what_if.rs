@@ -1,4 +1,5 @@
-//! What must hold when the reader changes a setting of the first view, or looks for one.
+//! Tests changing the settings of the run that a topic opens with (its “first view”). That run has
+//! a script of actions, its experiment, which must survive the move of a slider.
 
 use crate::tier;
 use explainer::player::Change;
@@ -50,6 +51,7 @@ pub fn every_slider_keeps_the_experiment_of_the_first_view(topic: &Registration)
     }
 }
 
+/// Users can search for a setting by its name in the real system, such as `min.insync.replicas`.
 pub fn every_real_name_leads_to_a_setting_that_matters(topic: &Registration) {
     let first = first_view(topic.entry);
     let index_of = |key: &str| first.schema().iter().position(|spec| spec.key == key).unwrap();

@@ -14,11 +14,13 @@ pub struct Amount {
 }
 
 impl Amount {
+    /// Reads a quantity such as `5 ms`, a share such as `1 in 4`, or a calculation.
     pub fn of(text: &str, field: &Field) -> Result<Amount, String> {
         if let Ok(quantity) = Notation::typed(&field.own_units()).parse(text) {
-            return Amount { number: quantity.number, unit: quantity.unit }
-                .counting(quantity.noun.as_slice(), field);
+            let amount = Amount { number: quantity.number, unit: quantity.unit };
+            return amount.counting(quantity.noun.as_slice(), field);
         }
+        // `10-20` is hardly meant as a subtraction.
         if numbers_around(text, &["-", "–"]).is_some_and(|(low, high)| low < high) {
             return Err(RANGE.into());
         }
@@ -26,12 +28,15 @@ impl Amount {
             && let Some((part, all)) = numbers_around(text, &[" in ", " of ", " out of "])
             && !text.contains('.')
         {
-            return Ok(Amount {
-                number: Number { value: part / all, alternative: None },
-                unit: Some(Unit::ONE),
-            });
+            let number = Number { value: part / all, alternative: None };
+            return Ok(Amount { number, unit: Some(Unit::ONE) });
         }
+        Amount::of_calculation(text, field)
+    }
+
+    fn of_calculation(text: &str, field: &Field) -> Result<Amount, String> {
         let result = evaluate(text)?;
+        // The result is in base units. `1 - 25%` gives the fraction 0.75.
         let unit = match result.dimension {
             Dimension::NONE if field.unit() == Unit::PERCENT && text.contains('%') => {
                 Some(Unit::ONE)
@@ -55,15 +60,16 @@ impl Amount {
         let number = Number { value: result.value, alternative: result.alternative };
         // The plural in `3 hops × 70 ms` only says what a factor counts.
         let is_measure = !matches!(result.dimension, Dimension::NONE | Dimension::RATE);
-        let nouns =
-            result.nouns().filter(|noun| !(is_measure && text.contains(&estimate::plural(noun))));
-        Amount { number, unit }.counting(&nouns.into_iter().collect::<Vec<_>>(), field)
+        let only_labels_factor = |noun: &str| is_measure && text.contains(&estimate::plural(noun));
+        let nouns: Vec<_> = result.nouns().filter(|noun| !only_labels_factor(noun)).collect();
+        Amount { number, unit }.counting(&nouns, field)
     }
 
     /// Reads `1/2 s` and `100 + 20 ms`, whose unit belongs to the whole calculation.
     pub fn with_unit_after_calculation(text: &str, field: &Field) -> Option<Amount> {
-        let (calculation, words) =
-            text.split_at(text.rfind(|it: char| it.is_ascii_digit() || it == ')')? + 1);
+        let last_of_calculation = text.rfind(|c: char| c.is_ascii_digit() || c == ')')?;
+        let (calculation, words) = text.split_at(last_of_calculation + 1);
+        // Parse the words after the calculation by putting a 1 before them.
         let one =
             Amount::of(&format!("1{words}"), field).ok().filter(|one| one.number.value == 1.0)?;
         // Words for plain factors, such as the `m` in `5 + 2m`, belong to their own number.
@@ -90,7 +96,8 @@ impl Amount {
     }
 }
 
-/// A sheet's arithmetic, without the ranges, ratios and remarks that an answer cannot have.
+/// Evaluates the text as a line of the calculators' notepad, but refuses the ranges, ratios and
+/// remarks that the notepad allows.
 fn evaluate(text: &str) -> Result<Evaluation, String> {
     if text.contains(':') {
         return Err("“:” may mean a ratio or a time; write 1/30, or 1 min 30 s".into());

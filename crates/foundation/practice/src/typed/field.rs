@@ -6,6 +6,7 @@ use explainer::lesson::authoring::{is_plain_number, number_in};
 use explainer::{Predict, Readout};
 use quantity::{Dimension, Notation, Unit};
 
+// Words that are units only in some fields. Each string lists the spellings of one unit.
 const METRES: &[(&str, Unit)] = &[
     ("m metre metres meter meters", Unit::ONE),
     ("km kilometre kilometres kilometer kilometers", Unit::ONE.times(1e3)),
@@ -27,7 +28,7 @@ pub struct Field<'a> {
     pub label: &'a str,
     /// The words after the number, such as “ms” or “keys”. Answers are converted to this unit.
     pub suffix: &'a str,
-    /// An answer may repeat its nouns.
+    /// The question's text. An answer may repeat its nouns, as in “35 records”.
     pub question: &'a str,
     /// For a guess at an order of magnitude: the units that a bare number may have, the smallest
     /// first.
@@ -51,8 +52,11 @@ impl Field<'_> {
 
     pub(super) fn unit(&self) -> Unit {
         // A label such as “Visits a day:” names the unit, too.
-        let label = self.label.strip_suffix(':').filter(|_| self.suffix.is_empty());
-        unit_in(label.unwrap_or(self.suffix)).unwrap_or(Unit::ONE)
+        let words = match self.label.strip_suffix(':') {
+            Some(label) if self.suffix.is_empty() => label,
+            _ => self.suffix,
+        };
+        unit_in(words).unwrap_or(Unit::ONE)
     }
 
     /// Whether it counts in thousands or more, as “_ million users” does.
@@ -66,23 +70,31 @@ impl Field<'_> {
 
     /// The words whose meaning depends on the field: `m` is metres, minutes or millions.
     pub(super) fn own_units(&self) -> Vec<(&'static str, Unit)> {
-        let unit = self.unit();
-        match unit.dimension {
-            Dimension::TIME => vec![("m", Unit::MINUTE)],
-            // In a field for TB, `500 G` is 500 GB.
-            Dimension::DATA | Dimension::BANDWIDTH => {
-                let own = SIZE_LETTERS.iter().find(|(letter, _)| self.suffix.starts_with(letter));
-                let in_proportion =
-                    |own: f64| SIZE_LETTERS.map(|(letter, size)| (letter, unit.times(size / own)));
-                own.map(|(_, size)| in_proportion(*size).into()).unwrap_or_default()
-            }
-            _ if Notation::strict(METRES).unit(self.suffix) == Some(Unit::ONE) => METRES.into(),
-            _ if self.is_money() => [DOLLARS, COUNTS].concat(),
-            _ => COUNTS.into(),
+        match self.unit().dimension {
+            Dimension::TIME => return vec![("m", Unit::MINUTE)],
+            Dimension::DATA | Dimension::BANDWIDTH => return self.size_letters(),
+            _ => {}
+        }
+
+        let is_in_metres = Notation::strict(METRES).unit(self.suffix) == Some(Unit::ONE);
+        if is_in_metres {
+            METRES.into()
+        } else if self.is_money() {
+            [DOLLARS, COUNTS].concat()
+        } else {
+            COUNTS.into()
         }
     }
 
-    /// Any other noun may be a misspelt unit or magnitude.
+    /// Bare prefixes as units: in a field for TB, `500 G` is 500 GB.
+    fn size_letters(&self) -> Vec<(&'static str, Unit)> {
+        let own_letter = SIZE_LETTERS.iter().find(|(letter, _)| self.suffix.starts_with(letter));
+        let Some((_, own_size)) = own_letter else { return Vec::new() };
+        let unit = self.unit();
+        SIZE_LETTERS.map(|(letter, size)| (letter, unit.times(size / own_size))).into()
+    }
+
+    /// Whether this noun may follow the number. Any other may be a misspelt unit or magnitude.
     pub(super) fn knows(&self, noun: &str) -> bool {
         let plural = |word: &str| estimate::plural(&word.to_ascii_lowercase());
         let texts = [self.suffix, self.label, self.question, COMMON_NOUNS];
@@ -144,7 +156,8 @@ pub(super) fn unit_in(words: &str) -> Option<Unit> {
     Some(quantity.unit.unwrap_or(Unit::ONE).times(quantity.number.value))
 }
 
-/// A readout may show “1.5 MB” for the value 1,500,000.
+/// The unit of a readout's `value`, which may differ from the unit that it shows: “1.5 MB” may be
+/// the value 1,500,000. It is the unit into which the shown text converts to about the value.
 fn unit_of_value(readout: &Readout) -> Option<&'static str> {
     if is_plain_number(readout) {
         return Some(readout.unit);
@@ -152,7 +165,6 @@ fn unit_of_value(readout: &Readout) -> Option<&'static str> {
     let value = readout.value?;
     let shown = number_in(&readout.text)?;
     let converted = |name| unit_in(readout.unit)?.convert(shown, unit_in(name)?);
-    STORED_UNITS
-        .into_iter()
-        .find(|name| converted(name).is_some_and(|it| (it / value - 1.0).abs() < READOUT_ROUNDING))
+    let is_near_value = |number: f64| (number / value - 1.0).abs() < READOUT_ROUNDING;
+    STORED_UNITS.into_iter().find(|name| converted(name).is_some_and(is_near_value))
 }

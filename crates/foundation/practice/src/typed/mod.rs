@@ -1,5 +1,9 @@
 //! Reads a typed answer to a prediction, an exercise or homework. The right answer plays no part in
 //! that, so a reading gives nothing away.
+//!
+//! An answer may be a number, a quantity in another unit, or a calculation. It is converted to the
+//! unit of its field. If it can mean two things (`1.700`, or `0.25` for a percentage), the student
+//! is asked to choose.
 
 mod amount;
 mod field;
@@ -69,8 +73,7 @@ pub fn read(typed: &str, field: &Field) -> Result<Reading, String> {
     }
 }
 
-/// The text without words that leave its value as it is, and with signs and digits for those that
-/// stand for them.
+/// Removes words that do not change the value, such as “about”, and turns “three” into “3”.
 fn tidied(typed: &str, field: &Field) -> Result<String, String> {
     if typed.chars().count() > MOST_CHARACTERS {
         return Err(format!("an answer may have at most {MOST_CHARACTERS} characters"));
@@ -84,8 +87,8 @@ fn tidied(typed: &str, field: &Field) -> Result<String, String> {
         }
     }
     // A factor, as in `3x`.
-    if let Some(factor) =
-        text.strip_suffix(['x', '×']).filter(|it| Number::parse(it, Separators::Typed).is_ok())
+    if let Some(factor) = text.strip_suffix(['x', '×'])
+        && Number::parse(factor, Separators::Typed).is_ok()
     {
         text = factor;
     }
@@ -106,7 +109,7 @@ fn tidied(typed: &str, field: &Field) -> Result<String, String> {
     Ok(if field.is_money() { text.replace('$', " ") } else { text.into() })
 }
 
-/// There is at least one.
+/// Every value that the text may mean, in the field's unit. There is at least one.
 fn plausible_values(text: &str, field: &Field) -> Result<Vec<f64>, String> {
     let whole = Amount::of(text, field).and_then(|amount| converted(amount, field));
     let factored = Amount::with_unit_after_calculation(text, field)
@@ -116,10 +119,15 @@ fn plausible_values(text: &str, field: &Field) -> Result<Vec<f64>, String> {
         None => whole?,
     };
     let may_swap = may_swap_separators(text, field);
-    let readings = numbers
-        .iter()
-        .flat_map(|number| [Some(number.value), number.alternative.filter(|_| may_swap)]);
-    let mut values: Vec<_> = readings.flatten().collect();
+    let mut values = Vec::new();
+    for number in numbers {
+        values.push(number.value);
+        if may_swap {
+            values.extend(number.alternative);
+        }
+    }
+
+    // Prefer a percentage between 0 and 100.
     let is_share = |percent: &f64| (0.0..=100.0).contains(percent);
     if field.unit() == Unit::PERCENT && values.iter().any(is_share) {
         values.retain(is_share);
@@ -150,7 +158,7 @@ fn converted(Amount { number, unit }: Amount, field: &Field) -> Result<Vec<Numbe
     let convert = |unit: Unit| match unit.convert(number.value, wanted) {
         Some(value) => Ok(Number {
             value,
-            alternative: number.alternative.and_then(|it| unit.convert(it, wanted)),
+            alternative: number.alternative.and_then(|other| unit.convert(other, wanted)),
         }),
         None => Err(format!(
             "this is {}, but the question asks for {}",
@@ -161,14 +169,16 @@ fn converted(Amount { number, unit }: Amount, field: &Field) -> Result<Vec<Numbe
     units.into_iter().map(convert).collect()
 }
 
-/// Our questions write `1,700` themselves. Its comma is hardly a decimal one before two final
-/// zeros, or in a count.
+/// Whether a number in the text may also be read with point and comma swapped, as in Germany.
+///
+/// Our own questions write `1,700`. So a comma is taken to separate thousands if the number ends in
+/// two zeros, or if it is a whole answer that counts something.
 fn may_swap_separators(text: &str, field: &Field) -> bool {
     let mut numbers = text.split(|letter: char| !letter.is_ascii_digit() && !".,".contains(letter));
     let is_count = field.unit() == Unit::ONE && !field.suffix.is_empty();
     numbers.any(|number| {
-        let is_ambiguous =
-            Number::parse(number, Separators::Typed).is_ok_and(|it| it.alternative.is_some());
+        let is_ambiguous = Number::parse(number, Separators::Typed)
+            .is_ok_and(|parsed| parsed.alternative.is_some());
         let has_thousands =
             number.contains(',') && (number.ends_with("00") || (is_count && number == text));
         is_ambiguous && !has_thousands

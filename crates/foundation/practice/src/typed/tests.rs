@@ -11,13 +11,14 @@ fn shown(typed: &str, field: &Field) -> String {
         Ok(Reading::Obvious(_)) => String::new(),
         Ok(Reading::Interpreted(meaning)) => meaning.words,
         Ok(Reading::Ambiguous(all)) => {
-            all.into_iter().map(|it| it.words).collect::<Vec<_>>().join(" or ")
+            all.into_iter().map(|meaning| meaning.words).collect::<Vec<_>>().join(" or ")
         }
         Err(why) => format!("error: {why}"),
     };
     text.replace('\u{202f}', " ")
 }
 
+/// Each case has the field's unit, what the student types, and how the page reads it back.
 fn assert_shown(cases: &[(&str, &str, &str)]) {
     let found =
         cases.iter().map(|(suffix, typed, wanted)| (typed, shown(typed, &field(suffix)), wanted));
@@ -119,13 +120,13 @@ fn an_error_names_its_cause() {
 
 #[test]
 fn the_words_of_all_our_fields_can_be_typed() {
-    let topics =
-        std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../topics")).unwrap();
-    let exercises = topics
-        .flat_map(|it| crate::library::of(it.unwrap().file_name().to_str().unwrap()).unwrap());
-    let lines: Vec<_> = exercises
-        .filter_map(|it| Some(it.get(crate::exercise::Key::Field)?.text.clone()))
-        .collect();
+    let topics_folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../topics");
+    let mut lines = Vec::new();
+    for topic in std::fs::read_dir(topics_folder).unwrap() {
+        for exercise in crate::library::of(topic.unwrap().file_name().to_str().unwrap()).unwrap() {
+            lines.extend(exercise.get(crate::exercise::Key::Field).map(|line| line.text.clone()));
+        }
+    }
     assert!(lines.len() > 100);
     for line in lines {
         let (label, suffix) = line.split_once('_').unwrap();
@@ -133,16 +134,22 @@ fn the_words_of_all_our_fields_can_be_typed() {
         for typed in
             ["12".into(), line.replace('_', "12"), format!("24/2{suffix}"), format!("~12{suffix}")]
         {
-            assert_eq!(read(&typed, &field).map(|it| it.value()), Ok(Some(12.0)), "{typed}");
+            assert_eq!(
+                read(&typed, &field).map(|reading| reading.value()),
+                Ok(Some(12.0)),
+                "{typed}"
+            );
         }
         assert_eq!(
-            read(&field.in_words(1.0), &field).map(|it| it.value()),
+            read(&field.in_words(1.0), &field).map(|reading| reading.value()),
             Ok(Some(1.0)),
             "{line}"
         );
     }
 }
 
+/// Joins numbers with random units and signs. If the text is accepted, changing any one number must
+/// change its reading.
 #[test]
 fn no_operand_is_dropped() {
     const UNITS: [&str; 12] = ["", "", "", "", "k", " ms", " s", "%", " keys", " MB", "/s", ")"];

@@ -1,4 +1,5 @@
-//! Checks that a chart and the picture beside it give one thing one value.
+//! Checks that a chart and the picture beside it never show different values for the same result.
+//! The chart's *dot* marks the stop (the value of the setting) that the picture shows.
 
 use super::Review;
 use crate::visit::{DESK, Visit};
@@ -31,8 +32,10 @@ impl Review {
         }
         for button in self.question.actions.iter().filter_map(|action| action.button(&*at_rest.run))
         {
-            if let Some(Command::Act(action)) = button.command {
-                visits.extend(at_rest.with_action(&action).map(|playing| (button.label, playing)));
+            if let Some(Command::Act(action)) = button.command
+                && let Ok(playing) = at_rest.with_action(&action)
+            {
+                visits.push((button.label, playing));
             }
         }
 
@@ -101,10 +104,10 @@ impl Review {
                     "after “{label}”, “{name}” is {in_chart} in the chart, and {in_picture} in \
                      the run"
                 ));
-            } else if let Some(rival) = rival_of(&in_chart, &printed) {
+            } else if let Some(conflicting) = conflicting_number(&in_chart, &printed) {
                 self.fault(format!(
                     "after “{label}”, the chart says {in_chart} for “{name}”, and the picture \
-                     {rival}"
+                     {conflicting}"
                 ));
             }
         }
@@ -131,30 +134,34 @@ fn numbers_in(text: &str) -> Vec<Printed> {
 
 fn numbers_in_picture(visit: &mut Visit) -> Vec<Printed> {
     let scene = visit.scene(DESK);
-    let texts = scene
-        .shapes()
-        .filter_map(|shape| if let Shape::Text { text, .. } = shape { Some(text) } else { None });
-    texts.flat_map(|text| numbers_in(text)).collect()
+    let mut numbers = Vec::new();
+    for shape in scene.shapes() {
+        if let Shape::Text { text, .. } = shape {
+            numbers.extend(numbers_in(text));
+        }
+    }
+    numbers
 }
 
 /// A number in the picture that a visitor would take for the chart's, but that differs from it.
 /// There is none if the picture has the chart's number too, because a near one is then another
 /// thing.
-fn rival_of(in_chart: &str, printed: &[Printed]) -> Option<String> {
+fn conflicting_number(in_chart: &str, printed: &[Printed]) -> Option<String> {
     const NEAR: f64 = 0.05;
     let ours = numbers_in(in_chart).pop()?;
-    let is_near =
-        |it: &&Printed| it.unit == ours.unit && (it.value - ours.value).abs() <= NEAR * ours.value;
+    let is_near = |number: &&Printed| {
+        number.unit == ours.unit && (number.value - ours.value).abs() <= NEAR * ours.value
+    };
     let near: Vec<&Printed> = printed.iter().filter(is_near).collect();
-    if near.iter().any(|it| it.value == ours.value) {
+    if near.iter().any(|number| number.value == ours.value) {
         return None;
     }
-    near.first().map(|it| format!("{} {}", it.value, it.unit))
+    near.first().map(|number| format!("{} {}", number.value, number.unit))
 }
 
 #[test]
-fn only_a_near_number_with_the_same_unit_is_a_rival() {
-    let rival = |picture| rival_of("169\u{a0}ms", &numbers_in(picture));
-    assert_eq!(rival("It takes 168.5 ms."), Some("168.5 ms".into()));
-    assert_eq!([rival("168 ms of 169 ms"), rival("168 keys in 20 ms")], [None, None]);
+fn only_a_near_number_with_the_same_unit_is_a_conflict() {
+    let conflict = |picture| conflicting_number("169\u{a0}ms", &numbers_in(picture));
+    assert_eq!(conflict("It takes 168.5 ms."), Some("168.5 ms".into()));
+    assert_eq!([conflict("168 ms of 169 ms"), conflict("168 keys in 20 ms")], [None, None]);
 }

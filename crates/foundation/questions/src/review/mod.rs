@@ -1,4 +1,6 @@
-//! Tries a question as a visitor would, for `native questions` and for every topic's tests.
+//! Tries a question as a visitor would, for `native questions` and for every topic's tests. It
+//! presses each button and moves each setting, and collects a *fault* for whatever has no visible
+//! effect, does not fit its place, or contradicts the chart.
 
 mod agreement;
 mod playback;
@@ -39,17 +41,25 @@ impl Review {
     pub fn of(entry: &'static Entry, question: &'static Question) -> Review {
         let (run, complaints) = (entry.open)(&question.run);
         let mut review = Review { entry, question, run, report: Vec::new(), faults: Vec::new() };
-        complaints.iter().for_each(|it| review.fault(format!("{}: {}", it.part, it.why)));
+        for complaint in complaints {
+            review.fault(format!("{}: {}", complaint.part, complaint.why));
+        }
         review.check_length(question.title, LONGEST_TITLE);
         review.check_pictures();
         review.check_story();
-        if question.actions.len() + usize::from(question.story.is_some()) > MOST_ITEMS {
+
+        let buttons = question.actions.len() + question.story.iter().count();
+        if buttons > MOST_ITEMS {
             review.fault(format!(
                 "a question has at most {MOST_ITEMS} buttons, with that of its story"
             ));
         }
-        question.actions.iter().for_each(|action| review.check_action(action));
-        question.settings.iter().for_each(|setting| review.check_setting(setting));
+        for action in &question.actions {
+            review.check_action(action);
+        }
+        for setting in &question.settings {
+            review.check_setting(setting);
+        }
         review
     }
 
@@ -73,8 +83,8 @@ impl Review {
 
     fn open(&mut self, link: &Link) -> Box<dyn Player> {
         let (mut run, complaints) = (self.entry.open)(link);
-        if let Some(it) = complaints.first() {
-            self.fault(format!("{}: {}, in {}", it.part, it.why, link::write(link)));
+        if let Some(first) = complaints.first() {
+            self.fault(format!("{}: {}, in {}", first.part, first.why, link::write(link)));
         }
         handout::refine(&mut *run);
         run
@@ -114,7 +124,7 @@ impl Review {
 
     fn check_action(&mut self, action: &Action) {
         if let Action::Typed(name) = action
-            && self.run.text_actions().iter().all(|it| it.act != *name)
+            && self.run.text_actions().iter().all(|field| field.act != *name)
         {
             self.fault(format!("there is no text action “{name}”"));
         }
@@ -137,39 +147,42 @@ impl Review {
         }
     }
 
+    /// Whether the story or another button makes this action possible, as a crash does a restart.
     fn is_enabled_by_another(&self, action: &Action) -> bool {
-        let enables = |command| {
-            let mut run = self.run.duplicate();
-            let has_acted = matches!(command, Command::Act(act) if run.act(&act).is_ok());
-            let is_possible_at = |at| {
-                run.seek(at);
-                action.button(&*run).is_some_and(|it| it.command.is_some())
-            };
-            has_acted && [self.run.now(), sim::time::MAX].into_iter().any(is_possible_at)
-        };
-        let is_enabled_by_story = self.visit().with_story().is_some_and(|mut visit| {
+        let is_possible =
+            |run: &dyn Player| action.button(run).is_some_and(|button| button.command.is_some());
+
+        if let Some(mut visit) = self.visit().with_story() {
             visit.run.seek(visit.over_at());
-            action.button(&*visit.run).is_some_and(|it| it.command.is_some())
-        });
-        is_enabled_by_story
-            || self
-                .question
-                .actions
-                .iter()
-                .filter_map(|it| it.button(&*self.run)?.command)
-                .any(enables)
+            if is_possible(&*visit.run) {
+                return true;
+            }
+        }
+        for button in self.question.actions.iter().filter_map(|other| other.button(&*self.run)) {
+            let Some(Command::Act(act)) = button.command else { continue };
+            let mut run = self.run.duplicate();
+            if run.act(&act).is_err() {
+                continue;
+            }
+            for at in [self.run.now(), sim::time::MAX] {
+                run.seek(at);
+                if is_possible(&*run) {
+                    return true;
+                }
+            }
+        }
+        false
     }
 
     fn check_setting(&mut self, setting: &Setting) {
         let key = setting.key;
-        let Some(scale) =
-            Scale::of(self.question, setting, &*self.run, None).filter(|it| it.stops.len() > 1)
-        else {
+        let scale = Scale::of(self.question, setting, &*self.run, None);
+        let Some(scale) = scale.filter(|scale| scale.stops.len() > 1) else {
             return self.fault(format!("“{key}” is no setting, or has no list of values"));
         };
         self.check_length(&scale.label, LONGEST_LABEL);
         let is_listed = |value: &String| {
-            setting.values.is_empty() || setting.values.iter().any(|it| it.0 == *value)
+            setting.values.is_empty() || setting.values.iter().any(|(listed, _)| listed == value)
         };
         if !scale.stops.iter().all(|stop| is_listed(&stop.value)) {
             self.fault(format!(
@@ -182,6 +195,12 @@ impl Review {
         {
             self.fault(format!("{key}: {why}"));
         }
+        self.check_effect_on_picture(setting, &scale);
+    }
+
+    /// Draws each option of a choice, or both ends of a slider, at rest and after the story.
+    fn check_effect_on_picture(&mut self, setting: &Setting, scale: &Scale) {
+        let key = setting.key;
         let mut frames = Vec::new();
         let view = self.view(SCREENS[0]);
         let story = self.question.story_for(&*self.run).unwrap_or(self.question.run.clone());
@@ -190,11 +209,11 @@ impl Review {
             let mut at_rest =
                 self.open(&scale.applied(stop, &*self.run, self.question.run.clone()));
             self.check_labels(&mut *at_rest, &format!("with {key}={}", stop.value));
-            let mut told = self.open(&scale.applied(stop, &*self.run, story.clone()));
-            let over_at = self.question.read_at.unwrap_or(told.settled_at());
+            let mut with_story = self.open(&scale.applied(stop, &*self.run, story.clone()));
+            let over_at = self.question.read_at.unwrap_or(with_story.settled_at());
             frames.push([
                 frame_at(&mut *at_rest, self.run.now() + self.entry.meta.pace, &view),
-                frame_at(&mut *told, over_at, &view),
+                frame_at(&mut *with_story, over_at, &view),
             ]);
         }
         let changes_nothing = frames
@@ -213,29 +232,32 @@ impl Review {
         let plan = |run: &dyn Player| {
             Plan::new(self.question, setting, Scale::of(self.question, setting, run, None)?, run)
         };
-        let with_any_stop = |other: Scale| {
-            let mut links = other
-                .stops
-                .iter()
-                .map(|stop| other.applied(stop, &*self.run, self.question.run.clone()));
-            links.find_map(|link| plan(&*(self.entry.open)(&link).0))
-        };
-        let mut others = self
-            .question
-            .settings
-            .iter()
-            .filter_map(|it| Scale::of(self.question, it, &*self.run, None));
-        plan(&*self.run).or_else(|| others.find_map(with_any_stop))
+        if let Some(found) = plan(&*self.run) {
+            return Some(found);
+        }
+        for other in &self.question.settings {
+            let Some(scale) = Scale::of(self.question, other, &*self.run, None) else { continue };
+            for stop in &scale.stops {
+                let link = scale.applied(stop, &*self.run, self.question.run.clone());
+                let (run, _) = (self.entry.open)(&link);
+                if let Some(found) = plan(&*run) {
+                    return Some(found);
+                }
+            }
+        }
+        None
     }
 
+    /// Computes a setting's chart, and checks it against its declared shapes and the picture.
     pub fn check_chart(&mut self, setting: &'static Setting) {
         let key = setting.key;
         let Some(plan) = self.plan(setting) else {
             return self.fault(format!("“{key}” never has an effect"));
         };
         let fixed_parts = setting.workload.iter().flat_map(|workload| &workload.link.parts);
-        let is_fixed =
-            |other: &&Setting| other.key != key && fixed_parts.clone().any(|it| it.0 == other.key);
+        let is_fixed = |other: &&Setting| {
+            other.key != key && fixed_parts.clone().any(|(fixed, _)| fixed == other.key)
+        };
         if let Some(other) = self.question.settings.iter().find(is_fixed) {
             self.fault(format!("the workload of “{key}” replaces the user’s “{}”", other.key));
         }
@@ -308,7 +330,11 @@ fn frame_at(run: &mut dyn Player, at: Micros, view: &View) -> Scene {
 fn look_the_same(one: &Scene, other: &Scene) -> bool {
     [(&*one.base, &*other.base), (&one.live, &other.live)].into_iter().all(|(one, other)| {
         one.cloud == other.cloud
-            && one.items.iter().map(|it| &it.shape).eq(other.items.iter().map(|it| &it.shape))
+            && one
+                .items
+                .iter()
+                .map(|item| &item.shape)
+                .eq(other.items.iter().map(|item| &item.shape))
     })
 }
 
@@ -322,9 +348,10 @@ pub fn answers_soon(run: &dyn Player, action: &str, view: &View) -> Result<(), S
     let mut without = with.duplicate();
     without.undo();
     let mut moments = (1..=FRAMES).rev().map(|frame| pressed_at + run.meta().pace * frame / FRAMES);
-    if moments.all(|at| {
+    let is_unchanged = moments.all(|at| {
         look_the_same(&frame_at(&mut *with, at, view), &frame_at(&mut *without, at, view))
-    }) {
+    });
+    if is_unchanged {
         return Err("the picture stays the same for a second".into());
     }
     Ok(())

@@ -1,5 +1,6 @@
-//! The form of advice. Whether it is right and harmless, only somebody who reads the approved
-//! answers can tell.
+//! Checks the form of the advice in findings about pasted data. A risky step, such as a restart,
+//! must be presented as the user's decision, after a check, and with a link to its procedure.
+//! Whether it is right and harmless, only somebody who reads the approved answers can tell.
 
 use super::is_sentence;
 use crate::files;
@@ -27,9 +28,11 @@ const RISKY_VERBS: [&str; 15] = [
 
 pub fn faults(answer: &Answer) -> Vec<String> {
     let findings = answer.result.iter().flat_map(|imported| &imported.findings);
-    findings
-        .filter_map(|it| Some(format!("“{}” {}", it.head, fault(it, answer.lesson(it))?)))
-        .collect()
+    let describe = |finding: &Finding| {
+        let fault = fault(finding, answer.lesson(finding))?;
+        Some(format!("“{}” {fault}", finding.head))
+    };
+    findings.filter_map(describe).collect()
 }
 
 fn fault(finding: &Finding, lesson: Option<&str>) -> Option<&'static str> {
@@ -39,11 +42,12 @@ fn fault(finding: &Finding, lesson: Option<&str>) -> Option<&'static str> {
         texts.iter().copied().chain([&*finding.reason]).flat_map(|text| text.split(". "));
     let procedures: Vec<_> = finding.advice.iter().filter_map(Advice::procedure).collect();
     let begins_with_check = matches!(finding.advice.first(), Some(Advice::Check(_)));
+    let first_word_is_risky =
+        |sentence: &str| sentence.split(' ').next().is_some_and(|word| RISKY_VERBS.contains(&word));
+
     if !texts.iter().all(|text| is_sentence(text)) {
         Some("has advice without a full stop")
-    } else if sentences
-        .any(|sentence| sentence.split(' ').next().is_some_and(|word| RISKY_VERBS.contains(&word)))
-    {
+    } else if sentences.any(first_word_is_risky) {
         Some("prescribes a risky step; name it as a decision")
     } else if !procedures.iter().all(|url| url.starts_with("https://")) {
         Some("has a decision without the URL of a procedure")
@@ -64,7 +68,9 @@ fn step_exists(address: &str) -> Option<bool> {
     let (slug, number) = step.split_once('.')?;
     let lessons = files::list(explainer::topic_folder(topic).join("lessons"));
     let file = lessons.iter().find(|path| {
-        path.file_stem().and_then(|it| it.to_str()?.split_once('-')).is_some_and(|it| it.1 == slug)
+        // A lesson's file is named like `01-order.md`.
+        let stem = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
+        stem.split_once('-').is_some_and(|(_, name)| name == slug)
     })?;
     let lesson = explainer::lesson::parse(&std::fs::read_to_string(file).ok()?, topic).ok()?;
     Some((1..=lesson.steps.len()).contains(&number.parse().ok()?))

@@ -1,4 +1,7 @@
-//! The laws of a topic's `errors.tsv`, and what its tests of configurations share.
+//! Helpers for testing pasted error messages and configurations.
+//!
+//! A topic's `errors.tsv` lists real error messages. Each row has the phrases by which the message
+//! is recognised, a run that reproduces it, and the event that this run must have.
 
 use explainer::Registration;
 use explainer::own_data::Import;
@@ -7,7 +10,11 @@ use parsers::known_errors::{KnownError, NOT_SIMULATED};
 use parsers::{diagnosis, paste};
 
 fn import(topic: &Registration) -> &'static Import {
-    topic.imports.iter().find(|it| it.key == diagnosis::IMPORT.key).expect("an import of errors")
+    topic
+        .imports
+        .iter()
+        .find(|import| import.key == diagnosis::IMPORT.key)
+        .expect("an import of errors")
 }
 
 /// The run to which a paste leads.
@@ -18,14 +25,20 @@ pub fn run_of(topic: &Registration, text: &str) -> Option<Link> {
 
 /// The settings that are taken from a paste, as in a link.
 pub fn taken(topic: &Registration, text: &str) -> String {
-    let set =
-        paste::read(import(topic), text.as_bytes()).result.map(|it| it.set).unwrap_or_default();
+    let set = paste::read(import(topic), text.as_bytes())
+        .result
+        .map(|imported| imported.set)
+        .unwrap_or_default();
     set.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join("&")
 }
 
 /// The findings on a paste in their order, each without its advice.
 pub fn findings(topic: &Registration, text: &str) -> Vec<String> {
-    paste::read(import(topic), text.as_bytes()).findings().iter().map(|it| it.statement()).collect()
+    paste::read(import(topic), text.as_bytes())
+        .findings()
+        .iter()
+        .map(|finding| finding.statement())
+        .collect()
 }
 
 /// Asserts that the first finding on each paste begins with the given words.
@@ -51,12 +64,16 @@ pub fn errors_lost_by_keeping(
         parts
     };
     let mut lost = Vec::new();
-    for error in KnownError::all_in(table).filter(|it| !it.run.is_empty()) {
+    for error in KnownError::all_in(table).filter(|error| !error.run.is_empty()) {
         let name = error.samples().next().expect("a phrase");
         let text = format!("{configuration}\n{name}");
         assert_eq!(values(&text), values(configuration), "{text}");
-        if findings(topic, &text).iter().any(|it| it.contains("it does not produce the error")) {
+        if findings(topic, &text)
+            .iter()
+            .any(|finding| finding.contains("it does not produce the error"))
+        {
             lost.push(name);
+        // In a row's run, `key=!value` marks a setting on which the error depends.
         } else if keys.iter().any(|key| error.run.contains(&format!("{key}=!"))) {
             assert!(produces(topic, &text, error.event), "no “{}” for {text}", error.event);
         }
@@ -72,7 +89,7 @@ pub fn produces(topic: &Registration, text: &str, event: &str) -> bool {
             && player
                 .all_events()
                 .iter()
-                .any(|it| format!("{} {}", it.head, it.text).contains(event))
+                .any(|logged| format!("{} {}", logged.head, logged.text).contains(event))
     })
 }
 
@@ -87,7 +104,7 @@ pub fn every_error_is_produced_by_its_run(
     for error in KnownError::all_in(table) {
         let read = |sample: &str| paste::read(import(topic), sample.as_bytes());
         let is_hidden = |sample: &String| {
-            read(sample).findings().first().is_none_or(|it| it.head != error.head)
+            read(sample).findings().first().is_none_or(|first| first.head != error.head)
         };
         wrong.extend(
             error.samples().filter(is_hidden).map(|sample| format!("another row takes “{sample}”")),

@@ -1,4 +1,5 @@
-//! A harmless extra line or column removes no finding.
+//! Checks that a parser tolerates what people paste by accident: with a harmless extra line or
+//! column, a paste must give the same findings.
 
 use explainer::own_data::{Import, InputMode, Mark, Rank};
 use parsers::cells::Separator;
@@ -6,6 +7,7 @@ use parsers::paste::{self, Answer};
 
 pub fn lost_findings(import: &'static Import, answer: &Answer) -> Vec<String> {
     let Ok(imported) = &answer.result else { return Vec::new() };
+    // Rebuild the paste, with the shell commands that the parser has taken out of it.
     let mut lines: Vec<_> = answer.text.lines().map(|line| line.text.to_string()).collect();
     for (number, command) in &answer.text.commands {
         lines[*number as usize - 1].clone_from(command);
@@ -33,8 +35,8 @@ pub fn lost_findings(import: &'static Import, answer: &Answer) -> Vec<String> {
             Ok(now) => {
                 let earlier =
                     imported.findings.iter().filter(|finding| finding.rank != Rank::Limit);
-                let lost =
-                    earlier.filter(|finding| now.findings.iter().all(|it| it.rule != finding.rule));
+                let lost = earlier
+                    .filter(|finding| now.findings.iter().all(|kept| kept.rule != finding.rule));
                 faults.extend(lost.map(|finding| format!("{extra} removes “{}”", finding.head)));
             }
         }
@@ -66,10 +68,12 @@ fn with_column(answer: &Answer, mut lines: Vec<String>) -> Option<Vec<String>> {
         return None;
     }
     for (index, line) in table.iter_mut().enumerate() {
-        let cell = match index {
-            0 => "remark",
-            _ if line.contains(char::is_alphanumeric) => "normal",
-            _ => "------",
+        let cell = if index == 0 {
+            "remark"
+        } else if line.contains(char::is_alphanumeric) {
+            "normal"
+        } else {
+            "------"
         };
         *line = match separator {
             Separator::Byte(sign) => format!("{line}{}{cell}", char::from(sign)),

@@ -1,4 +1,4 @@
-//! The laws of pasted data. A topic's `tests/pastes/KIND/` has the pastes, and
+//! Tests the parsers of pasted data. A topic's `tests/pastes/KIND/` has the pastes, and
 //! `tests/pastes/KIND.said` the approved answers. Read new answers as the person who has asked
 //! would.
 
@@ -46,7 +46,7 @@ pub fn all_pastes_have_their_approved_answers(topic: &Registration) {
     }
 }
 
-pub fn all_pastes_keep_the_laws(topic: &Registration) {
+pub fn all_findings_about_pastes_are_well_formed(topic: &Registration) {
     let mut wrong = Vec::new();
     for import in topic.imports.iter().filter(|import| import.input_mode != InputMode::File) {
         wrong.extend(faults_of_fields(import));
@@ -75,7 +75,7 @@ pub fn all_pastes_keep_the_laws(topic: &Registration) {
 fn faults_of_fields(import: &Import) -> impl Iterator<Item = String> {
     let is_good = |field: &Meaning| {
         let is_its_own =
-            |name| Meaning::all_in(import.fields).filter(|it| it.is_named(name)).count() == 1;
+            |name| Meaning::all_in(import.fields).filter(|other| other.is_named(name)).count() == 1;
         field.names().all(is_its_own)
             && is_sentence(field.words)
             && field.words.chars().count() <= MOST_MEANING_LETTERS
@@ -90,7 +90,8 @@ fn is_sentence(words: &str) -> bool {
     words.trim_end_matches('”').ends_with(['.', '?'])
 }
 
-/// Every line is shown whole or counted, and something is explained.
+/// The page repeats a paste with explanations (its `Echo`). Each line must appear there unchanged,
+/// or be counted in a gap, and at least one value must have an explanation.
 fn unaccounted_lines(answer: &Answer) -> Vec<String> {
     let mut faults = Vec::new();
     let mut counted = 0;
@@ -111,15 +112,16 @@ fn unaccounted_lines(answer: &Answer) -> Vec<String> {
             }
         }
     }
-    faults.extend(
-        (counted != answer.lines)
-            .then(|| format!("{counted} of {} lines are counted", answer.lines)),
-    );
-    faults.extend((!explains).then(|| "nothing in it is explained".into()));
+    if counted != answer.lines {
+        faults.push(format!("{counted} of {} lines are counted", answer.lines));
+    }
+    if !explains {
+        faults.push("nothing in it is explained".into());
+    }
     faults
 }
 
-/// A finding is short, and one that warns lights what it rests on.
+/// A finding must be short, and a warning must highlight the pasted values that it is based on.
 fn faults_of_findings(answer: &Answer) -> Vec<String> {
     let findings = answer.findings();
     let pieces: Vec<_> = Echo::new(answer, &findings)
@@ -133,16 +135,18 @@ fn faults_of_findings(answer: &Answer) -> Vec<String> {
     let mut faults = Vec::new();
     for (index, finding) in findings.iter().enumerate() {
         let mut demand = |is_so: bool, why: &str| {
-            faults.extend((!is_so).then(|| format!("“{}” {why}", finding.head)))
+            if !is_so {
+                faults.push(format!("“{}” {why}", finding.head));
+            }
         };
         let texts = [&finding.head, &finding.reason];
-        demand(texts.iter().all(|it| it.is_empty() || is_sentence(it)), "lacks a full stop");
+        demand(texts.iter().all(|text| text.is_empty() || is_sentence(text)), "lacks a full stop");
         demand(
             finding.rank == Rank::Limit || finding.head.chars().count() <= MOST_HEAD_LETTERS,
             "is too long",
         );
         demand(
-            finding.rank > Rank::Risk || pieces.iter().any(|it| it.lit_by.contains(&index)),
+            finding.rank > Rank::Risk || pieces.iter().any(|piece| piece.lit_by.contains(&index)),
             "lights no cell",
         );
     }

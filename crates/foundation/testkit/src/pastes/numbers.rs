@@ -1,5 +1,6 @@
-//! No finding contradicts a number that it rests on. The cells are read again here, without the
-//! topic's parser.
+//! Checks that a finding about pasted data quotes its numbers correctly. A finding names the cells
+//! of the paste that it is based on. They are read again here, independently of the topic's parser,
+//! and the finding's text must contain their sum, perhaps rounded or in another unit.
 
 use explainer::own_data::{Evidence, Mark, Span, Text};
 use parsers::paste::Answer;
@@ -51,7 +52,7 @@ impl Unit {
 
     fn at_start_of(text: &str) -> Option<Unit> {
         Unit::named(
-            text.trim_start().split(|it: char| !it.is_alphabetic() && !"/%".contains(it)).next()?,
+            text.trim_start().split(|c: char| !c.is_alphabetic() && !"/%".contains(c)).next()?,
         )
     }
 }
@@ -102,14 +103,13 @@ fn quantity(digits: &str, behind: &str) -> Option<Quantity> {
     Some(Quantity { number, tolerance, unit: Unit::at_start_of(behind) })
 }
 
+/// All numbers in a text, with their units.
 fn quantities(mut text: &str) -> Vec<Quantity> {
     let mut found = Vec::new();
     while let Some(start) = text.find(|letter: char| letter.is_ascii_digit()) {
         let rest = &text[start..];
-        let digits = rest
-            .split(|it: char| !it.is_ascii_digit() && !".,".contains(it))
-            .next()
-            .unwrap_or(rest);
+        let digits =
+            rest.split(|c: char| !c.is_ascii_digit() && !".,".contains(c)).next().unwrap_or(rest);
         let digits = digits.trim_end_matches(['.', ',']);
         text = &rest[digits.len()..];
         found.extend(quantity(digits, text));
@@ -160,6 +160,7 @@ pub fn contradictions(answer: &Answer) -> Vec<String> {
             let Evidence::Sum(spans) = evidence else { continue };
             let cells: Vec<_> =
                 spans.iter().map(|at| text.at(*at)).filter(|cell| !cell.is_empty()).collect();
+            // Either meaning of a comma will do.
             let sums = ["", "."]
                 .map(|comma| sum(spans.iter().filter_map(|at| read_cell(text, *at, comma))));
             if !cells.is_empty() && !sums.iter().flatten().any(|sum| says(&finding.words(), *sum)) {

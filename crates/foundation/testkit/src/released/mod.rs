@@ -62,8 +62,10 @@ pub fn released_links_open_and_show_the_same_values(topic: &Registration) {
     assert!(
         faults.is_empty(),
         "{} faults in released links:\n{}\n\
-         If the model was wrong, add a `Correction` that touches these links (docs/testing.md), and run: {command}\n\
-         If no release has these links or values yet, restore {RUNS} from the last release, and run the same.",
+         If the model was wrong, add a `Correction` that touches these links \
+         (docs/testing.md), and run: {command}\n\
+         If no release has these links or values yet, restore {RUNS} from the last release, and \
+         run the same.",
         faults.len(),
         faults[..faults.len().min(MOST_REPORTED)].join("\n"),
     );
@@ -111,6 +113,7 @@ fn values_of(topic: &Registration, text: &str) -> Result<Values, String> {
     Ok(values)
 }
 
+/// The other run of a comparison: the same link with these settings changed.
 fn second_run(
     first: &dyn Player,
     settings: &[(String, String)],

@@ -37,17 +37,13 @@ impl Record {
     }
 
     pub fn write(&self) -> String {
-        let line = |(number, values): (&usize, &Values)| {
-            format!(
-                "{number}{}\n",
-                values.iter().map(|(name, value)| format!(" {name}={value}")).collect::<String>()
-            )
-        };
-        format!(
-            "corrections {}\n{}",
-            self.corrections,
-            self.runs.iter().map(line).collect::<String>()
-        )
+        let mut text = format!("corrections {}\n", self.corrections);
+        for (number, values) in &self.runs {
+            let pairs: String =
+                values.iter().map(|(name, value)| format!(" {name}={value}")).collect();
+            text += &format!("{number}{pairs}\n");
+        }
+        text
     }
 
     /// Describes each recorded value of a link that is different or missing in `current`.
