@@ -7,17 +7,17 @@ include!(concat!(env!("OUT_DIR"), "/topics.rs"));
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod article;
+pub mod benchmarks;
 pub mod exam;
 pub mod explainers;
 pub mod export;
 pub mod front;
-pub mod gauge;
 pub mod learning;
 pub mod markup;
 #[cfg(not(headline_only))]
 pub mod models;
-pub mod offers;
 pub mod previews;
+pub mod recognition;
 pub mod slides;
 pub mod state;
 pub mod thumbnails;

@@ -4,7 +4,7 @@ use explainer::map::COMPONENTS;
 use explainer::{Parts, SettingsSchema, Simulation, View};
 use moving_parts::explainers::{REGISTRY, TOPICS, find};
 use moving_parts::front::figures::{GROWTH, HEADLINES};
-use moving_parts::front::{doors, index, search};
+use moving_parts::front::{component_links, index, search};
 use moving_parts::thumbnails;
 use testkit::runs::{broken, run};
 
@@ -26,7 +26,7 @@ fn every_stage_of_the_growing_system_opens_as_a_sheet() {
 #[test]
 fn every_part_of_the_growing_system_leads_to_a_topic() {
     for component in COMPONENTS {
-        assert!(find(doors::main_topic(component)).is_some(), "{component:?}");
+        assert!(find(component_links::main_topic(component)).is_some(), "{component:?}");
     }
 }
 

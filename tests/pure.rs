@@ -3,7 +3,7 @@
 mod articles;
 mod cargo;
 mod demonstrations;
-mod doors;
+mod design_links;
 mod examples;
 mod exercises;
 mod figures;
@@ -13,7 +13,7 @@ mod fuzz;
 mod layers;
 mod learning;
 mod manual;
-mod offers;
+mod recognition;
 mod retired;
 // The native program, for its tests. Testing the program itself would compile the library once
 // more.

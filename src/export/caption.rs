@@ -10,7 +10,8 @@ const LINE_HEIGHT: f32 = 24.0;
 const CREDIT: &str = "Moving Parts";
 const CREDIT_SIZE: f32 = 13.0;
 
-/// As high as the whole caption needs. The credit shares its last line if there is room.
+/// Draws a thin rule, the wrapped caption, and the credit at the right. The credit shares the
+/// caption's last line if there is room. The scene is as high as all that needs.
 pub fn scene(caption: &str, width: f32) -> Scene {
     let room = width - 2.0 * MARGIN;
     let mut live = Layer::default();
@@ -26,6 +27,7 @@ pub fn scene(caption: &str, width: f32) -> Scene {
         });
     }
     let mut y = MARGIN / 2.0;
+    // The unused width of the last line.
     let mut free = 0.0;
     for text in wrap(caption, room, SIZE, WEIGHT).into_iter().filter(|line| !line.is_empty()) {
         y += LINE_HEIGHT;

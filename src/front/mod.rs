@@ -2,8 +2,8 @@
 //! courses, the recaps and the search. Those have one record per line, with tabs between its
 //! fields.
 
+pub mod component_links;
 pub mod courses;
-pub mod doors;
 pub mod figures;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod index;

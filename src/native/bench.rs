@@ -8,8 +8,8 @@
 use explainer::{Entry, grouped};
 use histories::jepsen;
 use histories::zones::Watch;
+use moving_parts::benchmarks::{self, BenchRunner, PARTS, RUNS, Row, median};
 use moving_parts::explainers::REGISTRY;
-use moving_parts::gauge::{self, BenchRunner, PARTS, RUNS, Row, median};
 use std::hint::black_box;
 use std::time::Instant;
 
@@ -32,10 +32,10 @@ pub fn run() {
     let mut paint = |scene: &_| {
         black_box(scene);
     };
-    let mut gauge =
+    let mut runner =
         BenchRunner { now: &now, paint: &mut paint, entries: &entries, rows: Vec::new() };
-    PARTS.iter().for_each(|part| part(&mut gauge));
-    let mut rows = gauge.rows;
+    PARTS.iter().for_each(|part| part(&mut runner));
+    let mut rows = runner.rows;
     links(&mut rows);
     histories(&mut rows);
     caches::run(&mut rows);
@@ -97,7 +97,7 @@ fn histories(rows: &mut Vec<Row>) {
 fn print(rows: &[Row]) {
     // With `BENCH_FORMAT=json`, the results are printed as JSON, because `xtask bench` reads them.
     if std::env::var("BENCH_FORMAT").is_ok_and(|format| format == "json") {
-        println!("{}", gauge::json(rows));
+        println!("{}", benchmarks::json(rows));
         return;
     }
     let cores = std::thread::available_parallelism().map_or(1, usize::from);

@@ -4,7 +4,7 @@ use super::{Row, median, ms};
 use cache::import::IMPORTS;
 use cache::model::sample::{KEYS, REQUESTS, zipf};
 use cache::model::{Key, Policy};
-use moving_parts::gauge::models::{CAPACITY, misses};
+use moving_parts::benchmarks::models::{CAPACITY, misses};
 use std::path::Path;
 use std::process::Command;
 

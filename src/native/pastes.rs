@@ -3,7 +3,7 @@
 use super::{print_line, usage};
 use explainer::{Choice, Registration};
 use moving_parts::explainers::TOPICS;
-use moving_parts::offers::{self, Offer};
+use moving_parts::recognition::{self, Offer};
 use parsers::paste;
 use std::io::Write;
 use std::process::ExitCode;
@@ -16,7 +16,7 @@ fn content(file: &str) -> Option<Vec<u8>> {
 }
 
 fn print_offers(offers: &[Offer]) {
-    print_line!("{}", offers::heading(offers));
+    print_line!("{}", recognition::heading(offers));
     for offer in offers {
         print_line!("    {}: {} (native read {})", offer.topic.title, offer.title, offer.kind);
     }
@@ -25,7 +25,7 @@ fn print_offers(offers: &[Offer]) {
 /// Prints which explainers read `file`. Fails if none does.
 pub fn recognise(file: &str) -> ExitCode {
     let Some(bytes) = content(file) else { return ExitCode::FAILURE };
-    let offers = offers::of(&bytes);
+    let offers = recognition::of(&bytes);
     print_offers(&offers);
     if offers.is_empty() { ExitCode::FAILURE } else { ExitCode::SUCCESS }
 }
@@ -59,12 +59,14 @@ pub fn read(kind: &str, file: &str, choices: &[&str]) -> ExitCode {
     };
     let (text, understood) =
         if first.1 { first } else { reports.find(|(_, understood)| *understood).unwrap_or(first) };
-    let offers = offers::of(&bytes);
+    let offers = recognition::of(&bytes);
     if !is_forced
-        && topics.clone().all(|topic| offers::is_misplaced(&offers, topic.entry.meta.slug))
+        && topics.clone().all(|topic| recognition::is_misplaced(&offers, topic.entry.meta.slug))
     {
         match understood {
-            true => print_line!("{} To read it all the same, add {ANYWAY}.", offers::MISPLACED),
+            true => {
+                print_line!("{} To read it all the same, add {ANYWAY}.", recognition::MISPLACED)
+            }
             false => print_line!("{text}"),
         }
         print_offers(&offers);

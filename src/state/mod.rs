@@ -2,6 +2,7 @@
 //! neither Leptos nor the DOM. A method that takes `&mut PageState` is a command;
 //! `PageState::command` reports what it has changed.
 
+pub mod action_buttons;
 mod actions;
 mod address;
 mod attempt;
@@ -23,7 +24,6 @@ mod layers;
 mod lesson;
 mod messages;
 mod navigation;
-pub mod offers;
 mod onward;
 mod opening;
 mod place;

@@ -7,13 +7,14 @@ const FRAMES_PER_SECOND: u16 = 10;
 /// Durations are in hundredths of a second, as in a GIF. Programs slow down a frame that is shorter
 /// than this.
 const SHORTEST_HOLD: u16 = 2;
-/// The room looks at the first picture before it moves, and the teacher explains the last one
+/// The audience looks at the first picture before it moves, and the teacher explains the last one
 /// before it repeats.
 const START_HOLD: u16 = 100;
 const END_HOLD: u16 = 1_000;
 /// How many moments of a film, besides its end, decide its height and its colours.
 const SAMPLES: u8 = 4;
 
+/// A slide's picture: a still for printing, and the animation for a GIF.
 pub struct Visual<'a> {
     /// It is as high as the film's pictures.
     pub still: Scene,
@@ -32,6 +33,7 @@ impl<'a> Visual<'a> {
     }
 }
 
+/// Evenly spaced moments in a film of this many seconds.
 pub fn sample_seconds(length: f64) -> impl Iterator<Item = f64> {
     let samples = if length > 0.0 { SAMPLES } else { 0 };
     (0..samples).map(move |index| length * f64::from(index) / f64::from(SAMPLES))
@@ -40,6 +42,7 @@ pub fn sample_seconds(length: f64) -> impl Iterator<Item = f64> {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
     pub second: f64,
+    /// How long it is shown, in hundredths of a second.
     pub hold: u16,
 }
 

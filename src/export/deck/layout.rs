@@ -1,4 +1,5 @@
-//! Finds places and font sizes. Text that does not fit shrinks, and is never cut.
+//! Lays out an exported slide: the positions and font sizes of its texts, tables, picture and
+//! question. Text that does not fit shrinks, and is never cut.
 
 use super::page::{
     Area, BODY, CELL_PADDING, MARGIN, Mark, PADDING, QUESTION, Role, Row, Slot, TEXT_WIDTH, Table,
@@ -23,6 +24,7 @@ fn shrunk<T>(usual: f32, attempt: impl Fn(f32) -> T, fits: impl Fn(&T) -> bool) 
     sizes.map(&attempt).find(fits).unwrap_or_else(|| attempt(LEAST_SIZE))
 }
 
+/// A text box whose font is as large as fits into the slot.
 pub fn fitted(role: Role, Slot { area, size }: Slot, paragraphs: Vec<Paragraph>) -> TextBox {
     let size = shrunk(
         size,
@@ -34,10 +36,11 @@ pub fn fitted(role: Role, Slot { area, size }: Slot, paragraphs: Vec<Paragraph>)
 
 /// Centres a picture between the title and `bottom`, as large as it fits.
 pub fn picture_area(scene: &Scene, bottom: f32) -> Area {
-    let room = bottom - PICTURE_AT.1;
+    let (_, top) = PICTURE_AT;
+    let room = bottom - top;
     let scale = (TEXT_WIDTH / scene.width).min(room / scene.height);
     let [width, height] = [scene.width, scene.height].map(|length| (length * scale).max(1.0));
-    Area { x: (WIDTH - width) / 2.0, y: PICTURE_AT.1 + (room - height) / 2.0, width, height }
+    Area { x: (WIDTH - width) / 2.0, y: top + (room - height) / 2.0, width, height }
 }
 
 enum Section {
@@ -60,6 +63,7 @@ pub fn body(markdown: &str) -> (Vec<TextBox>, Vec<Table>) {
         |size| stacked(&sections, size),
         |(_, _, bottom)| *bottom <= BODY.area.bottom(),
     );
+    // A single text gets the whole placeholder, so that a teacher can add to it.
     if let ([only], []) = (&mut texts[..], &tables[..]) {
         only.area = BODY.area;
     }
@@ -142,7 +146,7 @@ pub enum Reveal {
     After,
 }
 
-/// What stands below a picture: the question, and its options or its answer.
+/// The strip below a picture: the question, and its options or its answer.
 pub struct QuestionStrip<'a> {
     slide: &'a Slide,
     /// The font sizes as a fraction of the usual ones.
@@ -163,7 +167,7 @@ impl<'a> QuestionStrip<'a> {
         })
     }
 
-    /// The options stand at the right, if that leaves the question enough room.
+    /// Puts the options to the right of the question. `None` if that leaves it too little room.
     fn on_one_line(slide: &'a Slide, scale: f32) -> Option<QuestionStrip<'a>> {
         let widths = option_widths(slide, scale);
         let prompt = Area {
@@ -171,13 +175,17 @@ impl<'a> QuestionStrip<'a> {
             ..QUESTION.area
         };
         let fits = prompt.width > 0.0 && prompt_height(slide, prompt.width, scale) <= prompt.height;
+        if !fits {
+            return None;
+        }
+
         let height = option_height(slide, TEXT_WIDTH, scale);
         let top = prompt.y + (prompt.height - height) / 2.0;
         let options = row(&widths, MARGIN + prompt.width + GAP, top, height);
-        Some(QuestionStrip { slide, scale, prompt, options }).filter(|_| fits)
+        Some(QuestionStrip { slide, scale, prompt, options })
     }
 
-    /// The options stand in one row, or else in two columns.
+    /// Puts the options below the question: in one row, or else in two columns.
     fn with_options_below(slide: &'a Slide, scale: f32) -> QuestionStrip<'a> {
         let mut widths = option_widths(slide, scale);
         let mut columns = widths.len().max(1);
@@ -186,8 +194,9 @@ impl<'a> QuestionStrip<'a> {
             widths.fill((TEXT_WIDTH + GAP) / columns as f32 - GAP);
         }
         let height = option_height(slide, widths.iter().copied().fold(0.0, f32::max), scale);
-        let first_row =
-            QUESTION.area.bottom() + GAP - widths.len().div_ceil(columns) as f32 * (height + GAP);
+        // The rows end at the bottom of the strip, which grows upwards.
+        let row_count = widths.len().div_ceil(columns);
+        let first_row = QUESTION.area.bottom() + GAP - row_count as f32 * (height + GAP);
         let rows = widths.chunks(columns).enumerate();
         let options = rows.flat_map(|(index, widths)| {
             row(widths, MARGIN, first_row + index as f32 * (height + GAP), height)
@@ -204,27 +213,24 @@ impl<'a> QuestionStrip<'a> {
     }
 
     pub fn texts(&self, reveal: Reveal) -> Vec<TextBox> {
-        let paragraphs = Paragraph::plain_lines(&self.slide.prompt);
-        let prompt = TextBox {
-            role: Role::Body,
-            area: self.prompt,
-            size: PROMPT_PX * self.scale,
-            paragraphs,
-        };
-        let option = |((mark, words), &area)| TextBox {
-            role: Role::Option(mark),
-            area,
-            size: OPTION_PX * self.scale,
-            paragraphs: vec![words],
-        };
-        let prompt = Some(prompt).filter(|_| !self.slide.prompt.is_empty());
-        prompt
-            .into_iter()
-            .chain(options(self.slide, reveal).into_iter().zip(&self.options).map(option))
-            .collect()
+        let mut texts = Vec::new();
+        if !self.slide.prompt.is_empty() {
+            texts.push(TextBox {
+                role: Role::Body,
+                area: self.prompt,
+                size: PROMPT_PX * self.scale,
+                paragraphs: Paragraph::plain_lines(&self.slide.prompt),
+            });
+        }
+        for ((mark, words), &area) in options(self.slide, reveal).into_iter().zip(&self.options) {
+            let size = OPTION_PX * self.scale;
+            texts.push(TextBox { role: Role::Option(mark), area, size, paragraphs: vec![words] });
+        }
+        texts
     }
 }
 
+/// The options with their marks. A question without options shows its answer as the only one.
 fn options(slide: &Slide, reveal: Reveal) -> Vec<(Mark, Paragraph)> {
     let right = |words| (Mark::Right, right_option(words));
     if slide.options.is_empty() {

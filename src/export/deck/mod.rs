@@ -1,4 +1,7 @@
 //! A lesson's slides as files: a PDF through the browser's printing, and a PowerPoint file.
+//!
+//! This module turns each slide into laid-out `Page`s, which `print` and `pptx` then write. A file
+//! cannot reveal an answer on a key press, so a question becomes two pages: before and after.
 
 pub mod animation;
 mod layout;
@@ -56,8 +59,8 @@ impl Deck<'_> {
         self.step_of(part).map(|(entry, step)| Plots::of(entry, step))
     }
 
-    /// One page, or two for a question or a task, and one more for each chart. `earlier` pages come
-    /// before them.
+    /// One page, or two for a question or a task, and one more for each chart. `earlier` is the
+    /// number of pages before them.
     pub fn pages(
         &self,
         part: Part,
@@ -89,7 +92,7 @@ impl Deck<'_> {
         pages
     }
 
-    /// Leads to the slide or, if its words are too long for a link, to its simulation.
+    /// A link to the live slide or, if that URL would be too long for Office, to its simulation.
     fn live_link(&self, part: Part) -> Option<TextBox> {
         let site = self.site?;
         let (Part::Step(index), Some((entry, step))) = (part, self.step_of(part)) else {
@@ -136,7 +139,7 @@ fn page_with_title<Content>(slide: &Slide, layout: Layout) -> Page<Content> {
     Page { layout, texts: vec![title], tables: Vec::new(), picture: None, notes }
 }
 
-/// The author's name stands under the title, unless the slide has words of its own.
+/// The author's name is shown under the title, unless the slide has words of its own.
 fn title_page<Content>(slide: &Slide, author: &str) -> Page<Content> {
     let mut subtitle: Vec<Paragraph> =
         blocks(&slide.text).iter().flat_map(text::paragraphs_of).collect();

@@ -142,7 +142,7 @@ impl Role {
     }
 }
 
-/// Where a text stands in an area that is higher than it.
+/// The vertical position of a text in its area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Alignment {
     Top,
@@ -195,8 +195,9 @@ impl<Content> Page<Content> {
     /// The same page with another form of its picture.
     pub fn with_content<Other>(self, content: Option<Other>) -> Page<Other> {
         let Page { layout, texts, tables, picture, notes } = self;
-        let replace =
-            |(Picture { area, description, .. }, content)| Picture { area, description, content };
-        Page { layout, texts, tables, picture: picture.zip(content).map(replace), notes }
+        let picture = picture.zip(content).map(|(Picture { area, description, .. }, content)| {
+            Picture { area, description, content }
+        });
+        Page { layout, texts, tables, picture, notes }
     }
 }

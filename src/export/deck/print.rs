@@ -61,7 +61,7 @@ fn text_box(text: &TextBox, layout: Layout) -> Html {
         Alignment::Bottom => "at-bottom",
     };
     let element = if text.role == Role::Title { "h2" } else { "p" };
-    let paragraphs = text.paragraphs.iter().map(|it| paragraph(element, it));
+    let paragraphs = text.paragraphs.iter().map(|words| paragraph(element, words));
     let words = placed("foreignObject", text.area)
         .attr("font-size", &number(text.size))
         .attr("color", &Theme::Light.css(text.role.ink().into()))
@@ -74,7 +74,7 @@ fn table(table: &Table) -> Html {
     let row = |Row { height, cells }: &Row| {
         tag("tr")
             .attr("height", &number(*height))
-            .children(cells.iter().map(|it| paragraph("td", it)))
+            .children(cells.iter().map(|cell| paragraph("td", cell)))
     };
     let content = tag("table")
         .children(table.column_widths.iter().map(column))
@@ -98,9 +98,14 @@ fn paragraph(element: &'static str, paragraph: &Paragraph) -> Html {
 }
 
 fn span(Span { text, style, link: address }: &Span) -> Html {
-    let styles = [("code", style.is_code), ("i", style.is_italic), ("b", style.is_bold)];
-    let wrappers = styles.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| tag(name));
-    wrappers
-        .chain(address.as_deref().map(link))
-        .fold(fragment().text(text), |inner, wrapper| wrapper.child(inner))
+    let mut html = fragment().text(text);
+    for (name, is_set) in [("code", style.is_code), ("i", style.is_italic), ("b", style.is_bold)] {
+        if is_set {
+            html = tag(name).child(html);
+        }
+    }
+    match address {
+        Some(address) => link(address).child(html),
+        None => html,
+    }
 }

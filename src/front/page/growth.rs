@@ -4,7 +4,7 @@
 use super::{frame, play_button, section, stills, title_of};
 use crate::article::Pictures;
 use crate::explainers::TOPICS;
-use crate::front::doors;
+use crate::front::component_links;
 use crate::front::figures::GROWTH;
 use crate::markup::{Html, address, div, link, tag};
 use explainer::words::abbreviated;
@@ -15,8 +15,9 @@ use std::collections::BTreeSet;
 
 pub fn write(pictures: &mut Pictures) -> Html {
     let (scenes, description) = stills(&GROWTH);
-    let doors = div("door-place")
-        .child(div("by-window").children(scenes.iter().map(|it| doors::over(it, title_of))));
+    let doors = div("door-place").child(
+        div("by-window").children(scenes.iter().map(|it| component_links::over(it, title_of))),
+    );
     let picture =
         frame(pictures.add(&format!("front/{}", GROWTH.topic), scenes, &description)).child(doors);
 

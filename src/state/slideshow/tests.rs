@@ -109,7 +109,7 @@ fn a_what_if_can_promote_a_follower_and_cut_off_a_leader() {
     ] {
         let mut state = open(fragment);
         state.finish_work();
-        let offers = crate::state::offers::offers(state.run());
+        let offers = crate::state::action_buttons::offers(state.run());
         let offer = offers
             .iter()
             .take(MOST_WHAT_IF_ACTIONS)

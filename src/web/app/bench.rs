@@ -1,6 +1,6 @@
 //! Benchmarks that run in the page for `cargo xtask bench`.
 
-use crate::gauge::{BenchRunner, PARTS, json};
+use crate::benchmarks::{BenchRunner, PARTS, json};
 use crate::web::dom::browser;
 use crate::web::paint::painter::Painter;
 use explainer::Entry;
@@ -19,8 +19,8 @@ pub fn run(entries: &[&'static Entry], part: usize) -> String {
             painter.settle();
         }
     };
-    let mut gauge =
+    let mut runner =
         BenchRunner { now: &browser::now_ms, paint: &mut paint, entries, rows: Vec::new() };
-    part(&mut gauge);
-    json(&gauge.rows)
+    part(&mut runner);
+    json(&runner.rows)
 }

@@ -3,7 +3,7 @@
 
 use super::follow::FollowList;
 use super::typing::TextFields;
-use crate::state::offers::{Offer, in_same_places, offers};
+use crate::state::action_buttons::{Offer, in_same_places, offers};
 use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::rows::bind_rows;
 use crate::web::dom::signal::State;

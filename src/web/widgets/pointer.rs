@@ -208,7 +208,7 @@ impl Pointer {
                 }));
                 page.update(|state| state.act_named(&act, &label));
             }
-            Some(Pointed { click: Some(Click::Open(link)), .. }) => open_door(&link),
+            Some(Pointed { click: Some(Click::Open(link)), .. }) => open_paste_dialog(&link),
             found => page.update(|state| state.select(found.and_then(|pointed| pointed.subject))),
         }
     }
@@ -246,7 +246,7 @@ fn show_tooltip(
 
 /// A figure in a post and a presentation stay as they are, and open the other explainer in a new
 /// tab.
-fn open_door(link: &str) {
+fn open_paste_dialog(link: &str) {
     let fragment = current_fragment(link::parse(link).0);
     match frame::kind() {
         Kind::Page => browser::go_to(&fragment),

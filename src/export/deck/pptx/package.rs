@@ -120,7 +120,7 @@ impl Relationships {
     }
 }
 
-/// The way from a folder to a path. A folder's name ends with a slash, and the root has none.
+/// `path` relative to `folder`. A folder's name ends with a slash, and the root has none.
 fn relative(folder: &str, path: &str) -> String {
     match path.strip_prefix(folder) {
         Some(rest) => rest.into(),

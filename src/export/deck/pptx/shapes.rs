@@ -52,6 +52,7 @@ fn line(name: &'static str, width: f32, colour: Token) -> Html {
 }
 
 fn frame(area: Area, colour: Token) -> Html {
+    // In thousandths of a percent of the shorter side.
     let radius = (FRAME_RADIUS / area.width.min(area.height) * 100_000.0) as u32;
     let corners = tag("a:avLst")
         .child(tag("a:gd").attr("name", "adj").attr("fmla", &format!("val {radius}")));
@@ -130,13 +131,14 @@ pub fn text_box(writer: &mut Writer, text: &TextBox, layout: Layout) -> Html {
         Role::Number => Some(NUMBER),
         _ => layout.body(),
     };
+    // A shape without a position of its own follows its placeholder.
     let is_in_place = slot.is_some_and(|slot| slot.area == text.area);
     let shape =
         placeholder.shape(writer, if is_in_place { tag("p:spPr") } else { rectangle(text.area) });
     let paragraphs = if placeholder == Placeholder::Number {
         text.paragraphs
             .iter()
-            .flat_map(|it| &it.spans)
+            .flat_map(|paragraph| &paragraph.spans)
             .map(|number| number_field(&number.text))
             .collect()
     } else {
@@ -184,7 +186,7 @@ pub fn table(writer: &mut Writer, table: &Table) -> Html {
     let row = |Row { height, cells }: &Row| {
         tag("a:tr")
             .attr("h", &emu(*height))
-            .children(cells.iter().map(|it| cell(writer, it, table.size)))
+            .children(cells.iter().map(|text| cell(writer, text, table.size)))
     };
     let content = tag("a:tbl")
         .child(tag("a:tblPr").attr("firstRow", "1"))

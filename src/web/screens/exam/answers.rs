@@ -82,7 +82,7 @@ impl Work {
             return unsettled.focus();
         }
         let hand_in = HandIn { saved_s: browser::clock_s(), ..self.hand_in.get_untracked() };
-        let title = format!("{} {title}", &*hand_in.name);
+        let title = format!("{} {title}", hand_in.name.as_str());
         self.status.set(save(&title, ENDING, "text/plain", hand_in.write().as_bytes()));
     }
 }

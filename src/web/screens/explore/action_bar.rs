@@ -2,7 +2,7 @@
 //! “More”.
 
 use super::ways_back::{HistoryButton, StopFollowing, listen_for_undo};
-use crate::state::offers::{asked_actions, split_offers};
+use crate::state::action_buttons::{asked_actions, split_offers};
 use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;

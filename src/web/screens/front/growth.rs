@@ -1,7 +1,7 @@
 //! The slider and the doors of the system that grows.
 
 use super::figure;
-use crate::front::doors;
+use crate::front::component_links;
 use crate::front::figures::GROWTH;
 use crate::web::dom::bind::Bound;
 use crate::web::dom::markup;
@@ -62,7 +62,7 @@ fn Doors() -> impl IntoView {
     let page = use_page();
     let html = Memo::new(move |_| {
         page.pane(Side::First, PaneKind::Stage).with_scene(|_, scene| {
-            doors::over(scene, |topic| Some(topics::find(topic)?.title)).written()
+            component_links::over(scene, |topic| Some(topics::find(topic)?.title)).written()
         })
     });
     let show = |html: Option<String>| {

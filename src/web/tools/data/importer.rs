@@ -1,9 +1,9 @@
 //! Reads and analyses the user's data in time slices, and holds the state of its dialog.
 
-use super::door;
+use super::paste_dialog;
 use super::source::Source;
 use crate::explainers::imports;
-use crate::offers::{self, Offer};
+use crate::recognition::{self, Offer};
 use crate::web::dom::browser;
 use crate::web::dom::owned::Tasks;
 use crate::web::dom::signal::State;
@@ -155,12 +155,12 @@ impl Importer {
         self.job.write_value().source = Some(source.clone());
         let generation = self.generation();
         self.tasks.spawn(async move {
-            let mut offers = door::offers_for(&source).await.unwrap_or_default();
+            let mut offers = paste_dialog::offers_for(&source).await.unwrap_or_default();
             if self.generation() != generation {
                 return;
             }
             self.job.update_value(|job| {
-                job.is_misplaced = offers::is_misplaced(&offers, self.topic);
+                job.is_misplaced = recognition::is_misplaced(&offers, self.topic);
                 offers.retain(|offer| offer.topic.slug != self.topic && offer.fit >= Fit::Likely);
                 job.elsewhere = offers;
             });

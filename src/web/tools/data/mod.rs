@@ -1,12 +1,12 @@
 //! The reader's own data, from pasted text or a file. All readers are one module of the program.
 
 mod advice;
-mod door;
 mod echo;
 mod fields;
 mod findings;
 mod importer;
 mod panel;
+mod paste_dialog;
 mod picture;
 mod source;
 
@@ -24,12 +24,15 @@ const PRIVACY: &str = "Your data never leaves this page: your browser reads it h
 
 struct DataModule {
     panel: fn() -> AnyView,
-    open_door: fn(Option<Source>),
+    open_paste_dialog: fn(Option<Source>),
 }
 
 #[wasm_split(data, fallible)]
 fn data_module() -> Result<DataModule, SplitLoaderError> {
-    Ok(DataModule { panel: || view! { <DataPanel /> }.into_any(), open_door: door::open })
+    Ok(DataModule {
+        panel: || view! { <DataPanel /> }.into_any(),
+        open_paste_dialog: paste_dialog::open,
+    })
 }
 
 /// Opens the dialog that offers any data to the explainers that read it.
@@ -37,7 +40,7 @@ pub fn offer_data(source: Option<Source>) {
     announce("Getting ready to read your data…");
     leptos::task::spawn_local(async move {
         match data_module().await {
-            Ok(module) => (module.open_door)(source),
+            Ok(module) => (module.open_paste_dialog)(source),
             Err(_) => announce(hosting::recover().await),
         }
     });

@@ -2,15 +2,15 @@
 //! page.
 
 use super::PRIVACY;
-use super::door::{Carried, Offers, use_carrier};
 use super::fields::Fields;
 use super::findings::{Findings, Rejected, Rejections, Report};
 use super::importer::{Importer, Job, Reading};
+use super::paste_dialog::{Carried, Offers, use_carrier};
 use super::picture::AnalysisPicture;
 use super::source::{Source, SourceField, SourceInput};
 use crate::explainers::READING;
 use crate::markup::address::topic_thumbnail;
-use crate::offers;
+use crate::recognition;
 use crate::web::dom::browser;
 use crate::web::dom::owned::Timer;
 use crate::web::dom::remount::Remount;
@@ -112,13 +112,13 @@ fn job_view(job: &Job, importer: Importer, on_edit: Callback<()>) -> AnyView {
         Reading::Busy => view! { <Progress label="Reading" importer on_cancel=on_edit /> }.into_any(),
         Reading::Applying => view! { <p>"Putting your data into the run…"</p> }.into_any(),
         Reading::Failed(why) => view! { <p>{why.clone()}</p> }.into_any(),
-        Reading::Misplaced if offers::is_credential(&job.elsewhere) => view! {
-            <p>{offers::CREDENTIAL}</p>
+        Reading::Misplaced if recognition::is_credential(&job.elsewhere) => view! {
+            <p>{recognition::CREDENTIAL}</p>
             <OffersElsewhere importer />
         }
         .into_any(),
         Reading::Misplaced => view! {
-            <p>{offers::MISPLACED}</p>
+            <p>{recognition::MISPLACED}</p>
             <OffersElsewhere importer />
             <button type="button" on:click=move |_| importer.read_here_anyway()>"Read it here anyway"</button>
         }

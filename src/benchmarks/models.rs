@@ -44,7 +44,7 @@ fn servers(n: u32) -> Vec<Server> {
     (1..=n).map(one).collect()
 }
 
-pub fn lookups(gauge: &mut BenchRunner) {
+pub fn lookups(runner: &mut BenchRunner) {
     let keys: Vec<String> = (0..100_000).map(|i| format!("user:{}", i * 37 % 900_007)).collect();
     for n in [10u32, 1_000] {
         let servers = servers(n);
@@ -59,8 +59,8 @@ pub fn lookups(gauge: &mut BenchRunner) {
                     .map(|key| u64::from(placement.owner(key.as_bytes()).unwrap_or(0)))
                     .sum::<u64>()
             };
-            let value = keys.len() as f64 / gauge.median(look_up) * 1e3;
-            gauge.row(format!("lookup, {name}, {n} servers"), value, "keys/s");
+            let value = keys.len() as f64 / runner.median(look_up) * 1e3;
+            runner.row(format!("lookup, {name}, {n} servers"), value, "keys/s");
         }
         if n == 1_000 {
             let placement =
@@ -73,21 +73,21 @@ pub fn lookups(gauge: &mut BenchRunner) {
                 placement.owners_of_sorted(&positions, &mut out);
                 out
             };
-            let value = gauge.median(sweep);
-            gauge.row("owners of 100,000 sorted keys, 100,000 points".into(), value, "ms");
+            let value = runner.median(sweep);
+            runner.row("owners of 100,000 sorted keys, 100,000 points".into(), value, "ms");
         }
     }
 }
 
-pub fn staleness(gauge: &mut BenchRunner) {
+pub fn staleness(runner: &mut BenchRunner) {
     const TRIALS: u32 = 100_000;
     for fitted in [Fitted::LnkdSsd, Fitted::Ymmr, Fitted::Wan] {
-        let value = gauge.median(|| {
+        let value = runner.median(|| {
             let mut trials = Trials::new(fitted.config(3), TRIALS, 7);
             trials.step(TRIALS);
             trials.visible_after(1, 1, 0.999)
         });
-        gauge.row(
+        runner.row(
             format!("staleness, {}, N = 3", fitted.name()),
             f64::from(TRIALS) / value * 1e3,
             "trials/s",
@@ -98,7 +98,7 @@ pub fn staleness(gauge: &mut BenchRunner) {
 /// Benchmarks the linearizability checker on histories of 1,000 operations by ten clients on one
 /// register. The cases vary in values (all distinct, or only five), unanswered writes (none, or 2%)
 /// and outcome (linearizable, violated near the end, or needing an exhaustive search).
-pub fn histories(gauge: &mut BenchRunner) {
+pub fn histories(runner: &mut BenchRunner) {
     for (values, lost) in [(1_000, 0), (1_000, 20), (5, 0), (5, 20)] {
         let good = sample::good(7, 10, 1_000, values, lost);
         let stale = sample::broken(&good).unwrap_or_default();
@@ -113,7 +113,7 @@ pub fn histories(gauge: &mut BenchRunner) {
         for (name, history) in all {
             let history = Rc::new(history);
             let mut verdict = "";
-            let value = gauge.median(|| {
+            let value = runner.median(|| {
                 let mut checker = Checker::new(history.clone(), STEPS);
                 while checker.step(10_000) {}
                 verdict = match checker.verdict() {
@@ -122,7 +122,7 @@ pub fn histories(gauge: &mut BenchRunner) {
                     _ => "undecided",
                 };
             });
-            gauge.row(
+            runner.row(
                 format!("history of 1,000, {values} values, {lost}‰ lost, {name}: {verdict}"),
                 value,
                 "ms",
@@ -132,11 +132,11 @@ pub fn histories(gauge: &mut BenchRunner) {
 }
 
 /// The time that each Kafka assignor needs for one rebalance of a large consumer group.
-pub fn bench_kafka_assignors(gauge: &mut BenchRunner) {
+pub fn bench_kafka_assignors(runner: &mut BenchRunner) {
     for (name, assignor, topics, subscriptions) in kafka::sample::cases() {
         let (topics, members) = kafka::sample::large(assignor, topics, subscriptions);
-        let value = gauge.median(|| kafka::assign(assignor, &topics, &members));
-        gauge.row(name, value, "ms");
+        let value = runner.median(|| kafka::assign(assignor, &topics, &members));
+        runner.row(name, value, "ms");
     }
 }
 
@@ -149,7 +149,7 @@ pub fn misses(policy: Policy, trace: &[u32]) -> usize {
     trace.iter().filter(|key| !cache.request(**key)).count()
 }
 
-pub fn evictions(gauge: &mut BenchRunner) {
+pub fn evictions(runner: &mut BenchRunner) {
     let (trace, _) = zipf(REQUESTS, KEYS, 1.0, 7);
     // An untimed warm-up run, so that the browser's JIT compiler has optimised the code.
     for policy in Policy::ALL {
@@ -157,8 +157,8 @@ pub fn evictions(gauge: &mut BenchRunner) {
     }
     let speed = |ms: f64| f64::from(REQUESTS) / ms * 1e3;
     for policy in Policy::ALL {
-        let value = speed(gauge.median(|| misses(policy, &trace)));
-        gauge.row(format!("cache of {CAPACITY}, {}", policy.name()), value, "requests/s");
+        let value = speed(runner.median(|| misses(policy, &trace)));
+        runner.row(format!("cache of {CAPACITY}, {}", policy.name()), value, "requests/s");
     }
     let best = || {
         let mut cache = Optimal::new(trace.len(), CAPACITY);
@@ -168,18 +168,18 @@ pub fn evictions(gauge: &mut BenchRunner) {
             .filter(|(next, at)| !cache.request(*at, *next))
             .count()
     };
-    let value = speed(gauge.median(best));
-    gauge.row(format!("cache of {CAPACITY}, Bélády"), value, "requests/s");
+    let value = speed(runner.median(best));
+    runner.row(format!("cache of {CAPACITY}, Bélády"), value, "requests/s");
 }
 
 /// The time to compute the miss-ratio curves of a million requests, one for each eviction policy.
-pub fn curves(gauge: &mut BenchRunner) {
+pub fn curves(runner: &mut BenchRunner) {
     let (trace, keys) = zipf(REQUESTS, KEYS, 1.0, 7);
     let trace = Rc::new(trace);
-    let value = gauge.ms(|| {
+    let value = runner.ms(|| {
         let mut curves = Curves::new(trace.clone(), keys, 1);
         while curves.step(20_000) {}
         curves.done()
     });
-    gauge.row("curves of 12 rules and the optimum, 20 sizes".into(), value, "ms");
+    runner.row("curves of 12 rules and the optimum, 20 sizes".into(), value, "ms");
 }

@@ -168,7 +168,7 @@ fn the_hot_shard_has_the_share_of_its_explainer() {
 }
 
 /// Opens the doors of a part, which fails if an explainer does not accept a link.
-fn open_doors(design: &Design, part: usize, calls: u64) {
+fn open_paste_dialogs(design: &Design, part: usize, calls: u64) {
     let topics = [
         &cache::REGISTRATION,
         &cdn::REGISTRATION,
@@ -198,7 +198,7 @@ fn every_kind_has_a_door_that_opens() {
     );
     for part in 0..design.parts.len() {
         assert!(!doors(&design, part, 1_000).is_empty());
-        open_doors(&design, part, 1_000);
+        open_paste_dialogs(&design, part, 1_000);
     }
 }
 
@@ -209,7 +209,7 @@ fn the_doors_of_randomly_edited_designs_open() {
         let mut engine = Engine::new(&design, seed);
         engine.advance(4 * SECOND);
         for part in 0..design.parts.len() {
-            open_doors(&design, part, engine.recent().parts[part].calls);
+            open_paste_dialogs(&design, part, engine.recent().parts[part].calls);
         }
     }
 }

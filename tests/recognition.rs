@@ -3,11 +3,11 @@
 use explainer::own_data::{Advice, Meaning};
 use moving_parts::explainers::{READING, TOPICS, find, paste, topic_folder};
 use moving_parts::learning::files::is_for_learning;
-use moving_parts::offers::{self, is_misplaced};
+use moving_parts::recognition::{self, is_misplaced};
 use std::fs;
 
 fn offered(bytes: &[u8]) -> Vec<&'static str> {
-    offers::of(bytes).iter().map(|offer| offer.topic.slug).collect()
+    recognition::of(bytes).iter().map(|offer| offer.topic.slug).collect()
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn no_explainer_sends_away_a_paste_that_it_understands() {
             count += files.len();
             for file in testkit::tier::sample(files) {
                 let bytes = fs::read(&file).unwrap();
-                if is_misplaced(&offers::of(&bytes), slug)
+                if is_misplaced(&recognition::of(&bytes), slug)
                     && paste::import_report(topic, import.kind, &bytes).1
                 {
                     sent_away.push(format!("{} goes to {:?}", file.display(), offered(&bytes)));
@@ -81,10 +81,11 @@ fn the_output_of_a_tool_goes_only_to_its_explainer() {
     ] {
         assert_eq!(offered(text.as_bytes()), [slug], "{text}");
         assert!(
-            is_misplaced(&offers::of(text.as_bytes()), "sketches") && !is_for_learning("", text),
+            is_misplaced(&recognition::of(text.as_bytes()), "sketches")
+                && !is_for_learning("", text),
             "{text}"
         );
-        assert!(!is_misplaced(&offers::of(text.as_bytes()), "file-sync"), "{text}");
+        assert!(!is_misplaced(&recognition::of(text.as_bytes()), "file-sync"), "{text}");
     }
 }
 
@@ -105,12 +106,12 @@ fn two_facts_in_one_paste_go_to_the_explainer_that_joins_them() {
 fn a_table_goes_first_to_the_explainer_that_its_names_suggest() {
     let places = b"name,lat,lon\nmill,48.2,16.3\nbridge,48.3,16.4\n";
     assert_eq!(offered(places)[0], "proximity");
-    assert!(!is_misplaced(&offers::of(places), "search"));
+    assert!(!is_misplaced(&recognition::of(places), "search"));
 }
 
 #[test]
 fn a_list_of_names_is_offered_as_keys_and_as_servers() {
-    let offers = offers::of(b"sessions-fra-01\nsessions-fra-02\nsessions-ams-01\n");
+    let offers = recognition::of(b"sessions-fra-01\nsessions-fra-02\nsessions-ams-01\n");
     let of_ring = offers.iter().filter(|offer| offer.topic.slug == "hash-ring");
     assert_eq!(of_ring.map(|offer| offer.kind).collect::<Vec<_>>(), ["keys", "servers"]);
 }

@@ -100,43 +100,43 @@ const SCALES: [BenchScenario; 14] = [
 const FRAMES: u64 = 120;
 const SEEKS: u64 = 100;
 
-pub fn run(gauge: &mut BenchRunner) {
+pub fn run(runner: &mut BenchRunner) {
     for BenchScenario { slug, name, query, act, at } in SCALES {
-        let Some(entry) = gauge.entry(slug) else { continue };
+        let Some(entry) = runner.entry(slug) else { continue };
         let fragment = format!("#/{slug}?{query}");
         let open = || (entry.open)(&link::parse(&fragment).0).0;
         let what = |part: &str| format!("{slug}, {name}: {part}");
-        let value = gauge.median(open);
-        gauge.row(what("open"), value, "ms");
+        let value = runner.median(open);
+        runner.row(what("open"), value, "ms");
         let acts = (0..RUNS).map(|_| {
             let mut player = open();
             player.seek(at);
-            gauge.ms(|| player.act(act))
+            runner.ms(|| player.act(act))
         });
         let value = median(acts.collect());
-        gauge.row(what(act), value, "ms");
+        runner.row(what(act), value, "ms");
 
         let mut player = open();
         player.seek(at);
-        let frame = |gauge: &mut BenchRunner, player: &mut dyn Player, to: Micros| {
-            let begun = (gauge.now)();
+        let frame = |runner: &mut BenchRunner, player: &mut dyn Player, to: Micros| {
+            let begun = (runner.now)();
             player.seek(to);
             let scene = player.scene(&View::sized(860.0, 560.0));
-            (gauge.paint)(&scene);
-            (gauge.now)() - begun
+            (runner.paint)(&scene);
+            (runner.now)() - begun
         };
-        let first = frame(gauge, &mut *player, at);
-        gauge.row(what("first frame"), first, "ms");
+        let first = frame(runner, &mut *player, at);
+        runner.row(what("first frame"), first, "ms");
         let _ = player.act(act);
-        let after = frame(gauge, &mut *player, at);
-        gauge.row(what("first frame after the action"), after, "ms");
+        let after = frame(runner, &mut *player, at);
+        runner.row(what("first frame after the action"), after, "ms");
         // The virtual time between two frames at 60 frames per second.
         let step = entry.meta.pace / 60;
         let all: Vec<f64> =
-            (1..=FRAMES).map(|i| frame(gauge, &mut *player, at + i * step)).collect();
+            (1..=FRAMES).map(|i| frame(runner, &mut *player, at + i * step)).collect();
         let longest = all.iter().copied().fold(0.0, f64::max);
-        gauge.row(what("frame"), median(all), "ms");
-        gauge.row(what("longest of 120 frames"), longest, "ms");
+        runner.row(what("frame"), median(all), "ms");
+        runner.row(what("longest of 120 frames"), longest, "ms");
 
         let mut random = 7u64;
         let mut times = Vec::new();
@@ -145,30 +145,30 @@ pub fn run(gauge: &mut BenchRunner) {
                 .wrapping_mul(6_364_136_223_846_793_005)
                 .wrapping_add(1_442_695_040_888_963_407);
             let to = (random >> 33) % player.end().max(1);
-            times.push(gauge.ms(|| player.seek(to)));
+            times.push(runner.ms(|| player.seek(to)));
         }
         let longest = times.iter().copied().fold(0.0, f64::max);
-        gauge.row(what("longest of 100 seeks"), longest, "ms");
+        runner.row(what("longest of 100 seeks"), longest, "ms");
     }
-    seeks_in_ten_minutes(gauge);
-    studies(gauge);
+    seeks_in_ten_minutes(runner);
+    studies(runner);
 }
 
 /// Measures the computations behind the quorum explainer's charts, which take longer than a frame.
-fn studies(gauge: &mut BenchRunner) {
-    let Some(entry) = gauge.entry("quorum") else { return };
+fn studies(runner: &mut BenchRunner) {
+    let Some(entry) = runner.entry("quorum") else { return };
     for delay in ["lnkd-disk", "ymmr", "wan"] {
         let (link, _) = link::parse(&format!("#/quorum?w=1&r=1&delay={delay}"));
         for mut study in (entry.open)(&link).0.studies() {
-            let value = gauge.ms(|| while study.step() {});
-            gauge.row(format!("quorum, {delay}: {}", study.chart().key), value, "ms");
+            let value = runner.ms(|| while study.step() {});
+            runner.row(format!("quorum, {delay}: {}", study.chart().key), value, "ms");
         }
     }
 }
 
 /// Seeking in a run of ten minutes with an action every 12 s, for hash rings of three sizes.
-fn seeks_in_ten_minutes(gauge: &mut BenchRunner) {
-    let Some(entry) = gauge.entry("hash-ring") else { return };
+fn seeks_in_ten_minutes(runner: &mut BenchRunner) {
+    let Some(entry) = runner.entry("hash-ring") else { return };
     for BenchScenario { name, query, .. } in
         SCALES.into_iter().filter(|scale| scale.slug == "hash-ring")
     {
@@ -188,8 +188,12 @@ fn seeks_in_ten_minutes(gauge: &mut BenchRunner) {
         let mut player = (entry.open)(&link).0;
         let end = player.end();
         let times: Vec<f64> =
-            (0..200u64).map(|i| gauge.ms(|| player.seek(i * 7_919 % 200 * end / 200))).collect();
+            (0..200u64).map(|i| runner.ms(|| player.seek(i * 7_919 % 200 * end / 200))).collect();
         let longest = times.iter().copied().fold(0.0, f64::max);
-        gauge.row(format!("hash-ring, {name}: longest of 200 seeks in ten minutes"), longest, "ms");
+        runner.row(
+            format!("hash-ring, {name}: longest of 200 seeks in ten minutes"),
+            longest,
+            "ms",
+        );
     }
 }

@@ -4,7 +4,7 @@ use super::source::{Source, SourceField, SourceInput};
 use super::{PRIVACY, TITLE};
 use crate::explainers::{READING, Reading};
 use crate::markup::address::topic_thumbnail;
-use crate::offers::{self, Offer, Way};
+use crate::recognition::{self, Offer, Way};
 use crate::web::dom::owned::{Tasks, Timer};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
@@ -54,7 +54,7 @@ impl Carrier {
 }
 
 pub async fn offers_for(source: &Source) -> Result<Vec<Offer>, String> {
-    let mut offers = offers::of(&source.bytes(0, HEAD).await?);
+    let mut offers = recognition::of(&source.bytes(0, HEAD).await?);
     // Among equally good offers, those of the open topic come first.
     let here = link::parse(&browser::fragment()).0.slug;
     offers.sort_by_key(|offer| {
@@ -136,7 +136,7 @@ pub fn Offers(
     on_choose: impl Fn(&'static Reading, Way) + Copy + 'static,
     #[prop(optional)] takes_focus: bool,
 ) -> impl IntoView {
-    let heading = offers::heading(&offers);
+    let heading = recognition::heading(&offers);
     let item = |(index, Offer { topic, title, way, .. })| {
         let button = NodeRef::<html::Button>::new();
         if takes_focus && index == 0 {
