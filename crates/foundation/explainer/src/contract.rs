@@ -1,5 +1,9 @@
-//! The traits that a topic implements. They are all implemented on one type, the topic's *world*,
-//! which holds the whole state of its simulation. `docs/adding-a-topic.md` is the tutorial.
+//! The traits that a topic implements. A topic is one subject, such as Raft. All traits are
+//! implemented on one type, the topic's *world*, which holds the whole state of its simulation.
+//! `docs/adding-a-topic.md` is the tutorial.
+//!
+//! A *run* is one execution of the simulation, determined by settings, a seed and the user's
+//! actions. A *figure* is a simulation that an author has embedded in an article or a website.
 
 use crate::optional::{Calculator, Diagram, Probes, Sliders, Strokes, Studies};
 use crate::overlay::{NameGroup, Names};
@@ -19,16 +23,24 @@ pub trait Explainer: Simulation + Actions + Drawing + Readouts + Subjects {
     const META: Meta;
     /// Links to other explainers.
     const RELATED: &'static [Related] = &[];
+    /// A second picture, such as a sequence diagram.
     const DIAGRAM: Option<&'static dyn Diagram<Self>> = None;
+    /// Drawing and dragging in the picture.
     const STROKES: Option<&'static dyn Strokes<Self>> = None;
+    /// An editable text with a result for each line.
     const CALCULATOR: Option<&'static dyn Calculator<Self>> = None;
+    /// Sliders for the numbers in the text of `CALCULATOR`.
     const SLIDERS: Option<&'static dyn Sliders<Self>> = None;
+    /// A form with which the user builds something or answers questions.
     const WORKBENCH: Option<&'static dyn Workbench<Self>> = None;
+    /// Microbenchmarks to run on the user's machine.
     const PROBES: Option<&'static dyn Probes<Self>> = None;
+    /// Charts that take longer than a frame to compute.
     const STUDIES: Option<&'static dyn Studies<Self>> = None;
     /// Parses and grades the answers that users type in lessons. With `None`, an answer is a plain
     /// number.
     const GUESS: Option<&'static Guess> = None;
+    /// The input that a link can carry over to other topics, such as a pattern of traffic.
     const SHARED_INPUT: Option<SharedInput> = None;
 
     /// The links to other explainers. Override this if they depend on the simulation's state.
@@ -47,6 +59,7 @@ pub trait Simulation: Clone + Hash + 'static {
     /// The data that the user can import from a real system, or `()`.
     type Data: OwnData;
 
+    /// The world at time 0.
     fn new(settings: &Self::Settings, seed: u64, data: &Self::Data) -> Self;
     /// Like `new`, with the custom names that the author of a figure chose. Override this if the
     /// topic sets `Subjects::NAME_GROUPS` or `Subjects::SHOP_WORDS`.
@@ -84,9 +97,9 @@ pub trait Actions: Simulation {
     fn act(&mut self, at: Micros, action: &Self::Action) -> Result<(), String>;
     /// The buttons for the actions that are currently possible.
     fn action_buttons(&self) -> Vec<ActionButton<Self::Action>>;
-    /// The moment, from `now` on, at which the user could follow this action, such as the end of an
-    /// animation that would hide it. After a click, the page skips to that moment. A link's actions
-    /// keep their times.
+    /// The earliest time from `now` on at which the user could watch this action take effect, such
+    /// as the end of an animation that would hide it. After a click, the page skips to that time.
+    /// Actions that come from a link keep their times.
     fn ready_at(&self, now: Micros, _action: &Self::Action) -> Micros {
         now
     }
@@ -133,6 +146,7 @@ pub trait Drawing: Simulation {
     /// here.
     const PARTS: &'static [Part] = &[];
 
+    /// Draws the frame for the time `at`, up to which the world has been advanced.
     fn scene(&self, at: Micros, view: &View, view_cache: &mut Self::ViewCache) -> Scene;
     /// The earliest time from `at` onwards at which the picture changes. The page paints less often
     /// until then.
@@ -145,15 +159,18 @@ pub trait Drawing: Simulation {
 /// `readouts`.
 pub trait Readouts: Simulation {
     /// The readouts by which a whole run is judged, the most important first. They are read at the
-    /// run's end, so rank totals and extremes, not the state of one moment. Include what a gain
-    /// costs.
+    /// run's end, so rank totals and extremes, not the state of one moment. List both sides of a
+    /// trade-off.
     const RANKING: &'static [Ranked] = &[];
 
+    /// The current metrics, such as the hit ratio.
     fn readouts(&self) -> Vec<Readout>;
-    /// Override this if the ranking depends on the run.
+    /// The ranked readouts with their current values. Override this if the ranking depends on the
+    /// run.
     fn key_results(&self) -> Vec<KeyResult> {
         crate::summary::ranked(Self::RANKING, &self.readouts())
     }
+    /// The invariants that apply to this run, each with its verdict so far.
     fn checks(&self) -> Vec<Check> {
         Vec::new()
     }

@@ -1,4 +1,7 @@
 //! Writes CSV files in which no cell can act as a formula in a spreadsheet.
+//!
+//! Cells may hold text that a user or a student typed. A spreadsheet would run `=1+1` as a formula,
+//! and turn `007` into 7, so such cells get an apostrophe in front.
 
 use sim::decimal;
 
@@ -6,6 +9,7 @@ use sim::decimal;
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 /// Before a cell, this keeps a spreadsheet from reading “=1+1” as a formula, and “007” as a number.
 const TEXT_PREFIX: &str = "'";
+/// The characters with which a cell can begin a formula, including their full-width forms.
 const FORMULA_STARTS: [char; 11] = ['=', '+', '-', '@', '＝', '＋', '－', '＠', '\t', '\r', '\n'];
 /// Includes every usual separator, because a spreadsheet may expect another one than the file has.
 const NEEDS_QUOTES: [char; 6] = [',', ';', '\t', '"', '\n', '\r'];
@@ -28,6 +32,7 @@ pub enum Cell {
     Value(String),
 }
 
+/// The content of a CSV file with these rows.
 pub fn write(rows: &[Vec<Cell>], dialect: Dialect) -> String {
     let separator = match dialect {
         Dialect::Comma => ",",
@@ -35,7 +40,8 @@ pub fn write(rows: &[Vec<Cell>], dialect: Dialect) -> String {
     };
     let mut file = String::from(BYTE_ORDER_MARK);
     for row in rows {
-        file += &row.iter().map(|cell| cell.encode(dialect)).collect::<Vec<_>>().join(separator);
+        let cells: Vec<String> = row.iter().map(|cell| cell.encode(dialect)).collect();
+        file += &cells.join(separator);
         file += "\r\n";
     }
     file
@@ -45,13 +51,14 @@ impl Cell {
     fn encode(&self, dialect: Dialect) -> String {
         match self {
             Cell::Name(name) if name.starts_with(char::is_alphabetic) => quoted(name),
-            Cell::Name(name) => quoted(&[TEXT_PREFIX, name].concat()),
+            Cell::Name(name) => quoted(&format!("{TEXT_PREFIX}{name}")),
             Cell::Value(value) if dialect == Dialect::Semicolon && is_number(value) => {
+                // Drops the thousands separators, and writes a decimal comma.
                 value.replace(',', "").replace('.', ",")
             }
             Cell::Text(text) | Cell::Value(text) => {
                 let prefix = if needs_prefix(text, dialect) { TEXT_PREFIX } else { "" };
-                let text = [prefix, text].concat();
+                let text = format!("{prefix}{text}");
                 if text.contains(NEEDS_QUOTES) { quoted(&text) } else { text }
             }
         }
@@ -62,13 +69,16 @@ fn quoted(text: &str) -> String {
     format!("\"{}\"", text.replace('"', "\"\""))
 }
 
+/// Whether a text is a number in English notation, such as “1,234.5” or “2.5%”.
 fn is_number(text: &str) -> bool {
     let number = text.strip_suffix('%').unwrap_or(text).trim_end_matches(' ');
-    let is_group =
+    let is_full_group =
         |group: &str| group.bytes().take_while(u8::is_ascii_digit).count() == DIGITS_PER_GROUP;
-    number.split(',').skip(1).all(is_group) && decimal::parse(&number.replace(',', "")).is_some()
+    let commas_separate_thousands = number.split(',').skip(1).all(is_full_group);
+    commas_separate_thousands && decimal::parse(&number.replace(',', "")).is_some()
 }
 
+/// Whether a spreadsheet could take this text for a formula, or convert it to another value.
 fn needs_prefix(text: &str, dialect: Dialect) -> bool {
     let is_formula = text.trim_start_matches(' ').starts_with(FORMULA_STARTS);
     match dialect {
@@ -89,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nothing_is_a_formula_and_numbers_are_numbers() {
+    fn a_formula_gets_an_apostrophe_and_a_signed_number_does_not() {
         for (cell, safe) in [
             ("=1+1", "'=1+1"),
             ("-5", "-5"),
@@ -103,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn semicolons_come_with_decimal_commas() {
+    fn the_semicolon_dialect_writes_decimal_commas() {
         for (value, expected) in [
             ("-0.25", "-0,25"),
             ("1,234", "1234"),
@@ -119,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn text_stays_text_between_semicolons() {
+    fn the_semicolon_dialect_protects_text_that_looks_like_a_number() {
         let row = ["007", "1e5", "192.168.100.200", "=A1", "a;=b", "v1.5"]
             .map(|text| Cell::Text(text.into()));
         let expected = "\u{feff}'007;'1e5;'192.168.100.200;'=A1;\"a;=b\";v1.5\r\n";

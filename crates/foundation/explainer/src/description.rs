@@ -1,39 +1,48 @@
-//! A picture as text, for screen readers and for a browser's translation.
+//! Describes a picture in text, for screen readers, and finds the names in a text that a browser's
+//! automatic translation must leave alone.
+//!
+//! A picture's *note* is the sentence inside it that says what is happening.
 
 use crate::Player;
 use crate::overlay::note_of;
 use draw::scene::Scene;
 
-/// The description of a still picture.
+/// The description of a still picture: its note, followed by the topic's own description.
 pub fn of_scene(scene: &Scene, run: &dyn Player) -> String {
-    after_note(&note_of(scene).unwrap_or_default(), &run.describe())
+    let note = note_of(scene).unwrap_or_default();
+    after_note(&note, &run.describe())
 }
 
-/// The note comes first, because it has the picture's conclusion. It may be empty.
+/// Joins a note, which may be empty, and further details. The note comes first, because it has the
+/// picture's conclusion.
 pub fn after_note(note: &str, details: &str) -> String {
     if details.starts_with(note) {
         return details.into();
     }
-    let has_stop = note.ends_with(['.', '?', '!', ':', '…', '。', '？', '！']);
-    [note, if has_stop { " " } else { ". " }, details].concat()
+    let ends_sentence = note.ends_with(['.', '?', '!', ':', '…', '。', '？', '！']);
+    let separator = if ends_sentence { " " } else { ". " };
+    format!("{note}{separator}{details}")
 }
 
 /// Whether a word looks like “Cedar” or “cache-5”, and not like “the mug” or “partition 2”.
 pub fn is_proper_name(word: &str) -> bool {
-    let is_numbered = word.ends_with(|it: char| it.is_ascii_digit());
-    let begins_as_name = word.starts_with(|it: char| {
-        it.is_ascii_uppercase() || (it.is_ascii_lowercase() && is_numbered)
-    });
-    begins_as_name && !word.contains(' ')
+    let is_capitalised = word.starts_with(|first: char| first.is_ascii_uppercase());
+    let is_numbered = word.starts_with(|first: char| first.is_ascii_lowercase())
+        && word.ends_with(|last: char| last.is_ascii_digit());
+    (is_capitalised || is_numbered) && !word.contains(' ')
 }
 
 /// The names in a run's picture, which a translation must leave as they are.
 pub fn proper_names(run: &dyn Player) -> Vec<String> {
     let mut names: Vec<_> = run.overlay().names.all().into_iter().map(String::from).collect();
     for subject in run.followable() {
-        // A kind may stand before the name, as in “consumer Ada”.
+        // Only the last word counts, because the kind may come first, as in “consumer Ada”.
         let name = run.subject_name(subject).unwrap_or_default();
-        names.extend(name.rsplit(' ').next().filter(|word| is_proper_name(word)).map(String::from));
+        if let Some(last_word) = name.rsplit(' ').next()
+            && is_proper_name(last_word)
+        {
+            names.push(last_word.into());
+        }
     }
     names
 }
@@ -41,26 +50,33 @@ pub fn proper_names(run: &dyn Player) -> Vec<String> {
 /// Splits a text into pairs of ordinary words and the name after them. The last pair's name is
 /// empty. A single letter is not taken for a name, because “A” also begins sentences.
 pub fn split_at_names<'a>(text: &'a str, names: &[String]) -> Vec<(&'a str, &'a str)> {
-    let is_in_word = |letter: char| letter.is_ascii_alphanumeric();
     let mut pairs = Vec::new();
-    let mut taken = 0;
-    for (at, _) in text.char_indices() {
-        let (before, rest) = text.split_at(at);
-        if at < taken || before.ends_with(is_in_word) {
+    let mut end_of_last_name = 0;
+    for (offset, _) in text.char_indices() {
+        let (before, rest) = text.split_at(offset);
+        if offset < end_of_last_name || before.ends_with(is_word_character) {
             continue;
         }
-        let is_here = |name: &&String| {
-            rest.strip_prefix(*name).is_some_and(|after| !after.starts_with(is_in_word))
-        };
-        if let Some(length) =
-            names.iter().filter(is_here).map(String::len).max().filter(|length| *length > 1)
+
+        let matching = names.iter().filter(|name| starts_with_word(rest, name));
+        if let Some(length) = matching.map(String::len).max()
+            && length > 1
         {
-            pairs.push((&before[taken..], &rest[..length]));
-            taken = at + length;
+            pairs.push((&before[end_of_last_name..], &rest[..length]));
+            end_of_last_name = offset + length;
         }
     }
-    pairs.push((&text[taken..], ""));
+    pairs.push((&text[end_of_last_name..], ""));
     pairs
+}
+
+/// Whether a text begins with `word`, and not with a longer word.
+fn starts_with_word(text: &str, word: &str) -> bool {
+    text.strip_prefix(word).is_some_and(|after| !after.starts_with(is_word_character))
+}
+
+fn is_word_character(letter: char) -> bool {
+    letter.is_ascii_alphanumeric()
 }
 
 #[cfg(test)]
@@ -75,13 +91,19 @@ mod tests {
     }
 
     #[test]
-    fn only_whole_names_are_set_apart() {
+    fn a_text_is_split_only_at_whole_names() {
         let names = ["A", "Plum", "db", "db-1", ""].map(String::from);
         let pairs = split_at_names("A Plumber moves Plum’s keys 到db-1。", &names);
         assert_eq!(pairs, [("A Plumber moves ", "Plum"), ("’s keys 到", "db-1"), ("。", "")]);
-        assert_eq!(
-            ["Plum", "db-1", "mug", "partition 2", "12"].map(is_proper_name),
-            [true, true, false, false, false]
-        );
+    }
+
+    #[test]
+    fn a_proper_name_is_one_capitalised_or_numbered_word() {
+        for name in ["Plum", "db-1"] {
+            assert!(is_proper_name(name), "{name}");
+        }
+        for words in ["mug", "partition 2", "12"] {
+            assert!(!is_proper_name(words), "{words}");
+        }
     }
 }

@@ -1,5 +1,10 @@
-//! What a plain figure never shows of its explainer: readouts, charts and help texts. The page
-//! loads these extras as a module of their own. Without them, queries return empty results.
+//! The code of a topic that the browser downloads only on demand: readouts, charts, help texts and
+//! the like. A simple embedded figure shows none of these, so it stays small.
+//!
+//! A session never calls such a function directly, because that would link it into the figure's
+//! WebAssembly module. It calls it through [`Extras`], a table of function pointers, which the
+//! lazily loaded module registers. Until then, [`extras`] returns `None`, and the session's queries
+//! return empty results.
 
 use crate::overlay::NameGroup;
 use crate::page::{KnownName, KnownNumber, Probe, Table};
@@ -13,9 +18,13 @@ use draw::chart::Chart;
 use draw::scene::Subject;
 use sim::Micros;
 
+/// The keys and values of URL parameters.
 type Parameters = Vec<(String, String)>;
+/// The states of one object, each with the time at which it began.
 type States = Vec<(Micros, String)>;
 
+/// The lazily loaded functions and constants of the topic `E`. [`Extras::ALL`] shows where each
+/// comes from.
 pub struct Extras<E: Explainer> {
     pub readouts: fn(&E) -> Vec<Readout>,
     pub key_results: fn(&E) -> Vec<KeyResult>,
@@ -52,12 +61,14 @@ impl<E: Explainer> Extras<E> {
         studies: E::STUDIES,
         sliders: E::SLIDERS,
         workbench: E::WORKBENCH,
-        known_numbers: |world| E::CALCULATOR.map(|it| it.known_numbers(world)).unwrap_or_default(),
+        known_numbers: |world| {
+            E::CALCULATOR.map(|calculator| calculator.known_numbers(world)).unwrap_or_default()
+        },
         known_names: |world, line| {
-            E::CALCULATOR.map(|it| it.known_names(world, line)).unwrap_or_default()
+            E::CALCULATOR.map(|calculator| calculator.known_names(world, line)).unwrap_or_default()
         },
         table: |world, view_cache| E::CALCULATOR?.table(world, view_cache),
-        probes: || E::PROBES.map_or(&[], |it| it.probes()),
+        probes: || E::PROBES.map_or(&[], |probes| probes.probes()),
         related: E::related,
         version: Session::save_input,
         begin_restore: Session::restore_input,
@@ -83,18 +94,20 @@ mod loaded {
 
     thread_local! {
         /// The extras that have been loaded, by the explainer's slug.
-        static LOADED: RefCell<BTreeMap<&'static str, &'static dyn Any>> = const { RefCell::new(BTreeMap::new()) };
+        static LOADED: RefCell<BTreeMap<&'static str, &'static dyn Any>> =
+            const { RefCell::new(BTreeMap::new()) };
     }
 
     /// Registers an explainer's lazily loaded functions. Call this only from the module that
     /// contains their code.
     pub fn add<E: Explainer>() {
         crate::link_parsers::install();
-        LOADED.with_borrow_mut(|all| all.insert(E::META.slug, const { &Extras::<E>::ALL }));
+        LOADED.with_borrow_mut(|loaded| loaded.insert(E::META.slug, const { &Extras::<E>::ALL }));
     }
 
+    /// The explainer's extras, or `None` if they have not been loaded yet.
     pub fn extras<E: Explainer>() -> Option<&'static Extras<E>> {
-        LOADED.with_borrow(|all| all.get(E::META.slug)?.downcast_ref())
+        LOADED.with_borrow(|loaded| loaded.get(E::META.slug)?.downcast_ref())
     }
 }
 
@@ -110,6 +123,7 @@ pub fn extras<E: Explainer>() -> Option<&'static Extras<E>> {
 /// The explainer's `Meta` that is available before lazy loading. Browser builds omit its long
 /// texts.
 pub const fn early_meta<E: Explainer>() -> &'static Meta {
+    // The `const` block makes the value static, and keeps the omitted texts out of the module.
     const {
         &if cfg!(target_arch = "wasm32") {
             Meta { claim: "", sources: &[], simplified: &[], agreement: "", ..E::META }

@@ -1,5 +1,10 @@
-//! What a topic declares for “Try to break it”: its guarantees, its workload and its faults. The
-//! crate `failure-search` does the searching.
+//! What a topic declares for “Try to break it”, the feature that looks for a sequence of faults
+//! under which the user's settings break a guarantee. The crate `failure-search` does the
+//! searching.
+//!
+//! A topic gives a [`Plan`]: its guarantees, what clients do, and which faults can happen. The
+//! search makes random runs from these. When a run violates a guarantee, the page shows it as a
+//! counterexample, and proposes a [`Remedy`]: settings under which the guarantee holds.
 
 use crate::player::SettingsAccess;
 use crate::settings::SettingKey;
@@ -12,11 +17,12 @@ use std::ops::Range;
 /// run has no actions. It must not call the topic's simulation, or the page downloads that twice.
 pub type Planner = fn(&dyn Player) -> Result<Plan, String>;
 
+/// Everything that the search needs to know about one topic with given settings.
 pub struct Plan {
     /// The settings that decide the result: “Sloppy quorum, N = 3, W = 2, R = 2”.
     pub setup: String,
-    /// Settings of the workload that the search replaces, such as the length of a run. The user is
-    /// told of them.
+    /// Settings of the workload that the search replaces, such as the length of a run. The page
+    /// lists them for the user.
     pub workload_settings: Vec<Assignment>,
     pub guarantees: Vec<Guarantee>,
     /// What clients do. An episode that is listed twice is twice as likely.
@@ -26,29 +32,32 @@ pub struct Plan {
     pub faults: Vec<FaultKind>,
     /// The most episodes of faults in one run.
     pub most_faults: u32,
-    /// When episodes begin.
+    /// The span of simulated time in which episodes begin.
     pub window: Range<Micros>,
-    /// Tells a step of a counterexample, given the log from that step's own event to the failure.
+    /// Describes one step of a counterexample, given the event log from that step's own event up to
+    /// the failure.
     pub sentence: fn(&Move, &[Event]) -> String,
 }
 
+/// A property that the search tries to violate.
 #[derive(Default)]
 pub struct Guarantee {
-    /// The key of a check.
+    /// The key of the check (the invariant) that fails if the guarantee is violated.
     pub check: &'static str,
-    /// “A read sees the latest write”
+    /// Such as “A read sees the latest write”.
     pub title: &'static str,
-    /// The keys of the picture's optional parts that show the failure.
+    /// The keys of the picture's optional layers that show the failure.
     pub parts: Vec<&'static str>,
     /// How long after the check has failed the picture shows that best.
     pub shown_after: Micros,
-    /// The first that withstands a search of its own is offered.
+    /// The candidates, in order. The page proposes the first one for which a new search finds no
+    /// failure.
     pub remedies: Vec<Remedy>,
-    /// The values that decide it. It is not judged if one of them was pasted, but clamped or not
-    /// taken.
+    /// The settings that decide the verdict. There is no verdict if one of them comes from a pasted
+    /// configuration whose value was clamped or could not be used.
     pub premises: Vec<Premise>,
-    /// Why it cannot be judged, such as what the client does and the model does not. No capital and
-    /// no full stop.
+    /// Why there can be no verdict, such as something that the real client does and the model does
+    /// not. It has no capital and no full stop.
     pub not_judged: Option<String>,
 }
 
@@ -65,9 +74,10 @@ impl Premise {
     }
 }
 
+/// A change of settings that may restore a guarantee.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Remedy {
-    /// It follows “Same faults with”: “a strict quorum”.
+    /// Completes the phrase “Same faults with …”, as “a strict quorum” does.
     pub name: String,
     pub settings: Vec<Assignment>,
     /// `None` if the settings are not those of one product.
@@ -78,16 +88,17 @@ pub struct Remedy {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Recipe {
     pub instructions: Vec<Instruction>,
-    /// What it costs every day, in whole sentences.
+    /// What the remedy costs in normal operation, in whole sentences.
     pub cost: String,
     /// The worst that it can do, in whole sentences.
     pub risk: String,
 }
 
+/// One step of a [`Recipe`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Instruction {
-    /// Lines to copy. `testkit::remedies` requires that the topic's recorder has tried them with the
-    /// real client.
+    /// Lines to copy. `testkit::remedies` requires that the topic's recorder has tried them with
+    /// the real client.
     Lines(String),
     /// Whole sentences that name a setting, and the URL of its manual.
     Manual { text: String, url: &'static str },
@@ -104,13 +115,26 @@ impl Instruction {
 }
 
 impl Recipe {
-    /// The lines of each instruction that has some.
+    /// The texts of all `Instruction::Lines`.
     pub fn snippets(&self) -> Vec<&str> {
-        let snippets = self.instructions.iter().filter_map(|instruction| match instruction {
-            Instruction::Lines(lines) => Some(lines.as_str()),
-            Instruction::Manual { .. } => None,
-        });
-        snippets.collect()
+        let mut snippets = Vec::new();
+        for instruction in &self.instructions {
+            if let Instruction::Lines(lines) = instruction {
+                snippets.push(lines.as_str());
+            }
+        }
+        snippets
+    }
+
+    /// One recipe with the instructions, costs and risks of all these.
+    fn joined(recipes: &[&Recipe]) -> Recipe {
+        let costs: Vec<&str> = recipes.iter().map(|recipe| recipe.cost.as_str()).collect();
+        let risks: Vec<&str> = recipes.iter().map(|recipe| recipe.risk.as_str()).collect();
+        Recipe {
+            instructions: recipes.iter().flat_map(|recipe| recipe.instructions.clone()).collect(),
+            cost: costs.join(" "),
+            risk: risks.join(" "),
+        }
     }
 }
 
@@ -119,6 +143,7 @@ impl Remedy {
         Remedy { name: name.into(), settings, recipe: None }
     }
 
+    /// Adds the [`Recipe`] for applying this remedy in a real product.
     pub fn in_product(
         self,
         instructions: Vec<Instruction>,
@@ -131,27 +156,19 @@ impl Remedy {
         }
     }
 
-    /// Several remedies as one. It has a recipe only if all have.
-    pub fn together(name: impl Into<String>, all: &[Remedy]) -> Remedy {
-        let recipes: Option<Vec<&Recipe>> = all.iter().map(|it| it.recipe.as_ref()).collect();
-        let recipe = recipes.map(|recipes| {
-            let joined = |part: fn(&Recipe) -> &str| {
-                recipes.iter().map(|it| part(it)).collect::<Vec<_>>().join(" ")
-            };
-            Recipe {
-                instructions: recipes.iter().flat_map(|it| it.instructions.clone()).collect(),
-                cost: joined(|it| &it.cost),
-                risk: joined(|it| &it.risk),
-            }
-        });
+    /// Combines several remedies into one. It has a recipe only if all of them have one.
+    pub fn together(name: impl Into<String>, remedies: &[Remedy]) -> Remedy {
+        let recipes: Option<Vec<&Recipe>> =
+            remedies.iter().map(|remedy| remedy.recipe.as_ref()).collect();
         Remedy {
             name: name.into(),
-            settings: all.iter().flat_map(|it| it.settings.clone()).collect(),
-            recipe,
+            settings: remedies.iter().flat_map(|remedy| remedy.settings.clone()).collect(),
+            recipe: recipes.map(|recipes| Recipe::joined(&recipes)),
         }
     }
 }
 
+/// A kind of fault that the user can include in the search, or leave out.
 pub struct FaultKind {
     /// In the plural and in lower case: “lost disks”.
     pub name: &'static str,
@@ -165,16 +182,17 @@ pub struct FaultKind {
 /// run are left out.
 pub type Episode = Vec<Move>;
 
+/// One action of an [`Episode`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Move {
-    /// As a link spells it.
+    /// The action as a link spells it, such as `crash(2)`.
     pub action: String,
     /// Two or three words for the timeline: “Ann writes”.
     pub label: String,
     pub is_fault: bool,
-    /// The thing in the picture that gets the step's number.
+    /// The object in the picture that is marked with this step's number in a counterexample.
     pub subject: Option<Subject>,
-    /// The time since the move before it in the episode.
+    /// The range of the time between the episode's previous move and this one.
     pub delay: Range<Micros>,
 }
 
@@ -212,6 +230,8 @@ pub fn logged_sentence(step: &Move, events: &[Event]) -> String {
 /// A run's settings as the topic's own type.
 pub fn settings_of<S: SettingsSchema>(run: &dyn SettingsAccess) -> S {
     let mut settings = S::new();
-    (0..S::SCHEMA.len()).for_each(|index| settings.set(index, run.setting_value(index)));
+    for index in 0..S::SCHEMA.len() {
+        settings.set(index, run.setting_value(index));
+    }
     settings
 }

@@ -1,19 +1,25 @@
-//! A form as plain data, with which the reader builds something or answers questions. The page
-//! shows it in the first tab of the side column, and sends back commands.
+//! A form as plain data, with which the user builds something, such as a system design, or answers
+//! questions.
+//!
+//! A topic that has a form implements [`Workbench`]. It describes its [`Form`] as a list of
+//! [`Control`]s, which the page shows in the first tab of the side column. When the user presses a
+//! button or edits a field, the page sends a [`Command`] back. The topic applies it to its data,
+//! and returns an [`Effect`] that says what the page should do next.
 
 use crate::{Explainer, View};
 use draw::scene::Subject;
 
-/// Name the implementation in `Explainer::WORKBENCH`.
+/// Describes a topic's form, and carries out its commands. Name the implementation in
+/// `Explainer::WORKBENCH`.
 pub trait Workbench<E: Explainer> {
     /// One word, for the tab.
     fn label(&self) -> &'static str;
-    /// The page asks again after each command, and twice a second while the run plays. `follow` is
-    /// the thing that the reader has selected in the picture.
+    /// The current form. The page asks again after each command, and twice a second while the run
+    /// plays. `follow` is the object that the user has selected in the picture.
     fn form(&self, world: &E, view_cache: &E::ViewCache, follow: Option<Subject>) -> Form;
-    /// Carries a command out. `data` is a copy, which counts only if the result is `Ok`; a refusal
-    /// says what to do. If the data's link has changed, the run is computed anew, and Undo brings
-    /// the old data back.
+    /// Carries a command out. `context.data` is a copy, which is kept only if the result is `Ok`.
+    /// An error tells the user what to do instead. If the data's encoding in a link has changed,
+    /// the run is computed anew, and Undo brings the old data back.
     fn command(&self, context: CommandContext<E>, command: &Command) -> Result<Effect, String>;
     /// The command for a `Tool` with this key that the reader has dragged to a point of the
     /// picture.
@@ -30,13 +36,15 @@ pub trait Workbench<E: Explainer> {
 /// What a command can read and change.
 pub struct CommandContext<'a, E: Explainer> {
     pub world: &'a E,
+    /// The object that the user has selected in the picture.
     pub follow: Option<Subject>,
     pub data: &'a mut E::Data,
-    /// For what is not worth a link: open sections, and work in progress. It outlives changes of
-    /// the data.
+    /// State that is not worth storing in a link, such as open sections and work in progress. It
+    /// outlives changes of the data.
     pub view_cache: &'a mut E::ViewCache,
 }
 
+/// What the user has done with one control of the form.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Command {
     /// The `key` of the control, such as `add/cache`.
@@ -76,6 +84,7 @@ pub enum Reveal {
     Options,
 }
 
+/// Which object of the picture is selected after a command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Select {
     #[default]
@@ -95,22 +104,23 @@ pub struct Form {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Board {
     pub palette: Vec<Tool>,
-    /// The controls of the selected thing. They open beside it.
+    /// The controls of the selected object. They open beside it.
     pub options: Vec<Control>,
-    /// The key of the command that removes the selected thing.
+    /// The key of the command that removes the selected object.
     pub removal: Option<String>,
 }
 
-/// A button that adds a thing. It can also be dragged into the picture.
+/// A button that adds an object to a [`Board`]. It can also be dragged into the picture.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Tool {
     pub key: String,
     pub label: &'static str,
     pub help: &'static str,
-    /// An SVG path of lines, in a square of 24.
+    /// An SVG path of lines, in a square of 24 by 24 units.
     pub icon: &'static str,
 }
 
+/// How much space the form gets on the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Room {
     /// A column of about 420 px. On a phone, it is below the picture.
@@ -121,8 +131,8 @@ pub enum Room {
     Leading,
 }
 
-/// The page draws a control anew only if it has changed. So keep figures that change out of
-/// controls that take input.
+/// One element of a form. The page rebuilds a control whenever it has changed, so keep changing
+/// numbers out of controls that take input.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub enum Control {
     /// The name of the form's present page. When it changes, the form scrolls to its top.
@@ -135,19 +145,21 @@ pub enum Control {
     Menu(Vec<Button>),
     /// Fields and lists with their labels above them, two or three in a row.
     Inputs(Vec<Input>),
-    /// Tick boxes under one label. A box is a `Button`, and ticked if that is `Style::Pressed`.
+    /// Tick boxes under one label. Each box is a `Button`, which is ticked if its style is
+    /// `Style::Pressed`.
     Ticks(String, Vec<Button>),
     Table {
         head: Vec<String>,
         rows: Vec<Vec<Cell>>,
     },
-    /// Links within the site, each with its text and its fragment.
+    /// Links within the site, each with its text and its URL fragment.
     Links(Vec<(String, String)>),
     Progress {
         label: String,
         percent: u8,
     },
-    /// Counts down to this moment of `Command::clock_s`, and then shows how far it is past.
+    /// Counts down to `ends_s`, a time on the clock of `Command::clock_s`, and then shows the
+    /// overtime.
     Clock {
         ends_s: u64,
     },
@@ -155,6 +167,7 @@ pub enum Control {
     PrintAndShare,
 }
 
+/// A text with its style.
 #[derive(Clone, Debug, Default, PartialEq, Hash)]
 pub struct Words {
     pub text: String,
@@ -180,7 +193,7 @@ impl TextStyle {
         Words { text: text.into(), text_style: self }
     }
 
-    /// A paragraph in this mood.
+    /// A paragraph in this style.
     pub fn text(self, text: &str) -> Control {
         Control::Text(self.words(text))
     }
@@ -197,6 +210,7 @@ pub struct Button {
     pub style: Style,
 }
 
+/// How a button looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Style {
     Plain,
@@ -220,16 +234,27 @@ impl Button {
     pub fn switch(self, is_on: bool) -> Button {
         Button { style: if is_on { Style::Pressed } else { Style::Released }, ..self }
     }
+
+    fn press_command(&self) -> Command {
+        Command::new(&self.key, "")
+    }
+
+    /// The command that switches a tick box to its other state.
+    fn toggle_command(&self) -> Command {
+        let new_state = if self.style == Style::Pressed { "off" } else { "on" };
+        Command::new(&self.key, new_state)
+    }
 }
 
-/// A field sends its command at Enter, or when the reader leaves it. After a refusal it keeps what
-/// was typed.
+/// A text field or a drop-down list. A field sends its command when the user presses Enter or
+/// leaves it. If the command is refused, the field keeps what was typed.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Input {
     pub key: String,
     pub label: String,
     pub value: String,
-    /// Each with its value and its label. Without options, the input is a text field.
+    /// The entries of a drop-down list, each with its value and its label. Without options, the
+    /// input is a text field.
     pub options: Vec<(String, String)>,
     /// A few words below the input.
     pub hint: String,
@@ -245,71 +270,84 @@ impl Input {
             hint: String::new(),
         }
     }
+
+    /// A command for each option of a list, or one with the present text of a field.
+    fn commands(&self) -> Vec<Command> {
+        if self.options.is_empty() {
+            return vec![Command::new(&self.key, &self.value)];
+        }
+        self.options.iter().map(|(value, _)| Command::new(&self.key, value)).collect()
+    }
 }
 
+/// A cell of a `Control::Table`.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub enum Cell {
     Words(Words),
     Button(Button),
-    /// Links within the site, each with its text and its fragment.
+    /// Links within the site, each with its text and its URL fragment.
     Links(Vec<(String, String)>),
+}
+
+impl Cell {
+    fn button(&self) -> Option<&Button> {
+        match self {
+            Cell::Button(button) => Some(button),
+            Cell::Words(_) | Cell::Links(_) => None,
+        }
+    }
 }
 
 impl Control {
     /// A command for each button, tick box and option, and for each field with its present text.
     pub fn commands(&self) -> Vec<Command> {
-        let press = |button: &Button| Command::new(&button.key, "");
-        let toggle = |it: &Button| {
-            Command::new(&it.key, if it.style == Style::Pressed { "off" } else { "on" })
-        };
-        let entries = |input: &Input| {
-            if input.options.is_empty() {
-                vec![Command::new(&input.key, &input.value)]
-            } else {
-                input.options.iter().map(|(value, _)| Command::new(&input.key, value)).collect()
-            }
-        };
-        let in_cell =
-            |cell: &Cell| if let Cell::Button(button) = cell { Some(press(button)) } else { None };
         match self {
-            Control::Buttons(all) | Control::Menu(all) => all.iter().map(press).collect(),
-            Control::Ticks(_, all) => all.iter().map(toggle).collect(),
-            Control::Inputs(all) => all.iter().flat_map(entries).collect(),
-            Control::Table { rows, .. } => rows.iter().flatten().filter_map(in_cell).collect(),
+            Control::Buttons(buttons) | Control::Menu(buttons) => {
+                buttons.iter().map(Button::press_command).collect()
+            }
+            Control::Ticks(_, boxes) => boxes.iter().map(Button::toggle_command).collect(),
+            Control::Inputs(inputs) => inputs.iter().flat_map(Input::commands).collect(),
+            Control::Table { rows, .. } => {
+                let buttons = rows.iter().flatten().filter_map(Cell::button);
+                buttons.map(Button::press_command).collect()
+            }
             _ => Vec::new(),
         }
     }
 }
 
 impl Form {
+    /// The form's own controls, followed by those of the board's selected object.
     fn all_controls(&self) -> impl Iterator<Item = &Control> {
-        self.controls.iter().chain(self.board.iter().flat_map(|board| &board.options))
+        let board_options = self.board.iter().flat_map(|board| &board.options);
+        self.controls.iter().chain(board_options)
     }
 
+    /// Every command that the user can send with this form.
     pub fn commands(&self) -> Vec<Command> {
-        let tools = self
-            .board
-            .iter()
-            .flat_map(|board| &board.palette)
-            .map(|tool| Command::new(&tool.key, ""));
-        self.all_controls().flat_map(Control::commands).chain(tools).collect()
+        let mut commands: Vec<Command> = self.all_controls().flat_map(Control::commands).collect();
+        if let Some(board) = &self.board {
+            commands.extend(board.palette.iter().map(|tool| Command::new(&tool.key, "")));
+        }
+        commands
     }
 
-    /// The fragment of each link.
+    /// The URL fragment of each link in the form.
     pub fn links(&self) -> Vec<&str> {
-        let mut lists = Vec::new();
+        let mut all_links = Vec::new();
         for control in self.all_controls() {
             match control {
-                Control::Links(links) => lists.push(links),
+                Control::Links(links) => all_links.extend(links),
                 Control::Table { rows, .. } => {
-                    lists.extend(rows.iter().flatten().filter_map(|cell| match cell {
-                        Cell::Links(links) => Some(links),
-                        Cell::Words(_) | Cell::Button(_) => None,
-                    }))
+                    for cell in rows.iter().flatten() {
+                        if let Cell::Links(links) = cell {
+                            all_links.extend(links);
+                        }
+                    }
                 }
                 _ => {}
             }
         }
-        lists.into_iter().flatten().map(|(_, fragment)| fragment.as_str()).collect()
+        all_links.into_iter().map(|(_, fragment)| fragment.as_str()).collect()
     }
 }

@@ -1,11 +1,15 @@
-//! Lessons as plain data, for printing and for the teacher's window. Each step has its text, its
-//! computed values and its picture.
+//! Turns a lesson into plain data, for printed handouts and for the teacher's window.
+//!
+//! Each step of the lesson becomes a [`Sheet`]. To make one, the step's simulation is run to its
+//! end, which gives the picture, the readouts (metrics) that the text quotes, and the right answer
+//! to the step's question.
 
 use super::fact::{Evidence, evidence};
-use super::lesson::Input;
+use super::lesson::control::setting_in;
+use super::lesson::{Control, Input};
 use super::{
-    Check, Entry, Lesson, Parts, Picture, Player, Predict, Readout, Step, Study, Verdict, View,
-    grouped, prose,
+    Check, Entry, Lesson, Parts, Picture, Player, Predict, Readout, SettingSpec, Step, Study,
+    Verdict, View, grouped, prose,
 };
 use crate::description;
 use draw::chart::Chart;
@@ -13,7 +17,7 @@ use draw::scene::Scene;
 
 /// The maximum number of `refine` calls for a picture based on random samples. More calls make no
 /// visible difference.
-const ROUNDS: usize = 64;
+const MOST_REFINEMENTS: usize = 64;
 
 /// One lesson step in the handout. The picture shows the step's end, or its start if the step asks
 /// a question.
@@ -33,14 +37,16 @@ pub struct Sheet {
     /// For a step with a question or a task: the picture at the end of the step, which shows the
     /// answer.
     pub result: Option<Scene>,
-    /// The values for the step's texts.
+    /// The values of the placeholders, such as `{moved}`, in the step's texts.
     pub readouts: Vec<Readout>,
 }
 
+/// A step's question, without markup.
 pub struct Question {
     pub words: String,
     /// The answers to choose from. Empty: the reader writes a number.
     pub options: Vec<&'static str>,
+    /// A sentence with the right answer.
     pub answer: String,
 }
 
@@ -62,32 +68,35 @@ impl Predict {
     }
 
     /// The feedback that states the correct answer after a wrong guess.
-    pub fn words(&self, truth: &CorrectAnswer) -> String {
-        let shown = &truth.shown;
-        match truth.right.and_then(|i| self.options.get(i)) {
-            Some((label, _)) if label == shown => format!("it is {shown}."),
-            // The label of an option, such as “2: generation 3”, may contain the right value
-            // already. Then the value is not repeated.
-            Some((label, _)) if label.contains(shown.as_str()) => format!("“{label}” is right."),
-            // For options such as “v0, the old value”, the numeric value is only an internal code,
-            // so it is not shown.
-            Some((label, _))
-                if !self
-                    .options
-                    .iter()
-                    .any(|(label, value)| label.contains(&grouped(*value as i64))) =>
-            {
-                format!("“{label}” is right.")
-            }
-            Some((label, _)) => format!("“{label}” is right: {shown}."),
-            None => format!("it is {shown}."),
+    pub fn words(&self, answer: &CorrectAnswer) -> String {
+        let shown = &answer.shown;
+        let Some((label, _)) = answer.right.and_then(|index| self.options.get(index)) else {
+            return format!("it is {shown}.");
+        };
+        if label == shown {
+            return format!("it is {shown}.");
         }
+
+        // A label such as “2: generation 3” contains the right value already.
+        let label_has_value = label.contains(shown.as_str());
+        if label_has_value || self.has_coded_values() {
+            format!("“{label}” is right.")
+        } else {
+            format!("“{label}” is right: {shown}.")
+        }
+    }
+
+    /// Whether no option's label mentions its value. The values are then only internal codes, which
+    /// mean nothing to the reader.
+    fn has_coded_values(&self) -> bool {
+        !self.options.iter().any(|(label, value)| label.contains(&grouped(*value as i64)))
     }
 }
 
 /// Creates a player at the beginning of a lesson step.
 pub fn opened(entry: &Entry, step: &Step) -> Box<dyn Player> {
-    (entry.open)(&step.link()).0
+    let (player, _complaints) = (entry.open)(&step.link());
+    player
 }
 
 /// Creates a player for a lesson step and advances it to the step's end.
@@ -97,16 +106,18 @@ pub fn run(entry: &Entry, step: &Step) -> Box<dyn Player> {
     player
 }
 
-/// The run that a step's explanation is about: the step's own at its end, or that of its task's
-/// solution.
+/// The run that a step's explanation is about, at its end. If the step has a task, that is the run
+/// with the task's solution.
 pub fn explained(entry: &Entry, step: &Step) -> Box<dyn Player> {
-    step.solution(entry)
-        .map_or_else(|| run(entry, step), |solved| (entry.open)(&solved.link_at(solved.until)).0)
+    match step.solution(entry) {
+        Some(solution) => solution.open_at_end(entry),
+        None => run(entry, step),
+    }
 }
 
-/// Samples until a picture that rests on random samples stands still.
+/// Draws more random samples until a picture that is based on them no longer changes.
 pub fn refine(player: &mut dyn Player) {
-    for _ in 0..ROUNDS {
+    for _ in 0..MOST_REFINEMENTS {
         if !player.refine() {
             break;
         }
@@ -120,10 +131,14 @@ pub struct Room {
     pub height: f32,
 }
 
-/// The picture that belongs to a lesson's step, at the current moment of the run.
+/// The picture that a lesson's step shows, at the current moment of the run.
 pub fn picture(player: &mut dyn Player, step: &Step, view: &View) -> Scene {
-    let diagram = if step.picture == Picture::Diagram { player.diagram_alone(view) } else { None };
-    diagram.unwrap_or_else(|| player.scene(view))
+    if step.picture == Picture::Diagram
+        && let Some(diagram) = player.diagram_alone(view)
+    {
+        return diagram;
+    }
+    player.scene(view)
 }
 
 /// Lays out a lesson's step for the handout. `number` is the number of the step in its lesson,
@@ -134,29 +149,34 @@ pub fn sheet(entry: &Entry, number: usize, step: &Step, room: Room) -> Sheet {
     let readouts = player.readouts();
     let parts = Parts::named(player.parts(), step.parts);
     let view = View { follow: player.followed(), parts, ..View::sized(room.width, room.height) };
-    let mut scene = picture(&mut *player, step, &view);
-    let mut describe = description::of_scene(&scene, &*player);
-    let mut fact = fact(&*player, step);
-    let mut result = None;
-    if !step.prompt().is_empty() {
-        // The picture beside a question must not show the answer, so it shows the beginning of the
-        // step, not its end.
-        let mut before = opened(entry, step);
-        fact = None;
-        result = Some(std::mem::replace(&mut scene, picture(&mut *before, step, &view)));
-        describe = description::of_scene(&scene, &*before);
-    }
-    Sheet {
+    let final_scene = picture(&mut *player, step, &view);
+
+    let sheet = Sheet {
         number,
         title: step.title,
         text: prose::blocks::plain(step.text, &readouts),
         question: step.ask.as_ref().map(|ask| question(ask, &readouts)),
-        solution: solution(step, player.schema()),
-        scene,
-        describe,
-        fact,
-        result,
+        solution: solution_text(step, player.schema()),
+        describe: description::of_scene(&final_scene, &*player),
+        scene: final_scene,
+        fact: fact_text(&*player, step),
+        result: None,
         readouts,
+    };
+    if step.prompt().is_empty() {
+        return sheet;
+    }
+
+    // The picture beside a question or a task must not show the answer, so it shows the beginning
+    // of the step.
+    let mut at_start = opened(entry, step);
+    let first_scene = picture(&mut *at_start, step, &view);
+    Sheet {
+        describe: description::of_scene(&first_scene, &*at_start),
+        scene: first_scene,
+        fact: None,
+        result: Some(sheet.scene),
+        ..sheet
     }
 }
 
@@ -164,81 +184,95 @@ pub fn sheet(entry: &Entry, number: usize, step: &Step, room: Room) -> Sheet {
 /// small portions.
 pub struct Plots {
     step: &'static Step,
-    of_run: Vec<Chart>,
+    /// The charts that the run gives at once.
+    finished: Vec<Chart>,
+    /// The charts that `work` computes.
     studies: Vec<Box<dyn Study>>,
 }
 
 impl Plots {
     pub fn of(entry: &Entry, step: &'static Step) -> Plots {
-        let mut plots = Plots { step, of_run: Vec::new(), studies: Vec::new() };
+        let mut plots = Plots { step, finished: Vec::new(), studies: Vec::new() };
         if !step.charts.is_empty() {
             let player = run(entry, step);
-            plots.of_run = player.charts();
+            plots.finished = player.charts();
             plots.studies = player.studies();
             plots.studies.retain(|study| step.charts.contains(&study.chart().key));
         }
         plots
     }
 
-    /// Works on the charts for some milliseconds. `false`: all charts are complete.
+    /// Works on the first incomplete chart for some milliseconds. Returns `false` if all charts
+    /// were complete.
     pub fn work(&mut self) -> bool {
-        // Works on the first incomplete computation.
-        self.studies.iter_mut().find(|study| study.progress() < 1.0).is_some_and(|study| {
-            study.step();
-            true
-        })
+        let Some(study) = self.studies.iter_mut().find(|study| study.progress() < 1.0) else {
+            return false;
+        };
+        study.step();
+        true
     }
 
     /// The charts in the order in which the step names them.
     pub fn charts(&self) -> Vec<Chart> {
         let computed: Vec<Chart> = self.studies.iter().map(|study| study.chart()).collect();
-        let find = |key: &&str| {
-            self.of_run.iter().chain(&computed).find(|chart| chart.key == *key).cloned()
+        let chart_with_key = |key: &&str| {
+            self.finished.iter().chain(&computed).find(|chart| chart.key == *key).cloned()
         };
-        self.step.charts.iter().filter_map(find).collect()
+        self.step.charts.iter().filter_map(chart_with_key).collect()
     }
 }
 
 /// Formats a lesson step's featured readout or check as text.
-fn fact(player: &dyn Player, step: &Step) -> Option<String> {
-    Some(match evidence(player, step, &[]).filter(|_| step.has_run())? {
+fn fact_text(player: &dyn Player, step: &Step) -> Option<String> {
+    if !step.has_run() {
+        return None;
+    }
+    let text = match evidence(player, step, &[])? {
         Evidence::Readout(readout) => format!("{}: {}", prose::with_unit(&readout), readout.label),
         Evidence::Check(Check { claim, verdict: Verdict::Holds, .. }) => format!("✓ {claim}"),
         Evidence::Check(Check { breach, verdict: Verdict::Broken(..), .. }) => {
             format!("✕ {breach}")
         }
-    })
+    };
+    Some(text)
 }
 
-/// Names each move by the label of its control. Moves that are made in the picture have no such
-/// name.
-fn solution(step: &Step, schema: &[crate::SettingSpec]) -> String {
+/// The solution of a step's task in words. Each move (a changed setting or an action) is named by
+/// the label of its control. A move that is made by clicking the picture has no such label.
+fn solution_text(step: &Step, schema: &[SettingSpec]) -> String {
     let Some(task) = &step.task else { return String::new() };
     let moves: Option<Vec<String>> =
         task.solution.iter().map(|change| move_in_words(change, step, schema)).collect();
-    moves.map_or("As in the picture.".into(), |moves| moves.join("; then ") + ".")
+    match moves {
+        Some(moves) => moves.join("; then ") + ".",
+        None => "As in the picture.".into(),
+    }
 }
 
-fn move_in_words(change: &str, step: &Step, schema: &[crate::SettingSpec]) -> Option<String> {
-    if let Some((key, value)) = crate::lesson::control::setting_in(change) {
+/// Describes a setting such as `burst=9`, or an action such as `crash(2)`.
+fn move_in_words(change: &str, step: &Step, schema: &[SettingSpec]) -> Option<String> {
+    if let Some((key, value)) = setting_in(change) {
         let spec = schema.iter().find(|spec| spec.key == key)?;
-        return Some(format!("{}: {}", spec.label, spec.show(spec.read(value).ok()?)));
+        let value = spec.read(value).ok()?;
+        return Some(format!("{}: {}", spec.label, spec.show(value)));
     }
-    step.controls.iter().find_map(|control| {
-        let label = prose::plain(&control.label, &[]);
-        match control.input(schema) {
-            Ok(Input::Stops(stops)) => {
-                let position =
-                    (0..=stops.last()).find(|position| stops.action(*position) == change)?;
-                Some(format!("{label}: {}", stops.label(position)))
-            }
-            Ok(Input::Text { start }) => {
-                let typed = change.strip_prefix(start)?.strip_suffix(')')?;
-                Some(format!("{label}: {}", link::decode(typed)))
-            }
-            _ => (control.target == change).then_some(label),
+    step.controls.iter().find_map(|control| action_in_words(change, control, schema))
+}
+
+/// Describes an action by the label of a control. `None` if that control does not perform it.
+fn action_in_words(action: &str, control: &Control, schema: &[SettingSpec]) -> Option<String> {
+    let label = prose::plain(&control.label, &[]);
+    match control.input(schema) {
+        Ok(Input::Stops(stops)) => {
+            let position = stops.position_of(action)?;
+            Some(format!("{label}: {}", stops.label(position)))
         }
-    })
+        Ok(Input::Text { start }) => {
+            let typed = action.strip_prefix(start)?.strip_suffix(')')?;
+            Some(format!("{label}: {}", link::decode(typed)))
+        }
+        _ => (control.target == action).then_some(label),
+    }
 }
 
 fn question(ask: &Predict, readouts: &[Readout]) -> Question {
@@ -246,14 +280,15 @@ fn question(ask: &Predict, readouts: &[Readout]) -> Question {
     // In the handout, the answer begins a sentence, so it gets a capital letter. On the page, it
     // continues a sentence.
     let mut letters = answer.chars();
-    let first = letters.next().into_iter().flat_map(char::to_uppercase);
+    let capital = letters.next().into_iter().flat_map(char::to_uppercase);
     Question {
         words: prose::plain(ask.question, readouts),
         options: ask.options.iter().map(|(label, _)| *label).collect(),
-        answer: first.chain(letters).collect(),
+        answer: capital.chain(letters).collect(),
     }
 }
 
+/// A sheet for each step of a lesson.
 pub fn lesson(entry: &Entry, lesson: &Lesson, room: Room) -> Vec<Sheet> {
     let numbered = (1..).zip(lesson.steps);
     numbered.map(|(number, step)| sheet(entry, number, step, room)).collect()

@@ -1,5 +1,8 @@
-//! Enums of a topic's checks and kinds of subject. Their keys as text are only for links, lessons
-//! and the page.
+//! Macros that define two enums of a topic: its *checks* (the invariants that a run can violate)
+//! and its kinds of *subject* (the objects in its picture, such as servers).
+//!
+//! Links, lessons and the web page identify both by a key in text. The macros generate the
+//! conversions, so that a topic's own code never compares strings.
 
 /// Defines the enum of a topic's checks. Each has a key, what is true while it holds, and what has
 /// happened if it fails. A `Violations<Invariant>` records their failures.
@@ -40,9 +43,10 @@ macro_rules! checks {
 
             /// The variant of a check that the page hands back.
             $vis fn of(check: &$crate::Check) -> Option<$name> {
-                $name::ALL.iter().copied().find(|it| it.key() == check.key)
+                $name::ALL.iter().copied().find(|variant| variant.key() == check.key)
             }
 
+            /// This check with a verdict, as `Readouts::checks` returns it.
             $vis fn judged(self, verdict: $crate::Verdict) -> $crate::Check {
                 self.claim().judged(verdict)
             }
@@ -73,7 +77,8 @@ macro_rules! checks {
 #[macro_export]
 macro_rules! subject_kinds {
     (
-        $(#[$meta:meta])* $vis:vis enum $name:ident { $($(#[$about:meta])* $variant:ident = $key:literal,)+ }
+        $(#[$meta:meta])*
+        $vis:vis enum $name:ident { $($(#[$about:meta])* $variant:ident = $key:literal,)+ }
         $(not_in_links { $($(#[$local_about:meta])* $local:ident = $local_key:literal,)+ })?
     ) => {
         $(#[$meta])*
@@ -82,6 +87,7 @@ macro_rules! subject_kinds {
 
         #[allow(dead_code, reason = "a topic uses only some of these")]
         impl $name {
+            /// The keys of the kinds that links can name.
             $vis const KEYS: &'static [&'static str] = &[$($key),+];
 
             /// How links and lessons spell the kind: `server` in `server-3`.
@@ -105,6 +111,7 @@ macro_rules! subject_kinds {
                 }
             }
 
+            /// Whether an object is of this kind.
             $vis fn includes(self, subject: ::draw::scene::Subject) -> bool {
                 $name::of(subject) == Some(self)
             }
@@ -140,8 +147,10 @@ mod tests {
         let mut violations = Violations::default();
         violations.add_with(Invariant::Fresh, 1, || "first".into());
         violations.add_with(Invariant::Fresh, 2, || "second".into());
+
         let fresh = violations.check(Invariant::Fresh);
-        assert_eq!((fresh.key, fresh.finding()), ("fresh", "A read was stale"));
+        assert_eq!(fresh.key, "fresh");
+        assert_eq!(fresh.finding(), "A read was stale");
         assert_eq!(fresh.verdict, Verdict::Broken(1, "first".into()));
         assert_eq!(Invariant::of(&fresh), Some(Invariant::Fresh));
         assert_eq!(violations.check(Invariant::Durable).finding(), "No write is lost");

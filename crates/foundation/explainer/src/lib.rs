@@ -1,10 +1,45 @@
-//! The interface between a topic and the web page. Start with the traits in [`contract`]. This
-//! crate also has the code that all topics share: settings, playback of simulations, and lessons.
+//! The interface between a topic and the web page, and the code that all topics share.
+//!
+//! The site animates over fifty topics, such as Raft and Kafka, in one app. Each should bring only
+//! its algorithm and its picture, and get links, seeking, undo and lessons for free. So a topic
+//! describes a deterministic simulation, and this crate turns that into something that the page can
+//! play.
+//!
+//! # How it works
+//!
+//! 1. A topic implements the traits in [`contract`] on one type, its *world*: the whole state of
+//!    its simulation. [`settings!`] declares its settings, and [`register!`] exports it.
+//! 2. A [`Session`] holds one *run* of that world. It stores the user's input, and keeps copies of
+//!    the world as checkpoints. To show any time, it clones the checkpoint before it and simulates
+//!    on.
+//! 3. The page sees the session only as a [`Player`], a trait object in which settings are integers
+//!    and actions are text. So the page is compiled once, not once for each topic.
+//!
+//! A run reports [`Event`]s for its log, [`Readout`]s (metrics) and [`Check`]s (invariants). A
+//! [`lesson`] quotes these in its text, and [`own_data`] lets a topic import output from a real
+//! system.
+//!
+//! # Invariants
+//!
+//! - A run is determined by its settings, seed, data and actions. A *link* (a URL fragment) holds
+//!   all of them, unless the data is too large, and opens the same run on every machine.
+//! - The world at a given time does not depend on how it was reached: by playing, seeking or
+//!   replaying.
+//! - Drawing cannot change a world, and what only affects drawing is in the [`View`].
+//! - No link or lesson may cause a panic. Bad input gets a message that names the cause.
+//!
+//! # Example
+//!
+//! ```ignore
+#![doc = include_str!("example.rs")]
+//! ```
 
 mod action;
 pub mod contract;
 pub mod csv;
 pub mod description;
+#[cfg(test)]
+mod example;
 pub mod extras;
 pub mod fact;
 pub mod faults;

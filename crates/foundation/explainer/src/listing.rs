@@ -1,25 +1,25 @@
-//! How readers find an explainer on the front page. Each explainer has a `LISTING` in its own
-//! folder.
+//! A topic's entry on the front page: its category, thumbnail and search terms. Each topic has a
+//! constant `LISTING` in its module `listing`.
 
 pub use crate::map::Component;
 
 #[derive(Clone, Copy)]
 pub struct Listing {
     pub category: Category,
-    /// The component of the front page’s growing system that leads to the explainer, and the text
-    /// of that link.
+    /// The front page draws a large web system. This is the component of it that links to the
+    /// topic, and the text of that link.
     pub map_link: Option<(Component, &'static str)>,
     pub thumbnail: Thumbnail<'static>,
     /// Terms that people search for, separated by commas. Each lesson has its own in its file.
     pub terms: &'static str,
 }
 
-/// The wordless picture that stands for an explainer. `native thumbnail` draws one to try it.
+/// A topic's small picture, without text. The command `native thumbnail` draws one to try it out.
 #[derive(Clone, Copy)]
 pub struct Thumbnail<'a> {
     /// Settings, actions and the moment, as in a link.
     pub run: &'a str,
-    /// The optional parts of the picture.
+    /// The keys of the picture's optional layers to draw.
     pub parts: &'a [&'a str],
     /// The left, top, right and bottom edge of the crop, in per cent of an article's figure.
     pub edges: [u8; 4],
@@ -65,6 +65,7 @@ impl Category {
         }
     }
 
+    /// The sentence under the category's title.
     pub fn about(self) -> &'static str {
         match self {
             Category::Traffic => "More arrives than one machine can take.",

@@ -1,7 +1,7 @@
-//! The components of a large web system. The explainer of scaling out builds them, and they lead to
-//! other explainers.
+//! The components of a large web system. The topic `scale-out` builds that system step by step, and
+//! each component links to the topics that explain it (`Listing::map_link`).
 
-/// Links name a component by its place in this order.
+/// Do not reorder the variants: links name a component by its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Component {
     Dns,

@@ -1,9 +1,10 @@
-//! What an explainer says about itself.
+//! A topic's metadata: its title, sources and simplifications, and its links to other topics.
 
 use crate::Correction;
 use crate::map::Component;
 use sim::Micros;
 
+/// A paper or a manual on which a topic's model is based.
 pub struct Source {
     pub what: &'static str,
     pub url: &'static str,
@@ -26,8 +27,8 @@ impl RelatedLink {
     }
 }
 
-/// What a link can carry from one explainer to another with the same `name`: “The same traffic in
-/// …”.
+/// Input, such as a pattern of traffic, that several topics understand. The page links to the other
+/// topics with the same `name`, and carries the input over: “The same traffic in …”.
 #[derive(Clone, Copy)]
 pub struct SharedInput {
     pub name: &'static str,
@@ -36,6 +37,7 @@ pub struct SharedInput {
 }
 
 pub struct Meta {
+    /// The topic's name in links: `raft` in `#/raft`.
     pub slug: &'static str,
     pub title: &'static str,
     /// The question that the explainer answers: the heading of its page.
@@ -45,8 +47,9 @@ pub struct Meta {
     /// How many microseconds of simulated time pass while the reader watches for one second.
     /// Messages that take milliseconds are shown slowed down.
     pub pace: Micros,
-    /// The topic's demonstration, with which a new figure begins, and Explore in a topic without
-    /// questions: a query with settings, actions, `t=` and `play=1`. Empty means the defaults.
+    /// The topic's demonstration run, as the query of a link with settings, actions, `t=` and
+    /// `play=1`. A new figure begins with it, and so does the Explore screen of a topic without
+    /// questions. Empty means the defaults.
     pub first: &'static str,
     /// The run and timestamp shown in the explainer's thumbnail and poster, in URL syntax. Choose
     /// an informative frame before the run ends. Empty means the start of the default run.
@@ -54,8 +57,8 @@ pub struct Meta {
     pub sources: &'static [Source],
     /// The simplifications of the model, compared with real systems.
     pub simplified: &'static [&'static str],
-    /// The topic's `agreement.txt`, which its tests write. Each line has a number, what was
-    /// counted, and the real system or theory with which the model agrees on those.
+    /// The topic's `agreement.txt`, which its tests write. Each line says in how many cases the
+    /// model agrees with a real system or a theory: `1200 replies: Redis 7.0`.
     pub agreement: &'static str,
     /// The corrections that have changed released runs, the oldest first. The list only grows.
     pub corrections: &'static [Correction],
@@ -68,16 +71,17 @@ pub const AGREES_WITH: &str =
 impl Meta {
     /// `first` as a link.
     pub fn first_link(&self) -> link::Link {
-        link::parse(&format!("#/{}?{}", self.slug, self.first)).0
+        let (link, _complaints) = link::parse(&format!("#/{}?{}", self.slug, self.first));
+        link
     }
 
     /// The lines of `agreement`, as readers see them: “1,200 replies: Redis 7.0”.
     pub fn agreements(&self) -> Vec<String> {
-        let line = |line: &str| {
+        let with_grouped_count = |line: &str| {
             let (cases, what) = line.split_once(' ')?;
             let cases: i64 = cases.parse().ok()?;
             Some(format!("{} {what}", sim::decimal::grouped(cases)))
         };
-        self.agreement.lines().filter_map(line).collect()
+        self.agreement.lines().filter_map(with_grouped_count).collect()
     }
 }

@@ -1,6 +1,12 @@
-//! What only some explainers have. To offer one of these, implement its trait for a unit struct,
-//! and name that in the constant of `Explainer` with the same name: `const DIAGRAM: Option<&dyn
-//! Diagram<Self>> = Some(&Timeline);`.
+//! The features that only some topics have. To add one, implement its trait for a unit struct, and
+//! name that in the matching constant of `Explainer`:
+//!
+//! ```text
+//! const DIAGRAM: Option<&dyn Diagram<Self>> = Some(&Timeline);
+//! ```
+//!
+//! In all these traits, `E` is the topic's world, and *Explore* is the screen on which the user
+//! experiments freely with a simulation.
 
 use crate::page::{KnownName, KnownNumber, Worksheet};
 use crate::{Assignment, Explainer, LinkAction, Measured, Note, Page, Probe, Slider, Table, View};
@@ -17,8 +23,8 @@ pub trait Diagram<E: Explainer> {
     fn placeholder(&self) -> &'static str;
     /// The description of the picture for screen readers.
     fn description(&self) -> &'static str;
-    /// The head and text of the caption in a lesson step that shows this picture with these parts,
-    /// if the run's events say nothing about it.
+    /// The headline and text of the caption in a lesson step that shows this picture with these
+    /// optional layers, if the run's events say nothing about it.
     fn caption(&self, _parts: &[&str]) -> Option<(&'static str, &'static str)> {
         None
     }
@@ -26,7 +32,7 @@ pub trait Diagram<E: Explainer> {
     fn is_below(&self) -> bool {
         false
     }
-    /// Whether Explore shows the picture only while the reader follows something.
+    /// Whether Explore shows the picture only while the user has selected an object.
     fn is_on_request(&self) -> bool {
         false
     }
@@ -36,9 +42,9 @@ pub trait Diagram<E: Explainer> {
     }
 }
 
-/// Lines that the reader draws across the picture, or things that they drag in it.
+/// Lines that the user draws across the picture, or objects that they drag in it.
 pub trait Strokes<E: Explainer> {
-    /// What a press at this point begins.
+    /// The gesture that pressing the pointer at this point begins, if any.
     fn gesture(
         &self,
         _world: &E,
@@ -70,10 +76,10 @@ pub trait Strokes<E: Explainer> {
 pub enum Gesture {
     /// The page draws a line from the press to the pointer.
     Line,
-    /// The reader holds a thing, which the picture draws where `View::drag` says.
+    /// The user holds an object, which the picture draws where `View::drag` says.
     Drag,
-    /// The reader clicks, which is a stroke that ends where it begins. Unlike a handle, it can
-    /// change settings.
+    /// The user clicks, which is a stroke that ends where it begins. Unlike a clickable area of a
+    /// scene, which can only trigger an action, it can change settings.
     Click,
 }
 
@@ -89,7 +95,8 @@ pub enum Drawn<A = String> {
 }
 
 impl<A: LinkAction> Drawn<A> {
-    pub(crate) fn spelt(self) -> Drawn {
+    /// Replaces the typed action by its text in links.
+    pub(crate) fn into_untyped(self) -> Drawn {
         match self {
             Drawn::Act(action) => Drawn::Act(action.to_link()),
             Drawn::Set(assignments) => Drawn::Set(assignments),
@@ -109,11 +116,12 @@ pub trait Calculator<E: Explainer> {
     fn is_collapsed(&self) -> bool {
         false
     }
-    /// `None` if the text belongs in a tab of the side column.
+    /// Shows the text as a [`Worksheet`] beside the picture. `None` puts it in a tab of the side
+    /// column.
     fn worksheet(&self, _world: &E) -> Option<Worksheet> {
         None
     }
-    /// The buttons below a worksheet.
+    /// The buttons below a worksheet, each of which adds a line with a well-known value.
     fn known_numbers(&self, _world: &E) -> Vec<KnownNumber> {
         Vec::new()
     }
@@ -125,6 +133,7 @@ pub trait Calculator<E: Explainer> {
     fn jumps_to_end(&self) -> bool {
         false
     }
+    /// The text, with the result of each line.
     fn page(&self, world: &E, view_cache: &E::ViewCache) -> Page;
     /// The full note on one line, including calculation steps that `page` may omit.
     fn line_details(&self, world: &E, view_cache: &E::ViewCache, line: usize) -> Option<Note> {
@@ -141,7 +150,7 @@ pub trait Calculator<E: Explainer> {
 
 /// Another view of a `Calculator`'s text: a slider for each of its numbers.
 pub trait Sliders<E: Explainer> {
-    /// The most telling come first.
+    /// One slider for each number, the most important first.
     fn sliders(&self, world: &E) -> Vec<Slider>;
     /// The values that the nth slider offers, in rising order. Its present value is one of them.
     fn stops(&self, world: &E, nth: usize) -> Vec<String>;
@@ -185,5 +194,6 @@ pub trait Study {
     /// Serialises the results so far, so that a worker can send them to the page. `resume` restores
     /// them.
     fn found(&self) -> Vec<f64>;
+    /// Continues from the results that `found` has returned.
     fn resume(&mut self, found: &[f64]);
 }

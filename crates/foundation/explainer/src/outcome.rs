@@ -1,9 +1,11 @@
-//! What a run reports: events, checks and readouts.
+//! What a simulation run reports: events for its log, *checks* (invariants with their verdicts),
+//! and *readouts* (metrics).
 
 use draw::scene::Subject;
 use sim::Micros;
 use std::hash::{Hash, Hasher};
 
+/// How important an event is, and whether it is good news.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Tone {
     /// A routine workload event. It never replaces the caption of a user action.
@@ -24,6 +26,7 @@ pub struct Event {
     /// The event's consequences, including the relevant numbers.
     pub text: String,
     pub tone: Tone,
+    /// The object in the picture that the event is about.
     pub subject: Option<Subject>,
 }
 
@@ -49,6 +52,7 @@ pub enum Verdict {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
     pub key: &'static str,
+    /// What is true while the property holds: “No write is lost”.
     pub claim: &'static str,
     /// What has happened if the claim is broken.
     pub breach: &'static str,
@@ -79,11 +83,11 @@ impl Readout {
     /// Whether two readouts from different runs measure the same quantity. User-defined results
     /// have only positional keys (`result-1`), so they are matched by label.
     pub fn pairs(&self, other: &Readout) -> bool {
-        let place = |readout: &Readout| readout.key.starts_with("result-");
-        if place(self) || place(other) {
-            !self.label.is_empty() && self.label.split(';').next() == other.label.split(';').next()
-        } else {
-            self.key == other.key
+        let is_positional = |readout: &Readout| readout.key.starts_with("result-");
+        if !is_positional(self) && !is_positional(other) {
+            return self.key == other.key;
         }
+        // After a semicolon, a label has numbers that differ from run to run.
+        !self.label.is_empty() && self.label.split(';').next() == other.label.split(';').next()
     }
 }

@@ -1,8 +1,14 @@
-//! Additions to an explainer's picture: an editable text, a table for export, and measurements on
-//! the reader's machine.
+//! The data with which a calculator topic describes its editor to the web page.
+//!
+//! In such a topic, the user types a text with one calculation in each line. The topic returns a
+//! [`Page`]: that text with a [`Note`] for each line, which has its result or its error. It may
+//! also export a [`Table`], and ask for [`Probe`]s, small benchmarks on the user's machine.
+
+mod table;
+
+pub use table::Table;
 
 use crate::Assignment;
-use crate::csv::{self, Cell, Dialect};
 use draw::scene::{Scene, Subject, Token};
 use std::ops::Range;
 
@@ -17,7 +23,8 @@ pub struct Page {
     /// Other forms of the text, each with the label of the button that copies it. The labels never
     /// change.
     pub copies: Vec<(&'static str, String)>,
-    /// Lines that show what the text can say. A press adds one. They never change.
+    /// Examples of the text's syntax. Each has a button that adds it to the text. They never
+    /// change.
     pub examples: &'static [Example],
     pub total: Option<Total>,
 }
@@ -45,9 +52,11 @@ pub struct Total {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Clarification {
     pub question: String,
+    /// Each has a button that rewrites the line.
     pub choices: Vec<Rewrite>,
 }
 
+/// One answer to a [`Clarification`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Rewrite {
     pub label: String,
@@ -55,23 +64,26 @@ pub struct Rewrite {
     pub line: String,
 }
 
-/// A text that Explore shows beside the picture, and not in a tab.
+/// An editor that is shown beside the picture, and not in a tab, so that each of its lines can be
+/// level with a row of the picture.
 pub struct Worksheet {
-    /// Chooses the picture that has a row for each line. Typing applies it.
+    /// The setting and value that choose the picture with a row for each line. The page applies it
+    /// when the user types.
     pub row_picture: Assignment,
     /// Whether that picture is shown now.
     pub has_rows: bool,
-    /// The key of the setting that chooses the known numbers. Its options stand above the text.
+    /// The key of the setting that chooses the set of [`KnownNumber`]s. Its options are shown above
+    /// the text.
     pub number_set: &'static str,
 }
 
-/// The editor and the picture share these heights, so that each line is level with its row.
+/// The editor and the picture share these heights, so that they line up.
 impl Worksheet {
     pub const HEAD_PX: u16 = 56;
     pub const ROW_PX: u16 = 72;
     pub const TOTAL_PX: u16 = 88;
 
-    /// The lines of a text, and an empty one for the next.
+    /// One row for each line of a text, and an empty one in which the user types the next.
     pub fn row_count(text: &str) -> usize {
         text.lines().count() + 1
     }
@@ -93,11 +105,11 @@ pub struct KnownName {
     pub value: String,
 }
 
-/// A number of the editable text.
+/// A number in the editable text that a slider can change.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Slider {
-    /// The label without an author's names. Controls refer to it, so they outlive a change of
-    /// those.
+    /// The default label. Controls refer to a slider by this, so they keep working when the author
+    /// of a figure renames things, which changes `label`.
     pub name: String,
     pub label: String,
     /// As it is written, with its unit.
@@ -132,6 +144,7 @@ pub struct Note {
     pub subject: Option<Subject>,
 }
 
+/// A piece of `Note::working`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Piece {
     pub text: String,
@@ -148,59 +161,12 @@ pub struct ParseError {
     pub why: String,
 }
 
-/// A table for export: a header, and rows of equal length.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Table {
-    pub head: Vec<String>,
-    pub rows: Vec<Vec<String>>,
-    /// The headings of the columns that may hold numbers. In any other column, “1.10” is text.
-    pub numeric_columns: &'static [&'static str],
-}
-
-impl Table {
-    /// The table as a CSV file.
-    pub fn csv(&self, dialect: Dialect) -> String {
-        let mut lines = vec![self.head.iter().cloned().map(Cell::Text).collect::<Vec<_>>()];
-        let cell = |(text, heading): (&String, &String)| {
-            if self.numeric_columns.contains(&heading.as_str()) {
-                Cell::Value(text.clone())
-            } else {
-                Cell::Text(text.clone())
-            }
-        };
-        lines.extend(
-            self.rows.iter().map(|row| row.iter().zip(&self.head).map(cell).collect::<Vec<_>>()),
-        );
-        csv::write(&lines, dialect)
-    }
-
-    /// The table in Markdown.
-    pub fn markdown(&self) -> String {
-        // Without a backslash, “a * b * c” would be set in italics.
-        let cell = |cell: &String| {
-            let mut out = String::new();
-            for letter in cell.chars() {
-                match letter {
-                    '\\' | '|' | '*' | '`' | '[' | '<' | '~' => out.extend(['\\', letter]),
-                    '\n' | '\r' => out.push(' '),
-                    letter => out.push(letter),
-                }
-            }
-            out
-        };
-        let line = |row: &Vec<String>| {
-            format!("| {} |\n", row.iter().map(cell).collect::<Vec<_>>().join(" | "))
-        };
-        let rule = format!("|{}\n", " --- |".repeat(self.head.len()));
-        [line(&self.head), rule, self.rows.iter().map(line).collect()].concat()
-    }
-}
-
 /// A small program that the page times on the reader's machine.
 pub struct Probe {
     pub key: &'static str,
     /// A description of one benchmark iteration, such as “one step through 32 KiB”.
     pub title: &'static str,
+    /// Allocates and prepares the benchmark.
     pub make: fn() -> Box<dyn Kernel>,
 }
 
@@ -217,79 +183,4 @@ pub struct Measured {
     pub low: f64,
     pub middle: f64,
     pub high: f64,
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use proptest::prelude::*;
-    use sim::decimal;
-
-    /// Parses comma-separated values.
-    fn read(text: &str) -> Vec<Vec<String>> {
-        let mut rows = Vec::new();
-        let mut row = Vec::new();
-        let mut cell = String::new();
-        let mut inside = false;
-        let mut chars = text.chars().peekable();
-        while let Some(c) = chars.next() {
-            match c {
-                '"' if inside && chars.peek() == Some(&'"') => {
-                    cell.push(chars.next().unwrap_or('"'))
-                }
-                '"' => inside = !inside,
-                ',' if !inside => row.push(std::mem::take(&mut cell)),
-                '\r' if !inside && chars.peek() == Some(&'\n') => {
-                    chars.next();
-                    row.push(std::mem::take(&mut cell));
-                    rows.push(std::mem::take(&mut row));
-                }
-                c => cell.push(c),
-            }
-        }
-        assert!(row.is_empty() && cell.is_empty() && !inside, "every line ends");
-        rows
-    }
-
-    proptest! {
-        #[test]
-        fn any_table_is_read_again(
-            rows in (1usize..5).prop_flat_map(|n| {
-                let cell = prop_oneof!["[ -~]{0,8}", "[=+@\t\r\n,\"x-]{0,5}", ".{0,5}", "-?[0-9]{1,3}(\\.[0-9])?"];
-                proptest::collection::vec(proptest::collection::vec(cell, n), 1..5)
-            })
-        ) {
-            let table = Table { head: rows[0].clone(), rows: rows[1..].to_vec(), numeric_columns: &[] };
-            let back = read(table.csv(Dialect::Comma).strip_prefix('\u{feff}').unwrap());
-            prop_assert_eq!(back.len(), rows.len());
-            for (cell, found) in rows.iter().flatten().zip(back.iter().flatten()) {
-                let formula = found.starts_with(['=', '+', '-', '@', '\t', '\r', '\n']);
-                prop_assert!(!formula || decimal::parse(found).is_some(), "{:?} is a formula", found);
-                prop_assert!(found == cell || *found == format!("'{cell}"), "{:?} became {:?}", cell, found);
-            }
-        }
-    }
-
-    #[test]
-    fn only_numeric_columns_get_decimal_commas() {
-        let head = vec!["version".into(), "ms".into()];
-        let table = Table { head, rows: vec![vec!["1.10".into(); 2]], numeric_columns: &["ms"] };
-        assert_eq!(table.csv(Dialect::Semicolon), "\u{feff}version;ms\r\n'1.10;1,10\r\n");
-        assert_eq!(table.csv(Dialect::Comma), "\u{feff}version,ms\r\n1.10,1.10\r\n");
-    }
-
-    #[test]
-    fn tables_are_read_by_others() {
-        let of = |cells: &[&str]| cells.iter().map(|cell| cell.to_string()).collect::<Vec<_>>();
-        let table = Table {
-            head: of(&["name", "it is"]),
-            rows: vec![of(&["a, b", "\"c\"\nd|e"])],
-            numeric_columns: &[],
-        };
-        assert_eq!(
-            table.csv(Dialect::Comma),
-            "\u{feff}name,it is\r\n\"a, b\",\"\"\"c\"\"\nd|e\"\r\n"
-        );
-        assert_eq!(table.markdown(), "| name | it is |\n| --- | --- |\n| a, b | \"c\" d\\|e |\n");
-    }
 }

@@ -1,5 +1,8 @@
-//! The optional layers of a picture. They are called parts after the `Parts:` property of lessons,
-//! which lists them by key. Drawing code uses the enum that `parts!` defines.
+//! The optional layers of a picture, such as a table that is drawn only on request. They are called
+//! parts after the `Parts:` property of lessons, which lists them by key.
+//!
+//! A topic's drawing code uses the enum that `parts!` defines. A *kit* (a framework that several
+//! topics share) and the page do not know that enum, and use the list `Drawing::PARTS` instead.
 
 /// An optional part of the picture. It is drawn when the reader or a lesson asks for it, or when an
 /// event is about it.
@@ -13,18 +16,18 @@ pub struct Part {
 }
 
 impl Part {
-    /// A part that the reader switches on and off in Explore.
+    /// A part that the user switches on and off with a button, on the Explore screen.
     pub const fn button(key: &'static str, label: &'static str) -> Part {
         Part { key, label, is_shown_first: false }
     }
 
-    /// A part without a button. With it, a step chooses what the note speaks of, or hides what is
-    /// idle.
+    /// A part without a button, which only a lesson's step can switch on. With it, a step chooses
+    /// what the picture's note is about, or hides what is idle.
     pub const fn for_steps(key: &'static str) -> Part {
         Part::button(key, "")
     }
 
-    /// Explore opens with this part.
+    /// Switches the part on by default.
     pub const fn shown_first(self) -> Part {
         Part { is_shown_first: true, ..self }
     }
@@ -55,7 +58,9 @@ pub trait OptionalPart: Copy {
 /// ```
 #[macro_export]
 macro_rules! parts {
-    ($(#[$meta:meta])* $vis:vis enum $name:ident { $($(#[$about:meta])* $variant:ident = $part:expr,)+ }) => {
+    ($(#[$meta:meta])* $vis:vis enum $name:ident {
+        $($(#[$about:meta])* $variant:ident = $part:expr,)+
+    }) => {
         $(#[$meta])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         $vis enum $name { $($(#[$about])* $variant,)+ }
@@ -74,12 +79,15 @@ macro_rules! parts {
             }
         }
 
-        const _: () = assert!($name::ALL.len() <= $crate::Parts::MOST, "a picture has at most 31 optional parts");
+        const _: () = assert!(
+            $name::ALL.len() <= $crate::Parts::MOST,
+            "a picture has at most 31 optional parts"
+        );
     };
 }
 
-/// A set of optional parts of the picture, stored by their indexes in `Drawing::PARTS`. Code that
-/// serves every topic knows no topic's enum, so it passes that list as `all`.
+/// A set of optional parts, with one bit for each index in `Drawing::PARTS`. Methods for code that
+/// knows no topic's enum take that list as `all`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Parts(u32);
 
@@ -91,8 +99,8 @@ impl Parts {
     pub const MOST: usize = u32::BITS as usize - 1;
     pub const NONE: Parts = Parts(0);
     pub const ALL: Parts = Parts(u32::MAX).with_bit(Parts::HIDE_NOTE_BIT, false);
-    /// The key of a part that every picture has: its note is left out, which would give an answer
-    /// away.
+    /// The key of a part that every picture has. It hides the picture's note, which could give away
+    /// the answer to a question.
     pub const HIDE_NOTE: &str = "hide-note";
     const HIDE_NOTE_BIT: usize = Parts::MOST;
 
@@ -103,11 +111,11 @@ impl Parts {
 
     /// The parts that a step or an exercise names.
     pub fn named(all: &[Part], keys: &[&str]) -> Parts {
-        let own = Parts::matching(all, &|part| keys.contains(&part.key));
-        own.with_bit(Parts::HIDE_NOTE_BIT, keys.contains(&Parts::HIDE_NOTE))
+        let listed = Parts::matching(all, &|part| keys.contains(&part.key));
+        listed.with_bit(Parts::HIDE_NOTE_BIT, keys.contains(&Parts::HIDE_NOTE))
     }
 
-    /// The parts with which Explore opens.
+    /// The parts that are switched on by default.
     pub fn first(all: &[Part]) -> Parts {
         Parts::matching(all, &|part| part.is_shown_first)
     }
@@ -124,20 +132,22 @@ impl Parts {
         self.has_bit(Parts::HIDE_NOTE_BIT)
     }
 
-    /// `has` for kits and the page. A part that the topic does not list is in no set.
+    /// Like `has`, for kits and the page. A part that the topic does not list is in no set.
     pub fn has_listed(self, all: &[Part], part: &Part) -> bool {
-        self.0 & Parts::named(all, &[part.key]).0 != 0
+        let only_part = Parts::named(all, &[part.key]);
+        self.bits() & only_part.bits() != 0
     }
 
     /// The set after a press of the part's button.
     pub fn toggled(self, all: &[Part], part: &Part) -> Parts {
-        Parts(self.0 ^ Parts::named(all, &[part.key]).0)
+        let only_part = Parts::named(all, &[part.key]);
+        Parts(self.bits() ^ only_part.bits())
     }
 
-    /// Those of the set that a reader can switch off.
+    /// The set without the parts that have no button, which the user could not switch off.
     pub fn with_buttons(self, all: &[Part]) -> Parts {
-        let others = Parts::matching(all, &|part| !part.has_button());
-        Parts(self.0 & !others.0).with_bit(Parts::HIDE_NOTE_BIT, false)
+        let without_button = Parts::matching(all, &|part| !part.has_button());
+        Parts(self.bits() & !without_button.bits()).with_bit(Parts::HIDE_NOTE_BIT, false)
     }
 
     pub const fn bits(self) -> u32 {
@@ -149,13 +159,15 @@ impl Parts {
     }
 
     fn matching(all: &[Part], is_wanted: &dyn Fn(&Part) -> bool) -> Parts {
-        all.iter()
-            .enumerate()
-            .fold(Parts::NONE, |parts, (index, part)| parts.with_bit(index, is_wanted(part)))
+        let mut parts = Parts::NONE;
+        for (index, part) in all.iter().enumerate() {
+            parts = parts.with_bit(index, is_wanted(part));
+        }
+        parts
     }
 
     const fn has_bit(self, index: usize) -> bool {
-        self.0 >> index & 1 == 1
+        (self.0 >> index) & 1 == 1
     }
 
     const fn with_bit(self, index: usize, is_set: bool) -> Parts {
@@ -168,6 +180,7 @@ impl Parts {
 mod tests {
     use super::*;
 
+    /// A part that a kit defines, and a topic adds to its own list.
     const OF_KIT: Part = Part::button("map", "Map");
 
     parts! {

@@ -1,12 +1,16 @@
-//! What a run has from a pasted configuration, as in
-//! `pasted=acks,session:300:clamped:session.timeout.ms`. It travels in the link, so that a verdict
-//! is as careful after a reload as before. It holds no pasted text.
+//! Remembers which settings of a run come from a configuration that the user pasted, and which of
+//! them the simulation could not take as they were. The page gives no verdict that depends on such
+//! a doubtful setting.
+//!
+//! This is stored in the link, so that it survives a reload. It holds no pasted text. In
+//! `pasted=acks,session:300:clamped:session.timeout.ms`, `acks` is a setting that the paste states,
+//! and the second entry is a [`Doubt`]: `key:value:cause:name`.
 
 use crate::Player;
 use crate::settings::SettingKey;
 
 pub const KEY: &str = "pasted";
-/// In place of a setting's key, if nobody knows which setting a statement is about.
+/// Takes the place of a setting's key in a doubt that may concern any setting.
 pub const ANY_SETTING: &str = "any";
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -24,14 +28,18 @@ pub struct Doubt {
     /// another.
     pub value: String,
     pub cause: Cause,
-    /// The product's name for what was pasted.
+    /// The real product's name for what was pasted, such as `session.timeout.ms`.
     pub name: String,
 }
 
+/// Why a setting is in doubt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cause {
+    /// The simulation has the nearest value that it can take.
     Clamped,
+    /// The simulation could not use the pasted value.
     NotTaken,
+    /// The paste gives the setting two values.
     TwoValues,
     /// An error or a warning in the paste names the setting.
     Complaint,
@@ -51,6 +59,7 @@ impl Cause {
         Cause::Absent,
     ];
 
+    /// How a link spells the cause.
     fn word(self) -> &'static str {
         match self {
             Cause::Clamped => "clamped",
@@ -64,14 +73,28 @@ impl Cause {
 }
 
 impl Doubt {
-    /// What is left of a damaged doubt concerns every setting.
+    /// Reads `key:value:cause:name`. An entry that was cut off puts every setting in doubt.
     fn read(entry: &str) -> Doubt {
-        let (key, value, cause, name) = match entry.splitn(4, ':').collect::<Vec<_>>()[..] {
-            [key, value, cause, name] => (key, value, cause, name),
-            _ => (ANY_SETTING, "", "", "configuration"),
-        };
-        let cause = Cause::ALL.into_iter().find(|it| it.word() == cause).unwrap_or(Cause::NotTaken);
-        Doubt { key: key.into(), value: value.into(), cause, name: link::shorten(name) }
+        let fields: Vec<&str> = entry.splitn(4, ':').collect();
+        let [key, value, cause_word, name] =
+            fields.try_into().unwrap_or([ANY_SETTING, "", "", "configuration"]);
+        let cause = Cause::ALL.into_iter().find(|cause| cause.word() == cause_word);
+        Doubt {
+            key: key.into(),
+            value: value.into(),
+            cause: cause.unwrap_or(Cause::NotTaken),
+            name: link::shorten(name),
+        }
+    }
+
+    fn write(&self) -> String {
+        [&self.key, &self.value, self.cause.word(), &self.name].join(":")
+    }
+
+    /// Whether the user has since chosen another value for the setting.
+    fn has_ended(&self, run: &dyn Player) -> bool {
+        let setting = run.schema().iter().enumerate().find(|(_, spec)| spec.key == self.key);
+        setting.is_some_and(|(index, spec)| spec.write(run.setting_value(index)) != self.value)
     }
 
     fn reason(&self) -> String {
@@ -93,10 +116,7 @@ impl Pasted {
     pub fn of(run: &dyn Player) -> Option<Pasted> {
         let (_, text) = run.link().parts.into_iter().find(|(key, _)| key == KEY)?;
         let mut pasted = Pasted::read(&text);
-        pasted.doubts.retain(|doubt| {
-            let setting = run.schema().iter().enumerate().find(|(_, spec)| spec.key == doubt.key);
-            setting.is_none_or(|(index, spec)| spec.write(run.setting_value(index)) == doubt.value)
-        });
+        pasted.doubts.retain(|doubt| !doubt.has_ended(run));
         Some(pasted)
     }
 
@@ -109,19 +129,20 @@ impl Pasted {
         }
     }
 
-    /// The value of the link's part, or of an entry in `Imported::set`.
+    /// The value of the link's parameter, or of an entry in `Imported::set`.
     pub fn write(&self) -> String {
-        let doubts =
-            self.doubts.iter().map(|it| [&it.key, &it.value, it.cause.word(), &it.name].join(":"));
-        self.stated.iter().cloned().chain(doubts).collect::<Vec<_>>().join(",")
+        let mut entries = self.stated.clone();
+        entries.extend(self.doubts.iter().map(Doubt::write));
+        entries.join(",")
     }
 
+    /// Whether the paste gives a value for this setting.
     pub fn states(&self, setting: impl SettingKey) -> bool {
         self.states_key(setting.key())
     }
 
     pub fn states_key(&self, key: &str) -> bool {
-        self.stated.iter().any(|it| it == key)
+        self.stated.iter().any(|stated| stated == key)
     }
 
     /// Why the run's value of a setting may not be the user's, without a capital or a full stop.
@@ -151,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn a_doubt_that_is_cut_off_clears_nothing() {
+    fn a_doubt_that_is_cut_off_concerns_every_setting() {
         assert!(Pasted::read("acks,session:30").doubt_about("acks").is_some());
     }
 }

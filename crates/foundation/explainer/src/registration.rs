@@ -1,4 +1,6 @@
-//! What the page, the build and the laws know of a topic.
+//! How a topic's crate exports its simulation. `register!` defines statics with function pointers,
+//! through which the page, the build tools and the shared tests use any topic without knowing its
+//! types.
 
 use crate::faults::Planner;
 use crate::listing::Listing;
@@ -8,8 +10,8 @@ use link::{Complaint, Link};
 /// The result of opening a link: the simulation, and a complaint for each rejected URL parameter.
 pub type Opened = (Box<dyn Player>, Vec<Complaint>);
 
-/// A link whose run is being computed. A page does that in steps, so that it stays alive and can
-/// show the progress.
+/// A link whose run is being computed. The page does that in small steps, so that it stays
+/// responsive and can show the progress.
 pub trait Opening {
     /// Computes a little of the run. Returns `false` when it is complete.
     fn step(&mut self) -> bool;
@@ -19,11 +21,14 @@ pub trait Opening {
     fn finish(self: Box<Self>) -> Opened;
 }
 
-/// What a figure needs of an explainer.
+/// The least that is needed to open and show a topic, which is all that an embedded figure
+/// downloads.
 #[derive(Clone, Copy)]
 pub struct Entry {
     pub meta: &'static Meta,
+    /// The topic's settings.
     pub schema: &'static [SettingSpec],
+    /// Computes the run that a link describes.
     pub open: fn(&Link) -> Opened,
     /// Like `open`, in steps.
     pub begin: fn(&Link) -> Box<dyn Opening>,
@@ -35,7 +40,9 @@ pub struct Registration {
     pub entry: &'static Entry,
     pub listing: Listing,
     pub imports: &'static [Import],
+    /// See `Explainer::GUESS`.
     pub guess: Option<&'static Guess>,
+    /// Set if the topic supports the search for failures.
     pub faults: Option<Planner>,
 }
 
@@ -59,7 +66,7 @@ macro_rules! register {
     };
 }
 
-/// The clone from which this program was compiled.
+/// The root of the repository in which this program was compiled.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn clone_folder() -> std::path::PathBuf {
     let this_crate = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));

@@ -1,4 +1,5 @@
-//! Helpers for building an explainer's readouts, checks and action buttons.
+//! Helpers for building what a topic reports: its *readouts* (metrics) and its *checks*
+//! (invariants).
 
 use super::{Check, Readout, Verdict, grouped};
 use sim::{MS, Micros, SECOND, decimal};
@@ -20,8 +21,10 @@ impl Readout {
         Readout { key, value, text: text.unwrap_or("–".into()), unit, label: label.into() }
     }
 
+    /// A whole number. Write the label in the plural: see [`Readout::labelled`].
     pub fn count(key: &'static str, count: usize, label: &str) -> Readout {
-        Readout::word(key, Some((count as f64, grouped(count as i64))), "").labelled(label)
+        let text = grouped(count as i64);
+        Readout::word(key, Some((count as f64, text)), "").labelled(label)
     }
 
     /// Sets the label, which is written in the plural. After a count of 1, it is changed to the
@@ -31,10 +34,12 @@ impl Readout {
         Readout { label: if is_one { singular(label) } else { label.into() }, ..self }
     }
 
+    /// A time in whole milliseconds.
     pub fn ms(key: &'static str, time: Option<Micros>, label: &str) -> Readout {
         Readout::number(key, time.map(|time| time as f64 / MS as f64), 0, "ms", label)
     }
 
+    /// A time in seconds, with one decimal.
     pub fn seconds(key: &'static str, time: Option<Micros>, label: &str) -> Readout {
         Readout::number(key, time.map(|time| time as f64 / SECOND as f64), 1, "s", label)
     }
@@ -48,35 +53,46 @@ impl Readout {
 }
 
 /// Turns “live nodes were suspected” into “live node was suspected”. Only the subject and the verb
-/// after it change. A label that does not begin with a plural stays as it is.
+/// after it change. A label stays as it is unless one of its first two words is a plural.
 fn singular(label: &str) -> String {
+    /// A label that begins with one of these words does not begin with its subject.
     const NO_SUBJECT: [&str; 12] = [
         "after", "for", "from", "holds", "in", "is", "leads", "less", "of", "out", "until",
         "without",
     ];
-    const REGULAR_VERBS: [&str; 5] = ["believe", "know", "lead", "take", "wait"];
     let mut words: Vec<String> = label.split(' ').map(String::from).collect();
     let is_plural = |word: &String| word.len() > 3 && word.trim_end_matches(',').ends_with('s');
     let Some(subject) = words.iter().take(2).position(is_plural) else { return label.into() };
     if NO_SUBJECT.contains(&words[0].as_str()) {
         return label.into();
     }
-    let (noun, comma) = words[subject].split_at(words[subject].trim_end_matches(',').len());
-    words[subject] = match noun.strip_suffix("ies") {
-        Some(stem) => format!("{stem}y{comma}"),
-        None => [&noun[..noun.len() - 1], comma].concat(),
-    };
+
+    words[subject] = singular_noun(&words[subject]);
     if let Some(verb) = words.get_mut(subject + 1) {
-        match verb.as_str() {
-            "are" => *verb = "is".into(),
-            "were" => *verb = "was".into(),
-            "have" => *verb = "has".into(),
-            "go" | "pass" | "reach" => *verb += "es",
-            regular if REGULAR_VERBS.contains(&regular) => *verb += "s",
-            _ => {}
-        }
+        make_verb_singular(verb);
     }
     words.join(" ")
+}
+
+/// The singular of a word that ends in “s”, perhaps with a comma after it.
+fn singular_noun(word: &str) -> String {
+    let (noun, comma) = word.split_at(word.trim_end_matches(',').len());
+    match noun.strip_suffix("ies") {
+        Some(stem) => format!("{stem}y{comma}"),
+        None => format!("{}{comma}", noun.strip_suffix('s').unwrap_or(noun)),
+    }
+}
+
+/// Knows only the verbs that labels use, and leaves any other word alone.
+fn make_verb_singular(verb: &mut String) {
+    match verb.as_str() {
+        "are" => *verb = "is".into(),
+        "were" => *verb = "was".into(),
+        "have" => *verb = "has".into(),
+        "go" | "pass" | "reach" => *verb += "es",
+        "believe" | "know" | "lead" | "take" | "wait" => *verb += "s",
+        _ => {}
+    }
 }
 
 /// An invariant to check.
@@ -110,19 +126,21 @@ impl<K> Default for Violations<K> {
     }
 }
 
-/// As with an event, the wording is left out.
+/// The wording is left out, so that the digest of a run changes only with its results.
 impl<K: Hash> Hash for Violations<K> {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.iter().for_each(|(key, at, _)| (key, at).hash(state));
+        for (key, at, _counterexample) in &self.0 {
+            (key, at).hash(state);
+        }
     }
 }
 
 impl<K: Copy + PartialEq> Violations<K> {
     pub fn contains(&self, key: K) -> bool {
-        self.0.iter().any(|known| known.0 == key)
+        self.0.iter().any(|(violated, ..)| *violated == key)
     }
 
-    /// Writes the counterexample only if this is the check's first violation.
+    /// Records a violation, if it is the check's first. Only then is `why` called to describe it.
     pub fn add_with(&mut self, key: K, at: Micros, why: impl FnOnce() -> String) {
         if !self.contains(key) {
             self.0.push((key, at, why()));
@@ -130,7 +148,7 @@ impl<K: Copy + PartialEq> Violations<K> {
     }
 
     pub fn verdict(&self, key: K) -> Verdict {
-        match self.0.iter().find(|known| known.0 == key) {
+        match self.0.iter().find(|(violated, ..)| *violated == key) {
             Some((_, at, why)) => Verdict::Broken(*at, why.clone()),
             None => Verdict::Holds,
         }
@@ -153,6 +171,8 @@ impl<K: Copy + PartialEq> Violations<K> {
     }
 }
 
+/// For a *kit*, a framework that serves several topics. It knows no topic's enum, so it identifies
+/// checks by their keys.
 impl Violations {
     pub fn holds(&self, claim: impl Into<Claim>) -> bool {
         !self.contains(claim.into().key)
@@ -185,6 +205,7 @@ mod tests {
         };
         let violation =
             |at: Micros, text: &str| sim::digest(&Violations(vec![("durable", at, text.into())]));
+
         for digest in [event, violation] {
             assert_eq!(digest(1, "A copy is lost"), digest(1, "A replica is lost"));
             assert_ne!(digest(1, "A replica is lost"), digest(2, "A replica is lost"));

@@ -1,6 +1,6 @@
-//! Revisions of a model. A correction may change the run of a link that somebody has stored. So
-//! links carry the revision with which they were made (`rev=2`; without it, 1), and an older link
-//! says what has changed since.
+//! Revisions of a topic's model. A correction of a model may change the run of a link that somebody
+//! has stored. So a link has the revision with which it was made (`rev=2`; without it, 1), and the
+//! page tells the user of an older link what has changed since.
 
 use crate::Meta;
 use link::Link;
@@ -24,32 +24,31 @@ impl Correction {
     }
 }
 
-/// `touched` is an entry of [`Correction::touches`].
-fn is_in_link(touched: &str, link: &Link) -> bool {
-    let mut settings = link
-        .parts
-        .iter()
-        .chain(link.versus.iter().flatten())
-        .map(|(key, value)| (&**key, &**value));
-    if let Some(wanted) = touched.split_once('=') {
+/// Whether a link has what `pattern`, an entry of [`Correction::touches`], describes.
+fn is_in_link(pattern: &str, link: &Link) -> bool {
+    let of_compared_run = link.versus.iter().flatten();
+    let mut settings =
+        link.parts.iter().chain(of_compared_run).map(|(key, value)| (key.as_str(), value.as_str()));
+    if let Some(wanted) = pattern.split_once('=') {
         return settings.any(|setting| setting == wanted);
     }
+
+    // An action's name and arguments are treated like a setting's key and value.
     let actions =
         link.actions.iter().map(|(_, action)| action.split_once('(').unwrap_or((action, "")));
-    let mut texts = settings.chain(actions);
-    match touched.split_once('~') {
-        Some((wanted, word)) => texts.any(|(key, text)| key == wanted && has_word(text, word)),
-        None => texts.any(|(key, _)| key == touched),
+    let mut entries = settings.chain(actions);
+    match pattern.split_once('~') {
+        Some((wanted, word)) => entries.any(|(key, text)| key == wanted && has_word(text, word)),
+        None => entries.any(|(key, _)| key == pattern),
     }
 }
 
-/// Anything may come before the word, because a count (`3x4G`) or an encoded space (`%204G`) can be
-/// joined to it.
+/// Whether a text has `word`, with no letter or digit after it. Anything may come before it,
+/// because a count (`3x4G`) or an encoded space (`%204G`) can be joined to it.
 fn has_word(text: &str, word: &str) -> bool {
-    text.to_ascii_lowercase()
-        .split(word)
-        .skip(1)
-        .any(|after| !after.starts_with(char::is_alphanumeric))
+    let text = text.to_ascii_lowercase();
+    let mut after_each_match = text.split(word).skip(1);
+    after_each_match.any(|after| !after.starts_with(char::is_alphanumeric))
 }
 
 /// Whether a link has settings, actions, a moment or a seed of its own.
@@ -65,25 +64,34 @@ pub fn stamped(mut link: Link, corrections: usize) -> Link {
     link
 }
 
-/// Takes the revision out of a link. Also returns the line for the reader, if the model is not the
-/// one that made the link and the difference may show in this run.
+/// Takes the revision out of a link. Also returns a notice for the user, if another revision made
+/// the link and the difference may show in this run.
 pub fn opened(meta: &Meta, link: &Link) -> (Link, Option<String>) {
-    let made_with =
-        link.parts.iter().rfind(|(key, _)| key == KEY).and_then(|(_, value)| read(value).ok());
+    let stated = link.parts.iter().rfind(|(key, _)| key == KEY);
+    let revision = stated.and_then(|(_, value)| read(value).ok()).unwrap_or(1);
+
     let mut link = link.clone();
     // A revision that is no number stays in the link, so that the session complains about it.
     link.parts.retain(|(key, value)| key != KEY || read(value).is_err());
-    let line = match meta.corrections.get(made_with.unwrap_or(1) - 1..) {
-        _ if !names_run(&link) => None,
-        None => Some("Made with a newer model than this page has, so the run may differ.".into()),
-        Some(since) => {
-            let changes: Vec<_> =
-                since.iter().filter(|it| it.affects(&link)).map(|it| it.what).collect();
-            (!changes.is_empty())
-                .then(|| format!("Made with an earlier model. Since then: {}.", changes.join("; ")))
-        }
+    let notice = notice_for(meta, &link, revision);
+    (link, notice)
+}
+
+fn notice_for(meta: &Meta, link: &Link, revision: usize) -> Option<String> {
+    if !names_run(link) {
+        return None;
+    }
+    // Revision 1 has no corrections, revision 2 has the first, and so on.
+    let Some(later_corrections) = meta.corrections.get(revision - 1..) else {
+        return Some("Made with a newer model than this page has, so the run may differ.".into());
     };
-    (link, line)
+
+    let relevant = later_corrections.iter().filter(|correction| correction.affects(link));
+    let changes: Vec<&str> = relevant.map(|correction| correction.what).collect();
+    if changes.is_empty() {
+        return None;
+    }
+    Some(format!("Made with an earlier model. Since then: {}.", changes.join("; ")))
 }
 
 /// Reads the value of `rev=`.
@@ -99,6 +107,7 @@ pub fn read(value: &str) -> Result<usize, &'static str> {
 mod tests {
     use super::*;
 
+    /// A model at revision 3. Its first correction affects every run, and its second only some.
     const META: Meta = Meta {
         slug: "x",
         title: "",
@@ -116,29 +125,35 @@ mod tests {
         ],
     };
 
-    fn line(query: &str) -> Option<String> {
-        opened(&META, &link::parse(&format!("#/x?{query}")).0).1
+    fn link_with(query: &str) -> Link {
+        let (link, _) = link::parse(&format!("#/x?{query}"));
+        link
+    }
+
+    fn notice(query: &str) -> Option<String> {
+        let (_, notice) = opened(&META, &link_with(query));
+        notice
     }
 
     #[test]
     fn an_older_link_names_the_corrections_that_touch_it() {
         let since = |what: &str| Some(format!("Made with an earlier model. Since then: {what}."));
-        assert_eq!(line("t=2"), since("A"));
-        assert_eq!(line("regions=3"), since("A; B"));
+        assert_eq!(notice("t=2"), since("A"));
+        assert_eq!(notice("regions=3"), since("A; B"));
         for query in ["regions=3", "policy=first", "do=1s:cut(AB)", "t=1&vs.policy=first"] {
-            assert_eq!(line(&format!("rev=2&{query}")), since("B"), "{query}");
+            assert_eq!(notice(&format!("rev=2&{query}")), since("B"), "{query}");
         }
         for query in ["", "lesson=a.1", "rev=2&policy=random&do=1s:cut-link(1)", "rev=3&regions=3"]
         {
-            assert_eq!(line(query), None, "{query}");
+            assert_eq!(notice(query), None, "{query}");
         }
-        assert!(line("rev=4&t=1").is_some_and(|line| line.contains("newer model")));
+        assert!(notice("rev=4&t=1").is_some_and(|notice| notice.contains("newer model")));
     }
 
     #[test]
     fn a_correction_can_touch_only_texts_with_a_word() {
         let correction = Correction { what: "", touches: &["path~4g"] };
-        let affects = |query: &str| correction.affects(&link::parse(&format!("#/x?{query}")).0);
+        let affects = |query: &str| correction.affects(&link_with(query));
         for query in ["path=4G", "path=3x4g%20trip", "t=1&vs.path=4G", "do=1s:path(over%204G)"] {
             assert!(affects(query), "{query}");
         }
@@ -148,10 +163,12 @@ mod tests {
     }
 
     #[test]
-    fn a_link_made_now_opens_without_a_line() {
-        let link = link::parse("#/x?regions=3").0;
+    fn a_link_made_now_opens_without_a_notice() {
+        let link = link_with("regions=3");
         let made = link::write(&stamped(link.clone(), META.corrections.len()));
         assert_eq!(made, "#/x?v=1&regions=3&rev=3");
-        assert_eq!(opened(&META, &link::parse(&made).0), (link, None));
+
+        let (parsed, _) = link::parse(&made);
+        assert_eq!(opened(&META, &parsed), (link, None));
     }
 }

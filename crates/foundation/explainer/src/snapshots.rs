@@ -1,7 +1,10 @@
-//! The pictures of a topic that its tests approve. The page can draw the same ones, so that a
-//! browser test notices when the release build draws something else than native code.
+//! The pictures of a topic that its snapshot tests compare with approved ones, and the screen sizes
+//! at which they are drawn.
+//!
+//! The page can draw the same pictures, so that a browser test notices when the release build draws
+//! something other than native code does.
 
-use crate::{Entry, Parts, Player, Step, View, handout};
+use crate::{Entry, Lesson, Parts, Player, Step, View, handout};
 use draw::scene::Scene;
 use draw::svg::svg;
 use draw::theme::Theme;
@@ -24,25 +27,28 @@ impl Screen {
     pub const DESK: Screen = Screen { name: "desk", width: 802.0, height: 586.0, text: 14.0 };
     /// The same, for a step that has a chart under its picture.
     pub const OVER_CHART: Screen = Screen { name: "over-chart", height: 293.0, ..Screen::DESK };
-    /// A figure of an article on a desk, and on a phone. `assets/article.css` has the same sizes.
+    /// A figure of an article on a desktop, and on a phone. `assets/article.css` has the same
+    /// sizes.
     pub const ARTICLE: Screen = Screen { name: "article", width: 760.0, height: 460.0, text: 14.0 };
     pub const ARTICLE_PHONE: Screen =
         Screen { name: "article-phone", width: 390.0, height: 360.0, text: 14.0 };
-    /// The picture of an article's first screen, on a desk and on a phone.
+    /// The picture of an article's first screen, on a desktop and on a phone.
     pub const OPENING: [Screen; 2] =
         [Screen::ARTICLE, Screen { name: "opening-phone", height: 320.0, ..Screen::ARTICLE_PHONE }];
     /// The picture on a task's card in an article.
     pub const TASK: Screen = Screen { name: "task", width: 560.0, height: 420.0, text: 14.0 };
-    /// A picture with the large text of a projector. It stands for slides, whose size depends on
-    /// the screen.
+    /// A picture with the large text of a projector. It represents slides, whose real size depends
+    /// on the screen.
     pub const PROJECTOR: Screen =
         Screen { name: "projector", width: 830.0, height: 540.0, text: 20.0 };
-    /// Explore in a window of 1280 × 800 px, with a second picture under the first.
+    /// The Explore screen, on which users experiment freely, in a window of 1280 × 800 px, with a
+    /// second picture under the first.
     pub const EXPLORE: Screen = Screen { name: "desk", width: 838.0, height: 384.0, text: 14.0 };
     /// Explore in a window of 390 × 844 px.
     pub const EXPLORE_PHONE: Screen =
         Screen { name: "phone", width: 390.0, height: 300.0, text: 14.0 };
 
+    /// The size of a step's picture in its topic's article.
     pub fn in_article(step: &Step) -> Screen {
         if step.task.is_some() { Screen::TASK } else { Screen::ARTICLE }
     }
@@ -79,39 +85,52 @@ pub fn of_step(player: &mut dyn Player, step: &Step, screen: Screen) -> Scene {
     handout::picture(player, step, &view)
 }
 
-/// The run of `Meta::first`.
+/// The topic's demonstration run, `Meta::first`.
 pub fn first_view(entry: &Entry) -> Box<dyn Player> {
-    (entry.open)(&entry.meta.first_link()).0
+    let (player, _complaints) = (entry.open)(&entry.meta.first_link());
+    player
 }
 
-/// Explore halfway through its run; each step halfway in a post, and at its end on a desk and a
-/// phone; and the end of each lesson on a projector.
+/// All snapshots of a topic: those of Explore, and then those of each lesson.
 pub fn all(entry: &Entry) -> Vec<Snapshot> {
-    let mut all = Vec::new();
-    let mut explore = first_view(entry);
-    explore.seek(explore.now().max(explore.end() / 2));
-    for screen in [Screen::EXPLORE, Screen::EXPLORE_PHONE] {
-        let scene = explore.scene(&View { parts: explore.first_parts(), ..screen.view() });
-        all.push(Snapshot { name: format!("explore-{}", screen.name), scene });
-    }
+    let mut snapshots = of_explore(entry);
     for lesson in (entry.lessons)() {
-        for (number, step) in (1..).zip(lesson.steps) {
-            let mut player = handout::opened(entry, step);
-            let end = step.end().max(player.now());
-            let mut moments = vec![
-                (player.now().midpoint(end), Screen::POST),
-                (end, Screen::DESK),
-                (end, Screen::PHONE),
-            ];
-            if number == lesson.steps.len() {
-                moments.push((end, Screen::PROJECTOR));
-            }
-            for (at, screen) in moments {
-                player.seek(at);
-                let name = format!("{}.{number}-{}", lesson.slug, screen.name);
-                all.push(Snapshot { name, scene: of_step(&mut *player, step, screen) });
-            }
+        snapshots.extend(of_lesson(entry, lesson));
+    }
+    snapshots
+}
+
+/// The demonstration, at least halfway through its run, on a desktop and on a phone.
+fn of_explore(entry: &Entry) -> Vec<Snapshot> {
+    let mut player = first_view(entry);
+    player.seek(player.now().max(player.end() / 2));
+
+    let mut snapshots = Vec::new();
+    for screen in [Screen::EXPLORE, Screen::EXPLORE_PHONE] {
+        let scene = player.scene(&View { parts: player.first_parts(), ..screen.view() });
+        snapshots.push(Snapshot { name: format!("explore-{}", screen.name), scene });
+    }
+    snapshots
+}
+
+/// Each step halfway through in a blog post, and at its end on a desktop and on a phone. The end of
+/// the last step is also drawn for a projector.
+fn of_lesson(entry: &Entry, lesson: &Lesson) -> Vec<Snapshot> {
+    let mut snapshots = Vec::new();
+    for (number, step) in (1..).zip(lesson.steps) {
+        let mut player = handout::opened(entry, step);
+        let end = step.end().max(player.now());
+        let halfway = player.now().midpoint(end);
+        let mut frames = vec![(halfway, Screen::POST), (end, Screen::DESK), (end, Screen::PHONE)];
+        if number == lesson.steps.len() {
+            frames.push((end, Screen::PROJECTOR));
+        }
+
+        for (at, screen) in frames {
+            player.seek(at);
+            let name = format!("{}.{number}-{}", lesson.slug, screen.name);
+            snapshots.push(Snapshot { name, scene: of_step(&mut *player, step, screen) });
         }
     }
-    all
+    snapshots
 }

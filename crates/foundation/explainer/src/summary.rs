@@ -1,4 +1,5 @@
-//! The few results by which a whole run is judged, and which direction is better for each.
+//! The few readouts (metrics) by which a whole run is judged, and which direction is better for
+//! each. The page uses them to compare runs.
 
 use crate::Readout;
 
@@ -9,12 +10,12 @@ pub enum Better {
     Neither,
 }
 
-/// An entry of `Readouts::RANKING`. Its name is in lower case, unless it begins with a proper name.
+/// An entry of `Readouts::RANKING`, a topic's list of its most important readouts.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Ranked {
     /// The key of a readout.
     pub key: &'static str,
-    /// “longest pause”
+    /// Such as “longest pause”. It is in lower case, unless it begins with a proper name.
     pub name: &'static str,
     pub better: Better,
 }
@@ -35,6 +36,7 @@ impl Ranked {
         Ranked { key, name, better: Better::Neither }
     }
 
+    /// This entry with its value in one run.
     pub fn with(&self, readout: &Readout) -> KeyResult {
         KeyResult {
             key: self.key,
@@ -50,11 +52,11 @@ impl Ranked {
 /// A ranked readout of one run. Those of two runs are paired by name.
 #[derive(Clone, Debug, PartialEq)]
 pub struct KeyResult {
-    /// The key of its readout. Empty for a line of a sheet.
+    /// The key of its readout. Empty for a line that the user has typed into a calculator.
     pub key: &'static str,
     pub name: String,
     pub better: Better,
-    /// In the same unit in every run, whatever `unit` is.
+    /// For comparing runs. It is in the same unit in every run, even if `text` and `unit` are not.
     pub value: Option<f64>,
     pub text: String,
     pub unit: &'static str,
@@ -69,8 +71,11 @@ impl KeyResult {
 
 /// Those of the ranked readouts that a run has, in the order of the ranking.
 pub fn ranked(ranking: &[Ranked], readouts: &[Readout]) -> Vec<KeyResult> {
-    ranking
-        .iter()
-        .filter_map(|ranked| Some(ranked.with(readouts.iter().find(|it| it.key == ranked.key)?)))
-        .collect()
+    let mut results = Vec::new();
+    for ranked in ranking {
+        if let Some(readout) = readouts.iter().find(|readout| readout.key == ranked.key) {
+            results.push(ranked.with(readout));
+        }
+    }
+    results
 }

@@ -1,4 +1,7 @@
 //! A parameter sweep: fills a line chart by averaging several simulation runs for each point.
+//!
+//! The *points* of all lines are numbered in one sequence, line after line. In each *round*, every
+//! point gets one more sample, with the round's number as its seed.
 
 use super::Study;
 use draw::chart::{Chart, Plot};
@@ -12,7 +15,8 @@ pub type Trial = Box<dyn Fn(usize, f64, u64) -> f64>;
 pub struct Samples {
     points: usize,
     rounds: usize,
-    /// Round after round.
+    /// The samples so far: those of the first round in the order of the points, then those of the
+    /// second, and so on.
     pub values: Vec<f64>,
 }
 
@@ -40,6 +44,7 @@ impl Samples {
         }
     }
 
+    /// The samples that one point has so far.
     pub fn of_point(&self, point: usize) -> impl Iterator<Item = f64> + Clone {
         self.values.iter().copied().skip(point).step_by(self.points.max(1))
     }
@@ -51,46 +56,51 @@ impl Samples {
     }
 }
 
+/// A [`Study`] that runs one simulation in each step.
 pub struct Sweep {
     /// A digest of everything that the results depend on.
     key: u32,
-    /// The chart template. The sweep fills in the empty series at the start of its series list.
-    empty: Chart,
+    /// The chart without results. The sweep fills in the empty series at the start of its series
+    /// list.
+    template: Chart,
+    /// The x values, which are the same for all lines.
     positions: &'static [f64],
     trial: Trial,
     samples: Samples,
 }
 
 impl Sweep {
+    /// A sweep that takes `trials` samples of each point. The other arguments become the fields of
+    /// the same name.
     pub fn boxed(
         key: u64,
-        empty: Chart,
+        template: Chart,
         positions: &'static [f64],
         trials: usize,
         trial: Trial,
     ) -> Box<dyn Study> {
-        let lines = match &empty.plot {
+        let lines = match &template.plot {
             Plot::Lines { series, .. } => {
                 series.iter().take_while(|line| line.points.is_empty()).count()
             }
             _ => 0,
         };
-        let key = key as u32;
-        Box::new(Sweep {
-            key,
-            empty,
-            positions,
-            trial,
-            samples: Samples::new(lines * positions.len(), trials),
-        })
+        let samples = Samples::new(lines * positions.len(), trials);
+        Box::new(Sweep { key: key as u32, template, positions, trial, samples })
+    }
+
+    /// The index of a point's line, and the point's x value.
+    fn line_and_x(&self, point: usize) -> (usize, f64) {
+        let points_per_line = self.positions.len();
+        (point / points_per_line, self.positions[point % points_per_line])
     }
 }
 
 impl Study for Sweep {
     fn step(&mut self) -> bool {
         if let Some((point, round)) = self.samples.due() {
-            let position = self.positions[point % self.positions.len()];
-            self.samples.values.push((self.trial)(point / self.positions.len(), position, round));
+            let (line, x) = self.line_and_x(point);
+            self.samples.values.push((self.trial)(line, x, round));
         }
         self.progress() < 1.0
     }
@@ -100,13 +110,12 @@ impl Study for Sweep {
     }
 
     fn chart(&self) -> Chart {
-        let mut chart = self.empty.clone();
+        let mut chart = self.template.clone();
         if let Plot::Lines { series, .. } = &mut chart.plot {
             for point in 0..self.samples.points {
                 let Some(mean) = self.samples.mean(point) else { break };
-                series[point / self.positions.len()]
-                    .points
-                    .push((self.positions[point % self.positions.len()], mean));
+                let (line, x) = self.line_and_x(point);
+                series[line].points.push((x, mean));
             }
         }
         chart

@@ -1,14 +1,16 @@
-//! Texts of the world in which the reader types. Each keystroke is an action, so a link replays it.
+//! Text fields whose content belongs to the simulation, such as a shared document in the topic on
+//! CRDTs. Each keystroke becomes an action, so a link replays the typing.
 
-/// A text of the world that the page shows in an input field.
+/// A text of the simulation that the page shows in an input field.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TextField {
     pub label: String,
     /// One line.
     pub text: String,
-    /// The action that an edit becomes. It takes `number` and the three fields of an `Edit`:
-    /// `edit(2,5,0,a)`.
+    /// The name of the action that an edit becomes. Its arguments are `number` and the three fields
+    /// of an [`Edit`]: `edit(2,5,0,a)`.
     pub act: &'static str,
+    /// Tells the topic's fields apart.
     pub number: u32,
 }
 
@@ -19,13 +21,9 @@ impl TextField {
         let meanwhile = Edit::between(shown, &self.text, 0);
         let start = meanwhile.moves(edit.position);
         let end = meanwhile.moves(edit.position + edit.deleted);
-        format!(
-            "{}({},{start},{},{})",
-            self.act,
-            self.number,
-            end - start,
-            link::encode(&edit.inserted)
-        )
+        let deleted = end - start;
+        let inserted = link::encode(&edit.inserted);
+        format!("{}({},{start},{deleted},{inserted})", self.act, self.number)
     }
 }
 
@@ -41,15 +39,21 @@ impl Edit {
     /// The smallest edit that turns `before` into `after` and does not end before `caret`, a
     /// position in `after`. The caret tells which “l” of “hello” is the new one.
     pub fn between(before: &str, after: &str, caret: usize) -> Edit {
-        let old = before.chars().count();
-        let new = after.chars().count();
-        let from_end =
-            before.chars().rev().zip(after.chars().rev()).take(new.saturating_sub(caret));
-        let kept_end = from_end.take_while(|(a, b)| a == b).count();
-        let from_start = before.chars().zip(after.chars()).take(old.min(new) - kept_end);
-        let position = from_start.take_while(|(a, b)| a == b).count();
-        let inserted = after.chars().take(new - kept_end).skip(position).collect();
-        Edit { position, deleted: old - kept_end - position, inserted }
+        let old_length = before.chars().count();
+        let new_length = after.chars().count();
+
+        // The common suffix may not reach back past the caret, and the common prefix may not
+        // overlap the suffix.
+        let from_end = before.chars().rev().zip(after.chars().rev());
+        let suffix = count_equal(from_end.take(new_length.saturating_sub(caret)));
+        let from_start = before.chars().zip(after.chars());
+        let prefix = count_equal(from_start.take(old_length.min(new_length) - suffix));
+
+        Edit {
+            position: prefix,
+            deleted: old_length - suffix - prefix,
+            inserted: after.chars().take(new_length - suffix).skip(prefix).collect(),
+        }
     }
 
     /// Where a position of the text is after this edit. A position at the start of the edit stays
@@ -58,12 +62,18 @@ impl Edit {
         if position <= self.position {
             return position;
         }
-        position.saturating_sub(self.deleted).max(self.position) + self.inserted.chars().count()
+        let after_deletion = position.saturating_sub(self.deleted).max(self.position);
+        after_deletion + self.inserted.chars().count()
     }
 
     pub fn is_empty(&self) -> bool {
         self.deleted == 0 && self.inserted.is_empty()
     }
+}
+
+/// How many pairs at the start have two equal characters.
+fn count_equal(pairs: impl Iterator<Item = (char, char)>) -> usize {
+    pairs.take_while(|(old, new)| old == new).count()
 }
 
 #[cfg(test)]
@@ -90,11 +100,8 @@ mod tests {
                 let Edit { position, deleted, inserted } = Edit::between(before, after, caret);
                 let mut text: Vec<char> = before.chars().collect();
                 text.splice(position..position + deleted, inserted.chars());
-                assert_eq!(
-                    text.into_iter().collect::<String>(),
-                    after,
-                    "{before} with the caret at {caret}"
-                );
+                let edited: String = text.into_iter().collect();
+                assert_eq!(edited, after, "{before} with the caret at {caret}");
             }
         }
     }
@@ -107,6 +114,7 @@ mod tests {
             act: "edit",
             number: 2,
         };
+        // The user edits “cat”, while the simulation has the text that `field` is given.
         assert_eq!(field("cat").action("cat", &edit(3, 0, "s")), "edit(2,3,0,s)");
         assert_eq!(field("my cat").action("cat", &edit(2, 1, ",")), "edit(2,5,1,%2C)");
         assert_eq!(field("c").action("cat", &edit(2, 1, "")), "edit(2,1,0,)");

@@ -1,4 +1,5 @@
-//! How a picture is drawn: its size, its optional parts, and what is highlighted.
+//! How a picture is drawn: its size, its optional layers, and what is highlighted. None of this
+//! affects the simulation.
 
 use crate::Parts;
 use crate::overlay::NotePlace;
@@ -12,7 +13,7 @@ pub struct Gutters {
     pub right: f32,
 }
 
-/// Where the reader has taken hold of a thing, and where the pointer is now, in pixels. It may be
+/// Where the user has taken hold of an object, and where the pointer is now, in pixels. It may be
 /// outside the picture.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Drag {
@@ -20,8 +21,8 @@ pub struct Drag {
     pub to: (f32, f32),
 }
 
-/// How a drawing board is seen: enlarged from the picture's top left corner, and then shifted by
-/// some pixels.
+/// The zoom and pan of a drawing board: the picture is enlarged from its top left corner, and then
+/// shifted by some pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Camera {
     pub zoom: f32,
@@ -32,26 +33,32 @@ impl Camera {
     pub const WHOLE: Camera = Camera { zoom: 1.0, shift: (0.0, 0.0) };
     const MOST_ZOOM: f32 = 4.0;
 
+    /// Where a point of the board appears on the screen.
     pub fn show(self, (x, y): (f32, f32)) -> (f32, f32) {
-        (x * self.zoom + self.shift.0, y * self.zoom + self.shift.1)
+        let (shift_x, shift_y) = self.shift;
+        (x * self.zoom + shift_x, y * self.zoom + shift_y)
     }
 
-    /// What is seen at the point stays there, until the whole board is in sight again.
+    /// Zooms around a point of the screen, at which the same part of the board stays. Zooming out
+    /// ends with the whole board in sight.
     pub fn zoomed(self, factor: f32, (x, y): (f32, f32)) -> Camera {
         let zoom = (self.zoom * factor).min(Camera::MOST_ZOOM);
-        let factor = zoom / self.zoom;
-        let shift = (x + (self.shift.0 - x) * factor, y + (self.shift.1 - y) * factor);
+        let actual_factor = zoom / self.zoom;
+        let (shift_x, shift_y) = self.shift;
+        let shift = (x + (shift_x - x) * actual_factor, y + (shift_y - y) * actual_factor);
         if zoom > 1.0 { Camera { zoom, shift } } else { Camera::WHOLE }
     }
 
-    /// The board never leaves the middle of a picture of this size.
-    pub fn panned(self, by: (f32, f32), (width, height): (f32, f32)) -> Camera {
-        let limited =
-            |shift: f32, side: f32| shift.min(side / 2.0).max(side / 2.0 - side * self.zoom);
-        Camera {
-            shift: (limited(self.shift.0 + by.0, width), limited(self.shift.1 + by.1, height)),
-            ..self
-        }
+    /// Moves the board by some pixels, but only so far that it still covers the middle of a picture
+    /// of this size.
+    pub fn panned(self, (by_x, by_y): (f32, f32), (width, height): (f32, f32)) -> Camera {
+        let limited = |shift: f32, side: f32| {
+            let middle = side / 2.0;
+            shift.min(middle).max(middle - side * self.zoom)
+        };
+        let (shift_x, shift_y) = self.shift;
+        let shift = (limited(shift_x + by_x, width), limited(shift_y + by_y, height));
+        Camera { shift, ..self }
     }
 }
 
@@ -70,8 +77,9 @@ pub struct View {
     pub camera: Option<Camera>,
     /// The size of text in pixels: 14 normally, more when presenting. No text is smaller than 13.
     pub text: f32,
+    /// The optional layers to draw.
     pub parts: Parts,
-    /// The session sets this from the author's choice.
+    /// Where the picture's note goes. The session sets this from the choice of the figure's author.
     pub note: NotePlace,
     /// The time at the right end of the diagram's time axis. Only diagrams with `gutters` use it.
     pub end: Micros,

@@ -14,13 +14,15 @@ pub fn number(value: impl TryInto<i64>) -> String {
 
 /// A rate or a factor, with a decimal only where it matters: “2.5”, “3”, “1,200”.
 pub fn quantity(value: f64) -> String {
-    with_thousands_separators(&trimmed(value, u32::from(value < 100.0)))
+    let decimals = if value < 100.0 { 1 } else { 0 };
+    with_thousands_separators(&trimmed(value, decimals))
 }
 
 /// A number in a few letters: “950”, “17k”, “1.2M”.
 pub fn abbreviated(value: impl Into<f64>) -> String {
     let (value, letter) = in_thousands(value.into(), &["", "k", "M", "G"]);
-    trimmed(value, u32::from(value < 10.0)) + letter
+    let decimals = if value < 10.0 { 1 } else { 0 };
+    trimmed(value, decimals) + letter
 }
 
 /// Divides a value by 1,000 until it is below that, and picks its unit from a list that starts with
@@ -42,8 +44,9 @@ pub fn count(n: impl TryInto<i64>, what: &str) -> String {
     with_noun(number(n), what)
 }
 
-fn with_noun(number: String, what: &str) -> String {
-    format!("{number} {what}{}", if number == "1" { "" } else { "s" })
+fn with_noun(number: String, noun: &str) -> String {
+    let plural = if number == "1" { "" } else { "s" };
+    format!("{number} {noun}{plural}")
 }
 
 /// “1 entry”, “2,000 entries”.
@@ -54,7 +57,8 @@ pub fn entries(n: u64) -> String {
 /// A share from 0 to 1, with a decimal only where it has one, or two below 1%: “3%”, “12.5%”,
 /// “0.25%”.
 pub fn percent(share: f64) -> String {
-    trimmed(100.0 * share, if share.abs() < 0.01 { 2 } else { 1 }) + "%"
+    let decimals = if share.abs() < 0.01 { 2 } else { 1 };
+    trimmed(100.0 * share, decimals) + "%"
 }
 
 /// A share or a load without decimals, rounded as the readouts beside the picture are: “278%”.
@@ -65,15 +69,14 @@ pub fn whole_percent(share: impl Into<f64>) -> String {
 /// A share in per cent. It keeps its decimals, so that the text keeps its width: “3.0”, “0.25”.
 pub fn percent_number(share: f64) -> String {
     let percent = 100.0 * share;
-    fixed(percent, if percent != 0.0 && percent.abs() < 1.0 { 2 } else { 1 })
+    let decimals = if percent != 0.0 && percent.abs() < 1.0 { 2 } else { 1 };
+    fixed(percent, decimals)
 }
 
 /// A size in the largest decimal unit that fits: 1,500 bytes are (1.5, "kB").
 pub fn in_byte_unit(bytes: f64) -> (f64, &'static str) {
-    in_thousands(
-        bytes,
-        &[if bytes == 1.0 { "byte" } else { "bytes" }, "kB", "MB", "GB", "TB", "PB", "EB"],
-    )
+    let smallest = if bytes == 1.0 { "byte" } else { "bytes" };
+    in_thousands(bytes, &[smallest, "kB", "MB", "GB", "TB", "PB", "EB"])
 }
 
 /// The two parts of [`bytes`], for a `Readout`.
@@ -91,8 +94,8 @@ pub fn bytes(bytes: u64) -> String {
 /// A time that changes from frame to frame. It keeps its decimal, so that the text keeps its width:
 /// “2.0 s”.
 pub fn seconds(time: Micros) -> String {
-    with_thousands_separators(&fixed(time as f64 / SECOND as f64, u32::from(time < 100 * SECOND)))
-        + "\u{a0}s"
+    let decimals = if time < 100 * SECOND { 1 } else { 0 };
+    with_thousands_separators(&fixed(time as f64 / SECOND as f64, decimals)) + "\u{a0}s"
 }
 
 /// A time in whole milliseconds, rounded as the readouts beside the picture are: “1,250 ms”.
@@ -138,27 +141,29 @@ pub fn listed(items: &[impl AsRef<str>]) -> String {
 
 /// A text in at most this many characters, the last of which is “…” if some are left out.
 pub fn shortened(text: &str, most: usize) -> String {
-    match text.chars().nth(most) {
-        Some(_) => text.chars().take(most.saturating_sub(1)).chain(['…']).collect(),
-        None => text.into(),
+    let fits = text.chars().nth(most).is_none();
+    if fits {
+        return text.into();
     }
+    text.chars().take(most.saturating_sub(1)).chain(['…']).collect()
 }
 
 /// A text with its first letter in upper case.
 pub fn capitalised(text: &str) -> String {
     let mut letters = text.chars();
-    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
+    let Some(first) = letters.next() else { return String::new() };
+    format!("{}{}", first.to_ascii_uppercase(), letters.as_str())
 }
 
 /// The error message for an out-of-range id, such as server 9 when there are only 5. Includes the
 /// valid range.
-pub fn no_such(what: &str, number: u32, of: usize) -> String {
-    match of {
+pub fn no_such(what: &str, number: u32, count: usize) -> String {
+    match count {
         0 => {
             format!("this simulation has no {what}s, so the action cannot be used here; remove it")
         }
         1 => format!("there is no {what} {number}, only {what} 1"),
-        of => format!("there is no {what} {number}: the {what}s are numbered 1 to {of}"),
+        _ => format!("there is no {what} {number}: the {what}s are numbered 1 to {count}"),
     }
 }
 

@@ -1,5 +1,9 @@
-//! An author's own figure: a run with a caption and a few controls. It travels in the run's link,
-//! and is shown as a lesson's step without words.
+//! A figure that an author makes to embed elsewhere: a simulation run with a caption and a few
+//! controls for its readers.
+//!
+//! The figure is stored in the run's link, as parameters such as
+//! `figure=start&figure.caption=Three%20servers&figure.control=vnodes&figure.label=Points`. To show
+//! it, the page turns it into a lesson step without text ([`Figure::step`]).
 
 pub mod choice;
 mod offered;
@@ -27,9 +31,10 @@ pub const MOST_LABEL_LETTERS: usize = 60;
 /// A control's target may list values with labels of their own.
 const MOST_TARGET_LETTERS: usize = 1_000;
 
+/// The time of its run at which a figure opens.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Opens {
-    /// At the moment of the link.
+    /// At the time that the link gives.
     #[default]
     Moment,
     Start,
@@ -42,10 +47,11 @@ pub struct Figure {
     pub controls: Vec<Control>,
     /// The `KeyResult::id` of each number below the picture.
     pub readouts: Vec<String>,
-    /// A question of Explore and one of its settings, such as `balance.vnodes`.
+    /// The chart to show, named by a question of the Explore screen and the setting on its axis,
+    /// such as `balance.vnodes`.
     pub chart: Option<String>,
     pub opens: Opens,
-    /// The keys of the picture's optional parts. `None`: those with which Explore opens.
+    /// The keys of the picture's optional layers to draw. `None` means the topic's default layers.
     pub parts: Option<Vec<String>>,
     pub picture: Picture,
 }
@@ -58,17 +64,25 @@ pub fn label_error(label: &str) -> Option<String> {
     length_error("a label", label, MOST_LABEL_LETTERS)
 }
 
+/// The message for a text with more than `most` characters. `what` names the text.
 fn length_error(what: &str, text: &str, most: usize) -> Option<String> {
     let letters = text.chars().count();
-    (letters > most).then(|| {
-        format!("{what} has at most {most} characters, and this one has {letters}; shorten it")
-    })
+    if letters <= most {
+        return None;
+    }
+    Some(format!("{what} has at most {most} characters, and this one has {letters}; shorten it"))
+}
+
+/// A complaint about the link's parameter `key=value`.
+fn complaint_about(key: &str, value: &str, why: impl Into<String>) -> Complaint {
+    Complaint::new(shorten(&format!("{key}={value}")), why)
 }
 
 /// Replaces line breaks and control characters, which an SVG file cannot hold, by single spaces.
 fn on_one_line(text: &str) -> String {
-    let words = text.split(|letter: char| letter == ' ' || letter.is_control());
-    words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
+    let is_blank = |letter: char| letter == ' ' || letter.is_control();
+    let words: Vec<&str> = text.split(is_blank).filter(|word| !word.is_empty()).collect();
+    words.join(" ")
 }
 
 /// Escapes whatever a lesson would read as markup.
@@ -84,32 +98,41 @@ fn as_markup(text: &str) -> String {
 }
 
 impl Figure {
-    /// `None` if the link is that of a plain run or of a lesson.
+    /// The figure in a link. `None` if the link is that of a plain run or of a lesson.
     pub fn of(link: &Link) -> Option<Figure> {
-        is_in(link).then(|| Figure::read(link).0)
+        if !is_in(link) {
+            return None;
+        }
+        let (figure, _complaints) = Figure::read(link);
+        Some(figure)
     }
 
-    /// Reads as much as it can. A text that is too long is cut.
+    /// Reads as much of a figure as it can, and complains about the rest. A text that is too long
+    /// is cut.
     pub fn read(link: &Link) -> (Figure, Vec<Complaint>) {
         let mut figure = Figure::default();
-        let mut bad = Vec::new();
+        let mut complaints = Vec::new();
         for (key, value) in link.parts.iter().filter(|(key, _)| is_key(key)) {
-            if let Err(why) = figure.read_part(key, &on_one_line(value)) {
-                bad.push(Complaint::new(shorten(&format!("{key}={value}")), why));
+            if let Err(why) = figure.read_parameter(key, &on_one_line(value)) {
+                complaints.push(complaint_about(key, value, why));
             }
         }
-        // Controls are left out only now, so that no label goes to another control than its own.
+
+        // A label belongs to the control before it, so controls are dropped only after all labels
+        // have been read.
         figure.controls.retain(|control| control.target.chars().count() <= MOST_TARGET_LETTERS);
         if figure.controls.len() > MOST_CONTROLS {
             figure.controls.truncate(MOST_CONTROLS);
             let why =
                 format!("a figure has at most {MOST_CONTROLS} controls; the others were left out");
-            bad.push(Complaint::new(CONTROL_KEY, why));
+            complaints.push(Complaint::new(CONTROL_KEY, why));
         }
-        (figure, bad)
+        (figure, complaints)
     }
 
-    fn read_part(&mut self, key: &str, value: &str) -> Result<(), String> {
+    /// Applies one parameter of the link. A text that is too long is an error, but is stored
+    /// anyway.
+    fn read_parameter(&mut self, key: &str, value: &str) -> Result<(), String> {
         let mut too_long = None;
         match (key, value) {
             (KEY, "moment" | "") => self.opens = Opens::Moment,
@@ -119,7 +142,8 @@ impl Figure {
             (PICTURE_KEY, "diagram") => self.picture = Picture::Diagram,
             (PICTURE_KEY, _) => return Err("write stage or diagram".into()),
             (PARTS_KEY, _) => {
-                self.parts = Some(value.split_terminator(',').map(|it| it.trim().into()).collect())
+                let layers = value.split_terminator(',').map(|layer| layer.trim().into());
+                self.parts = Some(layers.collect());
             }
             (CAPTION_KEY, _) => {
                 self.caption = shortened(value, MOST_CAPTION_LETTERS);
@@ -129,10 +153,12 @@ impl Figure {
                 self.controls.push(Control { target: value.into(), label: String::new() });
                 too_long = length_error("a control", value, MOST_TARGET_LETTERS);
             }
-            (READOUT_KEY, _) if self.readouts.len() == MOST_READOUTS => {
-                return Err(format!("a figure has at most {MOST_READOUTS} readouts"));
+            (READOUT_KEY, _) => {
+                if self.readouts.len() == MOST_READOUTS {
+                    return Err(format!("a figure has at most {MOST_READOUTS} readouts"));
+                }
+                self.readouts.push(value.into());
             }
-            (READOUT_KEY, _) => self.readouts.push(value.into()),
             (CHART_KEY, _) => self.chart = Some(value.into()),
             (LABEL_KEY, _) => {
                 let control =
@@ -141,9 +167,9 @@ impl Figure {
                 too_long = label_error(value);
             }
             _ => {
-                return Err("after “figure.”, write caption, control, label, readout, chart, \
-                            parts or picture"
-                    .into());
+                let why = "after “figure.”, write caption, control, label, readout, chart, \
+                           parts or picture";
+                return Err(why.into());
             }
         }
         too_long.map_or(Ok(()), Err)
@@ -151,12 +177,12 @@ impl Figure {
 
     /// A figure that looks like a lesson's step.
     pub fn of_step(step: &Step) -> Figure {
-        let plain = |control: &Control| Control {
+        let without_markup = |control: &Control| Control {
             target: control.target.clone(),
             label: shortened(&prose::plain(&control.label, &[]), MOST_LABEL_LETTERS),
         };
         Figure {
-            controls: step.controls.iter().take(MOST_CONTROLS).map(plain).collect(),
+            controls: step.controls.iter().take(MOST_CONTROLS).map(without_markup).collect(),
             parts: Some(step.parts.iter().map(|key| key.to_string()).collect()),
             picture: step.picture,
             ..Figure::default()
@@ -166,9 +192,11 @@ impl Figure {
     /// The link that shows a run as this figure.
     pub fn link(&self, run: &Link) -> Link {
         let mut link = Link { lesson: None, back: None, play: false, ..run.clone() };
+        // Drops an earlier figure, the text of a lesson, and the question of the Explore screen.
         link.parts.retain(|(key, _)| {
             !is_key(key) && key != crate::lesson::own::KEY && key != link::QUESTION_KEY
         });
+
         let mut add = |key: &str, value: &str| link.parts.push((key.into(), on_one_line(value)));
         add(KEY, if self.opens == Opens::Start { "start" } else { "moment" });
         if !self.caption.trim().is_empty() {
@@ -195,77 +223,92 @@ impl Figure {
         link
     }
 
-    /// What the figure names that its run does not have.
+    /// Complains about each control, readout, layer or picture that the figure names but its run
+    /// does not have.
     pub fn mistakes(&self, run: &dyn Player) -> Vec<Complaint> {
-        let mut all = Vec::new();
-        let mut add = |key: &str, value: &str, why: &str| {
-            all.push(Complaint::new(shorten(&format!("{key}={value}")), why))
-        };
+        let mut complaints = Vec::new();
         for control in &self.controls {
             if let Some(why) = control.error(run) {
-                add(CONTROL_KEY, &control.target, &why);
+                complaints.push(complaint_about(CONTROL_KEY, &control.target, why));
             }
         }
         for id in &self.readouts {
             if let Err(why) = readouts::find(run, id) {
-                add(READOUT_KEY, id, &why);
+                complaints.push(complaint_about(READOUT_KEY, id, why));
             }
         }
-        let known = Parts::keys(run.parts());
-        for part in self.parts.iter().flatten().filter(|part| !known.contains(&part.as_str())) {
-            add(PARTS_KEY, part, &format!("the parts of this picture are {}", known.join(", ")));
+
+        let layers = Parts::keys(run.parts());
+        for layer in self.parts.iter().flatten() {
+            if !layers.contains(&layer.as_str()) {
+                let why = format!("the parts of this picture are {}", layers.join(", "));
+                complaints.push(complaint_about(PARTS_KEY, layer, why));
+            }
         }
         if self.picture != self.picture_in(run) {
-            add(PICTURE_KEY, "diagram", "this run has no second picture");
+            complaints.push(complaint_about(
+                PICTURE_KEY,
+                "diagram",
+                "this run has no second picture",
+            ));
         }
-        all
+        complaints
     }
 
+    /// The picture that is drawn: the chosen one, or the main one if the run has no other.
     pub fn picture_in(&self, run: &dyn Player) -> Picture {
         if run.has_diagram() { self.picture } else { Picture::Stage }
     }
 
-    /// The keys of the optional parts that are drawn.
+    /// The keys of the optional layers that are drawn.
     pub fn parts_in(&self, run: &dyn Player) -> Vec<&'static str> {
+        let layers = run.parts();
         let Some(chosen) = &self.parts else {
-            let first =
-                run.parts().iter().filter(|part| run.first_parts().has_listed(run.parts(), part));
-            return first.map(|part| part.key).collect();
+            let defaults =
+                layers.iter().filter(|layer| run.first_parts().has_listed(layers, layer));
+            return defaults.map(|layer| layer.key).collect();
         };
-        Parts::keys(run.parts())
-            .into_iter()
-            .filter(|key| chosen.iter().any(|it| it == key))
-            .collect()
+        let mut keys = Parts::keys(layers);
+        keys.retain(|key| chosen.iter().any(|chosen_key| chosen_key == key));
+        keys
     }
 
-    /// The moment at which the figure comes to rest. That is the author's, of which the caption
-    /// speaks. A figure that opens at the start plays all of the author's actions.
+    /// The time at which the figure stops playing. That is the time that the author chose, since
+    /// the caption describes it. A figure that opens at the start plays all of the author's
+    /// actions, and a little more.
     fn until(&self, run: &dyn Player) -> Micros {
         if self.opens == Opens::Moment && run.now() > 0 {
             return run.now();
         }
         let last_action = run.link().actions.last().map_or(0, |(at, _)| *at);
-        let watched = last_action + PLAYS_SECONDS * run.meta().pace;
-        let rests =
-            if run.settled_at() > last_action { run.settled_at().min(watched) } else { watched };
-        rests.max(run.now()).min(run.end())
+        let latest_stop = last_action + PLAYS_SECONDS * run.meta().pace;
+        let settled_at = run.settled_at();
+        let stop = if settled_at > last_action { settled_at.min(latest_stop) } else { latest_stop };
+        stop.max(run.now()).min(run.end())
     }
 
-    /// The step that shows the figure, without the controls that do not fit. `run` is at the
-    /// author's moment.
+    /// The controls that fit the run, with their labels escaped for a lesson step.
+    fn step_controls(&self, run: &dyn Player) -> Vec<Control> {
+        let mut controls = Vec::new();
+        for control in self.controls.iter().filter(|control| control.error(run).is_none()) {
+            // A step reads every label as markup, except those of a toggle.
+            let is_toggle = matches!(control.input(run.schema()), Ok(Input::Toggle { .. }));
+            let label = if is_toggle { control.label.clone() } else { as_markup(&control.label) };
+            controls.push(Control { target: control.target.clone(), label });
+        }
+        controls
+    }
+
+    /// The lesson step that shows this figure. `run` must be at the time that the author chose.
     pub fn step(&self, run: &dyn Player) -> Step {
         let until = self.until(run);
         let mut link = Link { at: None, ..run.link() };
-        // The reader's actions come after all of the step's, so one that is never played would make
-        // the picture jump.
+        // A reader's action is placed after all of the step's own. If one of those were later than
+        // `until`, the picture would jump ahead to it.
         link.actions.retain(|(at, _)| *at <= until);
-        let state =
-            link::write(&link).split_once('?').map_or(String::new(), |(_, state)| state.into());
-        let for_step = |control: &Control| match control.input(run.schema()) {
-            // A toggle's labels are no markup.
-            Ok(Input::Toggle { .. }) => control.clone(),
-            _ => Control { target: control.target.clone(), label: as_markup(&control.label) },
-        };
+        let query =
+            link::write(&link).split_once('?').map_or(String::new(), |(_, query)| query.into());
+
         Step {
             line: 0,
             kind: StepKind::Run,
@@ -273,7 +316,7 @@ impl Figure {
             lead: "",
             text: "",
             topic: run.meta().slug,
-            state: state.leak(),
+            state: query.leak(),
             until,
             ask: None,
             breaks: &[],
@@ -281,12 +324,7 @@ impl Figure {
             parts: self.parts_in(run).leak(),
             picture: self.picture_in(run),
             fact: Fact::None,
-            controls: self
-                .controls
-                .iter()
-                .filter(|control| control.error(run).is_none())
-                .map(for_step)
-                .collect(),
+            controls: self.step_controls(run),
             task: None,
             after_action: None,
             metadata: StepMetadata::default(),
@@ -294,8 +332,8 @@ impl Figure {
     }
 }
 
-/// Whether the figure of a link needs its explainer's extras, which have the readouts and the
-/// sliders of a sheet.
+/// Whether the figure in a link needs its topic's lazily loaded [extras](crate::extras), which
+/// compute readouts and the sliders of a calculator.
 pub fn needs_extras(link: &Link) -> bool {
     link.parts.iter().any(|(key, target)| {
         key == READOUT_KEY

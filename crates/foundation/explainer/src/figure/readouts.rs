@@ -1,5 +1,5 @@
-//! The numbers that a figure shows below its picture: the topic's key results, at the picture's
-//! moment.
+//! The numbers that an author's figure shows below its picture. They are chosen from the topic's
+//! key results (its most important metrics), and have their values at the picture's time.
 
 use crate::{KeyResult, Player};
 
@@ -7,29 +7,33 @@ const NO_VALUE: &str = "–";
 
 /// The results from which an author chooses. Those that the run gets only later have no value yet.
 pub fn offered(run: &dyn Player) -> Vec<KeyResult> {
-    let mut all = run.key_results();
+    let mut results = run.key_results();
     for later in run.final_results() {
-        if all.iter().all(|known| known.id() != later.id()) {
-            all.push(KeyResult { value: None, ..later });
+        if results.iter().all(|result| result.id() != later.id()) {
+            results.push(KeyResult { value: None, ..later });
         }
     }
-    all
+    results
 }
 
+/// The result with this `KeyResult::id`. The error lists those that the run has.
 pub fn find(run: &dyn Player, id: &str) -> Result<KeyResult, String> {
-    // This saves computing the rest of the run.
-    if let Some(result) = run.key_results().into_iter().find(|it| it.id() == id) {
+    // Looking at the current results first saves computing the rest of the run.
+    if let Some(result) = run.key_results().into_iter().find(|result| result.id() == id) {
         return Ok(result);
     }
-    let all = offered(run);
-    let known = all.iter().map(KeyResult::id).collect::<Vec<_>>().join(", ");
-    all.into_iter().find(|it| it.id() == id).ok_or_else(|| match &*known {
-        "" => "this run has no readouts".into(),
-        known => format!("the readouts of this run are {known}"),
-    })
+
+    let results = offered(run);
+    let ids: Vec<&str> = results.iter().map(KeyResult::id).collect();
+    let ids = ids.join(", ");
+    match results.into_iter().find(|result| result.id() == id) {
+        Some(result) => Ok(result),
+        None if ids.is_empty() => Err("this run has no readouts".into()),
+        None => Err(format!("the readouts of this run are {ids}")),
+    }
 }
 
-/// A readout as the reader sees it.
+/// A result as the figure shows it, after the reader may have changed the run with its controls.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Reading {
     /// The value in the author's run, if it differs.
@@ -40,15 +44,20 @@ pub struct Reading {
 
 impl Reading {
     /// Compares a result of the author's run with the same one among the reader's `results`.
-    pub fn of(authors: &KeyResult, results: &[KeyResult]) -> Reading {
-        let found = results.iter().find(|it| it.id() == authors.id() && it.value.is_some());
-        let (value, unit) = found.map_or((NO_VALUE, ""), |it| (&it.text, it.unit));
-        let before = match authors.value {
-            Some(_) if authors.unit != unit => {
-                Some(format!("{} {}", authors.text, authors.unit).trim_end().into())
-            }
-            Some(_) if authors.text != value => Some(authors.text.clone()),
-            _ => None,
+    pub fn of(original: &KeyResult, results: &[KeyResult]) -> Reading {
+        let current =
+            results.iter().find(|result| result.id() == original.id() && result.value.is_some());
+        let (value, unit) = current.map_or((NO_VALUE, ""), |result| (&result.text, result.unit));
+
+        let before = if original.value.is_none() {
+            None
+        } else if original.unit != unit {
+            let with_unit = format!("{} {}", original.text, original.unit);
+            Some(with_unit.trim_end().into())
+        } else if original.text != value {
+            Some(original.text.clone())
+        } else {
+            None
         };
         Reading { before, value: value.into(), unit }
     }

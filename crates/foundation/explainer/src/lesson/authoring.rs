@@ -1,4 +1,6 @@
-//! Makes the parts of a draft from what an author has on the screen.
+//! Helpers for the lesson editor. They make the parts of a [`Draft`] from what the author has on
+//! the screen: a step from the current simulation run, and suggested answers from a readout (a
+//! metric of that run).
 
 use super::draft::{Choice, Draft, DraftStep};
 use super::write::number_text;
@@ -8,22 +10,18 @@ use link::Link;
 use quantity::{Number, Separators};
 use sim::{Micros, decimal};
 
-/// A new step plays for at most this many seconds of watching, unless it shows an earlier action.
+/// A new step without actions plays for at most this many seconds of playback.
 const PLAYS_SECONDS: u64 = 6;
 
-/// A step that ends at the player's moment. It begins just before the latest action, so that a
-/// question can ask what that action does. `parts` are the optional parts that the picture shows.
+/// A step that ends at the player's current time. `parts` are the optional layers that the picture
+/// shows.
 pub fn step_of_run(player: &dyn Player, parts: Parts) -> DraftStep {
     let now = player.now();
     let meta = player.meta();
     let mut link = player.link();
     link.actions.retain(|(at, _)| *at <= now);
-    let begins = match &link.actions[..] {
-        // The earlier action is the set-up for the last one, so the first picture has to show it.
-        [.., (earlier, _), (at, _)] => at.saturating_sub(meta.pace / 2).max(*earlier),
-        [(at, _)] => at.saturating_sub(meta.pace / 2),
-        [] => now.saturating_sub(PLAYS_SECONDS * meta.pace),
-    };
+    link.at = Some(start_time(&link.actions, now, meta.pace));
+
     let failing = player.checks().into_iter().filter(|check| check.verdict != Verdict::Holds);
     let shown = player.parts().iter().filter(|part| parts.has_listed(player.parts(), part));
     let mut step = DraftStep {
@@ -33,16 +31,30 @@ pub fn step_of_run(player: &dyn Player, parts: Parts) -> DraftStep {
         parts: shown.map(|part| part.key.into()).collect(),
         ..DraftStep::default()
     };
-    step.set_run(&revision::stamped(Link { at: Some(begins), ..link }, meta.corrections.len()));
+    step.set_run(&revision::stamped(link, meta.corrections.len()));
     step
 }
 
+/// When a new step begins: just before the last action, so that a question can ask what that action
+/// does. `pace` is the simulated time in one second of playback.
+fn start_time(actions: &[(Micros, String)], now: Micros, pace: Micros) -> Micros {
+    let lead_in = pace / 2;
+    match actions {
+        // The earlier action is the set-up for the last one, so the first picture has to show it.
+        [.., (earlier, _), (last, _)] => last.saturating_sub(lead_in).max(*earlier),
+        [(only, _)] => only.saturating_sub(lead_in),
+        [] => now.saturating_sub(PLAYS_SECONDS * pace),
+    }
+}
+
 impl DraftStep {
+    /// Stores the query of a link as the step's run.
     pub(super) fn set_run(&mut self, link: &Link) {
         let link = Link { at: link.at.filter(|at| *at > 0), ..link.clone() };
         self.state = link::write(&link).split_once('?').map_or("", |(_, query)| query).into();
     }
 
+    /// The simulated time at which the step begins.
     pub fn begins(&self) -> Micros {
         self.link().at.unwrap_or(0)
     }
@@ -51,84 +63,110 @@ impl DraftStep {
         self.set_run(&Link { at: Some(at), ..self.link() });
     }
 
-    /// Takes the run and its moments from another step, and keeps the words.
-    pub fn take_run(&mut self, of: DraftStep) {
-        if of.topic != self.topic {
-            self.charts = of.charts;
-            self.picture = of.picture;
+    /// Takes the run, with its start and end, from another step, and keeps this step's texts.
+    pub fn take_run(&mut self, source: DraftStep) {
+        if source.topic != self.topic {
+            self.charts = source.charts;
+            self.picture = source.picture;
         }
-        self.topic = of.topic;
-        self.state = of.state;
-        self.until = of.until;
-        self.breaks = of.breaks;
-        self.parts = of.parts;
+        self.topic = source.topic;
+        self.state = source.state;
+        self.until = source.until;
+        self.breaks = source.breaks;
+        self.parts = source.parts;
     }
 }
 
-/// A lesson as the start of an author's own.
+/// A draft with which an author can adapt a lesson. The steps of a built-in lesson become
+/// references to it.
 pub fn draft_of(lesson: &Lesson) -> Draft {
-    if let Some(draft) =
-        lesson.own.and_then(|own| parse(own.text, lesson.steps.first()?.topic).ok())
+    if let Some(own) = lesson.own
+        && let Some(first_step) = lesson.steps.first()
+        && let Ok(draft) = parse(own.text, first_step.topic)
     {
         return draft;
     }
-    let steps = lesson
-        .reading_order()
-        .into_iter()
-        .filter_map(|(index, _)| DraftStep::referring_to(lesson, index));
-    let steps = steps.collect();
-    let [opening, recap, in_practice] =
-        [lesson.opening, lesson.recap, lesson.in_practice].map(String::from);
-    Draft { title: lesson.title.into(), steps, opening, recap, in_practice, ..Draft::default() }
+
+    let indices = lesson.reading_order().into_iter().map(|(index, _)| index);
+    Draft {
+        title: lesson.title.into(),
+        steps: indices.filter_map(|index| DraftStep::referring_to(lesson, index)).collect(),
+        opening: lesson.opening.into(),
+        recap: lesson.recap.into(),
+        in_practice: lesson.in_practice.into(),
+        ..Draft::default()
+    }
 }
 
-/// Whether a readout is shown as its number. Others are shown as a name, such as “C” for 3, or in a
-/// unit of their own.
+/// Whether a readout is shown as its value, apart from rounding. Others are shown as a name, such
+/// as “C” for 3, or converted to another unit.
 pub fn is_plain_number(readout: &Readout) -> bool {
-    let is_digits = readout.text.starts_with(|first: char| first.is_ascii_digit());
-    let is_near =
-        |(shown, value): (f64, f64)| (shown - value).abs() <= 0.5_f64.max(0.05 * value.abs());
-    is_digits && number_in(&readout.text).zip(readout.value).is_some_and(is_near)
+    if !readout.text.starts_with(|first: char| first.is_ascii_digit()) {
+        return false;
+    }
+    let (Some(shown), Some(value)) = (number_in(&readout.text), readout.value) else {
+        return false;
+    };
+    let rounding_error = 0.5_f64.max(0.05 * value.abs());
+    (shown - value).abs() <= rounding_error
 }
 
-/// Answers for a readout: its value, and others that are far from it. `seed` moves the right one
-/// about. If the readout is no plain number, the author has to word the others.
+/// Three answers to a question about a readout: its value, and two that are far from it. `seed`
+/// varies the position of the right one. If the readout is no plain number, the wrong answers have
+/// no label, and the author has to write one.
 pub fn choices_around(readout: &Readout, seed: usize) -> Vec<Choice> {
+    let values = values_around(readout, seed % 3);
+    values.into_iter().map(|value| choice_for(readout, value)).collect()
+}
+
+/// Three rising values, with the readout's own at the index `position` if that is possible.
+fn values_around(readout: &Readout, position: usize) -> [f64; 3] {
     let value = readout.value.unwrap_or(0.0);
     let is_small_count = value.fract() == 0.0 && (0.0..=4.0).contains(&value);
-    let values = match (is_small_count, seed % 3) {
-        (true, place) => [0.0, 1.0, 2.0].map(|more| (value - place as f64).max(0.0) + more),
-        (false, 0) if readout.unit != "%" || value <= 15.0 => [value, 3.0 * value, 6.0 * value],
-        (false, 1) if readout.unit != "%" || value <= 30.0 => [value / 3.0, value, 3.0 * value],
-        (false, _) => [value / 6.0, value / 2.0, value],
-    };
-    let choice = |value: f64| {
-        if !is_plain_number(readout) {
-            let label = if Some(value) == readout.value {
-                prose::with_unit(readout)
-            } else {
-                String::new()
-            };
-            return Choice { label, value, ..Choice::default() };
-        }
-        // All have two digits, so that the right one does not stand out.
-        let value = two_digits(value);
-        let text = decimal::with_thousands_separators(&number_text(value));
-        Choice {
-            label: prose::with_unit(&Readout { text, ..readout.clone() }),
-            value,
-            ..Choice::default()
-        }
-    };
-    values.map(choice).into()
+    if is_small_count {
+        let lowest = (value - position as f64).max(0.0);
+        return [0.0, 1.0, 2.0].map(|offset| lowest + offset);
+    }
+
+    // The limits keep every percentage at or below 90.
+    let is_percentage = readout.unit == "%";
+    if position == 0 && (!is_percentage || value <= 15.0) {
+        [value, 3.0 * value, 6.0 * value]
+    } else if position == 1 && (!is_percentage || value <= 30.0) {
+        [value / 3.0, value, 3.0 * value]
+    } else {
+        [value / 6.0, value / 2.0, value]
+    }
 }
 
-fn two_digits(value: f64) -> f64 {
-    let size = value.abs();
-    let power = (-12..=18)
-        .rfind(|power| decimal::parse(&format!("10e{power}")).is_some_and(|it| it <= size));
-    let unit = |digits: i64| decimal::parse(&format!("{digits}e{}", power.unwrap_or(0)));
-    unit(1).and_then(|one| unit((value / one + 0.5 * value.signum()) as i64)).unwrap_or(value)
+/// The answer which says that the readout has this value.
+fn choice_for(readout: &Readout, value: f64) -> Choice {
+    if !is_plain_number(readout) {
+        let is_right = Some(value) == readout.value;
+        let label = if is_right { prose::with_unit(readout) } else { String::new() };
+        return Choice { label, value, ..Choice::default() };
+    }
+
+    // All answers are rounded alike, so that the right one does not stand out.
+    let value = round_to_two_digits(value).unwrap_or(value);
+    let text = decimal::with_thousands_separators(&number_text(value));
+    let label = prose::with_unit(&Readout { text, ..readout.clone() });
+    Choice { label, value, ..Choice::default() }
+}
+
+/// Rounds to two significant digits: 287.4 becomes 290. Powers of ten are parsed from text, so the
+/// result is the same float as when its digits are read from a lesson's file.
+fn round_to_two_digits(value: f64) -> Option<f64> {
+    let scaled = |digits: i64, exponent: i32| decimal::parse(&format!("{digits}e{exponent}"));
+
+    // The place of the second digit: the highest at which the value has at least 10 units.
+    let has_two_digits =
+        |exponent: &i32| scaled(10, *exponent).is_some_and(|ten_units| ten_units <= value.abs());
+    let exponent = (-12..=18).rfind(has_two_digits).unwrap_or(0);
+
+    let unit = scaled(1, exponent)?;
+    let rounded_units = (value / unit + 0.5 * value.signum()) as i64;
+    scaled(rounded_units, exponent)
 }
 
 /// The number with which an answer begins, such as 300 in “300 ms” or “about 300”.
@@ -137,7 +175,7 @@ pub fn number_in(label: &str) -> Option<f64> {
     Number::at_start(&label[start..], Separators::Typed).ok().map(|(number, _)| number.value)
 }
 
-/// The number for which an answer stands, as the editor shows it.
+/// An answer's value, as the editor shows it.
 pub fn value_text(choice: &Choice) -> String {
     number_text(choice.value)
 }

@@ -1,13 +1,15 @@
-//! Our steps in a teacher's lesson. The file only refers to such a step, and its words come from
-//! our own lessons. So a file cannot pass its words off as ours, its link stays short, and our
-//! corrections reach it.
+//! Lets a teacher's lesson include steps of the site's built-in lessons.
+//!
+//! The teacher's file has only a reference, such as ``- Built-in step: `#/kafka?lesson=logs.4` ``,
+//! and the step's text comes from the built-in lesson. So a file cannot pass its own text off as
+//! the site's, its link stays short, and later corrections of the step reach it.
 
 use super::draft::DraftStep;
 use super::{Lesson, StepKind, StepMetadata};
 use crate::{Entry, revision};
 
 impl DraftStep {
-    /// Stands for a step of one of our lessons, counted from 0.
+    /// A reference to the step of a built-in lesson with this index, counted from 0.
     pub fn referring_to(lesson: &Lesson, index: usize) -> Option<DraftStep> {
         let step = lesson.steps.get(index)?;
         let reference = Some((lesson.slug.into(), index + 1));
@@ -19,26 +21,33 @@ impl DraftStep {
         })
     }
 
-    /// A copy of the step to which this one refers.
+    /// A copy of the built-in step to which this one refers. `None` if this is no reference, or the
+    /// step does not exist.
     fn original(&self, entries: &[&Entry]) -> Option<DraftStep> {
         let (slug, number) = self.reference.as_ref()?;
         let entry = entries.iter().find(|entry| entry.meta.slug == self.topic)?;
         let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == slug)?;
         let mut copy = DraftStep::from(lesson.steps.get(number.checked_sub(1)?)?);
-        // The copy has no released number and no article.
+
+        // The other metadata concerns the step's place in its own lesson and in the topic's
+        // article.
         let StepMetadata { replay, notes, slide, not_yet, .. } = std::mem::take(&mut copy.metadata);
         copy.metadata = StepMetadata { replay, notes, slide, not_yet, ..StepMetadata::default() };
         copy.set_run(&revision::stamped(copy.link(), entry.meta.corrections.len()));
-        copy.question
-            .iter_mut()
-            .flat_map(|it| &mut it.choices)
-            .for_each(|choice| choice.line = self.line);
+
+        // Error messages must point at the reference in the teacher's file.
+        if let Some(question) = &mut copy.question {
+            for choice in &mut question.choices {
+                choice.line = self.line;
+            }
+        }
         Some(DraftStep { line: self.line, kind: StepKind::BuiltIn, ..copy })
     }
 
-    /// The whole step. One that refers to a built-in step keeps its own title, notes and question
-    /// for the slide, and is ours only if none of them differs. `entries` has its explainer, with
-    /// the lessons.
+    /// This step with its reference, if it has one, replaced by the built-in step. The teacher's
+    /// title, notes and slide text are kept, and the step counts as built-in only if none of them
+    /// differs from the original's. `entries` must include the step's topic, with its lessons
+    /// loaded.
     pub fn resolved(&self, entries: &[&Entry]) -> Result<DraftStep, String> {
         let Some((slug, number)) = &self.reference else { return Ok(self.clone()) };
         let Some(original) = self.original(entries) else {
@@ -47,6 +56,7 @@ impl DraftStep {
                 "there is no built-in step “{name}”; check its link, or use a newer Moving Parts"
             ));
         };
+
         let mut step = DraftStep { title: self.title.clone(), ..original.clone() };
         if !self.metadata.notes.is_empty() {
             step.metadata.notes.clone_from(&self.metadata.notes);
@@ -60,27 +70,34 @@ impl DraftStep {
         Ok(step)
     }
 
-    /// Applies a change to the whole step. The result still refers to its built-in step if a
-    /// reference can say it all, and is a copy otherwise. A reference that cannot be resolved stays
-    /// as it is.
+    /// Applies a change to the resolved step. The result is still a reference if only the title,
+    /// notes or slide text differ from the built-in step, and is a full copy otherwise. A reference
+    /// that cannot be resolved stays as it is.
     pub fn edit(&mut self, entries: &[&Entry], change: impl FnOnce(&mut DraftStep)) {
-        let Ok(mut whole) = self.resolved(entries) else { return };
-        change(&mut whole);
+        let Ok(mut edited) = self.resolved(entries) else { return };
+        change(&mut edited);
         let Some(original) = self.original(entries) else {
-            *self = whole;
+            *self = edited;
             return;
         };
-        let if_changed =
-            |now: &String, before: &String| if now == before { String::new() } else { now.clone() };
-        self.title.clone_from(&whole.title);
-        self.metadata.notes = if_changed(&whole.metadata.notes, &original.metadata.notes);
-        self.metadata.slide = if_changed(&whole.metadata.slide, &original.metadata.slide);
-        whole.kind = StepKind::Run;
-        if !self
+
+        // Stores all that a reference can hold.
+        self.title.clone_from(&edited.title);
+        self.metadata.notes = override_of(&original.metadata.notes, &edited.metadata.notes);
+        self.metadata.slide = override_of(&original.metadata.slide, &edited.metadata.slide);
+
+        // That is enough if resolving it gives the edited step. Their kinds are not compared.
+        edited.kind = StepKind::Run;
+        let is_reference_enough = self
             .resolved(entries)
-            .is_ok_and(|step| DraftStep { kind: StepKind::Run, ..step } == whole)
-        {
-            *self = whole;
+            .is_ok_and(|step| DraftStep { kind: StepKind::Run, ..step } == edited);
+        if !is_reference_enough {
+            *self = edited;
         }
     }
+}
+
+/// The text that a reference stores: the edited one, or an empty one to keep the original.
+fn override_of(original: &str, edited: &str) -> String {
+    if edited == original { String::new() } else { edited.into() }
 }

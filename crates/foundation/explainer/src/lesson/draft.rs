@@ -1,4 +1,8 @@
-//! A lesson while it is read, written or edited. It owns its texts, and may be unfinished.
+//! A lesson while it is parsed, written or edited.
+//!
+//! A [`Draft`] owns its texts, and may be unfinished. Publishing it leaks the texts, and gives a
+//! [`Lesson`] whose `&'static str`s the page can copy freely. The fields of a draft mean the same
+//! as those of `Lesson` and [`Step`], which document them.
 
 use super::{
     Control, Depth, Fact, Guess, IN_PRACTICE, Lesson, Own, Picture, Predict, RECAP, Step, StepKind,
@@ -22,20 +26,22 @@ pub struct Draft {
     pub opening: String,
     pub recap: String,
     pub in_practice: String,
-    /// The author's own headings for the last two. Each may be empty.
+    /// The author's own headings for `recap` and `in_practice`. An empty one means the usual
+    /// heading.
     pub recap_title: String,
     pub in_practice_title: String,
     pub depth: Depth,
     pub successors: Vec<String>,
 }
 
-/// `Step` says what the fields mean.
+/// The editable form of a [`Step`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DraftStep {
     pub line: usize,
     pub kind: StepKind,
-    /// The lesson and the number of the built-in step of `topic` that this one stands for. Until it
-    /// is resolved, the step has only a title, and perhaps notes and a question for its slide.
+    /// Set if this step only refers to a built-in step of `topic`: the slug of its lesson, and its
+    /// number. Until `resolved` fills it in, such a step has only a title, and perhaps notes and a
+    /// text for its slide.
     pub reference: Option<(String, usize)>,
     pub title: String,
     pub topic: String,
@@ -63,40 +69,42 @@ pub struct Question {
     pub readout: String,
 }
 
+/// One of the answers from which the reader chooses.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Choice {
     pub line: usize,
     pub label: String,
-    /// The value of the readout for which this answer stands.
+    /// The value that this answer predicts for the question's readout.
     pub value: f64,
+    /// The feedback for a reader who chooses this answer. It may be empty.
     pub remark: String,
 }
 
-/// Finds an explainer's own way of reading typed answers, by its slug.
+/// Looks up a topic's own way of grading typed answers, by the topic's slug.
 pub type Guesses<'a> = &'a dyn Fn(&str) -> Option<&'static Guess>;
 
 impl Draft {
     /// What is still missing before the lesson can be shown.
     pub fn unfinished(&self) -> Vec<LineError> {
-        let mut all = Vec::new();
+        let mut errors = Vec::new();
         if self.title.is_empty() {
-            all.push((1, "the lesson has no title".into()));
+            errors.push((1, "the lesson has no title".into()));
         }
         if self.steps.is_empty() {
-            all.push((1, "the lesson has no step; begin one with “## Its title”".into()));
+            errors.push((1, "the lesson has no step; begin one with “## Its title”".into()));
         } else if self.steps.iter().all(|step| step.metadata.is_retired) {
-            all.push((1, "every step is retired; keep one, or retire the lesson instead".into()));
+            errors
+                .push((1, "every step is retired; keep one, or retire the lesson instead".into()));
         }
-        all.extend(self.steps.iter().flat_map(DraftStep::unfinished));
-        for (earlier, step) in self.steps.iter().enumerate() {
-            if step.metadata.follows.is_some_and(|number| number > earlier) {
-                all.push((
-                    step.line,
-                    "“Follows” must name an earlier step, or 0 for the lesson’s start".into(),
-                ));
+
+        errors.extend(self.steps.iter().flat_map(DraftStep::unfinished));
+        for (steps_before, step) in self.steps.iter().enumerate() {
+            if step.metadata.follows.is_some_and(|number| number > steps_before) {
+                let why = "“Follows” must name an earlier step, or 0 for the lesson’s start";
+                errors.push((step.line, why.into()));
             }
         }
-        all
+        errors
     }
 
     /// The finished lesson. It stays in memory until the program ends.
@@ -107,16 +115,15 @@ impl Draft {
         own: Option<Own>,
         guesses: Guesses,
     ) -> Lesson {
-        let steps =
-            self.steps.into_iter().map(|step| step.publish(guesses)).collect::<Vec<_>>().leak();
-        let title_or = |title: String, usual| if title.is_empty() { usual } else { &*title.leak() };
+        let steps: Vec<Step> = self.steps.into_iter().map(|step| step.publish(guesses)).collect();
+        let title_or = |title: String, usual| if title.is_empty() { usual } else { leak(title) };
         Lesson {
             file,
             slug,
             title: self.title.leak(),
             terms: self.terms.leak(),
             own,
-            steps,
+            steps: steps.leak(),
             opening: self.opening.leak(),
             recap: self.recap.leak(),
             in_practice: self.in_practice.leak(),
@@ -139,88 +146,62 @@ impl DraftStep {
         super::run_link(&self.topic, &self.state)
     }
 
+    /// What is still missing before the step can be shown.
     pub fn unfinished(&self) -> Vec<LineError> {
-        let mut all = Vec::new();
-        let mut lacks = |is_missing: bool, line: usize, why: &str| {
-            all.extend(is_missing.then(|| (line, why.into())))
-        };
-        lacks(self.title.trim().is_empty(), self.line, "the step has no title");
-        if let Some(Question { text, choices, readout }) = &self.question {
-            lacks(text.trim().is_empty(), self.line, "the question has no words");
-            lacks(readout.is_empty(), self.line, "the question names no readout as its answer");
-            lacks(
-                choices.len() == 1,
-                self.line,
-                "one answer is no choice; add another, or remove it",
-            );
-            for (index, choice) in choices.iter().enumerate() {
-                lacks(choice.label.trim().is_empty(), choice.line, "an answer has no words");
-                let is_repeated =
-                    choices[..index].iter().any(|earlier| earlier.value == choice.value);
-                lacks(
-                    is_repeated,
-                    choice.line,
-                    "an earlier answer stands for the same number; give each its own",
-                );
-            }
+        let mut errors = Vec::new();
+        if self.title.trim().is_empty() {
+            errors.push((self.line, "the step has no title".into()));
         }
-        if let Some(Task { text, goal, hint, solution }) = &self.task {
-            lacks(text.trim().is_empty(), self.line, "the task has no words");
-            lacks(
-                goal.is_empty(),
-                self.line,
-                "the task has no goal; write one such as `refused = 3`",
-            );
-            lacks(hint.trim().is_empty(), self.line, "the task has no hint");
-            lacks(
-                solution.is_empty(),
-                self.line,
-                "the task has no solution; write one such as `burst=9`",
-            );
-            lacks(
-                self.controls.is_empty(),
-                self.line,
-                "a task needs a control with which the reader can solve it",
-            );
+        if let Some(question) = &self.question {
+            errors.extend(question.unfinished(self.line));
         }
-        all
+        if let Some(task) = &self.task {
+            errors.extend(self.unfinished_task(task));
+        }
+        errors
+    }
+
+    fn unfinished_task(&self, task: &Task) -> Vec<LineError> {
+        let mut errors = Vec::new();
+        let mut report = |why: &str| errors.push((self.line, why.into()));
+        if task.text.trim().is_empty() {
+            report("the task has no words");
+        }
+        if task.goal.is_empty() {
+            report("the task has no goal; write one such as `refused = 3`");
+        }
+        if task.hint.trim().is_empty() {
+            report("the task has no hint");
+        }
+        if task.solution.is_empty() {
+            report("the task has no solution; write one such as `burst=9`");
+        }
+        if self.controls.is_empty() {
+            report("a task needs a control with which the reader can solve it");
+        }
+        errors
     }
 
     /// The finished step. Its texts stay in memory until the program ends.
     pub fn publish(self, guesses: Guesses) -> Step {
-        let text = |text: String| &*text.leak();
-        let keys = |keys: Vec<String>| &*keys.into_iter().map(text).collect::<Vec<_>>().leak();
-        let ask = self.question.map(|question| Predict {
-            guess: guesses(&self.topic).filter(|guess| {
-                question.choices.is_empty() && (guess.applies_to)(&question.readout)
-            }),
-            question: text(question.text),
-            remarks: keys(question.choices.iter().map(|it| it.remark.clone()).collect()),
-            options: question
-                .choices
-                .into_iter()
-                .map(|it| (text(it.label), it.value))
-                .collect::<Vec<_>>()
-                .leak(),
-            readout: text(question.readout),
-        });
-        // On a slide without a run, the lines are the author's layout.
-        let body = if self.kind.has_run() { self.text } else { with_hard_breaks(&self.text) };
+        let ask = self.question.map(|question| question.publish(guesses(&self.topic)));
+        // On a slide without a run, the line breaks are the author's layout.
+        let text = if self.kind.has_run() { self.text } else { with_hard_breaks(&self.text) };
         Step {
             line: self.line,
             kind: self.kind,
-            title: text(self.title),
-            text: text(body),
-            topic: text(self.topic),
-            state: text(self.state),
+            title: leak(self.title),
+            text: leak(text),
+            topic: leak(self.topic),
+            state: leak(self.state),
             until: self.until,
             ask,
-            breaks: keys(self.breaks),
-            charts: keys(self.charts),
-            parts: keys(self.parts),
+            breaks: leak_all(self.breaks),
+            charts: leak_all(self.charts),
+            parts: leak_all(self.parts),
             picture: self.picture,
-            fact: self.fact.map(text),
-            lead: text(self.lead),
+            fact: self.fact.map(leak),
+            lead: leak(self.lead),
             controls: self.controls,
             task: self.task,
             after_action: self.after_action,
@@ -229,20 +210,77 @@ impl DraftStep {
     }
 }
 
+impl Question {
+    /// What is still missing or wrong. `step_line` is the line of the step's title.
+    fn unfinished(&self, step_line: usize) -> Vec<LineError> {
+        let mut errors = Vec::new();
+        let mut report = |line: usize, why: &str| errors.push((line, why.into()));
+        if self.text.trim().is_empty() {
+            report(step_line, "the question has no words");
+        }
+        if self.readout.is_empty() {
+            report(step_line, "the question names no readout as its answer");
+        }
+        if self.choices.len() == 1 {
+            report(step_line, "one answer is no choice; add another, or remove it");
+        }
+
+        for (index, choice) in self.choices.iter().enumerate() {
+            if choice.label.trim().is_empty() {
+                report(choice.line, "an answer has no words");
+            }
+            if self.choices[..index].iter().any(|earlier| earlier.value == choice.value) {
+                report(
+                    choice.line,
+                    "an earlier answer stands for the same number; give each its own",
+                );
+            }
+        }
+        errors
+    }
+
+    /// `topic_guess` is the topic's way of grading typed answers, if it has one.
+    fn publish(self, topic_guess: Option<&'static Guess>) -> Predict {
+        let is_typed = self.choices.is_empty();
+        let guess = topic_guess.filter(|guess| is_typed && (guess.applies_to)(&self.readout));
+
+        let mut options = Vec::new();
+        let mut remarks = Vec::new();
+        for choice in self.choices {
+            options.push((leak(choice.label), choice.value));
+            remarks.push(leak(choice.remark));
+        }
+        Predict {
+            question: leak(self.text),
+            options: options.leak(),
+            remarks: remarks.leak(),
+            readout: leak(self.readout),
+            guess,
+        }
+    }
+
+    /// The editable form of a published question, whose step's title is in this line.
+    fn of(published: &Predict, line: usize) -> Question {
+        let mut choices = Vec::new();
+        for (&(label, value), &remark) in published.options.iter().zip(published.remarks) {
+            choices.push(Choice { line, label: label.into(), value, remark: remark.into() });
+        }
+        Question { text: published.question.into(), choices, readout: published.readout.into() }
+    }
+}
+
+fn leak(text: String) -> &'static str {
+    text.leak()
+}
+
+fn leak_all(texts: Vec<String>) -> &'static [&'static str] {
+    let leaked: Vec<&str> = texts.into_iter().map(leak).collect();
+    leaked.leak()
+}
+
 impl From<&Step> for DraftStep {
     fn from(step: &Step) -> DraftStep {
-        let keys = |keys: &[&str]| keys.iter().map(|key| key.to_string()).collect();
-        let choice = |(&(label, value), &remark): (&(&str, f64), &&str)| Choice {
-            line: step.line,
-            label: label.into(),
-            value,
-            remark: remark.into(),
-        };
-        let question = step.ask.as_ref().map(|ask| Question {
-            text: ask.question.into(),
-            choices: ask.options.iter().zip(ask.remarks).map(choice).collect(),
-            readout: ask.readout.into(),
-        });
+        let to_strings = |keys: &[&str]| keys.iter().map(|key| key.to_string()).collect();
         DraftStep {
             line: step.line,
             kind: step.kind,
@@ -251,11 +289,11 @@ impl From<&Step> for DraftStep {
             topic: step.topic.into(),
             state: step.state.into(),
             until: step.until,
-            question,
+            question: step.ask.as_ref().map(|ask| Question::of(ask, step.line)),
             text: step.text.into(),
-            breaks: keys(step.breaks),
-            charts: keys(step.charts),
-            parts: keys(step.parts),
+            breaks: to_strings(step.breaks),
+            charts: to_strings(step.charts),
+            parts: to_strings(step.parts),
             picture: step.picture,
             fact: step.fact.map(String::from),
             lead: step.lead.into(),

@@ -1,14 +1,16 @@
-//! The lessons of each explainer. No lesson is compiled into a program, so a changed word needs no
-//! compiler: native programs read the topic's folder, and the page fetches one file for each topic.
+//! Loads and keeps the built-in lessons of each topic.
+//!
+//! No lesson is compiled into a program, so a changed word needs no compiler. Native programs read
+//! the topic's folder `lessons/`. The page fetches one *bundle* for each topic: a text with all its
+//! files, each after a form feed and a line with the file's name.
 
 use super::{FileError, Guess, Lesson};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// In the file that the page fetches, this character stands before each lesson. The first line
-/// after it is the name of the lesson's file.
+/// A form feed, which comes before each file in a bundle.
 const SEPARATOR: char = '\u{c}';
 
-/// The file with a topic's questions for Explore, which travels in the bundle of its lessons.
+/// The file with a topic's questions for the Explore screen. It is bundle_entry with the lessons.
 pub const QUESTIONS_FILE: &str = "questions.md";
 
 #[derive(Clone, Copy)]
@@ -19,31 +21,30 @@ struct Topic {
 }
 
 /// The topics whose lessons have been read.
-static KNOWN: Mutex<Vec<Topic>> = Mutex::new(Vec::new());
+static LOADED: Mutex<Vec<Topic>> = Mutex::new(Vec::new());
 
-fn topic(slug: &str) -> Option<Topic> {
-    KNOWN
-        .lock()
-        .unwrap_or_else(PoisonError::into_inner)
-        .iter()
-        .find(|topic| topic.slug == slug)
-        .copied()
+fn loaded_topics() -> MutexGuard<'static, Vec<Topic>> {
+    LOADED.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-fn known(slug: &str) -> Option<&'static [Lesson]> {
-    Some(topic(slug)?.lessons)
+fn loaded_topic(slug: &str) -> Option<Topic> {
+    loaded_topics().iter().find(|topic| topic.slug == slug).copied()
+}
+
+fn loaded_lessons(slug: &str) -> Option<&'static [Lesson]> {
+    Some(loaded_topic(slug)?.lessons)
 }
 
 /// The text of a topic's `QUESTIONS_FILE`. In the page, it arrives with the lessons.
 pub fn questions(entry: &crate::Entry) -> Option<&'static str> {
-    // A native program reads the bundle on first use.
+    // Asking for the lessons makes a native program load the bundle.
     (entry.lessons)();
-    files_in(topic(entry.meta.slug)?.bundle)
-        .find(|(file, _)| *file == QUESTIONS_FILE)
-        .map(|(_, text)| text)
+    let bundle = loaded_topic(entry.meta.slug)?.bundle;
+    let (_, text) = files_in(bundle).find(|(name, _)| *name == QUESTIONS_FILE)?;
+    Some(text)
 }
 
-/// Reads all lessons of a topic from one text, as `bundle` makes it.
+/// Parses each lesson in a topic's bundle.
 pub fn read_bundle(
     slug: &'static str,
     text: &'static str,
@@ -56,13 +57,15 @@ pub fn read_bundle(
 
 /// The name and the text of each file in a bundle.
 pub fn files_in(bundle: &str) -> impl Iterator<Item = (&str, &str)> {
-    let files =
-        bundle.split(SEPARATOR).skip(1).map(|file| file.split_once('\n').unwrap_or((file, "")));
-    files.map(|(name, text)| (name.trim(), text))
+    // Nothing comes before the first separator.
+    bundle.split(SEPARATOR).skip(1).map(|file| {
+        let (name, text) = file.split_once('\n').unwrap_or((file, ""));
+        (name.trim(), text)
+    })
 }
 
-/// Makes the lessons in a bundle those of an explainer. Returns the mistakes of the lessons that it
-/// leaves out.
+/// Installs the lessons in a bundle as those of the topic `slug`. A lesson with a mistake is left
+/// out, and the mistake is returned.
 pub fn add(
     slug: &'static str,
     bundle: &'static str,
@@ -76,11 +79,7 @@ pub fn add(
             Err(mistake) => mistakes.push(mistake),
         }
     }
-    KNOWN.lock().unwrap_or_else(PoisonError::into_inner).push(Topic {
-        slug,
-        lessons: lessons.leak(),
-        bundle,
-    });
+    loaded_topics().push(Topic { slug, lessons: lessons.leak(), bundle });
     mistakes
 }
 
@@ -92,12 +91,13 @@ pub fn is_bundle(text: &str) -> bool {
 /// The lessons of an explainer. There are none until the page has added them.
 #[cfg(target_arch = "wasm32")]
 pub fn of<E: crate::Explainer>() -> &'static [Lesson] {
-    known(const { E::META.slug }).unwrap_or_default()
+    loaded_lessons(const { E::META.slug }).unwrap_or_default()
 }
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use files::{bundle, bundle_folder, folder, mistakes, of};
 
+/// Reads lessons from the file system, for native programs and tests.
 #[cfg(not(target_arch = "wasm32"))]
 mod files {
     use super::*;
@@ -105,7 +105,7 @@ mod files {
     use std::path::{Path, PathBuf};
     use std::{fs, io};
 
-    /// The folder with a topic's lessons, in the clone from which this program was compiled.
+    /// The folder with a topic's lessons, in the repository in which this program was compiled.
     pub fn folder(slug: &str) -> PathBuf {
         crate::topic_folder(slug).join("lessons")
     }
@@ -115,39 +115,44 @@ mod files {
         let mut bundle = bundle_folder(folder(slug), "")?;
         let questions = crate::topic_folder(slug).join(QUESTIONS_FILE);
         if questions.exists() {
-            bundle += &bundled(&questions, QUESTIONS_FILE)?;
+            bundle += &bundle_entry(&questions, QUESTIONS_FILE)?;
         }
         Ok(bundle)
     }
 
-    fn in_file(path: &Path, error: io::Error) -> io::Error {
+    fn error_in_file(path: &Path, error: io::Error) -> io::Error {
         io::Error::other(format!("{}: {error}", path.display()))
     }
 
-    fn bundled(path: &Path, name: &str) -> io::Result<String> {
+    /// Reads a file, and formats it as it appears in a bundle under this name.
+    fn bundle_entry(path: &Path, name: &str) -> io::Result<String> {
         let text = fs::read_to_string(path).map_err(|error| match error.kind() {
             io::ErrorKind::InvalidData => {
-                in_file(path, io::Error::other("this is not UTF-8; save it as that"))
+                error_in_file(path, io::Error::other("this is not UTF-8; save it as that"))
             }
-            _ => in_file(path, error),
+            _ => error_in_file(path, error),
         })?;
         Ok(format!("{SEPARATOR}{name}\n{}", text.replace(SEPARATOR, " ")))
+    }
+
+    /// The 2 of `02-split-vote.md`.
+    fn leading_number(file_name: &str) -> Option<u32> {
+        file_name.split('-').next()?.parse().ok()
     }
 
     /// Joins any folder of numbered Markdown files. Their names get the `prefix`.
     pub fn bundle_folder(folder: PathBuf, prefix: &str) -> io::Result<String> {
         let mut names = Vec::new();
-        for file in fs::read_dir(&folder).map_err(|error| in_file(&folder, error))? {
+        for file in fs::read_dir(&folder).map_err(|error| error_in_file(&folder, error))? {
             names.push(file?.file_name().to_string_lossy().into_owned());
         }
         // Editors keep hidden files beside the one that is open.
         names.retain(|name| name.ends_with(".md") && !name.starts_with('.'));
-        names.sort_by_key(|name| {
-            (name.split('-').next().and_then(|number| number.parse::<u32>().ok()), name.clone())
-        });
+        names.sort_by_key(|name| (leading_number(name), name.clone()));
+
         let mut bundle = String::new();
         for name in names {
-            bundle += &bundled(&folder.join(&name), &[prefix, &name].concat())?;
+            bundle += &bundle_entry(&folder.join(&name), &format!("{prefix}{name}"))?;
         }
         Ok(bundle)
     }
@@ -156,44 +161,48 @@ mod files {
     /// standard error output.
     pub fn of<E: Explainer>() -> &'static [Lesson] {
         let slug = E::META.slug;
-        if known(slug).is_none() {
+        if loaded_lessons(slug).is_none() {
             let text = bundle(slug).inspect_err(|error| eprintln!("{error}")).unwrap_or_default();
-            add(slug, text.leak(), E::GUESS)
-                .iter()
-                .for_each(|mistake| eprintln!("topics/{slug}/lessons/{mistake}"));
+            for mistake in add(slug, text.leak(), E::GUESS) {
+                eprintln!("topics/{slug}/lessons/{mistake}");
+            }
         }
-        known(slug).unwrap_or_default()
+        loaded_lessons(slug).unwrap_or_default()
     }
 
-    /// All mistakes in the lessons of a topic, or only in the file `only`. Each names its file from
-    /// the clone's root.
+    /// All mistakes in the lessons of a topic. If `only` names a file, just that lesson's
+    /// simulations are run. Each mistake has its file's path from the repository's root.
     pub fn mistakes(topic: &Registration, only: Option<&str>) -> io::Result<Vec<FileError>> {
         let slug = topic.entry.meta.slug;
+        // Without a readable glossary, the lessons' terms would go unchecked.
         crate::lesson::glossary::file()?;
-        let mut all = Vec::new();
-        let mut slugs = Vec::new();
+
+        let mut mistakes = Vec::new();
+        let mut lesson_slugs = Vec::new();
         for lesson in read_bundle(slug, bundle(slug)?.leak(), topic.guess) {
             let lesson = match lesson {
                 Ok(lesson) => lesson,
                 Err(mistake) => {
-                    all.push(mistake);
+                    mistakes.push(mistake);
                     continue;
                 }
             };
-            if slugs.contains(&lesson.slug) {
+            if lesson_slugs.contains(&lesson.slug) {
                 let why = format!(
                     "another lesson is called “{}”, too; rename one of the files",
                     lesson.slug
                 );
-                all.push(FileError { file: lesson.file.into(), line: 1, why });
+                mistakes.push(FileError { file: lesson.file.into(), line: 1, why });
             }
-            slugs.push(lesson.slug);
+            lesson_slugs.push(lesson.slug);
             if only.is_none_or(|file| file == lesson.file) {
-                all.extend(crate::lesson::verify(topic.entry, &lesson));
+                mistakes.extend(crate::lesson::verify(topic.entry, &lesson));
             }
         }
-        all.iter_mut()
-            .for_each(|mistake| mistake.file = format!("topics/{slug}/lessons/{}", mistake.file));
-        Ok(all)
+
+        for mistake in &mut mistakes {
+            mistake.file = format!("topics/{slug}/lessons/{}", mistake.file);
+        }
+        Ok(mistakes)
     }
 }

@@ -1,49 +1,53 @@
-//! The lines of a lesson's file, and which of them are text.
+//! The lines of a lesson's Markdown file, and a cursor over them for the parser.
+//!
+//! A line is either *structure*, such as `## A step`, `> A question` or ``- Run: `seed=1` ``, or
+//! free *text*. When an author's text would be read as structure, [`escaped`] puts a backslash into
+//! it, and [`unescaped`] takes that out again.
 
 use super::draft::LineError;
 use super::properties;
 use crate::prose::blocks::{self, FENCE};
 
-/// In an article, the step's figure stands at this line.
+/// The line that marks where an article shows the step's figure, between two texts.
 pub const FIGURE: &str = "---";
 
 #[derive(Clone, Copy)]
 pub struct Line<'a> {
+    /// Counted from 1.
     pub number: usize,
     /// Without the spaces around it.
     pub text: &'a str,
     /// With its indentation.
     pub whole: &'a str,
-    /// Whether it is a fence, or between two.
+    /// Whether it belongs to a block of code, including the fences around that.
     pub is_code: bool,
 }
 
+/// Splits a file into lines, whichever line ends it has. No line is marked as code yet.
 pub fn lines_of(text: &str) -> Vec<Line<'_>> {
     let line_end = if text.contains('\n') { '\n' } else { '\r' };
-    let lines = text.trim_start_matches('\u{feff}').split(line_end).zip(1..);
+    let without_byte_order_mark = text.trim_start_matches('\u{feff}');
+    let mut lines = Vec::new();
+    for (line, number) in without_byte_order_mark.split(line_end).zip(1..) {
+        lines.push(Line { number, text: line.trim(), whole: line.trim_end(), is_code: false });
+    }
     lines
-        .map(|(text, number)| Line {
-            number,
-            text: text.trim(),
-            whole: text.trim_end(),
-            is_code: false,
-        })
-        .collect()
 }
 
 /// Sets `is_code`. Fails at a fence that is never closed.
 pub fn mark_code(lines: &mut [Line]) -> Result<(), LineError> {
-    let mut opened = None;
+    let mut opening_fence = None;
     for line in lines {
         let is_fence = line.text.starts_with(FENCE);
-        line.is_code = is_fence || opened.is_some();
+        line.is_code = is_fence || opening_fence.is_some();
         if is_fence {
-            opened = if opened.is_some() { None } else { Some(line.number) };
+            opening_fence = if opening_fence.is_some() { None } else { Some(line.number) };
         }
     }
-    opened.map_or(Ok(()), |number| {
-        Err((number, format!("this code has no end; add a line {FENCE} after it")))
-    })
+    match opening_fence {
+        Some(number) => Err((number, format!("this code has no end; add a line {FENCE} after it"))),
+        None => Ok(()),
+    }
 }
 
 impl<'a> Line<'a> {
@@ -51,34 +55,42 @@ impl<'a> Line<'a> {
         Err((self.number, why.into()))
     }
 
+    /// The text of a line such as `- text`.
     pub fn item(self) -> Option<&'a str> {
         blocks::item(self.text)
     }
 
+    /// The text of a line such as `2. text`.
     pub fn numbered_item(self) -> Option<&'a str> {
         blocks::numbered_item(self.text)
     }
 
-    /// The rest of the line, if it begins with `name` and a colon.
+    /// Whether the line begins an item of a list, with a bullet or a number.
+    pub(super) fn is_list_item(self) -> bool {
+        self.item().is_some() || self.numbered_item().is_some()
+    }
+
+    /// The value of a line such as `Name: value` or `- Name: value`. The name's case is ignored.
     pub fn after(self, name: &str) -> Option<&'a str> {
-        let (first, rest) = self.item().unwrap_or(self.text).split_once(':')?;
-        first.eq_ignore_ascii_case(name).then(|| rest.trim())
+        let (label, value) = self.item().unwrap_or(self.text).split_once(':')?;
+        label.eq_ignore_ascii_case(name).then(|| value.trim())
     }
 
-    /// The title of a line that begins with `signs`. A draft's title may be empty.
-    pub fn heading(self, signs: &str) -> Option<&'a str> {
-        self.text
-            .strip_prefix(signs)
-            .filter(|title| title.is_empty() || title.starts_with(char::is_whitespace))
-            .map(str::trim)
+    /// The title of a heading that begins with exactly this `marker`, such as `##`. A draft's title
+    /// may be empty.
+    pub fn heading(self, marker: &str) -> Option<&'a str> {
+        let title = self.text.strip_prefix(marker)?;
+        let marker_ends_here = title.is_empty() || title.starts_with(char::is_whitespace);
+        marker_ends_here.then(|| title.trim())
     }
 
+    /// Whether this is the line `Depth: deeper`, which marks an advanced lesson.
     pub fn goes_deeper(self) -> bool {
         self.after("Depth") == Some("deeper")
     }
 
-    /// The links of a lesson's line `Retired`. Without a link, such a line is text, which a stored
-    /// lesson may have.
+    /// The links in a line such as ``Retired: `#/raft?lesson=elect.1` ``. Without a link, such a
+    /// line is text, because lessons that users have stored may contain it.
     pub fn successors(self) -> Option<&'a str> {
         self.after("Retired").filter(|links| links.starts_with("`#/"))
     }
@@ -86,17 +98,21 @@ impl<'a> Line<'a> {
     /// Whether the line gives a lesson of format 2 its structure, and so cannot be a part of a
     /// text.
     pub fn is_structure(self) -> bool {
-        let names =
+        const KEYWORDS: [&str; 8] =
             ["Answer", "Goal", "Hint", "Solution", "Format", "Author", "Explainer", "Search terms"];
-        let is_named = names.iter().any(|name| self.after(name).is_some())
+        if self.is_code {
+            return false;
+        }
+
+        let is_question_or_heading = self.text.starts_with(['>', '#']);
+        let has_keyword = KEYWORDS.iter().any(|keyword| self.after(keyword).is_some())
             || self.goes_deeper()
             || self.successors().is_some();
-        let is_property = self
+        let is_step_property = self
             .item()
-            .and_then(|it| it.split_once(':'))
-            .is_some_and(|it| properties::is_name(it.0));
-        !self.is_code
-            && (self.text.starts_with(['>', '#']) || self.text == FIGURE || is_named || is_property)
+            .and_then(|item| item.split_once(':'))
+            .is_some_and(|(name, _)| properties::is_name(name));
+        is_question_or_heading || self.text == FIGURE || has_keyword || is_step_property
     }
 }
 
@@ -104,28 +120,38 @@ impl<'a> Line<'a> {
 pub struct Lines<'a>(pub &'a [Line<'a>]);
 
 impl<'a> Lines<'a> {
-    /// Skips empty lines, and takes the next line if `read` makes something of it.
+    /// Consumes the next line that is not empty, if `read` accepts it. Returns the line, and what
+    /// `read` made of it.
     pub fn take<T>(&mut self, read: impl Fn(Line<'a>) -> Option<T>) -> Option<(Line<'a>, T)> {
-        let at = self.0.iter().position(|line| !line.text.is_empty())?;
-        let found = (self.0[at], read(self.0[at])?);
-        self.0 = &self.0[at + 1..];
-        Some(found)
+        let index = self.0.iter().position(|line| !line.text.is_empty())?;
+        let line = self.0[index];
+        let value = read(line)?;
+        self.0 = &self.0[index + 1..];
+        Some((line, value))
     }
 
+    /// Consumes the next line that is not empty, whatever it is.
     pub fn any(&mut self) -> Option<Line<'a>> {
         self.take(Some).map(|(line, _)| line)
     }
 
+    /// Consumes the line [`FIGURE`] if it comes next, and returns whether it did.
+    pub(super) fn take_figure_line(&mut self) -> bool {
+        self.take(|line| (line.text == FIGURE).then_some(line)).is_some()
+    }
+
+    /// Whether the next line is empty, or none is left.
     pub fn is_at_empty_line(&self) -> bool {
         self.0.first().is_none_or(|line| line.text.is_empty())
     }
 
-    /// Takes the lines that `belong` to `first`, up to the next empty one, and joins them with
-    /// spaces.
-    pub fn continued(&mut self, first: &str, belong: impl Fn(Line) -> bool) -> String {
+    /// Joins `first` and the lines that continue it with spaces, and consumes those lines. Stops at
+    /// an empty line, or at one that `continues` rejects.
+    pub fn continued(&mut self, first: &str, continues: impl Fn(Line) -> bool) -> String {
         let mut text = String::from(first);
-        while let Some((line, rest)) =
-            self.0.split_first().filter(|(line, _)| !line.text.is_empty() && belong(**line))
+        while let Some((line, rest)) = self.0.split_first()
+            && !line.text.is_empty()
+            && continues(*line)
         {
             text.extend([" ", line.text]);
             self.0 = rest;
@@ -133,19 +159,21 @@ impl<'a> Lines<'a> {
         text
     }
 
-    /// Takes a text of format 2: all lines up to the next one that is structure.
+    /// Consumes a text of format 2: all lines up to the next one that is structure.
     pub fn text(&mut self) -> String {
-        let (text, rest) =
-            self.0.split_at(self.0.iter().take_while(|line| !line.is_structure()).count());
+        let length = self.0.iter().take_while(|line| !line.is_structure()).count();
+        let (taken, rest) = self.0.split_at(length);
         self.0 = rest;
-        text.iter().map(|line| line.whole).collect::<Vec<_>>().join("\n").trim().into()
+        let lines: Vec<&str> = taken.iter().map(|line| line.whole).collect();
+        lines.join("\n").trim().into()
     }
 }
 
-/// Splits a line where a backslash keeps it from being read as markup: before its first sign of
-/// punctuation.
-pub fn at_first_sign(text: &str) -> (&str, &str) {
-    text.split_at(text.find(|letter: char| letter.is_ascii_punctuation()).unwrap_or(text.len()))
+/// Splits a line before its first punctuation mark. A backslash there keeps the line from being
+/// read as markup.
+pub fn split_at_punctuation(text: &str) -> (&str, &str) {
+    let offset = text.find(|letter: char| letter.is_ascii_punctuation()).unwrap_or(text.len());
+    text.split_at(offset)
 }
 
 /// Whether a text may begin with a list. A step's may not, because its run and its answers are
@@ -156,31 +184,41 @@ pub enum Start {
     NoList,
 }
 
-/// A text, as it must be written to be read as that.
+/// Prepares an author's text for the file, so that none of its lines is read as structure. Also
+/// closes a block of code that was left open.
 pub fn escaped(text: &str, start: Start) -> String {
     let mut lines = lines_of(text.trim());
-    let missing_fence = mark_code(&mut lines).is_err().then(|| FENCE.to_string());
-    let written = |line: &Line| {
-        let begins_list = line.number == 1 && line.item().or(line.numbered_item()).is_some();
-        if begins_list && start == Start::NoList {
-            with_backslash(line.whole, at_first_sign(line.whole).0.len())
+    let has_unclosed_code = mark_code(&mut lines).is_err();
+
+    let mut written = Vec::new();
+    for line in lines {
+        let begins_with_list = line.number == 1 && line.is_list_item();
+        if begins_with_list && start == Start::NoList {
+            written.push(escape_first_punctuation(line.whole));
         } else if line.is_structure() {
-            escaped_structure(*line)
+            written.push(escape_structure(line));
         } else {
-            line.whole.into()
+            written.push(line.whole.into());
         }
-    };
-    lines.iter().map(written).chain(missing_fence).collect::<Vec<_>>().join("\n")
+    }
+    if has_unclosed_code {
+        written.push(FENCE.into());
+    }
+    written.join("\n")
 }
 
-/// An item such as “- Run: …” gets its backslash before the colon, so that it stays an item.
-fn escaped_structure(line: Line) -> String {
-    let colon = if line.item().is_some() { line.whole.find(':') } else { None };
-    with_backslash(line.whole, colon.unwrap_or(at_first_sign(line.whole).0.len()))
+fn escape_structure(line: Line) -> String {
+    // An item such as “- Run: …” gets its backslash before the colon, so that it stays an item.
+    if line.item().is_some()
+        && let Some((name, value)) = line.whole.split_once(':')
+    {
+        return format!("{name}\\:{value}");
+    }
+    escape_first_punctuation(line.whole)
 }
 
-fn with_backslash(text: &str, at: usize) -> String {
-    let (before, after) = text.split_at(at);
+fn escape_first_punctuation(text: &str) -> String {
+    let (before, after) = split_at_punctuation(text);
     format!("{before}\\{after}")
 }
 
@@ -190,10 +228,12 @@ pub fn unescaped(text: &str) -> String {
     let mut lines = lines_of(text);
     // A fence that is never closed is reported when the whole file is read.
     let _ = mark_code(&mut lines);
-    let as_typed = |line: &Line| {
+
+    let mut typed = Vec::new();
+    for line in lines {
         let bare = line.whole.replacen('\\', "", 1);
-        let needed_backslash = Line { text: bare.trim(), whole: &bare, ..*line }.is_structure();
-        if needed_backslash { bare } else { line.whole.into() }
-    };
-    lines.iter().map(as_typed).collect::<Vec<_>>().join("\n")
+        let needed_backslash = Line { text: bare.trim(), whole: &bare, ..line }.is_structure();
+        typed.push(if needed_backslash { bare } else { line.whole.into() });
+    }
+    typed.join("\n")
 }

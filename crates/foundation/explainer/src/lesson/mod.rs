@@ -1,5 +1,15 @@
-//! Lessons. They are Markdown files in a topic's folder `lessons/`; `docs/lessons.md` has the
-//! format.
+//! Lessons, which explain a simulation step by step. They are Markdown files; `docs/lessons.md` has
+//! the format.
+//!
+//! A [`Lesson`] is a list of [`Step`]s. Each step plays a piece of a simulation run and explains
+//! it. It may first ask the reader to predict a *readout* (a metric of the run), or set a task to
+//! solve with its controls. The simulation computes the right answer; the file never states it.
+//!
+//! *Built-in* lessons are in a topic's folder `lessons/`, and are also the chapters of that topic's
+//! article. A teacher's [`own`] lesson is stored in a link.
+//!
+//! [`parse`] turns Markdown into an editable [`draft`], [`write()`] turns it back, and [`verify()`]
+//! runs the steps to find the mistakes that parsing cannot.
 
 pub mod authoring;
 mod built_in;
@@ -64,21 +74,23 @@ pub struct Lesson {
     /// Terms that people search for, separated by commas. The lesson's titles and texts are
     /// searched anyway.
     pub terms: &'static str,
-    /// Set if the lesson is not one of ours.
+    /// Set for a teacher's own lesson, and `None` for a built-in one.
     pub own: Option<Own>,
     pub steps: &'static [Step],
-    /// The text before the first step. It has no number, and may be empty, like the next two.
+    /// The text before the first step. It may be empty, like the next two.
     pub opening: &'static str,
     /// The section “What to remember”.
     pub recap: &'static str,
     /// The section “In real systems”.
     pub in_practice: &'static str,
+    /// The headings of these two sections, which an author may have translated.
     pub recap_title: &'static str,
     pub in_practice_title: &'static str,
     /// The language tag of the lesson's words; empty if the lesson names none.
     pub language: &'static str,
     pub depth: Depth,
-    /// The line `Retired`: links to where the lesson's subject is now taught.
+    /// Empty unless the lesson is retired. Then these are the links to where its subject is now
+    /// taught.
     pub successors: &'static [String],
 }
 
@@ -87,12 +99,12 @@ pub struct Lesson {
 pub enum Depth {
     #[default]
     Main,
-    /// The lesson has a page of its own, which the article offers after its recap.
+    /// An advanced lesson. It has a page of its own, to which the article links after its recap.
     Deeper,
 }
 
-/// The lesson that a link or an embed opens if it names none. A lesson with the number 0 was put
-/// before released ones, so it is not that lesson.
+/// The lesson that a link or an embed opens if it names none. An introduction is skipped: it was
+/// added in front of released lessons, and old links must open the same lesson as before.
 pub fn default_of(lessons: &[Lesson]) -> Option<&Lesson> {
     lessons.iter().find(|lesson| !lesson.is_introduction()).or(lessons.first())
 }
@@ -104,7 +116,7 @@ pub struct Own {
     pub author: &'static str,
     /// The Markdown.
     pub text: &'static str,
-    /// The same text as it travels in links.
+    /// The same text, compressed for links.
     pub packed: &'static str,
 }
 
@@ -121,21 +133,22 @@ pub struct Step {
     /// answer. `[words](server-6)` links to an element of the picture; `{moved}` is the value of a
     /// readout at the end of the step.
     pub text: &'static str,
-    /// The slug of the step's explainer. A step without a run has that of a neighbour, because a
-    /// page always holds a run.
+    /// The slug of the step's topic. A step without a run borrows that of a neighbouring step,
+    /// because the page always has some run loaded.
     pub topic: &'static str,
     /// The step's settings and actions, in URL fragment syntax.
     pub state: &'static str,
     /// The simulation time at which the step's playback stops. 0 means that the step is not
     /// animated.
     pub until: Micros,
+    /// The question that the reader answers before the step plays.
     pub ask: Option<Predict>,
     /// The keys of checks that fail in this step on purpose.
     pub breaks: &'static [&'static str],
     /// The keys of the charts that the step shows. The charts take the lower half of the picture
     /// area.
     pub charts: &'static [&'static str],
-    /// The keys of optional parts of the picture (`Drawing::PARTS`) to draw.
+    /// The keys of the picture's optional layers (`Drawing::PARTS`) to draw.
     pub parts: &'static [&'static str],
     pub picture: Picture,
     pub fact: Fact,
@@ -151,8 +164,8 @@ pub enum StepKind {
     /// A run, with words by the lesson's author.
     #[default]
     Run,
-    /// One of our steps, unchanged, in a teacher's lesson. No file can say so: only
-    /// `DraftStep::resolved` does.
+    /// An unchanged built-in step in a teacher's lesson. A file cannot claim this kind: only
+    /// `DraftStep::resolved` sets it.
     BuiltIn,
     /// A slide with a large title, and perhaps a few words under it.
     Title,
@@ -171,8 +184,8 @@ impl StepKind {
     }
 }
 
-/// A step's optional properties for the article, Explore and the presenter's window. Each string
-/// may be empty.
+/// A step's optional properties, mostly for the article and for presenting. Each string may be
+/// empty.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StepMetadata {
     /// The label of the button that plays the step again.
@@ -182,29 +195,30 @@ pub struct StepMetadata {
     /// What the projector shows under the picture, in place of the question. It may have several
     /// lines.
     pub slide: String,
-    /// The step is read after the one with this number, so that a new step renumbers no released
-    /// one.
+    /// Places the step after the one with this number, or first for 0. So a new step can be added
+    /// at the end of the file, where it renumbers no step that released links name.
     pub follows: Option<usize>,
     /// Has no effect. Stored lessons may have this line, and keep it.
     pub scenario: String,
-    /// The step's last picture stands for its lesson. These are the left, top, right and bottom
-    /// edges of the part to show, in per cent.
+    /// Set if the step's last picture is its lesson's thumbnail: the left, top, right and bottom
+    /// edges of the crop, in per cent.
     pub thumbnail: Option<[u8; 4]>,
     pub article_mode: ArticleMode,
-    /// Nothing leads to the step, but it keeps its number and its address.
+    /// A retired step is left out of its lesson, but keeps its number, and links to it still work.
     pub is_retired: bool,
     /// The lines `Guess`, `Guess from` and `Guess reply`, which `Variation` reads.
     pub guess: String,
     pub guess_from: String,
     pub guess_reply: String,
-    /// The lines `Not yet`: a condition, and what the reader is told whose run meets it but misses
-    /// the task's goal. A line without a condition is the last resort.
+    /// Feedback for a reader who misses the task's goal, from the lines `Not yet`: a condition, and
+    /// the text to show if the reader's run meets it. The fallback has an empty condition.
     pub not_yet: Vec<(String, String)>,
 }
 
 /// Which picture a lesson's step shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Picture {
+    /// The topic's main picture.
     #[default]
     Stage,
     /// The explainer's second picture, such as a sequence diagram.
@@ -247,8 +261,9 @@ pub struct Predict {
     /// The answers to choose from, each with its label and its value. If there are none, the reader
     /// types a number.
     pub options: &'static [(&'static str, f64)],
-    /// For each option, what the reader is told who chooses it. It may be empty.
+    /// For each option, the feedback for a reader who chooses it. It may be empty.
     pub remarks: &'static [&'static str],
+    /// The key of the readout that is the answer.
     pub readout: &'static str,
     /// How to read and judge a typed answer. `None`: the answer is a plain number, and right if it
     /// is off by at most 15%.
@@ -292,25 +307,27 @@ impl Step {
         Attempt::new(self.link(), self.until)
     }
 
-    /// The run with the solution of the step's task.
+    /// The step's run with the solution of its task applied.
     pub fn solution(&self, entry: &crate::Entry) -> Option<Attempt> {
         self.with_moves(entry, &self.task.as_ref()?.solution)
     }
 
-    /// The step's run after these settings and actions.
+    /// The step's run after some moves: settings such as `burst=9`, and actions such as `crash(2)`.
+    /// `None` if one of them is impossible.
     pub fn with_moves(&self, entry: &crate::Entry, moves: &[String]) -> Option<Attempt> {
+        let allow_any_move = |_: &mut dyn crate::Player, _: &str| Ok(());
         self.attempt()
-            .after_moves(moves, entry, &self.controls, self.after_action, &|_, _| Ok(()))
+            .after_moves(moves, entry, &self.controls, self.after_action, &allow_any_move)
             .ok()
     }
 
     /// The question or the task; empty if the step has neither.
     pub fn prompt(&self) -> &str {
-        self.ask
-            .as_ref()
-            .map(|ask| ask.question)
-            .or(self.task.as_ref().map(|task| &*task.text))
-            .unwrap_or_default()
+        match (&self.ask, &self.task) {
+            (Some(ask), _) => ask.question,
+            (None, Some(task)) => &task.text,
+            (None, None) => "",
+        }
     }
 
     /// The texts before and after the step's figure.
@@ -323,9 +340,10 @@ impl Step {
     }
 }
 
-/// A step's run may be a pasted link to a lesson. Only the run counts.
+/// The link to a step's run. An author may have pasted a link to a whole lesson as the run, so
+/// everything that opens a lesson is removed.
 fn run_link(topic: &str, state: &str) -> Link {
-    let mut link = link::parse(&format!("#/{topic}?{state}")).0;
+    let (mut link, _complaints) = link::parse(&format!("#/{topic}?{state}"));
     own::take_text(&mut link);
     Link { lesson: None, back: None, ..link }
 }
@@ -335,7 +353,7 @@ impl Lesson {
         self.file.starts_with("00-")
     }
 
-    /// A retired lesson is on no list, but its addresses work.
+    /// A retired lesson is on no list, but links to it still work.
     pub fn is_retired(&self) -> bool {
         !self.successors.is_empty()
     }
@@ -347,23 +365,30 @@ impl Lesson {
         order
     }
 
-    /// The indexes of the reading order for somebody at the step `current`, which is among them
-    /// even if it is retired.
+    /// The steps' indexes in reading order, for a reader who is at the step `current`. That step is
+    /// included even if it is retired.
     pub fn order_around(&self, current: usize) -> Vec<usize> {
-        let steps = self.order_of_all().into_iter();
-        steps
+        self.order_of_all()
+            .into_iter()
             .filter(|(index, step)| *index == current || !step.metadata.is_retired)
             .map(|(index, _)| index)
             .collect()
     }
 
+    /// All steps with their indexes, in the order of the file unless a line `Follows` moves one.
     fn order_of_all(&self) -> Vec<(usize, &'static Step)> {
         let mut order: Vec<(usize, &Step)> = Vec::new();
         for (index, step) in self.steps.iter().enumerate() {
-            let after = |number| {
-                order.iter().position(|(index, _)| index + 1 == number).map_or(0, |place| place + 1)
+            let place = match step.metadata.follows {
+                Some(number) => {
+                    // Steps are numbered from 1, so `Follows: 0` finds none, and the step goes
+                    // first.
+                    let predecessor = order.iter().position(|(earlier, _)| earlier + 1 == number);
+                    predecessor.map_or(0, |place| place + 1)
+                }
+                None => order.len(),
             };
-            order.insert(step.metadata.follows.map_or(order.len(), after), (index, step));
+            order.insert(place, (index, step));
         }
         order
     }
@@ -386,23 +411,21 @@ impl Lesson {
     /// The link that opens a step, counted from 0, and names no run of its own.
     pub fn link(&self, step: usize) -> Link {
         let slug = self.steps.get(step).map_or("", |step| step.topic).into();
-        let parts: Vec<_> = self
-            .own
-            .map(|own| (own::KEY.to_string(), own.packed.to_string()))
-            .into_iter()
-            .collect();
+        let parts = match self.own {
+            Some(own) => vec![(own::KEY.to_string(), own.packed.to_string())],
+            None => Vec::new(),
+        };
         Link { slug, parts, lesson: Some((self.slug.into(), step + 1)), ..Link::default() }
     }
 
-    /// Says whose words these are, if they are not ours.
+    /// Credits the author of a teacher's lesson. `None` for a built-in lesson.
     pub fn byline(&self) -> Option<String> {
-        let author = Some(self.own?.author)
-            .filter(|name| !name.is_empty())
-            .unwrap_or("this lesson’s author");
+        let name = self.own?.author;
+        let author = if name.is_empty() { "this lesson’s author" } else { name };
         Some(format!("Words by {author}, not by Moving Parts."))
     }
 
-    /// Says whose words a step has, if the lesson is not ours.
+    /// Credits the author of one step of a teacher's lesson. `None` in a built-in lesson.
     pub fn byline_of(&self, step: &Step) -> Option<String> {
         match step.kind {
             StepKind::BuiltIn => {

@@ -1,4 +1,7 @@
-//! What a topic's article shows of its lessons, and on which page.
+//! How a topic's lessons make up its article, a scrolling page with one chapter for each lesson.
+//!
+//! The article opens with the lesson “In short”, and goes on with the main chapters. Advanced
+//! (“deeper”) chapters have pages of their own.
 
 use super::{Depth, Lesson, Step};
 
@@ -8,11 +11,12 @@ const IN_SHORT: &str = "in-short";
 /// How a step appears in an article. The step's `Article` property sets it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ArticleMode {
-    /// A question stands in the prose, and its answer under the figure.
+    /// A question is part of the prose, and its answer is under the figure.
     #[default]
     Whole,
-    /// Only the sentences that lead up to the question are told.
+    /// Only the sentences that lead up to the question are shown.
     NoQuestion,
+    /// The article leaves the step out.
     Skipped,
 }
 
@@ -20,7 +24,7 @@ impl ArticleMode {
     pub const ALL: [ArticleMode; 3] =
         [ArticleMode::Whole, ArticleMode::NoQuestion, ArticleMode::Skipped];
 
-    /// As a lesson's file has it.
+    /// The value of the line `Article:` in a lesson's file.
     pub fn word(self) -> &'static str {
         match self {
             ArticleMode::Whole => "",
@@ -30,11 +34,13 @@ impl ArticleMode {
     }
 }
 
+/// A topic's lessons, grouped by their place in its article.
 #[derive(Clone, Copy)]
 pub struct Outline {
-    /// It is the last lesson, so that step by step it sums up, and gives no prediction away.
+    /// The article's first screen. It is the last of the lessons, so that for a reader who goes
+    /// step by step, it is a summary, and gives no answer away.
     pub in_short: Option<&'static Lesson>,
-    /// The chapters of the main way.
+    /// The chapters on the article's main page.
     pub main: &'static [Lesson],
     /// The chapters with pages of their own, including the retired ones.
     pub deeper: &'static [Lesson],
@@ -46,8 +52,8 @@ impl Outline {
             Some((last, others)) if last.is_in_short() => (Some(last), others),
             _ => (None, lessons),
         };
-        let (main, deeper) =
-            chapters.split_at(chapters.iter().take_while(|it| it.depth == Depth::Main).count());
+        let main_count = chapters.iter().take_while(|lesson| lesson.depth == Depth::Main).count();
+        let (main, deeper) = chapters.split_at(main_count);
         Outline { in_short, main, deeper }
     }
 
@@ -55,12 +61,12 @@ impl Outline {
         self.main.iter().chain(self.deeper)
     }
 
-    /// The deeper chapters that readers are offered.
+    /// The deeper chapters to which the article links.
     pub fn offered(self) -> impl Iterator<Item = &'static Lesson> {
         self.deeper.iter().filter(|lesson| !lesson.is_retired())
     }
 
-    /// The figures of the main way, with that of the first screen.
+    /// The number of figures on the main page: one for the first screen, and one for each step.
     pub fn figures(self) -> usize {
         1 + self.main.iter().map(|lesson| lesson.told_steps().len()).sum::<usize>()
     }
@@ -78,15 +84,19 @@ impl Lesson {
 }
 
 impl Step {
+    /// Whether the article shows this step.
     pub fn is_told(&self) -> bool {
         self.metadata.article_mode != ArticleMode::Skipped && !self.metadata.is_retired
     }
 
-    /// What the article has of the question or the task.
+    /// As much of the question or the task as the article shows.
     pub fn told_prompt(&self) -> &str {
-        match &self.ask {
-            Some(ask) if self.metadata.article_mode == ArticleMode::NoQuestion => ask.parts().0,
-            _ => self.prompt(),
+        if let Some(ask) = &self.ask
+            && self.metadata.article_mode == ArticleMode::NoQuestion
+        {
+            let (introduction, _question) = ask.parts();
+            return introduction;
         }
+        self.prompt()
     }
 }

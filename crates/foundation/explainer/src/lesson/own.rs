@@ -1,20 +1,23 @@
-//! A teacher's own lesson: its limits, and how it travels in a link, as in
-//! `#/raft?lesson=own.2&lesson-text=…`.
+//! A lesson that a teacher has written, as opposed to a built-in one. There is no server to store
+//! it, so its Markdown is a parameter of its link: `#/raft?lesson=own.2&lesson-text=…`.
+//!
+//! Opening such a lesson takes three calls: [`read`] parses it and checks its limits, [`resolve`]
+//! fills in the built-in steps to which it refers, and [`publish`] makes the final `Lesson`.
 
-use super::draft::{Draft, Guesses, LineError};
+use super::draft::{Draft, DraftStep, Guesses, LineError};
 use super::{Lesson, Own, parse};
 use crate::Entry;
 use link::Link;
 use sim::decimal::grouped;
 
-/// The part of a link that holds the Markdown, plain or `link::packed`.
+/// The link's parameter that holds the Markdown, plain or compressed by `link::packed`.
 pub const KEY: &str = "lesson-text";
 /// The name of such a lesson in links.
 pub const SLUG: &str = "own";
 
 pub const MOST_BYTES: usize = 160_000;
 pub const MOST_STEPS: usize = 80;
-/// The answers have the keys 1 to 4, and a place on the screen for that many.
+/// Answers are chosen with the keyboard's keys 1 to 4, and the screen has room for that many.
 pub const MOST_CHOICES: usize = 4;
 pub const MOST_CONTROLS: usize = 4;
 
@@ -25,8 +28,8 @@ pub fn take_text(link: &mut Link) -> Option<String> {
     text
 }
 
-/// The link to a step of the lesson in `text`, counted from 0. It names no explainer, because the
-/// step does.
+/// The link to a step of the lesson in `text`, counted from 0. It names no topic, because the step
+/// does.
 pub fn link(text: &str, step: usize) -> Link {
     Link {
         parts: vec![(KEY.into(), text.into())],
@@ -38,74 +41,72 @@ pub fn link(text: &str, step: usize) -> Link {
 /// Refuses a text that is too long to be a lesson.
 pub fn check_size(bytes: usize) -> Result<(), String> {
     if bytes <= MOST_BYTES {
-        Ok(())
-    } else {
-        Err(format!(
-            "a lesson may have {} bytes, and this one has {}; split it into two",
-            grouped(MOST_BYTES as i64),
-            grouped(bytes as i64)
-        ))
+        return Ok(());
     }
+    let limit = grouped(MOST_BYTES as i64);
+    let size = grouped(bytes as i64);
+    Err(format!("a lesson may have {limit} bytes, and this one has {size}; split it into two"))
 }
 
 /// Everything that keeps a draft from being shown, as far as that can be known without running it.
+/// `explainers` are the slugs of the topics that exist.
 pub fn faults(draft: &Draft, explainers: &[&str]) -> Vec<LineError> {
-    let mut all = draft.unfinished();
-    let around = super::faults_without_run(&[&draft.opening, &draft.recap, &draft.in_practice]);
-    all.extend(around.into_iter().map(|why| (1, why)));
-    if let Some(step) = draft.steps.get(MOST_STEPS) {
-        all.push((
-            step.line,
-            format!("a lesson may have {MOST_STEPS} steps; begin another lesson here"),
-        ));
+    let mut errors = draft.unfinished();
+    for why in super::faults_without_run(&[&draft.opening, &draft.recap, &draft.in_practice]) {
+        errors.push((1, why));
+    }
+    if let Some(first_excess) = draft.steps.get(MOST_STEPS) {
+        let why = format!("a lesson may have {MOST_STEPS} steps; begin another lesson here");
+        errors.push((first_excess.line, why));
     }
     for step in &draft.steps {
-        if !step.has_run() {
-            let of_text = super::faults_without_run(&[&step.text, &step.metadata.notes]);
-            all.extend(of_text.into_iter().map(|why| (step.line, why)));
-        } else if !explainers.contains(&&*step.topic) {
-            let name = link::shorten(&step.topic);
-            all.push((
-                step.line,
-                format!("there is no explainer “{name}”: there are {}", explainers.join(", ")),
-            ));
-        }
-        if step.controls.len() > MOST_CONTROLS {
-            all.push((
-                step.line,
-                format!("a step may have {MOST_CONTROLS} controls; remove the others"),
-            ));
-        }
-        if let Some(choice) =
-            step.question.as_ref().and_then(|question| question.choices.get(MOST_CHOICES))
-        {
-            all.push((
-                choice.line,
-                format!("a question may have {MOST_CHOICES} answers; remove this one"),
-            ));
-        }
+        errors.extend(faults_of_step(step, explainers));
     }
-    all
+    errors
 }
 
-/// Reads a finished lesson, or names its first mistake. A run that names no explainer is one of
-/// `topic`. Load the lessons of the steps' explainers next, and call `resolve`.
+fn faults_of_step(step: &DraftStep, explainers: &[&str]) -> Vec<LineError> {
+    let mut errors = Vec::new();
+    if !step.has_run() {
+        for why in super::faults_without_run(&[&step.text, &step.metadata.notes]) {
+            errors.push((step.line, why));
+        }
+    } else if !explainers.contains(&step.topic.as_str()) {
+        let name = link::shorten(&step.topic);
+        let why = format!("there is no explainer “{name}”: there are {}", explainers.join(", "));
+        errors.push((step.line, why));
+    }
+
+    if step.controls.len() > MOST_CONTROLS {
+        let why = format!("a step may have {MOST_CONTROLS} controls; remove the others");
+        errors.push((step.line, why));
+    }
+    if let Some(question) = &step.question
+        && let Some(first_excess) = question.choices.get(MOST_CHOICES)
+    {
+        let why = format!("a question may have {MOST_CHOICES} answers; remove this one");
+        errors.push((first_excess.line, why));
+    }
+    errors
+}
+
+/// Reads a finished lesson, or names its first mistake. A run that names no topic is one of
+/// `topic`. Next, load the built-in lessons of the steps' topics, and call `resolve`.
 pub fn read(text: &str, topic: &str, explainers: &[&str]) -> Result<Draft, LineError> {
     check_size(text.len()).map_err(|why| (1, why))?;
     let mut draft = parse(text, topic)?;
-    lend_topics(&mut draft, explainers.first().copied().unwrap_or_default());
-    faults(&draft, explainers).into_iter().next().map_or(Ok(draft), Err)
+    assign_topics_to_slides(&mut draft, explainers.first().copied().unwrap_or_default());
+    match faults(&draft, explainers).into_iter().next() {
+        Some(error) => Err(error),
+        None => Ok(draft),
+    }
 }
 
-/// Gives each step without a run the explainer of the next one that has a run, or else of the last
-/// one.
-fn lend_topics(draft: &mut Draft, fallback: &str) {
-    let mut topic = draft
-        .steps
-        .iter()
-        .rfind(|step| step.has_run())
-        .map_or(fallback, |step| &step.topic)
-        .to_string();
+/// The page always has some run loaded, so a slide without a run needs a topic, too. It gets that
+/// of the next step with a run, or else of the last such step, or else `fallback`.
+fn assign_topics_to_slides(draft: &mut Draft, fallback: &str) {
+    let last_with_run = draft.steps.iter().rfind(|step| step.has_run());
+    let mut topic = last_with_run.map_or(fallback, |step| &step.topic).to_string();
     for step in draft.steps.iter_mut().rev() {
         if step.has_run() {
             topic.clone_from(&step.topic);
@@ -115,8 +116,8 @@ fn lend_topics(draft: &mut Draft, fallback: &str) {
     }
 }
 
-/// Puts in the built-in steps to which a draft refers. `entries` are its explainers, with their
-/// lessons.
+/// Fills in the built-in steps to which a draft refers. `entries` are its topics, with their
+/// lessons loaded.
 pub fn resolve(mut draft: Draft, entries: &[&Entry]) -> Result<Draft, LineError> {
     for step in &mut draft.steps {
         *step = step.resolved(entries).map_err(|why| (step.line, why))?;

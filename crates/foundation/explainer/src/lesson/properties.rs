@@ -1,162 +1,191 @@
-//! The list under a step's title: its run, what it shows, and its controls.
+//! Parses the properties of a lesson's step, which are the list under its title:
+//!
+//! ```text
+//! - Run: `#/rate-limiting?rate=3`
+//! - Until: 2.75s
+//! - Figure: `good` requests have passed
+//! - Control: `rate=1..8` Requests a second
+//! ```
+//!
+//! `docs/lessons.md` says what each property means.
 
 use super::draft::DraftStep;
-use super::{ArticleMode, Control, Fact, Picture, StepKind};
+use super::{ArticleMode, Control, Fact, Picture, StepKind, StepMetadata};
 use sim::{Micros, SECOND};
 
-/// The line that stands for one of our steps, in place of `Run`.
+/// The property that refers to a step of a built-in lesson, in place of `Run`.
 pub const BUILT_IN: &str = "Built-in step";
-const NAMES: [&str; 16] = [
-    "Run",
-    "Until",
-    "Figure",
-    "Check",
-    "Breaks",
-    "Charts",
-    "Parts",
-    "Picture",
-    "Control",
-    "After an action",
-    "Replay",
-    "Notes",
-    "Follows",
-    "Scenario",
-    "Thumbnail",
-    BUILT_IN,
-];
-/// How many of the names format 1 has.
-const IN_FORMAT_1: usize = 8;
-/// Names that count only in the list under a step's title. Elsewhere, a stored lesson may have “-
-/// Article: …” as text.
+/// The properties that every version of the format has.
+const SINCE_FORMAT_1: [&str; 8] =
+    ["Run", "Until", "Figure", "Check", "Breaks", "Charts", "Parts", "Picture"];
+/// The properties that format 2 has added.
+const SINCE_FORMAT_2: [&str; 8] =
+    ["Control", "After an action", "Replay", "Notes", "Follows", "Scenario", "Thumbnail", BUILT_IN];
+/// Further properties of format 2, which count only in the list under a step's title. Anywhere
+/// else, they are text, because lessons that users have stored may contain such lines.
 const ONLY_IN_LIST: [&str; 8] =
     ["Slide", "Layout", "Not yet", "Article", "Guess", "Guess from", "Guess reply", "Retired"];
 
-/// Whether the line has prose, which may go on in the next line.
+/// Whether a property's value is prose, which may go on in the next line. `name` is in lower case.
 pub fn may_wrap(name: &str) -> bool {
     matches!(name, "notes" | "slide" | "not yet" | "guess" | "guess reply")
 }
 
+/// Whether a list item with this name is a property wherever it is, and so is never text.
 pub fn is_name(name: &str) -> bool {
-    NAMES.iter().any(|known| known.eq_ignore_ascii_case(name))
+    is_among(name, &SINCE_FORMAT_1) || is_among(name, &SINCE_FORMAT_2)
 }
 
 pub fn needs_format_2(name: &str) -> bool {
-    NAMES[IN_FORMAT_1..].iter().chain(&ONLY_IN_LIST).any(|known| known.eq_ignore_ascii_case(name))
+    is_among(name, &SINCE_FORMAT_2) || is_among(name, &ONLY_IN_LIST)
 }
 
-/// Applies a line of the list under a step's title.
+fn is_among(name: &str, properties: &[&str]) -> bool {
+    properties.iter().any(|property| property.eq_ignore_ascii_case(name))
+}
+
+/// Applies the line `- name: value` to a step. `name` is in lower case.
 pub fn set(step: &mut DraftStep, name: &str, value: &str) -> Result<(), String> {
     match name {
-        "run" if value.eq_ignore_ascii_case("none") => step.kind = StepKind::Text,
-        "built-in step" => {
-            let how = "paste the link to one of our steps, such as `#/raft?lesson=elect.2`";
-            let (topic, query) = topic_and_query(value.trim_matches(['`', '<', '>']));
-            let (link, _) = link::parse(&format!("#/?{query}"));
-            step.reference = Some(link.lesson.filter(|_| !topic.is_empty()).ok_or(how)?);
-            step.topic = topic.into();
-        }
-        "run" => {
-            let (topic, state) = topic_and_query(value.trim_matches(['`', '<', '>']));
-            if !topic.is_empty() {
-                step.topic = topic.into();
-            } else if step.topic.is_empty() {
-                return Err("this run names no explainer; paste the whole link, such as \
-                            `#/raft?servers=5`"
-                    .into());
-            }
-            step.state = state.into();
-        }
-        "until" => step.until = moment(value)?,
+        "run" => set_run(step, value)?,
+        "built-in step" => set_reference(step, value)?,
+        "layout" => step.kind = read_layout(step, value)?,
+        "until" => step.until = read_time(value)?,
+        "after an action" => step.after_action = Some(read_time(value)?),
         "figure" | "check" if step.fact != Fact::Auto => {
             return Err("a step shows a readout or a check, not both".into());
         }
-        "figure" if value.eq_ignore_ascii_case("none") => step.fact = Fact::None,
-        "figure" => {
-            step.fact = match key_and_rest(value)
-                .ok_or("write the readout’s name between ` signs, or “none”")?
-            {
-                (key, "") => Fact::Readout(key.into()),
-                (key, label) => Fact::Named(key.into(), label.into()),
-            }
-        }
+        "figure" => step.fact = read_readout(value)?,
         "check" => step.fact = Fact::Check(value.trim_matches('`').into()),
-        "breaks" => step.breaks = keys(value),
-        "charts" => step.charts = keys(value),
-        "parts" => step.parts = keys(value),
+        "breaks" => step.breaks = split_list(value),
+        "charts" => step.charts = split_list(value),
+        "parts" => step.parts = split_list(value),
         "picture" if value.eq_ignore_ascii_case("diagram") => step.picture = Picture::Diagram,
         "picture" => {
-            return Err(
-                "write “Picture: diagram” for the second picture, or leave the line out".into()
-            );
+            let how = "write “Picture: diagram” for the second picture, or leave the line out";
+            return Err(how.into());
         }
         "control" => {
             let (target, label) =
                 key_and_rest(value).ok_or("write a setting or an action between ` signs")?;
             step.controls.push(Control { target: target.into(), label: label.into() });
         }
-        "after an action" => step.after_action = Some(moment(value)?),
-        "replay" => step.metadata.replay = value.into(),
-        "notes" if step.metadata.notes.is_empty() => step.metadata.notes = value.into(),
-        "notes" => step.metadata.notes.extend(["\n\n", value]),
-        "slide" if step.metadata.slide.is_empty() => step.metadata.slide = value.into(),
-        "slide" => step.metadata.slide.extend(["\n", value]),
-        "layout" => {
-            step.kind = match (step.has_run(), value.to_ascii_lowercase().as_str()) {
-                (false, "title") => StepKind::Title,
-                (false, "text") => StepKind::Text,
-                _ => {
-                    return Err("write “Layout: title” or “Layout: text” below the line “Run: \
-                                none”"
-                        .into());
-                }
-            }
-        }
+        _ => set_metadata(&mut step.metadata, name, value)?,
+    }
+    Ok(())
+}
+
+fn set_metadata(metadata: &mut StepMetadata, name: &str, value: &str) -> Result<(), String> {
+    match name {
+        "replay" => metadata.replay = value.into(),
+        "notes" => append(&mut metadata.notes, "\n\n", value),
+        "slide" => append(&mut metadata.slide, "\n", value),
         "follows" => {
-            step.metadata.follows = Some(value.parse().map_err(|_| "write the number of a step")?)
+            let number = value.parse().map_err(|_| "write the number of a step")?;
+            metadata.follows = Some(number);
         }
-        "scenario" => step.metadata.scenario = value.into(),
+        "scenario" => metadata.scenario = value.into(),
         "thumbnail" => {
             let how =
                 "write the left, top, right and bottom edges in per cent, such as 0 0 100 100";
-            step.metadata.thumbnail = Some(edges(value).ok_or(how)?);
+            metadata.thumbnail = Some(read_edges(value).ok_or(how)?);
         }
         "not yet" => {
-            let (condition, words) = key_and_rest(value).unwrap_or(("", value));
-            if words.is_empty() {
-                return Err(
-                    "write what the reader is told, after the condition if there is one".into()
-                );
+            let (condition, feedback) = key_and_rest(value).unwrap_or(("", value));
+            if feedback.is_empty() {
+                let how = "write what the reader is told, after the condition if there is one";
+                return Err(how.into());
             }
-            step.metadata.not_yet.push((condition.into(), words.into()));
+            metadata.not_yet.push((condition.into(), feedback.into()));
         }
         "article" => {
-            let article_mode = ArticleMode::ALL
-                .into_iter()
-                .find(|article_mode| article_mode.word().eq_ignore_ascii_case(value));
-            step.metadata.article_mode =
-                article_mode.ok_or("write “Article: skip” or “Article: no question”")?;
+            let mode =
+                ArticleMode::ALL.into_iter().find(|mode| mode.word().eq_ignore_ascii_case(value));
+            metadata.article_mode =
+                mode.ok_or("write “Article: skip” or “Article: no question”")?;
         }
-        "retired" if value.eq_ignore_ascii_case("yes") => step.metadata.is_retired = true,
+        "retired" if value.eq_ignore_ascii_case("yes") => metadata.is_retired = true,
         "retired" => return Err("write “Retired: yes”, or remove the line".into()),
-        "guess" => step.metadata.guess = value.into(),
-        "guess from" => step.metadata.guess_from = value.into(),
-        "guess reply" => step.metadata.guess_reply = value.into(),
+        "guess" => metadata.guess = value.into(),
+        "guess from" => metadata.guess_from = value.into(),
+        "guess reply" => metadata.guess_reply = value.into(),
         _ => {
-            let known = [&NAMES[..], &ONLY_IN_LIST].concat().join(", ");
-            return Err(format!(
-                "a step has no line “{}”: the lines are {known}",
-                link::shorten(name)
-            ));
+            let name = link::shorten(name);
+            let properties =
+                [SINCE_FORMAT_1, SINCE_FORMAT_2, ONLY_IN_LIST].as_flattened().join(", ");
+            return Err(format!("a step has no line “{name}”: the lines are {properties}"));
         }
     }
     Ok(())
 }
 
-/// A run may be given as a whole link. If it is not, its explainer is empty.
-fn topic_and_query(run: &str) -> (&str, &str) {
-    match run.split_once("#/") {
-        Some((_, link)) => link.split_once('?').unwrap_or((link, "")),
-        None => ("", run),
+/// Applies `Run:`, whose value is a link, only the query of a link, or “none”.
+fn set_run(step: &mut DraftStep, value: &str) -> Result<(), &'static str> {
+    if value.eq_ignore_ascii_case("none") {
+        step.kind = StepKind::Text;
+        return Ok(());
+    }
+
+    let (topic, query) = topic_and_query(value);
+    if !topic.is_empty() {
+        step.topic = topic.into();
+    } else if step.topic.is_empty() {
+        return Err(
+            "this run names no explainer; paste the whole link, such as `#/raft?servers=5`",
+        );
+    }
+    step.state = query.into();
+    Ok(())
+}
+
+/// Applies `Built-in step:`, whose value is the link to that step.
+fn set_reference(step: &mut DraftStep, value: &str) -> Result<(), &'static str> {
+    let (topic, query) = topic_and_query(value);
+    let (link, _complaints) = link::parse(&format!("#/?{query}"));
+    if topic.is_empty() || link.lesson.is_none() {
+        return Err("paste the link to one of our steps, such as `#/raft?lesson=elect.2`");
+    }
+    step.reference = link.lesson;
+    step.topic = topic.into();
+    Ok(())
+}
+
+/// Reads `Layout:`, which only a slide without a run can have.
+fn read_layout(step: &DraftStep, value: &str) -> Result<StepKind, &'static str> {
+    match value.to_ascii_lowercase().as_str() {
+        "title" if !step.has_run() => Ok(StepKind::Title),
+        "text" if !step.has_run() => Ok(StepKind::Text),
+        _ => Err("write “Layout: title” or “Layout: text” below the line “Run: none”"),
+    }
+}
+
+/// Reads `Figure:`, whose value is a readout's key with an optional label, or “none”.
+fn read_readout(value: &str) -> Result<Fact<String>, &'static str> {
+    if value.eq_ignore_ascii_case("none") {
+        return Ok(Fact::None);
+    }
+    match key_and_rest(value) {
+        Some((key, "")) => Ok(Fact::Readout(key.into())),
+        Some((key, label)) => Ok(Fact::Named(key.into(), label.into())),
+        None => Err("write the readout’s name between ` signs, or “none”"),
+    }
+}
+
+/// Adds the value of a property that may be repeated.
+fn append(text: &mut String, separator: &str, value: &str) {
+    if !text.is_empty() {
+        text.push_str(separator);
+    }
+    text.push_str(value);
+}
+
+/// Splits a link, which may be between backticks or angle brackets. The topic is empty if the value
+/// is only a query.
+fn topic_and_query(value: &str) -> (&str, &str) {
+    let link = value.trim_matches(['`', '<', '>']);
+    match link.split_once("#/") {
+        Some((_site, fragment)) => fragment.split_once('?').unwrap_or((fragment, "")),
+        None => ("", link),
     }
 }
 
@@ -166,11 +195,13 @@ pub fn key_and_rest(text: &str) -> Option<(&str, &str)> {
     Some((key, rest.trim()))
 }
 
-fn keys(list: &str) -> Vec<String> {
-    list.split([',', ' ', '`']).filter(|key| !key.is_empty()).map(String::from).collect()
+/// The items of a list such as "`a`, `b`" or "a b".
+fn split_list(list: &str) -> Vec<String> {
+    list.split([',', ' ', '`']).filter(|item| !item.is_empty()).map(String::from).collect()
 }
 
-fn moment(value: &str) -> Result<Micros, &'static str> {
+/// Reads a simulated time. Unlike in a link, its unit is required.
+fn read_time(value: &str) -> Result<Micros, &'static str> {
     let has_unit = value.trim_end_matches('`').ends_with(char::is_alphabetic);
     match link::parse_moment(&value.replace([' ', '`'], ""), SECOND) {
         Some(moment) if has_unit => Ok(moment),
@@ -178,8 +209,11 @@ fn moment(value: &str) -> Result<Micros, &'static str> {
     }
 }
 
-fn edges(value: &str) -> Option<[u8; 4]> {
-    let numbers: Option<Vec<u8>> = keys(value).iter().map(|number| number.parse().ok()).collect();
-    let edges @ [left, top, right, bottom] = numbers?.try_into().ok()?;
-    (left < right && top < bottom && right.max(bottom) <= 100).then_some(edges)
+/// Reads the left, top, right and bottom edges of a crop, in per cent.
+fn read_edges(value: &str) -> Option<[u8; 4]> {
+    let numbers: Option<Vec<u8>> =
+        split_list(value).iter().map(|number| number.parse().ok()).collect();
+    let [left, top, right, bottom] = numbers?.try_into().ok()?;
+    let is_valid = left < right && top < bottom && right.max(bottom) <= 100;
+    is_valid.then_some([left, top, right, bottom])
 }

@@ -1,4 +1,5 @@
-//! A slider over one number of a calculator's text: `sheet:daily users`. The number keeps its unit.
+//! A lesson's control such as `sheet:daily users`: a slider for one number of a *sheet*, the
+//! editable text of a calculator topic. Moving the slider rewrites that number in the text.
 
 use super::Attempt;
 use crate::Player;
@@ -7,60 +8,66 @@ use crate::Player;
 pub struct SheetNumber {
     /// One of `names`. An index would not do, because an action can add or remove lines.
     name: String,
-    /// In rising order, each with its unit.
+    /// The values that the slider can have, in rising order, each with its unit.
     pub values: Vec<String>,
 }
 
 impl SheetNumber {
-    /// The name of each number: that of its slider, counted if an earlier one has the same.
+    /// The name of each number in the sheet. A repeated name gets a count: `db`, `db (2)`.
     pub fn names(run: &dyn Player) -> Vec<String> {
         let sliders = run.sliders().unwrap_or_default();
         let mut names = Vec::new();
-        for (nth, slider) in sliders.iter().enumerate() {
-            let earlier = sliders.iter().take(nth).filter(|it| it.name == slider.name).count();
-            let label = slider.name.split_whitespace().collect::<Vec<_>>().join(" ");
-            names.push(if earlier == 0 { label } else { format!("{label} ({})", earlier + 1) });
+        for (index, slider) in sliders.iter().enumerate() {
+            let words: Vec<&str> = slider.name.split_whitespace().collect();
+            let name = words.join(" ");
+            let repeats =
+                sliders.iter().take(index).filter(|earlier| earlier.name == slider.name).count();
+            names.push(if repeats == 0 { name } else { format!("{name} ({})", repeats + 1) });
         }
         names
     }
 
+    /// The number with this name. The error lists the names that the sheet has.
     pub fn find(run: &dyn Player, name: &str) -> Result<SheetNumber, String> {
         let names = SheetNumber::names(run);
-        match names.iter().position(|known| known == name) {
-            Some(nth) => Ok(SheetNumber { name: name.into(), values: run.slider_values(nth) }),
-            None if names.is_empty() => Err("this run has no sheet with numbers".into()),
-            None => Err(format!(
-                "the sheet has no such number; it has {}",
-                link::shorten(&names.join(", "))
-            )),
+        if names.is_empty() {
+            return Err("this run has no sheet with numbers".into());
         }
+        let Some(index) = names.iter().position(|candidate| candidate == name) else {
+            let list = link::shorten(&names.join(", "));
+            return Err(format!("the sheet has no such number; it has {list}"));
+        };
+        Ok(SheetNumber { name: name.into(), values: run.slider_values(index) })
     }
 
+    /// The index of this number among the run's current sliders.
     fn index_in(&self, run: &dyn Player) -> Option<usize> {
         let names = SheetNumber::names(run);
-        // Once an action has put a count before a line's only number, “db” is called “db: time”.
-        let has_gained_a_role =
-            |name: &String| name.rsplit_once(": ").is_some_and(|(line, _)| line == self.name);
+        if let Some(index) = names.iter().position(|name| *name == self.name) {
+            return Some(index);
+        }
+        // An action may have put a count before the line's only number. The line “db” then has the
+        // numbers “db: count” and “db: time”, of which the last is the original one.
         names
             .iter()
-            .position(|name| *name == self.name)
-            .or_else(|| names.iter().rposition(has_gained_a_role))
+            .rposition(|name| name.rsplit_once(": ").is_some_and(|(line, _)| line == self.name))
     }
 
     /// The number as a run has it now. After an action, that may be none of `values`.
     pub fn value_in(&self, run: &dyn Player) -> String {
-        run.sliders()
-            .and_then(|all| Some(all.get(self.index_in(run)?)?.value.clone()))
-            .unwrap_or_default()
+        let sliders = run.sliders().unwrap_or_default();
+        let slider = self.index_in(run).and_then(|index| sliders.get(index));
+        slider.map(|slider| slider.value.clone()).unwrap_or_default()
     }
 
+    /// The index in `values` of the number as a run has it now.
     pub fn position_in(&self, run: &dyn Player) -> Option<usize> {
-        let value = self.value_in(run);
-        self.values.iter().position(|it| *it == value)
+        let current = self.value_in(run);
+        self.values.iter().position(|value| *value == current)
     }
 
-    /// Gives the attempt the text of `run`, with another value. That text has the effects of all
-    /// actions, so they go.
+    /// Moves the slider: gives the attempt the sheet of `run`, with the value at `position` for
+    /// this number. That sheet already has the effects of all actions, so they are removed.
     pub fn choose(
         &self,
         position: usize,

@@ -1,6 +1,12 @@
+//! Tests the parser and the writer of lessons. Most tests take a valid sample lesson, replace a
+//! piece of its text, and check what is read or which mistake is reported.
+
+use super::draft::Draft;
 use super::*;
+use crate::Readout;
 use proptest::prelude::*;
 
+/// A lesson in format 1. The tests of error messages count its lines.
 const LESSON: &str = "# Electing a leader
 
 Search terms: vote,
@@ -32,46 +38,46 @@ votes.
 Look: nothing moves.
 ";
 
-fn read_text(text: &str) -> Result<Lesson, FileError> {
+/// Reads a text as a built-in lesson of the topic Raft, as `LESSON` is.
+fn read_raft_lesson(text: &str) -> Result<Lesson, FileError> {
     read("01-elect.md", text, "raft", None)
 }
 
 #[test]
 fn a_lesson_is_read_however_an_editor_saves_it() {
+    // A byte order mark, trailing spaces, Windows line ends, and stars for bullets.
     let from_windows = format!("\u{feff}{}", LESSON.replace('\n', " \r\n").replace("- ", "* "));
     for text in [LESSON, &from_windows] {
-        let lesson = read_text(text).unwrap();
-        assert_eq!(
-            (lesson.slug, lesson.title, lesson.terms),
-            ("elect", "Electing a leader", "vote, term")
-        );
+        let lesson = read_raft_lesson(text).unwrap();
+        assert_eq!(lesson.slug, "elect");
+        assert_eq!(lesson.title, "Electing a leader");
+        assert_eq!(lesson.terms, "vote, term");
         let [first, second] = lesson.steps else { panic!("{} steps", lesson.steps.len()) };
-        assert_eq!(
-            (first.line, first.title, first.state, first.until),
-            (6, "Enough votes", "servers=5&t=165ms", 220_000)
-        );
-        assert_eq!(
-            (first.fact, first.breaks),
-            (Fact::Named("votes", "votes made B the leader"), &["one", "two"][..])
-        );
+
+        assert_eq!(first.line, 6);
+        assert_eq!(first.title, "Enough votes");
+        assert_eq!(first.state, "servers=5&t=165ms");
+        assert_eq!(first.until, 220 * sim::MS);
+        assert_eq!(first.fact, Fact::Named("votes", "votes made B the leader"));
+        assert_eq!(first.breaks, ["one", "two"]);
         assert_eq!(first.text, "B leads with {votes} votes.");
+
         let ask = first.ask.as_ref().unwrap();
         assert_eq!(ask.question, "There are five servers. How many votes does B need?");
-        assert_eq!(
-            (ask.options, ask.readout),
-            (&[("2", 2.0), ("more than half", 3.0)][..], "votes")
-        );
-        assert_eq!(
-            (second.state, second.picture, second.text),
-            ("seed=2", Picture::Diagram, "Look: nothing moves.")
-        );
+        assert_eq!(ask.options, [("2", 2.0), ("more than half", 3.0)]);
+        assert_eq!(ask.readout, "votes");
+
+        assert_eq!(second.state, "seed=2");
+        assert_eq!(second.picture, Picture::Diagram);
+        assert_eq!(second.text, "Look: nothing moves.");
         assert!(second.ask.is_none());
     }
 }
 
 #[test]
 fn a_mistake_names_its_file_and_line() {
-    for (right, wrong, line, says) in [
+    // Each case replaces a right piece of the lesson by a wrong one.
+    for (right, wrong, line, message) in [
         ("# Electing", "Electing", 1, "begins with its title"),
         ("Search terms:", "Keywords:", 3, "only “Search terms:”"),
         ("## Enough", "### Enough", 6, "write a step’s title"),
@@ -92,23 +98,21 @@ fn a_mistake_names_its_file_and_line() {
         ("Look: nothing moves.", "", 24, "no explanation"),
         ("Look: nothing moves.", "1. yes `1`", 29, "need a question"),
     ] {
-        let mistake = read_text(&LESSON.replacen(right, wrong, 1)).err().expect(wrong).to_string();
-        assert!(
-            mistake.starts_with(&format!("01-elect.md:{line}: ")) && mistake.contains(says),
-            "{wrong}: {mistake}"
-        );
+        let damaged = LESSON.replacen(right, wrong, 1);
+        let mistake = read_raft_lesson(&damaged).err().expect(wrong).to_string();
+        assert!(mistake.starts_with(&format!("01-elect.md:{line}: ")), "{wrong}: {mistake}");
+        assert!(mistake.contains(message), "{wrong}: {mistake}");
     }
-    assert!(
-        read("My lesson.md", LESSON, "raft", None)
-            .err()
-            .unwrap()
-            .why
-            .contains("name the file like")
-    );
 }
 
 #[test]
-fn answers_around_a_figure_are_distinct_and_one_is_clearly_nearest() {
+fn a_file_name_without_a_number_is_refused() {
+    let mistake = read("My lesson.md", LESSON, "raft", None).err().unwrap();
+    assert!(mistake.why.contains("name the file like"));
+}
+
+#[test]
+fn suggested_answers_are_distinct_and_one_is_close_to_the_readout() {
     for (value, unit) in [
         (0.0, ""),
         (1.0, ""),
@@ -119,49 +123,71 @@ fn answers_around_a_figure_are_distinct_and_one_is_clearly_nearest() {
         (92.0, "%"),
         (1.5e9, ""),
     ] {
+        let text = value.to_string();
+        let readout = Readout { key: "", value: Some(value), text, unit, label: String::new() };
         for seed in 0..3 {
-            let readout = crate::Readout {
-                key: "",
-                value: Some(value),
-                text: value.to_string(),
-                unit,
-                label: String::new(),
-            };
-            let values: Vec<_> = authoring::choices_around(&readout, seed)
-                .iter()
-                .map(|choice| choice.value)
-                .collect();
-            assert!(
-                values[0] >= 0.0 && values[0] < values[1] && values[1] < values[2],
-                "{value}: {values:?}"
-            );
-            assert!(unit != "%" || values[2] <= 100.0);
+            let choices = authoring::choices_around(&readout, seed);
+            let values: Vec<f64> = choices.iter().map(|choice| choice.value).collect();
+
+            let is_rising = values[0] < values[1] && values[1] < values[2];
+            assert!(values[0] >= 0.0 && is_rising, "{value}: {values:?}");
+            if unit == "%" {
+                assert!(values[2] <= 100.0);
+            }
             let right = values[nearest(values.iter().copied(), value).unwrap()];
             assert!((right - value).abs() <= 0.05 * value, "{value}: {values:?}");
         }
     }
 }
 
+/// A lesson about rate limiting with three steps: one with controls and pseudocode, one with a
+/// question, and one with a task. Only the last has the line ``- Control: `burst=1..15` ``.
 const FORMAT_2: &str = include_str!("../../../../../tests/samples/lesson-format-2.md");
+
+/// Reads a text as a built-in lesson about rate limiting, as `FORMAT_2` is.
+fn read_limiter_lesson(text: &str) -> Result<Lesson, FileError> {
+    read("01-old.md", text, "rate-limiting", None)
+}
+
+/// `FORMAT_2` with further properties in its last step.
+fn with_last_step_properties(lines: &str) -> String {
+    FORMAT_2.replace("- Control: `burst=", &format!("{lines}\n- Control: `burst="))
+}
+
+/// The text that the editor would save for a lesson.
+fn saved_by_editor(text: &str) -> String {
+    write(&parse(text, "").unwrap())
+}
+
+/// A draft after it has been saved and opened again.
+fn reopened(draft: &Draft) -> Draft {
+    parse(&write(draft), "").unwrap()
+}
 
 #[test]
 fn format_2_is_read_and_written_whole() {
     let draft = parse(&FORMAT_2.replace('\n', "\r\n"), "").unwrap();
     assert_eq!(write(&draft), FORMAT_2);
-    assert!(draft.opening.starts_with("A café") && draft.recap.starts_with("- The **capacity**"));
-    let [watch, guess, solve] = &draft.steps[..] else { panic!("{} steps", draft.steps.len()) };
-    assert_eq!((watch.controls.len(), watch.after_action), (2, Some(300_000)));
-    assert!(watch.lead.starts_with("Each request") && watch.text.contains("\n## not a step\n"));
-    assert_eq!(
-        guess.question.as_ref().unwrap().choices[0].remark,
-        "That is the refill of one second."
-    );
-    assert_eq!(solve.task.as_ref().unwrap().goal, ["refused = 3", "limit holds"]);
+    assert!(draft.opening.starts_with("A café"));
+    assert!(draft.recap.starts_with("- The **capacity**"));
+
+    let [with_controls, with_question, with_task] = &draft.steps[..] else {
+        panic!("{} steps", draft.steps.len())
+    };
+    assert_eq!(with_controls.controls.len(), 2);
+    assert_eq!(with_controls.after_action, Some(300 * sim::MS));
+    assert!(with_controls.lead.starts_with("Each request"));
+    // That line is inside a block of code.
+    assert!(with_controls.text.contains("\n## not a step\n"));
+
+    let question = with_question.question.as_ref().unwrap();
+    assert_eq!(question.choices[0].remark, "That is the refill of one second.");
+    assert_eq!(with_task.task.as_ref().unwrap().goal, ["refused = 3", "limit holds"]);
 }
 
 #[test]
 fn a_mistake_in_format_2_is_named() {
-    for (right, wrong, says) in [
+    for (right, wrong, message) in [
         ("- Format: 2", "- Format: 1", "in format 2, an opening"),
         ("`rate=1..8`", "rate", "between ` signs"),
         ("`refused = 3`,", "refused = 3,", "between ` signs"),
@@ -173,18 +199,18 @@ fn a_mistake_in_format_2_is_named() {
         ("- Replay: Send them again", "- Follows: 2", "an earlier step"),
         ("\n---\n", "\n- Parts: `level`\n", "out of place"),
     ] {
-        let mistake = read("01-a.md", &FORMAT_2.replacen(right, wrong, 1), "rate-limiting", None)
-            .err()
-            .expect(right);
-        assert!(mistake.why.contains(says), "{right}: {mistake}");
+        let damaged = FORMAT_2.replacen(right, wrong, 1);
+        let mistake = read_limiter_lesson(&damaged).err().expect(right);
+        assert!(mistake.why.contains(message), "{right}: {mistake}");
     }
 }
 
 #[test]
-fn a_text_of_format_1_keeps_the_signs_that_have_become_markup() {
+fn format_2_markup_is_literal_text_in_format_1_even_after_conversion() {
     for text in ["*a* **b** `c` C:\\*", "| a | b |", "```rule", "---", "Goal: x", "Hint: a\\. b"] {
-        let first = parse(&LESSON.replace("Look: nothing moves.", text), "raft").unwrap();
-        for draft in [parse(&write(&first), "").unwrap(), first] {
+        let original = parse(&LESSON.replace("Look: nothing moves.", text), "raft").unwrap();
+        let converted = reopened(&original);
+        for draft in [converted, original] {
             assert_eq!(crate::prose::blocks::plain(&draft.steps[1].text, &[]), text);
         }
     }
@@ -192,105 +218,139 @@ fn a_text_of_format_1_keeps_the_signs_that_have_become_markup() {
 
 #[test]
 fn a_new_step_or_lesson_comes_early_without_renumbering_the_others() {
-    let text = FORMAT_2.replace("- Control: `burst=", "- Follows: 1\n- Control: `burst=");
+    let text = with_last_step_properties("- Follows: 1");
     let lessons =
         ["00-new.md", "01-old.md"].map(|file| read(file, &text, "rate-limiting", None).unwrap());
-    assert_eq!(
-        lessons[0].reading_order().iter().map(|(index, _)| *index).collect::<Vec<_>>(),
-        [0, 2, 1]
-    );
+
+    let order: Vec<usize> = lessons[0].reading_order().iter().map(|(index, _)| *index).collect();
+    assert_eq!(order, [0, 2, 1]);
     assert_eq!(default_of(&lessons).unwrap().slug, "old");
 }
 
-fn ours(text: &str) -> Result<Lesson, FileError> {
-    read("01-old.md", text, "rate-limiting", None)
+#[test]
+fn a_retired_step_is_shown_only_to_a_reader_who_opens_it_directly() {
+    let text = with_last_step_properties("- Retired: yes\n- Scenario: Old");
+    let lesson = read_limiter_lesson(&saved_by_editor(&text)).unwrap();
+
+    assert_eq!(lesson.order_around(0), [0, 1]);
+    assert_eq!(lesson.order_around(2), [0, 1, 2]);
+    assert!(!lesson.ends_with(0));
+    assert!(lesson.ends_with(1));
+    assert!(lesson.ends_with(2));
+    assert_eq!(lesson.reading_order().len(), 2);
+    assert!(!lesson.steps[2].is_told());
 }
 
 #[test]
-fn a_retired_step_is_met_only_by_its_address() {
-    let text = FORMAT_2
-        .replace("- Control: `burst=", "- Retired: yes\n- Scenario: Old\n- Control: `burst=");
-    let lesson = ours(&write(&parse(&text, "").unwrap())).unwrap();
-    assert_eq!((lesson.order_around(0), lesson.order_around(2)), (vec![0, 1], vec![0, 1, 2]));
-    assert_eq!([0, 1, 2].map(|step| lesson.ends_with(step)), [false, true, true]);
-    assert_eq!((lesson.reading_order().len(), lesson.steps[2].is_told()), (2, false));
-}
-
-#[test]
-fn a_retired_chapter_has_a_page_but_is_not_offered() {
+fn a_retired_chapter_has_a_page_but_the_article_does_not_link_to_it() {
     let text = FORMAT_2
         .replace("- Format: 2", "- Format: 2\n- Depth: deeper\n- Retired: `#/a?lesson=b.2`, `#/c`");
-    let lessons = vec![ours(&write(&parse(&text, "").unwrap())).unwrap()].leak();
-    assert_eq!(lessons[0].successors, ["#/a?lesson=b.2", "#/c"]);
-    let outline = Outline::of(lessons);
-    assert_eq!((outline.deeper.len(), outline.offered().count()), (1, 0));
+    let lesson = read_limiter_lesson(&saved_by_editor(&text)).unwrap();
+    assert_eq!(lesson.successors, ["#/a?lesson=b.2", "#/c"]);
+
+    let outline = Outline::of(vec![lesson].leak());
+    assert_eq!(outline.deeper.len(), 1);
+    assert_eq!(outline.offered().count(), 0);
 }
 
 #[test]
 fn a_wrong_way_to_retire_is_refused() {
-    for (line, added, says) in [
+    for (line, added, message) in [
         ("- Format", "- Retired: `#/raft`", "Depth: deeper"),
         ("- Run", "- Retired: no", "Retired: yes"),
         ("- Run", "- Retired: yes", "every step"),
     ] {
-        let mistake =
-            ours(&FORMAT_2.replace(line, &format!("{added}\n{line}"))).err().expect(added);
-        assert!(mistake.why.contains(says), "{mistake}");
+        let text = FORMAT_2.replace(line, &format!("{added}\n{line}"));
+        let mistake = read_limiter_lesson(&text).err().expect(added);
+        assert!(mistake.why.contains(message), "{mistake}");
     }
+}
+
+#[test]
+fn retired_without_a_link_is_refused_only_in_a_built_in_lesson() {
     let text =
         FORMAT_2.replace("- Format: 2", "- Format: 2\n- Depth: deeper\n- Retired: two servers");
-    assert!(ours(&text).is_err());
-    assert!(
-        parse(&text, "").unwrap().opening.contains("two servers"),
-        "a teacher may have stored this as text"
-    );
+    assert!(read_limiter_lesson(&text).is_err());
+
+    let draft = parse(&text, "").unwrap();
+    assert!(draft.opening.contains("two servers"), "a teacher may have stored this as text");
 }
+
+/// Removes what may change when a draft is saved and opened again: line numbers, and the
+/// backslashes and fences that the writer adds, which a reader does not see.
+fn normalised(mut draft: Draft) -> Draft {
+    for step in &mut draft.steps {
+        step.line = 0;
+        step.text = step.text.replace(['\\', '`', '\n'], "");
+        if let Some(question) = &mut step.question {
+            for choice in &mut question.choices {
+                choice.line = 0;
+            }
+        }
+    }
+    draft
+}
+
+/// A pattern for up to five short lines, which may begin like the structure of a lesson.
+const LINES_LIKE_STRUCTURE: &str =
+    "((## |- |- Run: |Hint: |> |1\\. |```|---|Format: )?[a 3]{0,3}\n){0,5}";
+/// A pattern for one line with many characters that are markup.
+const LINE_LIKE_MARKUP: &str = "(Answer|1|Run)?[-#>`*:.\\\\a-cé <|]{0,9}";
 
 proptest! {
     #[test]
-    fn no_text_changes_the_structure_of_its_lesson(text in "((## |- |- Run: |Hint: |> |1\\. |```|---|Format: )?[a 3]{0,3}\n){0,5}") {
+    fn no_text_changes_the_structure_of_its_lesson(text in LINES_LIKE_STRUCTURE) {
         let mut draft = parse(FORMAT_2, "").unwrap();
-        (draft.opening, draft.recap) = (text.clone(), text.clone());
+        draft.opening = text.clone();
+        draft.recap = text.clone();
         for step in &mut draft.steps {
-            (step.lead, step.text, step.metadata.notes) = (text.clone(), text.clone(), text.clone());
+            step.lead = text.clone();
+            step.text = text.clone();
+            step.metadata.notes = text.clone();
         }
-        let again = parse(&write(&draft), "").unwrap();
+
+        let again = reopened(&draft);
         prop_assert_eq!(again.steps.len(), 3);
         prop_assert_eq!(write(&again), write(&draft));
     }
 
     #[test]
     fn whatever_an_author_types_is_written_and_read_again(
-        words in proptest::collection::vec("(Answer|1|Run)?[-#>`*:.\\\\a-cé <|]{0,9}", 6),
+        title in LINE_LIKE_MARKUP,
+        author in LINE_LIKE_MARKUP,
+        heading in LINE_LIKE_MARKUP,
+        prompt in LINE_LIKE_MARKUP,
+        label in LINE_LIKE_MARKUP,
+        text in LINE_LIKE_MARKUP,
         value in -1e6..1e6f64,
     ) {
-        let [title, author, heading, question, label, text] = &Vec::from_iter(words.iter().map(|it| it.trim()))[..] else {
-            panic!("six words were drawn")
-        };
         let mut draft = parse(LESSON, "raft").unwrap();
-        (draft.title, draft.author) = (title.to_string(), author.to_string());
+        draft.title = title.trim().into();
+        draft.author = author.trim().into();
         let step = &mut draft.steps[0];
-        (step.title, step.text) = (heading.to_string(), text.to_string());
-        let asked = step.question.as_mut().unwrap();
-        asked.text = question.to_string();
-        (asked.choices[1].label, asked.choices[1].value) = (label.to_string(), (value * 100.0).round() / 100.0);
-        let without_lines = |mut draft: draft::Draft| {
-            for step in &mut draft.steps {
-                step.line = 0;
-// The writer may add a backslash, which the reader does not see.
-step.text = step.text.replace(['\\', '`', '\n'], "");
-                step.question.iter_mut().flat_map(|it| &mut it.choices).for_each(|choice| choice.line = 0);
-            }
-            draft
-        };
-        prop_assert_eq!(parse(&write(&draft), "").map(without_lines), Ok(without_lines(draft)));
+        step.title = heading.trim().into();
+        step.text = text.trim().into();
+        let question = step.question.as_mut().unwrap();
+        question.text = prompt.trim().into();
+        question.choices[1].label = label.trim().into();
+        question.choices[1].value = (value * 100.0).round() / 100.0;
+
+        prop_assert_eq!(normalised(reopened(&draft)), normalised(draft));
     }
 
     #[test]
-    fn a_damaged_lesson_is_read_or_refused(at in 0..LESSON.len(), length in 0..40usize, new in "[#>`*:.0-9a-zé \n-]{0,8}") {
-        let text = [&LESSON[..at], &new, &LESSON[(at + length).min(LESSON.len())..]].concat();
-        if let Err(mistake) = read_text(&text) {
-            prop_assert!((1..=text.split('\n').count()).contains(&mistake.line));
+    fn a_damaged_lesson_is_read_or_refused_at_one_of_its_lines(
+        start in 0..LESSON.len(),
+        length in 0..40usize,
+        replacement in "[#>`*:.0-9a-zé \n-]{0,8}",
+    ) {
+        let end = (start + length).min(LESSON.len());
+        let mut text = LESSON.to_string();
+        text.replace_range(start..end, &replacement);
+
+        if let Err(mistake) = read_raft_lesson(&text) {
+            let line_count = text.split('\n').count();
+            prop_assert!((1..=line_count).contains(&mistake.line));
         }
     }
 }
@@ -300,8 +360,14 @@ const IN_GERMAN: &str = include_str!("../../../../../tests/samples/lesson-in-ger
 #[test]
 fn a_lesson_keeps_its_language_and_the_heading_of_its_recap() {
     let draft = parse(IN_GERMAN, "").unwrap();
-    assert_eq!((&*draft.language, &*draft.recap_title, draft.steps.len()), ("de", "Zum Merken", 1));
+    assert_eq!(draft.language, "de");
+    assert_eq!(draft.recap_title, "Zum Merken");
+    assert_eq!(draft.steps.len(), 1);
     assert_eq!(write(&draft), IN_GERMAN);
+}
+
+#[test]
+fn a_recap_under_a_custom_heading_needs_the_line_section() {
     for wrong in ["", "- Section: Fazit"] {
         let (_, why) = parse(&IN_GERMAN.replace("- Section: recap", wrong), "").unwrap_err();
         assert!(why.contains("Section: recap"), "{why}");
@@ -309,14 +375,18 @@ fn a_lesson_keeps_its_language_and_the_heading_of_its_recap() {
 }
 
 #[test]
-fn a_stored_text_about_a_language_stays_text() {
+fn the_lines_language_and_section_are_text_where_they_are_not_valid() {
+    // “Go” is no language tag, and the two added lines are inside the recap's text.
     let text =
         IN_GERMAN.replace("Language: de", "Language: Go") + "- Language: go\n- Section: recap";
     let draft = parse(&text, "").unwrap();
-    assert_eq!((&*draft.language, &*draft.opening), ("", "- Language: Go"));
+
+    assert_eq!(draft.language, "");
+    assert_eq!(draft.opening, "- Language: Go");
     assert!(draft.recap.ends_with("- Language: go\n- Section: recap"));
 }
 
+/// A teacher's lesson: a title slide, a reference to a built-in step, and a text slide.
 const LECTURE: &str = "# Lecture 7
 
 - Format: 2
@@ -345,23 +415,29 @@ const LECTURE: &str = "# Lecture 7
 fn slides_without_a_run_and_built_in_steps_are_read_and_written() {
     let draft = own::read(LECTURE, "", &["cache", "quorum"]).unwrap();
     assert_eq!(write(&draft), LECTURE);
-    let [title, ours, text] = &draft.steps[..] else { panic!("{} steps", draft.steps.len()) };
-    assert_eq!(
-        [title, ours, text].map(|step| (step.has_run(), &*step.topic)),
-        [false, true, false].map(|it| (it, "quorum"))
-    );
-    assert_eq!((&*title.text, &*text.text), ("", "- Copies\n- Quorums"));
-    assert_eq!(ours.reference, Some(("overlap".into(), 2)));
-    assert_eq!(
-        (&*ours.metadata.slide, &*ours.metadata.notes),
-        ("Who answers?", "Ask.\n\nThen wait.")
-    );
-    assert_eq!(ours.kind, StepKind::Run, "only resolving makes a step ours");
+
+    let [title_slide, built_in, text_slide] = &draft.steps[..] else {
+        panic!("{} steps", draft.steps.len())
+    };
+    // The slides borrow the topic of the only step with a run.
+    for step in &draft.steps {
+        assert_eq!(step.topic, "quorum");
+    }
+    assert!(!title_slide.has_run());
+    assert_eq!(title_slide.text, "");
+    assert!(!text_slide.has_run());
+    assert_eq!(text_slide.text, "- Copies\n- Quorums");
+
+    assert!(built_in.has_run());
+    assert_eq!(built_in.reference, Some(("overlap".into(), 2)));
+    assert_eq!(built_in.metadata.slide, "Who answers?");
+    assert_eq!(built_in.metadata.notes, "Ask.\n\nThen wait.");
+    assert_eq!(built_in.kind, StepKind::Run, "only resolving marks a step as built-in");
 }
 
 #[test]
 fn a_mistake_in_a_slide_is_named() {
-    for (right, wrong, says) in [
+    for (right, wrong, message) in [
         ("- Slide: Who answers?", "- Until: 2s", "takes only"),
         ("Then wait.", "Then wait.\n\nWords of my own.", "takes only"),
         ("?lesson=overlap.2", "?w=2", "paste the link"),
@@ -371,7 +447,7 @@ fn a_mistake_in_a_slide_is_named() {
     ] {
         let (_, why) =
             own::read(&LECTURE.replacen(right, wrong, 1), "", &["quorum"]).expect_err(wrong);
-        assert!(why.contains(says), "{wrong}: {why}");
+        assert!(why.contains(message), "{wrong}: {why}");
     }
 }
 
@@ -387,26 +463,34 @@ fn the_text_of_a_slide_is_read_as_it_was_typed() {
     let mut draft = parse(LECTURE, "").unwrap();
     draft.steps[2].text = typed.into();
     draft.steps[1].metadata.slide = "Who answers?\nAnd when?".into();
-    let again = parse(&write(&draft), "").unwrap();
-    assert_eq!(
-        (&*again.steps[2].text, &*again.steps[2].metadata.notes),
-        (typed, "Collect examples.")
-    );
-    assert_eq!(again.steps[1].metadata.slide, "Who answers?\nAnd when?");
 
-    // Version 1.3.0 wrote its backslash before the bullet.
+    let again = reopened(&draft);
+    assert_eq!(again.steps[2].text, typed);
+    assert_eq!(again.steps[2].metadata.notes, "Collect examples.");
+    assert_eq!(again.steps[1].metadata.slide, "Who answers?\nAnd when?");
+}
+
+#[test]
+fn a_slide_that_version_1_3_0_escaped_is_read_as_it_was_typed() {
+    // That version wrote its backslash before the bullet, not before the colon.
     let stored = parse(&LECTURE.replace("- Copies", "\\- Run: the tests"), "").unwrap();
     assert_eq!(stored.steps[2].text, "- Run: the tests\n- Quorums");
 }
 
 #[test]
 fn a_slide_keeps_its_layout_whatever_its_text() {
-    let kinds = |draft: &draft::Draft| [draft.steps[0].kind, draft.steps[2].kind];
+    let kinds = |draft: &Draft| [draft.steps[0].kind, draft.steps[2].kind];
     let mut draft = parse(LECTURE, "").unwrap();
     assert_eq!(kinds(&draft), [StepKind::Title, StepKind::Text]);
+
+    // Without a line `Layout`, these texts would swap the two layouts.
     draft.steps[0].text = "A name".into();
     draft.steps[2].text.clear();
-    assert_eq!(kinds(&parse(&write(&draft), "").unwrap()), [StepKind::Title, StepKind::Text]);
+    assert_eq!(kinds(&reopened(&draft)), [StepKind::Title, StepKind::Text]);
+}
+
+#[test]
+fn only_a_slide_without_a_run_has_a_layout() {
     let (_, why) =
         parse(&LECTURE.replace("- Slide: Who answers?", "- Layout: title"), "").unwrap_err();
     assert!(why.contains("Run: none"), "{why}");

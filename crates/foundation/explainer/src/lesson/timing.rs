@@ -1,4 +1,6 @@
-//! How long a lesson takes in its article.
+//! Estimates how long a reader needs for a lesson, as a chapter of its topic's article.
+//!
+//! `pace` is always the topic's `Meta::pace`: the simulated time in one second of playback.
 
 use super::{Lesson, Outline, Step};
 use sim::Micros;
@@ -10,39 +12,44 @@ const SECONDS_TO_ANSWER: u64 = 20;
 const SECONDS_TO_SOLVE: u64 = 45;
 /// The page plays a longer step faster.
 const MOST_SECONDS_PLAYING: u64 = 20;
-/// A step's motion waits for a quick reader. A slower one plays it again.
+/// A step's animation waits as long as a quick reader needs for its text. A slower one replays it.
 const QUICK_MS_A_WORD: u64 = 180;
 const LONGEST_WAIT_MS: u64 = 9_000;
 
-fn words(texts: &[&str]) -> u64 {
+fn word_count(texts: &[&str]) -> u64 {
     texts.iter().flat_map(|text| text.split_whitespace()).count() as u64
 }
 
 fn reading_seconds(texts: &[&str]) -> u64 {
-    60 * words(texts) / WORDS_A_MINUTE
+    60 * word_count(texts) / WORDS_A_MINUTE
 }
 
+/// Rounds to the nearest minute, and to at least one.
 fn rounded_minutes(seconds: u64) -> u32 {
     ((seconds + 30) / 60).max(1) as u32
 }
 
-/// The time for a lesson's opening and the steps that the article shows. `pace` is that of its
-/// explainer.
+/// The time to read a step, watch it play, look at its picture, and answer or solve it.
+fn step_seconds(step: &Step, pace: Micros) -> u64 {
+    let reading = reading_seconds(&[step.title, step.lead, step.told_prompt(), step.text]);
+    let start = step.link().at.unwrap_or(0);
+    let playing = (step.end().saturating_sub(start) / pace).min(MOST_SECONDS_PLAYING);
+    let answering = if step.metadata.guess.is_empty() { 0 } else { SECONDS_TO_ANSWER };
+    let solving = if step.task.is_some() { SECONDS_TO_SOLVE } else { 0 };
+    reading + playing + SECONDS_TO_LOOK + answering + solving
+}
+
+/// The time for a lesson's opening and the steps that the article shows.
 fn chapter_seconds(lesson: &Lesson, pace: Micros) -> u64 {
-    let seconds = |(_, step): (usize, &Step)| {
-        let playing = step.end().saturating_sub(step.link().at.unwrap_or(0)) / pace;
-        let answering = if step.metadata.guess.is_empty() { 0 } else { SECONDS_TO_ANSWER };
-        let solving = if step.task.is_some() { SECONDS_TO_SOLVE } else { 0 };
-        let reading = reading_seconds(&[step.title, step.lead, step.told_prompt(), step.text]);
-        reading + playing.min(MOST_SECONDS_PLAYING) + SECONDS_TO_LOOK + answering + solving
-    };
-    reading_seconds(&[lesson.opening]) + lesson.told_steps().into_iter().map(seconds).sum::<u64>()
+    let steps: u64 = lesson.told_steps().iter().map(|(_, step)| step_seconds(step, pace)).sum();
+    reading_seconds(&[lesson.opening]) + steps
 }
 
 pub fn minutes(lesson: &Lesson, pace: Micros) -> u32 {
     rounded_minutes(chapter_seconds(lesson, pace))
 }
 
+/// The time for the article's recap, which gathers those of its main chapters.
 fn recap_seconds(outline: Outline) -> u64 {
     outline.main.iter().map(|lesson| reading_seconds(&[lesson.recap])).sum()
 }
@@ -57,12 +64,15 @@ pub fn main_way_seconds(outline: Outline, pace: Micros) -> u64 {
     chapters.map(|lesson| chapter_seconds(lesson, pace)).sum::<u64>() + recap_seconds(outline)
 }
 
-/// The sum of what the contents list, which begin after the first screen.
+/// The sum of the times that the article's table of contents lists. It leaves out the first screen.
 pub fn main_way_minutes(outline: Outline, pace: Micros) -> u32 {
     outline.main.iter().map(|lesson| minutes(lesson, pace)).sum::<u32>() + recap_minutes(outline)
 }
 
-/// How many milliseconds a step stands still, so that the words before its figure can be read.
+/// How many milliseconds a step waits before it plays, so that the text before its figure can be
+/// read.
 pub fn wait_ms(step: &Step) -> u32 {
-    (QUICK_MS_A_WORD * words(&[step.texts().0, step.prompt()])).min(LONGEST_WAIT_MS) as u32
+    let (before_figure, _after_figure) = step.texts();
+    let reading_ms = QUICK_MS_A_WORD * word_count(&[before_figure, step.prompt()]);
+    reading_ms.min(LONGEST_WAIT_MS) as u32
 }

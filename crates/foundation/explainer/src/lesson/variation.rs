@@ -1,5 +1,11 @@
-//! The guess that an article offers under a figure. It is about a change of the run, so the figure
-//! and the prose can be whole without giving it away.
+//! A “what if” question that an article asks under a step's figure. It is about a changed run, so
+//! the figure and the prose can explain the step's own run in full without giving the answer away.
+//!
+//! ```text
+//! - Guess: `w=1` How many copies are left?
+//! - Guess from: `copies` none `0` | 2
+//! - Guess reply: With one acknowledgement, {copies} are left.
+//! ```
 
 use super::markdown::option;
 use super::own::MOST_CHOICES;
@@ -8,14 +14,14 @@ use super::{StepMetadata, nearest};
 use crate::Readout;
 
 pub struct Variation<'a> {
-    /// Settings and actions, as in a task's solution.
+    /// The changes to the step's run: settings such as `w=1`, and actions.
     pub moves: Vec<String>,
     pub question: &'a str,
     /// The key of the readout that is the answer.
     pub readout: &'a str,
-    /// Each answer with the value for which it stands.
+    /// Each answer's label, and the value that it predicts for the readout.
     pub options: Vec<(&'a str, f64)>,
-    /// Says why, with the numbers of the changed run.
+    /// Explains the answer, with the numbers of the changed run.
     pub reply: &'a str,
 }
 
@@ -30,12 +36,21 @@ impl<'a> Variation<'a> {
         if guess.is_empty() && guess_from.is_empty() && reply.is_empty() {
             return Ok(None);
         }
-        let (moves, question) =
-            key_and_rest(guess).filter(|(_, question)| !question.is_empty()).ok_or(HOW_TO_ASK)?;
-        let (readout, options) = key_and_rest(guess_from).ok_or(HOW_TO_ANSWER)?;
-        let options: Option<Vec<_>> = options.split('|').map(|text| option(text.trim())).collect();
-        let options =
-            options.filter(|all| (2..=MOST_CHOICES).contains(&all.len())).ok_or(HOW_TO_ANSWER)?;
+
+        let (moves, question) = key_and_rest(guess).ok_or(HOW_TO_ASK)?;
+        if question.is_empty() {
+            return Err(HOW_TO_ASK);
+        }
+
+        let (readout, answers) = key_and_rest(guess_from).ok_or(HOW_TO_ANSWER)?;
+        let mut options = Vec::new();
+        for answer in answers.split('|') {
+            options.push(option(answer.trim()).ok_or(HOW_TO_ANSWER)?);
+        }
+        if !(2..=MOST_CHOICES).contains(&options.len()) {
+            return Err(HOW_TO_ANSWER);
+        }
+
         if reply.is_empty() {
             return Err("add a line “Guess reply:” that says why");
         }

@@ -1,7 +1,13 @@
-//! Runs the steps of a lesson, and finds what they name but the model does not have.
+//! Runs the simulation of each step of a lesson, and finds the mistakes that parsing cannot: a text
+//! that quotes a metric which the run does not have, a control that does not fit, a task whose
+//! solution does not solve it.
+//!
+//! A *fault* here is the message about one such mistake, for the lesson's author. A *readout* is a
+//! metric of a run, and a *check* is one of its invariants.
 
 use super::control::{handles, setting_in};
 use super::draft::DraftStep;
+use super::task::MoveCheck;
 use super::{
     Attempt, Condition, Control, Fact, FileError, Input, Lesson, Picture, Step, Stops, Task,
     Variation, glossary,
@@ -13,24 +19,35 @@ use crate::{Entry, Parts, Player, Verdict, View};
 use link::Complaint;
 use sim::time;
 
-/// The mistakes of one of our lessons that only its runs can show. Each has the line of its step's
+/// The mistakes in a built-in lesson that only its runs can show. Each has the line of its step's
 /// title.
 pub fn verify(entry: &Entry, lesson: &Lesson) -> Vec<FileError> {
-    let of_step = |step: &'static Step| {
-        let draft = DraftStep::from(step);
-        let run = StepRun::new(entry, &draft);
-        let faults = [run.faults(&draft), run.unexpected_verdicts(&draft)].concat();
-        faults.into_iter().map(|why| FileError { file: lesson.file.into(), line: step.line, why })
-    };
-    let around =
-        faults_without_run(&[lesson.opening, lesson.recap, lesson.in_practice]).into_iter();
-    let around = around.map(|why| FileError { file: lesson.file.into(), line: 1, why });
-    around.chain(lesson.steps.iter().flat_map(of_step)).collect()
+    let mut errors = Vec::new();
+    let mut report =
+        |line: usize, why: String| errors.push(FileError { file: lesson.file.into(), line, why });
+    for why in faults_without_run(&[lesson.opening, lesson.recap, lesson.in_practice]) {
+        report(1, why);
+    }
+    for step in lesson.steps {
+        for why in faults_of_built_in_step(entry, step) {
+            report(step.line, why);
+        }
+    }
+    errors
 }
 
-/// The faults of a lesson's opening and ending, or of a text slide.
+fn faults_of_built_in_step(entry: &Entry, step: &Step) -> Vec<String> {
+    let draft = DraftStep::from(step);
+    let run = StepRun::new(entry, &draft);
+    let mut faults = run.faults(&draft);
+    faults.extend(run.unexpected_verdicts(&draft));
+    faults
+}
+
+/// The faults of texts that belong to no run: a lesson's opening and closing sections, and text
+/// slides.
 pub fn faults_without_run(texts: &[&str]) -> Vec<String> {
-    let error = |piece| match piece {
+    let fault_of_markup = |piece| match piece {
         Piece::Term(_, name) => unknown_term(name),
         Piece::About(_, name) | Piece::Readout(name, _) => Some(format!(
             "“{}” needs a run, and an opening, a recap or a text slide has none; move it into a \
@@ -40,347 +57,380 @@ pub fn faults_without_run(texts: &[&str]) -> Vec<String> {
         _ => None,
     };
     let blocks: Vec<_> = texts.iter().flat_map(|text| blocks(text)).collect();
-    blocks.iter().flat_map(Block::spans).flat_map(pieces).filter_map(error).collect()
+    blocks.iter().flat_map(Block::spans).flat_map(pieces).filter_map(fault_of_markup).collect()
 }
 
-fn unknown_term(name: &str) -> Option<String> {
-    let is_unknown = glossary::terms().is_some() && glossary::find(name).is_none();
-    is_unknown.then(|| {
-        format!("the glossary has no term “{}”; explain it in your own words", link::shorten(name))
-    })
-}
-
-/// A message if `key` is none of the `known` names.
-fn unknown(what: &str, key: &str, known: &[&str]) -> Option<String> {
-    let others = if known.is_empty() {
-        "it has none".into()
-    } else {
-        format!("it has {}", known.join(", "))
-    };
-    (!known.contains(&key))
-        .then(|| format!("this step’s run has no {what} “{}”: {others}", link::shorten(key)))
-}
-
-fn fault_of_condition(player: &dyn Player, text: &str) -> Option<String> {
-    match Condition::read(text) {
-        Ok(Condition::Readout { key, .. }) => {
-            unknown("readout", key, &player.readouts().iter().map(|it| it.key).collect::<Vec<_>>())
-        }
-        Ok(Condition::Check { key, .. }) => {
-            unknown("check", key, &player.checks().iter().map(|it| it.key).collect::<Vec<_>>())
-        }
-        Err(why) => Some(why),
-    }
-}
-
-fn keys_with_values(player: &dyn Player) -> Vec<&'static str> {
-    player.readouts().iter().filter(|it| it.value.is_some()).map(|it| it.key).collect()
-}
-
-/// What a text names that this run does not have.
-fn faults_of_text(player: &dyn Player, text: &str) -> Vec<String> {
-    let error = |piece| match piece {
-        // Redis writes braces around a part of a key, which it calls the tag.
-        Piece::Readout(key, _) if key != "tag" => {
-            unknown("readout", key, &keys_with_values(player))
-        }
-        Piece::Term(_, name) => unknown_term(name),
-        Piece::About(_, word)
-            if player.parse_subject(word).and_then(|it| player.subject_name(it)).is_none() =>
-        {
-            let example =
-                player.followable().first().map(|first| format!(" such as {}", first.word()));
-            Some(format!(
-                "“{}” is not in the picture; link to a thing{}, to a run (#/…) or to an http(s) \
-                 address",
-                link::shorten(word),
-                example.unwrap_or_default()
-            ))
-        }
-        _ => None,
-    };
-    let blocks = blocks(text);
-    let mut all: Vec<_> =
-        blocks.iter().flat_map(Block::spans).flat_map(pieces).filter_map(error).collect();
-    for block in &blocks {
-        if let Block::Code(lines) = block {
-            all.extend(lines.iter().filter_map(|line| fault_of_condition(player, line.lit_when?)));
-        }
-    }
-    all
-}
-
-/// Whether one of the step's controls makes this move in this run.
-fn can_move(step: &DraftStep, player: &mut dyn Player, change: &str) -> bool {
-    let parts =
-        Parts::named(player.parts(), &step.parts.iter().map(String::as_str).collect::<Vec<_>>());
-    let scene = player.scene(&View { parts, ..Screen::POST.view() });
-    step.controls.iter().filter_map(|control| control.input(player.schema()).ok()).any(|input| {
-        match input {
-            Input::Button { action } => action == change,
-            Input::Text { start } => change.starts_with(start),
-            Input::Stops(stops) => stops.position_of(change).is_some(),
-            Input::Handles => handles(player, &scene).iter().any(|offer| offer.act == change),
-            setting => setting_in(change).is_some_and(|(key, value)| setting.can_set(key, value)),
-        }
-    })
-}
-
-/// A right solution misses its goal if the step ends before its effect.
-fn fault_of_early_end(task: &Task, solved: &dyn Player) -> Option<String> {
-    if task.is_solved(solved) {
-        return None;
-    }
-    let (mut later, _) = solved.open_beside(&solved.link());
-    later.seek(later.settled_at().max(solved.now()));
-    task.is_solved(&*later).then(|| {
-        let ends = time::with_unit(solved.now());
-        let rests = time::with_unit(later.now());
-        format!(
-            "the step ends at {ends}, before the solution meets the task’s goal; set Until to \
-             {rests}"
-        )
-    })
-}
-
-fn why_unsolved(task: &Task, solved: &dyn Player) -> String {
-    let is_missed =
-        |text: &&String| !Condition::read(text).is_ok_and(|condition| condition.is_met(solved));
-    let missed =
-        task.goal.iter().find(is_missed).map(|text| link::shorten(text)).unwrap_or_default();
-    format!("the solution does not meet the task’s goal “{missed}”; change one of them")
-}
-
-/// A step's run, at the end of the step.
+/// A step's run, simulated to the end of the step.
 pub struct StepRun {
     pub player: Box<dyn Player>,
     entry: Entry,
+    /// What was wrong with the run's link.
     complaints: Vec<Complaint>,
 }
 
 impl StepRun {
     pub fn new(entry: &Entry, step: &DraftStep) -> StepRun {
         let (_, mut complaints) = link::parse(&format!("#/?{}", step.state));
-        let (mut player, more) = (entry.open)(&step.link());
-        complaints.extend(more);
+        let (mut player, topic_complaints) = (entry.open)(&step.link());
+        complaints.extend(topic_complaints);
         player.seek(step.until.max(player.now()));
         StepRun { player, entry: *entry, complaints }
     }
 
-    /// What does not fit this run. The step may have other words than the one with which the run
-    /// was made.
+    /// Everything in the step that does not fit this run. The step's texts may have been edited
+    /// since the run was made.
     pub fn faults(&self, step: &DraftStep) -> Vec<String> {
-        let controls = step
-            .controls
-            .iter()
-            .filter_map(|control| self.fault_of_control(step, control))
-            .collect();
-        let explanation = match &step.task {
-            Some(task) => self.faults_of_task(step, task),
-            None => faults_of_text(&*self.player, &step.text),
-        };
-        let guess =
-            self.faults_of_guess(step).unwrap_or_else(|why| vec![format!("in the guess, {why}")]);
-        [
-            self.faults_of_run(step),
-            explanation,
-            guess,
-            self.faults_of_words(step),
-            controls,
-            self.faults_of_picture(step),
-        ]
-        .concat()
+        let mut faults = self.faults_of_run(step);
+        match &step.task {
+            Some(task) => faults.extend(self.faults_of_task(step, task)),
+            None => faults.extend(faults_of_text(&*self.player, &step.text)),
+        }
+        match self.faults_of_guess(step) {
+            Ok(of_guess) => faults.extend(of_guess),
+            Err(why) => faults.push(format!("in the guess, {why}")),
+        }
+        faults.extend(self.faults_of_other_texts(step));
+        faults.extend(self.unknown_keys(step));
+        for control in &step.controls {
+            faults.extend(self.fault_of_control(step, control));
+        }
+        faults.extend(self.faults_of_picture(step));
+        faults
     }
 
-    fn fault_of_control(&self, step: &DraftStep, control: &Control) -> Option<String> {
-        let why = control
-            .error(&*self.player)
-            .or_else(|| self.fault_of_stops(step, &Stops::read(&control.target)?.ok()?))?;
-        Some(format!("in the control {}: {why}", link::shorten(&control.target)))
+    /// The faults of the lines `Run` and `Until`.
+    fn faults_of_run(&self, step: &DraftStep) -> Vec<String> {
+        let link = step.link();
+        let mut faults = Vec::new();
+        for Complaint { part, why } in &self.complaints {
+            faults.push(format!("in the run, {part}: {why}"));
+        }
+
+        if step.until > self.player.end() {
+            let end = time::with_unit(self.player.end());
+            faults.push(format!("the run ends at {end}; choose an earlier moment for Until"));
+        }
+        let is_animated = step.until > 0;
+        if let Some(start) = link.at
+            && is_animated
+            && step.until < start
+        {
+            let start = time::with_unit(start);
+            faults.push(format!("the step ends before it begins; set Until to {start} or later"));
+        }
+        if let Some((at, action)) = link.actions.iter().find(|(at, _)| *at > self.player.now()) {
+            let action = link::shorten(action);
+            let at = time::with_unit(*at);
+            faults.push(format!(
+                "the step ends before its action {action}; set Until to {at} or later"
+            ));
+        }
+
+        if link.versus.is_some() {
+            let why = "a step shows one run; remove the parts vs. and compare= from its link";
+            faults.push(why.into());
+        }
+        faults
     }
 
-    fn fault_of_stops(&self, step: &DraftStep, stops: &Stops) -> Option<String> {
-        let mut attempt = Attempt::new(step.link(), step.until);
-        stops.choose(stops.own, &mut attempt);
-        let (marked, _) = (self.entry.open)(&attempt.link_at(attempt.until));
-        let values = |run: &dyn Player| {
-            run.readouts().into_iter().map(|readout| readout.text).collect::<Vec<_>>()
-        };
-        let differs = values(&*marked) != values(&*self.player);
-        differs.then(|| "the value with * changes the run; mark the one that the run has".into())
-    }
-
-    /// A task is unsolved at first, and the step's controls can make a solution that solves it. The
-    /// step's explanation is about the solved run.
+    /// A task must be unsolved at first, and the step's controls must be able to make a solution
+    /// that solves it. The step's explanation is checked against the solved run.
     fn faults_of_task(&self, step: &DraftStep, task: &Task) -> Vec<String> {
         if task.goal.is_empty() || task.solution.is_empty() {
-            // `DraftStep::unfinished` names these.
+            // `DraftStep::unfinished` reports these.
             return Vec::new();
         }
-        let check = |player: &mut dyn Player, change: &str| {
-            if can_move(step, player, change) {
-                Ok(())
-            } else {
-                Err("no control of this step does that".to_string())
-            }
-        };
-        let attempt = Attempt::new(step.link(), step.until);
-        let solved = match attempt.after_moves(
-            &task.solution,
-            &self.entry,
-            &step.controls,
-            step.after_action,
-            &check,
-        ) {
-            Ok(attempt) => (self.entry.open)(&attempt.link_at(attempt.until)).0,
+
+        let check =
+            |player: &mut dyn Player, change: &str| check_controls_can_make(step, player, change);
+        let solved = match self.attempt_with(step, &task.solution, &check) {
+            Ok(attempt) => attempt.open_at_end(&self.entry),
             Err(why) => return vec![format!("in the solution, {why}")],
         };
-        // This comes first, because the goal may name a figure that has no value yet.
-        if let Some(error) = fault_of_early_end(task, &*solved) {
-            return vec![error];
+        // This comes first, because the goal may name a readout that has no value yet.
+        if let Some(fault) = fault_of_early_end(task, &*solved) {
+            return vec![fault];
         }
-        let mut all: Vec<_> =
+
+        let mut faults: Vec<_> =
             task.goal.iter().filter_map(|text| fault_of_condition(&*solved, text)).collect();
-        if all.is_empty() && !task.is_solved(&*solved) {
-            all.push(why_unsolved(task, &*solved));
+        if faults.is_empty()
+            && let Some(missed) = task.goal.iter().find(|text| !Condition::holds_in(text, &*solved))
+        {
+            let missed = link::shorten(missed);
+            faults.push(format!(
+                "the solution does not meet the task’s goal “{missed}”; change one of them"
+            ));
         }
         if task.is_solved(&*self.player) {
-            all.push(
-                "the task is solved before the reader does anything; change its run or its goal"
-                    .into(),
-            );
+            let why =
+                "the task is solved before the reader does anything; change its run or its goal";
+            faults.push(why.into());
         }
-        all.extend(faults_of_text(&*solved, &step.text));
-        for (condition, words) in &step.metadata.not_yet {
+
+        faults.extend(faults_of_text(&*solved, &step.text));
+        for (condition, feedback) in &step.metadata.not_yet {
             if !condition.is_empty() {
-                all.extend(fault_of_condition(&*solved, condition));
+                faults.extend(fault_of_condition(&*solved, condition));
             }
-            all.extend(faults_of_text(&*solved, words));
+            faults.extend(faults_of_text(&*solved, feedback));
         }
-        all
+        faults
     }
 
+    /// The faults of the step's [`Variation`]. It is an error if that cannot be read or run at all.
     fn faults_of_guess(&self, step: &DraftStep) -> Result<Vec<String>, String> {
         let Some(guess) = Variation::read(&step.metadata)? else { return Ok(Vec::new()) };
-        let attempt = Attempt::new(step.link(), step.until);
-        let attempt = attempt.after_moves(
-            &guess.moves,
-            &self.entry,
-            &step.controls,
-            step.after_action,
-            &|_, _| Ok(()),
-        )?;
+        let attempt = self.attempt_with(step, &guess.moves, &|_, _| Ok(()))?;
         let (changed, complaints) = (self.entry.open)(&attempt.link_at(attempt.until));
         if let Some(Complaint { part, why }) = complaints.first() {
             return Err(format!("{part}: {why}"));
         }
-        let mut all =
-            [faults_of_text(&*self.player, guess.question), faults_of_text(&*changed, guess.reply)]
-                .concat();
-        all.extend(unknown("readout", guess.readout, &keys_with_values(&*changed)));
-        Ok(all)
+
+        let mut faults = faults_of_text(&*self.player, guess.question);
+        faults.extend(faults_of_text(&*changed, guess.reply));
+        faults.extend(unknown_key("readout", guess.readout, &readout_keys_with_values(&*changed)));
+        Ok(faults)
     }
 
-    /// The faults of all words but the explanation.
-    fn faults_of_words(&self, step: &DraftStep) -> Vec<String> {
-        let player = &*self.player;
+    /// The step's run after some settings and actions, each of which `check` may refuse.
+    fn attempt_with(
+        &self,
+        step: &DraftStep,
+        moves: &[String],
+        check: MoveCheck,
+    ) -> Result<Attempt, String> {
+        let unchanged = Attempt::new(step.link(), step.until);
+        unchanged.after_moves(moves, &self.entry, &step.controls, step.after_action, check)
+    }
+
+    /// The faults of all texts but the explanation.
+    fn faults_of_other_texts(&self, step: &DraftStep) -> Vec<String> {
         let mut texts = vec![&step.lead, &step.metadata.slide, &step.metadata.notes];
         texts.extend(step.controls.iter().map(|control| &control.label));
-        texts.extend(step.task.iter().flat_map(|task| [&task.text, &task.hint]));
+        if let Some(task) = &step.task {
+            texts.extend([&task.text, &task.hint]);
+        }
         if let Some(question) = &step.question {
             texts.push(&question.text);
             texts.extend(question.choices.iter().map(|choice| &choice.remark));
         }
-        let mut all: Vec<_> =
-            texts.into_iter().flat_map(|text| faults_of_text(player, text)).collect();
-        let answer =
-            step.question.as_ref().map(|question| &question.readout).filter(|key| !key.is_empty());
-        all.extend(answer.and_then(|key| unknown("readout", key, &keys_with_values(player))));
+        texts.into_iter().flat_map(|text| faults_of_text(&*self.player, text)).collect()
+    }
 
-        let checks: Vec<_> = player.checks().iter().map(|check| check.key).collect();
-        all.extend(match &step.fact {
-            Fact::Readout(key) | Fact::Named(key, _) => unknown(
+    /// The faults of the lines `Answer`, `Figure`, `Check` and `Breaks`, which name readouts and
+    /// checks.
+    fn unknown_keys(&self, step: &DraftStep) -> Vec<String> {
+        let player = &*self.player;
+        let mut faults = Vec::new();
+        if let Some(question) = &step.question
+            && !question.readout.is_empty()
+        {
+            faults.extend(unknown_key(
                 "readout",
-                key,
-                &player.readouts().iter().map(|readout| readout.key).collect::<Vec<_>>(),
-            ),
-            Fact::Check(key) => unknown("check", key, &checks),
-            Fact::Auto | Fact::None => None,
-        });
-        all.extend(step.breaks.iter().filter_map(|key| unknown("check", key, &checks)));
-        all
+                &question.readout,
+                &readout_keys_with_values(player),
+            ));
+        }
+
+        let checks = check_keys(player);
+        match &step.fact {
+            Fact::Readout(key) | Fact::Named(key, _) => {
+                faults.extend(unknown_key("readout", key, &readout_keys(player)));
+            }
+            Fact::Check(key) => faults.extend(unknown_key("check", key, &checks)),
+            Fact::Auto | Fact::None => {}
+        }
+        faults.extend(step.breaks.iter().filter_map(|key| unknown_key("check", key, &checks)));
+        faults
     }
 
-    fn faults_of_run(&self, step: &DraftStep) -> Vec<String> {
-        let player = &self.player;
-        let link = step.link();
-        let mut all: Vec<_> = self
-            .complaints
-            .iter()
-            .map(|it| format!("in the run, {}: {}", it.part, it.why))
-            .collect();
-        if step.until > player.end() {
-            all.push(format!(
-                "the run ends at {}; choose an earlier moment for Until",
-                time::with_unit(player.end())
-            ));
-        }
-        if let Some(begins) = link.at.filter(|begins| step.until > 0 && step.until < *begins) {
-            all.push(format!(
-                "the step ends before it begins; set Until to {} or later",
-                time::with_unit(begins)
-            ));
-        }
-        if let Some((at, action)) = link.actions.iter().find(|(at, _)| *at > player.now()) {
-            let action = link::shorten(action);
-            let at = time::with_unit(*at);
-            all.push(format!(
-                "the step ends before its action {action}; set Until to {at} or later"
-            ));
-        }
-        if link.versus.is_some() {
-            all.push(
-                "a step shows one run; remove the parts vs. and compare= from its link".into(),
-            );
-        }
-        all
+    fn fault_of_control(&self, step: &DraftStep, control: &Control) -> Option<String> {
+        let why = control.error(&*self.player).or_else(|| self.fault_of_stops(step, control))?;
+        Some(format!("in the control {}: {why}", link::shorten(&control.target)))
     }
 
+    /// If a control is a slider with [`Stops`], moving it to its marked stop must change no
+    /// readout.
+    fn fault_of_stops(&self, step: &DraftStep, control: &Control) -> Option<String> {
+        let stops = Stops::read(&control.target)?.ok()?;
+        let mut attempt = Attempt::new(step.link(), step.until);
+        stops.choose(stops.own, &mut attempt);
+        let at_marked_stop = attempt.open_at_end(&self.entry);
+
+        let shown_values = |run: &dyn Player| -> Vec<String> {
+            run.readouts().into_iter().map(|readout| readout.text).collect()
+        };
+        if shown_values(&*at_marked_stop) == shown_values(&*self.player) {
+            return None;
+        }
+        Some("the value with * changes the run; mark the one that the run has".into())
+    }
+
+    /// The faults of the lines `Parts`, `Charts` and `Picture`.
     fn faults_of_picture(&self, step: &DraftStep) -> Vec<String> {
         let player = &self.player;
-        let parts = crate::Parts::keys(player.parts());
-        let mut all: Vec<_> =
-            step.parts.iter().filter_map(|key| unknown("part", key, &parts)).collect();
+        let layers = Parts::keys(player.parts());
+        let mut faults: Vec<_> =
+            step.parts.iter().filter_map(|key| unknown_key("part", key, &layers)).collect();
+
         if !step.charts.is_empty() {
-            let charts = player
-                .charts()
-                .into_iter()
-                .chain(player.studies().into_iter().map(|study| study.chart()));
-            let charts: Vec<&str> = charts.map(|chart| chart.key).collect();
-            all.extend(step.charts.iter().filter_map(|key| unknown("chart", key, &charts)));
+            let mut charts: Vec<&str> = player.charts().iter().map(|chart| chart.key).collect();
+            charts.extend(player.studies().iter().map(|study| study.chart().key));
+            faults.extend(step.charts.iter().filter_map(|key| unknown_key("chart", key, &charts)));
         }
-        if step.picture == Picture::Diagram && player.diagram_placeholder().is_empty() {
-            all.push("this explainer has no diagram; remove the line Picture".into());
+
+        let topic_has_diagram = !player.diagram_placeholder().is_empty();
+        if step.picture == Picture::Diagram && !topic_has_diagram {
+            faults.push("this explainer has no diagram; remove the line Picture".into());
         }
-        all
+        faults
     }
 
-    /// Our own lessons list every check that fails, so that a change of the model cannot break one
-    /// unseen.
+    /// A built-in lesson lists every check that fails under `Breaks`, so that a change of the model
+    /// cannot change a verdict unnoticed.
     fn unexpected_verdicts(&self, step: &DraftStep) -> Vec<String> {
-        let unexpected = |check: crate::Check| match (
-            check.verdict,
-            step.breaks.iter().any(|key| key == check.key),
-        ) {
-            (Verdict::Holds, true) => {
-                Some(format!("the check “{}” holds; remove it from Breaks", check.key))
+        let mut faults = Vec::new();
+        for check in self.player.checks() {
+            let key = check.key;
+            let should_fail = step.breaks.iter().any(|listed| listed == key);
+            match check.verdict {
+                Verdict::Holds if should_fail => {
+                    faults.push(format!("the check “{key}” holds; remove it from Breaks"));
+                }
+                Verdict::Broken(_, why) if !should_fail => {
+                    faults.push(format!(
+                        "a check fails: {why} If that is meant, add “- Breaks: `{key}`”"
+                    ));
+                }
+                Verdict::Holds | Verdict::Broken(..) => {}
             }
-            (Verdict::Broken(_, why), false) => Some(format!(
-                "a check fails: {why} If that is meant, add “- Breaks: `{}`”",
-                check.key
-            )),
-            _ => None,
-        };
-        self.player.checks().into_iter().filter_map(unexpected).collect()
+        }
+        faults
     }
+}
+
+/// Refuses a move of a task's solution, unless one of the step's controls can make it in this run.
+fn check_controls_can_make(
+    step: &DraftStep,
+    player: &mut dyn Player,
+    change: &str,
+) -> Result<(), String> {
+    // What can be clicked depends on the picture that the step draws.
+    let layers: Vec<&str> = step.parts.iter().map(String::as_str).collect();
+    let parts = Parts::named(player.parts(), &layers);
+    let scene = player.scene(&View { parts, ..Screen::POST.view() });
+
+    let mut inputs = step.controls.iter().filter_map(|control| control.input(player.schema()).ok());
+    let is_possible = inputs.any(|input| match input {
+        Input::Button { action } => action == change,
+        Input::Text { start } => change.starts_with(start),
+        Input::Stops(stops) => stops.position_of(change).is_some(),
+        Input::Handles => handles(player, &scene).iter().any(|button| button.act == change),
+        setting => setting_in(change).is_some_and(|(key, value)| setting.can_set(key, value)),
+    });
+    if is_possible { Ok(()) } else { Err("no control of this step does that".into()) }
+}
+
+/// A right solution misses its goal if the step ends before the solution takes effect.
+fn fault_of_early_end(task: &Task, solved: &dyn Player) -> Option<String> {
+    if task.is_solved(solved) {
+        return None;
+    }
+    let (mut later, _) = solved.open_beside(&solved.link());
+    later.seek(later.settled_at().max(solved.now()));
+    if !task.is_solved(&*later) {
+        return None;
+    }
+
+    let end = time::with_unit(solved.now());
+    let settled = time::with_unit(later.now());
+    Some(format!(
+        "the step ends at {end}, before the solution meets the task’s goal; set Until to {settled}"
+    ))
+}
+
+/// What a text names that this run does not have.
+fn faults_of_text(player: &dyn Player, text: &str) -> Vec<String> {
+    let blocks = blocks(text);
+    let mut faults = Vec::new();
+    for piece in blocks.iter().flat_map(Block::spans).flat_map(pieces) {
+        faults.extend(fault_of_markup(player, piece));
+    }
+    for block in &blocks {
+        if let Block::Code(lines) = block {
+            let conditions = lines.iter().filter_map(|line| line.lit_when);
+            faults.extend(conditions.filter_map(|text| fault_of_condition(player, text)));
+        }
+    }
+    faults
+}
+
+fn fault_of_markup(player: &dyn Player, piece: Piece) -> Option<String> {
+    match piece {
+        // This may be meant literally: Redis writes braces around a part of a key, its tag.
+        Piece::Readout("tag", _) => None,
+        Piece::Readout(key, _) => unknown_key("readout", key, &readout_keys_with_values(player)),
+        Piece::Term(_, name) => unknown_term(name),
+        Piece::About(_, id) => unknown_object(player, id),
+        _ => None,
+    }
+}
+
+fn fault_of_condition(player: &dyn Player, text: &str) -> Option<String> {
+    match Condition::read(text) {
+        Ok(Condition::Readout { key, .. }) => unknown_key("readout", key, &readout_keys(player)),
+        Ok(Condition::Check { key, .. }) => unknown_key("check", key, &check_keys(player)),
+        Err(why) => Some(why),
+    }
+}
+
+/// A message if the picture has no object with this id, such as `server-3`.
+fn unknown_object(player: &dyn Player, id: &str) -> Option<String> {
+    let exists =
+        player.parse_subject(id).and_then(|subject| player.subject_name(subject)).is_some();
+    if exists {
+        return None;
+    }
+    let id = link::shorten(id);
+    let example = match player.followable().first() {
+        Some(first) => format!(" such as {}", first.word()),
+        None => String::new(),
+    };
+    Some(format!(
+        "“{id}” is not in the picture; link to a thing{example}, to a run (#/…) or to an http(s) \
+         address"
+    ))
+}
+
+/// A message if the glossary has been loaded, and lacks this term.
+fn unknown_term(name: &str) -> Option<String> {
+    if glossary::terms().is_none() || glossary::find(name).is_some() {
+        return None;
+    }
+    let name = link::shorten(name);
+    Some(format!("the glossary has no term “{name}”; explain it in your own words"))
+}
+
+/// A message if `key` is not one of the `valid` ones. `what` is their kind, such as “chart”.
+fn unknown_key(what: &str, key: &str, valid: &[&str]) -> Option<String> {
+    if valid.contains(&key) {
+        return None;
+    }
+    let key = link::shorten(key);
+    let list = if valid.is_empty() { "none".into() } else { valid.join(", ") };
+    Some(format!("this step’s run has no {what} “{key}”: it has {list}"))
+}
+
+fn readout_keys(player: &dyn Player) -> Vec<&'static str> {
+    player.readouts().iter().map(|readout| readout.key).collect()
+}
+
+fn readout_keys_with_values(player: &dyn Player) -> Vec<&'static str> {
+    let readouts = player.readouts();
+    readouts.iter().filter(|readout| readout.value.is_some()).map(|readout| readout.key).collect()
+}
+
+fn check_keys(player: &dyn Player) -> Vec<&'static str> {
+    player.checks().iter().map(|check| check.key).collect()
 }

@@ -1,5 +1,12 @@
-//! What an author changes in a picture: the names, the shop's things, and the note. They are parts
-//! of the link, and change no result. Their keys have a dot, which no setting's key has.
+//! The wording that the author of a figure can change in a topic's picture, without changing any
+//! result. It is stored in the link:
+//!
+//! - `names.servers=web-1..3` renames a group of objects.
+//! - `picture.things=plain` replaces the products of the example, an online shop, by plain keys or
+//!   records.
+//! - `picture.note=…` replaces the *note*, the sentence that says what is happening, or hides it.
+//!
+//! These keys have a dot, so they cannot clash with the key of a setting.
 
 mod names;
 mod note;
@@ -20,15 +27,17 @@ pub const PLAIN: &str = "plain";
 const SHOP: &str = "shop";
 const NAMES_PREFIX: &str = "names.";
 
+/// The link's parameter with the names of a group, such as `names.servers`.
 pub fn names_key(group: &str) -> String {
-    [NAMES_PREFIX, group].concat()
+    format!("{NAMES_PREFIX}{group}")
 }
 
-/// Whether a part of a link belongs to the overlay.
+/// Whether a parameter of a link belongs to the overlay.
 pub fn is_key(key: &str) -> bool {
     key == NOTE_KEY || key == THINGS_KEY || key.starts_with(NAMES_PREFIX)
 }
 
+/// All that an author has changed in a picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Overlay {
     pub names: Names,
@@ -36,7 +45,7 @@ pub struct Overlay {
 }
 
 impl Overlay {
-    /// Reads a part of a link for which `is_key` holds. `groups` are the topic's
+    /// Reads a parameter of a link for which `is_key` holds. `groups` are the topic's
     /// `Subjects::NAME_GROUPS`.
     pub(crate) fn read(
         &mut self,
@@ -44,24 +53,24 @@ impl Overlay {
         value: &str,
         groups: &[&'static str],
     ) -> Result<(), String> {
-        match key.strip_prefix(NAMES_PREFIX) {
-            Some(wanted) => match groups.iter().find(|group| **group == wanted) {
-                Some(group) => self.names.set(group, value)?,
-                None if groups.is_empty() => return Err("this explainer takes no names".into()),
-                None => {
-                    return Err(format!(
-                        "this explainer takes names only for: {}",
-                        groups.join(", ")
-                    ));
-                }
-            },
-            None if key == NOTE_KEY => self.note = NoteChoice::read(value)?,
-            None if value == PLAIN || value == SHOP => self.names.is_plain = value == PLAIN,
-            None => return Err("write plain or shop".into()),
+        if let Some(name) = key.strip_prefix(NAMES_PREFIX) {
+            return self.names.set(find_group(name, groups)?, value);
         }
+        if key == NOTE_KEY {
+            self.note = NoteChoice::read(value)?;
+            return Ok(());
+        }
+
+        // The only other key is `THINGS_KEY`.
+        self.names.is_plain = match value {
+            PLAIN => true,
+            SHOP => false,
+            _ => return Err("write plain or shop".into()),
+        };
         Ok(())
     }
 
+    /// The overlay as parameters of a link.
     pub fn to_link(&self) -> Vec<(String, String)> {
         let mut parts = Vec::new();
         for list in self.names.lists.iter() {
@@ -78,8 +87,17 @@ impl Overlay {
         parts
     }
 
-    /// Whether the picture has words that are not ours.
+    /// Whether the picture has any text that the author wrote.
     pub fn has_own_words(&self) -> bool {
         !self.names.lists.is_empty() || matches!(self.note, NoteChoice::Own(_))
+    }
+}
+
+/// The group with this name. The error lists those that the topic has.
+fn find_group(name: &str, groups: &[&'static str]) -> Result<&'static str, String> {
+    match groups.iter().find(|group| **group == name) {
+        Some(group) => Ok(group),
+        None if groups.is_empty() => Err("this explainer takes no names".into()),
+        None => Err(format!("this explainer takes names only for: {}", groups.join(", "))),
     }
 }

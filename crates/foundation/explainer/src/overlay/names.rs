@@ -1,4 +1,7 @@
-//! An author's names for the things in a picture.
+//! The names that the author of a figure gives to the objects in its picture, such as the servers.
+//!
+//! The author types one list for each group of objects: `paris, web-1..3, Dublin\, IE`. An item may
+//! be a range, and a backslash keeps a comma inside a name.
 
 use super::pattern::{continued, expand};
 use draw::scene::Token;
@@ -9,46 +12,54 @@ use std::rc::Rc;
 pub const MOST_NAME_LETTERS: usize = 40;
 /// The most names that can be typed for one group.
 pub const MOST_NAMES: usize = 100;
-/// Names stand in events and counterexamples, where these characters are markup.
+/// Names appear in events and counterexamples, where these characters are markup.
 const MARKUP: &str = "[]{}*`\\";
 const SEPARATORS: &str = ",;\n，、";
 
-/// Things of one kind that an author can name, such as the servers.
+/// Objects of one kind that an author can name, such as the servers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NameGroup {
     /// One of `Subjects::NAME_GROUPS`.
     pub key: &'static str,
     pub label: &'static str,
-    /// Our name for each member that the run has now.
+    /// The topic's default name for each member that the run has now.
     pub defaults: Vec<String>,
     /// The colour of each member. Empty if colours do not tell them apart.
     pub colours: Vec<Token>,
 }
 
 impl NameGroup {
-    /// Tells an author how their text was split, and which names the run does not use.
+    /// Tells an author how their text was split, and which names the run does not use. `None` if
+    /// the text is invalid, or was not split.
     pub fn remark(&self, typed: &str) -> Option<String> {
-        let names = parse(typed).ok().filter(|names| names.len() > 1 && items(typed).len() > 1)?;
+        let names = parse(typed).ok()?;
+        let was_split = names.len() > 1 && split_items(typed).len() > 1;
+        if !was_split {
+            return None;
+        }
+
+        let count = names.len();
         let members = self.defaults.len();
-        let unused = names
-            .get(members)
-            .map(|name| format!(", but this run has {members}, so “{name}” is not used"));
-        Some(format!(
-            "{} names{}. Write \\, for a comma within a name.",
-            names.len(),
-            unused.unwrap_or_default()
-        ))
+        let about_excess = match names.get(members) {
+            Some(name) => format!(", but this run has {members}, so “{name}” is not used"),
+            None => String::new(),
+        };
+        Some(format!("{count} names{about_excess}. Write \\, for a comma within a name."))
     }
 }
 
+/// The author's names for one group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct List {
     pub group: &'static str,
+    /// The list as the author wrote it.
     pub typed: String,
+    /// The same with its ranges expanded.
     names: Vec<String>,
 }
 
-/// What an author calls things. It is cheap to clone. Only words and pictures may depend on it.
+/// An author's names for all groups. It is cheap to clone. Only texts and pictures may depend on
+/// it, never a result.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
     pub(super) lists: Rc<Vec<List>>,
@@ -87,7 +98,7 @@ impl Names {
         self.list(group).map_or("", |list| &list.typed)
     }
 
-    /// The typed names of all groups.
+    /// The author's names in all groups.
     pub fn all(&self) -> Vec<&str> {
         self.lists.iter().flat_map(|list| &list.names).map(String::as_str).collect()
     }
@@ -96,7 +107,7 @@ impl Names {
         self.lists.iter().find(|list| list.group == group)
     }
 
-    /// A text without names brings ours back.
+    /// Replaces the names of a group. A text without names restores the defaults.
     pub(super) fn set(&mut self, group: &'static str, typed: &str) -> Result<(), String> {
         let names = parse(typed)?;
         let lists = Rc::make_mut(&mut self.lists);
@@ -109,7 +120,7 @@ impl Names {
 }
 
 /// Splits a list at each separator that has no backslash before it.
-fn items(typed: &str) -> Vec<String> {
+fn split_items(typed: &str) -> Vec<String> {
     let mut items = Vec::new();
     let mut item = String::new();
     for letter in typed.chars() {
@@ -126,21 +137,18 @@ fn items(typed: &str) -> Vec<String> {
     items
 }
 
+/// The names in a typed list, with its ranges expanded.
 fn parse(typed: &str) -> Result<Vec<String>, String> {
     let mut names = Vec::new();
-    for item in items(typed).iter().map(|item| item.trim()).filter(|item| !item.is_empty()) {
-        let fault = |why: &str| format!("“{}” {why}", shorten(item));
-        if item.chars().any(|letter| letter.is_control() || MARKUP.contains(letter)) {
-            return Err(fault("cannot be a name: leave out [ ] { } * ` \\ and control characters"));
+    for item in split_items(typed) {
+        let item = item.trim();
+        if item.is_empty() {
+            continue;
         }
-        let members = expand(item, MOST_NAMES + 1);
-        for name in members.ok_or_else(|| {
-            fault("is not a rising range: write one such as web-1..3 or node-a..c")
-        })? {
+        for name in names_in_item(item)? {
             if name.chars().count() > MOST_NAME_LETTERS {
-                return Err(fault(&format!(
-                    "is too long: a name has at most {MOST_NAME_LETTERS} characters"
-                )));
+                let why = format!("is too long: a name has at most {MOST_NAME_LETTERS} characters");
+                return Err(item_error(item, &why));
             }
             if names.contains(&name) {
                 return Err(format!("“{name}” is there twice: give each its own name"));
@@ -154,4 +162,22 @@ fn parse(typed: &str) -> Result<Vec<String>, String> {
         }
     }
     Ok(names)
+}
+
+/// The names that one item of a list gives: one, or those of a range.
+fn names_in_item(item: &str) -> Result<Vec<String>, String> {
+    if item.chars().any(|letter| letter.is_control() || MARKUP.contains(letter)) {
+        return Err(item_error(
+            item,
+            "cannot be a name: leave out [ ] { } * ` \\ and control characters",
+        ));
+    }
+    // One more than the limit is enough for the caller to notice that a range is too long.
+    expand(item, MOST_NAMES + 1).ok_or_else(|| {
+        item_error(item, "is not a rising range: write one such as web-1..3 or node-a..c")
+    })
+}
+
+fn item_error(item: &str, why: &str) -> String {
+    format!("“{}” {why}", shorten(item))
 }

@@ -1,5 +1,9 @@
-//! An author's note. It has a band of its own at the foot of the picture, because our notes come,
-//! go and move, and their room is made for their own length.
+//! A picture's *note* is the sentence in it that says what is happening. The author of a figure can
+//! hide the topic's note, or replace it.
+//!
+//! An author's note is drawn in a band of its own below the picture. It cannot take the place of
+//! the topic's notes, because these appear, disappear and move, and have only as much room as their
+//! own text needs.
 
 use crate::View;
 use draw::note::NoteMark;
@@ -10,19 +14,24 @@ use draw::scene::{Anchor, Face, Item, Scene, Shape, Token};
 pub const MOST_NOTE_LETTERS: usize = 160;
 pub const MOST_NOTE_LINES: usize = 3;
 
-/// A picture at least this wide has a larger note. Like the next three, it is a multiple of the
-/// text's size.
+// These four are multiples of the text's size.
+/// A picture at least this wide has a larger note.
 const WIDE_PICTURE: f32 = 38.0;
 const LARGE_NOTE: f32 = 1.15;
 const LINE_HEIGHT: f32 = 1.3;
 const MARGIN: f32 = 0.5;
+
+// Font weights.
 const REGULAR: u16 = 400;
 const BOLD: u16 = 650;
 
+/// Which note the author has chosen.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum NoteChoice {
+    /// The topic's own notes.
     #[default]
     Ours,
+    /// The author's text. If it has several lines, the first is a bold heading.
     Own(String),
     Hidden,
 }
@@ -39,83 +48,91 @@ pub enum NotePlace {
 
 /// The number of characters, where a wide one, as in Chinese, counts twice.
 pub fn note_length(text: &str) -> usize {
-    text.chars().map(|letter| 1 + usize::from(is_wide(letter))).sum()
+    text.chars().map(|letter| if is_wide(letter) { 2 } else { 1 }).sum()
 }
 
-/// The note of a finished picture with its headings, as plain text.
+/// Extracts the note of a finished picture with its headings, as plain text. In a scene, each piece
+/// of the note comes directly after an invisible [`NoteMark`].
 pub fn note_of(scene: &Scene) -> Option<String> {
     let mut note = String::new();
-    let mut previous = None;
+    let mut previous_visible = None;
     let mut is_marked = false;
     for Item { shape, .. } in scene.base.items.iter().chain(&scene.live.items) {
+        // Marks of all kinds are stored as texts of size 0.
         if matches!(shape, Shape::Text { size: 0.0, .. }) {
             is_marked = NoteMark::is(shape);
             continue;
         }
-        if std::mem::take(&mut is_marked)
-            && let Shape::Text { text, x, .. } = shape
-        {
-            // A note may go on from a large number that is centred above it: “253”, “of 1,000 keys
-            // moved”.
-            if let Some(&Shape::Text {
-                face: Face::Sans,
-                weight: BOLD,
-                x: middle,
-                text: ref number,
-                ..
-            }) = previous
-                && (middle - x).abs() < 0.5
-                && number.starts_with(|it: char| it.is_ascii_digit())
-                && !text.starts_with(|it: char| it.is_ascii_uppercase())
+
+        if is_marked && let Shape::Text { text, x, .. } = shape {
+            if let Some(number) =
+                previous_visible.and_then(|above| number_continued_by(above, text, *x))
             {
                 note += number;
             }
-            let needs_no_space =
-                note.is_empty() || (note.ends_with(is_wide) && text.starts_with(is_wide));
-            note += if needs_no_space { "" } else { " " };
+            // Chinese and Japanese have no spaces between words.
+            let joins_wide_letters = note.ends_with(is_wide) && text.starts_with(is_wide);
+            if !note.is_empty() && !joins_wide_letters {
+                note.push(' ');
+            }
             note += text;
         }
-        previous = Some(shape);
+        is_marked = false;
+        previous_visible = Some(shape);
     }
-    Some(note).filter(|note| !note.is_empty())
+    if note.is_empty() { None } else { Some(note) }
+}
+
+/// A note may continue a bold number that is centred above it: “253”, and then “of 1,000 keys
+/// moved”. Returns that number, if `shape` is one for the note's `text` at `text_x`.
+fn number_continued_by<'a>(shape: &'a Shape, text: &str, text_x: f32) -> Option<&'a str> {
+    let Shape::Text { face: Face::Sans, weight: BOLD, x, text: number, .. } = shape else {
+        return None;
+    };
+    let is_aligned = (x - text_x).abs() < 0.5;
+    let is_number = number.starts_with(|first: char| first.is_ascii_digit());
+    let begins_sentence = text.starts_with(|first: char| first.is_ascii_uppercase());
+    if is_aligned && is_number && !begins_sentence { Some(number) } else { None }
 }
 
 impl NoteChoice {
+    /// Reads the note that an author has typed. An empty one hides the note.
     pub(super) fn read(typed: &str) -> Result<NoteChoice, String> {
-        let printable: String =
-            typed.chars().map(|it| if it.is_control() && it != '\n' { ' ' } else { it }).collect();
+        let printable = typed.replace(|letter: char| letter.is_control() && letter != '\n', " ");
         let lines: Vec<_> =
             printable.split('\n').map(str::trim).filter(|line| !line.is_empty()).collect();
         let text = lines.join("\n");
-        match note_length(&text) {
-            0 => Ok(NoteChoice::Hidden),
-            length if length > MOST_NOTE_LETTERS => {
-                let wide = if text.contains(is_wide) { " (wide ones count twice)" } else { "" };
-                Err(format!(
-                    "this note has {length} characters{wide}: shorten it to {MOST_NOTE_LETTERS}"
-                ))
-            }
-            _ if lines.len() > MOST_NOTE_LINES => {
-                Err(format!("a note has at most {MOST_NOTE_LINES} lines"))
-            }
-            _ => Ok(NoteChoice::Own(text)),
+
+        let length = note_length(&text);
+        if length == 0 {
+            return Ok(NoteChoice::Hidden);
         }
+        if length > MOST_NOTE_LETTERS {
+            let wide = if text.contains(is_wide) { " (wide ones count twice)" } else { "" };
+            return Err(format!(
+                "this note has {length} characters{wide}: shorten it to {MOST_NOTE_LETTERS}"
+            ));
+        }
+        if lines.len() > MOST_NOTE_LINES {
+            return Err(format!("a note has at most {MOST_NOTE_LINES} lines"));
+        }
+        Ok(NoteChoice::Own(text))
     }
 
-    /// The view that is left for the picture.
+    /// The view that is left for the picture above the author's note, which is at least half of the
+    /// height.
     pub(crate) fn view_above(&self, view: &View) -> View {
-        let NoteChoice::Own(text) = self else { return self.second_view(view) };
+        let NoteChoice::Own(text) = self else { return self.view_without_band(view) };
         let band = Band::new(text, view);
         let height = (view.height - band.height()).max(view.height / 2.0);
         View { height, note: NotePlace::Below(band.width()), ..view.clone() }
     }
 
-    /// The view for a second picture, which does not repeat the author's note.
-    pub(crate) fn second_view(&self, view: &View) -> View {
-        View {
-            note: if *self == NoteChoice::Ours { view.note } else { NotePlace::Nowhere },
-            ..view.clone()
-        }
+    /// The view for a picture that has no band below it, such as a second picture. It draws the
+    /// topic's note only if the author has neither replaced nor hidden that.
+    pub(crate) fn view_without_band(&self, view: &View) -> View {
+        let note = if *self == NoteChoice::Ours { view.note } else { NotePlace::Nowhere };
+        View { note, ..view.clone() }
     }
 
     /// Adds the author's note to a picture that was drawn for `view_above(view)`.
@@ -126,6 +143,7 @@ impl NoteChoice {
         let x = view.width / 2.0;
         let mut y = scene.height + size;
         scene.height += band.height();
+
         for (text, weight) in band.lines {
             let fill = Token::Ink.into();
             scene.live.add(NoteMark { at: (x, y) }.shape());
@@ -145,9 +163,11 @@ impl NoteChoice {
     }
 }
 
+/// The layout of an author's note, wrapped to the picture's width.
 struct Band {
+    /// The font size in pixels.
     size: f32,
-    /// Each line with its weight.
+    /// Each line with its font weight.
     lines: Vec<(String, u16)>,
 }
 
@@ -155,13 +175,15 @@ impl Band {
     fn new(text: &str, view: &View) -> Band {
         let size =
             if view.width < WIDE_PICTURE * view.text { view.text } else { LARGE_NOTE * view.text };
-        let mut weight = if text.contains('\n') { BOLD } else { REGULAR };
+        let width = view.width - 2.0 * MARGIN * size;
+        let has_heading = text.contains('\n');
+
         let mut lines = Vec::new();
-        for paragraph in text.split('\n') {
-            for line in wrap(paragraph, view.width - 2.0 * MARGIN * size, size, weight) {
+        for (index, paragraph) in text.split('\n').enumerate() {
+            let weight = if has_heading && index == 0 { BOLD } else { REGULAR };
+            for line in wrap(paragraph, width, size, weight) {
                 lines.push((line, weight));
             }
-            weight = REGULAR;
         }
         Band { size, lines }
     }
@@ -170,6 +192,7 @@ impl Band {
         ((LINE_HEIGHT * self.lines.len() as f32 + MARGIN) * self.size).ceil()
     }
 
+    /// The width of the longest line.
     fn width(&self) -> f32 {
         self.lines
             .iter()

@@ -1,10 +1,16 @@
-//! Shorter forms of a group's names that still tell its members apart.
+//! Shortens an author's names for a group of objects, so that they fit into a picture and still
+//! tell the objects apart.
+//!
+//! All names of a group are shortened in the same way. Each such way gives a *level*: one form of
+//! every name. A picture uses the longest level for which it has room.
 
+use super::note_length;
 use crate::words::shortened;
 use draw::pen::is_wide;
 
 /// The lengths at which names are cut with “…”, if they stay distinct.
-const CUTS: [usize; 2] = [14, 9];
+const LONG_CUT: usize = 14;
+const SHORT_CUT: usize = 9;
 /// How many letters of each word an abbreviation keeps.
 const ABBREVIATION: usize = 3;
 
@@ -16,68 +22,73 @@ pub struct ShortNames {
 }
 
 impl ShortNames {
+    /// Tries ever more drastic ways to shorten the names, and keeps those that work.
     pub fn of(names: Vec<String>) -> ShortNames {
         let mut short = ShortNames { levels: vec![names.clone()] };
-        let all: Vec<_> = names.iter().map(|name| words(name)).collect();
-        let (prefix, suffix) = common_words(&all);
-        let from = |index: usize, start: usize| &all[index][start..all[index].len() - suffix];
-        let core = |index: usize| from(index, prefix);
-        short.add(&|index| joined(from(index, 0), usize::MAX));
-        // A bare number or letter says little, so the word before it stays while there is room.
-        let is_bare = (0..all.len()).all(|index| core(index).len() == 1);
-        let start = prefix.saturating_sub(usize::from(is_bare));
-        short.add(&|index| joined(from(index, start_of_compound(&all[index], start)), usize::MAX));
-        short.add(&|index| joined(core(index), usize::MAX));
-        // A whole word reads better than a cut.
-        let first_word = |index: usize| joined(&core(index)[..1], usize::MAX);
-        let needs_a_cut = short.levels.last().is_some_and(|level| longest(level) > CUTS[1]);
-        if needs_a_cut
-            && (0..all.len()).all(|index| first_word(index).chars().count() > ABBREVIATION)
-        {
-            short.add(&first_word);
-        }
-        for letters in CUTS {
-            short.add(&|index| shortened(&joined(core(index), usize::MAX), letters));
-        }
-        short.add(&|index| joined(core(index), ABBREVIATION));
-        short.add(&|index| {
-            joined(core(index), 1).chars().filter(|letter| !is_separator(*letter)).collect()
+        let words: Vec<Vec<&str>> = names.iter().map(|name| split_words(name)).collect();
+        let (prefix, suffix) = common_words(&words);
+        let without_suffix = |member: usize| &words[member][..words[member].len() - suffix];
+        // The words in which a name differs from the others.
+        let core = |member: usize| &without_suffix(member)[prefix..];
+
+        // First drop the words that all names share.
+        short.try_level(&|member| join_whole(without_suffix(member)));
+        // A lone number or letter says little, so one level keeps the word before it.
+        let has_one_word_cores = (0..words.len()).all(|member| core(member).len() == 1);
+        let first_kept = if has_one_word_cores { prefix.saturating_sub(1) } else { prefix };
+        short.try_level(&|member| {
+            let start = start_of_compound(&words[member], first_kept);
+            join_whole(&without_suffix(member)[start..])
         });
-        short.add(&|index| format!("#{}", index + 1));
+        short.try_level(&|member| join_whole(core(member)));
+
+        // Then cut the names. A whole first word reads better than a cut, unless it is very short.
+        let first_word = |member: usize| join_whole(&core(member)[..1]);
+        let needs_cut = short.levels.last().is_some_and(|level| longest(level) > SHORT_CUT);
+        if needs_cut
+            && (0..words.len()).all(|member| first_word(member).chars().count() > ABBREVIATION)
+        {
+            short.try_level(&first_word);
+        }
+        for letters in [LONG_CUT, SHORT_CUT] {
+            short.try_level(&|member| shortened(&join_whole(core(member)), letters));
+        }
+
+        // Then abbreviate each word, then keep only initials and digits, and finally just count.
+        short.try_level(&|member| join_abbreviated(core(member), ABBREVIATION));
+        short.try_level(&|member| {
+            let initials = join_abbreviated(core(member), 1);
+            initials.chars().filter(|letter| !is_separator(*letter)).collect()
+        });
+        short.try_level(&|member| format!("#{}", member + 1));
         short
     }
 
-    /// For unrelated names, such as a sheet's lines: a form that tells a name from those of `all`
-    /// that begin alike. A name stays whole if it fits, or if its start is enough to know it by.
-    pub fn among_alike(name: &str, all: &[String], fits: &dyn Fn(&str) -> bool) -> String {
-        const START_LETTERS: usize = 8;
+    /// Shortens one of several unrelated `names`, such as the labels of a calculator's lines, so
+    /// that it differs from those that begin alike. The name stays whole if it fits, or if no other
+    /// begins like it, so that the caller can simply cut it.
+    pub fn among_alike(name: &str, names: &[String], fits: &dyn Fn(&str) -> bool) -> String {
         if fits(name) {
             return name.into();
         }
-        let mut starts = name.char_indices().map(|(at, _)| &name[..at]);
-        let start = starts.find(|start| super::note_length(start) >= START_LETTERS).unwrap_or(name);
-        let mut alike = Vec::new();
-        for other in all {
-            if other.starts_with(start) && !alike.contains(other) {
-                alike.push(other.clone());
-            }
-        }
-        let Some(index) = alike.iter().position(|it| it == name).filter(|_| alike.len() > 1) else {
+        let alike = names_beginning_like(name, names);
+        let Some(index) = alike.iter().position(|other| other == name) else { return name.into() };
+        if alike.len() == 1 {
             return name.into();
-        };
+        }
+
         let levels = ShortNames::of(alike).levels;
         let level = levels.iter().find(|level| level.iter().all(|form| fits(form)));
         level.and_then(|level| level.get(index)).map_or(name, String::as_str).into()
     }
 
-    /// Adds a level, if it is distinct and shorter than the last one.
-    fn add(&mut self, form: &dyn Fn(usize) -> String) {
+    /// Adds the level in which each member has the name `form(member)`, if these names are
+    /// distinct, not empty, and shorter than those of the last level.
+    fn try_level(&mut self, form: &dyn Fn(usize) -> String) {
         let Some(last) = self.levels.last() else { return };
         let level: Vec<_> = (0..last.len()).map(form).collect();
-        let mut digests: Vec<_> = level.iter().map(|form| (sim::digest(form), 0)).collect();
-        sim::order::sort(&mut digests);
-        let is_distinct = digests.windows(2).all(|pair| pair[0] != pair[1]);
-        if is_distinct && !level.iter().any(String::is_empty) && longest(&level) < longest(last) {
+        let has_empty_form = level.iter().any(String::is_empty);
+        if are_distinct(&level) && !has_empty_form && longest(&level) < longest(last) {
             self.levels.push(level);
         }
     }
@@ -95,66 +106,108 @@ impl ShortNames {
     /// A member's whole name if it has at most this many letters. Otherwise its form at the first
     /// level at which all do, or else its shortest.
     pub fn within(&self, index: usize, letters: usize) -> &str {
-        let level =
-            self.levels.iter().find(|level| longest(level) <= letters).or(self.levels.last());
-        let Some(level) = level else { return "" };
-        let fits = |name: &&str| {
-            super::note_length(name) <= letters && level.iter().all(|form| form != name)
-        };
-        self.forms(index)
-            .next()
-            .filter(fits)
-            .or(level.get(index).map(String::as_str))
-            .unwrap_or_default()
+        let fitting = self.levels.iter().find(|level| longest(level) <= letters);
+        let Some(level) = fitting.or(self.levels.last()) else { return "" };
+
+        // The whole name must not look like the short form of another member.
+        if let Some(whole_name) = self.forms(index).next()
+            && note_length(whole_name) <= letters
+            && level.iter().all(|form| form != whole_name)
+        {
+            return whole_name;
+        }
+        level.get(index).map_or("", String::as_str)
     }
 }
 
+/// The names whose first eight letters are those of `name`, each once.
+fn names_beginning_like(name: &str, names: &[String]) -> Vec<String> {
+    const START_LETTERS: usize = 8;
+    let mut prefixes = name.char_indices().map(|(offset, _)| &name[..offset]);
+    let start = prefixes.find(|prefix| note_length(prefix) >= START_LETTERS).unwrap_or(name);
+
+    let mut alike = Vec::new();
+    for other in names {
+        if other.starts_with(start) && !alike.contains(other) {
+            alike.push(other.clone());
+        }
+    }
+    alike
+}
+
+fn are_distinct(forms: &[String]) -> bool {
+    // Sorting the strings would add another sort to the download. `sim::order` is there already,
+    // and sorts pairs of integers.
+    let mut digests: Vec<_> = forms.iter().map(|form| (sim::digest(form), 0)).collect();
+    sim::order::sort(&mut digests);
+    digests.windows(2).all(|pair| pair[0] != pair[1])
+}
+
+/// The length of the longest form, in which wide characters count twice.
 fn longest(level: &[String]) -> usize {
-    level.iter().map(|form| super::note_length(form)).max().unwrap_or(0)
+    level.iter().map(|form| note_length(form)).max().unwrap_or(0)
 }
 
 fn is_separator(letter: char) -> bool {
     letter.is_ascii() && !letter.is_ascii_alphanumeric()
 }
 
-/// Splits a name into words and numbers, each with the separators after it: `web`, `01.`, `fra`.
-fn words(name: &str) -> Vec<&str> {
+/// Splits a name into words and numbers, each with the separators after it: `web01.fra` becomes
+/// `web`, `01.`, `fra`.
+fn split_words(name: &str) -> Vec<&str> {
     let mut words = Vec::new();
     let mut start = 0;
-    for (before, (at, letter)) in name.chars().zip(name.char_indices().skip(1)) {
-        let changes_kind = before.is_ascii_digit() != letter.is_ascii_digit()
-            || (before.is_ascii_lowercase() && letter.is_ascii_uppercase());
-        if !is_separator(letter) && (is_separator(before) || is_wide(letter) || changes_kind) {
-            words.push(&name[start..at]);
-            start = at;
+    for (previous, (offset, letter)) in name.chars().zip(name.char_indices().skip(1)) {
+        if begins_word(previous, letter) {
+            words.push(&name[start..offset]);
+            start = offset;
         }
     }
     words.push(&name[start..]);
     words
 }
 
-/// Goes back from a word to the start of a run of letters and digits, such as `euw1a`.
+/// Whether a new word begins at `letter`. Each wide character, as in Chinese, is a word of its own.
+fn begins_word(previous: char, letter: char) -> bool {
+    let is_edge_of_number = previous.is_ascii_digit() != letter.is_ascii_digit();
+    let is_camel_case = previous.is_ascii_lowercase() && letter.is_ascii_uppercase();
+    !is_separator(letter)
+        && (is_separator(previous) || is_wide(letter) || is_edge_of_number || is_camel_case)
+}
+
+/// Goes back from the word with this index to the first word of its compound: a run of letters and
+/// digits without a separator, such as `euw1a`.
 fn start_of_compound(words: &[&str], word: usize) -> usize {
-    let continues = |nth: usize| {
-        words[nth - 1].ends_with(|it: char| it.is_ascii_alphanumeric())
-            && !words[nth].starts_with(char::is_uppercase)
+    let continues_previous = |index: usize| {
+        words[index - 1].ends_with(|last: char| last.is_ascii_alphanumeric())
+            && !words[index].starts_with(char::is_uppercase)
     };
-    (1..=word).rfind(|nth| !continues(*nth)).unwrap_or(0)
+    (1..=word).rfind(|index| !continues_previous(*index)).unwrap_or(0)
 }
 
-/// How many words all names share at their start and at their end. Each keeps at least one.
-fn common_words(all: &[Vec<&str>]) -> (usize, usize) {
-    let [first, _, ..] = all else { return (0, 0) };
-    let spare = all.iter().map(Vec::len).min().unwrap_or(1) - 1;
-    let prefix =
-        (0..spare).take_while(|nth| all.iter().all(|words| words[*nth] == first[*nth])).count();
-    let ends_alike =
-        |nth: &usize| all.iter().all(|words| words[words.len() - nth] == first[first.len() - nth]);
-    (prefix, (1..=spare - prefix).take_while(ends_alike).count())
+/// How many words all names share at their start and at their end. Each name keeps at least one
+/// word between those.
+fn common_words(names: &[Vec<&str>]) -> (usize, usize) {
+    let [first, _, ..] = names else { return (0, 0) };
+    let most_shared = names.iter().map(Vec::len).min().unwrap_or(1) - 1;
+
+    let is_shared = |index: &usize| names.iter().all(|words| words[*index] == first[*index]);
+    let prefix = (0..most_shared).take_while(is_shared).count();
+
+    let is_shared_from_end = |nth_last: &usize| {
+        names.iter().all(|words| words[words.len() - nth_last] == first[first.len() - nth_last])
+    };
+    let suffix = (1..=most_shared - prefix).take_while(is_shared_from_end).count();
+    (prefix, suffix)
 }
 
-/// Joins words, each cut to so many letters. Numbers stay whole.
-fn joined(words: &[&str], letters: usize) -> String {
+fn join_whole(words: &[&str]) -> String {
+    join_abbreviated(words, usize::MAX)
+}
+
+/// Joins words, each cut to this many letters. Numbers stay whole, and a separator at the end is
+/// dropped.
+fn join_abbreviated(words: &[&str], letters: usize) -> String {
     let mut text = String::new();
     for word in words {
         for (nth, letter) in word.chars().enumerate() {

@@ -1,20 +1,27 @@
+//! Tests the names and the note that the author of a figure can give to its picture.
+
 use super::*;
 use crate::View;
 use draw::note::NoteMark;
 use draw::scene::{Anchor, Face, Scene, Shape, Token};
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+use std::collections::BTreeSet;
 
+/// The overlay of a link with one parameter, in a topic whose only group of objects is `servers`.
 fn read(key: &str, value: &str) -> Result<Overlay, String> {
     let mut overlay = Overlay::default();
-    overlay.read(key, value, &["servers"]).map(|()| overlay)
+    overlay.read(key, value, &["servers"])?;
+    Ok(overlay)
 }
 
-fn first(count: usize, overlay: &Overlay) -> Vec<String> {
+/// The names of the first `count` servers.
+fn server_names(overlay: &Overlay, count: usize) -> Vec<String> {
     (0..count).filter_map(|index| overlay.names.get("servers", index)).collect()
 }
 
 #[test]
-fn a_later_member_continues_the_pattern() {
+fn servers_beyond_the_typed_names_continue_their_pattern() {
     for (typed, expected) in [
         ("tracker-1..3", "tracker-1 tracker-2 tracker-3 tracker-4"),
         ("fra-08..10", "fra-08 fra-09 fra-10 fra-11"),
@@ -27,16 +34,19 @@ fn a_later_member_continues_the_pattern() {
         ("节点1、节点2", "节点1 节点2 节点3 节点4"),
         (" ", ""),
     ] {
-        assert_eq!(first(4, &read("names.servers", typed).unwrap()).join(" "), expected);
+        let overlay = read("names.servers", typed).unwrap();
+        assert_eq!(server_names(&overlay, 4).join(" "), expected);
     }
 }
 
 #[test]
-fn a_comma_is_escaped_or_reported() {
-    assert_eq!(
-        first(2, &read("names.servers", r"Dublin\, IE, Paris").unwrap()),
-        ["Dublin, IE", "Paris"]
-    );
+fn a_backslash_keeps_a_comma_inside_a_name() {
+    let overlay = read("names.servers", r"Dublin\, IE, Paris").unwrap();
+    assert_eq!(server_names(&overlay, 2), ["Dublin, IE", "Paris"]);
+}
+
+#[test]
+fn the_author_is_told_if_a_comma_makes_an_unused_name() {
     let group =
         NameGroup { key: "cache", label: "", defaults: vec!["Cache".into()], colours: Vec::new() };
     assert!(group.remark("Redis, shared").unwrap().contains("“shared” is not used"));
@@ -45,9 +55,11 @@ fn a_comma_is_escaped_or_reported() {
 
 #[test]
 fn a_name_that_fits_is_not_cut_for_a_longer_one() {
-    let short =
-        ShortNames::of(["Virginia", "Virginia-2", "Virginia-3", "Dublin"].map(String::from).into());
-    assert_eq!([short.within(0, 9), short.within(1, 9)], ["Virginia", "Vir-2"]);
+    let names = ["Virginia", "Virginia-2", "Virginia-3", "Dublin"].map(String::from);
+    let short = ShortNames::of(names.into());
+    let most_letters = 9;
+    assert_eq!(short.within(0, most_letters), "Virginia");
+    assert_eq!(short.within(1, most_letters), "Vir-2");
 }
 
 #[test]
@@ -65,13 +77,14 @@ fn each_limit_has_its_message() {
         (NOTE_KEY, &"环".repeat(81), "162 characters (wide ones count twice)"),
         (NOTE_KEY, "a\nb\nc\nd", "at most 3 lines"),
     ] {
-        let found = read(key, value).unwrap_err();
-        assert!(found.contains(message), "{value}: {found}");
+        let error = read(key, value).unwrap_err();
+        assert!(error.contains(message), "{value}: {error}");
     }
 }
 
 #[test]
 fn short_forms_drop_what_all_names_share() {
+    // The names of a group, and the ever shorter forms of the first one.
     for (names, expected) in [
         ("sessions-fra-01 sessions-fra-02 sessions-ams-01", "fra-01 f01 #1"),
         ("sessions-fra-01 sessions-fra-02", "fra-01 01"),
@@ -82,47 +95,57 @@ fn short_forms_drop_what_all_names_share() {
         ("缓存节点甲 缓存节点乙", "点甲 甲"),
     ] {
         let short = ShortNames::of(names.split(' ').map(String::from).collect());
-        assert_eq!(short.forms(0).skip(1).collect::<Vec<_>>().join(" "), expected);
+        let shorter_forms: Vec<&str> = short.forms(0).skip(1).collect();
+        assert_eq!(shorter_forms.join(" "), expected);
     }
 }
 
 #[test]
-fn a_note_is_text_in_an_svg() {
+fn markup_in_a_note_is_literal_text_in_an_svg() {
     let text = "<b>a</b> & [x](y) *z*";
-    let scene =
-        read(NOTE_KEY, text).unwrap().note.add_to(Scene::default(), &View::sized(600.0, 300.0));
+    let note = read(NOTE_KEY, text).unwrap().note;
+    let scene = note.add_to(Scene::default(), &View::sized(600.0, 300.0));
     assert_eq!(note_of(&scene).unwrap(), text);
-    assert!(
-        draw::svg::svg(&scene, draw::theme::Theme::Light, "")
-            .contains("&lt;b&gt;a&lt;/b&gt; &amp; [x](y) *z*")
-    );
+
+    let svg = draw::svg::svg(&scene, draw::theme::Theme::Light, "");
+    assert!(svg.contains("&lt;b&gt;a&lt;/b&gt; &amp; [x](y) *z*"));
 }
 
+/// A pattern for a few short names, with commas or the dots of a range between them.
+const TYPED_NAMES: &str = "([abZ019é环:. -]{1,6}(,|,|,|\\.\\.)){1,4}[b9]";
+/// A pattern for notes up to the longest: one wide word, Chinese, or words with spaces.
+const TYPED_NOTE: &str = "W{1,160}|[环。「]{1,80}|a[a-z Ж]{0,159}";
+
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(7), ..Default::default() })]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(7), ..Default::default() })]
 
     #[test]
-    fn names_are_distinct_at_every_length(typed in "([abZ019é环:. -]{1,6}(,|,|,|\\.\\.)){1,4}[b9]") {
+    fn names_are_distinct_at_every_length(typed in TYPED_NAMES) {
         let Ok(overlay) = read("names.servers", &typed) else { return Ok(()) };
-        for level in ShortNames::of(first(30, &overlay)).levels() {
-            prop_assert_eq!(std::collections::BTreeSet::from_iter(level).len(), 30, "{:?}", level);
+        for level in ShortNames::of(server_names(&overlay, 30)).levels() {
+            let distinct: BTreeSet<&String> = level.iter().collect();
+            prop_assert_eq!(distinct.len(), 30, "{:?}", level);
         }
     }
 
     #[test]
-    fn any_note_is_drawn_whole(text in "W{1,160}|[环。「]{1,80}|a[a-z Ж]{0,159}", width in 280u16..900) {
+    fn any_note_is_drawn_whole(text in TYPED_NOTE, width in 280u16..900) {
         let note = read(NOTE_KEY, &text).unwrap().note;
         let view = View::sized(width.into(), 400.0);
-        let picture = Scene { width: view.width, height: note.view_above(&view).height, ..Scene::default() };
-        let scene = note.add_to(picture, &view);
+        let height = note.view_above(&view).height;
+        let empty_picture = Scene { width: view.width, height, ..Scene::default() };
+
+        let scene = note.add_to(empty_picture, &view);
+
         prop_assert_eq!(scene.height, view.height);
         prop_assert_eq!(draw::legible::first_overlap(&scene), None);
+        // Wrapping moves spaces.
         prop_assert_eq!(note_of(&scene).unwrap().replace(' ', ""), text.replace(' ', ""));
     }
 }
 
 #[test]
-fn a_note_is_known_by_its_mark_in_any_font() {
+fn a_note_is_recognised_by_its_mark_and_not_by_its_font() {
     let fill = Token::Ink.into();
     let text = |face, text| Shape::Text {
         x: 0.0,
@@ -138,6 +161,9 @@ fn a_note_is_known_by_its_mark_in_any_font() {
     scene.live.add(NoteMark { at: (0.0, 0.0) }.shape());
     scene.live.add(text(Face::Mono, "A note".into()));
     scene.live.add(text(Face::Serif, "A label".into()));
+
     assert_eq!(note_of(&scene).unwrap(), "A note");
-    assert_eq!((scene.shapes().count(), scene.left_out().count()), (2, 0));
+    // The mark counts neither as a shape nor as a label that was left out.
+    assert_eq!(scene.shapes().count(), 2);
+    assert_eq!(scene.left_out().count(), 0);
 }

@@ -1,7 +1,10 @@
-//! What a finding suggests. People follow it during an incident, and we see one paste, not their
-//! system.
+//! What a [`Finding`](super::Finding) about pasted data advises the user to do.
+//!
+//! People may follow this advice during an incident, and it is based on one paste, not on their
+//! whole system. So advice comes in three kinds, by how much harm it can do if the finding is
+//! wrong.
 
-/// Each text is made of whole sentences. A command stands between backticks.
+/// Each text is made of whole sentences, with any command between backticks.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Advice {
     /// A read-only command, or something to look up, and how its result tells the likely causes
@@ -12,7 +15,7 @@ pub enum Advice {
     /// A step that restarts, deletes, moves, exposes or locks data, or cannot be undone. It is
     /// named, never prescribed.
     Decision {
-        /// “Whether to add partitions.”
+        /// Such as “Whether to add partitions.”
         choice: String,
         /// The worst that can happen.
         risk: String,
@@ -29,16 +32,15 @@ impl Advice {
             ("Check", text) => Some(Advice::Check(text.into())),
             ("Remedy", text) => Some(Advice::Remedy(text.into())),
             ("Decision", text) => {
-                let [choice, risk, procedure] = text.split(" | ").collect::<Vec<_>>()[..] else {
-                    return None;
-                };
+                let fields: Vec<&str> = text.split(" | ").collect();
+                let [choice, risk, procedure] = fields[..] else { return None };
                 Some(Advice::Decision { choice: choice.into(), risk: risk.into(), procedure })
             }
             _ => None,
         }
     }
 
-    /// Each text with the label that stands before it.
+    /// Each text with the label that is shown before it.
     pub fn labelled_texts(&self) -> Vec<(&'static str, &str)> {
         match self {
             Advice::Check(text) => vec![("Check", text)],
@@ -49,14 +51,21 @@ impl Advice {
         }
     }
 
+    /// The URL of the vendor's procedure, if this is a decision.
     pub fn procedure(&self) -> Option<&'static str> {
         if let Advice::Decision { procedure, .. } = self { Some(procedure) } else { None }
     }
 
+    /// The advice as one line of plain text.
     pub fn words(&self) -> String {
-        let parts =
-            self.labelled_texts().into_iter().chain(self.procedure().map(|url| ("Procedure", url)));
-        parts.map(|(label, text)| format!("{label}: {text}")).collect::<Vec<_>>().join(" ")
+        let mut sentences = Vec::new();
+        for (label, text) in self.labelled_texts() {
+            sentences.push(format!("{label}: {text}"));
+        }
+        if let Some(url) = self.procedure() {
+            sentences.push(format!("Procedure: {url}"));
+        }
+        sentences.join(" ")
     }
 }
 
@@ -64,12 +73,11 @@ impl Advice {
 /// `TOPIC`, if a shell or SQL could take the name for something else.
 pub fn argument<'a>(name: &'a str, placeholder: &'a str) -> &'a str {
     const MOST_BYTES: usize = 100;
-    let is_plain = name.chars().all(|it| it.is_ascii_alphanumeric() || "._-:/".contains(it));
-    if is_plain && !name.starts_with('-') && (1..=MOST_BYTES).contains(&name.len()) {
-        name
-    } else {
-        placeholder
-    }
+    let is_plain =
+        name.chars().all(|letter| letter.is_ascii_alphanumeric() || "._-:/".contains(letter));
+    let looks_like_option = name.starts_with('-');
+    let has_usual_length = (1..=MOST_BYTES).contains(&name.len());
+    if is_plain && !looks_like_option && has_usual_length { name } else { placeholder }
 }
 
 #[cfg(test)]
@@ -84,12 +92,15 @@ mod tests {
             decision.words(),
             "Your decision: Whether to. Its risk: Loss. Procedure: https://example.org"
         );
-        assert_eq!(["Restart it.", "Decision: Whether to."].map(Advice::parse), [None, None]);
+        assert_eq!(Advice::parse("Restart it."), None);
+        assert_eq!(Advice::parse("Decision: Whether to."), None);
     }
 
     #[test]
     fn only_a_plain_name_gets_into_a_command() {
-        let names = ["db-1.example:6379", "a; reboot", "$(id)", "--delete", "a'b", ""];
-        assert_eq!(names.map(|name| argument(name, "X")), [names[0], "X", "X", "X", "X", "X"]);
+        assert_eq!(argument("db-1.example:6379", "HOST"), "db-1.example:6379");
+        for name in ["a; reboot", "$(id)", "--delete", "a'b", ""] {
+            assert_eq!(argument(name, "HOST"), "HOST", "{name}");
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! The settings about which a paste says nothing.
+//! Fills in the settings that a pasted configuration leaves out. The user's real system has its
+//! defaults for those, so the simulation must use the same.
 
 use super::Imported;
 use crate::player::SettingsAccess;
@@ -12,19 +13,21 @@ impl Imported {
         let mut unstated = Vec::new();
         for (index, spec) in run.schema().iter().enumerate() {
             let stated = self.set.iter().rfind(|(key, _)| *key == spec.key);
-            values.push(match stated.map(|(_, text)| spec.read(text)) {
-                Some(Ok(value) | Err((Some(value), _))) => value,
-                _ if kept.contains(&index) => run.setting_value(index),
-                _ => {
-                    unstated.push(spec);
-                    spec.default
-                }
-            });
+            if let Some(value) = stated.and_then(|(_, text)| spec.read_clamped(text)) {
+                values.push(value);
+            } else if kept.contains(&index) {
+                values.push(run.setting_value(index));
+            } else {
+                values.push(spec.default);
+                unstated.push(spec);
+            }
         }
-        // The paste may name the product whose defaults apply.
+
+        // The defaults depend on the values, because one of these may choose the product.
         let defaults = run.real_defaults_for(&values);
         for spec in unstated {
-            self.set.push((spec.key, spec.write(defaults.of(spec).unwrap_or(spec.default))));
+            let value = defaults.of(spec).unwrap_or(spec.default);
+            self.set.push((spec.key, spec.write(value)));
         }
         self
     }

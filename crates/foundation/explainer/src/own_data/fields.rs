@@ -1,14 +1,15 @@
-//! What the fields of a kind of data mean. Each reader has a table of them, in a `.tsv` file beside
-//! it.
+//! What the fields of pasted data mean, such as the column `LAG` in Kafka's output. Each parser has
+//! a table of its fields, in a `.tsv` file beside it. A line has three cells with tabs between
+//! them: the field's names, the lesson step that teaches it, and its explanation.
 
-/// A line of that table.
+/// One field, from a line of that table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Meaning {
-    /// With “ | ” between them. The first is the one that code uses.
+    /// The field's spellings, with “ | ” between them. The first is the one that code uses.
     names: &'static str,
     /// The step that teaches it, as in `kafka/logs.3`. Empty if there is none.
     pub step: &'static str,
-    /// One or two sentences.
+    /// The explanation, in one or two sentences.
     pub words: &'static str,
 }
 
@@ -16,7 +17,9 @@ impl Meaning {
     pub fn all_in(table: &'static str) -> impl Iterator<Item = Meaning> {
         table.lines().map(|line| {
             let mut cells = line.split('\t');
-            let [names, step, words] = [(); 3].map(|()| cells.next().unwrap_or_default());
+            let names = cells.next().unwrap_or_default();
+            let step = cells.next().unwrap_or_default();
+            let words = cells.next().unwrap_or_default();
             Meaning { names, step, words }
         })
     }
@@ -30,6 +33,6 @@ impl Meaning {
     }
 
     pub fn is_named(&self, name: &str) -> bool {
-        self.names().any(|known| known.eq_ignore_ascii_case(name))
+        self.names().any(|spelling| spelling.eq_ignore_ascii_case(name))
     }
 }

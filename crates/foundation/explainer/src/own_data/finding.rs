@@ -1,9 +1,14 @@
-//! What a reader has to say of a paste, and the cells that it rests on.
+//! Findings: what the page tells users about the output of a real system that they have pasted,
+//! such as a partition without a consumer.
+//!
+//! A parser collects facts from the paste, and [`judge`] applies its rules to them. Each
+//! [`Finding`] points at its evidence: the *cells*, or pieces of the pasted text, that the page
+//! highlights for it.
 
 use super::{Advice, Span};
 
-/// After the leading ones, findings are shown in this order, and within a rank in the order of
-/// their rules.
+/// How serious a finding is. After those with `Finding::leads`, findings are shown in this order,
+/// and within a rank in the order of their rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rank {
     /// The paste shows that something is wrong.
@@ -16,15 +21,16 @@ pub enum Rank {
     Limit,
 }
 
+/// The pieces of a paste on which a finding is based.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Evidence {
     Cell(Span),
     /// Every cell that is marked as this field.
     Field(&'static str),
-    /// The finding says the sum of these numbers, perhaps rounded or in another unit. A law checks
-    /// that.
+    /// The finding states the sum of these numbers, perhaps rounded or in another unit. A shared
+    /// test checks that.
     Sum(Vec<Span>),
-    /// A few words that stand under a cell.
+    /// A few words that are shown under a cell.
     Label(Span, String),
 }
 
@@ -37,8 +43,8 @@ pub struct Finding {
     /// What the paste shows, and the likely causes. It tells nobody to do anything.
     pub reason: String,
     pub advice: Vec<Advice>,
-    /// The step that teaches it, such as `kafka/order.1`. By default, that of the first field in
-    /// its evidence.
+    /// The lesson step that teaches it, such as `kafka/order.1`. By default, that of the first
+    /// field in its evidence.
     pub lesson: Option<&'static str>,
     pub evidence: Vec<Evidence>,
     /// The index of the rule that has made it.
@@ -51,13 +57,15 @@ pub struct Finding {
 /// A rule looks at the facts of a paste for one thing. It knows of no other rule.
 pub type Rule<Facts> = fn(&Facts) -> Option<Finding>;
 
-/// Runs all rules.
+/// Applies all rules, and notes in each finding which rule has made it.
 pub fn judge<Facts: ?Sized>(facts: &Facts, rules: &[Rule<Facts>]) -> Vec<Finding> {
-    rules
-        .iter()
-        .enumerate()
-        .filter_map(|(index, rule)| Some(Finding { rule: index, ..rule(facts)? }))
-        .collect()
+    let mut findings = Vec::new();
+    for (index, rule) in rules.iter().enumerate() {
+        if let Some(finding) = rule(facts) {
+            findings.push(Finding { rule: index, ..finding });
+        }
+    }
+    findings
 }
 
 impl Finding {
@@ -125,6 +133,7 @@ impl Finding {
         self
     }
 
+    /// Puts the finding before all others: see [`Finding::leads`].
     pub fn leading(self) -> Finding {
         Finding { leads: true, ..self }
     }
@@ -133,28 +142,32 @@ impl Finding {
         Finding { lesson: Some(step), ..self }
     }
 
+    /// Adds cells as evidence.
     pub fn on(self, cells: impl IntoIterator<Item = Span>) -> Finding {
-        cells.into_iter().map(Evidence::Cell).fold(self, Finding::with)
+        cells.into_iter().map(Evidence::Cell).fold(self, Finding::with_evidence)
     }
 
+    /// Adds every cell of a field as evidence.
     pub fn on_field(self, field: &'static str) -> Finding {
-        self.with(Evidence::Field(field))
+        self.with_evidence(Evidence::Field(field))
     }
 
-    /// Rests on a number that the finding repeats.
+    /// Adds a cell whose number the finding repeats.
     pub fn quoting(self, cell: Span) -> Finding {
         self.summing([cell])
     }
 
+    /// Adds cells whose sum the finding states.
     pub fn summing(self, cells: impl IntoIterator<Item = Span>) -> Finding {
-        self.with(Evidence::Sum(cells.into_iter().collect()))
+        self.with_evidence(Evidence::Sum(cells.into_iter().collect()))
     }
 
+    /// Shows a few words under a cell.
     pub fn label(self, under: Span, words: impl Into<String>) -> Finding {
-        self.with(Evidence::Label(under, words.into()))
+        self.with_evidence(Evidence::Label(under, words.into()))
     }
 
-    fn with(mut self, evidence: Evidence) -> Finding {
+    fn with_evidence(mut self, evidence: Evidence) -> Finding {
         self.evidence.push(evidence);
         self
     }
@@ -164,7 +177,7 @@ impl Finding {
         format!("{} {}", self.head, self.reason).trim_end().into()
     }
 
-    /// Each piece of advice has its own line.
+    /// The whole finding as plain text, with each piece of advice on its own line.
     pub fn words(&self) -> String {
         let mut lines = vec![self.statement()];
         lines.extend(self.advice.iter().map(Advice::words));

@@ -1,4 +1,10 @@
-//! The reader's own data: pasted text or a file, and how it travels in a link.
+//! Lets users bring their own data into a topic, by pasting text or dropping a file, such as the
+//! output of `kafka-consumer-groups --describe`.
+//!
+//! A topic lists the formats that it understands as [`Import`]s. The page asks each how well a
+//! paste [`Fit`]s, and lets the best one parse it. The result, [`Imported`], has findings to show,
+//! and the settings and data with which the simulation plays the paste. The topic keeps that data
+//! in its [`OwnData`] type, which also stores it in links.
 
 mod advice;
 mod defaults;
@@ -15,16 +21,16 @@ use crate::SettingSpec;
 use draw::scene::Scene;
 use std::any::Any;
 
-/// The reader's own data in a run. The default value means that there is none. An explainer that
-/// takes no data uses `()`.
+/// The user's own data in a run. The default value means that there is none. A topic that takes no
+/// data uses `()`.
 pub trait OwnData: Clone + Default + 'static {
-    /// The formats that the reader can paste or drop.
+    /// The formats that the user can paste or drop.
     const IMPORTS: &'static [Import] = &[];
-    /// The text that readers type into this explainer, if they may also paste it elsewhere.
+    /// The text that users type into this topic's editor, if they may also paste it on other pages.
     const TYPED: Option<Typed> = None;
     /// Whether the run plays as soon as it has the data, because its first moment shows none of it.
     const PLAYS_AT_ONCE: bool = false;
-    /// Stores the data that an import has produced.
+    /// Stores `Imported::data`, which the topic downcasts to its own type.
     fn adopt(&mut self, _made: Box<dyn Any>) {}
     /// Encodes the data as URL parameters. Also returns a description of any data too large for a
     /// URL.
@@ -39,14 +45,14 @@ pub trait OwnData: Clone + Default + 'static {
     fn replaces(&self, _setting: &SettingSpec) -> bool {
         false
     }
-    /// Called when the reader changes a setting, so that data which this choice replaces can be
+    /// Called when the user changes a setting, so that data which this choice replaces can be
     /// discarded.
     fn setting_chosen(&mut self, _setting: &SettingSpec) {}
 }
 
 impl OwnData for () {}
 
-/// A kind of data that readers can import. `docs/parsers.md` says how to write one.
+/// A format that users can import, with its parser. `docs/parsers.md` says how to write one.
 pub struct Import {
     pub key: &'static str,
     /// The name of the format in `native read KIND FILE`.
@@ -56,21 +62,21 @@ pub struct Import {
     pub example: &'static str,
     /// How well the start of a text fits this format. Its last line may be cut off.
     pub fit: fn(&str) -> Fit,
-    /// A line for each `Meaning`: its names, its step and its words, with tabs between them.
+    /// The table of the format's fields, with a line for each [`Meaning`].
     pub fields: &'static str,
     pub input_mode: InputMode,
     pub most_bytes: usize,
-    /// The error refuses the paste, in whole sentences that name the cause.
+    /// The parser. An error refuses the paste, in whole sentences that name the cause.
     pub read: fn(&Text) -> Result<Reading, String>,
 }
 
 /// How much of a paste `Import::read` is given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum InputMode {
-    /// All of a tool's report. One past the limit is refused.
+    /// All of a tool's report. A report longer than `Import::most_bytes` is refused.
     Whole,
-    /// The start of data that may be large. It answers with `Rows`, which get the lines up to the
-    /// limit.
+    /// The start of data that may be large. The parser returns [`Reading::Rows`], which then gets
+    /// each line up to the limit.
     Rows,
     /// Like `Rows`, and the timestamps that Docker and kubectl put before each line stay.
     TimedRows,
@@ -100,13 +106,16 @@ pub enum Fit {
 }
 
 impl Fit {
+    /// This fit if the condition holds, and otherwise `Fit::No`.
     pub fn only_if(self, holds: bool) -> Fit {
         if holds { self } else { Fit::No }
     }
 }
 
+/// What a parser returns.
 pub enum Reading {
     Done(Imported),
+    /// The parser wants to see the paste line by line.
     Rows(Box<dyn Rows>),
 }
 
@@ -115,36 +124,39 @@ pub enum Reading {
 pub trait Rows {
     /// An error rejects the line.
     fn line(&mut self, line: Line) -> Result<(), String>;
-    /// Whether further lines would change nothing. If that is for a limit, a finding must say so.
+    /// Whether further lines would change nothing. If the reason is a limit, a finding must say so.
     fn has_stopped(&self) -> bool {
         false
     }
     fn finish(self: Box<Self>, text: &Text) -> Result<Imported, String>;
 }
 
+/// All that a parser has made of a paste.
 #[derive(Default)]
 pub struct Imported {
-    /// “Your group “ingest””.
+    /// Such as “Your group “ingest””.
     pub title: String,
     /// What was read, without a verdict or a full stop: “Two runs, with 3 partitions”.
     pub summary: String,
     pub findings: Vec<Finding>,
-    /// The faults that the rules have looked for in a tool's report, such as “partitions without a
-    /// consumer”.
+    /// The faults that the rules have looked for in a tool's report, whether found or not, such as
+    /// “partitions without a consumer”.
     pub checked: Vec<&'static str>,
     pub totals: Vec<Totals>,
     /// For `OwnData::adopt`. Only the topic knows its type.
     pub data: Option<Box<dyn Any>>,
-    /// The settings with which the simulation shows it, as a link spells them:
+    /// The settings with which the simulation shows the paste, as a link spells them:
     /// `(Setting::Rate.key(), value)`.
     pub set: Vec<(&'static str, String)>,
-    /// A whole run that shows the paste, in place of `data`. It has no slug, and its `versus` is
-    /// what a diff changes.
+    /// A whole run that shows the paste, in place of `data`. The link has no slug. If the paste is
+    /// a diff, the link's `versus` has the changed settings.
     pub run: Option<Box<link::Link>>,
+    /// A longer analysis, which the page runs in small steps.
     pub inquiry: Option<Box<dyn ImportAnalysis>>,
 }
 
-/// A table with a row for each member or host, in which a person can see a skew that no rule knows.
+/// A table with a row for each member or host, in which a person can see an imbalance that no rule
+/// detects.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Totals {
     /// The first says what a row is, such as “Consumer”.
@@ -163,7 +175,8 @@ impl Imported {
         Imported { title: title.into(), summary: summary.into(), findings, ..Imported::default() }
     }
 
-    /// List only what this paste has the facts for.
+    /// Adds to [`Imported::checked`]. List only the faults that this paste has enough facts to
+    /// show.
     pub fn checked_for(mut self, faults: impl IntoIterator<Item = &'static str>) -> Imported {
         self.checked.extend(faults);
         self
@@ -208,6 +221,7 @@ pub struct Interpretation {
 /// One decision about the input, such as which field is the time.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pick {
+    /// What is being decided.
     pub role: &'static str,
     pub options: Vec<String>,
     /// An index into `options`.
@@ -230,7 +244,7 @@ pub trait ImportAnalysis {
     fn step(&mut self) -> bool;
     /// The completed fraction of the analysis, from 0 to 1.
     fn progress(&self) -> f64;
-    /// What the completed analysis adds to the reader's findings.
+    /// What the completed analysis adds to the parser's findings.
     fn findings(&self) -> Vec<Finding>;
     fn scene(&self, width: f32) -> Scene;
 }

@@ -1,5 +1,9 @@
-//! The text of a paste. A reader marks in it what it has understood; all else is shown as not
-//! judged.
+//! Text that a user has pasted, as its parser sees it.
+//!
+//! While a parser reads the [`Text`], it marks each piece that it has understood as a field, and
+//! rejects lines that it cannot use. The page then shows the paste with the fields explained, and
+//! everything else as “not judged”. Marking needs only a shared reference, because the parser holds
+//! slices of the text.
 
 use super::{Choice, Interpretation, Meaning};
 use std::cell::{Cell, Ref, RefCell};
@@ -9,7 +13,8 @@ const MOST_MARKS: usize = 30_000;
 /// Further lines that could not be used are only counted.
 const MOST_REJECTIONS: usize = 20;
 
-/// Where something stood: a line, counted from 1, and a range of its bytes. The default is nowhere.
+/// A place in a paste: a line, counted from 1, and a range of its bytes. The default, in line 0,
+/// means nowhere.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Span {
     pub line: u32,
@@ -27,71 +32,81 @@ impl Span {
     }
 }
 
-/// A fact that knows where it stood.
+/// A parsed value with its place in the paste.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Located<T> {
     pub value: T,
     pub at: Span,
 }
 
+/// What a parser has recognised a piece of the paste as.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Mark {
+    /// The value of a field.
     Value(Meaning),
     /// The heading of a column.
     Heading(Meaning),
-    /// Not judged, with what it is: “a comment”.
+    /// Something that is not judged, with what it is: “a comment”.
     Skipped(&'static str),
 }
 
-/// The lines that could not be used, each with what was expected.
+/// The lines that could not be used.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Rejected {
+    /// The first few, each with its number and what was expected.
     pub lines: Vec<(u32, String)>,
+    /// How many further ones there are.
     pub more: u64,
 }
 
-/// A paste without its wrapping. Lines keep their numbers: a prompt or a fence has left an empty
-/// one.
+/// A paste without what surrounded the data, such as shell prompts and Markdown fences. Each of
+/// those has left an empty line, so lines keep their numbers.
 #[derive(Default)]
 pub struct Text {
-    /// The commands that stood between the lines, each with its line's number.
+    /// The shell commands that were between the lines, each with its line's number.
     pub commands: Vec<(u32, String)>,
     /// The lines that a diff adds or removes, with their numbers and their signs.
     pub diff_lines: Vec<(u32, String)>,
+    /// What the user has chosen where the parser had to guess, such as which column is the time.
     pub choices: Vec<Choice>,
     /// Only with `InputMode::File`, which has no lines.
     pub file: Vec<u8>,
+    /// The parser's guesses, which it records here for the user to check.
     pub interpretation: Rc<RefCell<Interpretation>>,
     content: String,
+    /// The offset of each line in `content`.
     line_starts: Vec<u32>,
     fields: Vec<Meaning>,
     marks: RefCell<Vec<(Span, Mark)>>,
+    /// Where marking has stopped, if the paste is too large to be marked whole.
     end_of_marks: Cell<Option<Span>>,
     rejected: RefCell<Rejected>,
 }
 
-/// Where `part` begins, if it is a slice of `whole`.
+/// Where `part` begins, if it is a slice of `whole`. This compares addresses, not contents.
 pub fn offset_in(whole: &str, part: &str) -> Option<usize> {
-    part.as_ptr()
-        .addr()
-        .checked_sub(whole.as_ptr().addr())
-        .filter(|offset| offset + part.len() <= whole.len())
+    let offset = part.as_ptr().addr().checked_sub(whole.as_ptr().addr())?;
+    (offset + part.len() <= whole.len()).then_some(offset)
 }
 
-/// Where `part` first stands in `whole`, if possible not within a longer word or number.
+/// The offset at which `part` first occurs in `whole`, if possible not within a longer word or
+/// number.
 pub fn find_word(whole: &str, part: &str) -> Option<usize> {
-    let is_apart = |at: &usize| {
-        !whole[..*at].ends_with(char::is_alphanumeric)
-            && !whole[at + part.len()..].starts_with(char::is_alphanumeric)
+    let is_whole_word = |offset: &usize| {
+        !whole[..*offset].ends_with(char::is_alphanumeric)
+            && !whole[offset + part.len()..].starts_with(char::is_alphanumeric)
     };
-    whole.match_indices(part).map(|(at, _)| at).find(is_apart).or_else(|| whole.find(part))
+    let mut offsets = whole.match_indices(part).map(|(offset, _)| offset);
+    offsets.find(is_whole_word).or_else(|| whole.find(part))
 }
 
 impl Text {
     /// `fields` is the table of `Import::fields`.
     pub fn new(content: &str, fields: &'static str) -> Text {
         let mut text = Text { fields: Meaning::all_in(fields).collect(), ..Text::default() };
-        content.split_inclusive('\n').for_each(|line| text.push_line(line, ""));
+        for line in content.split_inclusive('\n') {
+            text.push_line(line, "");
+        }
         text
     }
 
@@ -108,10 +123,11 @@ impl Text {
         self.line_starts.len() as u32
     }
 
+    /// The line with this number, counted from 1.
     pub fn line(&self, number: u32) -> Option<Line<'_>> {
-        let start = *self.line_starts.get(number.checked_sub(1)? as usize)? as usize;
-        let end =
-            self.line_starts.get(number as usize).map_or(self.content.len(), |end| *end as usize);
+        let index = number.checked_sub(1)? as usize;
+        let start = *self.line_starts.get(index)? as usize;
+        let end = self.line_starts.get(index + 1).map_or(self.content.len(), |next| *next as usize);
         Some(Line::new(self, number, self.content[start..end].trim_end_matches(['\n', '\r'])))
     }
 
@@ -119,27 +135,31 @@ impl Text {
         (1..=self.line_count()).filter_map(|number| self.line(number))
     }
 
+    /// The text at a place. Empty if there is no such place.
     pub fn at(&self, span: Span) -> &str {
         let line = self.line(span.line).map_or("", |line| line.text);
-        line.get(span.from as usize..line.len().min(span.to as usize)).unwrap_or_default()
+        let end = line.len().min(span.to as usize);
+        line.get(span.from as usize..end).unwrap_or_default()
     }
 
-    /// Where a slice of this text begins. A copy is nowhere: only a `Line` looks for one.
+    /// The place of a slice of this text. For any other string, even an equal one, it is nowhere;
+    /// [`Line::span`] searches for those.
     pub fn span(&self, part: &str) -> Span {
         let Some(offset) = offset_in(&self.content, part) else { return Span::default() };
-        let earlier = &self.line_starts
-            [..self.line_starts.partition_point(|start| *start as usize <= offset)];
-        let from = offset as u32 - earlier.last().unwrap_or(&0);
-        Span { line: earlier.len() as u32, from, to: from + part.len() as u32 }
+        let line_number = self.line_starts.partition_point(|start| *start as usize <= offset);
+        let line_start = self.line_starts[..line_number].last().unwrap_or(&0);
+        let from = offset as u32 - line_start;
+        Span { line: line_number as u32, from, to: from + part.len() as u32 }
     }
 
-    /// The field that has this name, in any case.
+    /// The field that has this name, in upper or lower case.
     pub fn field(&self, name: &str) -> Option<Meaning> {
         self.fields.iter().copied().find(|field| field.is_named(name))
     }
 
-    /// Marks a slice, which may have several lines, as a field. One that the table lacks stays not
-    /// judged. Of two marks, the inner one is shown.
+    /// Marks a slice, which may have several lines, as the value of a field, and returns its place.
+    /// If the table has no such field, nothing is marked. Where marks overlap, the page shows the
+    /// inner one.
     pub fn mark(&self, part: &str, field: &str) -> Span {
         for line in part.lines() {
             self.mark_at(self.span(line.trim()), field);
@@ -155,7 +175,7 @@ impl Text {
         self.add_field(at, field, Mark::Heading)
     }
 
-    /// Says what something is that is not judged. This overrides other marks.
+    /// Marks something as not judged, and says what it is. This overrides other marks.
     pub fn skip(&self, at: Span, what: &'static str) {
         self.add(at, Mark::Skipped(what));
     }
@@ -171,7 +191,8 @@ impl Text {
         }
     }
 
-    /// Large data is marked only at its start.
+    /// Stops marking fields from this place on, because large data is marked only at its start.
+    /// Only the first call counts.
     pub fn end_marks(&self, at: Span) {
         self.end_of_marks.set(self.end_of_marks.get().or(Some(at)));
     }
@@ -211,7 +232,9 @@ impl Text {
 pub struct Line<'a> {
     pub paste: &'a Text,
     pub number: u32,
+    /// The whole line, or what `with_text` has put in its place.
     pub text: &'a str,
+    /// The line as it was pasted, in which spans are measured.
     original: &'a str,
 }
 
@@ -225,11 +248,13 @@ impl<'a> Line<'a> {
         Line { text, ..self }
     }
 
+    /// The place of the line without the spaces around it.
     pub fn whole(self) -> Span {
         self.span(self.original.trim())
     }
 
-    /// Where a slice of the line stands. A copy is looked for, and is nowhere if it is not found.
+    /// The place of a slice of the line. Any other string is searched for, and is nowhere if it is
+    /// not found.
     pub fn span(self, part: &str) -> Span {
         match offset_in(self.original, part).or_else(|| find_word(self.original, part)) {
             Some(from) => {

@@ -1,10 +1,12 @@
-//! What the editors of the reader's own text, data and design need of a run.
+//! The traits of a [`Player`](super::Player) through which the page edits the user's own input: a
+//! calculator's text, imported data, and a topic's form.
 
 use crate::form::{Command, Effect, Form};
 use crate::page::{KnownName, KnownNumber, Worksheet};
 use crate::{Imported, Measured, Note, Page, Probe, Slider, Table, View};
 use link::Complaint;
 
+/// Undo or redo.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HistoryDirection {
     Back,
@@ -17,12 +19,14 @@ pub trait Editor {
     fn text_label(&self) -> &'static str;
     /// The name of the URL parameter that holds the user's own text.
     fn text_link_key(&self) -> &'static str;
+    /// The editable text with the result of each line.
     fn annotated_text(&self) -> Page;
     /// The complete note on a line of the editable text, including the steps of the line's
     /// calculation.
     fn line_details(&self, line: usize) -> Option<Note>;
     /// Replaces the editable text with `text` and restarts the run.
     fn set_text(&mut self, text: &str);
+    /// See `Calculator::is_collapsed`. The next three are methods of that trait, too.
     fn is_text_collapsed(&self) -> bool;
     fn worksheet(&self) -> Option<Worksheet>;
     fn known_numbers(&self) -> Vec<KnownNumber>;
@@ -34,13 +38,16 @@ pub trait Editor {
     /// Spends a few milliseconds refining sampled results. Returns `false` if sampling was already
     /// complete.
     fn refine(&mut self) -> bool;
+    /// The results as a table, for export.
     fn table(&self) -> Option<Table>;
+    /// The benchmarks that the page can run on the user's machine.
     fn probes(&self) -> &'static [Probe];
     fn store_measurement(&mut self, key: &str, found: Measured);
 }
 
-/// The reader's own data.
+/// The data that the user has imported.
 pub trait DataAccess {
+    /// Whether the topic can import any format.
     fn takes_data(&self) -> bool;
     /// Applies data that the user pasted or dropped. Returns complaints about any unusable parts.
     fn use_imported_data(&mut self, imported: Imported) -> Vec<Complaint>;
@@ -48,6 +55,7 @@ pub trait DataAccess {
     /// fits.
     fn data_missing_from_link(&self) -> Option<String>;
     fn has_own_data(&self) -> bool;
+    /// See `OwnData::PLAYS_AT_ONCE`.
     fn data_plays_at_once(&self) -> bool;
 }
 
@@ -60,5 +68,6 @@ pub trait WorkbenchAccess {
     fn command(&mut self, command: &Command) -> Result<Effect, String>;
     /// Like `command`, but leaves the new run to `Timeline::work`.
     fn begin_command(&mut self, command: &Command) -> Result<Effect, String>;
+    /// See `Workbench::dropped`.
     fn command_for_drop(&self, view: &View, key: &str, point: (f32, f32)) -> Option<Command>;
 }

@@ -9,7 +9,7 @@
 //! | [`Pictures`], [`DiagramAccess`] | painters, exports, the pointer |
 //! | [`SubjectAccess`] | highlighted words, the log, screen readers |
 //! | [`Results`] | captions, lessons, exercises, charts |
-//! | [`Editor`], [`DataAccess`], [`WorkbenchAccess`] | the calculator, pastes, the designer's form |
+//! | [`Editor`], [`DataAccess`], [`WorkbenchAccess`] | the calculator, pastes, a topic's form |
 
 mod editors;
 mod pictures;
@@ -45,17 +45,19 @@ pub trait Player:
 {
     fn meta(&self) -> &'static Meta;
     fn lessons(&self) -> &'static [Lesson];
+    /// Links to other topics.
     fn related(&self) -> Vec<RelatedLink>;
     /// A link that opens this run at the current moment.
     fn link(&self) -> Link;
     /// Begins to open another run of the same explainer with the same data and the settings of
     /// `link`.
     fn begin_beside(&self, link: &Link) -> Box<dyn Opening>;
+    /// Like `begin_beside`, in one piece.
     fn open_beside(&self, link: &Link) -> (Box<dyn Player>, Vec<Complaint>) {
         self.begin_beside(link).finish()
     }
-    /// The user's input, including changes that are still being computed. `None` until the extras
-    /// are loaded.
+    /// A snapshot of the user's input, including changes that are still being computed. `None`
+    /// until the topic's lazily loaded [extras](crate::extras) have arrived.
     fn version(&self) -> Option<Version>;
     /// Goes back to a version, at the moment `at`, and leaves the computing to `Timeline::work`.
     /// Ignores a version of another explainer.

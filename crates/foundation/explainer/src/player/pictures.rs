@@ -1,4 +1,5 @@
-//! What painters and the pointer need of a run.
+//! The traits of a [`Player`](super::Player) through which the page draws a run, and lets the user
+//! point at the objects in it.
 
 use crate::{Drawn, NameGroup, Overlay, Part, Parts, View};
 use draw::scene::{Scene, Subject, Token};
@@ -6,6 +7,7 @@ use sim::Micros;
 
 /// The main picture, and the gestures in it.
 pub trait Pictures {
+    /// Draws the frame for the current time.
     fn scene(&mut self, view: &View) -> Scene;
     /// What an author has changed in the picture.
     fn overlay(&self) -> &Overlay;
@@ -13,14 +15,18 @@ pub trait Pictures {
     fn name_groups(&self) -> Vec<NameGroup>;
     /// See `Subjects::SHOP_WORDS`.
     fn shop_words(&self) -> &'static [&'static str];
-    /// Whether an author can choose plain things in place of the shop's.
+    /// Whether the picture shows an online shop, whose products an author can replace by plain keys
+    /// or records.
     fn has_shop(&self) -> bool {
         !self.shop_words().is_empty()
     }
+    /// A text alternative to the picture, for screen readers.
     fn describe(&self) -> String;
-    /// Optional parts of the picture.
+    /// The picture's optional layers.
     fn parts(&self) -> &'static [Part];
+    /// The layers that are switched on by default.
     fn first_parts(&self) -> Parts;
+    /// This and the next two are the methods of the topic's [`Strokes`](crate::Strokes).
     fn gesture(&self, view: &View, point: (f32, f32)) -> Option<crate::Gesture>;
     fn stroke(&self, view: &View, from: (f32, f32), to: (f32, f32)) -> Result<Drawn, &'static str>;
     fn stroke_hint(&self) -> &'static str;
@@ -32,18 +38,21 @@ pub trait DiagramAccess {
     /// run.
     fn has_diagram(&self) -> bool;
     fn diagram(&self, view: &View) -> Option<Scene>;
-    /// The second picture where the first is not shown, and so with the author's note.
+    /// The second picture for a place that does not show the main one. It has the author's note,
+    /// which is otherwise below the main picture.
     fn diagram_alone(&self, view: &View) -> Option<Scene>;
     fn diagram_placeholder(&self) -> &'static str;
     fn diagram_description(&self) -> &'static str;
     fn diagram_caption(&self, parts: &[&str]) -> Option<(&'static str, &'static str)>;
     fn is_diagram_below(&self) -> bool;
-    /// Whether the second picture stays away until the reader follows something.
+    /// Whether the second picture is hidden until the user selects an object.
     fn is_diagram_hidden(&self) -> bool;
 }
 
-/// The things that the reader can point at and follow.
+/// The objects in the picture, which the user can point at, or select to follow them through the
+/// run.
 pub trait SubjectAccess {
+    /// Parses an object's identifier, such as `server-3`.
     fn parse_subject(&self, word: &str) -> Option<Subject>;
     fn subject_name(&self, subject: Subject) -> Option<String>;
     fn subject_colour(&self, subject: Subject) -> Option<Token>;
@@ -52,6 +61,7 @@ pub trait SubjectAccess {
     fn state_history(&self, subject: Subject) -> Vec<(Micros, String)>;
     /// Describes `subject` for screen readers.
     fn describe_subject(&self, subject: Subject) -> Option<String>;
+    /// The objects that the page suggests following.
     fn followable(&self) -> Vec<Subject>;
     fn followed(&self) -> Option<Subject>;
     fn set_follow(&mut self, subject: Option<Subject>);

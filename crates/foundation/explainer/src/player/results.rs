@@ -1,9 +1,10 @@
-//! What captions, lessons and charts need of a run.
+//! The trait of a [`Player`](super::Player) through which captions, lessons and charts read what a
+//! run reports.
 
 use crate::{Check, Event, KeyResult, Readout, Study};
 use draw::chart::Chart;
 
-/// What the run reports.
+/// A run's event log, checks (invariants), readouts (metrics) and charts.
 pub trait Results {
     /// The events up to the current moment.
     fn events(&self) -> &[Event];
@@ -20,5 +21,6 @@ pub trait Results {
     /// The same at the end of the run.
     fn final_results(&self) -> Vec<KeyResult>;
     fn charts(&self) -> Vec<Chart>;
+    /// The charts that take longer than a frame to compute.
     fn studies(&self) -> Vec<Box<dyn Study>>;
 }

@@ -1,4 +1,5 @@
-//! What the play bar and the buttons need of a run.
+//! The traits of a [`Player`](super::Player) through which the page moves in a run's time, and
+//! performs the user's actions.
 
 use crate::{ActionButton, TextAction, TextField};
 use sim::Micros;
@@ -18,9 +19,13 @@ pub enum Change<'a> {
     /// A setting's index in the schema, and its new value.
     Setting(usize, i64),
     Seed(u64),
+    /// An action, as a link spells it.
     Act(&'a str),
+    /// Switches to the branch with this index.
     Branch(usize),
+    /// Removes the latest action.
     Undo,
+    /// Removes all actions.
     Reset,
 }
 
@@ -32,6 +37,7 @@ pub trait Timeline {
     fn end(&self) -> Micros;
     /// The time at which all activity in the run will have finished.
     fn settled_at(&self) -> Micros;
+    /// See `Drawing::still_until`.
     fn still_until(&self) -> Micros;
     fn seek(&mut self, to: Micros);
     /// Begins a change, or says why it is impossible. The run shows its old world until `work` has
@@ -61,7 +67,7 @@ pub trait ActionAccess {
     fn text_fields(&self) -> Vec<TextField>;
     fn branches(&self) -> Vec<BranchLine>;
     fn switch_branch(&mut self, branch: usize);
-    /// Undoes the latest action.
+    /// Undoes the latest action. Returns `false` if there is none.
     fn undo(&mut self) -> bool;
     /// Removes all actions.
     fn reset(&mut self);

@@ -1,4 +1,4 @@
-//! A snapshot of the user's input, for the history of edits.
+//! A snapshot of the user's input to a run, with which the page implements undo and redo.
 
 use crate::Opening;
 use sim::Micros;
@@ -10,7 +10,7 @@ use std::rc::Rc;
 #[derive(Clone)]
 pub struct Version(Rc<dyn Snapshot>);
 
-/// What a `Version` holds for one explainer.
+/// What a `Version` holds for one explainer. `session::version` implements it.
 pub(crate) trait Snapshot: Any {
     fn is_same(&self, other: &Version) -> bool;
     fn begin(&self, actions: &[(Micros, String)]) -> Box<dyn Opening>;

@@ -1,13 +1,15 @@
-//! The blocks of a lesson's text: paragraphs, lists, tables and code.
+//! Splits a lesson's text into blocks: paragraphs, lists, tables and code. This is a small subset
+//! of Markdown. The parent module parses the markup inside each block.
 
 use super::list::List;
 use crate::Readout;
 
 /// Begins and ends a block of code.
 pub const FENCE: &str = "```";
-/// After a fence, this word makes the code a rule: pseudocode whose running line is lit.
+/// After a fence, this word marks the code as pseudocode, whose lines may end with a condition:
+/// `refuse @ refused > 0`.
 const RULE: &str = "rule";
-/// Stands for a line break within a paragraph or an item.
+/// Represents a line break within a paragraph or an item.
 pub const LINE_BREAK: char = '\u{2028}';
 /// As in Markdown, a line that ends with two spaces is not joined with the next one.
 const HARD_BREAK: &str = "  ";
@@ -24,7 +26,7 @@ pub enum Block<'a> {
 #[derive(Debug, PartialEq)]
 pub struct CodeLine<'a> {
     pub text: &'a str,
-    /// The line is lit while this holds: see `lesson::Condition`.
+    /// The line is highlighted while the run meets this condition: see `lesson::Condition`.
     pub lit_when: Option<&'a str>,
 }
 
@@ -36,7 +38,8 @@ pub fn item(line: &str) -> Option<&str> {
 /// The text of a line such as `2. text`.
 pub fn numbered_item(line: &str) -> Option<&str> {
     let (number, text) = line.split_once(". ")?;
-    (!number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())).then(|| text.trim())
+    let is_number = !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
+    is_number.then(|| text.trim())
 }
 
 /// Makes every line break of a text one that `blocks` keeps.
@@ -45,44 +48,55 @@ pub fn with_hard_breaks(text: &str) -> String {
 }
 
 pub fn blocks(text: &str) -> Vec<Block<'_>> {
-    let mut all = Vec::new();
-    let mut open: Option<Block> = None;
-    // What stands between this line and the one before it, if the two are joined.
-    let mut joint = ' ';
+    let mut finished = Vec::new();
+    let mut current: Option<Block> = None;
+    // What goes between this line and the one before it, if the two are joined.
+    let mut separator = ' ';
+
     let mut lines = text.lines();
     while let Some(line) = lines.next() {
         if line.trim().is_empty() {
-            all.extend(open.take());
+            finished.extend(current.take());
         } else if let Some(language) = line.trim().strip_prefix(FENCE) {
-            let code = lines
-                .by_ref()
-                .map(str::trim_end)
-                .take_while(|line| !line.trim().starts_with(FENCE));
-            all.extend(open.take());
-            all.push(Block::Code(
-                code.map(|line| code_line(line, language.trim() == RULE)).collect(),
-            ));
-        } else if !open.as_mut().is_some_and(|block| block.take(line, joint)) {
-            all.extend(open.replace(Block::starting_with(line)));
+            finished.extend(current.take());
+            finished.push(read_code(&mut lines, language.trim()));
+        } else {
+            let was_added = current.as_mut().is_some_and(|block| block.try_add(line, separator));
+            if !was_added {
+                finished.extend(current.take());
+                current = Some(Block::starting_with(line));
+            }
         }
-        joint = if line.ends_with(HARD_BREAK) { LINE_BREAK } else { ' ' };
+        separator = if line.ends_with(HARD_BREAK) { LINE_BREAK } else { ' ' };
     }
-    all.extend(open);
-    all
+    finished.extend(current);
+    finished
 }
 
-fn code_line(line: &str, is_rule: bool) -> CodeLine<'_> {
-    match line.rsplit_once(" @ ") {
-        Some((text, condition)) if is_rule => {
-            CodeLine { text: text.trim_end(), lit_when: Some(condition.trim()) }
+/// Consumes the lines of a block of code, including its closing fence.
+fn read_code<'a>(lines: &mut std::str::Lines<'a>, language: &str) -> Block<'a> {
+    let mut code = Vec::new();
+    for line in lines.map(str::trim_end).take_while(|line| !line.trim().starts_with(FENCE)) {
+        if language == RULE
+            && let Some((text, condition)) = line.rsplit_once(" @ ")
+        {
+            code.push(CodeLine { text: text.trim_end(), lit_when: Some(condition.trim()) });
+        } else {
+            code.push(CodeLine { text: line, lit_when: None });
         }
-        _ => CodeLine { text: line, lit_when: None },
     }
+    Block::Code(code)
 }
 
+/// Splits a row such as `| a | b |` at each bar that has no backslash before it.
 fn cells(row: &str) -> Vec<&str> {
-    let mut is_escaped = false;
-    let is_border = |letter| !std::mem::replace(&mut is_escaped, letter == '\\') && letter == '|';
+    let mut previous = None;
+    let is_border = |letter| {
+        let is_escaped = previous == Some('\\');
+        previous = Some(letter);
+        letter == '|' && !is_escaped
+    };
+    // Nothing comes before the first bar.
     row.split_terminator(is_border).skip(1).map(str::trim).collect()
 }
 
@@ -99,23 +113,21 @@ impl<'a> Block<'a> {
         }
     }
 
-    /// Adds a line, unless it begins another block. `joint` goes before a line that continues a
-    /// text.
-    fn take(&mut self, indented: &'a str, joint: char) -> bool {
+    /// Adds a line to this block. Returns `false` if it begins another block instead. `separator`
+    /// goes before a line that continues a text.
+    fn try_add(&mut self, indented: &'a str, separator: char) -> bool {
         let line = indented.trim();
         let is_row = line.starts_with('|');
+        // As in CommonMark, only the number 1 interrupts a paragraph. A line that begins with
+        // another one is the end of a wrapped sentence.
+        let begins_list = item(line).is_some() || line.starts_with("1. ");
         let continue_text = |text: &mut String| {
-            text.push(joint);
+            text.push(separator);
             text.push_str(line);
         };
+
         match self {
-            // As in CommonMark, only the number 1 interrupts a paragraph. Any other ends a wrapped
-            // sentence.
-            Block::Paragraph(text)
-                if !is_row && item(line).is_none() && !line.starts_with("1. ") =>
-            {
-                continue_text(text);
-            }
+            Block::Paragraph(text) if !is_row && !begins_list => continue_text(text),
             Block::List(list) if !is_row => {
                 let begins_item = list.push(indented);
                 if !begins_item && let Some(last) = list.items.last_mut() {
@@ -123,9 +135,9 @@ impl<'a> Block<'a> {
                 }
             }
             Block::Table(rows) if is_row => {
-                let is_under_head =
+                let is_rule_under_head =
                     rows.len() == 1 && line.chars().all(|letter| "|-: ".contains(letter));
-                if !is_under_head {
+                if !is_rule_under_head {
                     rows.push(cells(line));
                 }
             }
@@ -147,12 +159,10 @@ impl<'a> Block<'a> {
 
 /// The words of a text without markup and code, on one line.
 pub fn plain(text: &str, readouts: &[Readout]) -> String {
-    blocks(text)
-        .iter()
-        .flat_map(Block::spans)
-        .map(|span| super::plain(span, readouts))
-        .collect::<Vec<_>>()
-        .join(" ")
+    let blocks = blocks(text);
+    let spans = blocks.iter().flat_map(Block::spans);
+    let plain_spans: Vec<String> = spans.map(|span| super::plain(span, readouts)).collect();
+    plain_spans.join(" ")
 }
 
 #[cfg(test)]
@@ -161,7 +171,11 @@ mod tests {
 
     #[test]
     fn each_kind_of_block_is_read() {
-        let text = "It is\n5. So:\n- a\n  b\n- c\n\n| x | y |\n|---|:-:|\n| 1 \\| 2 | |\n```rule\nif a:\n  b  @ n > 1\n```\nEnd";
+        let text = "It is\n5. So:\n\
+                    - a\n  b\n- c\n\n\
+                    | x | y |\n|---|:-:|\n| 1 \\| 2 | |\n\
+                    ```rule\nif a:\n  b  @ n > 1\n```\n\
+                    End";
         let code = [("if a:", None), ("  b", Some("n > 1"))]
             .map(|(text, lit_when)| CodeLine { text, lit_when });
         let mut list = List::default();
@@ -182,10 +196,8 @@ mod tests {
     fn hard_breaks_stay_in_paragraphs_and_items_and_leave_code_alone() {
         let text = with_hard_breaks("a\nb\n\n- c\n  d\n```\ne\n```");
         let blocks = blocks(&text);
-        assert_eq!(
-            blocks.iter().flat_map(Block::spans).collect::<Vec<_>>(),
-            ["a\u{2028}b", "c\u{2028}d"]
-        );
+        let spans: Vec<&str> = blocks.iter().flat_map(Block::spans).collect();
+        assert_eq!(spans, ["a\u{2028}b", "c\u{2028}d"]);
         assert_eq!(blocks[2], Block::Code(vec![CodeLine { text: "e", lit_when: None }]));
     }
 }

@@ -1,4 +1,5 @@
-//! A list with bullets or numbers, whose items may be nested.
+//! A Markdown list in a lesson's text, with bullets or numbers. Its items may be nested, but are
+//! stored flat, each with its depth.
 
 use super::blocks::{item, numbered_item};
 
@@ -43,11 +44,12 @@ impl List {
         true
     }
 
-    /// As in Markdown, only the first number of a list counts. `None` if an item at this depth
-    /// begins a numbered list.
+    /// The number of a new item at this depth. As in Markdown, only the first number of a list
+    /// counts, and later items count on from it. `None` if the new item begins a numbered list.
     fn next_number(&self, depth: usize) -> Option<usize> {
-        let before = self.items.iter().rfind(|earlier| earlier.depth <= depth)?;
-        if before.depth == depth { before.number?.checked_add(1) } else { None }
+        let previous = self.items.iter().rfind(|earlier| earlier.depth <= depth)?;
+        let is_sibling = previous.depth == depth;
+        if is_sibling { previous.number?.checked_add(1) } else { None }
     }
 }
 

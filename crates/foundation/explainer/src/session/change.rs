@@ -1,44 +1,48 @@
-//! Changes a run in steps, so that a page stays alive while a heavy one is computed.
+//! Applies a change to a session, such as a new setting, an action or a jump in time.
+//!
+//! A heavy run can take seconds to compute, and the page must stay responsive. So the `begin_…`
+//! methods only note what is [`Pending`], and [`Session::step`] computes a little of it with each
+//! call. There are two stages: the run is *replayed* to its end, which renews its checkpoints, and
+//! then the session *seeks* the time to show.
 
-use super::checkpoints::{Checkpoints, MOST};
+use super::checkpoints::{Checkpoints, MOST_CHECKPOINTS};
 use super::replay::Replay;
-use super::{STRIDE, Session};
+use super::{CHECKPOINT_SECONDS, Session};
 use crate::player::{Change, DataAccess, Timeline};
 use crate::{Explainer, OwnData, SettingsSchema};
 use link::{Complaint, MAX_ACTIONS, call};
 use sim::Micros;
 use sim::history::History;
 
-/// What is left to compute before the session shows the moment `to`.
+/// What is left to compute before the session shows the time `to`.
 pub(super) struct Pending<E: Explainer> {
     to: Micros,
     stage: Stage<E>,
 }
 
 enum Stage<E: Explainer> {
-    /// The run is computed to its end.
     Replay(Replay<E>),
-    /// A world is brought from the moment `from` to the wanted one. `done` actions have been
-    /// applied to it.
-    Seek { world: E, from: Micros, at: Micros, done: usize },
+    Seek(Seek<E>),
+}
+
+/// A copy of a checkpoint's world, on its way to the time to show.
+struct Seek<E: Explainer> {
+    world: E,
+    /// The time of the checkpoint.
+    from: Micros,
+    /// The time that `world` has reached.
+    at: Micros,
+    /// How many of the session's actions have been applied to `world`.
+    applied: usize,
 }
 
 impl<E: Explainer> Session<E> {
+    /// Only an action can fail.
     pub(super) fn begin_change(&mut self, change: Change) -> Result<(), String> {
         let now = self.pending.as_ref().map_or(self.now, |pending| pending.to);
         match change {
             Change::Seek(to) => self.begin_seek(to),
-            Change::Setting(index, value) => {
-                let before = (self.settings.clone(), self.has_own_data());
-                self.settings.set(index, value);
-                if let Some(spec) = E::Settings::SCHEMA.get(index) {
-                    self.data.setting_chosen(spec);
-                }
-                if (self.settings.clone(), self.has_own_data()) != before {
-                    self.remove_actions_that_replace(index);
-                    self.repeat_experiment(before.0, now);
-                }
-            }
+            Change::Setting(index, value) => self.begin_setting(index, value, now),
             Change::Seed(seed) => {
                 self.seed = seed;
                 self.repeat_experiment(self.settings.clone(), now);
@@ -68,28 +72,51 @@ impl<E: Explainer> Session<E> {
         self.finish();
     }
 
+    fn begin_setting(&mut self, index: usize, value: i64, now: Micros) {
+        let old_settings = self.settings.clone();
+        let had_own_data = self.has_own_data();
+
+        self.settings.set(index, value);
+        // Even if the value is the same, choosing it may discard data that had replaced it.
+        if let Some(spec) = E::Settings::SCHEMA.get(index) {
+            self.data.setting_chosen(spec);
+        }
+
+        if self.settings != old_settings || self.has_own_data() != had_own_data {
+            self.remove_actions_that_replace(index);
+            self.repeat_experiment(old_settings, now);
+        }
+    }
+
     fn begin_action(&mut self, action: &str) -> Result<(), String> {
         let action = call::read::<E::Action>(action)?;
+        // The action applies to the world that all earlier changes lead to.
         self.finish();
         let now = self.now;
-        let done = self.actions_by(self.now);
-        // Skipped actions count, because they may come back.
-        if self.history.actions().get(MAX_ACTIONS - 1).is_some_and(|(at, _)| *at <= now) {
+
+        // Skipped actions count, because they may come back. Later ones stay on the old branch.
+        let last_allowed = self.history.actions().get(MAX_ACTIONS - 1);
+        if last_allowed.is_some_and(|(at, _)| *at <= now) {
             return Err(format!(
                 "this run has reached the limit of {MAX_ACTIONS} actions; undo some first"
             ));
         }
         self.check_moment(now)?;
-        let mut trial = self.world.clone();
-        trial.act(now, &action)?;
+        // An action that fails must leave the session as it is, so it is tried on a copy.
+        let mut world = self.world.clone();
+        world.act(now, &action)?;
+
+        let earlier_actions = self.action_count_at(now);
         self.record_action(now, action);
-        self.checkpoints.cut_after(now, done);
-        self.checkpoints.push(now, done + 1, trial);
+        self.checkpoints.cut_after(now, earlier_actions);
+        self.checkpoints.push(now, earlier_actions + 1, world);
         self.begin_replay(now);
         Ok(())
     }
 
+    /// Begins to compute the whole run from time 0, and then to go to the time `to`.
     pub(super) fn begin_anew(&mut self, to: Micros) {
+        // Frees the world of an unfinished change before a new one is made.
         self.pending = None;
         self.actions = self.planned_actions();
         let world = E::named(&self.settings, self.seed, &self.data, &self.overlay.names);
@@ -97,96 +124,104 @@ impl<E: Explainer> Session<E> {
         self.begin_replay(to);
     }
 
-    /// Computes the run from its last checkpoint on, and then goes to a moment.
+    /// Begins to compute the run from its last checkpoint on, and then to go to the time `to`.
     pub(super) fn begin_replay(&mut self, to: Micros) {
         self.pending = Some(Pending { to, stage: Stage::Replay(Replay::of(self)) });
     }
 
     fn begin_seek(&mut self, to: Micros) {
-        if let Some(pending @ Pending { stage: Stage::Replay(_), .. }) = &mut self.pending {
+        // A replay seeks when it is complete, so only its destination changes.
+        if let Some(pending) = &mut self.pending
+            && matches!(pending.stage, Stage::Replay(_))
+        {
             pending.to = to;
             return;
         }
+
         // Going on from the current world is cheaper than cloning a checkpoint, unless there was an
         // action in between or a checkpoint is much nearer.
         let to = to.min(self.end());
-        let near = self.now.saturating_add(STRIDE * E::META.pace);
-        let is_onward =
-            (self.now..=near).contains(&to) && self.actions_by(self.now) == self.actions_by(to);
-        if self.pending.is_some() || !is_onward {
-            return self.seek_from_checkpoint(to);
+        let nearby = self.now..=self.now.saturating_add(CHECKPOINT_SECONDS * E::META.pace);
+        let can_go_on = self.pending.is_none()
+            && nearby.contains(&to)
+            && self.action_count_at(self.now) == self.action_count_at(to);
+        if can_go_on {
+            self.world.advance(to);
+            self.now = to;
+        } else {
+            self.seek_from_checkpoint(to);
         }
-        self.world.advance(to);
-        self.now = to;
     }
 
     fn seek_from_checkpoint(&mut self, to: Micros) {
         let nearest = self.checkpoints.before(to);
-        let stage = Stage::Seek {
+        let seek = Seek {
             world: nearest.world.clone(),
             from: nearest.at,
             at: nearest.at,
-            done: nearest.done,
+            applied: nearest.applied,
         };
-        self.pending = Some(Pending { to: to.min(self.end()), stage });
+        self.pending = Some(Pending { to: to.min(self.end()), stage: Stage::Seek(seek) });
     }
 
-    /// Returns whether there is more to do. Actions that have become impossible are removed, and
-    /// named in `bad`.
-    pub(super) fn step(&mut self, bad: &mut Vec<Complaint>) -> bool {
+    /// Computes a little of the pending change, and returns whether there is more to do. Actions
+    /// that have become impossible are removed, each with a complaint.
+    pub(super) fn step(&mut self, complaints: &mut Vec<Complaint>) -> bool {
         let Some(Pending { to, stage }) = self.pending.take() else { return false };
         match stage {
             Stage::Replay(mut replay) => {
                 if replay.step(self) {
                     self.pending = Some(Pending { to, stage: Stage::Replay(replay) });
                 } else {
-                    bad.extend(replay.finish());
+                    complaints.extend(replay.finish());
                     self.seek_from_checkpoint(to);
                 }
             }
-            Stage::Seek { mut world, from, at, mut done } => {
-                let at = (at + step_length::<E>(to - from)).min(to);
-                self.apply_recorded_actions(&mut world, &mut done, at);
-                world.advance(at);
-                if at < to {
-                    self.pending =
-                        Some(Pending { to, stage: Stage::Seek { world, from, at, done } });
-                } else {
-                    self.world = world;
-                    self.now = to;
-                    if std::mem::take(&mut self.is_follow_unchecked) {
-                        self.follow = self.follow.filter(|subject| self.has(*subject));
-                    }
-                }
-            }
+            Stage::Seek(seek) => self.step_seek(seek, to),
         }
         self.pending.is_some()
     }
 
-    pub(super) fn share_done(&self) -> f64 {
-        match &self.pending {
-            Some(Pending { stage: Stage::Replay(replay), .. }) => replay.progress(self),
-            Some(Pending { to, stage: Stage::Seek { from, at, .. } }) => {
-                (at - from) as f64 / (to - from).max(1) as f64
-            }
-            None => 1.0,
+    fn step_seek(&mut self, mut seek: Seek<E>, to: Micros) {
+        // One step covers a second of playback, or more if the distance is very long.
+        let step_length = E::META.pace.max((to - seek.from) / MOST_CHECKPOINTS as Micros);
+        seek.at = (seek.at + step_length).min(to);
+        self.apply_recorded_actions(&mut seek.world, &mut seek.applied, seek.at);
+        seek.world.advance(seek.at);
+        if seek.at < to {
+            self.pending = Some(Pending { to, stage: Stage::Seek(seek) });
+            return;
+        }
+
+        self.world = seek.world;
+        self.now = to;
+        if self.is_follow_unchecked {
+            self.is_follow_unchecked = false;
+            self.follow = self.follow.filter(|subject| self.ever_has(*subject));
         }
     }
 
-    pub(super) fn finish(&mut self) -> Vec<Complaint> {
-        let mut bad = Vec::new();
-        while self.step(&mut bad) {}
-        bad
+    /// How much of the current stage is done, from 0 to 1.
+    pub(super) fn stage_progress(&self) -> f64 {
+        let Some(pending) = &self.pending else { return 1.0 };
+        match &pending.stage {
+            Stage::Replay(replay) => replay.progress(self),
+            Stage::Seek(seek) => {
+                (seek.at - seek.from) as f64 / (pending.to - seek.from).max(1) as f64
+            }
+        }
     }
 
+    /// Computes all that is pending.
+    pub(super) fn finish(&mut self) -> Vec<Complaint> {
+        let mut complaints = Vec::new();
+        while self.step(&mut complaints) {}
+        complaints
+    }
+
+    /// Computes the whole run again in one piece, and returns to the current time.
     pub(super) fn replay_from_start(&mut self) -> Vec<Complaint> {
         self.begin_anew(self.now);
         self.finish()
     }
-}
-
-/// How far one step of a computation goes on a way of this length: a second of watching, or more on
-/// a very long way.
-fn step_length<E: Explainer>(way: Micros) -> Micros {
-    E::META.pace.max(way / MOST as Micros)
 }

@@ -1,19 +1,21 @@
-//! Copies of the world at moments of a run, for fast seeking, within a limit of memory.
+//! Copies of a simulation's state (its *world*) at some times of a run. To seek, a session clones
+//! the checkpoint before the wanted time, and simulates on. When the copies exceed their limits,
+//! those that save the least work are dropped.
 
 use crate::Explainer;
 use sim::Micros;
 
 /// If a run has more checkpoints than this, some are removed.
-pub const MOST: usize = 1_000;
+pub const MOST_CHECKPOINTS: usize = 1_000;
 /// The memory for the checkpoints of one run, as measured by `Simulation::bytes`. A page may have
 /// four runs: two that are compared, and their copies in the worker that paints.
-const MOST_BYTES: usize = 32 << 20;
+const MOST_BYTES: usize = 32 * 1024 * 1024;
 
 #[derive(Clone)]
 pub struct Checkpoint<E: Explainer> {
     pub at: Micros,
     /// How many actions have been applied.
-    pub done: usize,
+    pub applied: usize,
     pub world: E,
     /// The memory that it does not share with the checkpoint before it.
     bytes: usize,
@@ -26,7 +28,7 @@ pub struct Checkpoints<E: Explainer>(Vec<Checkpoint<E>>);
 
 impl<E: Explainer> Checkpoints<E> {
     pub fn starting_with(world: E) -> Self {
-        Checkpoints(vec![Checkpoint { at: 0, done: 0, world, bytes: 0 }])
+        Checkpoints(vec![Checkpoint { at: 0, applied: 0, world, bytes: 0 }])
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &Checkpoint<E>> {
@@ -47,38 +49,47 @@ impl<E: Explainer> Checkpoints<E> {
         &self.0[0]
     }
 
-    /// Removes those that are later than `at`, or have more than `done` actions.
-    pub fn cut_after(&mut self, at: Micros, done: usize) {
-        let kept =
-            self.0.partition_point(|checkpoint| checkpoint.at <= at && checkpoint.done <= done);
+    /// Removes those that are later than `at`, or have more than `applied` actions.
+    pub fn cut_after(&mut self, at: Micros, applied: usize) {
+        let kept = self
+            .0
+            .partition_point(|checkpoint| checkpoint.at <= at && checkpoint.applied <= applied);
         self.0.truncate(kept.max(1));
     }
 
-    pub fn push(&mut self, at: Micros, done: usize, world: E) {
+    /// Adds a checkpoint at the end, and drops earlier ones if there are too many.
+    pub fn push(&mut self, at: Micros, applied: usize, world: E) {
         let bytes = world.bytes(&self.last().world);
-        self.0.push(Checkpoint { at, done, world, bytes });
-        while self.is_too_much() && self.remove_least_useful() {}
+        self.0.push(Checkpoint { at, applied, world, bytes });
+        while self.exceeds_limits() {
+            let Some(index) = self.least_useful() else { break };
+            self.remove(index);
+        }
     }
 
-    fn is_too_much(&self) -> bool {
+    fn exceeds_limits(&self) -> bool {
         let bytes =
             self.0.iter().fold(0_usize, |sum, checkpoint| sum.saturating_add(checkpoint.bytes));
-        self.0.len() > MOST || bytes > MOST_BYTES
+        self.0.len() > MOST_CHECKPOINTS || bytes > MOST_BYTES
     }
 
-    /// Removes the checkpoint that leaves the smallest gap, in actions and then in time. The first
-    /// and the last stay.
-    fn remove_least_useful(&mut self) -> bool {
-        let gap = |index: &usize| {
+    /// The index of the checkpoint whose removal leaves the smallest gap, in actions and then in
+    /// time. It is never the first or the last.
+    fn least_useful(&self) -> Option<usize> {
+        (1..self.0.len() - 1).min_by_key(|index| {
             let before = &self.0[index - 1];
             let after = &self.0[index + 1];
             // One action in a gap costs little. Counting it would keep all checkpoints beside
             // actions, and no others.
-            ((after.done - before.done).saturating_sub(1), after.at - before.at)
-        };
-        let Some(index) = (1..self.0.len() - 1).min_by_key(gap) else { return false };
+            let extra_actions = (after.applied - before.applied).saturating_sub(1);
+            (extra_actions, after.at - before.at)
+        })
+    }
+
+    /// Removes a checkpoint that is neither the first nor the last.
+    fn remove(&mut self, index: usize) {
         self.0.remove(index);
+        // The next one now has another predecessor with which it shares memory.
         self.0[index].bytes = E::bytes(&self.0[index].world, &self.0[index - 1].world);
-        true
     }
 }

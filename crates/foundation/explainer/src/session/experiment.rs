@@ -1,7 +1,13 @@
-//! Replays the same actions under changed settings. The history keeps all actions of every branch,
-//! and the run skips those that do not fit the current settings.
+//! Replays the same actions under changed settings, so that the user can compare the outcomes.
+//!
+//! Some actions do not fit the new settings: crashing server 5 is impossible with three servers.
+//! The session's `history` keeps all actions of every branch, and its `actions` leave out those
+//! that do not fit. Such *skipped* actions come back when the user restores the settings.
+//!
+//! A *scripted* action is one of the topic's opening demonstration, `Meta::first`. It is also
+//! skipped if it would override a setting that the user has changed.
 
-use super::Session;
+use super::{Session, setting_at};
 use crate::extras::early_meta;
 use crate::settings::SettingKey;
 use crate::{Explainer, LinkAction, SettingsSchema};
@@ -25,29 +31,30 @@ impl<E: Explainer> Session<E> {
         actions
     }
 
-    /// Whether this is an action of the first view that would undo a setting which the user has
-    /// changed.
+    /// Whether this is a scripted action that would override a setting which the user has changed.
     fn is_contradicted(&self, at: Micros, action: &E::Action) -> bool {
         let Some(original) = &self.original_settings else { return false };
-        let mut all = <E::Settings as SettingsSchema>::Setting::ALL.iter().enumerate();
-        let overrides = |setting| E::contradicts(action, setting) || E::replaces(action, setting);
-        all.any(|(index, setting)| {
-            overrides(*setting) && self.settings.get(index) != original.get(index)
-        }) && is_scripted::<E>(at, action)
+        let settings = <E::Settings as SettingsSchema>::Setting::ALL;
+        let overrides_a_change = settings.iter().enumerate().any(|(index, setting)| {
+            let overrides = E::contradicts(action, *setting) || E::replaces(action, *setting);
+            overrides && self.settings.get(index) != original.get(index)
+        });
+        overrides_a_change && is_scripted::<E>(at, action)
     }
 
-    /// The user has the last word on the setting with this index.
+    /// Removes the actions that replace the value of the setting with this index, which the user
+    /// has just changed. They would undo that change.
     pub(super) fn remove_actions_that_replace(&mut self, index: usize) {
-        let Some(setting) = <E::Settings as SettingsSchema>::Setting::ALL.get(index) else {
-            return;
-        };
-        let mut all = self.history.actions().to_vec();
-        // The first view's actions are only skipped, and come back with the earlier value.
-        all.retain(|(at, action)| !E::replaces(action, *setting) || is_scripted::<E>(*at, action));
-        self.history.replace_actions(all);
+        let Some(setting) = setting_at::<E>(index) else { return };
+        let mut actions = self.history.actions().to_vec();
+        // Scripted actions are only skipped, so that they come back with the earlier value.
+        actions
+            .retain(|(at, action)| !E::replaces(action, setting) || is_scripted::<E>(*at, action));
+        self.history.replace_actions(actions);
     }
 
-    /// Later actions stay behind on the old branch, whether they are skipped or not.
+    /// Adds an action of the user. Later actions stay behind on the old branch, whether they are
+    /// skipped or not.
     pub(super) fn record_action(&mut self, at: Micros, action: E::Action) {
         if self.is_contradicted(at, &action) {
             // The user repeats a skipped action of the script by hand, so it must be neither
@@ -55,7 +62,7 @@ impl<E: Explainer> Session<E> {
             self.history.replace_actions(self.actions.clone());
             self.original_settings = Some(self.settings.clone());
         }
-        self.actions.truncate(self.actions_by(at));
+        self.actions.truncate(self.action_count_at(at));
         self.actions.push((at, action.clone()));
         self.history.act(at, action);
     }
@@ -63,10 +70,11 @@ impl<E: Explainer> Session<E> {
     /// Removes the latest action that is not skipped, and returns its time.
     pub(super) fn remove_latest_action(&mut self) -> Option<Micros> {
         let latest = self.actions.pop()?;
-        let mut all = self.history.actions().to_vec();
-        all.remove(all.iter().rposition(|action| *action == latest)?);
-        self.history.replace_actions(all);
-        Some(latest.0)
+        let mut actions = self.history.actions().to_vec();
+        let index = actions.iter().rposition(|action| *action == latest)?;
+        let (at, _) = actions.remove(index);
+        self.history.replace_actions(actions);
+        Some(at)
     }
 
     /// Limits the run to its possible actions. The others are forgotten, unless a change of

@@ -1,45 +1,43 @@
-//! Opens a link as a session, step by step.
+//! Makes a session from a link such as `#/raft?servers=5&do=1s:crash(2)&t=2`, and computes its run
+//! in small steps.
+//!
+//! Opening never fails. Each part of the link that cannot be used gets a complaint for the user,
+//! and the rest applies.
 
 use super::checkpoints::Checkpoints;
-
-use super::{LEFT_OUT, SEED, Session};
+use super::{DEFAULT_SEED, LEFT_OUT, Session, action_complaint, is_user_supplied, no_such_setting};
 use crate::overlay::{self, Overlay};
 use crate::player::SubjectAccess;
 use crate::settings::SettingKey;
 use crate::{
-    Explainer, Opened, Opening, OwnData, SettingRules, SettingsSchema, link_parsers, pasted,
-    revision,
+    Explainer, Opened, Opening, OwnData, Parts, SettingRules, SettingSpec, SettingsSchema,
+    link_parsers, pasted, revision,
 };
 use link::{Complaint, Link, call, shorten};
+use sim::Micros;
 use sim::history::History;
-use sim::time;
 use std::rc::Rc;
 
+/// A session whose run is still being computed.
 pub(super) struct SessionOpening<E: Explainer> {
     session: Session<E>,
-
+    /// The link's `follow=`, the id of the object to select. It can be checked only when the run is
+    /// complete.
     follow: Option<String>,
-    bad: Vec<Complaint>,
+    complaints: Vec<Complaint>,
 }
 
 impl<E: Explainer> SessionOpening<E> {
-    /// `data` is the reader's own data, if there is some that the link may not carry.
+    /// `data` is the user's own data, if there is some that the link may be too small for.
     pub fn new(link: &Link, mut data: E::Data) -> Self {
-        let mut bad = Vec::new();
+        let mut complaints = Vec::new();
         let mut overlay = Overlay::default();
-        let settings = read_parts::<E>(link, &mut data, &mut overlay, &mut bad);
-        let mut actions = Vec::new();
-        for (at, text) in &link.actions {
-            match call::read::<E::Action>(text) {
-                Ok(action) => actions.push((*at, action)),
-                Err(why) => bad.push(Complaint::new(
-                    format!("do={}:{}", time::with_unit(*at), shorten(text)),
-                    why,
-                )),
-            }
-        }
-        let history = History::of(actions);
-        let seed = link.seed.unwrap_or(SEED);
+        let settings = read_parameters::<E>(link, &mut data, &mut overlay, &mut complaints);
+        let history = History::of(read_actions::<E>(link, &mut complaints));
+        let seed = link.seed.unwrap_or(DEFAULT_SEED);
+        let figure_parts = link.parts.iter().filter(|(key, _)| link::figure::is_key(key));
+        let pasted = link.parts.iter().rfind(|(key, _)| key == pasted::KEY);
+
         let world = E::named(&settings, seed, &data, &overlay.names);
         let mut session = Session {
             pending: None,
@@ -48,17 +46,8 @@ impl<E: Explainer> SessionOpening<E> {
             data,
             data_identity: Rc::default(),
             overlay,
-            figure_parts: link
-                .parts
-                .iter()
-                .filter(|(key, _)| link::figure::is_key(key))
-                .cloned()
-                .collect(),
-            pasted: link
-                .parts
-                .iter()
-                .rfind(|(key, _)| key == pasted::KEY)
-                .map(|(_, value)| value.clone()),
+            figure_parts: figure_parts.cloned().collect(),
+            pasted: pasted.map(|(_, value)| value.clone()),
             actions: history.actions().to_vec(),
             history,
             original_settings: None,
@@ -70,108 +59,153 @@ impl<E: Explainer> SessionOpening<E> {
             view_cache: E::ViewCache::default(),
         };
         session.begin_replay(link.at.unwrap_or(0));
-        SessionOpening { session, follow: link.follow.clone(), bad }
+        SessionOpening { session, follow: link.follow.clone(), complaints }
     }
 
     /// Opens a session whose replay has begun.
     pub fn of(session: Session<E>) -> Self {
-        SessionOpening { session, follow: None, bad: Vec::new() }
+        SessionOpening { session, follow: None, complaints: Vec::new() }
     }
 
+    /// Computes the rest of the run, and selects the object that the link names.
     pub fn into_session(mut self) -> (Session<E>, Vec<Complaint>) {
         while self.step() {}
-        let SessionOpening { mut session, follow, mut bad } = self;
+        let SessionOpening { mut session, follow, mut complaints } = self;
+
         session.follow =
-            follow.as_deref().and_then(E::subject).filter(|subject| session.has(*subject));
-        if let (Some(word), None) = (follow, session.follow) {
-            let example =
-                session.followable().first().map(|first| format!(", such as {}", first.word()));
-            let why = format!(
-                "write the name of something in the picture{}",
-                example.unwrap_or_default()
-            );
-            bad.push(Complaint::new(format!("follow={word}"), why));
+            follow.as_deref().and_then(E::subject).filter(|subject| session.ever_has(*subject));
+        if let Some(id) = follow
+            && session.follow.is_none()
+        {
+            let example = match session.followable().first() {
+                Some(first) => format!(", such as {}", first.word()),
+                None => String::new(),
+            };
+            let why = format!("write the name of something in the picture{example}");
+            complaints.push(Complaint::new(format!("follow={id}"), why));
         }
-        (session, bad)
+        (session, complaints)
     }
 }
 
 impl<E: Explainer> Opening for SessionOpening<E> {
     fn step(&mut self) -> bool {
-        self.session.step(&mut self.bad)
+        self.session.step(&mut self.complaints)
     }
+
     fn progress(&self) -> f64 {
-        self.session.share_done()
+        self.session.stage_progress()
     }
+
     fn finish(self: Box<Self>) -> Opened {
-        let (session, bad) = self.into_session();
-        (Box::new(session), bad)
+        let (session, complaints) = self.into_session();
+        (Box::new(session), complaints)
     }
 }
 
-/// Reads a link's settings, and adds its own data to `data` and an author's choices to `overlay`.
-fn read_parts<E: Explainer>(
+/// Parses a link's actions. Whether they are possible shows only when the run is computed.
+fn read_actions<E: Explainer>(
+    link: &Link,
+    complaints: &mut Vec<Complaint>,
+) -> Vec<(Micros, E::Action)> {
+    let mut actions = Vec::new();
+    for (at, text) in &link.actions {
+        match call::read::<E::Action>(text) {
+            Ok(action) => actions.push((*at, action)),
+            Err(why) => complaints.push(action_complaint(*at, text, why)),
+        }
+    }
+    actions
+}
+
+/// Reads a link's `key=value` parameters. Returns its settings, and adds the user's data to `data`,
+/// and an author's names and note to `overlay`.
+fn read_parameters<E: Explainer>(
     link: &Link,
     data: &mut E::Data,
     overlay: &mut Overlay,
-    bad: &mut Vec<Complaint>,
+    complaints: &mut Vec<Complaint>,
 ) -> E::Settings {
     let mut settings = E::Settings::new();
-    let (own, kept) = data.to_link();
-    let bereft = own.is_empty() && kept.is_none();
+    let came_with_data = is_user_supplied(data);
     for (key, value) in &link.parts {
-        if link::figure::is_key(key)
-            || [crate::Parts::LINK_KEY, link::QUESTION_KEY, pasted::KEY].contains(&&**key)
-        {
+        if is_read_elsewhere(key) {
             continue;
         }
         if key == LEFT_OUT {
-            if bereft {
+            if !came_with_data {
                 let why = "it was too large for this link, so it is missing here: paste it again";
-                bad.push(Complaint::new("Your data", why));
+                complaints.push(Complaint::new("Your data", why));
             }
             continue;
         }
-        let part = || format!("{}={}", shorten(key), shorten(value));
-        if overlay::is_key(key) {
-            let read = (link_parsers::installed().overlay)(overlay, key, value, E::NAME_GROUPS);
-            bad.extend(read.err().map(|why| Complaint::new(part(), why)));
-            continue;
-        }
-        if key == revision::KEY {
-            bad.extend(revision::read(value).err().map(|why| Complaint::new(part(), why)));
-            continue;
-        }
-        match E::Settings::SCHEMA.iter().position(|spec| spec.key == key) {
-            Some(i) => match E::Settings::SCHEMA[i].read(value) {
-                Ok(value) => settings.set(i, value),
-                Err((nearest, why)) => {
-                    if let Some(value) = nearest {
-                        settings.set(i, value);
-                    }
-                    bad.push(Complaint::new(part(), why));
-                }
-            },
-            None => match data.read_link(key, value) {
-                Some(Ok(())) => {}
-                Some(Err(why)) => bad.push(Complaint::new(part(), why)),
-                None => bad.push(Complaint::new(
-                    part(),
-                    format!("there is no setting called “{key}” here"),
-                )),
-            },
+
+        let result = if overlay::is_key(key) {
+            (link_parsers::installed().overlay)(overlay, key, value, E::NAME_GROUPS)
+        } else if key == revision::KEY {
+            revision::read(value).map(drop).map_err(String::from)
+        } else if let Some(index) = E::Settings::SCHEMA.iter().position(|spec| spec.key == key) {
+            read_setting(&mut settings, index, value)
+        } else {
+            data.read_link(key, value).unwrap_or_else(|| Err(no_such_setting(key)))
+        };
+        if let Err(why) = result {
+            complaints.push(Complaint::new(format!("{}={}", shorten(key), shorten(value)), why));
         }
     }
-    for (setting, why) in settings.caveats() {
-        let start = format!("{}=", setting.key());
-        if let Some(told) = bad.iter_mut().find(|told| told.part.starts_with(&start)) {
-            // Only the range is kept, because `why` names the value that is really used.
-            let spec = E::Settings::SCHEMA.iter().find(|spec| spec.key == setting.key());
-            let mut given = link.parts.iter().filter(|(key, _)| key == setting.key());
-            let range =
-                given.find_map(|(_, value)| (link_parsers::installed().range_error)(spec?, value));
-            told.why = format!("{}. {why}", range.as_ref().unwrap_or(&told.why));
-        }
+
+    for (setting, caveat) in settings.caveats() {
+        add_caveat_to_complaint(complaints, link, E::Settings::SCHEMA, setting.key(), &caveat);
     }
     settings
+}
+
+/// Whether a parameter has no effect on the run, and is read by other code.
+fn is_read_elsewhere(key: &str) -> bool {
+    link::figure::is_key(key) || [Parts::LINK_KEY, link::QUESTION_KEY, pasted::KEY].contains(&key)
+}
+
+/// A value that is out of range is an error, but still sets the nearest valid one.
+fn read_setting<S: SettingsSchema>(
+    settings: &mut S,
+    index: usize,
+    text: &str,
+) -> Result<(), String> {
+    match S::SCHEMA[index].read(text) {
+        Ok(value) => {
+            settings.set(index, value);
+            Ok(())
+        }
+        Err((nearest, why)) => {
+            if let Some(value) = nearest {
+                settings.set(index, value);
+            }
+            Err(why)
+        }
+    }
+}
+
+/// If there is a complaint about the setting `key`, adds the topic's warning about that setting to
+/// it.
+fn add_caveat_to_complaint(
+    complaints: &mut [Complaint],
+    link: &Link,
+    schema: &[SettingSpec],
+    key: &str,
+    caveat: &str,
+) {
+    let prefix = format!("{key}=");
+    let Some(complaint) =
+        complaints.iter_mut().find(|complaint| complaint.part.starts_with(&prefix))
+    else {
+        return;
+    };
+
+    // A complaint about a range ends with the value that is used instead. The caveat names the one
+    // that is really used, so only the range is kept.
+    let spec = schema.iter().find(|spec| spec.key == key);
+    let mut given = link.parts.iter().filter(|(given_key, _)| given_key == key);
+    let range_only =
+        given.find_map(|(_, value)| (link_parsers::installed().range_error)(spec?, value));
+    complaint.why = format!("{}. {caveat}", range_only.as_ref().unwrap_or(&complaint.why));
 }

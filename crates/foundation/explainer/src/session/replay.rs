@@ -1,34 +1,43 @@
-//! Computes a run from its actions, in steps that are short enough to keep a page alive.
+//! Simulates a session's run from its last checkpoint to its end, and saves checkpoints on the way.
+//! It works in steps that are short enough to keep the page responsive.
+//!
+//! A replay advances the world from one destination to the next. At first, the destinations are the
+//! times of the user's actions, each of which is applied on arrival. After the last action, the
+//! destination is the end of the run, which may move several times.
 
-use super::checkpoints::MOST;
-use super::{SHORTEST, STRIDE, Session};
+use super::checkpoints::MOST_CHECKPOINTS;
+use super::{CHECKPOINT_SECONDS, Session, action_complaint};
 use crate::Explainer;
-
-use link::{Complaint, call, shorten};
+use link::{Complaint, call};
 use sim::{Micros, time};
 
-/// How long a run goes on after its last event, in seconds of playing at normal speed.
-const TAIL: u64 = 2;
+/// The minimum length of a run, in seconds of playback at normal speed. Even a run without events
+/// needs a timeline on which the user can add actions.
+const SHORTEST_RUN_SECONDS: u64 = 10;
+/// How long a run goes on after its last event, in seconds of playback at normal speed.
+const TAIL_SECONDS: u64 = 2;
 /// The end of a run may move while it is computed, because events cause others: an overloaded
 /// server fails, and then the next one. It is followed this many times.
-const MOST_ENDS: u32 = 10_000;
+const MOST_END_ESTIMATES: u32 = 10_000;
 
 /// A computation of a session's run that is under way.
 pub(super) struct Replay<E: Explainer> {
     world: E,
+    /// The time that `world` has reached.
     at: Micros,
-    /// The actions that have been applied.
-    kept: Vec<(Micros, E::Action)>,
-    /// The index in the session's actions of the next action to try.
-    next: usize,
-    /// The moment to which the world is being advanced, and the time between checkpoints on the
-    /// way.
-    leg: (Micros, Micros),
+    /// The actions that have been applied to `world`.
+    applied: Vec<(Micros, E::Action)>,
+    /// The index in the session's actions of the next one to try.
+    next_action: usize,
+    /// The time to which the world is being advanced.
+    destination: Micros,
+    /// The time between checkpoints on the way there.
+    checkpoint_interval: Micros,
     next_checkpoint: Micros,
-    /// How often the end has been looked for; 0 while there are actions left.
-    ends: u32,
-    /// The actions that have become impossible, and were removed.
-    bad: Vec<Complaint>,
+    /// How often the end of the run has been estimated; 0 while there are actions left.
+    end_estimates: u32,
+    /// One for each action that has become impossible, and was removed.
+    complaints: Vec<Complaint>,
 }
 
 impl<E: Explainer> Replay<E> {
@@ -38,125 +47,153 @@ impl<E: Explainer> Replay<E> {
         Replay {
             world: last.world.clone(),
             at: last.at,
-            kept: session.actions.get(..last.done).unwrap_or_default().to_vec(),
-            next: last.done,
-            leg: (last.at, 0),
+            applied: session.actions.get(..last.applied).unwrap_or_default().to_vec(),
+            next_action: last.applied,
+            destination: last.at,
+            checkpoint_interval: 0,
             next_checkpoint: last.at,
-            ends: 0,
-            bad: Vec::new(),
+            end_estimates: 0,
+            complaints: Vec::new(),
         }
     }
 
     /// Simulates a little, or applies one action. Returns `false` when the run is complete.
     pub fn step(&mut self, session: &mut Session<E>) -> bool {
-        let (to, stride) = self.leg;
-        if self.at < to {
-            self.at = (self.at + stride.div_ceil(STRIDE)).min(self.next_checkpoint).min(to);
-            self.world.advance(self.at);
-            if self.at == self.next_checkpoint && self.at < to {
-                self.next_checkpoint += stride;
-                session.checkpoints.push(self.at, self.kept.len(), self.world.clone());
-            }
+        if self.at < self.destination {
+            self.advance(session);
             return true;
         }
-        if self.ends == 0 {
-            if let Some((when, action)) = session.actions.get(self.next).cloned() {
-                self.approach(session, when, action);
+
+        if self.end_estimates == 0 {
+            if let Some((at, action)) = session.actions.get(self.next_action).cloned() {
+                self.approach_or_apply(session, at, action);
                 return true;
             }
             self.drop_impossible_actions(session);
         }
-        self.ends += 1;
-        let end = self.end();
-        let goes_on = self.at < end && self.ends <= MOST_ENDS;
-        if goes_on {
+
+        self.end_estimates += 1;
+        let end = self.estimated_end();
+        if self.at < end && self.end_estimates <= MOST_END_ESTIMATES {
             self.head_for(end);
-        } else {
-            session.checkpoints.push(self.at, self.kept.len(), self.world.clone());
+            return true;
         }
-        goes_on
+        self.save_checkpoint(session, self.at);
+        false
     }
 
     /// Frees the world, and returns the complaints.
     pub fn finish(self) -> Vec<Complaint> {
-        self.bad
+        self.complaints
     }
 
     /// How much of the run has been computed, from 0 to 1, as far as its end can be known.
     pub fn progress(&self, session: &Session<E>) -> f64 {
-        let last_action = session.actions.last().map_or(0, |(at, _)| *at);
-        let since_action = self.end().saturating_sub(self.kept.last().map_or(0, |(at, _)| *at));
-        self.at as f64 / (last_action + since_action).max(self.at).max(1) as f64
+        // Assumes that the run goes on as long after its last action as after the latest one so
+        // far.
+        let aftermath = self.estimated_end().saturating_sub(time_of_last(&self.applied));
+        let length = time_of_last(&session.actions) + aftermath;
+        self.at as f64 / length.max(self.at).max(1) as f64
     }
 
-    fn head_for(&mut self, to: Micros) {
+    fn head_for(&mut self, destination: Micros) {
         // A very long run has its checkpoints further apart, since most of them would be removed
         // anyway.
-        self.leg = (to, (STRIDE * E::META.pace).max((to - self.at) / MOST as Micros));
-        self.next_checkpoint = self.at + self.leg.1;
+        let usual_interval = CHECKPOINT_SECONDS * E::META.pace;
+        let distance = destination - self.at;
+        self.checkpoint_interval = usual_interval.max(distance / MOST_CHECKPOINTS as Micros);
+        self.next_checkpoint = self.at + self.checkpoint_interval;
+        self.destination = destination;
     }
 
-    /// Heads for the moment of the next action, or applies the action if that moment has come.
-    fn approach(&mut self, session: &mut Session<E>, when: Micros, action: E::Action) {
-        let in_time = session.check_moment(when);
-        if in_time.is_ok() && self.at < when {
-            return self.head_for(when);
-        }
-        self.next += 1;
-        let mut tried = self.world.clone();
-        match in_time.and_then(|()| tried.act(when, &action)) {
-            Ok(()) => {
-                self.world = tried;
-                self.kept.push((when, action));
-                session.checkpoints.push(when, self.kept.len(), self.world.clone());
-            }
-            Err(why) => {
-                let part =
-                    format!("do={}:{}", time::with_unit(when), shorten(&call::write(&action)));
-                self.bad.push(Complaint::new(part, why));
-            }
+    /// Takes one step towards the destination. That is a second of playback, unless the run is very
+    /// long.
+    fn advance(&mut self, session: &mut Session<E>) {
+        let step_length = self.checkpoint_interval.div_ceil(CHECKPOINT_SECONDS);
+        self.at = (self.at + step_length).min(self.next_checkpoint).min(self.destination);
+        self.world.advance(self.at);
+        if self.at == self.next_checkpoint && self.at < self.destination {
+            self.next_checkpoint += self.checkpoint_interval;
+            self.save_checkpoint(session, self.at);
         }
     }
 
-    /// Goes back to the last action that was possible, so that the run is no longer than it would
-    /// be when opened from its link.
-    fn drop_impossible_actions(&mut self, session: &mut Session<E>) {
-        if self.kept.len() == session.actions.len() {
+    fn save_checkpoint(&self, session: &mut Session<E>, at: Micros) {
+        session.checkpoints.push(at, self.applied.len(), self.world.clone());
+    }
+
+    /// Heads for the time of the next action, or applies the action if that time has come.
+    fn approach_or_apply(&mut self, session: &mut Session<E>, at: Micros, action: E::Action) {
+        // An action that comes too late is refused at once, without simulating up to it.
+        let in_time = session.check_moment(at);
+        if in_time.is_ok() && self.at < at {
+            self.head_for(at);
             return;
         }
-        let last = self.kept.last().map_or(0, |(when, _)| *when);
-        session.checkpoints.cut_after(last, self.kept.len());
-        session.keep_actions(self.kept.clone());
-        let back = session.checkpoints.last();
-        let mut done = back.done;
-        self.world = back.world.clone();
-        self.at = session.apply_recorded_actions(&mut self.world, &mut done, last).max(back.at);
-        self.leg = (self.at, 0);
+
+        self.next_action += 1;
+        // An action that fails must leave no trace, so it is tried on a copy.
+        let mut trial = self.world.clone();
+        match in_time.and_then(|()| trial.act(at, &action)) {
+            Ok(()) => {
+                self.world = trial;
+                self.applied.push((at, action));
+                self.save_checkpoint(session, at);
+            }
+            Err(why) => self.complaints.push(action_complaint(at, &call::write(&action), why)),
+        }
     }
 
-    fn end(&self) -> Micros {
-        let over = self.world.settled().saturating_add(TAIL * E::META.pace);
-        over.max(SHORTEST * E::META.pace).max(self.at).min(time::MAX)
+    /// Removes the impossible actions from the session. The replay then goes back to the last
+    /// action that was possible, so that the run is no longer than it would be when opened from its
+    /// link.
+    fn drop_impossible_actions(&mut self, session: &mut Session<E>) {
+        if self.applied.len() == session.actions.len() {
+            return;
+        }
+        let last_action_at = time_of_last(&self.applied);
+        session.checkpoints.cut_after(last_action_at, self.applied.len());
+        session.keep_actions(self.applied.clone());
+
+        // The checkpoint at that action may have been dropped to save memory, so there may be
+        // actions to apply again.
+        let checkpoint = session.checkpoints.last();
+        let mut applied = checkpoint.applied;
+        self.world = checkpoint.world.clone();
+        let reached = session.apply_recorded_actions(&mut self.world, &mut applied, last_action_at);
+        self.at = reached.max(checkpoint.at);
+        self.destination = self.at;
+    }
+
+    /// The end of the run, if the world gets no more work than it has now.
+    fn estimated_end(&self) -> Micros {
+        let after_last_event = self.world.settled().saturating_add(TAIL_SECONDS * E::META.pace);
+        after_last_event.max(SHORTEST_RUN_SECONDS * E::META.pace).max(self.at).min(time::MAX)
     }
 }
 
+/// The time of the last action, or 0 if there is none.
+fn time_of_last<A>(actions: &[(Micros, A)]) -> Micros {
+    actions.last().map_or(0, |(at, _)| *at)
+}
+
 impl<E: Explainer> Session<E> {
-    /// Applies the recorded actions to `world`, from index `done` up to time `to`. Returns the time
-    /// of the last action applied, or 0.
+    /// Applies the session's actions to `world` up to the time `to`, except the first `applied`
+    /// ones, and counts them in `applied`. Returns the time of the last one that it applies, or 0.
     pub(super) fn apply_recorded_actions(
         &self,
         world: &mut E,
-        done: &mut usize,
+        applied: &mut usize,
         to: Micros,
     ) -> Micros {
-        let mut last = 0;
-        for (at, action) in self.actions.iter().skip(*done).take_while(|(at, _)| *at <= to) {
+        let mut last_at = 0;
+        for (at, action) in self.actions.iter().skip(*applied).take_while(|(at, _)| *at <= to) {
             world.advance(*at);
             // The action cannot fail, because only actions that were possible are in the run.
             let _ = world.act(*at, action);
-            *done += 1;
-            last = *at;
+            *applied += 1;
+            last_at = *at;
         }
-        last
+        last_at
     }
 }

@@ -1,5 +1,5 @@
-//! Saves and restores the user's input. Only `Extras` refers to this code, so a plain figure does
-//! not download it.
+//! Saves and restores the user's input to a session, for undo and redo. Only the table of lazily
+//! loaded [extras](crate::extras) refers to this code, so a simple figure does not download it.
 
 use super::checkpoints::Checkpoints;
 use super::{Session, SessionOpening};
@@ -23,9 +23,13 @@ struct Input<E: Explainer> {
 
 impl<E: Explainer> Input<E> {
     fn has_same_data(&self, other: &Self) -> bool {
-        let (parts, left_out) = self.data.to_link();
-        (left_out.is_none() || Rc::ptr_eq(&self.data_identity, &other.data_identity))
-            && (parts, left_out) == other.data.to_link()
+        let (parameters, too_large) = self.data.to_link();
+        // Data that a link cannot hold is only known to be equal if it is from the same paste or
+        // edit.
+        if too_large.is_some() && !Rc::ptr_eq(&self.data_identity, &other.data_identity) {
+            return false;
+        }
+        (parameters, too_large) == other.data.to_link()
     }
 }
 
@@ -44,6 +48,7 @@ impl<E: Explainer> Snapshot for Input<E> {
             .iter()
             .filter_map(|(at, text)| Some((*at, link::call::read(text).ok()?)))
             .collect();
+
         let world = E::named(&self.settings, self.seed, &self.data, &self.overlay.names);
         let mut session = Session {
             settings: self.settings.clone(),
@@ -64,6 +69,7 @@ impl<E: Explainer> Snapshot for Input<E> {
             view_cache: E::ViewCache::default(),
             pending: None,
         };
+        // A time after the end of the run is moved back to its end.
         session.begin_replay(time::MAX);
         Box::new(SessionOpening::of(session))
     }
@@ -83,6 +89,8 @@ impl<E: Explainer> Session<E> {
         })
     }
 
+    /// Begins to compute the run of a saved input, at the time `at`. Ignores a version of another
+    /// topic.
     pub(crate) fn restore_input(&mut self, version: &Version, at: Micros) {
         let Some(input) = version.downcast::<Input<E>>() else { return };
         self.settings = input.settings.clone();

@@ -1,16 +1,24 @@
-//! The commands of a session's form.
+//! Connects a session to its topic's form, if it has one: see [`crate::form`]. A command of the
+//! form changes the user's data, after which the run is computed anew.
 
 use super::Session;
 use crate::extras::extras;
 use crate::form::{Command, CommandContext, Effect, Form, Select};
 use crate::player::WorkbenchAccess;
-use crate::{Explainer, OwnData};
+use crate::{Explainer, OwnData, View, Workbench};
 use link::call;
 use sim::Micros;
 use sim::history::History;
 use std::rc::Rc;
 
 impl<E: Explainer> Session<E> {
+    /// The topic's workbench, once its lazily loaded code has arrived.
+    pub(super) fn workbench() -> Option<&'static dyn Workbench<E>> {
+        // Testing a constant lets the compiler drop the callers' code from topics without a form.
+        if const { E::WORKBENCH.is_some() } { extras::<E>()?.workbench } else { None }
+    }
+
+    /// Begins a new run with only these actions, to be shown at the time `to`.
     fn run_anew(&mut self, actions: Vec<(Micros, E::Action)>, to: Micros) {
         self.replace_history(History::of(actions));
         self.is_follow_unchecked = true;
@@ -18,7 +26,7 @@ impl<E: Explainer> Session<E> {
     }
 }
 
-/// Reads actions as they stand after `do=` in a link.
+/// Reads actions as they are written after `do=` in a link.
 fn read_actions<E: Explainer>(text: &str) -> Result<Vec<(Micros, E::Action)>, String> {
     if text.is_empty() {
         return Ok(Vec::new());
@@ -32,11 +40,11 @@ fn read_actions<E: Explainer>(text: &str) -> Result<Vec<(Micros, E::Action)>, St
 
 impl<E: Explainer> WorkbenchAccess for Session<E> {
     fn form_label(&self) -> &'static str {
-        extras::<E>().and_then(|extras| extras.workbench).map_or("", |workbench| workbench.label())
+        Self::workbench().map_or("", |workbench| workbench.label())
     }
 
     fn form(&self) -> Option<Form> {
-        Some(extras::<E>()?.workbench?.form(&self.world, &self.view_cache, self.follow))
+        Some(Self::workbench()?.form(&self.world, &self.view_cache, self.follow))
     }
 
     fn command(&mut self, command: &Command) -> Result<Effect, String> {
@@ -46,15 +54,12 @@ impl<E: Explainer> WorkbenchAccess for Session<E> {
     }
 
     fn begin_command(&mut self, command: &Command) -> Result<Effect, String> {
-        let workbench = if Self::HAS_WORKBENCH {
-            extras::<E>().and_then(|extras| extras.workbench)
-        } else {
-            None
-        };
-        let Some(workbench) = workbench else {
+        let Some(workbench) = Self::workbench() else {
             return Err("this figure cannot be changed here; open it in full".into());
         };
         self.finish();
+
+        // The command works on a copy of the data, so that an error changes nothing.
         let mut data = self.data.clone();
         let context = CommandContext {
             world: &self.world,
@@ -64,6 +69,7 @@ impl<E: Explainer> WorkbenchAccess for Session<E> {
         };
         let effect = workbench.command(context, command)?;
         let actions = effect.play.as_deref().map(read_actions::<E>).transpose()?;
+
         let has_changed = data.to_link() != self.data.to_link();
         if has_changed {
             self.data_identity = Rc::default();
@@ -74,24 +80,16 @@ impl<E: Explainer> WorkbenchAccess for Session<E> {
             Select::Nothing => self.follow = None,
             Select::Subject(subject) => self.follow = Some(subject),
         }
-        let to = if actions.is_some() { 0 } else { self.now };
-        if has_changed || actions.is_some() {
-            self.run_anew(actions.unwrap_or_default(), to);
+
+        if let Some(actions) = actions {
+            self.run_anew(actions, 0);
+        } else if has_changed {
+            self.run_anew(Vec::new(), self.now);
         }
         Ok(effect)
     }
 
-    fn command_for_drop(
-        &self,
-        view: &crate::View,
-        key: &str,
-        point: (f32, f32),
-    ) -> Option<Command> {
-        extras::<E>()?.workbench?.dropped(&self.world, view, key, point)
+    fn command_for_drop(&self, view: &View, key: &str, point: (f32, f32)) -> Option<Command> {
+        Self::workbench()?.dropped(&self.world, view, key, point)
     }
-}
-
-impl<E: Explainer> Session<E> {
-    /// A constant, so that other explainers download none of this.
-    pub(super) const HAS_WORKBENCH: bool = E::WORKBENCH.is_some();
 }

@@ -2,8 +2,9 @@
 
 use super::{Assignment, SettingKey, SettingSpec};
 
-/// A setting's own default is fixed by the links that leave the setting out, so it may differ from
-/// the real system's.
+/// The defaults of the real system that a topic models. They may differ from the settings' own
+/// defaults, which can never change, because released links leave out every setting that is at its
+/// default.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RealDefaults {
@@ -12,14 +13,14 @@ pub struct RealDefaults {
     pub system: &'static str,
     /// Each setting whose real default is not its own default.
     pub values: Vec<Assignment>,
-    /// The keys of the settings that have no real default: they state the reader's question, such
-    /// as a number of servers, or choose a view. If this is empty, Explore takes the settings that
-    /// it has in sight for those.
+    /// The keys of the settings that have no real default, because they describe the user's
+    /// situation, such as a number of servers, or choose a view. If this is empty, the Explore
+    /// screen assumes that of the settings which it is showing.
     pub without_default: Vec<&'static str>,
 }
 
 impl RealDefaults {
-    /// Each setting's own default.
+    /// For a topic that models no particular product: each setting has its own default.
     pub const OF_THE_MODEL: RealDefaults =
         RealDefaults { system: "", values: Vec::new(), without_default: Vec::new() };
 

@@ -1,12 +1,16 @@
-//! Reads the value of a numeric setting from a field or a link. A value is accepted only if it
-//! needs no rounding, no clamping and no guess.
+//! Reads the value of a numeric setting from an input field or a link, such as `2 min` for a
+//! setting in seconds.
+//!
+//! A value is accepted only if it needs no rounding, no clamping and no guess. Otherwise the user
+//! gets a message, and suggestions: for `1500 ms`, “this is 1.5 s”, with 1 s and 2 s to choose
+//! from.
 
 use super::SettingSpec;
 use super::measure::{Amount, AmountParser};
 use quantity::{Dimension, Unit};
 use sim::decimal;
 
-/// A value that the reader may have meant.
+/// A value that the user may have meant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Suggestion {
     pub value: i64,
@@ -24,11 +28,14 @@ pub struct Interpretation {
     pub suggestions: Vec<Suggestion>,
 }
 
-/// Each number is in the setting's unit.
+/// What a text turns out to be. Each number is in the setting's unit.
 enum Outcome {
+    /// A valid value.
     Exact(i64),
+    /// A whole number outside the setting's range.
     OutOfRange(i64),
     Fraction(f64),
+    /// A valid value, but another reading is as likely.
     Ambiguous,
     /// With the cause, which may be empty.
     Unreadable(String),
@@ -45,17 +52,14 @@ impl SettingSpec {
     pub fn typed(&self, text: &str) -> Interpretation {
         let text = text.trim();
         let (outcome, mut suggestions) = self.interpret(text);
-        let mut message = self.describe(&outcome, text);
-        let mut value = None;
+        let message = self.describe(&outcome, text);
         match outcome {
-            Outcome::Exact(exact) => {
-                value = Some(exact);
-                suggestions.retain(|other| other.value != exact);
-                let number = text.strip_suffix(self.unit()).unwrap_or(text).trim_end();
-                if number == exact.to_string() || number == crate::grouped(exact) {
-                    message.clear();
-                    suggestions.clear();
-                }
+            Outcome::Exact(value) if self.is_written_plainly(value, text) => {
+                return Interpretation { value: Some(value), ..Interpretation::default() };
+            }
+            Outcome::Exact(value) => {
+                suggestions.retain(|suggestion| suggestion.value != value);
+                return Interpretation { value: Some(value), message, suggestions };
             }
             Outcome::OutOfRange(number) => {
                 self.suggest(&mut suggestions, self.clamp(number) as f64, "")
@@ -67,10 +71,18 @@ impl SettingSpec {
             }
             Outcome::Ambiguous | Outcome::Unreadable(_) => {}
         }
-        Interpretation { value, message, suggestions }
+        Interpretation { value: None, message, suggestions }
     }
 
-    /// A link cannot ask, so its message lists the other readings.
+    /// Whether a text is just this value, perhaps with the setting's unit, and so needs no
+    /// explanation.
+    fn is_written_plainly(&self, value: i64, text: &str) -> bool {
+        let number = text.strip_suffix(self.unit()).unwrap_or(text).trim_end();
+        number == value.to_string() || number == crate::grouped(value)
+    }
+
+    /// Reads a number from a link, as `SettingSpec::read` describes. A link cannot ask back, so the
+    /// message lists the suggestions.
     pub(crate) fn read_number(&self, text: &str) -> Result<i64, (Option<i64>, String)> {
         let text = text.trim();
         let (outcome, suggestions) = self.interpret(text);
@@ -79,6 +91,7 @@ impl SettingSpec {
             Outcome::OutOfRange(number) => Some(self.clamp(number)),
             _ => None,
         };
+
         let mut message = self.describe(&outcome, text);
         if let Some(nearest) = nearest {
             message += &format!(", so it is set to {nearest}");
@@ -92,22 +105,27 @@ impl SettingSpec {
     /// Names the range, if the text is a number outside it. Unlike `read`, it does not say which
     /// value is used instead.
     pub(crate) fn range_error(&self, text: &str) -> Option<String> {
-        let Err((Some(_), _)) = self.read(text) else { return None };
+        let Err((Some(_nearest), _)) = self.read(text) else { return None };
         let text = text.trim();
-        Some(self.describe(&self.interpret(text).0, text))
+        let (outcome, _) = self.interpret(text);
+        Some(self.describe(&outcome, text))
     }
 
     /// The outcome, and all plausible readings that the setting can take.
     fn interpret(&self, text: &str) -> (Outcome, Vec<Suggestion>) {
         let mut readings = Vec::new();
         // The page's own links have plain integers.
-        if let Some(value) = text.parse().ok().filter(|value| self.clamp(*value) == *value) {
+        if let Ok(value) = text.parse()
+            && self.is_in_range(value)
+        {
             return (Outcome::Exact(value), readings);
         }
+
         let parser = AmountParser::of(self);
         let amount = match parser.parse(text) {
             Ok(amount) if amount.number.value.abs() < i64::MAX as f64 => amount,
-            other => return (Outcome::Unreadable(other.err().unwrap_or_default()), readings),
+            Ok(_too_large) => return (Outcome::Unreadable(String::new()), readings),
+            Err(cause) => return (Outcome::Unreadable(cause), readings),
         };
         let number = amount.number.value;
         self.suggest(&mut readings, number, "");
@@ -115,56 +133,82 @@ impl SettingSpec {
             let cause = format!("“{}” is not a unit of this setting", link::shorten(word));
             return (Outcome::Unreadable(cause), readings);
         }
-        let rival = rival_reading(&parser, &amount, text).filter(|rival| *rival != number);
-        for other in [rival, amount.number.alternative].into_iter().flatten() {
+
+        let second_reading =
+            second_reading(&parser, &amount, text).filter(|second| *second != number);
+        for other in [second_reading, amount.number.alternative].into_iter().flatten() {
             self.suggest(&mut readings, other, "");
         }
+
         let outcome = match quantity::whole(number) {
-            Some(value) if self.clamp(value) != value => Outcome::OutOfRange(value),
-            Some(_) if rival.is_some_and(|rival| self.exactly(rival).is_some()) => {
+            Some(value) if !self.is_in_range(value) => Outcome::OutOfRange(value),
+            Some(value) => {
+                let has_valid_second_reading =
+                    second_reading.is_some_and(|second| self.as_valid_value(second).is_some());
+                if !has_valid_second_reading && !looks_like_thousands(text, value) {
+                    return (Outcome::Exact(value), readings);
+                }
                 Outcome::Ambiguous
             }
-            Some(value) if looks_like_thousands(text, value) => Outcome::Ambiguous,
-            Some(value) => return (Outcome::Exact(value), readings),
-            // A count has no decimals, so `2.500` has only one reading.
-            None => match amount.number.alternative.and_then(|thousands| self.exactly(thousands)) {
-                Some(count) if parser.unit == Unit::ONE && !parser.is_hundredths() => {
-                    Outcome::Exact(count)
-                }
-                _ => Outcome::Fraction(number),
-            },
+            None => self.interpret_fraction(&parser, &amount),
         };
         if amount.unit.is_none() {
-            for (name, unit) in CONFIGURATION_UNITS {
-                if let Some(converted) =
-                    unit.convert(number, parser.unit).filter(|_| parser.unit != Unit::BIT)
-                {
-                    self.suggest(
-                        &mut readings,
-                        converted,
-                        &format!("{} {name}, which is ", link::shorten(text)),
-                    );
-                }
-            }
+            self.suggest_configuration_units(&mut readings, number, parser.unit, text);
         }
         (outcome, readings)
     }
 
-    /// The number as a value of this setting, if it is whole and in range.
-    fn exactly(&self, number: f64) -> Option<i64> {
-        quantity::whole(number).filter(|value| self.clamp(*value) == *value)
-    }
-
-    /// Adds the number, if it is valid and new.
-    fn suggest(&self, suggestions: &mut Vec<Suggestion>, number: f64, introduction: &str) {
-        if let Some(value) =
-            self.exactly(number).filter(|value| suggestions.iter().all(|it| it.value != *value))
-        {
-            suggestions
-                .push(Suggestion { value, label: [introduction, &self.show(value)].concat() });
+    /// A count has no decimals, so for a count, `2.500` can only mean 2,500.
+    fn interpret_fraction(&self, parser: &AmountParser, amount: &Amount) -> Outcome {
+        let is_count = parser.unit == Unit::ONE && !parser.is_hundredths();
+        let as_thousands =
+            amount.number.alternative.and_then(|thousands| self.as_valid_value(thousands));
+        match as_thousands {
+            Some(count) if is_count => Outcome::Exact(count),
+            _ => Outcome::Fraction(amount.number.value),
         }
     }
 
+    /// A number without a unit may have been copied from a configuration file, whose unit is not
+    /// the setting's.
+    fn suggest_configuration_units(
+        &self,
+        suggestions: &mut Vec<Suggestion>,
+        number: f64,
+        setting_unit: Unit,
+        text: &str,
+    ) {
+        if setting_unit == Unit::BIT {
+            return;
+        }
+        for (name, unit) in CONFIGURATION_UNITS {
+            if let Some(converted) = unit.convert(number, setting_unit) {
+                let introduction = format!("{} {name}, which is ", link::shorten(text));
+                self.suggest(suggestions, converted, &introduction);
+            }
+        }
+    }
+
+    fn is_in_range(&self, value: i64) -> bool {
+        self.clamp(value) == value
+    }
+
+    /// The number as a value of this setting, if it is whole and in range.
+    fn as_valid_value(&self, number: f64) -> Option<i64> {
+        quantity::whole(number).filter(|value| self.is_in_range(*value))
+    }
+
+    /// Adds the number to the suggestions, if it is valid and new. Its label begins with
+    /// `introduction`.
+    fn suggest(&self, suggestions: &mut Vec<Suggestion>, number: f64, introduction: &str) {
+        let Some(value) = self.as_valid_value(number) else { return };
+        if suggestions.iter().all(|suggestion| suggestion.value != value) {
+            let label = format!("{introduction}{}", self.show(value));
+            suggestions.push(Suggestion { value, label });
+        }
+    }
+
+    /// The message that says how `text` was read, or why it was not accepted.
     fn describe(&self, outcome: &Outcome, text: &str) -> String {
         let (min, max) = self.range();
         let of_unit = match self.unit() {
@@ -173,6 +217,7 @@ impl SettingSpec {
             _ => "",
         };
         let advice = format!("write a whole number{of_unit} from {min} to {max}");
+        // A plain number needs no “this is …”, since it was not converted.
         let is_plain = decimal::parse(text).is_some();
         match outcome {
             Outcome::Exact(value) => format!("read as {}", self.show(*value)),
@@ -181,10 +226,8 @@ impl SettingSpec {
                 format!("this is {}, but must be from {min} to {max}", self.show(*value))
             }
             Outcome::Fraction(number) if !is_plain => {
-                format!(
-                    "this is {}; {advice}",
-                    self.with_unit(&decimal::trimmed(*number, SHOWN_DECIMALS))
-                )
+                let fraction = self.with_unit(&decimal::trimmed(*number, SHOWN_DECIMALS));
+                format!("this is {fraction}; {advice}")
             }
             Outcome::Ambiguous => "this can be read in two ways".into(),
             Outcome::Unreadable(cause) if !cause.is_empty() => format!("{cause}; {advice}"),
@@ -193,31 +236,44 @@ impl SettingSpec {
     }
 }
 
-/// `5.000` is hardly meant as 5, and `100,00` or `12,0000` has probably lost or gained a zero.
+/// Whether a text that was read as the whole number `value` has decimals that look like a group of
+/// thousands. `5.000` is hardly meant as 5, and `100,00` or `12,0000` has probably lost or gained a
+/// zero.
 fn looks_like_thousands(text: &str, value: i64) -> bool {
     let decimals = text.strip_prefix(&value.to_string()).unwrap_or_default();
-    let is_scaled = decimals.trim_start_matches([',', '0']).contains(char::is_alphabetic);
-    value != 0 && (decimals.starts_with(".000") || (decimals.starts_with(",00") && !is_scaled))
+    let has_unit_or_magnitude =
+        decimals.trim_start_matches([',', '0']).contains(char::is_alphabetic);
+    let has_zeros_after_point = decimals.starts_with(".000");
+    let has_zeros_after_comma = decimals.starts_with(",00") && !has_unit_or_magnitude;
+    value != 0 && (has_zeros_after_point || has_zeros_after_comma)
 }
 
-/// A reading that is as plausible as the literal one. `1,000` has none, because the page writes
-/// thousands that way.
-fn rival_reading(parser: &AmountParser, amount: &Amount, text: &str) -> Option<f64> {
+/// A reading that is as plausible as the literal one, in the setting's unit.
+fn second_reading(parser: &AmountParser, amount: &Amount, text: &str) -> Option<f64> {
     let number = amount.number.value;
+
+    // `0.25` may mean 25%.
     let is_bare_decimal = amount.unit.is_none() && text.contains(['.', ',']);
-    if is_bare_decimal
-        && (parser.is_hundredths() || (parser.unit == Unit::PERCENT && number <= 1.0))
-    {
+    let may_be_share = parser.unit == Unit::PERCENT && number <= 1.0;
+    if is_bare_decimal && (parser.is_hundredths() || may_be_share) {
         return Some(number * 100.0);
     }
+
+    let ends_with_bits = ["Kb", "Mb", "Gb", "Tb"].iter().any(|unit| text.ends_with(unit));
     match parser.unit.dimension {
         // Minutes, not millions.
         Dimension::TIME if text.ends_with('M') => Unit::MINUTE.convert(number / 1e6, parser.unit),
         // Bytes, not bits.
-        Dimension::DATA if ["Kb", "Mb", "Gb", "Tb"].iter().any(|unit| text.ends_with(unit)) => {
-            Some(number * 8.0)
+        Dimension::DATA if ends_with_bits => Some(number * 8.0),
+        // `1.000` may be a thousand. `1,000` has no second reading, because the page itself writes
+        // thousands that way.
+        _ => {
+            if text.contains('.') {
+                amount.number.alternative
+            } else {
+                None
+            }
         }
-        _ => amount.number.alternative.filter(|_| text.contains('.')),
     }
 }
 
@@ -226,6 +282,7 @@ mod tests {
     use crate::{Kind, Measure, SettingSpec};
     use proptest::prelude::*;
 
+    /// A setting from 1 to `max`, whose key in links is `it`.
     const fn spec(label: &'static str, max: i64, unit: &'static str) -> SettingSpec {
         SettingSpec { key: "it", label, kind: Kind::log(1, max).with_unit(unit), default: 1 }
     }
@@ -244,6 +301,7 @@ mod tests {
 
     #[test]
     fn fields_and_links_take_units_magnitudes_and_nouns() {
+        // Each setting has several spellings of one value, with `|` between them.
         for (spec, texts, value) in [
             (POLL, "120s|2m|2 Minutes|120,000 ms|1m60s|120.0|~120", 120),
             (TTL, "1.5 h|1,5h|1h 30min|5,400 s|5.4e6", 5_400_000),
@@ -275,17 +333,15 @@ mod tests {
             (spec("Price", 100, "$/TB"), "$20|$20/TB|20 $/TB", 20),
         ] {
             for text in texts.split('|') {
-                assert_eq!(
-                    (spec.read(text), spec.typed(text).value),
-                    (Ok(value), Some(value)),
-                    "{text}"
-                );
+                assert_eq!(spec.read(text), Ok(value), "{text}");
+                assert_eq!(spec.typed(text).value, Some(value), "{text}");
             }
         }
     }
 
     #[test]
     fn a_field_asks_instead_of_guessing_rounding_or_clamping() {
+        // The last column has the labels of the suggestions, with `|` between them.
         for (spec, text, cause, labels) in [
             (POLL, "300000", "from 1 to 3600", "300000 ms, which is 300 s|3,600 s"),
             (POLL, "1500 ms", "this is 1.5 s", "1 s|2 s"),
@@ -307,24 +363,22 @@ mod tests {
             (RATIO, "5:0", "“:0”", ""),
         ] {
             let read = spec.typed(text);
-            assert!(
-                read.value.is_none() && read.message.contains(cause) && spec.read(text).is_err(),
-                "{text}: {read:?}"
-            );
-            assert_eq!(
-                read.suggestions.iter().map(|it| &*it.label).collect::<Vec<_>>().join("|"),
-                labels,
-                "{text}"
-            );
+            assert!(read.value.is_none(), "{text}: {read:?}");
+            assert!(read.message.contains(cause), "{text}: {read:?}");
+            assert!(spec.read(text).is_err(), "{text}: {read:?}");
+
+            let suggested: Vec<&str> =
+                read.suggestions.iter().map(|suggestion| &*suggestion.label).collect();
+            assert_eq!(suggested.join("|"), labels, "{text}");
         }
     }
 
     #[test]
     fn a_field_says_how_it_read_a_text_unless_that_is_obvious() {
-        assert_eq!(
-            ["5m", "300", "300s", "3,000 s"].map(|text| POLL.typed(text).message),
-            ["read as 300 s", "", "", ""]
-        );
+        assert_eq!(POLL.typed("5m").message, "read as 300 s");
+        for obvious in ["300", "300s", "3,000 s"] {
+            assert_eq!(POLL.typed(obvious).message, "", "{obvious}");
+        }
     }
 
     #[test]
@@ -334,13 +388,20 @@ mod tests {
         assert_eq!(POLL.read("45000"), Err((Some(3_600), message.into())));
     }
 
+    /// A pattern for up to three numbers without a 9, each followed by a separator, a unit or a
+    /// word.
+    const NUMBERS_WITHOUT_NINES: &str = "([1-8]{1,3}(|,|\\.| |k|m|s|/s|%|:| to |x|-| keys )){1,3}";
+
     proptest! {
+        /// If a text is accepted, every digit in it counts: changing one changes the result.
         #[test]
-        fn no_digit_is_dropped(text in "([1-8]{1,3}(|,|\\.| |k|m|s|/s|%|:| to |x|-| keys )){1,3}") {
+        fn no_digit_is_ignored(text in NUMBERS_WITHOUT_NINES) {
             for spec in [POLL, TTL, KEYS, RATE, WRITES, DATA, RATIO] {
                 let Ok(value) = spec.read(&text) else { continue };
-                for (at, _) in text.match_indices(|it: char| it.is_ascii_digit()) {
-                    prop_assert_ne!(spec.read(&[&text[..at], "9", &text[at + 1..]].concat()), Ok(value));
+                for (offset, _) in text.match_indices(|letter: char| letter.is_ascii_digit()) {
+                    let mut changed = text.clone();
+                    changed.replace_range(offset..=offset, "9");
+                    prop_assert_ne!(spec.read(&changed), Ok(value));
                 }
             }
         }

@@ -1,4 +1,5 @@
-//! Typed names of settings. Their keys as text are only for links.
+//! Lets a topic's code name a setting by an enum, so that the compiler checks it. The settings'
+//! keys in text are only for links.
 
 use super::{SettingSpec, Value};
 
@@ -25,6 +26,7 @@ impl Assignment {
 }
 
 impl SettingSpec {
+    /// Whether this describes that variant of the topic's enum.
     pub fn is(&self, setting: impl SettingKey) -> bool {
         self.key == setting.key()
     }

@@ -1,5 +1,8 @@
-//! Explainer settings. One schema drives the form, the URL parameters and the reference. A topic
-//! sees typed fields; the form and links see each value as an integer.
+//! A topic's settings, such as the number of servers. One declaration, with `settings!`, drives the
+//! form, the URL parameters and the reference page.
+//!
+//! The topic sees a struct with typed fields. The page and links see a *schema*, a list of
+//! [`SettingSpec`]s, and each value as an integer.
 
 mod defaults;
 mod input;
@@ -17,6 +20,7 @@ pub use pastey::paste;
 pub use real_name::RealName;
 pub use value::{Choice, Millis, Percent, Seconds, Value};
 
+/// Which values a setting can have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// The value is a number from `min` to `max`. `log`: the setting's slider is logarithmic.
@@ -39,7 +43,7 @@ impl Kind {
     /// type.
     pub const fn with_unit(self, unit: &'static str) -> Kind {
         match self {
-            Kind::Number { min, max, log, unit: own, measure } if own.is_empty() => {
+            Kind::Number { min, max, log, unit: old_unit, measure } if old_unit.is_empty() => {
                 Kind::Number { min, max, log, unit, measure }
             }
             other => other,
@@ -57,18 +61,18 @@ impl Kind {
     }
 }
 
+/// The description of one setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SettingSpec {
     /// The setting's URL parameter name.
     pub key: &'static str,
     pub label: &'static str,
-
     pub kind: Kind,
     pub default: i64,
 }
 
-/// A topic has a setting with this key for what the seed must not change, because released links
-/// rely on it.
+/// The key of a setting that acts as a second seed. A topic has one for randomness that the run's
+/// seed must not change, because released links rely on that.
 pub const SAMPLE_KEY: &str = "sample";
 
 /// How an explainer's settings relate to each other, and how the page presents them.
@@ -93,13 +97,12 @@ pub trait SettingRules: SettingsSchema {
     fn limit(&self, _setting: Self::Setting) -> Option<i64> {
         None
     }
-    /// Whether these settings have a use for the `seed`, or for the text action or optional part
-    /// with this name.
+    /// Whether something has any effect with these settings. `name` is `seed`, the name of a text
+    /// action, or the key of an optional layer of the picture.
     fn has_use_for(&self, _name: &str) -> bool {
         true
     }
-    /// Whether these settings give a run that can be played, rather than a result that stands
-    /// still.
+    /// Whether these settings give a run that can be played, rather than a static result.
     fn plays(&self) -> bool {
         true
     }
@@ -130,19 +133,21 @@ pub trait SettingsSchema: Clone + PartialEq + std::fmt::Debug + 'static {
     /// The help text of each setting. Kept apart from `SCHEMA` because a simulation can run without
     /// it.
     const HELP: &'static [&'static str];
-    fn get(&self, i: usize) -> i64;
+    fn get(&self, index: usize) -> i64;
     /// Stores a value that is within the setting's range.
-    fn put(&mut self, i: usize, value: i64);
+    fn put(&mut self, index: usize, value: i64);
+    /// The default settings.
     fn new() -> Self;
     /// Stores `value`, clamped to the setting's range.
-    fn set(&mut self, i: usize, value: i64) {
-        if let Some(spec) = Self::SCHEMA.get(i) {
-            self.put(i, spec.clamp(value));
+    fn set(&mut self, index: usize, value: i64) {
+        if let Some(spec) = Self::SCHEMA.get(index) {
+            self.put(index, spec.clamp(value));
         }
     }
 }
 
 impl SettingSpec {
+    /// The lowest and the highest value.
     pub fn range(&self) -> (i64, i64) {
         match self.kind {
             Kind::Number { min, max, .. } => (min, max),
@@ -167,10 +172,7 @@ impl SettingSpec {
     pub fn write(&self, value: i64) -> String {
         match self.kind {
             Kind::Number { .. } => value.to_string(),
-            Kind::Choice(options) => usize::try_from(value)
-                .ok()
-                .and_then(|i| options.get(i))
-                .map_or(String::new(), |o| o.0.to_string()),
+            Kind::Choice(options) => option_at(options, value).map_or("", |(word, _)| word).into(),
         }
     }
 
@@ -178,34 +180,26 @@ impl SettingSpec {
     pub fn show(&self, value: i64) -> String {
         match self.kind {
             Kind::Number { .. } => self.with_unit(&crate::grouped(value)),
-            Kind::Choice(options) => usize::try_from(value)
-                .ok()
-                .and_then(|i| options.get(i))
-                .map_or(String::new(), |o| o.1.to_string()),
+            Kind::Choice(options) => {
+                option_at(options, value).map_or("", |(_, label)| label).into()
+            }
         }
     }
 
-    /// Reads a value from a link. If it is out of range, the error holds the nearest value and
-    /// names the range.
+    /// Reads a value from a link. An error has a message, and the nearest valid value if the text
+    /// is a number out of range.
     pub fn read(&self, text: &str) -> Result<i64, (Option<i64>, String)> {
         match self.kind {
             Kind::Number { .. } => (crate::link_parsers::installed().number)(self, text),
-            Kind::Choice(options) => {
-                match options.iter().position(|option| option.0.eq_ignore_ascii_case(text)) {
-                    Some(i) => Ok(i as i64),
-                    None => {
-                        let words: Vec<&str> = options.iter().map(|option| option.0).collect();
-                        Err((
-                            None,
-                            format!(
-                                "there is no choice “{}”: the choices are {}",
-                                link::shorten(text),
-                                words.join(", ")
-                            ),
-                        ))
-                    }
-                }
-            }
+            Kind::Choice(options) => read_choice(options, text).map_err(|why| (None, why)),
+        }
+    }
+
+    /// Like `read`, but a number out of range silently becomes the nearest valid one.
+    pub(crate) fn read_clamped(&self, text: &str) -> Option<i64> {
+        match self.read(text) {
+            Ok(value) => Some(value),
+            Err((nearest, _why)) => nearest,
         }
     }
 
@@ -216,10 +210,27 @@ impl SettingSpec {
         }
     }
 
+    /// “300 ms”, but “25%” and “30/s”.
     fn with_unit(&self, number: &str) -> String {
-        let space = if self.unit().starts_with(char::is_alphabetic) { " " } else { "" };
-        [number, space, self.unit()].concat()
+        let unit = self.unit();
+        let space = if unit.starts_with(char::is_alphabetic) { " " } else { "" };
+        format!("{number}{space}{unit}")
     }
+}
+
+/// The word in links and the label of the option with this value.
+fn option_at<'a>(options: &[(&'a str, &'a str)], value: i64) -> Option<(&'a str, &'a str)> {
+    options.get(usize::try_from(value).ok()?).copied()
+}
+
+/// The value of the option whose word in links is `text`.
+fn read_choice(options: &[(&str, &str)], text: &str) -> Result<i64, String> {
+    if let Some(index) = options.iter().position(|(word, _)| word.eq_ignore_ascii_case(text)) {
+        return Ok(index as i64);
+    }
+    let text = link::shorten(text);
+    let words: Vec<&str> = options.iter().map(|(word, _)| *word).collect();
+    Err(format!("there is no choice “{text}”: the choices are {}", words.join(", ")))
 }
 
 /// Defines a struct of settings. A field's doc comment is its help text, and `#[setting(…)]` has
@@ -243,6 +254,7 @@ impl SettingSpec {
 /// ```
 #[macro_export]
 macro_rules! settings {
+    // Internal rules: a field without a range is a choice, and one with a range is a number.
     (@kind $type:ty) => { $crate::Kind::Choice(<$type as $crate::settings::Choice>::OPTIONS) };
     (@kind $type:ty, $range:expr) => { $range.with_unit(<$type as $crate::settings::Value>::UNIT) };
     ($(#[$meta:meta])* $vis:vis struct $name:ident {
@@ -260,6 +272,7 @@ macro_rules! settings {
             }
         }
 
+        // `paste!` turns the field `max_retries` into the variant `MaxRetries`.
         $crate::settings::paste! {
             #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
             $vis enum Setting { $([<$field:camel>],)* }
@@ -292,12 +305,14 @@ macro_rules! settings {
                 default: $default as i64,
             },)*];
             const HELP: &'static [&'static str] = &[$(concat!($($help),+).trim_ascii()),*];
-            fn get(&self, i: usize) -> i64 {
-                [$($crate::settings::Value::to_integer(self.$field)),*].get(i).copied().unwrap_or(0)
+            fn get(&self, index: usize) -> i64 {
+                let values = [$($crate::settings::Value::to_integer(self.$field)),*];
+                values.get(index).copied().unwrap_or(0)
             }
-            fn put(&mut self, i: usize, value: i64) {
+            fn put(&mut self, index: usize, value: i64) {
+                // A macro cannot number its fields, so they are counted as the code runs.
                 let mut indices = 0..;
-                $(if indices.next() == Some(i) {
+                $(if indices.next() == Some(index) {
                     self.$field = $crate::settings::Value::from_integer(value);
                 })*
             }
@@ -343,29 +358,31 @@ mod tests {
             sample,
             Sample { timeout: Millis(300), routing: Routing::Shard, retries: false }
         );
-        for (i, word) in ["2000", "any", "on"].into_iter().enumerate() {
-            sample.set(i, Sample::SCHEMA[i].read(word).unwrap());
+
+        for (index, word) in ["2000", "any", "on"].into_iter().enumerate() {
+            sample.set(index, Sample::SCHEMA[index].read(word).unwrap());
         }
         assert_eq!(sample, Sample { timeout: Millis(2_000), routing: Routing::Any, retries: true });
         assert_eq!(Sample::SCHEMA[0].show(sample.get(0)), "2,000 ms");
         assert_eq!(Sample::HELP[0], "How long a client waits.");
+        // Each field is hashed as its integer, whatever its type.
         assert_eq!(sim::digest(&sample), sim::digest(&(2_000i64, 0i64, 1i64)));
     }
 
     #[test]
     fn an_assignment_is_spelt_as_in_a_link() {
         let assignments = [Setting::Routing.to(Routing::Any), Setting::Timeout.to(Millis(20))];
-        let spelt = |spec: &SettingSpec| {
-            Some(format!("{}={}", spec.key, spec.write(spec.value_in(&assignments)?)))
-        };
-        assert_eq!(
-            Sample::SCHEMA.iter().filter_map(spelt).collect::<Vec<_>>(),
-            ["timeout=20", "to=any"]
-        );
+        let mut parameters = Vec::new();
+        for spec in Sample::SCHEMA {
+            if let Some(value) = spec.value_in(&assignments) {
+                parameters.push(format!("{}={}", spec.key, spec.write(value)));
+            }
+        }
+        assert_eq!(parameters, ["timeout=20", "to=any"]);
     }
 
     #[test]
-    fn thousands_may_stand_apart() {
+    fn a_number_may_have_thousands_separators_in_the_right_places() {
         let spec = SettingSpec {
             key: "keys",
             label: "Keys",

@@ -1,4 +1,5 @@
-//! What real systems call a setting.
+//! What real systems call a setting. The page shows these names beside the setting, and its search
+//! finds the setting by them.
 
 use super::{Assignment, SettingKey};
 
@@ -9,7 +10,8 @@ pub struct RealName {
     pub key: &'static str,
     /// As the product's configuration spells it: `max.poll.interval.ms`.
     pub name: &'static str,
-    /// The other settings without which this one has no effect, or is another product's.
+    /// The values that other settings must have for this name to apply. With other values, the
+    /// setting has no effect, or models another product.
     pub needs: Vec<Assignment>,
 }
 

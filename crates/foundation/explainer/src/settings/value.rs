@@ -1,8 +1,9 @@
-//! The types that a setting can have.
+//! The types that a field of `settings!` can have. Each converts to and from an `i64`, which is how
+//! the page and links handle every setting.
 
 use sim::{MS, Micros, SECOND};
 
-/// The type of a setting's field. Every integer within the setting's range stands for one value.
+/// The type of a setting's field. Every integer within the setting's range represents one value.
 pub trait Value: Copy {
     /// What the form writes after a number.
     const UNIT: &'static str = "";
@@ -40,7 +41,9 @@ impl Choice for bool {
     const OPTIONS: &'static [(&'static str, &'static str)] = &[("off", "Off"), ("on", "On")];
 }
 
-macro_rules! counts {
+/// Implements `Value` for integer types. A setting's range keeps its values within its type, so the
+/// conversions do not fail in practice.
+macro_rules! integer_values {
     ($($type:ty),*) => {$(
         impl Value for $type {
             fn from_integer(integer: i64) -> $type {
@@ -53,9 +56,10 @@ macro_rules! counts {
     )*};
 }
 
-counts!(i32, u32, u64, usize, i64);
+integer_values!(i32, u32, u64, usize, i64);
 
-macro_rules! units {
+/// Defines a newtype around `u64` for each name, with the unit that the form shows.
+macro_rules! unit_types {
     ($($(#[$meta:meta])* $name:ident $unit:literal),*) => {$(
         $(#[$meta])*
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -80,7 +84,7 @@ macro_rules! units {
     )*};
 }
 
-units! {
+unit_types! {
     /// A duration in whole milliseconds.
     Millis "ms",
     /// A duration in whole seconds.
@@ -130,8 +134,10 @@ macro_rules! choice {
 
         impl $crate::settings::Value for $name {
             fn from_integer(integer: i64) -> $name {
-                let all = [$($name::$variant),+];
-                all[usize::try_from(integer).unwrap_or(0).min(all.len() - 1)]
+                // An integer out of range gives the nearest variant.
+                let variants = [$($name::$variant),+];
+                let index = usize::try_from(integer).unwrap_or(0).min(variants.len() - 1);
+                variants[index]
             }
             fn to_integer(self) -> i64 {
                 self as i64
