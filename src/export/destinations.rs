@@ -63,6 +63,7 @@ impl Form {
     }
 }
 
+/// Takes the attributes of the `<moving-parts>` element, and writes them as a Hugo shortcode.
 fn shortcode(figure: &Figure, placeholder: &Placeholder) -> String {
     let without_flags = Frame { autoplay: false, again: false, ..figure.frame.clone() };
     let element = placeholder.element(&Figure { frame: &without_flags, ..*figure });
@@ -178,7 +179,8 @@ pub const DESTINATIONS: [Destination; 16] = [
     },
 ];
 
-/// The longest link that each takes, in characters, from the longest limit to the shortest.
+/// Lengths in characters, each with the programs that refuse a longer link. The longest comes
+/// first.
 const LINK_LIMITS: [(usize, &str); 3] = [
     (8_000, "Discord, Slack and some mail programs"),
     (4_000, "Discord and Slack"),

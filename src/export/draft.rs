@@ -21,6 +21,7 @@ pub enum Content {
     Lesson,
 }
 
+/// Which note the picture has: the built-in one, the author's own, or none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Note {
     #[default]
@@ -55,6 +56,7 @@ impl Default for Options {
 pub struct Draft {
     /// The text fields as they were typed, with any mistakes.
     pub texts: BTreeMap<String, String>,
+    /// Whether the picture shows plain keys and values in place of the example shop's goods.
     pub is_plain: bool,
     pub note: Note,
     pub controls: Vec<Control>,
@@ -103,10 +105,13 @@ impl Draft {
 
     /// Whether the result has the text of this field. The field keeps its text either way.
     pub fn uses_text(&self, key: &str) -> bool {
-        match self.options.content {
-            Content::Lesson => false,
-            content if key == CAPTION => content == Content::Figure,
-            _ => key != NOTE_KEY || self.note == Note::Own,
+        if self.options.content == Content::Lesson {
+            return false;
+        }
+        match key {
+            CAPTION => self.options.content == Content::Figure,
+            NOTE_KEY => self.note == Note::Own,
+            _ => true,
         }
     }
 
@@ -150,7 +155,7 @@ impl Draft {
     }
 
     /// The draft as text for the browser's storage. Unlike the figure's link, it keeps mistakes and
-    /// unused texts.
+    /// unused texts. The format is a link's query, and enums are written as their indices.
     pub fn write(&self) -> String {
         let Options { content, frame, size } = &self.options;
         let numbers = [

@@ -5,7 +5,7 @@ use sim::{MS, Micros, SECOND, time};
 
 /// If a lesson's step would take more than this many seconds, the film shows it faster, as the page
 /// does.
-const PATIENCE: u64 = 15;
+const LONGEST_STEP_SECONDS: u64 = 15;
 /// How long the video holds a lesson step's last frame. Static steps are held longer, to allow time
 /// for reading.
 pub const REST: Micros = SECOND;
@@ -45,15 +45,21 @@ impl VideoSegment {
         percent: u64,
     ) -> VideoSegment {
         let to = step.end().clamp(begins, end.max(begins));
-        let fast = ((to - begins) / pace.max(1)).div_ceil(PATIENCE).max(1);
+        let speed_up = ((to - begins) / pace.max(1)).div_ceil(LONGEST_STEP_SECONDS).max(1);
         let rest = if to > begins { REST } else { READ };
-        VideoSegment { run, from: begins, to, rate: rate(pace, percent).saturating_mul(fast), rest }
+        VideoSegment {
+            run,
+            from: begins,
+            to,
+            rate: rate(pace, percent).saturating_mul(speed_up),
+            rest,
+        }
     }
 
     /// The number of frames in this part of the film, without its last frame.
     fn steps(&self, per_second: u64) -> u64 {
-        let each = (self.rate / per_second.max(1)).max(1);
-        self.to.saturating_sub(self.from).div_ceil(each)
+        let per_frame = (self.rate / per_second.max(1)).max(1);
+        self.to.saturating_sub(self.from).div_ceil(per_frame)
     }
 }
 
@@ -63,32 +69,29 @@ pub fn rate(pace: Micros, percent: u64) -> Micros {
 }
 
 /// The number of frames that a film has at a given number of frames per second.
-pub fn count(takes: &[VideoSegment], per_second: u64) -> u64 {
-    takes.iter().map(|take| take.steps(per_second) + 1).sum()
+pub fn count(segments: &[VideoSegment], per_second: u64) -> u64 {
+    segments.iter().map(|segment| segment.steps(per_second) + 1).sum()
 }
 
 /// The length of the film in microseconds.
-pub fn length(takes: &[VideoSegment], per_second: u64) -> Micros {
-    let each = SECOND / per_second.max(1);
-    takes.iter().map(|take| (take.steps(per_second) + 1) * each + take.rest).sum()
+pub fn length(segments: &[VideoSegment], per_second: u64) -> Micros {
+    let per_frame = SECOND / per_second.max(1);
+    segments.iter().map(|segment| (segment.steps(per_second) + 1) * per_frame + segment.rest).sum()
 }
 
 /// All frames of the film. There may be very many, so call `count` first.
-pub fn shots(takes: &[VideoSegment], per_second: u64) -> Vec<VideoFrame> {
-    let each = SECOND / per_second.max(1);
+pub fn shots(segments: &[VideoSegment], per_second: u64) -> Vec<VideoFrame> {
+    let per_frame = SECOND / per_second.max(1);
     let mut all = Vec::new();
-    for take in takes {
-        let steps = take.steps(per_second);
-        let along = |i: u64| {
-            take.from
-                + (u128::from(take.rate) * u128::from(i) / u128::from(per_second.max(1))) as u64
-        };
-        all.extend((0..steps).map(|i| VideoFrame {
-            run: take.run,
-            at: along(i).min(take.to),
-            hold: each,
-        }));
-        all.push(VideoFrame { run: take.run, at: take.to, hold: each + take.rest });
+    for segment in segments {
+        let steps = segment.steps(per_second);
+        for step in 0..steps {
+            let elapsed =
+                u128::from(segment.rate) * u128::from(step) / u128::from(per_second.max(1));
+            let at = (segment.from + elapsed as u64).min(segment.to);
+            all.push(VideoFrame { run: segment.run, at, hold: per_frame });
+        }
+        all.push(VideoFrame { run: segment.run, at: segment.to, hold: per_frame + segment.rest });
     }
     all
 }
@@ -96,12 +99,14 @@ pub fn shots(takes: &[VideoSegment], per_second: u64) -> Vec<VideoFrame> {
 /// The index of the frame that the film shows at a moment. After the end of the film, it is the
 /// last frame.
 pub fn shot_at(shots: &[VideoFrame], moment: Micros) -> Option<usize> {
-    let mut over = 0;
-    let found = shots.iter().position(|shot| {
-        over += shot.hold;
-        moment < over
-    });
-    found.or(shots.len().checked_sub(1))
+    let mut shot_end = 0;
+    for (index, shot) in shots.iter().enumerate() {
+        shot_end += shot.hold;
+        if moment < shot_end {
+            return Some(index);
+        }
+    }
+    shots.len().checked_sub(1)
 }
 
 /// Parses the video's start and end times from user input such as `2.5`, `2,5 s` or `30 ms`. The
@@ -128,14 +133,14 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    fn take(from: Micros, to: Micros, rate: Micros) -> VideoSegment {
+    fn segment(from: Micros, to: Micros, rate: Micros) -> VideoSegment {
         VideoSegment { run: 0, from, to, rate, rest: 0 }
     }
 
     #[test]
     fn ten_seconds_at_ten_a_second() {
         let all =
-            shots(&[VideoSegment { rest: REST, ..take(2 * SECOND, 12 * SECOND, SECOND) }], 10);
+            shots(&[VideoSegment { rest: REST, ..segment(2 * SECOND, 12 * SECOND, SECOND) }], 10);
         assert_eq!(all.len(), 101, "both ends");
         assert_eq!((all[0].at, all[1].at, all[100].at), (2_000_000, 2_100_000, 12_000_000));
         assert_eq!((all[99].hold, all[100].hold), (100_000, 1_100_000));
@@ -162,16 +167,19 @@ mod tests {
         else {
             panic!("two steps")
         };
-        let take = VideoSegment::of_step(3, slow, SECOND, 70 * SECOND, SECOND, 100);
-        assert_eq!((take.from, take.to, take.run, take.rest), (SECOND, 60 * SECOND, 3, REST));
-        assert_eq!(take.rate, 4 * SECOND, "fifteen seconds, not a minute");
+        let segment = VideoSegment::of_step(3, slow, SECOND, 70 * SECOND, SECOND, 100);
+        assert_eq!(
+            (segment.from, segment.to, segment.run, segment.rest),
+            (SECOND, 60 * SECOND, 3, REST)
+        );
+        assert_eq!(segment.rate, 4 * SECOND, "fifteen seconds, not a minute");
         assert_eq!(
             VideoSegment::of_step(0, slow, SECOND, 70 * SECOND, SECOND, 200).rate,
             8 * SECOND
         );
-        let take = VideoSegment::of_step(0, still, 2 * SECOND, 10 * SECOND, SECOND, 100);
+        let segment = VideoSegment::of_step(0, still, 2 * SECOND, 10 * SECOND, SECOND, 100);
         assert_eq!(
-            (take.from, take.to, take.rest),
+            (segment.from, segment.to, segment.rest),
             (2 * SECOND, 2 * SECOND, READ),
             "time to read it"
         );
@@ -223,16 +231,24 @@ mod tests {
     proptest! {
         #[test]
         fn count_length_and_shots_agree(
-            from in 0u64..10_000_000, long in 0u64..20_000_000, rate in 1_000u64..4_000_000, rest in 0u64..3_000_000,
+            from in 0u64..10_000_000,
+            long in 0u64..20_000_000,
+            rate in 1_000u64..4_000_000,
+            rest in 0u64..3_000_000,
             per_second in prop_oneof![Just(10u64), Just(20), Just(30)],
         ) {
-            let takes = [VideoSegment { rest, ..take(from, from + long, rate) }, VideoSegment { run: 1, ..take(5, 5, 1) }];
-            prop_assume!(count(&takes, per_second) < 100_000);
-            let all = shots(&takes, per_second);
-            prop_assert_eq!(all.len() as u64, count(&takes, per_second));
-            prop_assert_eq!(all.iter().map(|shot| shot.hold).sum::<u64>(), length(&takes, per_second));
-            prop_assert!(all.windows(2).all(|pair| pair[0].run < pair[1].run || pair[0].at <= pair[1].at));
-            prop_assert_eq!(all.iter().rfind(|shot| shot.run == 0).map(|shot| shot.at), Some(from + long));
+            let moving = VideoSegment { rest, ..segment(from, from + long, rate) };
+            let still = VideoSegment { run: 1, ..segment(5, 5, 1) };
+            let segments = [moving, still];
+            prop_assume!(count(&segments, per_second) < 100_000);
+
+            let all = shots(&segments, per_second);
+            prop_assert_eq!(all.len() as u64, count(&segments, per_second));
+            let total: u64 = all.iter().map(|shot| shot.hold).sum();
+            prop_assert_eq!(total, length(&segments, per_second));
+            prop_assert!(all.is_sorted_by_key(|shot| (shot.run, shot.at)));
+            let last_moving = all.iter().rfind(|shot| shot.run == 0).unwrap();
+            prop_assert_eq!(last_moving.at, from + long);
         }
     }
 }

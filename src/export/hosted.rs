@@ -15,9 +15,9 @@ pub enum Upload {
 pub fn page(upload: Upload, typed: &str) -> Result<String, &'static str> {
     let address = typed.trim().replace(' ', "%20");
     let after_scheme = address.strip_prefix("https://").or(address.strip_prefix("http://"));
-    if after_scheme.is_none_or(str::is_empty)
-        && !["/", "./", "../"].iter().any(|start| address.starts_with(start))
-    {
+    let has_host = after_scheme.is_some_and(|rest| !rest.is_empty());
+    let is_path = ["/", "./", "../"].iter().any(|start| address.starts_with(start));
+    if !has_host && !is_path {
         return Err(
             "begin the address with https:// and a host, or with / for a path on your own site",
         );

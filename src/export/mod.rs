@@ -25,6 +25,11 @@ const DESK: (f32, f32) = (960.0, 540.0);
 const NARROW: f32 = 620.0;
 /// The second picture's fraction of the width when two pictures are side by side.
 const ASIDE: f32 = 0.42;
+/// The shares of the height that the main picture gets, and that a diagram below it gets at least.
+const MAIN_SHARE: f32 = 0.55;
+const LEAST_DIAGRAM_SHARE: f32 = 0.3;
+/// How often the layout is tried at a smaller scale.
+const MOST_ATTEMPTS: usize = 4;
 /// Line heights for a run's name in a comparison, and for the caption.
 const NAME: f32 = 28.0;
 const LINE: f32 = 21.0;
@@ -47,6 +52,7 @@ pub struct PictureOptions {
     pub width: u32,
     /// The height of the picture in pixels. `None`: as high as the content, up to a limit.
     pub height: Option<u32>,
+    /// That limit, in layout units.
     pub room: f32,
     /// The optional parts of the picture.
     pub parts: Parts,
@@ -60,47 +66,63 @@ pub struct PictureOptions {
 
 /// Draws the runs into a picture of the given size. Content that does not fit is scaled down, not
 /// cut off.
-pub fn sheet(shows: &mut [NamedRun], wish: &PictureOptions) -> Sheet {
-    let width = wish.width.clamp(LEAST, MOST);
-    let height = wish.height.map(|height| height.clamp(LEAST, MOST));
-    let w = width as f32;
-    let h = height.map(|height| height as f32);
-    let across = w / DESK.0;
-    let mut scale =
-        if wish.plain { 1.0 } else { h.map_or(across, |h| across.min(h / DESK.1)).max(1.0) };
-    let figure = shows.first().and_then(|show| Figure::of(&show.player.link()));
-    let authors_caption =
-        |scale: f32| figure.as_ref().map(|figure| caption::scene(&figure.caption, w / scale));
-    let lines =
-        if wish.caption.is_empty() { 0.0 } else { wish.caption.len() as f32 * LINE + MARGIN };
-    let below = |scale: f32| lines + authors_caption(scale).map_or(0.0, |scene| scene.height);
+///
+/// From top to bottom there are the runs' pictures, the caption of an author's figure, and the
+/// caption from the options. They are laid out in layout units, and `scale` is the pixels per unit.
+pub fn sheet(runs: &mut [NamedRun], options: &PictureOptions) -> Sheet {
+    let width = options.width.clamp(LEAST, MOST);
+    let height = options.height.map(|height| height.clamp(LEAST, MOST));
+    let width_px = width as f32;
+    let height_px = height.map(|height| height as f32);
+    let mut scale = if options.plain { 1.0 } else { initial_scale(width_px, height_px) };
+
+    let figure = runs.first().and_then(|run| Figure::of(&run.player.link()));
+    let authors_caption = |scale: f32| {
+        figure.as_ref().map(|figure| caption::scene(&figure.caption, width_px / scale))
+    };
+    let caption_height =
+        if options.caption.is_empty() { 0.0 } else { options.caption.len() as f32 * LINE + MARGIN };
+    let height_of_captions =
+        |scale: f32| caption_height + authors_caption(scale).map_or(0.0, |scene| scene.height);
+
+    // A picture may be higher than the room that it was given. Zoom out, and try again.
     let mut all = Pictures::default();
-    for _ in 0..4 {
-        let room = h.map_or(wish.room, |h| (h / scale - below(scale)).max(1.0));
-        all = pictures(shows, w / scale, room, wish, figure.as_ref());
-        if h.is_none() || all.height <= room + 0.5 {
+    for _ in 0..MOST_ATTEMPTS {
+        let room = match height_px {
+            Some(height_px) => (height_px / scale - height_of_captions(scale)).max(1.0),
+            None => options.room,
+        };
+        all = pictures(runs, width_px / scale, room, options, figure.as_ref());
+        if height_px.is_none() || all.height <= room + 0.5 {
             break;
         }
         scale *= (room / all.height).max(0.3);
     }
-    let units = w / scale;
-    let below = below(scale);
-    let foot = h.map_or(all.height, |h| h / scale - below);
-    // Centres the pictures vertically in the space above the caption.
-    let spare = ((foot - all.height) / 2.0).max(0.0);
+
+    // Centre the pictures vertically in the space above the captions.
+    let below = height_of_captions(scale);
+    let captions_top = height_px.map_or(all.height, |height_px| height_px / scale - below);
+    let spare = ((captions_top - all.height) / 2.0).max(0.0);
     for part in &mut all.parts {
         part.y += spare;
     }
-    all.parts.extend(authors_caption(scale).map(|scene| Placed { x: 0.0, y: foot, scene }));
-    if !wish.caption.is_empty() {
-        all.parts.push(Placed {
-            x: 0.0,
-            y: foot + below - lines,
-            scene: text_scene(units, lines, &wish.caption),
-        });
+
+    if let Some(scene) = authors_caption(scale) {
+        all.parts.push(Placed { x: 0.0, y: captions_top, scene });
     }
-    let height = height.unwrap_or(((foot + below) * scale).ceil() as u32).clamp(1, MOST);
+    if !options.caption.is_empty() {
+        let scene = text_scene(width_px / scale, caption_height, &options.caption);
+        all.parts.push(Placed { x: 0.0, y: captions_top + below - caption_height, scene });
+    }
+    let height = height.unwrap_or(((captions_top + below) * scale).ceil() as u32).clamp(1, MOST);
     Sheet { width, height, scale, parts: all.parts }
+}
+
+/// The scale at which the default layout just fits the image, but at least 1.
+fn initial_scale(width_px: f32, height_px: Option<f32>) -> f32 {
+    let (default_width, default_height) = DESK;
+    let by_width = width_px / default_width;
+    height_px.map_or(by_width, |height_px| by_width.min(height_px / default_height)).max(1.0)
 }
 
 #[derive(Default)]
@@ -119,80 +141,123 @@ impl Pictures {
 /// Arranges pictures as the page does: a run with its second picture beside or below it, or two
 /// runs side by side. An author's figure has the one picture that they have chosen.
 fn pictures(
-    shows: &mut [NamedRun],
+    runs: &mut [NamedRun],
     width: f32,
     room: f32,
-    wish: &PictureOptions,
+    options: &PictureOptions,
     figure: Option<&Figure>,
 ) -> Pictures {
-    let diagram = if figure.is_some() { Some(false) } else { wish.diagram };
-    // When exporting at page scale with no fixed height, each picture takes its natural height.
-    let free = wish.plain && wish.height.is_none();
+    let is_comparison = runs.len() > 1;
+    let is_wide = width >= NARROW;
+    let are_side_by_side = is_comparison && is_wide;
+
+    // Runs side by side have the full height each. Runs one above the other share it.
+    let rows = if is_comparison && !is_wide { runs.len() as f32 } else { 1.0 };
+    let name_height = if is_comparison { NAME } else { 0.0 };
+    let cell = Cell {
+        width: if are_side_by_side { width / runs.len() as f32 } else { width },
+        height: room / rows - name_height,
+        is_comparison,
+        is_wide,
+        options,
+        figure,
+    };
+
     let mut all = Pictures::default();
-    let many = shows.len() > 1;
-    let wide = width >= NARROW;
-    let column = if many && wide { width / shows.len() as f32 } else { width };
-    // Pictures side by side have the full height each. Pictures one above the other share it.
-    let rows = if many && !wide { shows.len() as f32 } else { 1.0 };
-    let name = if many { NAME } else { 0.0 };
-    let room = room / rows - name;
     let mut x = 0.0;
     let mut top = 0.0;
-    for show in shows {
-        let player = &mut *show.player;
-        let below = player.is_diagram_below() || !wide;
-        let parts = figure
-            .map_or(wish.parts, |figure| Parts::named(player.parts(), &figure.parts_in(player)));
-        let view = View { follow: player.followed(), parts, ..View::sized(column, room) };
-        let aside = if below { column } else { (column * ASIDE).floor() };
-        let second = View { width: aside, ..view.clone() };
-        // When two runs are compared, a run's second picture fits only if it goes below the main
-        // picture.
-        let any = diagram != Some(false) && (!many || player.is_diagram_below());
-        let found = if any { player.diagram(&second) } else { None };
-        let there = any && diagram.unwrap_or(found.is_some());
-        let mut y = top;
-        if many {
-            all.put(x, y, text_scene(column, NAME, &[show.name.to_string()]));
-            y += name;
+    for run in runs {
+        if is_comparison {
+            all.put(x, top, text_scene(cell.width, NAME, &[run.name.to_string()]));
         }
-        let first = match (there, below) {
-            (false, _) => view,
-            (true, false) => View { width: column - aside, ..view },
-            (true, true) if free => view,
-            (true, true) => View { height: room * 0.55, ..view },
-        };
-        let is_diagram =
-            !many && figure.is_some_and(|figure| figure.picture_in(player) == Picture::Diagram);
-        let scene = if is_diagram {
-            player.diagram_alone(&first).unwrap_or_default()
+        cell.draw(&mut all, &mut *run.player, x, top + name_height);
+        if are_side_by_side {
+            x += cell.width;
         } else {
-            player.scene(&first)
-        };
-        let stage = first.width;
-        let used = scene.height;
-        all.put(x, y, scene);
-        if there {
-            let (left, under) = if below { (x, y + used) } else { (x + stage, y) };
-            let height = if free { room } else { (room - used).max(room * 0.3) };
-            let left_over = View { height, ..second.clone() };
-            let scene = if below { player.diagram(&left_over) } else { found };
-            if let Some(scene) = scene {
-                all.put(left, under, scene);
-            }
-            all.put(0.0, 0.0, rule(left, under, below, column, used));
-        }
-        match many && wide {
-            true => x += column,
-            false => top = all.height,
+            top = all.height;
         }
     }
     all
 }
 
+/// The room for one run: its main picture, and perhaps its second picture, the diagram.
+struct Cell<'a> {
+    width: f32,
+    height: f32,
+    is_comparison: bool,
+    /// Whether the whole image is wide enough for two pictures side by side.
+    is_wide: bool,
+    options: &'a PictureOptions,
+    figure: Option<&'a Figure>,
+}
+
+impl Cell<'_> {
+    fn draw(&self, all: &mut Pictures, player: &mut dyn Player, x: f32, y: f32) {
+        let parts = match self.figure {
+            Some(figure) => Parts::named(player.parts(), &figure.parts_in(player)),
+            None => self.options.parts,
+        };
+        let view =
+            View { follow: player.followed(), parts, ..View::sized(self.width, self.height) };
+
+        let is_diagram_below = player.is_diagram_below() || !self.is_wide;
+        let diagram_width =
+            if is_diagram_below { self.width } else { (self.width * ASIDE).floor() };
+        let diagram_view = View { width: diagram_width, ..view.clone() };
+        // When two runs are compared, a diagram fits only if it goes below the main picture.
+        let may_have_diagram = self.figure.is_none()
+            && self.options.diagram != Some(false)
+            && (!self.is_comparison || player.is_diagram_below());
+        let diagram = if may_have_diagram { player.diagram(&diagram_view) } else { None };
+        let has_diagram = may_have_diagram && self.options.diagram.unwrap_or(diagram.is_some());
+
+        // At the page's scale and without a fixed height, each picture takes its natural height.
+        let is_height_free = self.options.plain && self.options.height.is_none();
+        let mut main_view = view;
+        if has_diagram && !is_diagram_below {
+            main_view.width = self.width - diagram_width;
+        } else if has_diagram && !is_height_free {
+            main_view.height = self.height * MAIN_SHARE;
+        }
+        let main = self.main_scene(player, &main_view);
+        let main_height = main.height;
+        all.put(x, y, main);
+        if !has_diagram {
+            return;
+        }
+
+        let (left, top) =
+            if is_diagram_below { (x, y + main_height) } else { (x + main_view.width, y) };
+        let diagram = if is_diagram_below {
+            // Draw it again, now that the height that is left is known.
+            let left_over = (self.height - main_height).max(self.height * LEAST_DIAGRAM_SHARE);
+            let height = if is_height_free { self.height } else { left_over };
+            player.diagram(&View { height, ..diagram_view })
+        } else {
+            diagram
+        };
+        if let Some(scene) = diagram {
+            all.put(left, top, scene);
+        }
+        let (rule_width, rule_height) =
+            if is_diagram_below { (self.width, 1.0) } else { (1.0, main_height) };
+        all.put(0.0, 0.0, rule(left, top, rule_width, rule_height));
+    }
+
+    /// An author's figure may show the diagram in place of the main picture.
+    fn main_scene(&self, player: &mut dyn Player, view: &View) -> Scene {
+        let shows_diagram = !self.is_comparison
+            && self.figure.is_some_and(|figure| figure.picture_in(player) == Picture::Diagram);
+        if shows_diagram {
+            player.diagram_alone(view).unwrap_or_default()
+        } else {
+            player.scene(view)
+        }
+    }
+}
+
 /// The line between two pictures.
-fn rule(x: f32, y: f32, below: bool, width: f32, height: f32) -> Scene {
-    let (w, h) = if below { (width, 1.0) } else { (1.0, height) };
+fn rule(x: f32, y: f32, w: f32, h: f32) -> Scene {
     let mut live = Layer::default();
     live.add(Shape::Rect { x, y, w, h, r: 0.0, fill: Some(Token::Line.into()), stroke: None });
     Scene { width: x + w, height: y + h, live, ..Scene::default() }
@@ -218,6 +283,7 @@ fn text_scene(width: f32, height: f32, lines: &[String]) -> Scene {
     Scene { width, height, live, ..Scene::default() }
 }
 
+/// Cuts a text to this width, and ends it with “…”.
 fn fit(text: &str, width: f32, size: f32, weight: u16) -> String {
     if text_width(text, size, weight, Face::Sans) <= width {
         return text.to_string();
@@ -239,7 +305,7 @@ mod tests {
     use draw::svg;
     use draw::theme::Theme;
 
-    fn wish(width: u32, height: Option<u32>) -> PictureOptions {
+    fn options(width: u32, height: Option<u32>) -> PictureOptions {
         PictureOptions {
             width,
             height,
@@ -256,8 +322,8 @@ mod tests {
         (crate::explainers::find(&link.slug).expect("an explainer").open)(&link).0
     }
 
-    fn drawn(player: &mut dyn Player, wish: &PictureOptions) -> Sheet {
-        sheet(&mut [NamedRun { name: "", player }], wish)
+    fn drawn(player: &mut dyn Player, options: &PictureOptions) -> Sheet {
+        sheet(&mut [NamedRun { name: "", player }], options)
     }
 
     #[test]
@@ -271,7 +337,7 @@ mod tests {
                 for (w, h) in
                     [(1280, 720), (1920, 1080), (1080, 1080), (400, 300), (600, 1200), (4096, 4096)]
                 {
-                    let sheet = drawn(&mut *player, &wish(w, Some(h)));
+                    let sheet = drawn(&mut *player, &options(w, Some(h)));
                     assert_eq!((sheet.width, sheet.height), (w, h), "{fragment}");
                     let right = w as f32 / sheet.scale;
                     let bottom = h as f32 / sheet.scale;
@@ -297,10 +363,10 @@ mod tests {
     }
 
     #[test]
-    fn a_slide_is_a_desk_seen_larger() {
+    fn a_larger_image_has_the_same_layout_scaled_up() {
         let mut player = player("#/hash-ring");
-        let small = drawn(&mut *player, &wish(960, Some(540)));
-        let large = drawn(&mut *player, &wish(1920, Some(1080)));
+        let small = drawn(&mut *player, &options(960, Some(540)));
+        let large = drawn(&mut *player, &options(1920, Some(1080)));
         assert_eq!((small.scale, large.scale), (1.0, 2.0));
         assert_eq!(small.parts.len(), large.parts.len());
         for (a, b) in small.parts.iter().zip(&large.parts) {
@@ -309,7 +375,7 @@ mod tests {
                 (b.x, b.y, b.scene.width, &b.scene.live.items)
             );
         }
-        let plain = drawn(&mut *player, &PictureOptions { plain: true, ..wish(1920, None) });
+        let plain = drawn(&mut *player, &PictureOptions { plain: true, ..options(1920, None) });
         assert_eq!(plain.scale, 1.0);
     }
 
@@ -320,7 +386,7 @@ mod tests {
             "Which question?".to_string(),
             "https://example.org/?".to_string() + &"x".repeat(400),
         ];
-        let sheet = drawn(&mut *player, &PictureOptions { caption, ..wish(1280, Some(720)) });
+        let sheet = drawn(&mut *player, &PictureOptions { caption, ..options(1280, Some(720)) });
         let text = svg::sheet(&sheet, Theme::Dark, "t");
         assert!(text.contains("Which question?") && text.contains("…"), "{text}");
         assert!(roxmltree::Document::parse(&text).is_ok());
@@ -337,7 +403,7 @@ mod tests {
         {
             let mut player = player(&format!("#/quorum?figure.caption={}", link::encode(&caption)));
             for (width, height) in [(360, None), (640, Some(480)), (1920, Some(1080))] {
-                let sheet = drawn(&mut *player, &wish(width, height));
+                let sheet = drawn(&mut *player, &options(width, height));
                 let [picture, below] = &sheet.parts[..] else {
                     panic!("{} parts", sheet.parts.len())
                 };
@@ -376,7 +442,7 @@ mod tests {
             NamedRun { name: "A: as set", player: &mut *a },
             NamedRun { name: "B: W: 1", player: &mut *b },
         ];
-        let text = svg::sheet(&sheet(&mut shows, &wish(1280, Some(720))), Theme::Light, "");
+        let text = svg::sheet(&sheet(&mut shows, &options(1280, Some(720))), Theme::Light, "");
         assert!(text.contains("A: as set") && text.contains("B: W: 1"));
     }
 }

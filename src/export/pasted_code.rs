@@ -14,10 +14,12 @@ const LESSON_IN_FILE: &str =
 /// Parses HTML, and returns the first element that matches a CSS selector.
 pub type FindTag<'a> = &'a dyn Fn(&str, &str) -> Option<Tag>;
 
+/// The code may be a saved figure's file, the `<moving-parts>` element, an iframe, a link in HTML
+/// or Markdown, or a bare address.
 pub fn read(text: &str, find: FindTag) -> Result<(Link, Options), String> {
     let html = as_html(text.trim());
     let (address, size) = if let Some(tag) = find(&html, "html[data-link]") {
-        ([tag.text("data-query"), tag.text("data-link")].concat(), Size::default())
+        (format!("{}{}", tag.text("data-query"), tag.text("data-link")), Size::default())
     } else if let Some(tag) = find(&html, "moving-parts") {
         (element_address(&tag)?, tag.size())
     } else if let Some(tag) = find(&html, "iframe[src*='#/']") {
@@ -39,20 +41,22 @@ pub fn read(text: &str, find: FindTag) -> Result<(Link, Options), String> {
     if frame.kind != Kind::Embed {
         return Ok((link, Options::default()));
     }
-    let content = match link.lesson {
-        _ if figure::is_in(&link) => Content::Figure,
-        Some(_) => Content::Lesson,
-        None => Content::Simulator,
+    let content = if figure::is_in(&link) {
+        Content::Figure
+    } else if link.lesson.is_some() {
+        Content::Lesson
+    } else {
+        Content::Simulator
     };
     // Without `fit`, the height of an iframe is only an estimate.
-    let size = Size { height: size.height.filter(|_| frame.fit), ..size };
+    let size = if frame.fit { size } else { Size { height: None, ..size } };
     Ok((link, Options { content, frame, size }))
 }
 
 /// Makes an element of a Hugo shortcode, and of an address that was copied from a page's source.
 fn as_html(text: &str) -> String {
     let mut shortcodes = text.split("{{<").skip(1).map(str::trim_start);
-    if let Some(shortcode) = shortcodes.find(|it| it.starts_with("moving-parts")) {
+    if let Some(shortcode) = shortcodes.find(|code| code.starts_with("moving-parts")) {
         format!("<{}", shortcode.replace('&', "&amp;"))
     } else if !text.contains(['<', '"']) && (text.contains("&amp;") || text.contains("&#")) {
         format!("<a href=\"{}\">", bare_address(text))
@@ -63,8 +67,10 @@ fn as_html(text: &str) -> String {
 
 /// The target of a Markdown link, or else the text itself.
 fn bare_address(text: &str) -> &str {
-    let target = text.rsplit_once("](").filter(|_| text.starts_with('['));
-    target.and_then(|(_, target)| target.strip_suffix(')')).unwrap_or(text)
+    if !text.starts_with('[') {
+        return text;
+    }
+    text.rsplit_once("](").and_then(|(_, target)| target.strip_suffix(')')).unwrap_or(text)
 }
 
 /// The query and fragment that `embed.js` gives the element's frame.

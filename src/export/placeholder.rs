@@ -34,6 +34,7 @@ impl Placeholder {
     /// browsers show the element's content. MDX allows no `style`, so an image there is what
     /// reserves the height.
     pub fn element(&self, figure: &Figure) -> String {
+        // The plain code ends with `<moving-parts …><a href="…">content</a></moving-parts>`.
         let code = figure.element();
         let Some((tag, link)) = code.split_once("><a ") else { return code };
         let Some((href, content)) = link.split_once('>') else { return code };
@@ -84,6 +85,7 @@ impl Placeholder {
         )
     }
 
+    /// An invisible image as high as the figure will be.
     fn spacer(&self, figure: &Figure) -> Option<String> {
         let url = escaped(figure.page.trim_end_matches(|letter| letter != '/')) + BLANK;
         let (_, phone_height) = self.size(figure, PHONE_WIDTH)?;
@@ -118,7 +120,7 @@ fn escaped(text: &str) -> String {
 pub fn url_in(folder: &str, file: &str) -> String {
     let folder = folder.trim().replace(char::is_whitespace, "%20").replace('"', "%22");
     let slash = if folder.is_empty() || folder.ends_with('/') { "" } else { "/" };
-    [&folder, slash, file].concat()
+    format!("{folder}{slash}{file}")
 }
 
 #[cfg(test)]

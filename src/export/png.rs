@@ -34,6 +34,7 @@ pub fn write(rgba: &[u8], width: u32, height: u32, theme: Theme) -> Vec<u8> {
     .concat()
 }
 
+/// A PNG chunk: the data's length, the kind, the data, and a checksum of the last two.
 fn chunk(kind: &[u8], data: &[u8]) -> Vec<u8> {
     let body = [kind, data].concat();
     [&(data.len() as u32).to_be_bytes()[..], &body, &rawzip::crc32(&body).to_be_bytes()].concat()

@@ -19,10 +19,11 @@ fn table<const N: usize>(
     head: [&str; N],
     of: impl Fn(&dyn Player) -> Vec<Vec<String>>,
 ) -> Table {
-    let many = runs.len() > 1;
-    let named = |name: &str, row: Vec<String>| match many {
-        true => std::iter::once(name.to_string()).chain(row).collect(),
-        false => row,
+    let named = |name: &str, mut row: Vec<String>| {
+        if runs.len() > 1 {
+            row.insert(0, name.to_string());
+        }
+        row
     };
     let rows =
         runs.iter().flat_map(|(name, player)| of(*player).into_iter().map(|row| named(name, row)));
@@ -51,9 +52,7 @@ pub fn of_topic(runs: &Runs) -> Option<Table> {
 
 /// Converts a display-formatted number, such as 12,345 or −3, to machine-readable form.
 fn plain(text: &str) -> String {
-    let text: String =
-        text.chars().filter(|c| *c != ',').map(|c| if c == '−' { '-' } else { c }).collect();
-    text
+    text.chars().filter(|c| *c != ',').map(|c| if c == '−' { '-' } else { c }).collect()
 }
 
 /// A number with at most nine decimals and no trailing zeros.
@@ -65,15 +64,14 @@ fn number(v: f64) -> String {
 pub fn readouts(runs: &Runs) -> Table {
     table(runs, ["time_s", "kind", "key", "value", "unit", "what", "since_s"], |player| {
         let now = time::seconds(player.now());
-        let readouts = player.readouts().into_iter().filter(|it| !it.label.is_empty()).map(|it| {
+        let labelled = player.readouts().into_iter().filter(|readout| !readout.label.is_empty());
+        let readouts = labelled.map(|readout| {
             // If the text on the page is a number, it is exported with the page's rounding, in a
             // form that programs can read.
-            let value = match decimal::parse(&plain(&it.text)) {
-                Some(_) => plain(&it.text),
-                None => it.text,
-            };
-            let unit = if it.value.is_some() { it.unit } else { "" };
-            cells([&now, "figure", it.key, &value, unit, &it.label, ""])
+            let number = plain(&readout.text);
+            let value = if decimal::parse(&number).is_some() { number } else { readout.text };
+            let unit = if readout.value.is_some() { readout.unit } else { "" };
+            cells([&now, "figure", readout.key, &value, unit, &readout.label, ""])
         });
         let checks = player.checks().into_iter().map(|check| {
             let (value, since) = match check.verdict {
@@ -114,8 +112,9 @@ pub fn charts(runs: &Runs) -> Table {
 }
 
 fn points(chart: &Chart) -> Vec<Vec<String>> {
-    let row = |series: &str, x: &str, y: &str, of: (&str, &str)| {
-        cells([&chart.title, series, x, y, of.0, of.1])
+    // `of` has the labels of the two axes.
+    let row = |series: &str, x: &str, y: &str, (x_label, y_label): (&str, &str)| {
+        cells([&chart.title, series, x, y, x_label, y_label])
     };
     let line = |name: &str, points: &[(f64, f64)], of: (&str, &str)| {
         points.iter().map(|(x, y)| row(name, &number(*x), &number(*y), of)).collect::<Vec<_>>()

@@ -5,12 +5,12 @@ use draw::scene::Scene;
 use explainer::{Entry, Player, Step, handout, snapshots};
 use sim::Micros;
 
-/// A room needs this long to find what moves.
+/// An audience needs this long to find what moves.
 const LEAST_SECONDS: f64 = 4.0;
 /// A longer run plays faster.
 const MOST_SECONDS: f64 = 15.0;
-/// An event that follows its action within a tenth of the step only announces what the picture then
-/// shows.
+/// The main part is at least a tenth of the step. An event that follows its action sooner only
+/// announces what the picture then shows, so it does not mark the end.
 const MOST_STEP_PER_MAIN_PART: Micros = 10;
 
 /// A stretch of a run, and how long it takes to watch. Its main part is slowed or hurried to a
@@ -37,8 +37,8 @@ impl Timing {
         }
         let usual_seconds = |span: Micros| span as f64 / pace;
         let is_short = usual_seconds(end - start) < LEAST_SECONDS;
-        let (start, main_end) =
-            action_and_result(run, start, end).filter(|_| is_short).unwrap_or((start, end));
+        let main_part = if is_short { action_and_result(run, start, end) } else { None };
+        let (start, main_end) = main_part.unwrap_or((start, end));
         let main_seconds = usual_seconds(main_end - start).clamp(LEAST_SECONDS, MOST_SECONDS);
         Timing {
             start,
@@ -77,8 +77,8 @@ fn action_and_result(run: &dyn Player, start: Micros, end: Micros) -> Option<(Mi
     let action =
         run.link().actions.iter().map(|(at, _)| *at).find(|at| (start..end).contains(at))?;
     let result = run.all_events().iter().map(|event| event.at).filter(|at| *at <= end).max()?;
-    (result.saturating_sub(action) * MOST_STEP_PER_MAIN_PART >= end - start)
-        .then_some((action, result))
+    let is_long_enough = result.saturating_sub(action) * MOST_STEP_PER_MAIN_PART >= end - start;
+    is_long_enough.then_some((action, result))
 }
 
 /// The animation of a slide: the step's run, or the solution of its task.
@@ -106,8 +106,8 @@ impl<'a> Film<'a> {
     }
 }
 
-/// The picture beside an open question, which is the step's first. A task is about the last one,
-/// which misses its goal.
+/// The picture beside an open question, which is the step's first frame. For a task it is the last
+/// frame, which shows that the goal is not met yet.
 pub fn asked_scene(entry: &Entry, step: &Step) -> Scene {
     let mut player =
         if step.task.is_some() { handout::run(entry, step) } else { handout::opened(entry, step) };

@@ -50,7 +50,7 @@ pub enum Kind {
 pub struct Slide {
     pub kind: Kind,
     pub title: &'static str,
-    /// The Markdown of a text slide, or what stands under the title of a title slide.
+    /// The Markdown of a text slide, or the text under the title of a title slide.
     pub text: String,
     /// The plain text under the picture, such as the question. It may be empty, or have several
     /// lines.
@@ -117,17 +117,19 @@ impl Slide {
 
     /// Runs the step to its end, for the right answer and the numbers in its texts.
     pub fn of_step(step: &Step, entry: Option<&Entry>) -> Slide {
-        let Some(entry) = entry.filter(|_| step.has_run()) else {
-            let kind = if step.kind == StepKind::Title { Kind::Title } else { Kind::Text };
-            let notes = notes::plain(&[&step.metadata.notes], &[]);
-            return Slide {
-                kind,
-                title: step.title,
-                text: step.text.into(),
-                notes,
-                ..Slide::default()
-            };
-        };
+        match entry {
+            Some(entry) if step.has_run() => Slide::with_picture(step, entry),
+            _ => Slide::without_picture(step),
+        }
+    }
+
+    fn without_picture(step: &Step) -> Slide {
+        let kind = if step.kind == StepKind::Title { Kind::Title } else { Kind::Text };
+        let notes = notes::plain(&[&step.metadata.notes], &[]);
+        Slide { kind, title: step.title, text: step.text.into(), notes, ..Slide::default() }
+    }
+
+    fn with_picture(step: &Step, entry: &Entry) -> Slide {
         let readouts = &handout::explained(entry, step).readouts();
         let options: Vec<_> =
             step.ask.iter().flat_map(|ask| ask.options).map(|(label, _)| *label).collect();

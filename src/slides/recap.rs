@@ -37,7 +37,7 @@ pub fn pages(lesson: &Lesson) -> Vec<String> {
     let mut pages: Vec<String> = Vec::new();
     for point in points(text) {
         match pages.last_mut() {
-            Some(page) if fits(&[page.as_str(), &point].concat()) => page.push_str(&point),
+            Some(page) if fits(&format!("{page}{point}")) => page.push_str(&point),
             _ => pages.push(point),
         }
     }
@@ -61,7 +61,9 @@ fn points(text: &str) -> Vec<String> {
             Some(point) if !begins => point.push_str(line),
             _ => points.push(line.into()),
         }
-        is_in_code ^= line.trim_start().starts_with(FENCE);
+        if line.trim_start().starts_with(FENCE) {
+            is_in_code = !is_in_code;
+        }
         follows_gap = line.trim().is_empty();
     }
     points

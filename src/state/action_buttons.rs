@@ -4,21 +4,22 @@ use super::PageState;
 use explainer::{ActionButton, Player};
 use questions::{Action, Command, MOST_ITEMS};
 
+/// A button in the bar. One whose action has become impossible stays there, disabled.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Offer {
+pub struct ButtonSlot {
     pub button: ActionButton,
     pub is_possible: bool,
 }
 
 /// The actions on the thing that the reader follows, and then the general ones.
-pub fn offers(run: &dyn Player) -> Vec<Offer> {
+pub fn current_buttons(run: &dyn Player) -> Vec<ButtonSlot> {
     let all = run.action_buttons();
     let on_followed = run.followed().into_iter().map(Some);
-    let mut fitting: Vec<Offer> = Vec::new();
+    let mut fitting: Vec<ButtonSlot> = Vec::new();
     for subject in on_followed.chain([None]) {
         for button in all.iter().filter(|button| button.subject == subject) {
             if fitting.iter().all(|earlier| earlier.button.act != button.act) {
-                fitting.push(Offer { button: button.clone(), is_possible: true });
+                fitting.push(ButtonSlot { button: button.clone(), is_possible: true });
             }
         }
     }
@@ -29,19 +30,23 @@ pub fn offers(run: &dyn Player) -> Vec<Offer> {
 /// own.
 pub fn asked_actions(state: &PageState) -> Option<&'static [Action]> {
     let question = state.question()?;
-    let selected = state.run().followed().filter(|it| Some(it.word()) != question.run.follow);
-    let has_own =
-        selected.is_some() && state.run().action_buttons().iter().any(|it| it.subject == selected);
+    let selected =
+        state.run().followed().filter(|subject| Some(subject.word()) != question.run.follow);
+    let has_own = selected.is_some()
+        && state.run().action_buttons().iter().any(|button| button.subject == selected);
     if has_own { None } else { Some(&question.actions) }
 }
 
-/// The offers that Explore has in sight, and those under “More”. Neither repeats one of
+/// The buttons that Explore shows at once, and those under “More”. Neither repeats one of
 /// `asked_actions`.
-pub fn split_offers(state: &PageState, mut all: Vec<Offer>) -> (Vec<Offer>, Vec<Offer>) {
+pub fn split_buttons(
+    state: &PageState,
+    mut all: Vec<ButtonSlot>,
+) -> (Vec<ButtonSlot>, Vec<ButtonSlot>) {
     if let Some(actions) = asked_actions(state) {
         let asked: Vec<_> =
-            actions.iter().filter_map(|it| it.button(state.run())?.command).collect();
-        all.retain(|offer| !asked.contains(&Command::Act(offer.button.act.clone())));
+            actions.iter().filter_map(|action| action.button(state.run())?.command).collect();
+        all.retain(|slot| !asked.contains(&Command::Act(slot.button.act.clone())));
         return (Vec::new(), all);
     }
     let other = all.split_off(all.len().min(MOST_ITEMS));
@@ -50,15 +55,16 @@ pub fn split_offers(state: &PageState, mut all: Vec<Offer>) -> (Vec<Offer>, Vec<
 
 /// Puts `current` into the places of `shown`. A button that is gone leaves its place to a new one
 /// with the same keyboard key, or else stays as impossible. Other new buttons come last.
-pub fn in_same_places(shown: &[Offer], mut current: Vec<Offer>) -> Vec<Offer> {
-    let is_new = |offer: &Offer| shown.iter().all(|it| it.button.act != offer.button.act);
+pub fn in_same_places(shown: &[ButtonSlot], mut current: Vec<ButtonSlot>) -> Vec<ButtonSlot> {
+    let is_new = |slot: &ButtonSlot| shown.iter().all(|other| other.button.act != slot.button.act);
     let mut placed = Vec::new();
-    for Offer { button, .. } in shown {
-        let same = current.iter().position(|it| it.button.act == button.act);
-        let successor = current.iter().position(|it| is_new(it) && it.button.key == button.key);
+    for ButtonSlot { button, .. } in shown {
+        let same = current.iter().position(|other| other.button.act == button.act);
+        let successor =
+            current.iter().position(|other| is_new(other) && other.button.key == button.key);
         placed.push(match same.or(successor) {
             Some(index) => current.remove(index),
-            None => Offer { button: button.clone(), is_possible: false },
+            None => ButtonSlot { button: button.clone(), is_possible: false },
         });
     }
     placed.extend(current);
@@ -69,14 +75,14 @@ pub fn in_same_places(shown: &[Offer], mut current: Vec<Offer>) -> Vec<Offer> {
 mod tests {
     use super::*;
 
-    fn row(all: &[(&str, char)]) -> Vec<Offer> {
+    fn row(all: &[(&str, char)]) -> Vec<ButtonSlot> {
         let button = |&(act, key): &(&str, char)| ActionButton {
             label: act.into(),
             act: act.into(),
             subject: None,
             key: Some(key),
         };
-        all.iter().map(button).map(|button| Offer { button, is_possible: true }).collect()
+        all.iter().map(button).map(|button| ButtonSlot { button, is_possible: true }).collect()
     }
 
     #[test]
@@ -84,7 +90,8 @@ mod tests {
         let shown = row(&[("deploy", 'd'), ("crash(2)", 'c'), ("join", 'j')]);
         let placed =
             in_same_places(&shown, row(&[("start(2)", 's'), ("join", 'j'), ("crash(1)", 'c')]));
-        let placed: Vec<_> = placed.iter().map(|it| (&*it.button.act, it.is_possible)).collect();
+        let placed: Vec<_> =
+            placed.iter().map(|other| (&*other.button.act, other.is_possible)).collect();
         assert_eq!(
             placed,
             [("deploy", false), ("crash(1)", true), ("join", true), ("start(2)", true)]

@@ -19,7 +19,7 @@ impl PageState {
 
     /// Like `act`, with the name by which the user knows the action.
     pub fn act_named(&mut self, action: &str, name: &str) {
-        if let Some(step) = self.told_step() {
+        if let Some(step) = self.guided_step() {
             return self.act_in_step(step, action, name);
         }
         if let Err(why) = self.edit(Edit::Action, None, |state| state.begin_action(action)) {
@@ -48,14 +48,13 @@ impl PageState {
     /// Whether the picture may change the run. The author of a figure may have left its actions
     /// out.
     pub fn can_act(&self) -> bool {
-        let Some(step) = self.told_step() else {
+        let Some(step) = self.guided_step() else {
             return self.lesson.step().is_none() && self.environment.shows(Show::ACTIONS);
         };
         // A form's commands change the user's data, and a step has no form to show or undo that.
         let has_form = !self.run().form_label().is_empty();
-        self.open_question().is_none()
-            && !has_form
-            && !(self.environment.is_embedded() && step.controls.is_empty())
+        let is_fixed_figure = self.environment.is_embedded() && step.controls.is_empty();
+        self.open_question().is_none() && !has_form && !is_fixed_figure
     }
 
     /// Does what the user has drawn, dragged or clicked in the picture. `clock_s` is the wall
@@ -74,7 +73,7 @@ impl PageState {
             Drawn::Set(settings) => {
                 self.set_settings(&settings);
                 // A click opens another run, which plays from its start.
-                if gesture == Gesture::Click && self.told_step().is_some() {
+                if gesture == Gesture::Click && self.guided_step().is_some() {
                     self.restart_step(self.lesson.attempt.clone());
                 } else if gesture == Gesture::Click {
                     self.seek(0);
@@ -95,7 +94,7 @@ impl PageState {
 
     /// In a step, only the user's own changes can be taken back.
     fn take_back(&mut self, change: Change) {
-        if self.told_step().is_some() { self.restart_step(None) } else { self.pause_for(change) }
+        if self.guided_step().is_some() { self.restart_step(None) } else { self.pause_for(change) }
     }
 
     pub fn switch_branch(&mut self, branch: usize) {
@@ -137,7 +136,8 @@ impl PageState {
         self.recompute();
     }
 
-    /// Compared runs both get the new sample.
+    /// Draws other random numbers: through the topic's setting `sample` if it has one that applies,
+    /// and otherwise through the seed. Compared runs both get them.
     pub fn take_another_sample(&mut self) {
         let sample = self
             .setting_index(explainer::settings::SAMPLE_KEY)
@@ -168,7 +168,7 @@ impl PageState {
                 .retain(|(known, _)| known != spec.key && Some(&**known) != text_key);
             self.runs.overrides.push((spec.key.into(), value));
             self.recompute();
-        } else if self.told_step().is_some() {
+        } else if self.guided_step().is_some() {
             // Only a figure's panel of settings can be reached while the question is open.
             self.answer(Answer::default());
             self.attempt_setting(spec.key, &value);
@@ -188,11 +188,11 @@ impl PageState {
         });
     }
 
-    /// Follows what the user has clicked, or stops following it. A diagram would shrink the picture
-    /// under their hand, so Explore only offers it.
+    /// Follows what the user has clicked, or stops following it. Opening its diagram would resize
+    /// the picture under the pointer, so Explore shows a button for the diagram instead.
     pub fn select(&mut self, subject: Option<Subject>) {
         let was_hidden = self.is_diagram_hidden();
-        self.follow(subject.filter(|it| self.run().followed() != Some(*it)));
+        self.follow(subject.filter(|clicked| self.run().followed() != Some(*clicked)));
         self.is_diagram_offered =
             was_hidden && self.run().has_diagram() && !self.environment.is_embedded();
     }

@@ -15,12 +15,15 @@ pub struct HistoryEntry {
 }
 
 impl PageState {
+    /// The link that reproduces the run, the comparison and the place in a lesson.
     pub fn link(&self) -> Link {
         let lesson = &self.lesson;
-        // With the user's changes, the link would open the step without its text. A figure's host
-        // wants them anyway.
+        // A link with the user's changes to a step would open that run without the step's text, so
+        // they are left out. The page that embeds a figure does get them.
         let is_changed = lesson.attempt.is_some() && !self.environment.is_embedded();
-        if let Some(place) = lesson.place.filter(|_| is_changed) {
+        if let Some(place) = lesson.place
+            && is_changed
+        {
             return place.lesson.link(place.step);
         }
         let mut link = self.run().link();
@@ -28,15 +31,17 @@ impl PageState {
             link.versus = Some(self.runs.overrides.clone());
         }
         link.lesson = lesson.place.map(Place::named);
-        link.back = lesson.waiting.map(Place::named).filter(|_| link.lesson.is_none());
-        // A link to the default run would open the first view. With its seed, it opens as it is.
-        if first_view::instead_of(self.entry, &link, &self.environment)
-            .is_some_and(|it| !self.has_form() || revision::names_run(&it))
-        {
+        link.back = if link.lesson.is_none() { lesson.waiting.map(Place::named) } else { None };
+
+        // A link without parameters opens the topic's example (its “first view”) instead of the
+        // default run. Stating the seed prevents that.
+        let replacement = first_view::instead_of(self.entry, &link, &self.environment);
+        if replacement.is_some_and(|example| !self.has_form() || revision::names_run(&example)) {
             link.seed = Some(self.run().seed());
         }
         let mut link = revision::stamped(link, self.entry.meta.corrections.len());
         if let Some(place) = lesson.place.or(lesson.waiting) {
+            // A teacher's own lesson travels in the link.
             link.parts.extend(place.lesson.link(0).parts);
         }
         link
@@ -44,18 +49,21 @@ impl PageState {
 
     /// The link that others get. A teacher's own lesson is shared as a whole, from its first step.
     pub fn shared_link(&self) -> Link {
-        match self.lesson.place {
-            Some(place) if place.lesson.own.is_some() => place.lesson.link(0),
-            _ if self.lesson.attempt.is_some() => self.link_to_explore(),
-            _ => self.address(),
+        if let Some(place) = self.lesson.place
+            && place.lesson.own.is_some()
+        {
+            return place.lesson.link(0);
         }
+        if self.lesson.attempt.is_some() { self.link_to_explore() } else { self.address() }
     }
 
     /// The link in the browser's address bar.
     pub fn address(&self) -> Link {
         let mut link = self.link();
         link.parts.extend(self.layers_parameter());
-        link.parts.extend(self.question().map(|it| (link::QUESTION_KEY.into(), it.name.into())));
+        if let Some(question) = self.question() {
+            link.parts.push((link::QUESTION_KEY.into(), question.name.into()));
+        }
         link
     }
 
@@ -67,9 +75,11 @@ impl PageState {
     /// The fragment of one of this page's links, with the editor's text that it leaves out. `None`
     /// if it lacks no text.
     pub fn with_long_text(&self, mut link: Link) -> Option<String> {
+        if !self.has_text() {
+            return None;
+        }
         let run = self.run();
-        let gap =
-            link.parts.iter_mut().find(|(key, _)| key == LEFT_OUT).filter(|_| self.has_text())?;
+        let gap = link.parts.iter_mut().find(|(key, _)| key == LEFT_OUT)?;
         // Actions rewrite the text, and the link will repeat them.
         let page = if link.actions.is_empty() {
             run.annotated_text()

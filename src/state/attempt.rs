@@ -1,21 +1,31 @@
-//! What the user does to a step's run: controls, handles, and the solving of a task.
+//! What the user does to the run of a lesson's step: moving its controls, dragging in its picture,
+//! and solving its task.
+//!
+//! The step itself never changes. The user's changes go into an `Attempt`, which is a link and the
+//! time until which it plays. Methods that end in `_impl` are called through `step_commands`.
 
 use super::PageState;
-use explainer::Step;
 use explainer::lesson::{Attempt, SheetNumber};
 use explainer::overlay::{NOTE_KEY, NoteChoice};
+use explainer::{Readout, Step};
 use link::frame::Show;
 
-/// How long a “what if” plays at most, in seconds. The step's own time after an action is made for
-/// its own controls.
+/// For how many seconds a slide plays at most after a “what if”: an action that the presenter
+/// improvises, and that may need longer than the step allows for its own controls.
 const WHAT_IF_SECONDS: u64 = 15;
 
 impl PageState {
-    /// The step whose text stands beside the run. Changes of the run are then the user's attempt at
-    /// that step.
-    pub(super) fn told_step(&self) -> Option<&'static Step> {
+    /// The step whose text is shown beside the run. Changes of the run are then the user's attempt
+    /// at that step.
+    pub(super) fn guided_step(&self) -> Option<&'static Step> {
         let is_told = self.environment.shows(Show::LESSON) && !self.lesson.is_altered;
-        self.lesson.shown_step().filter(|_| is_told || self.lesson.own_figure.is_some())
+        if is_told || self.lesson.own_figure.is_some() { self.lesson.shown_step() } else { None }
+    }
+
+    /// The guided step, unless its question is still open: that is about the step's own run.
+    fn changeable_step(&self) -> Option<&'static Step> {
+        let step = self.guided_step()?;
+        self.open_question().is_none().then_some(step)
     }
 
     /// Whether the numbers in the step's text are no longer those of the run.
@@ -24,14 +34,15 @@ impl PageState {
             return false;
         }
         let current = self.run().readouts();
-        self.outcome()
-            .iter()
-            .any(|told| current.iter().any(|it| it.key == told.key && it.text != told.text))
+        let has_changed = |quoted: &Readout| {
+            current.iter().any(|now| now.key == quoted.key && now.text != quoted.text)
+        };
+        self.outcome().iter().any(has_changed)
     }
 
-    /// `None` while a question is open, because the question is about the step's own run.
+    /// The user's changes so far, to which another can be added.
     fn attempt(&self) -> Option<Attempt> {
-        let step = self.told_step().filter(|_| self.open_question().is_none())?;
+        let step = self.changeable_step()?;
         let mut attempt = self.lesson.attempt.clone().unwrap_or_else(|| step.attempt());
         // An author's note is about their own run, and may be false of the user's.
         attempt.link.parts.retain(|(key, note)| key != NOTE_KEY || note.is_empty());
@@ -97,10 +108,8 @@ impl PageState {
         let is_own_figure = self.lesson.own_figure.is_some();
         let mut later = Vec::new();
         if (is_own_figure || self.lesson.is_presented) && now < attempt.earliest_action() {
-            later = attempt
-                .link
-                .actions
-                .split_off(attempt.link.actions.iter().take_while(|(at, _)| *at <= now).count());
+            let done = attempt.link.actions.iter().take_while(|(at, _)| *at <= now).count();
+            later = attempt.link.actions.split_off(done);
             if is_own_figure {
                 later.clear();
                 attempt.until = now;
@@ -123,6 +132,7 @@ impl PageState {
         });
         if outcome.is_ok() {
             let acted_at = self.runs.now();
+            // The open run lacks the postponed actions, and still has the author's note.
             let must_reopen =
                 !later.is_empty() || matches!(self.run().overlay().note, NoteChoice::Own(_));
             for (at, action) in later {
@@ -143,7 +153,7 @@ impl PageState {
 
     /// Plays the step from its start: as it was written, or with these changes.
     pub(super) fn restart_step_impl(&mut self, attempt: Option<Attempt>) {
-        let Some(step) = self.told_step().filter(|_| self.open_question().is_none()) else {
+        let Some(step) = self.changeable_step() else {
             return;
         };
         self.pause();
@@ -156,13 +166,13 @@ impl PageState {
     /// Plays the step with the solution of its task.
     pub fn show_solution(&mut self) {
         self.lesson.is_solved = true;
-        self.restart_step(self.told_step().and_then(|step| step.solution(self.entry_of(step)?)));
+        self.restart_step(self.guided_step().and_then(|step| step.solution(self.entry_of(step)?)));
     }
 
     /// Whether the run meets the goal of the step's task. `None` unless it rests at its end.
     pub fn meets_goal(&self) -> Option<bool> {
         let is_at_rest = !self.runs.is_busy() && self.is_at_end_of_step();
-        let task = self.told_step()?.task.as_ref().filter(|_| is_at_rest)?;
-        Some(task.is_solved(self.run()))
+        let task = self.guided_step()?.task.as_ref()?;
+        is_at_rest.then(|| task.is_solved(self.run()))
     }
 }

@@ -87,19 +87,13 @@ impl PageState {
         if !self.has_form() {
             return Some(why);
         }
-        // A form may by now show another text with another limit, such as an interview's design
-        // after its sheet.
+        // The limit above is that of the text that the form shows now, which may be another one: an
+        // interview has a design after its sheet. So try the text on a fresh run.
         let (mut trial, _) = run.open_beside(&link::Link::default());
         trial.set_text(text);
         trial.data_missing_from_link()?;
-        Some(
-            trial
-                .annotated_text()
-                .notes
-                .into_iter()
-                .find_map(|note| note.error)
-                .map_or(why, |error| error.why),
-        )
+        let first_error = trial.annotated_text().notes.into_iter().find_map(|note| note.error);
+        Some(first_error.map_or(why, |error| error.why))
     }
 
     fn replace_text(&mut self, text: &str) {
@@ -114,6 +108,8 @@ impl PageState {
             show_rows(&mut **run);
         }
         if self.comparison.side == Side::Second {
+            // The second run is stored as its differences from the first. The new text replaces the
+            // old one there, and the settings that it overrides.
             let text_key = run.text_link_key();
             let overridden = run
                 .schema()
@@ -129,6 +125,7 @@ impl PageState {
         self.changes.add(&[Changed::Text, Changed::Typing, Changed::Sampling]);
     }
 
+    /// Brings the pictures and readouts up to date with the text, once typing pauses.
     pub fn follow_text(&mut self) {
         if std::mem::take(&mut self.calculator.is_typing) {
             self.update_second_run();
@@ -160,7 +157,7 @@ impl PageState {
         self.run().worksheet().is_some()
     }
 
-    /// A worksheet stands beside the picture, so its numbers need no sliders.
+    /// A worksheet's text can be edited beside the picture, so its numbers need no sliders.
     pub fn has_sliders(&self) -> bool {
         !self.has_worksheet() && self.run().sliders().is_some()
     }
@@ -181,9 +178,8 @@ impl PageState {
             needs_more = now_ms() - begun_ms > SLICE_MS;
         }
         self.calculator.has_unshown_samples |= has_sampled;
-        if self.calculator.has_unshown_samples
-            && (!needs_more || begun_ms - self.calculator.refined_ms > SHOW_MS)
-        {
+        let is_update_due = !needs_more || begun_ms - self.calculator.refined_ms > SHOW_MS;
+        if self.calculator.has_unshown_samples && is_update_due {
             self.calculator.has_unshown_samples = false;
             self.calculator.refined_ms = begun_ms;
             self.changes.add(&[Changed::Text]);

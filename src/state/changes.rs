@@ -27,6 +27,7 @@ pub enum Changed {
 
 #[derive(Default)]
 pub struct Changes {
+    /// A set of `Changed`, with one bit for each variant.
     bits: u16,
     /// What the browser's Back button must restore, if the command has led to a new entry of its
     /// history.
@@ -35,7 +36,7 @@ pub struct Changes {
 
 impl Changes {
     pub fn has(&self, changed: Changed) -> bool {
-        self.bits & 1 << changed as u16 != 0
+        self.bits & (1 << changed as u16) != 0
     }
 
     pub fn is_empty(&self) -> bool {

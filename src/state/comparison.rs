@@ -1,6 +1,9 @@
 //! Comparing two runs that differ only in some settings: seed, workload and actions are the same.
+//!
+//! The second run is the first one with *overrides*, which are `(key, value)` pairs as a link
+//! spells them. Each explainer suggests a comparison, for users who have changed nothing yet.
 
-use super::edits::Edit;
+use super::edits::{Edit, Snapshot};
 use super::runs::Overrides;
 use super::{Changed, PageState, Side};
 use explainer::player::SettingsAccess;
@@ -16,11 +19,13 @@ pub struct Comparison {
     on_both: Vec<Suggested>,
 }
 
-/// A setting for which the explainer suggests a value.
+/// A setting for which a comparison suggests a value.
 struct Suggested {
+    /// The setting's index in the schema.
     index: usize,
     spec: &'static SettingSpec,
     value: i64,
+    /// The value that the first run had when the suggestion was made.
     current: i64,
 }
 
@@ -48,47 +53,52 @@ fn link_part(spec: &SettingSpec, value: i64) -> (String, String) {
 /// The settings that the explainer suggests for the second run. If the first run has them already,
 /// their defaults.
 fn suggestion(settings: &dyn SettingsAccess) -> Overrides {
-    let all = suggested_for_second_run(settings);
-    let is_same = all.iter().all(|it| it.value == it.current);
-    all.iter()
-        .map(|it| link_part(it.spec, if is_same { it.spec.default } else { it.value }))
+    let suggested = suggested_for_second_run(settings);
+    let first_run_has_them = suggested.iter().all(|setting| setting.value == setting.current);
+    suggested
+        .iter()
+        .map(|setting| {
+            let value = if first_run_has_them { setting.spec.default } else { setting.value };
+            link_part(setting.spec, value)
+        })
         .collect()
 }
 
 /// Whether the suggestion would do nothing, or replace a choice that makes this run what it is.
-fn suggestion_misfits(settings: &dyn SettingsAccess) -> bool {
-    suggested_for_second_run(settings).iter().any(|it| {
-        let replaces_choice = it.current != it.spec.default && it.current != it.value;
-        !settings.setting_matters(it.index) || replaces_choice
+fn is_suggestion_unsuitable(settings: &dyn SettingsAccess) -> bool {
+    suggested_for_second_run(settings).iter().any(|setting| {
+        let replaces_choice =
+            setting.current != setting.spec.default && setting.current != setting.value;
+        !settings.setting_matters(setting.index) || replaces_choice
     })
 }
 
 /// Overrides with which the second run is a copy of the first. A link without any would open the
 /// suggestion.
 fn unchanged(settings: &dyn SettingsAccess) -> Overrides {
-    suggested_for_second_run(settings)
-        .first()
-        .map(|it| link_part(it.spec, it.current))
-        .into_iter()
-        .collect()
+    match suggested_for_second_run(settings).first() {
+        Some(setting) => vec![link_part(setting.spec, setting.current)],
+        None => Vec::new(),
+    }
 }
 
 /// Those of the `wanted` settings that the second run can have. If there are none, the explainer's
-/// suggestion.
+/// suggestion. Adds a complaint for each setting that it drops.
 pub fn usable_overrides(
-    left: &dyn SettingsAccess,
-    mut wanted: Overrides,
-    bad: &mut Vec<Complaint>,
+    first_run: &dyn SettingsAccess,
+    wanted: Overrides,
+    complaints: &mut Vec<Complaint>,
 ) -> Overrides {
-    wanted.retain(|(key, value)| {
-        let Some(why) = left.parameter_error(key, value) else { return true };
-        bad.push(Complaint::new(
-            format!("vs.{}={}", link::shorten(key), link::shorten(value)),
-            why,
-        ));
-        false
-    });
-    if wanted.is_empty() { suggestion(left) } else { wanted }
+    let mut usable = Vec::new();
+    for (key, value) in wanted {
+        if let Some(why) = first_run.parameter_error(&key, &value) {
+            let part = format!("vs.{}={}", link::shorten(&key), link::shorten(&value));
+            complaints.push(Complaint::new(part, why));
+        } else {
+            usable.push((key, value));
+        }
+    }
+    if usable.is_empty() { suggestion(first_run) } else { usable }
 }
 
 impl PageState {
@@ -114,7 +124,9 @@ impl PageState {
     pub fn toggle_side_by_side(&mut self) {
         if !self.edited_settings().is_empty() {
             self.compare_with_before();
-        } else if let Some(other) = self.other_answer().filter(|_| !self.runs.are_compared()) {
+        } else if !self.runs.are_compared()
+            && let Some(other) = self.other_answer()
+        {
             self.edit(Edit::Run, None, |state| state.compare(other));
         } else {
             self.toggle_compare();
@@ -125,14 +137,13 @@ impl PageState {
     fn other_answer(&self) -> Option<Overrides> {
         let run = self.run();
         let question = self.question()?;
-        let mut scales =
-            question.settings.iter().filter_map(|it| Scale::of(question, it, run, None));
-        let scale = scales.find(|it| it.has_effect(run))?;
-        let stop = if 2 * scale.position(run)? < scale.stops.len() {
-            scale.stops.last()
-        } else {
-            scale.stops.first()
-        };
+        let scale = question
+            .settings
+            .iter()
+            .filter_map(|setting| Scale::of(question, setting, run, None))
+            .find(|scale| scale.has_effect(run))?;
+        let is_in_lower_half = 2 * scale.position(run)? < scale.stops.len();
+        let stop = if is_in_lower_half { scale.stops.last() } else { scale.stops.first() };
         Some(scale.applied(stop?, run, Link::default()).parts)
     }
 
@@ -147,16 +158,18 @@ impl PageState {
             current: run.setting_value(index),
         };
         let changed: Vec<_> = self.edited_settings().into_iter().map(changed).collect();
-        let Some(before) =
-            self.before_latest_edit().filter(|_| !changed.is_empty()).and_then(|it| it.version())
-        else {
+        if changed.is_empty() {
             return;
-        };
+        }
+        let Some(before) = self.before_latest_edit().and_then(Snapshot::version) else { return };
+
+        // The first run goes back to the former values, and the second gets the current ones.
         self.edit(Edit::Run, None, |state| {
             let now = state.runs.now();
             state.runs.begin_replacing_first(before.begin(&state.run().link().actions));
             state.seek(now);
-            state.compare(changed.iter().map(|it| link_part(it.spec, it.current)).collect());
+            let overrides = changed.iter().map(|setting| link_part(setting.spec, setting.current));
+            state.compare(overrides.collect());
             state.comparison.on_both = changed;
         });
     }
@@ -164,14 +177,16 @@ impl PageState {
     fn switch_comparison(&mut self) {
         if self.runs.are_compared() {
             self.end_comparison();
-            for it in std::mem::take(&mut self.comparison.on_both) {
-                if self.run().setting_value(it.index) == it.value {
-                    self.set_setting(Side::First, it.index, it.current);
+            for setting in std::mem::take(&mut self.comparison.on_both) {
+                if self.run().setting_value(setting.index) == setting.value {
+                    self.set_setting(Side::First, setting.index, setting.current);
                 }
             }
-        } else if !self.chosen_settings.is_empty()
-            || (!self.is_first_view() && suggestion_misfits(self.run()))
-        {
+            return;
+        }
+
+        let user_chose_settings = !self.chosen_settings.is_empty();
+        if user_chose_settings || (!self.is_first_view() && is_suggestion_unsuitable(self.run())) {
             // The user's own question is compared with itself, until they say what is to differ.
             self.compare(unchanged(self.run()));
             self.set_side(Side::Second);
@@ -183,10 +198,13 @@ impl PageState {
     fn compare_as_suggested(&mut self) {
         let first = self.first_settings();
         let mut on_both = suggested(self.run(), &self.run().suggested_comparison().both_runs);
-        on_both
-            .retain(|it| it.current == it.spec.default || first.contains(&(it.spec, it.current)));
-        for it in &on_both {
-            self.set_setting(Side::First, it.index, it.value);
+        // A value that is neither the default nor the first view's is the user's, and stays.
+        on_both.retain(|setting| {
+            setting.current == setting.spec.default
+                || first.contains(&(setting.spec, setting.current))
+        });
+        for setting in &on_both {
+            self.set_setting(Side::First, setting.index, setting.value);
         }
         self.comparison.on_both = on_both;
         self.compare(suggestion(self.run()));
@@ -211,7 +229,7 @@ impl PageState {
         self.input_changed();
     }
 
-    /// Makes the second run follow the first, in one piece.
+    /// Computes the second run anew from the first, at once and not in slices.
     pub(super) fn update_second_run(&mut self) {
         if self.runs.are_compared() {
             self.open_second_run();
@@ -247,26 +265,25 @@ impl PageState {
         }
     }
 
-    /// What a run has for an overridden key, if that makes a difference.
+    /// Describes one run's value for an overridden key, as in “Replicas: 5”. `None` if the override
+    /// makes no difference.
     fn difference(&self, key: &str, side: Side) -> Option<String> {
         let first = self.run();
         if key == first.text_link_key() {
-            return Some(first.text_label().to_ascii_lowercase() + " changed")
-                .filter(|_| side == Side::Second);
+            return match side {
+                Side::First => None,
+                Side::Second => Some(first.text_label().to_ascii_lowercase() + " changed"),
+            };
         }
         let second = self.runs.get(Side::Second)?;
         let index = self.setting_index(key)?;
         let spec = &first.schema()[index];
         let value = second.setting_value(index);
         let differs = second.setting_matters(index) && value != first.setting_value(index);
-        if differs || first.is_setting_overridden(index) {
-            Some(format!(
-                "{}: {}",
-                spec.label,
-                spec.show(self.runs.get(side)?.setting_value(index))
-            ))
-        } else {
-            None
+        if !differs && !first.is_setting_overridden(index) {
+            return None;
         }
+        let shown = spec.show(self.runs.get(side)?.setting_value(index));
+        Some(format!("{}: {shown}", spec.label))
     }
 }

@@ -1,8 +1,10 @@
-//! The names that a notepad offers for what stands before the caret.
+//! Autocompletion in a calculator's text editor: which known names fit the letters before the
+//! caret.
 
 use explainer::page::KnownName;
 
-const MOST_OFFERS: usize = 6;
+const MOST_SUGGESTIONS: usize = 6;
+/// Nothing is suggested until this many letters are typed.
 const FEWEST_LETTERS: usize = 2;
 /// No name is longer, so no more of a line is looked at.
 const MOST_LETTERS: usize = 60;
@@ -16,7 +18,7 @@ pub struct Completion {
 }
 
 impl Completion {
-    /// `caret` counts UTF-16 units, as browsers do. Has no names in a remark, within a word, or
+    /// `caret` counts UTF-16 units, as browsers do. Has no names in a comment, within a word, or
     /// after a whole name.
     pub fn at(text: &str, caret: u32, known: &[KnownName]) -> Completion {
         let (before, after) = text.split_at(byte_index(text, caret));
@@ -24,12 +26,13 @@ impl Completion {
         if line.contains('#') || after.starts_with(is_in_word) {
             return Completion::default();
         }
-        // A name may have several words, so the longest ending that begins one counts.
+        // A name may have several words, so try the longest end of the line first.
         for typed in endings(line) {
             let wanted = normalised(typed);
-            let names = fitting(&wanted, known);
-            if known.iter().any(|it| normalised(&it.name) == wanted.trim_end()) && names.len() <= 1
-            {
+            let names = matching_names(&wanted, known);
+            let is_whole_name =
+                known.iter().any(|known| normalised(&known.name) == wanted.trim_end());
+            if is_whole_name && names.len() <= 1 {
                 break;
             }
             if !names.is_empty() {
@@ -51,6 +54,7 @@ impl Completion {
     }
 }
 
+/// Converts a position in UTF-16 units to one in bytes.
 fn byte_index(text: &str, caret: u32) -> usize {
     let mut units = 0;
     let is_after_caret = |letter: char| {
@@ -69,8 +73,8 @@ fn endings(line: &str) -> impl Iterator<Item = &str> {
     let starts = line.char_indices().skip(line.chars().count().saturating_sub(MOST_LETTERS));
     let word_starts =
         starts.filter(|&(at, letter)| is_in_word(letter) && !line[..at].ends_with(is_in_word));
-    let is_long_enough = |it: &&str| {
-        it.trim_end().chars().count() >= FEWEST_LETTERS && it.contains(char::is_alphabetic)
+    let is_long_enough = |ending: &&str| {
+        ending.trim_end().chars().count() >= FEWEST_LETTERS && ending.contains(char::is_alphabetic)
     };
     word_starts.map(|(at, _)| &line[at..]).filter(is_long_enough)
 }
@@ -80,12 +84,12 @@ fn normalised(name: &str) -> String {
 }
 
 /// The names that begin with `typed`, and then those in which a later word does.
-fn fitting(typed: &str, known: &[KnownName]) -> Vec<KnownName> {
+fn matching_names(typed: &str, known: &[KnownName]) -> Vec<KnownName> {
     let as_later_word = format!(" {typed}");
     let (first, rest): (Vec<_>, Vec<_>) =
-        known.iter().partition(|it| normalised(&it.name).starts_with(typed));
-    let later = rest.into_iter().filter(|it| normalised(&it.name).contains(&as_later_word));
-    first.into_iter().chain(later).take(MOST_OFFERS).cloned().collect()
+        known.iter().partition(|known| normalised(&known.name).starts_with(typed));
+    let later = rest.into_iter().filter(|known| normalised(&known.name).contains(&as_later_word));
+    first.into_iter().chain(later).take(MOST_SUGGESTIONS).cloned().collect()
 }
 
 #[cfg(test)]

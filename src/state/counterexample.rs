@@ -1,4 +1,7 @@
-//! Shows what the search for failures has found in place of the user's run.
+//! Shows a result of the failure search in place of the user's run.
+//!
+//! A *counterexample* is a few actions, such as crashes, that break one of the explainer's checks.
+//! A *remedy* is a set of settings under which the same actions do no harm.
 
 use super::PageState;
 use super::edits::{Edit, Snapshot};
@@ -17,20 +20,24 @@ pub struct Difference {
 
 /// The most important result that gets better, and the most important one that gets worse.
 fn gain_and_cost(before: &[KeyResult], after: &[KeyResult]) -> Vec<Difference> {
-    let shown = |it: &KeyResult| format!("{} {}", it.text, it.unit).trim_end().to_string();
-    let difference = |new: &KeyResult| {
-        let old = before.iter().find(|old| old.name == new.name && shown(old) != shown(new))?;
-        let is_gain = match new.better {
-            Better::Lower => new.value? < old.value?,
-            Better::Higher => new.value? > old.value?,
-            Better::Neither => return None,
-        };
-        Some(Difference {
-            text: format!("{} {} → {}", new.name, shown(old), shown(new)), is_gain
-        })
+    let differences = || after.iter().filter_map(|new| difference(before, new));
+    let gain = differences().find(|difference| difference.is_gain);
+    let cost = differences().find(|difference| !difference.is_gain);
+    gain.into_iter().chain(cost).collect()
+}
+
+/// How a result has changed. `None` if it reads the same, or is neither better nor worse.
+fn difference(before: &[KeyResult], new: &KeyResult) -> Option<Difference> {
+    let shown =
+        |result: &KeyResult| format!("{} {}", result.text, result.unit).trim_end().to_string();
+    let old = before.iter().find(|old| old.name == new.name && shown(old) != shown(new))?;
+    let is_gain = match new.better {
+        Better::Lower => new.value? < old.value?,
+        Better::Higher => new.value? > old.value?,
+        Better::Neither => return None,
     };
-    let first = |is_gain| after.iter().filter_map(difference).find(|it| it.is_gain == is_gain);
-    [true, false].into_iter().filter_map(first).collect()
+    let text = format!("{} {} → {}", new.name, shown(old), shown(new));
+    Some(Difference { text, is_gain })
 }
 
 impl PageState {
@@ -45,7 +52,7 @@ impl PageState {
         self.edit(own.edit, None, |state| state.restore(own));
     }
 
-    /// Rests where the check breaks. The browser's Back button leads to the run before.
+    /// Pauses where the check breaks. The browser's Back button leads to the run before.
     pub fn show_counterexample(&mut self, found: &Counterexample) {
         if !self.has_steps_of(found) {
             self.leave_address();
@@ -79,7 +86,9 @@ impl PageState {
     }
 
     fn replay_steps(&mut self, found: &Counterexample, until: sim::Micros) {
-        self.seek(found.steps.first().map_or(0, |step| step.at.saturating_sub(self.pace() / 2)));
+        // Begin half a second of playback before the first action.
+        let lead_in = self.pace() / 2;
+        self.seek(found.steps.first().map_or(0, |step| step.at.saturating_sub(lead_in)));
         self.when_ready(move |state| state.play_step(until));
     }
 
@@ -89,7 +98,7 @@ impl PageState {
 
     pub fn has_settings_of(&self, remedy: &Remedy) -> bool {
         let value_of = |key| self.setting_index(key).map(|index| self.run().setting_value(index));
-        remedy.settings.iter().all(|it| value_of(it.key) == Some(it.value))
+        remedy.settings.iter().all(|setting| value_of(setting.key) == Some(setting.value))
     }
 }
 
@@ -116,11 +125,8 @@ mod tests {
         let Offer::Remedy(remedy) = &finding.offer else { panic!("{finding:?}") };
         let differences = state.show_remedy(found, remedy);
         assert!(state.has_steps_of(found) && state.has_settings_of(remedy));
-        assert_eq!(
-            differences.iter().map(|it| it.is_gain).collect::<Vec<_>>(),
-            [true, false],
-            "{differences:?}"
-        );
+        let gains: Vec<_> = differences.iter().map(|difference| difference.is_gain).collect();
+        assert_eq!(gains, [true, false], "{differences:?}");
         state.bring_back(own);
         assert_eq!(state.shared_link(), own_link);
     }

@@ -1,5 +1,9 @@
-//! The settings that a question or a lesson has chosen to make an effect visible. They can go back
-//! to the real system's defaults.
+//! Tells the settings that the user has chosen from those that a demonstration has left behind.
+//!
+//! The *first view* is the run with which a topic or a question opens. Like a lesson's steps, it
+//! often has unrealistic settings, such as a short timeout, to make an effect visible. Once the
+//! user explores their own case, these are *leftovers*: the page points them out, and can set them
+//! back to the real system's defaults.
 
 use super::edits::Edit;
 use super::history::Series;
@@ -18,6 +22,7 @@ pub struct Leftover {
 }
 
 impl Leftover {
+    /// Whether one of these link parameters gives the setting this value.
     fn is_among(&self, parts: &[(String, String)]) -> bool {
         parts.contains(&(self.spec.key.into(), self.spec.write(self.value)))
     }
@@ -26,31 +31,36 @@ impl Leftover {
 /// How many settings Explore shows above “All settings”, unless a link has more.
 const UNFOLDED_SETTINGS: usize = 3;
 
-/// Unless a topic says which settings state the reader's question, those that are in sight do.
-fn question_in_sight(settings: &dyn SettingsAccess) -> Vec<usize> {
+/// The indices of settings that describe the reader's case, and so are never leftovers. If the
+/// topic does not list such settings itself, they are the unfolded ones that have no real default.
+fn settings_describing_case(settings: &dyn SettingsAccess) -> Vec<usize> {
     let defaults = settings.real_defaults();
     let schema = settings.schema();
     if !defaults.without_default.is_empty() {
         return Vec::new();
     }
-    let in_sight = (0..schema.len())
-        .filter(|i| settings.setting_matters(*i) && !settings.is_setting_folded(*i))
-        .take(UNFOLDED_SETTINGS);
-    in_sight.filter(|i| schema[*i].value_in(&defaults.values).is_none()).collect()
+    (0..schema.len())
+        .filter(|index| settings.setting_matters(*index) && !settings.is_setting_folded(*index))
+        .take(UNFOLDED_SETTINGS)
+        .filter(|index| schema[*index].value_in(&defaults.values).is_none())
+        .collect()
 }
 
 fn leftovers_of(settings: &dyn SettingsAccess, chosen: &[usize]) -> Vec<Leftover> {
     let defaults = settings.real_defaults();
-    let question = question_in_sight(settings);
-    let leftover = |(index, spec): (usize, &'static SettingSpec)| {
+    let describing_case = settings_describing_case(settings);
+
+    let mut leftovers = Vec::new();
+    for (index, spec) in settings.schema().iter().enumerate() {
         let value = settings.setting_value(index);
-        let default = defaults.of(spec)?;
-        let is_chosen = chosen.contains(&index) || question.contains(&index);
+        let Some(default) = defaults.of(spec) else { continue };
+        let is_chosen = chosen.contains(&index) || describing_case.contains(&index);
         // Changing a setting that the reader's data overrides would discard that data.
-        let is_left = value != default && !is_chosen && !settings.is_setting_overridden(index);
-        is_left.then_some(Leftover { index, spec, value, default })
-    };
-    settings.schema().iter().enumerate().filter_map(leftover).collect()
+        if value != default && !is_chosen && !settings.is_setting_overridden(index) {
+            leftovers.push(Leftover { index, spec, value, default });
+        }
+    }
+    leftovers
 }
 
 impl PageState {
@@ -76,7 +86,7 @@ impl PageState {
             self.run().schema().iter().position(|spec| matches!(spec.kind, Kind::Choice(_)));
         first_list == Some(index)
             && is_calculator
-            && self.told_step().is_none()
+            && self.guided_step().is_none()
             && !self.run().link().actions.is_empty()
     }
 
@@ -85,10 +95,10 @@ impl PageState {
     fn follow_outcome(&mut self, series: Option<Series>, change: &dyn Fn(&mut PageState)) {
         let now = self.runs.now();
         let is_over = now > 0 && now >= self.run().settled_at();
-        let follows =
+        let wants_outcome =
             if self.playback.is_playing { self.playback.stop_at.is_some() } else { is_over };
         self.edit(Edit::Settings, series, change);
-        if follows && self.lesson.place.is_none() {
+        if wants_outcome && self.lesson.place.is_none() {
             self.play_until_settled();
         }
     }
@@ -101,23 +111,25 @@ impl PageState {
 
     /// The settings that the first view overrides, with their initial values.
     pub fn first_settings(&self) -> Vec<(&'static SettingSpec, i64)> {
-        let first = self.first_link().parts;
-        let value =
-            |spec: &SettingSpec| spec.read(&first.iter().find(|(key, _)| key == spec.key)?.1).ok();
-        self.run().schema().iter().filter_map(|spec| Some((spec, value(spec)?))).collect()
+        let parameters = self.first_link().parts;
+        let with_value = |spec: &'static SettingSpec| {
+            let (_, text) = parameters.iter().find(|(key, _)| key == spec.key)?;
+            Some((spec, spec.read(text).ok()?))
+        };
+        self.run().schema().iter().filter_map(with_value).collect()
     }
 
-    /// The indices of the settings that are in sight without a question: those that differ from
-    /// their defaults, the main ones first, and then the usual ones.
+    /// The indices of the settings that Explore shows unfolded when no question is open: all that
+    /// differ from their defaults, and then other main settings while there is room.
     pub fn featured_settings(&self) -> Vec<usize> {
         let run = self.run();
         let effective = (0..run.schema().len()).filter(|index| run.setting_matters(*index));
-        let is_own = |index: &usize| run.setting_value(*index) != run.schema()[*index].default;
+        let is_changed = |index: &usize| run.setting_value(*index) != run.schema()[*index].default;
         let (minor, main): (Vec<_>, Vec<_>) =
             effective.partition(|index| run.is_setting_folded(*index));
-        let mut featured: Vec<_> = main.iter().copied().chain(minor).filter(is_own).collect();
+        let mut featured: Vec<_> = main.iter().copied().chain(minor).filter(is_changed).collect();
         let room = UNFOLDED_SETTINGS.saturating_sub(featured.len());
-        featured.extend(main.into_iter().filter(|index| !is_own(index)).take(room));
+        featured.extend(main.into_iter().filter(|index| !is_changed(index)).take(room));
         featured
     }
 
@@ -140,12 +152,12 @@ impl PageState {
     /// value. So a reload does not turn the user's numbers into leftovers.
     pub fn note_choices_of_link(&mut self) {
         let demonstrated = self.demonstrated_values();
-        for it in self.all_leftovers() {
-            if !self.run().is_setting_folded(it.index)
-                && !it.is_among(&demonstrated)
-                && it.value != it.spec.default
+        for leftover in self.all_leftovers() {
+            if !self.run().is_setting_folded(leftover.index)
+                && !leftover.is_among(&demonstrated)
+                && leftover.value != leftover.spec.default
             {
-                self.note_chosen(it.index);
+                self.note_chosen(leftover.index);
             }
         }
     }
@@ -165,11 +177,8 @@ impl PageState {
     pub fn is_first_view(&self) -> bool {
         let first = self.first_settings();
         let has_first_value = |(spec, value): (&SettingSpec, i64)| {
-            value
-                == first
-                    .iter()
-                    .find(|(it, _)| *it == spec)
-                    .map_or(spec.default, |(_, value)| *value)
+            let overridden = first.iter().find(|(first_spec, _)| *first_spec == spec);
+            value == overridden.map_or(spec.default, |(_, first_value)| *first_value)
         };
         let is_untouched = !self.run().has_own_data() && self.settings().all(has_first_value);
         is_untouched && self.has_script() && !self.runs.are_compared()
@@ -178,15 +187,23 @@ impl PageState {
     /// The indices of the settings that a paste leaves alone unless it states them: all that the
     /// user has chosen, on this page or in its link.
     pub(super) fn own_settings(&self) -> Vec<usize> {
-        let mut foreign = self.inherited_first_settings();
+        // The values that come from a demonstration, not from the user.
+        let mut inherited = self.inherited_first_settings();
         let demonstrated = self.demonstrated_values();
-        let leftovers = self.all_leftovers().into_iter().filter(|it| it.is_among(&demonstrated));
-        foreign.extend(leftovers.map(|it| (it.spec, it.value)));
-        let is_own = |&(index, (spec, value)): &(usize, (&'static SettingSpec, i64))| {
-            self.chosen_settings.contains(&index)
-                || (value != spec.default && !foreign.contains(&(spec, value)))
-        };
-        self.settings().enumerate().filter(is_own).map(|(index, _)| index).collect()
+        for leftover in self.all_leftovers() {
+            if leftover.is_among(&demonstrated) {
+                inherited.push((leftover.spec, leftover.value));
+            }
+        }
+
+        let mut own = Vec::new();
+        for (index, (spec, value)) in self.settings().enumerate() {
+            let is_changed_by_user = value != spec.default && !inherited.contains(&(spec, value));
+            if self.chosen_settings.contains(&index) || is_changed_by_user {
+                own.push(index);
+            }
+        }
+        own
     }
 
     /// The settings of the first view, if the run has at least half of them. Another link may share
@@ -203,16 +220,19 @@ impl PageState {
 
     /// The leftovers that have an effect; none in the first view.
     pub fn leftovers(&self) -> Vec<Leftover> {
-        let mut all = if self.is_first_view() { Vec::new() } else { self.all_leftovers() };
-        all.retain(|it| self.run().setting_matters(it.index));
-        all
+        if self.is_first_view() {
+            return Vec::new();
+        }
+        let mut leftovers = self.all_leftovers();
+        leftovers.retain(|leftover| self.run().setting_matters(leftover.index));
+        leftovers
     }
 
     /// Gives all leftovers their real defaults, also those that have no effect yet.
     pub fn use_real_defaults(&mut self) {
         self.follow_outcome(None, &|state| {
-            for it in state.all_leftovers() {
-                let _ = state.runs.first_mut().begin(Change::Setting(it.index, it.default));
+            for Leftover { index, default, .. } in state.all_leftovers() {
+                let _ = state.runs.first_mut().begin(Change::Setting(index, default));
             }
             state.recompute();
         });

@@ -1,5 +1,5 @@
 //! The texts that the user has written in one topic's editor, the newest first. All tabs share
-//! them, so an edit replaces only the text from which it was made. No text makes room for another.
+//! them, so an edit replaces only the text from which it was made. No draft is evicted.
 
 /// A longer text is not kept, so that the browser's storage keeps room for lectures and progress.
 const MOST_BYTES: usize = 500_000;
@@ -27,8 +27,9 @@ impl Drafts {
         self.0.iter().any(|draft| draft == text)
     }
 
-    /// Notes an edit. One that clears or overwrites most of a text begins a new draft, and a change
-    /// to another draft keeps both.
+    /// Records that the editor's text has changed from `before` to `now`. A small edit replaces the
+    /// draft `before`. That draft stays if the edit clears or overwrites most of it, or if `now` is
+    /// another draft.
     pub fn record(&mut self, before: &str, now: &str) {
         if now.len() > MOST_BYTES {
             return;
@@ -38,7 +39,10 @@ impl Drafts {
         let same_end =
             before.bytes().rev().zip(now.bytes().rev()).take_while(|(old, new)| old == new).count();
         let is_continued = same_start + same_end >= before.len() / 2 && !self.has(now);
-        self.0.retain(|draft| draft != now && !(is_continued && draft == before));
+        if is_continued {
+            self.erase(before);
+        }
+        self.erase(now);
         if !now.trim().is_empty() {
             self.0.insert(0, now.into());
         }
@@ -83,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn no_text_gives_way_and_one_that_is_too_long_is_not_kept() {
+    fn no_draft_is_evicted_and_one_that_is_too_long_is_not_kept() {
         let mut drafts = Drafts::default();
         let texts: Vec<String> =
             (0..50).map(|number| format!("{number}\n").repeat(MOST_BYTES / 20)).collect();

@@ -11,6 +11,7 @@ const PAUSE_MS: f64 = 600.0;
 
 pub type Edits = History<Snapshot>;
 
+/// What kind of thing one step of the history changed.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Edit {
     Action,
@@ -24,7 +25,7 @@ pub(super) enum Edit {
 /// What Undo brings back.
 #[derive(Clone)]
 pub struct Snapshot {
-    /// What lies between this snapshot and its neighbour towards the present.
+    /// The kind of edit that separates this snapshot from the next one towards the present.
     pub(super) edit: Edit,
     pub(super) settings: Vec<i64>,
     question: Option<&'static Question>,
@@ -40,8 +41,8 @@ pub struct Snapshot {
 #[derive(Clone)]
 enum Input {
     Version(Version),
-    /// Only a calculator's text: in a lesson, whose steps have a Reset for the rest, and in a
-    /// figure without the topic's extras.
+    /// Only a calculator's text. This is used in a lesson, whose steps have a Reset for everything
+    /// else, and in a figure whose build of the topic cannot make versions.
     Text(String),
 }
 
@@ -72,24 +73,27 @@ impl PageState {
 
     /// `None` after Undo.
     pub(super) fn before_latest_edit(&self) -> Option<&Snapshot> {
-        self.history.peek(HistoryDirection::Back).filter(|_| !self.has_undone)
+        if self.has_undone { None } else { self.history.peek(HistoryDirection::Back) }
     }
 
     /// If the latest edit was one of settings: the index and the former value of each.
     pub fn edited_settings(&self) -> Vec<(usize, i64)> {
-        let before = self
-            .before_latest_edit()
-            .filter(|it| it.edit == Edit::Settings && !self.runs.are_compared());
-        let all = before.into_iter().flat_map(|it| it.settings.iter().copied().enumerate());
-        all.filter(|(index, value)| self.run().setting_value(*index) != *value).collect()
+        let Some(before) = self.before_latest_edit() else { return Vec::new() };
+        if before.edit != Edit::Settings || self.runs.are_compared() {
+            return Vec::new();
+        }
+        let former_values = before.settings.iter().copied().enumerate();
+        former_values.filter(|(index, value)| self.run().setting_value(*index) != *value).collect()
     }
 
-    /// “now 6” if actions have changed what a setting states.
+    /// A remark such as “now 6” if actions have changed the quantity that a setting starts with.
     pub fn remark_on_setting(&self, index: usize) -> Option<String> {
         let run = self.edited_run();
         let spec = run.schema().get(index)?;
-        let present =
-            spec.value_in(&run.present_values()).filter(|it| *it != run.setting_value(index))?;
+        let present = spec.value_in(&run.present_values())?;
+        if present == run.setting_value(index) {
+            return None;
+        }
         Some(format!("now {}", spec.show(present)))
     }
 
@@ -141,12 +145,13 @@ impl PageState {
     fn record(&mut self, before: Option<Snapshot>, series: Option<Series>) {
         let Some(before) = before else { return };
         let Some(after) = self.snapshot(before.edit) else { return };
-        if before.input.is_same(&after.input)
+        let is_unchanged = before.input.is_same(&after.input)
             && before.overrides == after.overrides
-            && before.question == after.question
-        {
+            && before.question == after.question;
+        if is_unchanged {
             return;
         }
+
         let now_ms = (self.environment.now_ms)();
         let pause_ms = now_ms - std::mem::replace(&mut self.calculator.edited_ms, now_ms);
         if self.has_text() && pause_ms >= PAUSE_MS {
@@ -169,15 +174,13 @@ impl PageState {
     /// or a command of a form, the moment stays and playback goes on, except in a calculator, whose
     /// actions change its text over time.
     pub fn revert(&mut self, direction: HistoryDirection) {
-        let Some(current) = self.history().peek(direction).and_then(|it| self.snapshot(it.edit))
-        else {
-            return;
-        };
+        let Some(neighbour) = self.history().peek(direction) else { return };
+        let Some(current) = self.snapshot(neighbour.edit) else { return };
         let Some(wanted) = self.history_mut().step(direction, current) else { return };
-        let is_action = wanted.edit == Edit::Action;
+        let redoes_action = wanted.edit == Edit::Action && direction == HistoryDirection::Forward;
         self.has_undone = direction == HistoryDirection::Back;
         self.restore(wanted);
-        if is_action && !self.has_undone && !self.playback.is_playing {
+        if redoes_action && !self.playback.is_playing {
             self.follow_action();
         }
     }
@@ -203,11 +206,12 @@ impl PageState {
             Input::Text(text) if *text != run.annotated_text().text => run.set_text(text),
             Input::Text(_) => {}
         });
+        let has_own_actions = self
+            .question()
+            .is_some_and(|question| question.run.actions != self.run().link().actions);
         if plays_on {
             self.play_until(None);
-        } else if self.question().is_some_and(|it| it.run.actions != self.run().link().actions)
-            && !keeps_moment
-        {
+        } else if has_own_actions && !keeps_moment {
             // An earlier action may have been under way.
             self.play_until_settled();
         }

@@ -1,4 +1,6 @@
-//! What a link opens that has no settings, actions, time or seed of its own, and no question.
+//! The *first view*: the demonstration that a bare link such as `#/latency` opens. A link is bare
+//! if it has no settings, actions, time or seed of its own, and no question.
+//!
 //! Embedded figures always open the defaults, because existing embeds rely on them.
 
 use super::Environment;
@@ -6,8 +8,8 @@ use explainer::Entry;
 use explainer::revision::names_run;
 use link::Link;
 
-/// The settings with which such a link has been released, if it compares or follows something. It
-/// has to keep its run, whereas `Meta::first` may change.
+/// For each topic's slug, the settings that a bare link with a comparison or a followed subject has
+/// opened in released versions. Such a link has to keep its run, whereas `Meta::first` may change.
 const RELEASED: [(&str, &str); 5] = [
     ("capacity", "show=quantities"),
     ("latency", "show=numbers"),

@@ -35,8 +35,8 @@ impl PageState {
         }
     }
 
-    /// The changes of a diff are an edit of their own, and the runs before and after it stand side
-    /// by side.
+    /// Opens a whole run that a paste describes. If the paste was a diff, its changes are in
+    /// `run.versus`. They become an edit of their own, and the runs before and after are compared.
     fn open_imported_run(&mut self, mut run: Link, imported: &Imported) {
         let changes = run.versus.take().unwrap_or_default();
         run.slug = self.entry.meta.slug.into();
@@ -78,12 +78,9 @@ mod tests {
             .read(diff.as_bytes());
         state.use_imported_data(answer.result.unwrap());
         let link = link::write(&state.link());
-        assert!(
-            ["&session=30", "vs.session=10", "static=on", "batch=500", "crash(1)"]
-                .iter()
-                .all(|it| link.contains(it)),
-            "{link}"
-        );
+        for expected in ["&session=30", "vs.session=10", "static=on", "batch=500", "crash(1)"] {
+            assert!(link.contains(expected), "{link}");
+        }
         assert!(!link.contains("hunter2"), "{link}");
     }
 }

@@ -12,9 +12,9 @@ impl PageState {
             return None;
         }
         let all = self.run().parts();
-        let keys =
-            all.iter().filter(|part| self.chosen_parts.has_listed(all, part)).map(|part| part.key);
-        Some((Parts::LINK_KEY.into(), keys.into_iter().collect::<Vec<_>>().join(",")))
+        let chosen = all.iter().filter(|part| self.chosen_parts.has_listed(all, part));
+        let keys: Vec<_> = chosen.map(|part| part.key).collect();
+        Some((Parts::LINK_KEY.into(), keys.join(",")))
     }
 
     pub(super) fn read_layers(&mut self, link: &Link) {

@@ -32,8 +32,8 @@ pub enum Phase {
     Explained,
 }
 
-/// Which words stand beside a step's picture. Opening and recap have no number, so they belong to
-/// the first and the last step.
+/// Which page of text is shown beside a step's picture. A lesson's opening and recap have no number
+/// of their own, so they are extra pages of its first and its last step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Leaf {
     Opening,
@@ -71,11 +71,17 @@ pub struct LessonState {
     pub(super) explored: Option<Box<dyn Player>>,
     /// What “Back to the lesson” restores.
     pub(super) suspended: Option<StepRun>,
-    /// The user's guesses of orders of magnitude: the step with the question, the guess, the right
-    /// answer.
-    guesses: Vec<(Place, f64, f64)>,
+    guesses: Vec<Guess>,
     /// The cached result of `outcome`.
     outcome: RefCell<Option<(Place, Rc<Vec<Readout>>)>>,
+}
+
+/// The user's guess of an order of magnitude.
+struct Guess {
+    /// The step with the question.
+    place: Place,
+    guess: f64,
+    truth: f64,
 }
 
 /// A step's run, with what the user has done to it.
@@ -99,12 +105,9 @@ impl LessonState {
         place: Option<Place>,
         waiting: Option<Place>,
     ) -> LessonState {
-        LessonState {
-            own,
-            place,
-            waiting: waiting.filter(|_| place.is_none()),
-            ..LessonState::default()
-        }
+        // A lesson only waits while the user is outside of it.
+        let waiting = if place.is_none() { waiting } else { None };
+        LessonState { own, place, waiting, ..LessonState::default() }
     }
 
     /// Forgets all that belongs to the current step.
@@ -143,21 +146,17 @@ impl LessonState {
 
     /// Remembers a guess and the right answer. Only the first guess of each question counts.
     pub fn add_guess(&mut self, guess: f64, truth: f64) {
-        if let Some(place) =
-            self.place.filter(|place| self.guesses.iter().all(|(known, ..)| known != place))
-        {
-            self.guesses.push((place, guess, truth));
+        let Some(place) = self.place else { return };
+        if self.guesses.iter().all(|earlier| earlier.place != place) {
+            self.guesses.push(Guess { place, guess, truth });
         }
     }
 
     /// The guesses in the current lesson, each with the right answer.
     pub fn guesses(&self) -> Vec<(f64, f64)> {
-        let is_here = |place: &Place| self.place.is_some_and(|here| place.is_in(here.lesson));
-        self.guesses
-            .iter()
-            .filter(|(place, ..)| is_here(place))
-            .map(|(_, guess, truth)| (*guess, *truth))
-            .collect()
+        let Some(here) = self.place else { return Vec::new() };
+        let in_lesson = self.guesses.iter().filter(|guess| guess.place.is_in(here.lesson));
+        in_lesson.map(|guess| (guess.guess, guess.truth)).collect()
     }
 }
 
@@ -202,11 +201,12 @@ impl PageState {
 
     /// The first and last step of a lesson that this page shows, counted from 0.
     pub fn step_range(&self, lesson: &Lesson) -> (usize, usize) {
-        let all = lesson.steps.len().saturating_sub(1);
-        self.environment
-            .frame
-            .steps
-            .map_or((0, all), |(first, last)| ((first - 1).min(all), (last - 1).min(all)))
+        let final_step = lesson.steps.len().saturating_sub(1);
+        match self.environment.frame.steps {
+            // The frame's option counts from 1.
+            Some((first, last)) => ((first - 1).min(final_step), (last - 1).min(final_step)),
+            None => (0, final_step),
+        }
     }
 
     /// The steps through which Next leads. A figure and a range of steps go by the numbers that
@@ -227,8 +227,8 @@ impl PageState {
         Some(Place { step: *order.get(position)?, ..place })
     }
 
-    /// Whether the current step has this leaf. A figure of one of our lessons has only steps, as
-    /// its author knows it.
+    /// Whether the current step has this page of text. An embedded figure of one of our lessons has
+    /// neither opening nor recap, because the author who embedded it expects only steps.
     pub fn has_leaf(&self, leaf: Leaf) -> bool {
         let Some(Place { lesson, step }) = self.lesson.place else { return false };
         let is_whole = !self.environment.is_embedded()
@@ -239,7 +239,8 @@ impl PageState {
             }
             Leaf::Step => true,
             Leaf::Recap => {
-                is_whole && lesson.ends_with(step) && [lesson.recap, lesson.in_practice] != ["", ""]
+                let has_text = !lesson.recap.is_empty() || !lesson.in_practice.is_empty();
+                is_whole && lesson.ends_with(step) && has_text
             }
         }
     }
@@ -255,7 +256,10 @@ impl PageState {
     /// Where the timeline of a step ends, because its text speaks of that moment. `None` if it
     /// shows the whole run.
     pub fn timeline_end(&self) -> Option<Micros> {
-        let end = Some(self.lesson.step_end()).filter(|end| *end > 0 && !self.lesson.is_altered)?;
+        let end = self.lesson.step_end();
+        if end == 0 || self.lesson.is_altered {
+            return None;
+        }
         Some(end.max(self.runs.now()).min(self.runs.end()))
     }
 
@@ -269,7 +273,8 @@ impl PageState {
 
     /// The current step's question, if it is still unanswered.
     pub fn open_question(&self) -> Option<&'static Predict> {
-        self.prediction().filter(|_| self.lesson.answer.is_none() && !self.lesson.is_altered)
+        let is_open = self.lesson.answer.is_none() && !self.lesson.is_altered;
+        if is_open { self.prediction() } else { None }
     }
 
     /// The current step's question. An article asks none, because reading never waits. A slide asks

@@ -1,6 +1,10 @@
 //! The state of a page or figure that shows a simulation, and the rules for changing it. It knows
 //! neither Leptos nor the DOM. A method that takes `&mut PageState` is a command;
 //! `PageState::command` reports what it has changed.
+//!
+//! Each submodule adds the commands of one feature to `PageState`. A *run* is one simulation with
+//! its settings and actions. A heavy run is computed in *slices*, between which the browser stays
+//! responsive, so a command may return while `runs.is_busy()`.
 
 pub mod action_buttons;
 mod actions;
@@ -146,7 +150,7 @@ impl PageState {
     }
 
     pub fn is_diagram_hidden(&self) -> bool {
-        let is_asked_for = self.question().is_some_and(|it| it.has_diagram);
+        let is_asked_for = self.question().is_some_and(|question| question.has_diagram);
         self.is_diagram_offered || (self.run().is_diagram_hidden() && !is_asked_for)
     }
 

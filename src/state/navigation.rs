@@ -12,10 +12,8 @@ use link::frame::Kind;
 impl PageState {
     /// Opens a step, paused, and adds it to the browser's history.
     pub(super) fn enter_impl(&mut self, place: Place) {
-        let Some((step, entry)) = place.get().and_then(|step| Some((step, self.entry_of(step)?)))
-        else {
-            return;
-        };
+        let Some(step) = place.get() else { return };
+        let Some(entry) = self.entry_of(step) else { return };
         if self.lesson.place != Some(place) {
             self.leave_address();
         }
@@ -36,7 +34,8 @@ impl PageState {
         self.play_when_read();
     }
 
-    /// Returns `false` if the step has no such leaf.
+    /// Shows the opening, the step's own text or the recap. Returns `false` if the step has no such
+    /// page.
     pub fn turn_to(&mut self, leaf: Leaf) -> bool {
         let exists = self.has_leaf(leaf);
         if exists {
@@ -46,8 +45,8 @@ impl PageState {
         exists
     }
 
-    /// Plays the step when its text could be read. A step with a question waits for the answer
-    /// instead.
+    /// Plays the step after the time that it takes to read its text. A step with a question waits
+    /// for the answer instead.
     pub fn play_when_read(&mut self) {
         if let Some(step) = self.lesson.step().filter(|step| step.ask.is_none()) {
             self.play_step_after(timing::wait_ms(step));
@@ -57,11 +56,14 @@ impl PageState {
     /// Begins the step as Next does, if `link` names only that. A teacher's own lesson and a
     /// presentation begin with their opening; a link to one of our steps opens that step.
     pub(super) fn begin_impl(&mut self, link: &Link) {
-        let Some(place) = self.lesson.place.filter(|_| !names_run(link)) else { return };
+        let Some(place) = self.lesson.place else { return };
+        if names_run(link) {
+            return;
+        }
         let kind = self.environment.frame.kind;
-        let has_opened =
-            (place.lesson.own.is_some() || kind == Kind::Present) && self.turn_to(Leaf::Opening);
-        if !has_opened && kind == Kind::Page {
+        let wants_opening = place.lesson.own.is_some() || kind == Kind::Present;
+        let shows_opening = wants_opening && self.turn_to(Leaf::Opening);
+        if !shows_opening && kind == Kind::Page {
             self.play_when_read();
         }
     }
@@ -74,7 +76,8 @@ impl PageState {
         let Some(entry) = self.entry_of(step) else { return };
         self.messages.clear();
         self.messages.extend((own.faults)(entry, step));
-        self.messages.earlier_model = revision::opened(entry.meta, &step.link()).1;
+        let (_, earlier_model) = revision::opened(entry.meta, &step.link());
+        self.messages.earlier_model = earlier_model;
     }
 
     fn show_step(&mut self, place: Place, run: StepRun) {
@@ -83,6 +86,7 @@ impl PageState {
         let entry = place.get().and_then(|step| self.entry_of(step)).unwrap_or(self.entry);
         let before = std::mem::replace(self.runs.first_mut(), run.player);
         if entry.meta.slug != self.entry.meta.slug {
+            // A teacher's lesson has moved to another topic, so nothing of the old one applies.
             self.entry = entry;
             self.end_comparison();
             self.question = None;
@@ -157,33 +161,37 @@ impl PageState {
     /// the page has to be rebuilt instead, for example for another topic.
     pub(super) fn go_impl(&mut self, link: &Link) -> bool {
         let mut link = link.clone();
-        let text = own::take_text(&mut link);
-        let open = self.lesson.own.as_ref().and_then(|own| own.lesson.own);
-        let is_open =
-            |text: &str| open.is_some_and(|open| text == open.text || text == open.packed);
-        if self.lesson.own_figure.is_some() || text.as_deref().is_some_and(|text| !is_open(text)) {
+        let own_text = own::take_text(&mut link);
+        let brings_another_lesson =
+            own_text.as_deref().is_some_and(|text| !self.is_open_own_lesson(text));
+        if self.lesson.own_figure.is_some() || brings_another_lesson {
             return false;
         }
+
         let mut complaints = Vec::new();
-        let own = self.lesson.own.as_ref().filter(|_| text.is_some());
+        let own = if own_text.is_some() { self.lesson.own.as_ref() } else { None };
         let place = place::find(self.entry, own, ("lesson", &link.lesson), &mut complaints);
         let entry =
             place.and_then(Place::get).and_then(|step| self.entry_of(step)).unwrap_or(self.entry);
-        let (link, None) = &revision::opened(entry.meta, &link) else { return false };
-        if entry.meta.slug != link.slug
+        let (link, earlier_model) = &revision::opened(entry.meta, &link);
+        let needs_new_page = earlier_model.is_some()
+            || entry.meta.slug != link.slug
             || link.versus.is_some() != self.runs.are_compared()
-            || !complaints.is_empty()
-        {
+            || !complaints.is_empty();
+        if needs_new_page {
             return false;
         }
+
         let Some(place) = place else { return self.go_to_explored(link) };
-        let suspended = self.lesson.suspended.take().filter(|_| self.lesson.waiting == Some(place));
-        let run = suspended.unwrap_or_else(|| {
-            let mut run = StepRun::new((entry.open)(&place::run_of(link, Some(place))));
-            place::hide_answer(&mut *run.player, Some(place));
-            run.is_altered = place::is_altered(entry, link, &*run.player, place);
-            run
-        });
+        let run = match self.lesson.suspended.take() {
+            Some(suspended) if self.lesson.waiting == Some(place) => suspended,
+            _ => {
+                let mut run = StepRun::new((entry.open)(&place::run_of(link, Some(place))));
+                place::hide_answer(&mut *run.player, Some(place));
+                run.is_altered = place::is_altered(entry, link, &*run.player, place);
+                run
+            }
+        };
         self.show_step(place, run);
         if link.play {
             self.play();
@@ -193,17 +201,23 @@ impl PageState {
         true
     }
 
-    /// Leaves the lesson, if the link is that of the user's suspended run.
+    /// Whether this is the text, plain or packed, of the teacher's lesson that is open.
+    fn is_open_own_lesson(&self, text: &str) -> bool {
+        let open = self.lesson.own.as_ref().and_then(|own| own.lesson.own);
+        open.is_some_and(|open| text == open.text || text == open.packed)
+    }
+
+    /// Leaves the lesson, if the link is that of the user's suspended run. Returns whether it did.
     fn go_to_explored(&mut self, link: &Link) -> bool {
         let link = &mut link.clone();
         link.parts
             .retain(|(key, _)| key != link::QUESTION_KEY && key != explainer::Parts::LINK_KEY);
         let is_explored =
             self.lesson.explored.as_ref().is_some_and(|run| place::is_same_run(&run.link(), link));
-        let goes = is_explored && self.lesson.place.is_some() && link.back.is_none();
-        if goes {
+        let leaves_lesson = is_explored && self.lesson.place.is_some() && link.back.is_none();
+        if leaves_lesson {
             self.resume_exploring();
         }
-        goes
+        leaves_lesson
     }
 }

@@ -18,12 +18,16 @@ pub enum NextAction {
 impl PageState {
     /// The next step of the lesson, or else the first step of the next lesson.
     pub fn next_place(&self, place: Place) -> Option<Place> {
-        self.step_beside(place, 1).or_else(|| {
-            let following =
-                self.offered_lessons().into_iter().skip_while(|lesson| !place.is_in(lesson)).nth(1);
-            // An embedded figure shows a single lesson.
-            following.filter(|_| !self.environment.is_embedded()).map(Place::start_of)
-        })
+        if let Some(next) = self.step_beside(place, 1) {
+            return Some(next);
+        }
+        // An embedded figure shows a single lesson.
+        if self.environment.is_embedded() {
+            return None;
+        }
+        let lessons = self.offered_lessons();
+        let current = lessons.iter().position(|lesson| place.is_in(lesson))?;
+        Some(Place::start_of(lessons.get(current + 1)?))
     }
 
     /// `has_way_back` says whether a step is the last one for which the user has come from another
@@ -33,17 +37,21 @@ impl PageState {
         let leaf = self.lesson.leaf;
         let is_unplayed = leaf == Leaf::Step && self.lesson.step_end() > self.runs.now();
         let may_skip = self.playback.is_playing && self.lesson.answer.is_some();
-        Some(match self.next_place(place) {
-            _ if leaf == Leaf::Opening => NextAction::Turn(Leaf::Step),
-            _ if is_unplayed && may_skip => NextAction::Finish,
-            _ if self.is_before_recap() => NextAction::Turn(Leaf::Recap),
-            _ if has_way_back(place) => NextAction::Return,
-            Some(place) => NextAction::Go(place),
-            None => NextAction::End,
+        Some(if leaf == Leaf::Opening {
+            NextAction::Turn(Leaf::Step)
+        } else if is_unplayed && may_skip {
+            NextAction::Finish
+        } else if self.is_before_recap() {
+            NextAction::Turn(Leaf::Recap)
+        } else if has_way_back(place) {
+            NextAction::Return
+        } else {
+            self.next_place(place).map_or(NextAction::End, NextAction::Go)
         })
     }
 
-    /// Does what Next stands for. `Return` leaves the page, and is up to the caller.
+    /// Carries out the action of the Next button. `Return` leaves the page, and is up to the
+    /// caller.
     pub(super) fn go_on_impl(&mut self, action: NextAction) {
         let Some(place) = self.lesson.place else { return };
         match action {
@@ -56,7 +64,8 @@ impl PageState {
                 self.leave_opening();
             }
             NextAction::End if self.environment.is_embedded() => {
-                self.enter(Place { step: self.step_range(place.lesson).0, ..place });
+                let (first, _) = self.step_range(place.lesson);
+                self.enter(Place { step: first, ..place });
             }
             NextAction::End => self.leave_lesson(),
             NextAction::Return => {}

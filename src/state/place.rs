@@ -6,6 +6,7 @@ use explainer::{Entry, Lesson, Player, Step};
 use link::{Complaint, Link};
 use std::hash::{Hash, Hasher};
 
+/// A step of a lesson.
 #[derive(Clone, Copy)]
 pub struct Place {
     pub lesson: &'static Lesson,
@@ -56,7 +57,8 @@ pub struct OwnLesson {
     pub lesson: &'static Lesson,
     /// The explainers of its steps.
     pub entries: Vec<&'static Entry>,
-    /// What a step names that its run does not have. Our own lessons are tested for that.
+    /// Complains of everything that a step refers to, but its run does not have. Our own lessons
+    /// are tested for that.
     pub faults: fn(&Entry, &Step) -> Vec<Complaint>,
 }
 
@@ -70,7 +72,8 @@ pub fn lesson_named(entry: &Entry, own: Option<&OwnLesson>, slug: &str) -> Optio
     }
 }
 
-/// The step that the part `key` of a link names. Links count steps from 1.
+/// The step that the link's parameter `key` names by its lesson and number. Links count steps from
+/// 1. If there is no such step, a complaint is added to `notes`.
 pub fn find(
     entry: &Entry,
     own: Option<&OwnLesson>,
@@ -90,24 +93,33 @@ pub fn find(
 
 /// The run that a link opens. A link that only names a step opens that step's run.
 pub fn run_of(link: &Link, place: Option<Place>) -> Link {
-    place.and_then(Place::get).filter(|_| !names_run(link)).map_or_else(|| link.clone(), Step::link)
+    match place.and_then(Place::get) {
+        Some(step) if !names_run(link) => step.link(),
+        _ => link.clone(),
+    }
 }
 
 /// A link to a step asks the step's question again, so the run must not show the answer yet.
 pub fn hide_answer(player: &mut dyn Timeline, place: Option<Place>) {
-    if let Some(step) =
-        place.and_then(Place::get).filter(|step| step.ask.is_some() && step.end() > 0)
-    {
-        player.seek(player.now().min(step.link().at.unwrap_or(0)));
+    let Some(step) = place.and_then(Place::get) else { return };
+    if step.ask.is_some() && step.end() > 0 {
+        let step_start = step.link().at.unwrap_or(0);
+        player.seek(player.now().min(step_start));
     }
 }
 
 /// Whether the run that `link` has opened differs from the step's, so that the step's text no
 /// longer applies.
 pub fn is_altered(entry: &Entry, link: &Link, player: &dyn Player, place: Place) -> bool {
-    let Some(step) = place.get().filter(|_| names_run(link)) else { return false };
-    step.topic != entry.meta.slug
-        || !is_same_run(&(entry.open)(&step.link()).0.link(), &player.link())
+    let Some(step) = place.get() else { return false };
+    if !names_run(link) {
+        return false;
+    }
+    if step.topic != entry.meta.slug {
+        return true;
+    }
+    let (steps_run, _) = (entry.open)(&step.link());
+    !is_same_run(&steps_run.link(), &player.link())
 }
 
 pub fn is_same_run(one: &Link, other: &Link) -> bool {

@@ -107,9 +107,8 @@ impl Playback {
             // In a calculator, an event also changes the text or the results beside it.
             changes.add(&[Changed::Text]);
         }
-        if are_events_due
-            || (self.has_unshown_motion && now_ms - self.results_shown_ms >= RESULTS_MS)
-        {
+        let is_motion_due = self.has_unshown_motion && now_ms - self.results_shown_ms >= RESULTS_MS;
+        if are_events_due || is_motion_due {
             self.results_shown_ms = now_ms;
             self.has_unshown_motion = false;
             changes.add(&[Changed::Results]);

@@ -1,4 +1,8 @@
 //! The question that Explore asks about a run. Without one, the run is the user's own simulation.
+//!
+//! A question has a run, a few settings as its controls, often a chart with a *dot* at the current
+//! value, and a *story*: actions that its main button plays. A *retired* question is no longer
+//! listed, and old links to it open its successor.
 
 use super::edits::Edit;
 use super::history::Series;
@@ -49,14 +53,16 @@ pub fn take_question(
         ..question.run.clone()
     };
     *link = stamped(run, entry.meta.corrections.len());
-    link.parts.extend(question.parts.as_ref().map(|keys| (Parts::LINK_KEY.into(), keys.join(","))));
+    if let Some(layers) = &question.parts {
+        link.parts.push((Parts::LINK_KEY.into(), layers.join(",")));
+    }
     Some(question)
 }
 
 impl PageState {
-    /// A question waits with its run while a lesson is shown.
+    /// The open question. `None` while a lesson is shown: the question returns when it ends.
     pub fn question(&self) -> Option<&'static Question> {
-        self.question.filter(|_| self.lesson.place.is_none())
+        if self.lesson.place.is_none() { self.question } else { None }
     }
 
     /// Opens another question. Both Undo and the browser's Back button lead to the run before.
@@ -99,8 +105,10 @@ impl PageState {
         }
     }
 
+    /// Whether the open question plays by itself.
     pub(super) fn has_moving_question(&self) -> bool {
-        self.question().is_some_and(|it| it.run.play) && self.environment.allows_motion()
+        self.question().is_some_and(|question| question.run.play)
+            && self.environment.allows_motion()
     }
 
     /// Plays the question's story at the user's settings, in place of their actions.
@@ -112,9 +120,8 @@ impl PageState {
         };
         let (run, complaints) = self.run().open_beside(&link);
         if let Some(complaint) = complaints.first() {
-            return self
-                .messages
-                .refuse(story.label, &format!("it does not fit your settings: {}", complaint.why));
+            let why = format!("it does not fit your settings: {}", complaint.why);
+            return self.messages.refuse(story.label, &why);
         }
         self.pause();
         self.edit(Edit::Action, None, |state| {
@@ -124,9 +131,9 @@ impl PageState {
         self.follow_action();
     }
 
-    /// A setting also changes the past, so the story or the user's latest action plays again to
-    /// show how. Actions that have moved or removed the chart's dot go instead, so that the picture
-    /// agrees with the controls.
+    /// Changes one of the question's settings. That also changes the run's past, so the story or
+    /// the user's latest action plays again. If actions have moved or removed the chart's dot, they
+    /// are removed first, so that the picture agrees with the controls.
     fn choose_asked_setting(&mut self, question: &'static Question, index: usize, value: i64) {
         let has_chart = question.charted_settings().next().is_some();
         let has_moved_dot = !question.moved_settings(self.run()).is_empty();
@@ -142,7 +149,9 @@ impl PageState {
         }
         let replay_from = self.start_of_replay(question);
         self.choose_setting(index, value);
-        if let Some(moment) = replay_from.filter(|_| !self.has_text()) {
+        if let Some(moment) = replay_from
+            && !self.has_text()
+        {
             self.pause_at(moment);
             self.when_ready(PageState::follow_action);
         }
@@ -153,10 +162,11 @@ impl PageState {
     fn start_of_replay(&self, question: &Question) -> Option<Micros> {
         let now = self.runs.now();
         let actions = self.run().link().actions;
-        let latest = actions
-            .iter()
-            .rfind(|it| it.0 <= now && !question.run.actions.contains(it))
-            .map(|(at, _)| *at);
+        let is_users_past_action = |action: &&(Micros, String)| {
+            let (at, _) = action;
+            *at <= now && !question.run.actions.contains(action)
+        };
+        let latest = actions.iter().rfind(is_users_past_action).map(|(at, _)| *at);
         let Some(story) = question.story_for(self.run()) else { return latest };
         let start = story.at.unwrap_or(0);
         // A story without actions of its own only plays the run.
@@ -190,7 +200,7 @@ mod tests {
     const BALANCE: &str = "#/hash-ring?explore=balance";
 
     fn name(state: &PageState) -> Option<&'static str> {
-        state.question().map(|it| it.name)
+        state.question().map(|question| question.name)
     }
 
     fn set(state: &mut PageState, key: &str, text: &str) {
@@ -198,16 +208,12 @@ mod tests {
         state.choose_setting(index, state.run().schema()[index].read(text).unwrap());
     }
 
+    /// The plan for the chart of the question's first setting.
     fn first_plan(state: &PageState) -> Plan {
         let question = state.question().unwrap();
         let setting = &question.settings[0];
-        Plan::new(
-            question,
-            setting,
-            Scale::of(question, setting, state.run(), None).unwrap(),
-            state.run(),
-        )
-        .unwrap()
+        let scale = Scale::of(question, setting, state.run(), None).unwrap();
+        Plan::new(question, setting, scale, state.run()).unwrap()
     }
 
     #[test]
@@ -215,15 +221,14 @@ mod tests {
         let all = crate::explainers::REGISTRY.iter().flat_map(|entry| questions::of(entry));
         for question in testkit::tier::sample(all) {
             let state = open(&format!("#/{}?explore={}", question.run.slug, question.name));
-            assert_eq!((state.messages.all(), &state.messages.earlier_model), (&[][..], &None));
+            assert_eq!(state.messages.all(), []);
+            assert_eq!(state.messages.earlier_model, None);
+
             let reloaded = open(&link::write(&state.address()));
-            assert_eq!((name(&reloaded), reloaded.messages.all()), (Some(question.name), &[][..]));
-            assert_eq!(
-                reloaded.run().digest(),
-                (state.entry.open)(&question.run).0.digest(),
-                "{}",
-                question.title
-            );
+            assert_eq!(name(&reloaded), Some(question.name));
+            assert_eq!(reloaded.messages.all(), []);
+            let (expected, _) = (state.entry.open)(&question.run);
+            assert_eq!(reloaded.run().digest(), expected.digest(), "{}", question.title);
             assert!(reloaded.parts() == question.parts_in(state.run()), "{}", question.title);
         }
     }
@@ -231,8 +236,11 @@ mod tests {
     #[test]
     fn a_link_with_settings_is_the_users_simulation_and_lists_them_first() {
         let state = open("#/hash-ring?keys=50");
-        let keys: Vec<_> =
-            state.featured_settings().into_iter().map(|it| state.run().schema()[it].key).collect();
+        let keys: Vec<_> = state
+            .featured_settings()
+            .into_iter()
+            .map(|index| state.run().schema()[index].key)
+            .collect();
         assert_eq!((name(&state), keys), (None, vec!["keys", "servers", "vnodes"]));
     }
 
@@ -253,11 +261,11 @@ mod tests {
             let parts = state.parts();
             let before = state.history_entry();
             let text = state.run().annotated_text().text;
-            assert_eq!(
-                state.command(|state| state.type_text(&format!("{text} "))).1.left,
-                Some(before)
-            );
-            assert_eq!(state.command(|state| state.type_text("a = 1")).1.left, None);
+            // Only the first keystroke leaves an entry in the browser's history.
+            let (_, changes) = state.command(|state| state.type_text(&format!("{text} ")));
+            assert_eq!(changes.left, Some(before));
+            let (_, changes) = state.command(|state| state.type_text("a = 1"));
+            assert_eq!(changes.left, None);
             assert!(name(&state) == question && state.parts() == parts);
             state.ask(&questions::of(state.entry)[1]);
             state.revert(Back);
@@ -344,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sentence_goes_when_its_curve_does_not_bear_it_out() {
+    fn a_chart_loses_its_sentence_when_the_curve_no_longer_supports_it() {
         let mut state = open(BALANCE);
         assert!(first_plan(&state).compute(state.entry).sentence().is_some());
         set(&mut state, "servers", "1");

@@ -29,8 +29,11 @@ impl PageState {
         let run = handout::run(self.entry, step);
         let final_results = run.final_results();
         let with_end = |at_rest: KeyResult| {
-            let at_end =
-                final_results.iter().find(|it| it.id() == at_rest.id()).unwrap_or(&at_rest).clone();
+            let at_end = final_results
+                .iter()
+                .find(|result| result.id() == at_rest.id())
+                .unwrap_or(&at_rest)
+                .clone();
             AuthorsResult { at_rest, at_end }
         };
         ids.iter().filter_map(|id| readouts::find(&*run, id).ok()).map(with_end).collect()
@@ -40,12 +43,12 @@ impl PageState {
     /// figure rests, or as soon as it is final.
     pub fn shown_results(&self, authors: &[AuthorsResult]) -> Vec<ShownResult> {
         if self.runs.is_busy() {
-            let unknown =
-                |it: &AuthorsResult| Reading { before: None, ..Reading::of(&it.at_rest, &[]) };
-            return authors
-                .iter()
-                .map(|it| ShownResult { now: unknown(it), at_end: None })
-                .collect();
+            // Nothing is known of the reader's run until it is computed.
+            let unknown = |result: &AuthorsResult| {
+                let now = Reading { before: None, ..Reading::of(&result.at_rest, &[]) };
+                ShownResult { now, at_end: None }
+            };
+            return authors.iter().map(unknown).collect();
         }
         let run = self.run();
         let is_changed = self.lesson.attempt.is_some();
@@ -54,16 +57,18 @@ impl PageState {
         let final_results = if is_changed {
             run.final_results()
         } else {
-            authors.iter().map(|it| it.at_end.clone()).collect()
+            authors.iter().map(|result| result.at_end.clone()).collect()
         };
         let shown = |authors: &AuthorsResult| {
             let mut now = Reading::of(&authors.at_rest, &current);
             let at_end = Reading::of(&authors.at_end, &final_results);
             let is_final = now == at_end;
-            if !is_changed || !(is_at_rest || is_final) {
+            let is_comparable = is_changed && (is_at_rest || is_final);
+            if !is_comparable {
                 now.before = None;
             }
-            ShownResult { now, at_end: Some(at_end).filter(|_| is_at_rest && !is_final) }
+            let at_end = if is_at_rest && !is_final { Some(at_end) } else { None };
+            ShownResult { now, at_end }
         };
         authors.iter().map(shown).collect()
     }
@@ -88,7 +93,7 @@ mod tests {
 
     fn final_text(fragment: &str, id: &str) -> String {
         let state = open(fragment);
-        state.run().final_results().into_iter().find(|it| it.id() == id).unwrap().text
+        state.run().final_results().into_iter().find(|result| result.id() == id).unwrap().text
     }
 
     #[test]

@@ -190,13 +190,16 @@ impl Runs {
         if let Some(progress) = self.first.work(&mut self.pending.complaints) {
             return Some(progress);
         }
-        let fresh = if std::mem::take(&mut self.pending.is_second_stale) {
+        // The second run is made from the first, so it can only begin now.
+        let restarted = if std::mem::take(&mut self.pending.is_second_stale) {
             Some(self.begin_second())
         } else {
             None
         };
         if let Some(second) = &mut self.second {
-            second.next = fresh.or(second.next.take());
+            if restarted.is_some() {
+                second.next = restarted;
+            }
             if let Some(progress) = second.work(&mut self.pending.complaints) {
                 return Some(progress);
             }

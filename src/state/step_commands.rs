@@ -9,6 +9,7 @@ use link::Link;
 use std::cell::Cell;
 
 thread_local! {
+    /// Outside of the browser there is no download to save, so the table is there from the start.
     static INSTALLED: Cell<Option<&'static Table>> =
         const { Cell::new(if cfg!(target_arch = "wasm32") { None } else { Some(&TABLE) }) };
 }
@@ -32,7 +33,10 @@ impl PageState {
 /// Defines each command as a method that calls its implementation, or returns the default without
 /// the table.
 macro_rules! commands {
-    ($($visibility:vis fn $name:ident($($argument:ident: $type:ty),*) $(-> $result:ty)? = $implementation:ident;)*) => {
+    ($(
+        $visibility:vis fn $name:ident($($argument:ident: $type:ty),*) $(-> $result:ty)?
+            = $implementation:ident;
+    )*) => {
         struct Table {
             $($name: fn(&mut PageState, $($type),*) $(-> $result)?,)*
         }
@@ -41,7 +45,9 @@ macro_rules! commands {
 
         impl PageState {
             $($visibility fn $name(&mut self, $($argument: $type),*) $(-> $result)? {
-                self.step_commands().map(|table| (table.$name)(self, $($argument),*)).unwrap_or_default()
+                self.step_commands()
+                    .map(|table| (table.$name)(self, $($argument),*))
+                    .unwrap_or_default()
             })*
         }
     };

@@ -1,3 +1,5 @@
+//! Gives commands to a `PageState` as a user would, without a browser.
+
 use super::*;
 use explainer::Opening;
 use explainer::player::HistoryDirection::{Back, Forward};
@@ -7,6 +9,7 @@ use std::task::{Context, Poll, Waker};
 
 const FRAME_MS: f64 = 50.0;
 
+/// Opens a link as the page does, with a clock that stands still.
 pub(crate) fn open(fragment: &str) -> PageState {
     let mut link = link::parse(fragment).0;
     let entry = crate::explainers::find(&link.slug).unwrap();
@@ -19,12 +22,14 @@ pub(crate) fn open(fragment: &str) -> PageState {
     };
     let mut complaints = Vec::new();
     let question = take_question(entry, &mut link, &mut complaints, &environment);
+    // This `compute` never waits, so the future is ready at its first poll.
     let compute = async |opening: Box<dyn Opening>| Some(opening.finish());
     let mut opening = Box::pin(open_link(entry, None, &link, complaints, &environment, compute));
     let Poll::Ready(opened) = opening.as_mut().poll(&mut Context::from_waker(Waker::noop())) else {
         panic!()
     };
     let mut state = PageState::new(OpenedLink { question, ..opened.unwrap() }, environment.clone());
+    // Discard the changes of the opening.
     state.command(|_| ());
     state
 }
@@ -58,15 +63,21 @@ fn a_seek_changes_the_moment_and_a_setting_also_the_input() {
     );
     let ((), changes) = state.command(|state| choose(state, "servers", 4));
     assert!(changes.has(Changed::Input) && changes.has(Changed::Link));
-    assert!(state.command(|_| ()).1.is_empty());
+    let ((), changes) = state.command(|_| ());
+    assert!(changes.is_empty());
 }
 
 #[test]
 fn most_frames_notify_nobody() {
     let mut state = open("#/kafka");
-    let frames =
-        (1..=60).map(|frame| state.command(|state| state.advance(f64::from(frame) * 16.0, None)).1);
-    assert!((1..=12).contains(&frames.filter(|changes| !changes.is_empty()).count()));
+    let mut notifying_frames = 0;
+    for frame in 1..=60 {
+        let (_, changes) = state.command(|state| state.advance(f64::from(frame) * 16.0, None));
+        if !changes.is_empty() {
+            notifying_frames += 1;
+        }
+    }
+    assert!((1..=12).contains(&notifying_frames));
 }
 
 #[test]
@@ -93,6 +104,7 @@ fn undo_and_redo_cover_actions_and_whole_drags() {
     let mut state = open("#/hash-ring?servers=5");
     state.act("crash(1)");
     (6..=9).for_each(|servers| choose(&mut state, "servers", servers));
+    // The number of servers and of actions after each step.
     let mut after = |direction| {
         state.revert(direction);
         (setting(&state, Side::First, "servers"), actions(&state).len())
@@ -127,7 +139,8 @@ fn the_caption_follows_each_typed_line() {
     let mut state = open("#/capacity");
     let captions = ["rate = 50 GB/day", "rate = 50 GB/day\nstored = rate * 30 days"].map(|text| {
         state.type_text(text);
-        assert!(state.command(PageState::follow_text).1.has(Changed::Results));
+        let (_, changes) = state.command(PageState::follow_text);
+        assert!(changes.has(Changed::Results));
         state.captions()
     });
     assert_ne!(captions[0], captions[1]);
@@ -176,6 +189,7 @@ fn edits_in_a_lesson_leave_the_users_history_alone() {
 fn a_heavy_change_is_computed_in_slices_and_plays_afterwards() {
     thread_local!(static CLOCK_MS: Cell<f64> = const { Cell::new(0.0) });
     let mut state = open("#/kafka?consumers=2");
+    // Each look at the clock uses up a whole slice.
     state.environment.now_ms = || CLOCK_MS.replace(CLOCK_MS.get() + SLICE_MS);
     state.act("join");
     assert!(state.runs.is_busy() && !state.playback.is_playing());
@@ -190,10 +204,8 @@ fn a_lesson_has_its_own_run_and_gives_back_the_users() {
     let mut state = open("#/hash-ring?servers=7&do=1s:add");
     let own = state.link();
     let place = Place::start_of(state.lesson_here().unwrap());
-    assert_eq!(
-        state.command(|state| state.enter(place)).1.left.unwrap().fragment,
-        link::write(&own)
-    );
+    let ((), changes) = state.command(|state| state.enter(place));
+    assert_eq!(changes.left.unwrap().fragment, link::write(&own));
     state.answer(Answer::default());
     state.attempt_setting("servers", "9");
     assert_eq!(setting(&state, Side::First, "servers"), 9);
@@ -260,7 +272,7 @@ fn a_calculators_new_example_has_none_of_the_old_ones_edits() {
     for (fragment, example) in [("#/latency", "request"), ("#/capacity", "preset")] {
         let mut state = open(fragment);
         state.act(&state.run().action_buttons()[0].act);
-        let other = i64::from(setting(&state, Side::First, example) == 0);
+        let other = if setting(&state, Side::First, example) == 0 { 1 } else { 0 };
         choose(&mut state, example, other);
         assert_eq!(actions(&state).len(), 0, "{fragment}");
         state.revert(Back);

@@ -15,6 +15,7 @@ impl PageState {
     /// The simulated microseconds that pass in one real millisecond at the current speed.
     pub fn rate(&self) -> f64 {
         let factor = self.playback.hurry.as_ref().map_or(1, |hurry| hurry.factor);
+        // The divisor is 100 per cent times 1,000 milliseconds.
         self.pace() as f64 * (factor * self.playback.percent()) as f64 / 100_000.0
     }
 
@@ -44,6 +45,7 @@ impl PageState {
             return;
         }
         self.stop_waiting();
+
         let end = self.runs.end();
         let is_playable = self.run().is_playable();
         match stop_at.map(|stop| stop.min(end)) {
@@ -158,12 +160,12 @@ impl PageState {
     pub fn advance(&mut self, now_ms: f64, shown: Option<Micros>) -> Tick {
         let passed_ms = (now_ms - self.playback.last_frame_ms).min(LONGEST_FRAME_MS);
         let stop = self.playback.stop(self.runs.end());
-        let to = shown.unwrap_or(self.runs.now() + (passed_ms * self.rate()) as Micros).min(stop);
-        let to = self
-            .playback
-            .hurry
-            .as_ref()
-            .map_or(to, |hurry| to.min(hurry.until).max(self.runs.now()));
+        let by_clock = self.runs.now() + (passed_ms * self.rate()) as Micros;
+        let mut to = shown.unwrap_or(by_clock).min(stop);
+        if let Some(hurry) = &self.playback.hurry {
+            // A fast frame must not jump past the end of the hurry.
+            to = to.min(hurry.until).max(self.runs.now());
+        }
         let has_moved = self.runs.iter().any(|run| run.still_until() <= to);
         self.runs.iter_mut().for_each(|run| run.seek(to));
         let tick = self.playback.count_frame(

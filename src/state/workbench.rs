@@ -1,4 +1,5 @@
-//! The commands of a topic's form.
+//! Carries out the commands of a topic's form: the fields and buttons with which some topics let
+//! the user edit their data, for example a system's design.
 
 use super::PageState;
 use super::edits::Edit;
@@ -15,7 +16,7 @@ impl PageState {
         let outcome = self.edit(Edit::Data, None, |state| {
             state.change_at_rest(|run| run.begin_command(&command))
         });
-        // Options can take the focus only once their thing exists.
+        // The options of a new item can take the focus only once the item exists.
         if outcome.as_ref().is_ok_and(|effect| effect.reveal == Reveal::Options) {
             self.finish_work();
         }

@@ -1,3 +1,6 @@
+//! Exports a small lecture, and reads the PowerPoint file and the printed pages back. Its five
+//! pages are a title, a text with a table, a question before and after its answer, and a picture.
+
 use super::page::{Area, HEIGHT, Mark, WIDTH};
 use super::pptx::Image;
 use super::*;
@@ -80,15 +83,18 @@ fn unzipped(text: &str) -> BTreeMap<String, String> {
 }
 
 fn words_in(node: Node) -> String {
-    node.descendants().filter(|it| it.has_tag_name("t")).filter_map(|it| it.text()).collect()
+    node.descendants()
+        .filter(|node| node.has_tag_name("t"))
+        .filter_map(|node| node.text())
+        .collect()
 }
 
 fn placeholder_text(xml: &str, kind: &str) -> Option<String> {
     let document = Document::parse(xml).unwrap();
     let placeholder = document
         .descendants()
-        .find(|it| it.has_tag_name("ph") && it.attribute("type") == Some(kind))?;
-    placeholder.ancestors().find(|it| it.has_tag_name("sp")).map(words_in)
+        .find(|node| node.has_tag_name("ph") && node.attribute("type") == Some(kind))?;
+    placeholder.ancestors().find(|node| node.has_tag_name("sp")).map(words_in)
 }
 
 fn links_of<Content>(page: &Page<Content>) -> Vec<String> {
@@ -116,19 +122,22 @@ fn titles_are_placeholders_and_notes_are_notes() {
 fn every_part_has_a_type_and_every_reference_a_target() {
     let files = unzipped(LECTURE);
     let types = Document::parse(&files["[Content_Types].xml"]).unwrap();
-    let typed: BTreeSet<_> =
-        types.descendants().filter_map(|it| it.attribute("PartName")?.strip_prefix('/')).collect();
+    let typed: BTreeSet<_> = types
+        .descendants()
+        .filter_map(|node| node.attribute("PartName")?.strip_prefix('/'))
+        .collect();
     let parts = files
         .keys()
         .map(String::as_str)
         .filter(|path| !path.ends_with(".rels") && !path.starts_with('['));
     assert_eq!(typed, parts.into_iter().collect::<BTreeSet<_>>());
+    // Follow the relationships of each part: all parts must be reached, and all ids must exist.
     let mut reached = BTreeSet::new();
     for (path, xml) in files.iter().filter(|(path, _)| path.ends_with(".rels")) {
         let (folder, name) = path.split_once("_rels/").unwrap();
         let list = Document::parse(xml).unwrap();
-        let internal = list.descendants().filter(|it| !it.has_attribute("TargetMode"));
-        for target in internal.filter_map(|it| it.attribute("Target")) {
+        let internal = list.descendants().filter(|node| !node.has_attribute("TargetMode"));
+        for target in internal.filter_map(|node| node.attribute("Target")) {
             reached.insert(
                 target
                     .strip_prefix("../")
@@ -140,7 +149,7 @@ fn every_part_has_a_type_and_every_reference_a_target() {
             .map_or("", String::as_str);
         for id in source.split('"').filter(|value| value.starts_with("rId")) {
             assert!(
-                list.descendants().any(|it| it.attribute("Id") == Some(id)),
+                list.descendants().any(|node| node.attribute("Id") == Some(id)),
                 "{path} lacks {id}"
             );
         }
@@ -173,25 +182,24 @@ fn a_teachers_text_stays_text() {
     );
 }
 
+fn options_on(page: &Page<Visual>) -> (Vec<Mark>, Vec<Area>) {
+    let as_option = |text: &TextBox| match text.role {
+        Role::Option(mark) => Some((mark, text.area)),
+        _ => None,
+    };
+    page.texts.iter().filter_map(as_option).unzip()
+}
+
 #[test]
 fn a_questions_first_page_gives_nothing_away() {
     let lesson = lecture(LECTURE);
     let pages = pages_of(&lesson, None);
-    let marks =
-        |page: &Page<Visual>| {
-            page.texts
-                .iter()
-                .filter_map(|it| {
-                    if let Role::Option(mark) = it.role { Some((mark, it.area)) } else { None }
-                })
-                .collect::<Vec<_>>()
-        };
-    let [asked, revealed] = [marks(&pages[2]), marks(&pages[3])];
-    assert_eq!(
-        [asked[0].0, asked[1].0, revealed[0].0, revealed[1].0],
-        [Mark::Open, Mark::Open, Mark::Wrong, Mark::Right]
-    );
-    assert_eq!([asked[0].1, asked[1].1], [revealed[0].1, revealed[1].1]);
+    let (open_marks, open_areas) = options_on(&pages[2]);
+    let (revealed_marks, revealed_areas) = options_on(&pages[3]);
+    assert_eq!(open_marks, [Mark::Open, Mark::Open]);
+    assert_eq!(revealed_marks, [Mark::Wrong, Mark::Right]);
+    assert_eq!(open_areas, revealed_areas);
+
     let [before, after] = [2, 3].map(|index| pages[index].picture.as_ref().unwrap());
     assert_eq!(
         before.content.still.live,
@@ -228,6 +236,7 @@ fn a_link_opens_the_slide_without_its_notes() {
         ("A key has its partition", "kafka", "")
     );
 
+    // A text that compresses badly makes the link too long, so it leads to the simulation instead.
     let long: String = (0..2_000_u64).map(|number| format!("{} ", number.pow(3) % 9_973)).collect();
     let pages = pages_of(&lecture(&LECTURE.replace("Four servers.", &long)), Some(SITE));
     let run = links_of(&pages[4]).remove(0);
@@ -238,11 +247,15 @@ fn a_link_opens_the_slide_without_its_notes() {
     );
 }
 
+/// Everything is on the page, nothing overlaps, and each text fits its box.
 fn assert_tidy(page: &Page<Visual>) {
     let name = &page.texts[0].paragraphs[0].spans[0].text;
     let mut areas: Vec<_> = page.texts.iter().map(|text| text.area).collect();
     areas.extend(
-        page.tables.iter().map(|table| table.area).chain(page.picture.iter().map(|it| it.area)),
+        page.tables
+            .iter()
+            .map(|table| table.area)
+            .chain(page.picture.iter().map(|picture| picture.area)),
     );
     let overlap = |a: &Area, b: &Area| {
         a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.bottom() && b.y < a.bottom()
@@ -283,8 +296,11 @@ fn a_built_in_lesson_has_large_text_and_links_to_its_steps() {
     assert_eq!(pages.len(), slides::deck(lesson).len() + questions);
     for page in &pages {
         assert_tidy(page);
-        assert!(page.texts.iter().all(|text| text.size >= 22.0 || matches!(text.role, Role::LiveLink | Role::Number)));
-        for link in page.picture.iter().map(|_| links_of(page).remove(0)) {
+        for text in &page.texts {
+            assert!(text.size >= 22.0 || matches!(text.role, Role::LiveLink | Role::Number));
+        }
+        if page.picture.is_some() {
+            let link = links_of(page).remove(0);
             assert!(
                 link.starts_with(&format!("{SITE}?present#/quorum?v=1&lesson={}.", lesson.slug)),
                 "{link}"
@@ -296,7 +312,8 @@ fn a_built_in_lesson_has_large_text_and_links_to_its_steps() {
 #[test]
 fn line_breaks_nested_bullets_and_a_subtitle_stay() {
     use text::Kind::{Bullet, NextLine, Prose};
-    let text = "# A\n\n- Format: 2\n\n## A\n\n- Run: none\n- Layout: title\n\nRoom 101\n\n## B\n\n- Run: none\n\n\
+    let text = "# A\n\n- Format: 2\n\n## A\n\n- Run: none\n- Layout: title\n\nRoom 101\n\n\
+                ## B\n\n- Run: none\n\n\
                 One\nTwo\n- Run\\: it\n  - Twice";
     let pages = pages_of(&lecture(text), None);
     let body = |page: &Page<Visual>| {

@@ -100,7 +100,7 @@ pub enum Kind {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Paragraph {
     pub kind: Kind,
-    /// How many times the text is indented by `LIST_INDENT`. An item's bullet or number stands in
+    /// How many times the text is indented by `LIST_INDENT`. An item's bullet or number is in
     /// the last of them.
     pub indents: usize,
     pub spans: Vec<Span>,
@@ -197,6 +197,7 @@ impl Paragraph {
                     lines += 1;
                     used = 0.0;
                 }
+                // A word that is longer than a line is broken.
                 let broken_lines = (span.width(word.trim_end(), size, face) / room) as usize;
                 lines += broken_lines;
                 used += span.width(word, size, face) - broken_lines as f32 * room;

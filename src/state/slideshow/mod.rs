@@ -1,5 +1,9 @@
-//! Where a presentation stands, and where the two keys of a remote lead. Only Present uses it, so
-//! it is no part of `PageState`, which every figure downloads.
+//! The current slide of a presentation, and what a remote's Forward and Back keys do.
+//!
+//! A slide has up to three *beats*: its start, its played step, and its solved task. A *what if* is
+//! a teacher's own change to a slide's run; either key first restores the slide.
+//!
+//! Only Present uses this, so it is no part of `PageState`, which every figure downloads.
 
 use super::{Leaf, PageState, Place, SPEEDS};
 use crate::slides::{self, Part, Timing};
@@ -59,15 +63,19 @@ impl Position {
 
     /// `None` for an opening and a summary.
     pub fn step(self) -> Option<&'static Step> {
-        self.place.get().filter(|_| matches!(self.part, Part::Step(_)))
+        match self.part {
+            Part::Step(_) => self.place.get(),
+            Part::Opening | Part::Recap(_) => None,
+        }
     }
 
     fn beats(self) -> Vec<Beat> {
         let mut beats = vec![Beat::Start];
-        if self.step().is_some_and(|step| step.ask.is_some() || step.end() > start_of(step)) {
+        let Some(step) = self.step() else { return beats };
+        if step.ask.is_some() || step.end() > start_of(step) {
             beats.push(Beat::Played);
         }
-        if self.step().is_some_and(|step| step.task.is_some()) {
+        if step.task.is_some() {
             beats.push(Beat::Solved);
         }
         beats
@@ -114,12 +122,15 @@ impl Position {
         let index = lessons.iter().position(|lesson| self.place.is_in(lesson))?;
         let lesson = *lessons.get(index.checked_add_signed(distance)?)?;
         let deck = Position::start_of(lesson, Part::Opening).deck(state);
-        Some(Position::start_of(lesson, *if distance > 0 { deck.first() } else { deck.last() }?))
+        let part = if distance > 0 { deck.first()? } else { deck.last()? };
+        Some(Position::start_of(lesson, *part))
     }
 }
 
+/// The element that comes `distance` places after `item`, or before it.
 fn beside<T: Copy + PartialEq>(all: &[T], item: &T, distance: isize) -> Option<T> {
-    all.get(all.iter().position(|it| it == item)?.checked_add_signed(distance)?).copied()
+    let index = all.iter().position(|other| other == item)?;
+    all.get(index.checked_add_signed(distance)?).copied()
 }
 
 fn start_of(step: &Step) -> Micros {
@@ -165,10 +176,14 @@ impl Slideshow {
 
     /// What `forward` would do now.
     pub fn forward_label(&self, state: &PageState) -> &'static str {
+        if self.is_what_if(state) {
+            return "Restore the slide";
+        }
+        if self.is_under_way(state) {
+            return "Skip to the end";
+        }
         let has_question = self.position.step().is_some_and(|step| step.ask.is_some());
         match self.position.beat_beside(1).map(|next| next.beat) {
-            _ if self.is_what_if(state) => "Restore the slide",
-            _ if self.is_under_way(state) => "Skip to the end",
             Some(Beat::Solved) => "Show the solution",
             Some(_) if has_question => "Reveal",
             Some(_) => "Play the step",
@@ -256,10 +271,10 @@ impl Slideshow {
             Part::Step(_) => Leaf::Step,
             Part::Recap(_) => Leaf::Recap,
         });
-        self.own_attempt = position
-            .step()
-            .filter(|_| position.beat == Beat::Solved)
-            .and_then(|it| it.solution(state.entry));
+        self.own_attempt = match position.step() {
+            Some(step) if position.beat == Beat::Solved => step.solution(state.entry),
+            _ => None,
+        };
         if let Some(solution) = &self.own_attempt {
             state.lesson.attempt = Some(solution.clone());
             state.open_run(&solution.link);
@@ -269,7 +284,9 @@ impl Slideshow {
 
     /// Plays again what the slide has played. It gives no answer away that is still to come.
     pub fn replay(&mut self, state: &mut PageState) {
-        if let Some(step) = self.position.step().filter(|_| self.has_begun(state)) {
+        if let Some(step) = self.position.step()
+            && self.has_begun(state)
+        {
             state.pause_at(start_of(step));
             play(state);
         }
@@ -300,7 +317,9 @@ fn timing(state: &PageState) -> Option<Timing> {
 
 fn play(state: &mut PageState) {
     state.finish_work();
-    if let Some(timing) = timing(state).filter(|_| !state.is_at_end_of_step()) {
+    if let Some(timing) = timing(state)
+        && !state.is_at_end_of_step()
+    {
         state.seek(state.runs.now().max(timing.start));
         state.finish_work();
         state.play_until(Some(timing.end));
@@ -311,8 +330,12 @@ fn play(state: &mut PageState) {
 /// The speed of the slide's `Timing` at this moment, times the one that the teacher has chosen, in
 /// per cent. `None` unless the slide plays.
 pub fn slide_speed(state: &PageState) -> Option<u64> {
-    let timing = timing(state).filter(|_| state.playback.is_playing)?;
-    Some((timing.percent_at(state.runs.now()) * SPEEDS[state.playback.speed()] / 100).max(1))
+    if !state.playback.is_playing {
+        return None;
+    }
+    let slide_percent = timing(state)?.percent_at(state.runs.now());
+    let chosen_percent = SPEEDS[state.playback.speed()];
+    Some((slide_percent * chosen_percent / 100).max(1))
 }
 
 pub fn set_slide_speed(state: &mut PageState) {

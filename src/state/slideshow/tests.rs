@@ -1,3 +1,5 @@
+//! Presses the keys of a remote through real lessons.
+
 use super::*;
 use crate::state::tests::{open, play_for};
 
@@ -10,9 +12,19 @@ fn present(fragment: &str) -> (Slideshow, PageState) {
 }
 
 /// All that the room sees.
-fn seen(slideshow: &Slideshow, state: &PageState) -> (&'static str, Part, Beat, String, bool) {
+#[derive(Debug, PartialEq)]
+struct Seen {
+    lesson: &'static str,
+    part: Part,
+    beat: Beat,
+    link: String,
+    is_playing: bool,
+}
+
+fn seen(slideshow: &Slideshow, state: &PageState) -> Seen {
     let Position { place, part, beat } = slideshow.position;
-    (place.lesson.slug, part, beat, link::write(&state.run().link()), state.playback.is_playing())
+    let link = link::write(&state.run().link());
+    Seen { lesson: place.lesson.slug, part, beat, link, is_playing: state.playback.is_playing() }
 }
 
 #[test]
@@ -26,10 +38,8 @@ fn back_undoes_exactly_one_forward() {
             slideshow.forward(&mut state);
             assert_ne!(way.last(), Some(&seen(&slideshow, &state)));
         }
-        assert!(
-            way.iter().any(|it| it.2 == Beat::Solved)
-                && way.iter().any(|it| it.1 == Part::Recap(0))
-        );
+        assert!(way.iter().any(|seen| seen.beat == Beat::Solved));
+        assert!(way.iter().any(|seen| seen.part == Part::Recap(0)));
         while let Some(before) = way.pop() {
             slideshow.back(&mut state);
             assert_eq!(seen(&slideshow, &state), before);
@@ -41,7 +51,8 @@ fn back_undoes_exactly_one_forward() {
 fn a_cache_hit_takes_four_seconds_and_twice_that_when_slowed() {
     let (mut slideshow, mut state) = present("#/cache?lesson=shelf.2");
     slideshow.forward(&mut state);
-    let has_answer = |state: &PageState| state.run().readouts().iter().any(|it| it.key == "took");
+    let has_answer =
+        |state: &PageState| state.run().readouts().iter().any(|readout| readout.key == "took");
     play_for(&mut state, 3_900.0);
     assert!(!has_answer(&state));
     play_for(&mut state, 300.0);
@@ -91,12 +102,8 @@ fn a_number_opens_its_slide_and_a_wrong_one_changes_nothing() {
     }
     let before = seen(&slideshow, &state);
     for wrong in [0, deck.len() + 1] {
-        assert!(
-            slideshow
-                .jump_to_number(&mut state, wrong)
-                .unwrap_err()
-                .ends_with(&deck.len().to_string())
-        );
+        let message = slideshow.jump_to_number(&mut state, wrong).unwrap_err();
+        assert!(message.ends_with(&deck.len().to_string()));
         assert_eq!(seen(&slideshow, &state), before);
     }
 }
@@ -109,7 +116,7 @@ fn a_what_if_can_promote_a_follower_and_cut_off_a_leader() {
     ] {
         let mut state = open(fragment);
         state.finish_work();
-        let offers = crate::state::action_buttons::offers(state.run());
+        let offers = crate::state::action_buttons::current_buttons(state.run());
         let offer = offers
             .iter()
             .take(MOST_WHAT_IF_ACTIONS)

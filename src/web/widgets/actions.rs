@@ -3,7 +3,7 @@
 
 use super::follow::FollowList;
 use super::typing::TextFields;
-use crate::state::action_buttons::{Offer, in_same_places, offers};
+use crate::state::action_buttons::{ButtonSlot, current_buttons, in_same_places};
 use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::rows::bind_rows;
 use crate::web::dom::signal::State;
@@ -36,7 +36,7 @@ const HOLD_MS: u32 = 2_000;
 /// The run's offers, which do not slide away under the pointer.
 #[derive(Clone, Copy)]
 pub struct HeldOffers {
-    pub offers: Memo<Vec<Offer>>,
+    pub offers: Memo<Vec<ButtonSlot>>,
     page: PageContext,
     /// What was followed when the hold began, for as long as it lasts.
     held_for: State<Option<Option<Subject>>>,
@@ -47,8 +47,8 @@ impl HeldOffers {
     pub fn new() -> HeldOffers {
         let page = use_page();
         let held_for = State::new(None);
-        let offers = Memo::new(move |shown: Option<&Vec<Offer>>| {
-            let current = page.with(|state| offers(state.run()));
+        let offers = Memo::new(move |shown: Option<&Vec<ButtonSlot>>| {
+            let current = page.with(|state| current_buttons(state.run()));
             let is_held = held_for.get() == Some(page.followed());
             in_same_places(shown.filter(|_| is_held).map_or(&[], Vec::as_slice), current)
         });
@@ -66,7 +66,7 @@ impl HeldOffers {
 }
 
 #[component]
-pub fn OfferButtons(held: HeldOffers, offers: Memo<Vec<Offer>>) -> impl IntoView {
+pub fn OfferButtons(held: HeldOffers, offers: Memo<Vec<ButtonSlot>>) -> impl IntoView {
     let buttons = NodeRef::<html::Div>::new();
     let last_pressed = State::new(String::new());
     // A button that is rebuilt between press and release would lose the click.
@@ -112,7 +112,7 @@ fn Offers() -> impl IntoView {
 /// Whether the closed bar has rows that it has no room for.
 fn watch_overflow(
     rows: NodeRef<html::Div>,
-    offers: Memo<Vec<Offer>>,
+    offers: Memo<Vec<ButtonSlot>>,
     is_open: State<bool>,
 ) -> State<bool> {
     let page = use_page();
@@ -137,9 +137,9 @@ fn watch_overflow(
 }
 
 #[component]
-fn OfferButton(offer: Offer, last_pressed: State<String>) -> impl IntoView {
+fn OfferButton(offer: ButtonSlot, last_pressed: State<String>) -> impl IntoView {
     let page = use_page();
-    let Offer { button: offer, is_possible } = offer;
+    let ButtonSlot { button: offer, is_possible } = offer;
     let label = offer.label.clone();
     let title = offer.key.map_or(label.clone(), |key| format!("{label} ({key})"));
     let act = move |event: ev::MouseEvent| {

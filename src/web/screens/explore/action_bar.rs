@@ -2,7 +2,7 @@
 //! “More”.
 
 use super::ways_back::{HistoryButton, StopFollowing, listen_for_undo};
-use crate::state::action_buttons::{asked_actions, split_offers};
+use crate::state::action_buttons::{asked_actions, split_buttons};
 use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
@@ -27,8 +27,8 @@ pub fn ActionBar() -> impl IntoView {
     let held = HeldOffers::new();
     // Two questions may both have no action besides their stories.
     let asked = page.memo(|state| (state.question(), asked_actions(state)));
-    let main = page.memo(move |state| split_offers(state, held.offers.get()).0);
-    let other = page.memo(move |state| split_offers(state, held.offers.get()).1);
+    let main = page.memo(move |state| split_buttons(state, held.offers.get()).0);
+    let other = page.memo(move |state| split_buttons(state, held.offers.get()).1);
     let is_open = State::new(false);
     let is_still = page.memo(|state| !state.run().is_playable());
     let text_actions = page.with_untracked(|state| state.run().text_actions());
