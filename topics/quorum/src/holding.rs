@@ -1,4 +1,8 @@
-//! Messages that are slow on purpose: those that the reader holds up, and those of the worst case.
+//! Messages that are slow on purpose, to provoke stale reads. There are two kinds:
+//!
+//! - The user can *hold up* the writes on their way to one node, which then arrive late.
+//! - With the delays “Worst case”, a write reaches only as many replicas quickly as its level
+//!   needs, and the other replicas are the first to answer a read.
 
 use crate::protocol::{Due, Protocol};
 use crate::settings::MessageDelays;
@@ -9,16 +13,17 @@ use sim::{MS, Micros};
 
 /// How long a write is held up.
 pub const HOLD: Micros = 200 * MS;
-/// In the worst case: the delay of the quickest message, and how much later each further replica
-/// follows.
-const QUICK: Micros = 6 * MS;
-const STAGGER: Micros = 3 * MS;
-/// In the worst case: the delay of a write that its level can do without. It ends within the
-/// default timeout.
-const SLOW: Micros = 75 * MS;
 
-/// In the worst case: the delay of a write to the last of these replicas, if its level can do
-/// without it.
+/// In the worst case: the delay of the quickest message.
+const QUICK: Micros = 6 * MS;
+/// In the worst case: the delay of a write to a replica whose acknowledgement is not needed. It
+/// ends within the default timeout.
+const SLOW: Micros = 75 * MS;
+/// In the worst case: how much longer the message of each further replica takes.
+const STAGGER: Micros = 3 * MS;
+
+/// In the worst case: the delay of a write to the last of this many replicas, if its
+/// acknowledgement is not needed.
 pub fn slowest_write(replicas: usize) -> Micros {
     SLOW + replicas.saturating_sub(1) as Micros * STAGGER
 }
@@ -32,85 +37,96 @@ pub struct Hold {
 }
 
 impl Protocol {
-    /// The writes on their way to a node that have not been held up: each one's operation, and its
-    /// index in that.
-    pub(crate) fn holdable(&self, node: NodeId) -> Vec<(OpId, u16)> {
-        let write = |(_, due): (Micros, &Due)| {
-            let Due::Arrive(id, index) = *due else { return None };
-            let message = self.op(id)?.messages.get(usize::from(index))?;
-            (message.to == Place::Node(node) && self.can_hold(message)).then_some((id, index))
-        };
-        self.queue.iter().filter_map(write).collect()
+    /// The writes on their way to a node that have not been held up yet. Each is given as its
+    /// operation, and its index in `Op::messages`.
+    pub(crate) fn holdable_writes(&self, node: NodeId) -> Vec<(OpId, u16)> {
+        let mut writes = Vec::new();
+        for (_, due) in self.queue.iter() {
+            if let Due::Arrive(id, index) = *due
+                && let Some(message) =
+                    self.op(id).and_then(|op| op.messages.get(usize::from(index)))
+                && message.to == Endpoint::Node(node)
+                && self.can_hold(message)
+            {
+                writes.push((id, index));
+            }
+        }
+        writes
     }
 
     pub(crate) fn can_hold(&self, message: &Message) -> bool {
         message.is_write() && message.lost.is_none() && self.held_since(message).is_none()
     }
 
-    pub(crate) fn hold(&mut self, at: Micros, node: NodeId) -> Result<(), String> {
-        let writes = self.holdable(node);
+    /// Delays all writes that are on their way to a node by `HOLD`.
+    pub(crate) fn hold_writes(&mut self, at: Micros, node: NodeId) -> Result<(), String> {
+        let writes = self.holdable_writes(node);
         let name = self.naming.node(node);
         if writes.is_empty() {
+            let value = self.naming.value_noun();
             return Err(format!(
-                "no write that could be held up is on its way to {name}; write a new {} first",
-                self.naming.value_noun()
+                "no write that could be held up is on its way to {name}; write a new {value} first"
             ));
         }
-        self.queue.retain(
-            |_, due| !matches!(due, Due::Arrive(id, index) if writes.contains(&(*id, *index))),
-        );
-        for (op, index) in writes {
-            let Some(message) =
-                self.live_op_mut(op).and_then(|op| op.messages.get_mut(usize::from(index)))
-            else {
+
+        // Cancel their arrivals, and schedule later ones.
+        self.queue.retain(|_, due| match *due {
+            Due::Arrive(id, index) => !writes.contains(&(id, index)),
+            _ => true,
+        });
+        for (id, index) in writes {
+            let op = self.live_op_mut(id);
+            let Some(message) = op.and_then(|op| op.messages.get_mut(usize::from(index))) else {
                 impossible!("a message on its way is kept");
                 continue;
             };
             message.arrives += HOLD;
             let arrives = message.arrives;
-            self.queue.schedule(arrives, Due::Arrive(op, index));
-            self.holds.push(Hold { op, to: node, since: at });
+            self.queue.schedule(arrives, Due::Arrive(id, index));
+            self.holds.push(Hold { op: id, to: node, since: at });
         }
+
+        let hold_ms = HOLD / MS;
+        let head = format!("The write to {name} is held up.");
         let text = format!(
-            "It will arrive {} ms late. Until then, {name} answers reads without it.",
-            HOLD / MS
+            "It will arrive {hold_ms} ms late. Until then, {name} answers reads without it."
         );
-        self.log_event(
-            at,
-            format!("The write to {name} is held up."),
-            text,
-            Tone::Warn,
-            Some(subjects::node(node)),
-        );
+        self.log_event(at, head, text, Tone::Warn, Some(subjects::node(node)));
         Ok(())
     }
 
+    /// When a message was held up; `None` if it never was.
     fn held_since(&self, message: &Message) -> Option<Micros> {
-        let is_its =
-            |hold: &&Hold| message.op == Some(hold.op) && message.to == Place::Node(hold.to);
-        self.holds.iter().find(is_its).filter(|_| message.is_write()).map(|hold| hold.since)
+        if !message.is_write() {
+            return None;
+        }
+        let concerns_message =
+            |hold: &&Hold| message.op == Some(hold.op) && message.to == Endpoint::Node(hold.to);
+        self.holds.iter().find(concerns_message).map(|hold| hold.since)
     }
 
     pub(crate) fn is_held(&self, message: &Message, at: Micros) -> bool {
         self.held_since(message).is_some_and(|since| at < since + HOLD)
     }
 
-    /// The share of its way that a message has come. It stands still while it is held up, and where
-    /// it is lost.
+    /// How far a message has travelled, from 0 to 1, for the picture. It does not move while it is
+    /// held up, or after it is lost.
     pub(crate) fn progress(&self, message: &Message, at: Micros) -> f32 {
-        let moving_time = |until: Micros| {
-            let held =
-                self.held_since(message).map_or(0, |since| until.saturating_sub(since).min(HOLD));
-            until.saturating_sub(message.sent + held)
+        let held_since = self.held_since(message);
+        let time_in_motion = |until: Micros| {
+            let time_held = held_since.map_or(0, |since| until.saturating_sub(since).min(HOLD));
+            until.saturating_sub(message.sent + time_held)
         };
-        moving_time(at.min(message.lost.unwrap_or(message.arrives))) as f32
-            / moving_time(message.arrives).max(1) as f32
+
+        let so_far = time_in_motion(at.min(message.ends_at()));
+        let in_total = time_in_motion(message.arrives).max(1);
+        so_far as f32 / in_total as f32
     }
 
-    /// The delays that keep a write's replicas and a read's as far apart as they can be: writes
+    /// The delays that make a write's quorum and a read's overlap as little as they can: writes
     /// reach the replicas from the first on, and reads are answered from the last on. `None` if the
     /// run has other delays.
-    pub(crate) fn worst_delay(
+    pub(crate) fn worst_case_delay(
         &self,
         kind: MessageKind,
         key: KeyId,
@@ -120,17 +136,22 @@ impl Protocol {
         if self.setup.settings.delays != MessageDelays::WorstCase {
             return None;
         }
-        let replicas = self.replicas(key).iter();
-        Some(match kind {
+
+        let replicas = self.replicas(key);
+        let delay = match kind {
             MessageKind::Write => {
-                let rank = replicas.take_while(|node| **node != to).count() as Micros;
-                let quick = self.just_enough(OpKind::Write, key, from, self.replicas(key));
-                rank * STAGGER + if has(quick, to) { QUICK } else { SLOW }
+                let quorum = self.first_quorum_among(OpKind::Write, key, from, replicas);
+                let base = if has(quorum, to) { QUICK } else { SLOW };
+                let earlier_replicas = replicas.iter().take_while(|node| **node != to).count();
+                base + earlier_replicas as Micros * STAGGER
             }
             MessageKind::Response | MessageKind::Digest => {
-                QUICK + replicas.rev().take_while(|node| **node != from).count() as Micros * STAGGER
+                let later_replicas =
+                    replicas.iter().rev().take_while(|node| **node != from).count();
+                QUICK + later_replicas as Micros * STAGGER
             }
             _ => QUICK,
-        })
+        };
+        Some(delay)
     }
 }

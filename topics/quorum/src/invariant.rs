@@ -1,4 +1,5 @@
-//! The consistency guarantees that a run is checked for.
+//! The consistency guarantees that a run is checked for. Each has its key in links, what is true
+//! while it holds, and what has happened if it fails. `observer::checker` does the checking.
 
 use histories::session::Guarantee;
 
@@ -22,7 +23,8 @@ explainer::checks! {
         ),
         ConsistentPrefix = (
             "consistent-prefix",
-            "A client that sees a write also sees what was acknowledged before it (consistent prefix)",
+            "A client that sees a write also sees what was acknowledged before it (consistent \
+             prefix)",
             "A client saw a write but missed an earlier one, which breaks “consistent prefix”",
         ),
         BoundedStaleness = (
@@ -54,6 +56,7 @@ explainer::checks! {
 }
 
 impl Invariant {
+    /// Whether the check applies only to runs with the setting `deletes`.
     pub fn needs_deletes(self) -> bool {
         matches!(self, Invariant::StaysDeleted | Invariant::RepairInTime)
     }

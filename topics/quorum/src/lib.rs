@@ -1,10 +1,15 @@
-//! Quorum reads and writes in a replicated key–value store, message by message.
+//! Quorum reads and writes in a replicated key–value store, simulated message by message.
+//!
+//! N replicas store each key. A write waits for W of them and a read for R, and the picture shows
+//! where these two quorums overlap. This file registers the topic with the page, and lists its
+//! sources and simplifications. `README.md` has a map of the code.
 
 mod actions;
 mod agenda;
 mod calendar;
 mod client;
 mod coordinator;
+mod failure_detector;
 mod faults;
 mod holding;
 mod import;
@@ -17,12 +22,14 @@ mod observer;
 mod picture;
 mod promise;
 mod protocol;
+mod quorums;
 mod readouts;
 mod replica;
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]
 pub mod script;
 mod settings;
+mod setup;
 mod study;
 mod subjects;
 #[cfg(test)]
@@ -39,6 +46,8 @@ use explainer::*;
 
 explainer::register!(World, listing::LISTING, faults: Some(faults::plan));
 
+// `World` also implements a trait in each of `world`, `actions`, `picture`, `readouts` and
+// `subjects`.
 impl Explainer for World {
     const META: Meta = Meta {
         slug: "quorum",
@@ -48,6 +57,8 @@ impl Explainer for World {
         claim: "If R + W > N, every read reaches a replica that has the latest acknowledged \
                 write. Linearizability takes more than that.",
         pace: 10 * sim::MS,
+        // The run that plays when the topic opens: Ann writes four times, and Ben reads just after
+        // each of the last three.
         first: "nodes=7&n=5&w=3&r=3&delay=worst&timeout=200&do=0:write(1,x);100ms:write(1,x);\
                 135ms:read(2,x);200ms:write(1,x);235ms:read(2,x);300ms:write(1,x);335ms:read(2,x);\
                 400ms:write(1,x);435ms:read(2,x)&t=153ms&play=1",
@@ -158,6 +169,8 @@ impl Explainer for World {
              ms from every other, as in the PBS paper (Bailis et al.).",
         ],
         agreement: include_str!("../agreement.txt"),
+        // Results that have changed since an earlier release, and the parts of a link that they
+        // concern.
         corrections: &[
             Correction {
                 what: "two concurrent writes through one coordinator become siblings",
@@ -224,6 +237,7 @@ impl Explainer for World {
     const STUDIES: Option<&'static dyn Studies<Self>> = Some(&study::StalenessStudies);
 }
 
+// The tests of `tests/` are compiled here, so that all share one test program.
 #[cfg(test)]
 #[path = "../tests/main.rs"]
 mod suite;

@@ -1,4 +1,4 @@
-//! The whole simulation: the protocol, seen from outside.
+//! `World`, the type through which the page runs this topic's simulation.
 
 use crate::import::Data;
 use crate::protocol::{Due, Protocol};
@@ -9,8 +9,8 @@ use sim::Micros;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-/// The protocol, and the right to read its observer. The protocol's own methods never get a
-/// `World`.
+/// A `Protocol`, with further methods that read its observer's totals, checks and log. The
+/// protocol's own methods never get a `World`, so its behaviour cannot depend on these.
 #[derive(Clone, Hash)]
 pub struct World(Protocol);
 
@@ -39,7 +39,7 @@ impl Simulation for World {
 
     fn named(settings: &Settings, seed: u64, data: &Data, names: &Names) -> World {
         let mut world = World(Protocol::new(settings, seed, data, names));
-        world.announce(data);
+        world.log_start(data);
         world
     }
 
@@ -52,58 +52,90 @@ impl Simulation for World {
     /// The time at which the simulation is expected to become idle, based on the events scheduled
     /// so far.
     fn settled(&self) -> Micros {
-        let unequal =
-            !self.setup.settings.anti_entropy_interval.is_zero() && self.replicas_differ();
-        let compares = |id: u32| {
-            self.background_message(id)
-                .is_some_and(|it| matches!(it.kind, MessageKind::Merkle | MessageKind::Stream))
-        };
-        let due = self.queue.iter().filter(|(_, due)| match due {
-            Due::Replay(node) => self.can_replay(*node),
-            Due::AntiEntropy => unequal,
-            // Automatic anti-entropy never ends, so ignore its messages once all replicas agree.
+        let settings = &self.setup.settings;
+
+        // Hints for unreachable nodes and regular anti-entropy go on for ever, so they count only
+        // while they can change something.
+        let is_regular = settings.has_regular_anti_entropy();
+        let has_anti_entropy_work = is_regular && self.replicas_differ();
+        let can_change_something = |due: &Due| match due {
+            Due::DeliverHints(holder) => self.can_deliver_hints(*holder),
+            Due::AntiEntropy => has_anti_entropy_work,
             Due::ArriveInBackground(id, _) => {
-                unequal || self.setup.settings.anti_entropy_interval.is_zero() || !compares(*id)
+                has_anti_entropy_work || !is_regular || !self.is_anti_entropy_message(*id)
             }
             _ => true,
-        });
-        let span = self.setup.settings.capped_load_duration().micros();
-        let load = if self.setup.settings.load > 0 { span } else { 0 };
-        due.map(|(at, _)| at).max().unwrap_or(0).max(load).max(self.days_over_at())
+        };
+        let relevant_events = self.queue.iter().filter(|(_, due)| can_change_something(due));
+        let last_event = relevant_events.map(|(at, _)| at).max().unwrap_or(0);
+
+        let load_ends =
+            if settings.load > 0 { settings.capped_load_duration().micros() } else { 0 };
+        last_event.max(load_ends).max(self.days_over_at())
     }
 
     fn events(&self) -> &[Event] {
         self.logged_events()
     }
 
-    /// Checkpoints share the run's history. If it counted for each of them, a long run would keep
-    /// few, and seek slowly.
+    /// Estimates the memory that this checkpoint needs beyond what it shares with an earlier one.
+    /// If the shared history counted for each checkpoint, a long run would keep few, and seek
+    /// slowly.
     fn bytes(&self, earlier: &World) -> usize {
-        /// What the records and the checks keep of one operation.
-        const HISTORY_BYTES: usize = 250;
-        /// The last pages of what one client knows of one key, which a change copies.
-        const PAGE_BYTES: usize = 1_500;
-        let is_new = |op: &&Rc<Op>| earlier.op(op.id).is_none_or(|old| !Rc::ptr_eq(old, op));
-        let of_op = |op: &Rc<Op>| {
+        let pointers = self.ops.len() * size_of::<usize>() + self.write_records.len();
+        let current_state =
+            sim::estimated_bytes(&(&self.nodes, &self.clients, &self.background, &self.queue));
+
+        self.bytes_of_changed_ops(earlier)
+            + self.bytes_of_new_history(earlier)
+            + self.bytes_of_copied_log(earlier)
+            + pointers
+            + current_state
+    }
+}
+
+impl World {
+    fn is_anti_entropy_message(&self, id: u32) -> bool {
+        self.background_message(id).is_some_and(|message| {
+            matches!(message.kind, MessageKind::Merkle | MessageKind::Stream)
+        })
+    }
+
+    fn bytes_of_changed_ops(&self, earlier: &World) -> usize {
+        let is_shared = |op: &Rc<Op>| earlier.op(op.id).is_some_and(|old| Rc::ptr_eq(old, op));
+        let bytes_of = |op: &Rc<Op>| {
             size_of::<Op>()
                 + op.messages.capacity() * size_of::<Message>()
                 + op.replies.capacity() * size_of::<Reply>()
         };
-        let begun = self.next_op.saturating_sub(earlier.next_op) as usize;
-        let pages = begun.min(self.clients.len() * self.setup.replicas.len());
-        let events = self.logged_events();
-        let log = if Rc::ptr_eq(events, earlier.logged_events()) {
-            0
-        } else {
-            3 * sim::estimated_bytes(events)
-        };
-        let pointers = self.ops.len() * size_of::<usize>() + self.written.len();
-        let state =
-            sim::estimated_bytes(&(&self.nodes, &self.clients, &self.background, &self.queue));
-        let ops: usize = self.ops.iter().filter(is_new).map(of_op).sum();
+        self.ops.iter().filter(|op| !is_shared(op)).map(bytes_of).sum()
+    }
+
+    /// What the write records and the consistency checks keep of the operations since `earlier`.
+    fn bytes_of_new_history(&self, earlier: &World) -> usize {
+        const BYTES_PER_OP: usize = 250;
+        const BYTES_PER_OP_WITH_SIBLINGS: usize = 3 * BYTES_PER_OP;
+        /// The checks keep copy-on-write lists for each client and key. This is the size of their
+        /// last pages, which a change copies.
+        const PAGE_BYTES: usize = 1_500;
+
         let has_siblings =
             self.setup.settings.conflict_resolution == ConflictResolution::VectorClocks;
-        let history = begun * HISTORY_BYTES * if has_siblings { 3 } else { 1 };
-        ops + history + pages * PAGE_BYTES + log + pointers + state
+        let bytes_per_op = if has_siblings { BYTES_PER_OP_WITH_SIBLINGS } else { BYTES_PER_OP };
+        let new_ops = self.next_op.saturating_sub(earlier.next_op) as usize;
+        let copied_pages = new_ops.min(self.clients.len() * self.keys().len());
+        new_ops * bytes_per_op + copied_pages * PAGE_BYTES
+    }
+
+    /// The log is shared as a whole, and copied as a whole when an event is added.
+    fn bytes_of_copied_log(&self, earlier: &World) -> usize {
+        /// `estimated_bytes` sees only what is hashed, which is less than an event takes.
+        const OVERHEAD_FACTOR: usize = 3;
+
+        let events = self.logged_events();
+        if Rc::ptr_eq(events, earlier.logged_events()) {
+            return 0;
+        }
+        OVERHEAD_FACTOR * sim::estimated_bytes(events)
     }
 }

@@ -132,7 +132,7 @@ fn the_days_are_over_before_the_next_action_however_slow_the_network() {
             );
             let world = run(&settings, LESSON, 20_000);
             assert_eq!(
-                (world.record(2).map(|it| it.day), answer(&world, 3)),
+                (world.write_record(2).map(|it| it.day), answer(&world, 3)),
                 (Some(1), "$8".into()),
                 "{settings}"
             );

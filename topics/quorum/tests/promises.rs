@@ -64,7 +64,7 @@ fn sufficient_sets(world: &World, kind: OpKind, dc: usize) -> Vec<NodeSet> {
         world.always_succeeds(kind)
             || world.level(kind).satisfied(
                 &world.count_per_dc(*set),
-                &world.factors(world.level(kind), 0),
+                &world.replication_factors(world.level(kind), 0),
                 dc,
             )
     };

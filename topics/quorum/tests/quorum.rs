@@ -359,7 +359,7 @@ fn one_and_one_is_stale() {
         assert_ne!(check(&world, key), Verdict::Holds, "{key}");
     }
     // The check “strong” counts as many stale reads as the statistics of the run do.
-    assert_eq!(u64::from(world.watch().sessions.broken(Guarantee::Strong)), world.stats().stale);
+    assert_eq!(u64::from(world.checker().sessions.broken(Guarantee::Strong)), world.stats().stale);
     assert_eq!(world.promise(), Promise::Nowhere);
 }
 
@@ -393,12 +393,12 @@ fn staleness_is_as_the_model_says() {
             // In the model, time 0 is the moment when the coordinator has enough acknowledgements.
             // The client learns of it one message later.
             let mut at = 0;
-            while world.written.get(0).is_some_and(|written| written.acked.is_none()) {
+            while world.write_records.get(0).is_some_and(|written| written.acked.is_none()) {
                 at = World::still_until(&world, at).max(at + 50);
                 World::advance(&mut world, at);
             }
             let acked =
-                world.written.get(0).and_then(|written| written.acked).expect("acknowledged");
+                world.write_records.get(0).and_then(|written| written.acked).expect("acknowledged");
             let begin = (acked + t * MS).max(at);
             World::advance(&mut world, begin);
             World::act(&mut world, begin, &Action::Read(2, "x".into())).expect("a client");

@@ -254,7 +254,7 @@ fn a_clock_that_is_ahead_makes_later_writes_disappear() {
             && broken(&skewed, "linearizable")
             && !broken(&skewed, "overlap")
     );
-    assert_eq!((skewed.watch().lost, skewed.stats().stale), (1, 1));
+    assert_eq!((skewed.checker().lost, skewed.stats().stale), (1, 1));
 }
 
 #[test]
@@ -267,10 +267,10 @@ fn concurrent_writes_are_both_kept_by_vector_clocks_and_merged_by_who_saw_them()
         (400, "read(2,x)"),
     ];
     let lww = run("", &story, 600);
-    assert_eq!((answer(&lww, 3), lww.watch().dropped), ("$9".into(), 1));
+    assert_eq!((answer(&lww, 3), lww.checker().dropped), ("$9".into(), 1));
     let vector = run("resolve=vector", &story, 600);
     assert_eq!((answer(&vector, 3), answer(&vector, 5)), ("$8 and $9".into(), "$10".into()));
-    assert_eq!((vector.watch().dropped, vector.watch().lost), (0, 0));
+    assert_eq!((vector.checker().dropped, vector.checker().lost), (0, 0));
     assert!(broken(&vector, "linearizable") && !broken(&lww, "linearizable"));
 }
 

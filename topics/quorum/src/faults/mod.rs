@@ -1,34 +1,37 @@
-//! The guarantees that “Try to break it” tests, their remedies, and the sentences of a
-//! counterexample.
+//! This topic's plan for “Try to break it”, a search that combines requests and faults at random
+//! until a guarantee fails.
+//!
+//! The plan lists the guarantees, each with *remedies*: changes of settings that might make it
+//! hold. `episodes` has the requests and faults, and `story` words the steps of a counterexample.
 
 mod cassandra;
 mod episodes;
+mod story;
 
 pub use cassandra::COMMIT_LOG;
 
 use crate::invariant::Invariant;
 use crate::model::level::Level;
 use crate::picture::Extra;
-use crate::protocol::HOP;
 use crate::settings::*;
 use crate::types::PerDataCentre;
-use draw::scene::Subject;
 use episodes::Episodes;
-use explainer::faults::{Guarantee, Move, Plan, Premise, Remedy, logged_sentence, settings_of};
+use explainer::faults::{Guarantee, Plan, Premise, Remedy, settings_of};
 use explainer::settings::Choice;
-use explainer::{Assignment, Event, OptionalPart, Player, Tone};
+use explainer::{OptionalPart, Player};
 
 pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     let settings: Settings = settings_of(run);
-    let [w, r] = quorum_sizes(&settings);
-    if usize::from(r.max(w)) > settings.replication_factor() {
-        return Err("A consistency level needs more replicas than there are. Lower it, or add \
-                    replicas."
-            .into());
+    let largest_quorum = write_quorum(&settings).max(read_quorum(&settings));
+    if largest_quorum > settings.replication_factor() {
+        let why =
+            "A consistency level needs more replicas than there are. Lower it, or add replicas.";
+        return Err(why.into());
     }
+
     let episodes = Episodes::new(&settings, &run.overlay().names);
     Ok(Plan {
-        setup: setup(&settings),
+        setup: describe_setup(&settings),
         workload_settings: vec![Setting::Load.to(0)],
         guarantees: guarantees(&settings),
         workload: episodes.workload(),
@@ -36,179 +39,156 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
         faults: episodes.faults(),
         most_faults: 3,
         window: episodes.window(),
-        sentence,
+        sentence: story::sentence,
     })
 }
 
-fn guarantees(settings: &Settings) -> Vec<Guarantee> {
-    let is_cassandra =
-        settings.driver != Driver::None || (settings.has_named_level() && !is_sloppy(settings));
-    let (remedies, monotonic_remedies) = if is_cassandra {
-        (cassandra::remedies(settings), cassandra::monotonic_remedies(settings))
-    } else {
-        (remedies(settings), monotonic_remedies(settings))
-    };
-    let premises = |with_reads| {
-        if is_cassandra { cassandra::premises(settings, with_reads) } else { Vec::new() }
-    };
-    let of_reads = |check: Invariant, title, remedies, also: Option<Setting>| Guarantee {
-        check: check.key(),
-        title,
-        parts: vec![Extra::Coordinators.key()],
-        remedies,
-        premises: premises(true)
-            .into_iter()
-            .chain(also.map(|setting| Premise::new(setting, "")))
-            .collect(),
-        ..Guarantee::default()
-    };
-    let of_sessions = |guarantee| Guarantee {
-        not_judged: cassandra::doubt_about_sessions(settings),
-        ..guarantee
-    };
-    vec![
-        of_reads(Invariant::Strong, "A read sees the latest write", remedies.clone(), None),
-        of_sessions(of_reads(
-            Invariant::ReadYourWrites,
-            "You see your own writes",
-            remedies.clone(),
-            None,
-        )),
-        if settings.deletes {
-            // No setting helps against an outage that outlasts the grace period.
-            of_reads(
-                Invariant::StaysDeleted,
-                "Deleted data stays deleted",
-                Vec::new(),
-                Some(Setting::GraceDays),
-            )
-        } else {
-            let repair = Some(Setting::ReadRepair);
-            of_sessions(of_reads(
-                Invariant::MonotonicReads,
-                "Reads never go back in time",
-                monotonic_remedies,
-                repair,
-            ))
-        },
-        Guarantee {
-            check: Invariant::Durable.key(),
-            title: "No acknowledged write is lost",
-            parts: vec![Extra::Stamps.key()],
-            remedies,
-            premises: premises(false),
-            not_judged: cassandra::doubt_about_durability(settings),
-            ..Guarantee::default()
-        },
-    ]
+/// How many replicas a write waits for, if its coordinator is in the first data centre.
+fn write_quorum(settings: &Settings) -> usize {
+    quorum_size(settings, settings.level_of_writes())
 }
 
-/// How many replicas a write and a read wait for, if their coordinator is in the first data centre.
-fn quorum_sizes(settings: &Settings) -> [u8; 2] {
-    let mut placed = PerDataCentre::default();
-    (0..settings.replication_factor()).for_each(|node| placed[node % settings.data_centres] += 1);
-    [settings.level_of_writes(), settings.level_of_reads()]
-        .map(|level| level.needed(&settings.factors(level, placed), 0))
+fn read_quorum(settings: &Settings) -> usize {
+    quorum_size(settings, settings.level_of_reads())
 }
 
-fn is_sloppy(settings: &Settings) -> bool {
-    settings.sloppy_quorum && !settings.dead_after.is_zero()
+fn quorum_size(settings: &Settings, level: Level) -> usize {
+    // The search uses the first key, whose replicas are the first N nodes.
+    let mut replicas_per_dc = PerDataCentre::default();
+    for node in 0..settings.replication_factor() {
+        replicas_per_dc[node % settings.data_centres] += 1;
+    }
+    level.needed(&settings.replication_factors(level, replicas_per_dc), 0).into()
 }
 
-fn setup(settings: &Settings) -> String {
+/// The settings that decide the result: “Sloppy quorum, N = 3, W = 2, R = 2”.
+fn describe_setup(settings: &Settings) -> String {
     let n = settings.replication_factor();
-    let [w, r] = [settings.level_of_writes(), settings.level_of_reads()].map(|level| match level {
+    let describe_level = |level| match level {
         Level::Count(count) => n.min(count.into()).to_string(),
         named => named.name().into(),
-    });
-    let store = match settings.driver {
-        _ if is_sloppy(settings) => "Sloppy quorum, ".into(),
-        Driver::None | Driver::Unknown => String::new(),
-        driver => format!("{}, ", driver.label()),
+    };
+    let w = describe_level(settings.level_of_writes());
+    let r = describe_level(settings.level_of_reads());
+
+    let store = if settings.is_sloppy() {
+        "Sloppy quorum, ".into()
+    } else if matches!(settings.driver, Driver::None | Driver::Unknown) {
+        String::new()
+    } else {
+        format!("{}, ", settings.driver.label())
     };
     format!("{store}N = {n}, W = {w}, R = {r}")
 }
 
-fn remedy(name: &str, setting: Assignment) -> Remedy {
-    Remedy::new(name, vec![setting])
+/// Whether the settings describe Cassandra, and not a store like Dynamo.
+fn is_cassandra(settings: &Settings) -> bool {
+    settings.driver != Driver::None || (settings.has_named_level() && !settings.is_sloppy())
 }
 
-/// The candidates for a store like Dynamo, the cheapest first.
+fn guarantees(settings: &Settings) -> Vec<Guarantee> {
+    let strong = Guarantee {
+        remedies: remedies(settings),
+        ..read_guarantee(settings, Invariant::Strong, "A read sees the latest write")
+    };
+    let read_your_writes = Guarantee {
+        remedies: remedies(settings),
+        not_judged: cassandra::doubt_about_sessions(settings),
+        ..read_guarantee(settings, Invariant::ReadYourWrites, "You see your own writes")
+    };
+    let third = if settings.deletes { stays_deleted(settings) } else { monotonic_reads(settings) };
+    vec![strong, read_your_writes, third, durable(settings)]
+}
+
+/// What all guarantees about reads have in common.
+fn read_guarantee(settings: &Settings, check: Invariant, title: &'static str) -> Guarantee {
+    let premises =
+        if is_cassandra(settings) { cassandra::premises_of_reads(settings) } else { Vec::new() };
+    Guarantee {
+        check: check.key(),
+        title,
+        parts: vec![Extra::Coordinators.key()],
+        premises,
+        ..Guarantee::default()
+    }
+}
+
+/// It has no remedies, because no setting helps against an outage that outlasts the grace period.
+fn stays_deleted(settings: &Settings) -> Guarantee {
+    let mut guarantee =
+        read_guarantee(settings, Invariant::StaysDeleted, "Deleted data stays deleted");
+    guarantee.premises.push(Premise::new(Setting::GraceDays, ""));
+    guarantee
+}
+
+fn monotonic_reads(settings: &Settings) -> Guarantee {
+    let mut guarantee =
+        read_guarantee(settings, Invariant::MonotonicReads, "Reads never go back in time");
+    guarantee.premises.push(Premise::new(Setting::ReadRepair, ""));
+    guarantee.not_judged = cassandra::doubt_about_sessions(settings);
+    guarantee.remedies = if is_cassandra(settings) {
+        cassandra::monotonic_remedies(settings)
+    } else {
+        vec![dynamo_monotonic_remedy(settings)]
+    };
+    guarantee
+}
+
+fn durable(settings: &Settings) -> Guarantee {
+    let premises = if is_cassandra(settings) {
+        cassandra::premises_of_durability(settings)
+    } else {
+        Vec::new()
+    };
+    Guarantee {
+        check: Invariant::Durable.key(),
+        title: "No acknowledged write is lost",
+        parts: vec![Extra::Stamps.key()],
+        remedies: remedies(settings),
+        premises,
+        not_judged: cassandra::doubt_about_durability(settings),
+        ..Guarantee::default()
+    }
+}
+
+/// The remedies against missed and lost writes, the cheapest first.
 fn remedies(settings: &Settings) -> Vec<Remedy> {
-    let mut all = Vec::new();
-    if is_sloppy(settings) {
-        all.push(remedy("a strict quorum", Setting::SloppyQuorum.to(false)));
+    if is_cassandra(settings) { cassandra::remedies(settings) } else { dynamo_remedies(settings) }
+}
+
+fn dynamo_remedies(settings: &Settings) -> Vec<Remedy> {
+    let mut remedies = Vec::new();
+    if settings.is_sloppy() {
+        remedies.push(Remedy::new("a strict quorum", vec![Setting::SloppyQuorum.to(false)]));
     }
+
     if settings.write_level == WriteLevel::Count {
-        let [_, r] = quorum_sizes(settings);
-        let w = (settings.replication_factor() + 1 - usize::from(r)).min(LARGEST_QUORUM);
+        // The smallest W with R + W > N.
+        let w = (settings.replication_factor() + 1 - read_quorum(settings)).min(LARGEST_QUORUM);
         if w > settings.write_quorum {
-            all.push(remedy(&format!("W = {w}"), Setting::WriteQuorum.to(w)));
+            remedies.push(Remedy::new(format!("W = {w}"), vec![Setting::WriteQuorum.to(w)]));
         }
     }
-    all.push(remedy(
-        "vector clocks",
-        Setting::ConflictResolution.to(ConflictResolution::VectorClocks),
-    ));
-    all
+
+    let vector_clocks = Setting::ConflictResolution.to(ConflictResolution::VectorClocks);
+    remedies.push(Remedy::new("vector clocks", vec![vector_clocks]));
+    remedies
 }
 
-/// Reads are monotonic if they overlap each other, and each repairs its quorum before it returns.
-fn monotonic_remedies(settings: &Settings) -> Vec<Remedy> {
-    let mut cure = remedy("blocking read repair", Setting::ReadRepair.to(ReadRepair::Blocking));
-    let [_, r] = quorum_sizes(settings);
-    if 2 * usize::from(r) <= settings.replication_factor() {
-        cure.name = "QUORUM reads that repair".into();
-        cure.settings.push(Setting::ReadLevel.to(ReadLevel::Quorum));
+/// Reads are monotonic if their quorums overlap each other, and each read repairs its quorum before
+/// it returns.
+fn dynamo_monotonic_remedy(settings: &Settings) -> Remedy {
+    let mut name = "blocking read repair";
+    let mut changes = vec![Setting::ReadRepair.to(ReadRepair::Blocking)];
+
+    let read_quorums_overlap = 2 * read_quorum(settings) > settings.replication_factor();
+    if !read_quorums_overlap {
+        name = "QUORUM reads that repair";
+        changes.push(Setting::ReadLevel.to(ReadLevel::Quorum));
     }
-    if is_sloppy(settings) {
-        cure.name = "strict, repaired quorums".into();
-        cure.settings.push(Setting::SloppyQuorum.to(false));
+    if settings.is_sloppy() {
+        name = "strict, repaired quorums";
+        changes.push(Setting::SloppyQuorum.to(false));
     }
-    vec![cure]
-}
-
-fn sentence(step: &Move, events: &[Event]) -> String {
-    let logged = logged_sentence(step, events);
-    match (link::call::read(&step.action), decision_and_answer(events)) {
-        (Ok(Action::Cut(_)), _) => events.first().map_or(logged, |cut| first_sentence(cut).into()),
-        (Ok(Action::Read(..)), Some((decision, answer))) => {
-            format!("{}. {} {}", step.label, decision.text, answer.head)
-        }
-        (Ok(Action::Write(..) | Action::Delete(..)), Some((_, answer))) => {
-            if is_overtaken(events, answer) {
-                format!("{logged} It is unfinished when the next request begins.")
-            } else {
-                format!("{logged} {}", first_sentence(answer))
-            }
-        }
-        _ => logged,
-    }
-}
-
-/// Whether a later operation begins before this answer.
-fn is_overtaken(events: &[Event], answer: &Event) -> bool {
-    let next_op = answer.subject.map(|op| Subject { id: op.id + 1, ..op });
-    events.iter().any(|it| it.subject == next_op && it.at < answer.at)
-}
-
-fn first_sentence(event: &Event) -> &str {
-    event.text.split_inclusive(". ").next().unwrap_or_default().trim_end()
-}
-
-/// The events that end the operation with which a log begins. The answer reaches the client one hop
-/// after the decision.
-fn decision_and_answer(events: &[Event]) -> Option<(&Event, &Event)> {
-    /// The request, and its arrival or refusal.
-    const OPENING_EVENTS: usize = 2;
-    let op = events.first()?.subject;
-    let later: Vec<_> = events
-        .iter()
-        .filter(|it| it.subject == op && it.tone != Tone::Bad)
-        .skip(OPENING_EVENTS)
-        .collect();
-    later
-        .iter()
-        .rev()
-        .find_map(|answer| Some((*later.iter().rfind(|it| it.at + HOP == answer.at)?, *answer)))
+    Remedy::new(name, changes)
 }

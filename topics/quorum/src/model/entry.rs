@@ -1,11 +1,15 @@
 //! What a replica stores for a key: values and tombstones, ordered by a timestamp or by a dotted
 //! version vector.
+//!
+//! A *tombstone* records a delete. A *dotted version vector* has two parts: a vector of the writes
+//! that the writer had read, with one counter for each coordinating node, and a *dot* that names
+//! the write itself. A write supersedes those that its writer knew of. Two writes that did not know
+//! of each other are *concurrent*, and both are kept.
 
 use super::version::{MAX_NODES, Relation, Stamp, Vector, Version};
 use histories::session;
 
-/// The name of one write: its coordinator, and how many writes of the key that node had coordinated
-/// with this one.
+/// The name of one write: it is the `counter`-th write of its key that `node` has coordinated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Dot {
     pub node: u8,
@@ -25,7 +29,7 @@ pub struct Entry {
     /// 2010). So two writes through one coordinator can be concurrent, which a plain vector with a
     /// counter for each coordinator cannot say.
     ///
-    /// A counter in a vector stands for all earlier writes through its node. A coordinator must
+    /// A counter in a vector includes all earlier writes through its node. A coordinator must
     /// therefore send each write together with those of its earlier writes that nothing has
     /// replaced.
     pub dot: Option<Dot>,
@@ -38,17 +42,23 @@ impl Entry {
     pub fn relation(&self, other: &Entry) -> Relation {
         // Of a delete and a write with the same timestamp, the delete wins, as in Cassandra.
         if self.has_timestamp_of(other) && self.is_tombstone != other.is_tombstone {
-            return self.is_tombstone.cmp(&other.is_tombstone).into();
+            return if self.is_tombstone { Relation::After } else { Relation::Before };
         }
+
+        // Without dots, the stamps alone decide.
         if self.dot.is_none() || other.dot.is_none() {
             let version = |entry: &Entry| Version { value: entry.value, stamp: entry.stamp };
             return version(self).relation(&version(other));
         }
-        match () {
-            () if self == other => Relation::Equal,
-            () if self.knows(other) => Relation::After,
-            () if other.knows(self) => Relation::Before,
-            () => Relation::Concurrent,
+
+        if self == other {
+            Relation::Equal
+        } else if self.knows(other) {
+            Relation::After
+        } else if other.knows(self) {
+            Relation::Before
+        } else {
+            Relation::Concurrent
         }
     }
 
@@ -62,25 +72,31 @@ impl Entry {
         if let Stamp::Vector(seen) = self.stamp { seen } else { Vector::default() }
     }
 
-    /// Whether the entries have the same digest. Tombstones have no value that could tell them
-    /// apart.
-    pub(crate) fn looks_like(&self, other: &Entry) -> bool {
+    /// Whether a hash of the entries' contents would be the same. Tombstones have no value, so two
+    /// with the same timestamp cannot be told apart.
+    pub(crate) fn has_same_digest(&self, other: &Entry) -> bool {
         self == other || (self.is_tombstone && other.is_tombstone && self.has_timestamp_of(other))
     }
 
     fn has_timestamp_of(&self, other: &Entry) -> bool {
-        matches!((self.stamp, other.stamp), (Stamp::Time(own), Stamp::Time(time)) if own == time)
+        matches!((self.stamp, other.stamp), (Stamp::Time(a), Stamp::Time(b)) if a == b)
     }
 
+    /// Whether this entry's writer knew of the `other` write: it had read it, or had made it itself
+    /// through the same node.
     fn knows(&self, other: &Entry) -> bool {
-        let Some((own, dot)) = self.dot.zip(other.dot) else { return false };
-        let was_read = self.seen().get(dot.node) >= dot.counter;
-        let is_own_earlier_write =
-            (own.client, own.node) == (dot.client, dot.node) && dot.counter < own.counter;
-        // A node that has lost its disk gives out a dot twice. Comparing the vectors keeps the
+        let Some((own_dot, other_dot)) = self.dot.zip(other.dot) else { return false };
+        let was_read = self.seen().get(other_dot.node) >= other_dot.counter;
+        let is_own_earlier_write = own_dot.client == other_dot.client
+            && own_dot.node == other_dot.node
+            && other_dot.counter < own_dot.counter;
+        if !was_read && !is_own_earlier_write {
+            return false;
+        }
+
+        // A node that has lost its disk gives out a dot twice. Also comparing the vectors keeps the
         // order free of cycles.
-        (was_read || is_own_earlier_write)
-            && matches!(self.seen().relation(&other.seen()), Relation::Equal | Relation::After)
+        matches!(self.seen().relation(&other.seen()), Relation::Equal | Relation::After)
     }
 }
 
@@ -93,13 +109,21 @@ impl session::Version for Entry {
 /// The vector of all writes that these entries are or include. A client that has read them sends it
 /// with its next write.
 pub fn context(entries: &[Entry]) -> Vector {
-    entries.iter().fold(Vector::default(), |context, entry| {
-        let mut own = [0; MAX_NODES];
-        if let Some(dot) = entry.dot
-            && let Some(counter) = own.get_mut(usize::from(dot.node))
-        {
-            *counter = dot.counter;
+    let mut context = Vector::default();
+    for entry in entries {
+        context = context.join(&entry.seen());
+        if let Some(dot) = entry.dot {
+            context = context.join(&vector_of(dot));
         }
-        context.join(&entry.seen()).join(&own.into())
-    })
+    }
+    context
+}
+
+/// The vector that has only this dot's counter.
+fn vector_of(dot: Dot) -> Vector {
+    let mut counters = [0; MAX_NODES];
+    if let Some(counter) = counters.get_mut(usize::from(dot.node)) {
+        *counter = dot.counter;
+    }
+    counters.into()
 }

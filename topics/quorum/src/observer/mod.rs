@@ -1,34 +1,37 @@
-//! What only the picture, the log, the readouts and the checks need. The protocol writes to it and
-//! cannot read it: the fields are private to this module, and only `World` has methods that return
-//! them.
+//! The observer keeps what no real node could know, and what only the picture, the log, the
+//! readouts and the checks need: totals (`stats`), consistency checks (`checker`) and the event log
+//! (`event_texts`).
+//!
+//! The protocol writes to the observer and cannot read it: the fields are private to this module,
+//! and only `World` has methods that return them.
 
+mod checker;
 pub mod event_texts;
 mod stats;
-mod watch;
 
 use crate::protocol::Protocol;
 use crate::settings::{Action, Settings};
 use crate::types::{Op, OpId, Value, Versions};
 use crate::world::World;
+use checker::ConsistencyChecker;
 use explainer::Event;
 use sim::Micros;
 use stats::Stats;
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
-use watch::ConsistencyChecker;
 
-/// How many finished random operations are kept for the reader to look at.
+/// How many finished random operations are kept for the user to look at.
 pub const KEPT_OPS: usize = 200;
 
 #[derive(Clone)]
 pub struct Observer {
     stats: Stats,
-    watch: ConsistencyChecker,
-    /// The events in the words of links, such as “x” and “v2”. They are part of the run's digest.
+    checker: ConsistencyChecker,
+    /// The event log.
     events: Rc<Vec<Event>>,
-    /// How many events were logged that the reader did not cause.
-    remarks: u32,
+    /// How many events were passed to `log_capped`, including those beyond its limit.
+    capped_events: u32,
     /// The user's latest action and the index of its event, for the picture's note.
     latest_action: Option<(Action, usize)>,
     /// The days on which a scheduled repair failed, because a replica could not be reached.
@@ -40,16 +43,19 @@ pub struct Observer {
     droppable: VecDeque<OpId>,
 }
 
+/// Hashes only the results of the run.
 impl Hash for Observer {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.stats, &self.watch, &self.events, self.remarks, &self.failed_repairs).hash(state);
+        (&self.stats, &self.checker, &self.events).hash(state);
+        (self.capped_events, &self.failed_repairs).hash(state);
     }
 }
 
-/// What the observer has noted in one of the protocol's own records. The protocol carries it, but
-/// cannot open it.
+/// A value that the protocol stores for the observer, but cannot read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Sealed<T>(T);
+pub struct Sealed<T> {
+    inner: T,
+}
 
 /// How an operation compares with the writes that were acknowledged before it began.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -59,20 +65,28 @@ pub struct Freshness {
     pub newest: Value,
     /// The newest acknowledged versions of the key at the time when the operation began.
     pub newest_acked: Versions,
-    /// Whether this successful read missed a newer write (`missed`) that was acknowledged before
-    /// the read began. A write is newer if it has a later timestamp, or began after the returned
-    /// version was acknowledged.
+    /// Whether this successful read missed a newer write that was acknowledged before the read
+    /// began. A write is newer if it has a later timestamp, or began after the returned version was
+    /// acknowledged.
     pub stale: bool,
+    /// The write that a stale read missed; otherwise 0.
     pub missed: Value,
+}
+
+impl Op {
+    /// Private, so that only the observer's modules can call it.
+    fn freshness(&self) -> &Freshness {
+        &self.freshness.inner
+    }
 }
 
 impl Observer {
     pub fn new(settings: &Settings) -> Observer {
         Observer {
             stats: Stats::default(),
-            watch: ConsistencyChecker::new(settings, settings.keys),
+            checker: ConsistencyChecker::new(settings),
             events: Rc::default(),
-            remarks: 0,
+            capped_events: 0,
             latest_action: None,
             failed_repairs: Rc::default(),
             days_over_at: 0,
@@ -80,13 +94,13 @@ impl Observer {
         }
     }
 
-    /// The place in the log for `note_action`.
+    /// The index that the next event will have in the log, to be passed to `note_action`.
     pub fn next_event(&self) -> Sealed<usize> {
-        Sealed(self.events.len())
+        Sealed { inner: self.events.len() }
     }
 
-    pub fn note_action(&mut self, action: &Action, event: Sealed<usize>) {
-        self.latest_action = Some((action.clone(), event.0));
+    pub fn note_action(&mut self, action: &Action, first_event: Sealed<usize>) {
+        self.latest_action = Some((action.clone(), first_event.inner));
     }
 
     pub fn note_days_over(&mut self, at: Micros) {
@@ -99,22 +113,24 @@ impl Observer {
 }
 
 impl Protocol {
-    /// Drops old random operations for which nothing is scheduled any more.
-    pub(crate) fn drop_if_over(&mut self, id: OpId) {
-        if !self.live_op(id).is_some_and(|op| op.pending == 0 && op.completed.is_some() && !op.own)
-        {
+    /// Called after each event of an operation. If that was the last event of a random operation,
+    /// the operation joins the latest `KEPT_OPS`, and the oldest of those is dropped.
+    pub(crate) fn drop_old_operations(&mut self, id: OpId) {
+        let Some(op) = self.live_op(id) else { return };
+        let is_over = op.completed.is_some() && op.pending_events == 0;
+        if !is_over || op.is_manual {
             return;
         }
+
         self.observer.droppable.push_back(id);
         while self.observer.droppable.len() > KEPT_OPS
             && let Some(oldest) = self.observer.droppable.pop_front()
         {
             // The operations that prove the first violation of linearizability are kept, because
             // the message about the violation links to them.
-            if let Some(place) =
-                self.op_index(oldest).filter(|_| !self.observer.watch.clash.contains(&oldest))
-            {
-                self.ops.remove(place);
+            let is_evidence = self.observer.checker.non_linearizable_ops.contains(&oldest);
+            if !is_evidence && let Some(index) = self.op_index(oldest) {
+                self.ops.remove(index);
             }
         }
     }
@@ -125,10 +141,11 @@ impl World {
         &self.observer.stats
     }
 
-    pub fn watch(&self) -> &ConsistencyChecker {
-        &self.observer.watch
+    pub fn checker(&self) -> &ConsistencyChecker {
+        &self.observer.checker
     }
 
+    /// The days on which a scheduled repair failed.
     pub fn failed_repairs(&self) -> &[u32] {
         &self.observer.failed_repairs
     }
@@ -138,11 +155,11 @@ impl World {
     }
 
     pub fn freshness<'a>(&self, op: &'a Op) -> &'a Freshness {
-        &op.freshness.0
+        op.freshness()
     }
 
     pub fn is_stale(&self, op: &Op) -> bool {
-        self.freshness(op).stale
+        op.freshness().stale
     }
 
     pub(crate) fn logged_events(&self) -> &Rc<Vec<Event>> {
@@ -151,7 +168,7 @@ impl World {
 
     /// The user's latest action, and its event.
     pub(crate) fn latest_action(&self) -> Option<(&Action, &Event)> {
-        let (action, event) = self.observer.latest_action.as_ref()?;
-        Some((action, self.observer.events.get(*event)?))
+        let (action, event_index) = self.observer.latest_action.as_ref()?;
+        Some((action, self.observer.events.get(*event_index)?))
     }
 }

@@ -1,42 +1,49 @@
-//! The totals of a run.
+//! The totals of a run, which the protocol counts up and the readouts show.
 
 use super::Observer;
+use crate::model::merkle::Diff;
 use crate::types::{Op, OpKind, Outcome};
 use sim::Micros;
 use sim::cow_vec::CowVec;
 use std::rc::Rc;
 
-/// Totals over all finished operations. Message counts exclude messages to and from clients.
+/// Operations are counted when they finish.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stats {
     pub reads: u64,
     pub writes: u64,
-    /// How many finished reads and writes succeeded.
     pub ok_reads: u64,
     pub ok_writes: u64,
     /// How many successful reads were stale.
     pub stale: u64,
     /// How many hashes the latest comparison of Merkle trees looked at.
     pub hashes: Option<u64>,
-    /// The hashes that the latest comparison of Merkle trees looked at, each with its position in
-    /// the tree and whether it differed. `compared_at` is the time of that comparison.
+    /// Those hashes, each with its position in the tree and whether it differed.
     pub compared: Rc<Vec<(u32, bool)>>,
+    /// The time of that comparison.
     pub compared_at: Micros,
     /// How many successful reads returned siblings (concurrent versions).
     pub siblings: u64,
     pub timeouts: u64,
+    /// How many operations were refused because too few replicas were considered alive.
     pub unavailable: u64,
     /// How many operations failed because no coordinator could be reached.
     pub failed: u64,
+    /// How many messages one node has sent to another. Those to and from clients do not count.
     pub messages: u64,
+    /// The total size of these messages.
     pub bytes: u64,
-    /// How many versions read repair has written.
+    /// How many writes read repair has sent.
     pub repairs: u64,
+    /// How many writes were kept as hints.
     pub hints: u64,
+    /// How many deliveries of hints were confirmed.
     pub replays: u64,
+    /// How many versions anti-entropy and scheduled repairs have delivered.
     pub streamed: u64,
-    /// The latencies of successful reads and writes in µs, in the order in which they completed.
+    /// The latencies of successful reads in µs, in the order in which they completed.
     pub read_latency: CowVec<u32>,
+    /// The same for writes.
     pub write_latency: CowVec<u32>,
 }
 
@@ -44,36 +51,63 @@ impl Stats {
     pub fn finished(&self) -> u64 {
         self.reads + self.writes
     }
+
     pub fn succeeded(&self) -> u64 {
         self.ok_reads + self.ok_writes
     }
+
     /// The share of finished operations that succeeded.
     pub fn availability(&self) -> Option<f64> {
-        (self.finished() > 0).then(|| self.succeeded() as f64 / self.finished() as f64)
+        ratio(self.succeeded(), self.finished())
     }
+
     /// The share of successful reads that were stale.
     pub fn stale_rate(&self) -> Option<f64> {
-        (self.ok_reads > 0).then(|| self.stale as f64 / self.ok_reads as f64)
+        ratio(self.stale, self.ok_reads)
+    }
+
+    pub fn latencies(&self, kind: OpKind) -> &CowVec<u32> {
+        match kind {
+            OpKind::Read => &self.read_latency,
+            OpKind::Write => &self.write_latency,
+        }
     }
 
     pub(super) fn count_completed(&mut self, op: &Op) {
-        let (finished, succeeded, latencies) = match op.kind {
-            OpKind::Read => (&mut self.reads, &mut self.ok_reads, &mut self.read_latency),
-            OpKind::Write => (&mut self.writes, &mut self.ok_writes, &mut self.write_latency),
-        };
-        *finished += 1;
+        match op.kind {
+            OpKind::Read => self.reads += 1,
+            OpKind::Write => self.writes += 1,
+        }
         match op.outcome {
-            Some(Outcome::Ok) => {
-                *succeeded += 1;
-                latencies.push(op.latency().unwrap_or(0).min(u64::from(u32::MAX)) as u32);
-                self.siblings += u64::from(op.kind == OpKind::Read && op.versions.len() > 1);
-            }
+            Some(Outcome::Ok) => self.count_success(op),
             Some(Outcome::Timeout) => self.timeouts += 1,
             Some(Outcome::Unavailable) => self.unavailable += 1,
             Some(Outcome::Failed) => self.failed += 1,
             None => explainer::impossible!("a completed operation has an outcome"),
         }
     }
+
+    fn count_success(&mut self, op: &Op) {
+        debug_assert!(op.completed.is_some(), "only completed operations are counted");
+        let latency = u32::try_from(op.latency().unwrap_or(0)).unwrap_or(u32::MAX);
+        match op.kind {
+            OpKind::Read => {
+                self.ok_reads += 1;
+                self.read_latency.push(latency);
+                if op.versions.len() > 1 {
+                    self.siblings += 1;
+                }
+            }
+            OpKind::Write => {
+                self.ok_writes += 1;
+                self.write_latency.push(latency);
+            }
+        }
+    }
+}
+
+fn ratio(part: u64, whole: u64) -> Option<f64> {
+    (whole > 0).then(|| part as f64 / whole as f64)
 }
 
 impl Observer {
@@ -96,5 +130,12 @@ impl Observer {
 
     pub fn count_streamed(&mut self, versions: usize) {
         self.stats.streamed += versions as u64;
+    }
+
+    /// Keeps the latest comparison of two Merkle trees.
+    pub fn note_comparison(&mut self, at: Micros, diff: &Diff) {
+        self.stats.hashes = Some(diff.compared.len() as u64);
+        self.stats.compared = Rc::new(diff.compared.clone());
+        self.stats.compared_at = at;
     }
 }

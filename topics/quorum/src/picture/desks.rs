@@ -3,7 +3,7 @@
 use super::layout::{Desk, Layout};
 use super::shown::{Form, Shown};
 use super::{Extra, highlight, looks, replicas};
-use crate::naming::{TAG_LETTERS, found};
+use crate::naming::{TAG_LETTERS, visible_versions};
 use crate::observer::event_texts::kind_text;
 use crate::readouts::WINDOW;
 use crate::settings::Action;
@@ -60,7 +60,7 @@ fn draw_title(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
     let naming = &shown.world.naming;
     let node = naming.node_within(desk.op.map_or(usual, |op| op.coordinator), TAG_LETTERS);
     let name = match shown.has_part(Extra::Coordinators) {
-        true if naming.own_nodes.exist() && sketch.size == Size::Phone => {
+        true if naming.custom_nodes.exist() && sketch.size == Size::Phone => {
             Text::name(&format!("via {node}")).or(&node)
         }
         true => Text::name(&format!("Coordinator {node}")).or(&node),
@@ -107,7 +107,7 @@ fn draw_tally(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
     let alive = desk.op.filter(|op| op.outcome == Some(Outcome::Unavailable)).map_or(0, |op| {
         let nodes = set_of(shown.world.replicas(op.key)) & !op.missing;
         count.saturating_sub(
-            shown.world.lacking(op.kind, op.key, op.coordinator, nodes).max(1).into(),
+            shown.world.answers_lacking(op.kind, op.key, op.coordinator, nodes).max(1).into(),
         )
     });
     for nth in 0..count {
@@ -130,7 +130,7 @@ fn draw_tally(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
         if desk.kind == OpKind::Write {
             looks::tick(sketch, slot, desk.colour);
         } else {
-            let words = if reply.digest {
+            let words = if reply.is_digest {
                 "#".into()
             } else {
                 looks::tag_text(&shown.world.naming, &reply.versions)
@@ -216,7 +216,7 @@ fn draw_person(
         0.92 * figure.shorter_side(),
         client,
     );
-    let own_name = shown.world.naming.own_clients.label(sketch, client.into(), caption.w);
+    let own_name = shown.world.naming.custom_clients.label(sketch, client.into(), caption.w);
     sketch.label(
         own_name.unwrap_or(Text::name(&shown.world.naming.client(client)).shrinking()),
         Place::aligned_in(caption, side, 0.5),
@@ -266,7 +266,7 @@ fn draw_exchange(sketch: &mut Sketch, shown: &Shown, desk: &Desk, op: &Op) {
             let look = if shown.world.is_stale(op) {
                 Look::Tinted(Token::Red)
             } else {
-                shown.look_of(found(&op.versions))
+                shown.look_of(visible_versions(&op.versions))
             };
             looks::price_tag(sketch, &shown.world.naming, room, 1.1, &words, look);
         }

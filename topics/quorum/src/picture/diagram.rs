@@ -61,7 +61,7 @@ fn draw(sketch: &mut Sketch, world: &World, at: Micros, op: &Op) {
     let body = Track::rest().at_most(HIGHEST_LANE * em * lanes as f32);
     let [title, body, _axis, legend] =
         sketch.stage().rows(sketch.space.small, [line(), body, line(), line()]);
-    let own_names = &world.naming.own_nodes;
+    let own_names = &world.naming.custom_nodes;
     let name_width = own_names.width(sketch, NAME_SHARE * body.w);
     let tracks = [
         Track::fixed(name_width).only_if(own_names.exist()),

@@ -107,7 +107,7 @@ pub fn op_of(world: &World, subject: Subject) -> Option<&Op> {
 pub fn shown_op<'a>(world: &'a World, view: &View) -> Option<&'a Op> {
     let asked =
         [view.focus, view.follow].into_iter().flatten().find_map(|subject| op_of(world, subject));
-    let own = || world.ops.iter().rev().find(|op| op.own).map(|op| &**op);
+    let own = || world.ops.iter().rev().find(|op| op.is_manual).map(|op| &**op);
     asked.or_else(own).or_else(|| world.ops.back().map(|op| &**op))
 }
 
@@ -126,7 +126,7 @@ pub fn key_shown(world: &World, view: &View) -> KeyId {
     let known = |key: &KeyId| usize::from(*key) < world.setup.replicas.len();
     asked
         .filter(known)
-        .or_else(|| world.ops.iter().rev().find(|op| op.own).map(|op| op.key))
+        .or_else(|| world.ops.iter().rev().find(|op| op.is_manual).map(|op| op.key))
         .unwrap_or(0)
 }
 
@@ -147,8 +147,8 @@ pub fn involves(world: &World, view: &View, client: ClientId) -> bool {
 pub fn message_name(world: &World, message: &Message) -> String {
     use MessageKind as Kind;
     let who = |place| match place {
-        Place::Client(id) => world.naming.client(id),
-        Place::Node(id) => world.naming.node(id),
+        Endpoint::Client(id) => world.naming.client(id),
+        Endpoint::Node(id) => world.naming.node(id),
     };
     let op = message.op.and_then(|id| world.op(id));
     let prices = world.naming.versions(&message.versions);

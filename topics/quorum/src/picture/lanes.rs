@@ -82,7 +82,7 @@ pub fn draw_clients(sketch: &mut Sketch, shown: &Shown) {
     let world = shown.world;
     let clients = world.clients.len();
     let letters = name_letters(sketch);
-    let (note, changes) = if world.watch().is_broken(Invariant::Linearizable) {
+    let (note, changes) = if world.checker().is_broken(Invariant::Linearizable) {
         (["Not linearizable:", "no single server gives these answers."], Vec::new())
     } else {
         (

@@ -123,7 +123,7 @@ impl<'a> Layout<'a> {
         };
         let has_name_rows = is_phone
             && shown.form == Form::Single
-            && shown.world.naming.own_clients.exist()
+            && shown.world.naming.custom_clients.exist()
             && stage.h >= NAME_ROWS_FROM * em;
         let name_row = |is_narrow: bool| sketch.lines(1).only_if(has_name_rows && is_narrow);
         let [above, top, middle, bottom, below] = stage.rows(
@@ -233,7 +233,7 @@ fn stands(sketch: &Sketch, shown: &Shown, band: Area) -> Vec<Stand> {
     let height = if shown.is_sparse() { height.min(SPARSE_DISK * em) } else { height };
     let width =
         if shown.has_part(Extra::Stamps) { STAMPED_DISK * em } else { DISK_ASPECT * height };
-    let in_cell = if shown.world.naming.own_nodes.exist() && sketch.size == Size::Phone {
+    let in_cell = if shown.world.naming.custom_nodes.exist() && sketch.size == Size::Phone {
         NAMED_DISK_IN_CELL
     } else {
         DISK_IN_CELL
@@ -256,7 +256,7 @@ fn width_for_names(sketch: &Sketch, shown: &Shown, room: f32) -> f32 {
     let room = room.min(WIDEST_NAME * sketch.em);
     let key = sketch.width_of(&Text::new(&naming.key(shown.key)).small());
     let key = if naming.is_plain && key < room { key } else { 0.0 };
-    let widest = naming.own_nodes.width(sketch, room - sketch.space.small).max(key);
+    let widest = naming.custom_nodes.width(sketch, room - sketch.space.small).max(key);
     if widest > 0.0 { widest + NAME_PADDING * sketch.em } else { 0.0 }
 }
 
@@ -296,12 +296,12 @@ impl<'a> Desk<'a> {
         };
         let naming = &shown.world.naming;
         let card_width = card_width
-            + if naming.own_nodes.exist() && is_roomy { COORDINATOR_NAME * em } else { 0.0 };
+            + if naming.custom_nodes.exist() && is_roomy { COORDINATOR_NAME * em } else { 0.0 };
         let spare = (room.w - line_width - NARROWEST_CARD * em).min(WIDEST_NAME * em);
         let name_width = if shown.form == Form::Crowd || !name_row.is_empty() {
             0.0
         } else {
-            naming.own_clients.width(sketch, spare)
+            naming.custom_clients.width(sketch, spare)
         };
         let (person, rest) = room.split_left(name_width.max(widths.person * em));
         let (line, rest) = rest.split_left(line_width);

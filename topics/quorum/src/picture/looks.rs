@@ -1,7 +1,7 @@
 //! The colours and marks that both pictures use.
 
 use crate::model::entry::Entry;
-use crate::naming::{self, Naming, found};
+use crate::naming::{self, Naming, visible_versions};
 use crate::types::{ClientId, KeyId, Op, OpKind, Outcome};
 use draw::scene::Token;
 use sketch::sizes::{PILL_HEIGHT, THICK};
@@ -53,7 +53,7 @@ pub fn tombstone(sketch: &mut Sketch, room: Area, words: &str, look: Look) {
 pub fn answer_text(naming: &Naming, op: &Op) -> String {
     match (op.outcome, op.kind) {
         (Some(Outcome::Ok), OpKind::Write) => "ok".into(),
-        (Some(Outcome::Ok), OpKind::Read) => tag_text(naming, found(&op.versions)),
+        (Some(Outcome::Ok), OpKind::Read) => tag_text(naming, visible_versions(&op.versions)),
         (Some(Outcome::Timeout), _) => "timeout".into(),
         _ => "refused".into(),
     }

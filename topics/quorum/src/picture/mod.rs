@@ -81,8 +81,11 @@ impl Drawing for World {
     }
 
     fn still_until(&self, at: Micros) -> Micros {
-        let is_waiting = self.clients.iter().any(|client| !client.busy.is_empty());
-        if is_waiting || self.flying(at).next().is_some() || merkle::is_unfolding(self, at) {
+        let is_waiting = self.clients.iter().any(|client| !client.unfinished_ops.is_empty());
+        if is_waiting
+            || self.messages_in_flight(at).next().is_some()
+            || merkle::is_unfolding(self, at)
+        {
             return at;
         }
         self.queue.next_at().unwrap_or(Micros::MAX).max(at)

@@ -5,7 +5,7 @@ use super::shown::{Form, Shown};
 use super::{Extra, highlight, merkle};
 use crate::holding::HOLD;
 use crate::model::version;
-use crate::naming::{found, sentence};
+use crate::naming::{sentence, visible_versions};
 use crate::observer::Freshness;
 use crate::observer::event_texts::verb_ending;
 use crate::promise::Pool;
@@ -94,7 +94,7 @@ fn of_action(shown: &Shown) -> Option<Note> {
     let op = shown.last_op();
     let is_old = world.ops.back().is_some_and(|op| op.invoked > event.at + ACTION_NOTE_TIME);
     let has_failed_since = op.is_some_and(|op| {
-        op.own && op.completed > Some(event.at) && op.outcome != Some(Outcome::Ok)
+        op.is_manual && op.completed > Some(event.at) && op.outcome != Some(Outcome::Ok)
     });
     let is_about_op = shown.view.lit().is_some_and(highlight::names_op);
     if is_old || has_failed_since || is_about_op {
@@ -115,7 +115,7 @@ fn of_action(shown: &Shown) -> Option<Note> {
             if is_handing_over || has_lost_data {
                 return None;
             }
-            match world.replicas_with_deleted_price(shown.key) {
+            match world.replicas_with_resurrected_value(shown.key) {
                 0 => replicas_behind(shown)
                     .map_or_else(|| quorums_left(shown), |(text, _)| text + "."),
                 nodes => format!(
@@ -126,7 +126,7 @@ fn of_action(shown: &Shown) -> Option<Note> {
             }
         }
         Action::Hold(_) => {
-            world.flying(shown.at).find(|it| world.is_held(it, shown.at))?;
+            world.messages_in_flight(shown.at).find(|it| world.is_held(it, shown.at))?;
             format!("It will be {} late.", milliseconds(HOLD))
         }
         Action::Wait(_)
@@ -178,7 +178,7 @@ fn quorums_left(shown: &Shown) -> String {
 fn countdown(shown: &Shown, op: &Op) -> Option<String> {
     let world = shown.world;
     let mut moving =
-        op.messages.iter().filter(|it| it.flying(shown.at) && !world.is_held(it, shown.at));
+        op.messages.iter().filter(|it| it.is_in_flight(shown.at) && !world.is_held(it, shown.at));
     let is_doomed = |it: &Message| {
         it.lost.is_some()
             || it.replica().is_some_and(|node| {
@@ -275,7 +275,9 @@ fn of_operations(shown: &Shown) -> Note {
         .or_else(|| of_coming_resurrection(shown, op))
         .or_else(|| of_move(shown))
         .or_else(|| of_failover(shown, op))
-        .or_else(|| of_earlier_read(shown, shown.read?, &|it| it.own && it.client == op.client))
+        .or_else(|| {
+            of_earlier_read(shown, shown.read?, &|it| it.is_manual && it.client == op.client)
+        })
         .or_else(|| of_timed_out_write(shown).filter(|_| !shown.has_part(Extra::NoteRepair)))
         .or_else(|| of_replicas_down(shown, op).filter(|_| shown.has_part(Extra::NoteDown)))
         .or_else(|| of_merge(shown).filter(|_| shown.has_part(Extra::NoteMerge)))
@@ -285,7 +287,7 @@ fn of_operations(shown: &Shown) -> Note {
         Some(read) => of_read(shown, read),
         None => {
             let head = format!("{} took {}.", shown.op_name(op), milliseconds(end - op.invoked));
-            Note(head, format!("It needed {}.", count(op.counted_replies(), "response")), 0)
+            Note(head, format!("It needed {}.", count(op.counted_reply_count(), "response")), 0)
         }
     })
 }
@@ -296,9 +298,9 @@ fn of_purged_tombstone(shown: &Shown, op: &Op) -> Option<Note> {
     let key = shown.key;
     shown
         .write
-        .filter(|write| world.watch().purged(key).iter().any(|it| it.value == write.value))?;
+        .filter(|write| world.checker().purged(key).iter().any(|it| it.value == write.value))?;
     let value = world.naming.value_noun();
-    let with_old_price = world.replicas_with_deleted_price(key);
+    let with_old_price = world.replicas_with_resurrected_value(key);
     let is_everywhere = with_old_price.count_ones() as usize == world.replicas(key).len();
     let head = if is_everywhere { "The repair came too late," } else { "The tombstone is purged," };
     let rest = match shown.read {
@@ -318,7 +320,7 @@ fn of_purged_tombstone(shown: &Shown, op: &Op) -> Option<Note> {
             format!(
                 "and {} gets {}.",
                 shown.client_name(read.client),
-                world.naming.versions(found(&read.versions))
+                world.naming.versions(visible_versions(&read.versions))
             )
         }
         None if world.on_disk(key).all(|it| it.is_tombstone) => {
@@ -374,8 +376,9 @@ fn of_failover(shown: &Shown, op: &Op) -> Option<Note> {
 
 /// An acknowledged price that no disk has.
 fn of_loss(shown: &Shown) -> Option<Note> {
-    let on_disk = || shown.world.on_disk(shown.key).chain(shown.world.watch().purged(shown.key));
-    let write = shown.write.filter(|write| write.value >= shown.world.watch().newest(shown.key))?;
+    let on_disk = || shown.world.on_disk(shown.key).chain(shown.world.checker().purged(shown.key));
+    let write =
+        shown.write.filter(|write| write.value >= shown.world.checker().newest(shown.key))?;
     let concurrent =
         shown.rival.filter(|rival| rival.completed.is_none_or(|end| end > write.invoked));
     let is_gone = |op: &&Op| {
@@ -427,8 +430,9 @@ fn cause_of_timeout(shown: &Shown, op: &Op) -> String {
     let world = shown.world;
     let lost = op.messages.iter().filter(|it| it.lost.is_some()).filter_map(Message::replica);
     let silent = set_of(&lost.into_iter().collect::<Vec<_>>());
-    let would_do =
-        |nodes: NodeSet| world.lacking(op.kind, op.key, op.coordinator, nodes & !silent) == 0;
+    let would_do = |nodes: NodeSet| {
+        world.answers_lacking(op.kind, op.key, op.coordinator, nodes & !silent) == 0
+    };
     let reachable = set_of(world.replicas(op.key)) & !world.unreachable_from(op.coordinator);
     let has_source_of_value = op.asked & !op.digests & !silent != 0;
     if would_do(op.asked) && has_source_of_value && op.counted & silent == 0 {
@@ -473,7 +477,7 @@ fn of_lost_disk(shown: &Shown) -> Option<Note> {
     }
     let between = Some(write.invoked)..read.completed;
     let node = members(shown.in_both())
-        .find(|id| shown.world.node(*id).is_some_and(|it| between.contains(&it.wiped)))?;
+        .find(|id| shown.world.node(*id).is_some_and(|it| between.contains(&it.wiped_at)))?;
     let rest = format!(
         "so {} misses {}.",
         shown.client_name(read.client),
@@ -493,7 +497,7 @@ fn of_timed_out_write(shown: &Shown) -> Option<Note> {
     let rest = format!(
         "{link} {} gets {}.",
         shown.client_name(read.client),
-        shown.world.naming.versions(found(&read.versions))
+        shown.world.naming.versions(visible_versions(&read.versions))
     );
     is_over.then(|| {
         Note(format!("{}’s write timed out,", shown.client_name(write.client)), rest, read.counted)
@@ -507,7 +511,7 @@ fn of_replicas_down(shown: &Shown, op: &Op) -> Option<Note> {
         && down & op.counted == 0
         && op.outcome == Some(Outcome::Ok)
         && !shown.world.is_stale(op);
-    let rest = format!("but {} will do.", count(op.counted_replies(), "response"));
+    let rest = format!("but {} will do.", count(op.counted_reply_count(), "response"));
     (has_done_without && shown.overlap().is_sure())
         .then(|| Note(format!("{} crashed,", shown.node_names(down)), rest, down))
 }
@@ -516,10 +520,11 @@ fn of_replicas_down(shown: &Shown, op: &Op) -> Option<Note> {
 fn replicas_behind(shown: &Shown) -> Option<(String, NodeSet)> {
     let world = shown.world;
     let is_purged =
-        |write: &Op| world.watch().purged(shown.key).iter().any(|it| it.value == write.value);
+        |write: &Op| world.checker().purged(shown.key).iter().any(|it| it.value == write.value);
     let write = shown.write.filter(|it| it.outcome == Some(Outcome::Ok) && !is_purged(it))?;
-    let is_coming =
-        |node| write.messages.iter().any(|it| it.replica() == Some(node) && it.flying(shown.at));
+    let is_coming = |node| {
+        write.messages.iter().any(|it| it.replica() == Some(node) && it.is_in_flight(shown.at))
+    };
     let lacks = |node| {
         write
             .versions
@@ -547,7 +552,7 @@ fn of_replicas_behind(shown: &Shown, op: &Op) -> Option<Note> {
             format!(
                 "but {} gets {}.",
                 shown.client_name(op.client),
-                shown.world.naming.versions(found(&op.versions))
+                shown.world.naming.versions(visible_versions(&op.versions))
             )
         }
         OpKind::Write => format!("but {} succeeded.", shown.op_name(op)),
@@ -601,7 +606,7 @@ fn of_earlier_read(shown: &Shown, read: &Op, fits: &dyn Fn(&Op) -> bool) -> Opti
     let rest = format!(
         "but now {} gets {}.",
         shown.client_name(read.client),
-        naming.versions(found(&read.versions))
+        naming.versions(visible_versions(&read.versions))
     );
     Some(Note(head, rest, 0))
 }
@@ -617,7 +622,10 @@ fn of_read(shown: &Shown, read: &Op) -> Note {
         shown.world.readable_versions(node, read.key).iter().any(|it| it.value == missed)
     });
     let gets = |link: &str| {
-        format!("{link} {reader} gets {}.", shown.world.naming.versions(found(&read.versions)))
+        format!(
+            "{link} {reader} gets {}.",
+            shown.world.naming.versions(visible_versions(&read.versions))
+        )
     };
     let overlap = shown.overlap();
     let apart = "No replica is in both quorums,";
@@ -686,7 +694,7 @@ fn of_read(shown: &Shown, read: &Op) -> Note {
         Note(head, rest, both)
     } else if has_its_price {
         Note(apart.into(), format!("but {got} arrived in time."), read.counted)
-    } else if read.counted_replies() == 1 {
+    } else if read.counted_reply_count() == 1 {
         Note(
             format!("{} answers the read,", shown.node_names(read.counted)),
             gets("and"),

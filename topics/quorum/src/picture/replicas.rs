@@ -129,8 +129,11 @@ fn draw_disk(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node) -> 
     for (path, fill) in [(body, Token::Card), (Path::default().arc(lid, 0.0, 1.0), Token::Wash)] {
         sketch.path(&path.close(), Style { fill: Some(fill.into()), ..outline });
     }
-    let own_name =
-        shown.world.naming.own_nodes.label(sketch, stand.node.into(), lid.w - sketch.space.small);
+    let own_name = shown.world.naming.custom_nodes.label(
+        sketch,
+        stand.node.into(),
+        lid.w - sketch.space.small,
+    );
     sketch.label(own_name.unwrap_or(Text::name(&name).small()), Place::inside(lid));
     front.split_bottom(lid.h / 4.0).0.inset(sketch.space.tiny)
 }
@@ -267,14 +270,15 @@ fn fault(shown: &Shown, id: NodeId, node: &Node) -> Option<Text> {
         .iter()
         .filter(|link| link.1 == id)
         .fold(0, |set, link| set | 1 << link.0);
-    let suspects = |op: &crate::Op| world.node(op.coordinator).is_some_and(|by| has(by.dead, id));
+    let suspects =
+        |op: &crate::Op| world.node(op.coordinator).is_some_and(|by| has(by.considered_dead, id));
     match () {
         () if !node.up => tag("down", "×"),
-        () if has(world.replicas_with_deleted_price(shown.key), id) => {
+        () if has(world.replicas_with_resurrected_value(shown.key), id) => {
             tag(&format!("deleted {}", world.naming.value_noun()), "deleted")
         }
-        () if node.wiped.is_some()
-            && world.watch().purged(shown.key).is_empty()
+        () if node.wiped_at.is_some()
+            && world.checker().purged(shown.key).is_empty()
             && node.store.iter().all(|held| held.is_empty()) =>
         {
             tag("disk lost", "lost")
@@ -282,7 +286,7 @@ fn fault(shown: &Shown, id: NodeId, node: &Node) -> Option<Text> {
         () if cut_from != 0 => {
             tag(&format!("cut from {}", world.naming.nodes_within(cut_from, TAG_LETTERS)), "cut")
         }
-        () if node.slow > 1 => tag(&format!("{}× as slow", node.slow), "slow"),
+        () if node.slowdown > 1 => tag(&format!("{}× as slow", node.slowdown), "slow"),
         () if node.skew > 0 => {
             tag(&format!("clock +{} ms", node.skew / MS), &format!("+{} ms", node.skew / MS))
         }

@@ -92,7 +92,8 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     for (index, (ovals, colour)) in sets.iter().zip(colours).enumerate() {
         let Some(op) = ops[index] else { continue };
         let is_read = index == 1;
-        let lacking = u32::from(shown.world.lacking(op.kind, op.key, op.coordinator, op.counted));
+        let lacking =
+            u32::from(shown.world.answers_lacking(op.kind, op.key, op.coordinator, op.counted));
         let rim = if lacking > 0 {
             Style::line(colour, MEDIUM).dashed()
         } else {
@@ -104,10 +105,10 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
         }
         let kind = kind_text(op.kind);
         let [name, short] = if lacking > 0 {
-            let needed = op.counted_replies() + lacking;
+            let needed = op.counted_reply_count() + lacking;
             [
                 format!("no quorum: needs {needed}"),
-                format!("{kind}: {} of {needed}", op.counted_replies()),
+                format!("{kind}: {} of {needed}", op.counted_reply_count()),
             ]
         } else if op.counted & shown.world.nodes_down() != 0 {
             // A set with a dead replica is no quorum any more.

@@ -66,10 +66,12 @@ impl<'a> Shown<'a> {
         // A click on a client or a message singles out a random operation. The user's own stay in
         // their order.
         let pointed = focus.or(follow).and_then(|subject| {
-            highlight::op_of(world, subject).filter(|op| !op.own || highlight::names_op(subject))
+            highlight::op_of(world, subject)
+                .filter(|op| !op.is_manual || highlight::names_op(subject))
         });
-        let own =
-            shown.latest(&|op| op.own).filter(|op| op.pending > 0 || op.id + 1 == world.next_op);
+        let own = shown
+            .latest(&|op| op.is_manual)
+            .filter(|op| op.pending_events > 0 || op.id + 1 == world.next_op);
         let is_busy = world.setup.settings.total_load() > MOST_SINGLE_LOAD;
         if shown.has_part(Extra::Tree) || (pointed.is_none() && shown.has_just_compared()) {
             shown.form = Form::Tree;
@@ -92,7 +94,7 @@ impl<'a> Shown<'a> {
             // And so does a read from before a partition, whose responses would seem to cross the
             // cut.
             let crosses_cut = |read: &Op| {
-                members(read.counted).any(|it| world.partition.parts(read.coordinator, it))
+                members(read.counted).any(|it| world.partition.separates(read.coordinator, it))
             };
             let predates_cut = |read: &Op| {
                 read.outcome == Some(Outcome::Ok)
@@ -132,7 +134,7 @@ impl<'a> Shown<'a> {
         };
         let rival = write.and_then(|write| {
             self.latest(&|it| it.id < write.id)
-                .filter(|it| it.kind == write.kind && it.own && it.client != write.client)
+                .filter(|it| it.kind == write.kind && it.is_manual && it.client != write.client)
         });
         self.write = write;
         self.read = read;
@@ -154,7 +156,7 @@ impl<'a> Shown<'a> {
             .iter()
             .rev()
             .map(|it| &**it)
-            .filter(move |it| it.sent >= since || it.flying(at))
+            .filter(move |it| it.sent >= since || it.is_in_flight(at))
     }
 
     fn has_just_compared(&self) -> bool {
@@ -177,8 +179,9 @@ impl<'a> Shown<'a> {
     /// “#2”, from the user's second read by a client on. Writes need no number, because their
     /// prices differ.
     pub fn read_number(&self, op: &Op) -> Option<String> {
-        let is_counted =
-            |it: &Op| it.own && it.kind == OpKind::Read && it.client == op.client && it.id <= op.id;
+        let is_counted = |it: &Op| {
+            it.is_manual && it.kind == OpKind::Read && it.client == op.client && it.id <= op.id
+        };
         let number = self.world.ops.iter().filter(|it| is_counted(it)).count();
         (is_counted(op) && number > 1).then(|| format!("#{number}"))
     }
@@ -238,7 +241,7 @@ impl<'a> Shown<'a> {
     /// refused.
     pub fn day_of_delete(&self) -> Option<u32> {
         self.world
-            .record(self.write?.value)
+            .write_record(self.write?.value)
             .filter(|it| it.is_delete && !it.refused)
             .map(|it| it.day)
     }
@@ -266,7 +269,7 @@ impl<'a> Shown<'a> {
         match [self.write, self.rival].into_iter().flatten().find(|op| op.value == value) {
             Some(op) => Look::Solid(looks::colour(op.kind, op.client)),
             None if value
-                >= self.write.map_or(self.world.watch().newest(self.key), |op| op.value) =>
+                >= self.write.map_or(self.world.checker().newest(self.key), |op| op.value) =>
             {
                 Look::Solid(Token::Orange)
             }
@@ -290,10 +293,10 @@ impl<'a> Shown<'a> {
         }
         if self.form == Form::Tree {
             let ends = self.background().flat_map(|it| [it.from, it.to]);
-            let places = world.replicas(self.key).iter().map(|id| Place::Node(*id)).chain(ends);
+            let places = world.replicas(self.key).iter().map(|id| Endpoint::Node(*id)).chain(ends);
             set = places.fold(
                 0,
-                |set, place| if let Place::Node(id) = place { set | 1 << id } else { set },
+                |set, place| if let Endpoint::Node(id) = place { set | 1 << id } else { set },
             );
         }
         set |= world.partition.links.iter().fold(0, |set, (a, b)| set | 1 << a | 1 << b);
@@ -301,8 +304,10 @@ impl<'a> Shown<'a> {
             // The replicas of a lost data centre stand for all its nodes.
             let is_implied =
                 is_large && !world.nodes.iter().any(|other| other.up && other.dc == node.dc);
-            let has_fault =
-                (!node.up && !is_implied) || node.slow > 1 || node.skew > 0 || node.wiped.is_some();
+            let has_fault = (!node.up && !is_implied)
+                || node.slowdown > 1
+                || node.skew > 0
+                || node.wiped_at.is_some();
             let is_lit = [self.view.focus, self.view.follow].contains(&Some(subjects::node(id)));
             set |= NodeSet::from(has_fault || is_lit || !node.hints.is_empty()) << id;
         }

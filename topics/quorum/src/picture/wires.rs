@@ -155,10 +155,12 @@ fn draw_exchange<'a>(
         };
         match style {
             Some(style) => draw_trail(sketch, shown, message, way, style),
-            None if message.flying(shown.at) && !is_ack => sketch.path(&way.path(), quiet(colour)),
+            None if message.is_in_flight(shown.at) && !is_ack => {
+                sketch.path(&way.path(), quiet(colour))
+            }
             None => {}
         }
-        if message.flying(shown.at) {
+        if message.is_in_flight(shown.at) {
             let at = way.at(shown.world.progress(message, shown.at));
             travellers.push(Traveller {
                 message,
@@ -191,7 +193,7 @@ fn draw_trail(sketch: &mut Sketch, shown: &Shown, message: &Message, way: Wire, 
         sketch.path(&way.until(share).path(), style);
         sketch.path(&way.path(), quiet(Token::Soft).dashed());
         sketch.cross(way.at(share), MARK_ARM * sketch.em);
-    } else if message.flying(shown.at) {
+    } else if message.is_in_flight(shown.at) {
         sketch.path(&way.until(share).path(), style);
         sketch.path(&way.reversed().until(1.0 - share).path(), style.dashed());
     } else {
@@ -206,10 +208,10 @@ fn draw_other_operations(
     wires: &[(types::NodeId, Wire)],
 ) {
     let is_other = |op: &Op| {
-        op.pending > 0 && op.kind == desk.kind && desk.op.is_none_or(|own| own.id != op.id)
+        op.pending_events > 0 && op.kind == desk.kind && desk.op.is_none_or(|own| own.id != op.id)
     };
     let messages = shown.world.ops.iter().filter(|op| is_other(op)).flat_map(|op| &op.messages);
-    let dots = messages.filter(|message| message.flying(shown.at)).filter_map(|message| {
+    let dots = messages.filter(|message| message.is_in_flight(shown.at)).filter_map(|message| {
         let (_, wire) = wires.iter().find(|(node, _)| message.replica() == Some(*node))?;
         Some(wire.taken_by(message).at(shown.world.progress(message, shown.at)))
     });
@@ -226,7 +228,8 @@ fn draw_background<'a>(
 ) {
     let mut reached = 0;
     for message in shown.background().filter(|message| !message.is_reply()) {
-        let (types::Place::Node(from), types::Place::Node(to)) = (message.from, message.to) else {
+        let (types::Endpoint::Node(from), types::Endpoint::Node(to)) = (message.from, message.to)
+        else {
             continue;
         };
         let Some((sender, receiver)) = layout.disk(from).zip(layout.disk(to)) else { continue };
@@ -235,7 +238,7 @@ fn draw_background<'a>(
             if is_above { (0.0, layout.middle.y) } else { (1.0, layout.middle.bottom()) };
         let [start, end] = [sender, receiver].map(|disk| disk.point(0.5, edge));
         let way = Wire([start, Point::new(start.x, bow), Point::new(end.x, bow), end]);
-        if message.flying(shown.at) {
+        if message.is_in_flight(shown.at) {
             let at = way.at(shown.world.progress(message, shown.at));
             travellers.push(Traveller { message, subject: None, at, colour: REPAIR });
         } else if message.versions.is_empty() || message.lost.is_some() || has(reached, to) {

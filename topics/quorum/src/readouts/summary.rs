@@ -1,15 +1,19 @@
-//! The results by which a whole run is judged.
+//! The results by which a whole run is judged, and compared with another: its totals, and how close
+//! the cluster is to losing its quorums.
 
 use super::readout;
 use crate::invariant::Invariant;
-use crate::protocol::place_replicas;
-use crate::settings::Settings;
-use crate::types::{ClientId, NodeId, OpKind, members, set_of};
+use crate::model::level::Level;
+use crate::setup::{choose_replicas, ring_from};
+use crate::types::*;
 use crate::world::World;
 use explainer::words::{number, percent_number};
 use explainer::{Ranked, Readout};
 
-/// Latencies count only successful requests, so failures come before them.
+const WRITE_AND_READ: [OpKind; 2] = [OpKind::Write, OpKind::Read];
+
+/// The results by their importance. Latencies count only successful requests, so failures come
+/// before them.
 pub const RANKING: &[Ranked] = &[
     Ranked::lower_is_better("stale-total", "stale reads"),
     Ranked::lower_is_better("failed-total", "failed requests"),
@@ -24,104 +28,129 @@ pub const RANKING: &[Ranked] = &[
 
 pub fn readouts(world: &World) -> [Readout; 10] {
     let stats = world.stats();
-    let part_of = |key, part: u64, whole: u64| {
-        Readout::word(
-            key,
-            Some((part as f64, format!("{} of {}", number(part), number(whole)))),
-            "",
-        )
-    };
-    let replicas = world.replicas(0);
-    let spare = match spare_replicas(world, &[OpKind::Write, OpKind::Read]) {
+    let failed = stats.finished() - stats.succeeded();
+    let hints = world.nodes.iter().map(|node| node.hints.len()).sum();
+    let replicas_up = world.replicas(0).iter().filter(|node| world.is_up(**node)).count();
+    [
+        fraction("stale-total", stats.stale, stats.reads),
+        fraction("failed-total", failed, stats.finished()),
+        Readout::count("lost-total", world.checker().lost as usize, ""),
+        Readout::count("hints-total", hints, ""),
+        yes_or_no("goes-back", world.checker().is_broken(Invariant::MonotonicReads)),
+        spare_for_both(world),
+        spare_for(world, "write-spare", OpKind::Write),
+        spare_for(world, "read-spare", OpKind::Read),
+        keys_without_quorum(world),
+        Readout::count("replicas-up", replicas_up, ""),
+    ]
+}
+
+/// “3 of 20”, with the value 3.
+fn fraction(key: &'static str, part: u64, whole: u64) -> Readout {
+    readout(key, Some(part as f64), format!("{} of {}", number(part), number(whole)), "")
+}
+
+fn yes_or_no(key: &'static str, is_yes: bool) -> Readout {
+    let (value, text) = if is_yes { (1.0, "yes") } else { (0.0, "no") };
+    readout(key, Some(value), text.into(), "")
+}
+
+fn spare_for(world: &World, key: &'static str, kind: OpKind) -> Readout {
+    let shown = spare_replicas(world, &[kind]).map(|spare| (spare as f64, spare.to_string()));
+    Readout::word(key, shown, "")
+}
+
+fn spare_for_both(world: &World) -> Readout {
+    let shown = match spare_replicas(world, &WRITE_AND_READ) {
         Some(spare) => (spare as f64, spare.to_string()),
+        // −1 ranks a missing quorum below one with nothing to spare.
         None => (-1.0, lack_of_quorum(world)),
     };
-    let spare_for = |key, kind| {
-        Readout::word(
-            key,
-            spare_replicas(world, &[kind]).map(|spare| (spare as f64, spare.to_string())),
-            "",
-        )
-    };
-    let goes_back = if world.watch().is_broken(Invariant::MonotonicReads) {
-        (1.0, "yes".into())
-    } else {
-        (0.0, "no".into())
-    };
-    let keys_down = share_of_keys_without_quorum(world);
-    let label = if keys_down > 0.0 {
+    Readout::word("spare", Some(shown), "")
+}
+
+/// “too few”, with the name of a client that lacks a quorum if another has both.
+fn lack_of_quorum(world: &World) -> String {
+    let has_both_quorums =
+        |client: ClientId| WRITE_AND_READ.iter().all(|kind| world.reaches_quorum(client, *kind, 0));
+    if world.client_ids().any(has_both_quorums)
+        && let Some(unserved) = world.client_ids().find(|client| !has_both_quorums(*client))
+    {
+        return format!("too few for {}", world.naming.client(unserved));
+    }
+    "too few".into()
+}
+
+/// How many more replicas of the first key can crash, whichever they are, while every client keeps
+/// its quorums for these kinds of operation. `None` if a client lacks one already.
+fn spare_replicas(world: &World, kinds: &[OpKind]) -> Option<usize> {
+    let mut fewest_fatal_crashes = world.nodes.len();
+    for client in world.client_ids() {
+        let coordinator = world.running_coordinator(client)?;
+        // Crashes do most harm if they hit one data centre first, so each is tried as the first.
+        for dc in 0..world.setup.settings.data_centres {
+            let crashes = crashes_until_quorum_is_lost(world, kinds, coordinator, dc);
+            fewest_fatal_crashes = fewest_fatal_crashes.min(crashes);
+        }
+    }
+    fewest_fatal_crashes.checked_sub(1)
+}
+
+/// Removes the nodes that a coordinator reaches one by one, those in `first_dc` first, and counts
+/// them until it lacks a quorum.
+fn crashes_until_quorum_is_lost(
+    world: &World,
+    kinds: &[OpKind],
+    coordinator: NodeId,
+    first_dc: usize,
+) -> usize {
+    let reached = world.quorum_pool(world.replicas(0)) & !world.unreachable_from(coordinator);
+    let in_first_dc = world.nodes_of_dc(first_dc);
+    let victims = members(reached & in_first_dc).chain(members(reached & !in_first_dc));
+
+    let mut survivors = reached;
+    let mut crashes = 0;
+    for victim in victims {
+        if !kinds.iter().all(|kind| world.is_quorum(*kind, 0, coordinator, survivors)) {
+            break;
+        }
+        remove(&mut survivors, victim);
+        crashes += 1;
+    }
+    crashes
+}
+
+/// Listed only while there are such keys.
+fn keys_without_quorum(world: &World) -> Readout {
+    let share = share_of_keys_without_quorum(world);
+    let label = if share > 0.0 {
         "of all keys, also those not in the picture, lack a write or read quorum"
     } else {
         ""
     };
-    [
-        part_of("stale-total", stats.stale, stats.reads),
-        part_of("failed-total", stats.finished() - stats.succeeded(), stats.finished()),
-        Readout::count("lost-total", world.watch().lost as usize, ""),
-        Readout::count("hints-total", world.nodes.iter().map(|node| node.hints.len()).sum(), ""),
-        Readout::word("goes-back", Some(goes_back), ""),
-        Readout::word("spare", Some(spare), ""),
-        spare_for("write-spare", OpKind::Write),
-        spare_for("read-spare", OpKind::Read),
-        readout("keys-down", Some(keys_down * 100.0), percent_number(keys_down), "%", label.into()),
-        Readout::count("replicas-up", replicas.iter().filter(|it| world.is_up(**it)).count(), ""),
-    ]
+    Readout { unit: "%", ..readout("keys-down", Some(share * 100.0), percent_number(share), label) }
 }
 
-/// Names a client that lacks a quorum if another has both.
-fn lack_of_quorum(world: &World) -> String {
-    let has_both = |client: &ClientId| {
-        [OpKind::Write, OpKind::Read].iter().all(|it| world.reaches_quorum(*client, *it, 0))
-    };
-    let (served, unserved): (Vec<_>, Vec<_>) =
-        (0..world.clients.len() as ClientId).partition(has_both);
-    match unserved.first() {
-        Some(client) if !served.is_empty() => {
-            format!("too few for {}", world.naming.client(*client))
-        }
-        _ => "too few".into(),
-    }
-}
-
-/// How many more replicas of the first key can crash, whichever they are, while every client keeps
-/// these quorums. `None` if a client lacks one already.
-fn spare_replicas(world: &World, quorums: &[OpKind]) -> Option<usize> {
-    let mut fewest_fatal = world.nodes.len();
-    for client in 0..world.clients.len() as ClientId {
-        let by = world.running_coordinator(client)?;
-        let reached = world.quorum_pool(world.replicas(0)) & !world.unreachable_from(by);
-        // Crashes do most harm if they hit one data centre first.
-        for dc in 0..world.setup.settings.data_centres {
-            let centre = world.nodes_of_dc(dc);
-            let mut left = reached;
-            for victim in members(reached & centre).chain(members(reached & !centre)) {
-                if quorums.iter().all(|kind| world.lacking(*kind, 0, by, left) == 0) {
-                    left &= !(1 << victim);
-                }
-            }
-            fewest_fatal = fewest_fatal.min((reached & !left).count_ones() as usize);
-        }
-    }
-    fewest_fatal.checked_sub(1)
-}
-
-/// The share of the ring's ranges, one for each node, for which no coordinator reaches both
-/// quorums.
+/// Each node owns an equal range of the ring of keys. This is the share of these ranges for which
+/// no coordinator reaches both quorums.
 fn share_of_keys_without_quorum(world: &World) -> f64 {
     let settings = &world.setup.settings;
-    let (ranges, _) = place_replicas(&Settings { keys: world.nodes.len(), ..settings.clone() });
-    let can_serve = |by: NodeId, replicas: &[NodeId]| {
-        let reached = world.count_per_dc(world.quorum_pool(replicas) & !world.unreachable_from(by));
-        [world.setup.write_level, world.setup.read_level].into_iter().all(|level| {
-            level.reachable(
-                &reached,
-                &settings.factors(level, world.count_per_dc(set_of(replicas))),
-                world.dc(by),
-            )
-        })
+    let lacks_quorum = |range: &usize| {
+        let replicas = choose_replicas(settings, &ring_from(settings, *range));
+        !world.node_ids().any(|coordinator| reaches_both_quorums(world, coordinator, &replicas))
     };
-    let is_down = |replicas: &&Vec<NodeId>| {
-        !(0..world.nodes.len() as NodeId).any(|by| can_serve(by, replicas))
+    let ranges = world.nodes.len();
+    (0..ranges).filter(lacks_quorum).count() as f64 / ranges as f64
+}
+
+fn reaches_both_quorums(world: &World, coordinator: NodeId, replicas: &[NodeId]) -> bool {
+    let reached = world.quorum_pool(replicas) & !world.unreachable_from(coordinator);
+    let reached_per_dc = world.count_per_dc(reached);
+    let replicas_per_dc = world.count_per_dc(set_of(replicas));
+
+    let can_meet = |level: Level| {
+        let factors = world.setup.settings.replication_factors(level, replicas_per_dc);
+        level.reachable(&reached_per_dc, &factors, world.dc(coordinator))
     };
-    ranges.iter().filter(is_down).count() as f64 / ranges.len() as f64
+    can_meet(world.setup.write_level) && can_meet(world.setup.read_level)
 }

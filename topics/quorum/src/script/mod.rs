@@ -3,6 +3,7 @@
 //! never reach the recorder.
 
 mod limits;
+mod outcomes;
 mod trace;
 
 use crate::import::Data;
@@ -15,6 +16,7 @@ use link::{Complaint, Link};
 use serde::Serialize;
 use sim::Micros;
 
+/// It is serialised as JSON for the recorder, which relies on the names of its fields.
 #[derive(Default, Serialize)]
 pub struct Script {
     link: String,
@@ -31,6 +33,7 @@ pub struct Script {
     events: Vec<(Micros, Event)>,
     /// In the order of sending, which decides between messages that arrive at the same time.
     transits: Vec<Transit>,
+    /// What the model did with each query.
     #[serde(skip)]
     pub operations: Vec<Operation>,
     /// What the nodes store at the end.
@@ -38,18 +41,24 @@ pub struct Script {
     pub state: String,
 }
 
-/// What the model did with a query, in the words of the recording.
+/// What the model did with a query, in the notation of the module `outcomes`.
 pub struct Operation {
+    /// “2. write v2 via A”.
     pub title: String,
+    /// What the nodes stored when the query arrived.
     pub state_before: String,
+    /// The replicas that a read asked and repaired.
     pub requests: String,
     pub outcome: String,
 }
 
+/// Something that the recorder does to the cluster.
 #[derive(Serialize)]
 #[serde(tag = "is", rename_all = "kebab-case")]
 enum Event {
+    /// A client's request arrives at its coordinator, `node`.
     Query {
+        /// Identifies the query, and the `Transit`s of the messages that it causes.
         cause: String,
         node: NodeId,
         key: KeyId,
@@ -61,6 +70,7 @@ enum Event {
         down: Vec<NodeId>,
         cut: Vec<(NodeId, NodeId)>,
     },
+    /// A node loses its disk.
     Wipe {
         node: NodeId,
     },
@@ -69,11 +79,13 @@ enum Event {
         node: NodeId,
         peer: NodeId,
     },
+    /// `node` tries to deliver its hints for `peer`.
     SendHints {
         cause: String,
         node: NodeId,
         peer: NodeId,
     },
+    /// These replicas compare and exchange their versions of a key.
     Repair {
         key: KeyId,
         nodes: Vec<NodeId>,
@@ -93,8 +105,9 @@ enum Statement {
 /// How the network treats a message, if Cassandra sends it too.
 #[derive(Serialize)]
 struct Transit {
+    /// The `cause` of the event that has led to the message.
     cause: String,
-    /// Cassandra's verb.
+    /// Cassandra's name for this kind of message (its “verb”).
     kind: &'static str,
     sender: NodeId,
     receiver: NodeId,
@@ -107,22 +120,26 @@ struct Transit {
 }
 
 impl Script {
-    /// `text` is a URL, its fragment, or only the fragment's query.
+    /// Runs a link in the model, and returns its script, or why Cassandra cannot run it. `text` is
+    /// a URL, its fragment, or only the fragment's query.
     pub fn of(text: &str) -> Result<Script, String> {
         let link = read_link(text)?;
         let player = open(&link)?;
         let mut settings = Settings::new();
-        (0..Settings::SCHEMA.len())
-            .for_each(|index| settings.set(index, player.setting_value(index)));
+        for index in 0..Settings::SCHEMA.len() {
+            settings.set(index, player.setting_value(index));
+        }
         limits::check_size(&settings)?;
+
         let mut world = World::new(&settings, player.seed(), &Data::default());
         let traced = trace::run(&mut world, &link)?;
         limits::check_run(&world, &link)?;
+
         Ok(Script {
             link: link::write(&link),
             nodes: settings.node_count(),
             centres: settings.data_centres,
-            factors: world.keys().map(|key| world.factors(Level::All, key)).collect(),
+            factors: world.keys().map(|key| world.replication_factors(Level::All, key)).collect(),
             timeout_ms: settings.timeout.0,
             speculate_ms: settings.speculative_retry_after.0,
             dead_after_ms: settings.dead_after.0,
@@ -134,45 +151,53 @@ impl Script {
     }
 }
 
+/// The page tolerates bad parts of a link, and returns complaints beside the result. Here, any
+/// complaint is an error.
 fn without_complaints<T>((value, complaints): (T, Vec<Complaint>)) -> Result<T, String> {
     if complaints.is_empty() {
         return Ok(value);
     }
-    Err(complaints
+    let lines: Vec<_> = complaints
         .iter()
-        .map(|it| format!("{}: {}", it.part, it.why))
-        .collect::<Vec<_>>()
-        .join("\n"))
+        .map(|complaint| format!("{}: {}", complaint.part, complaint.why))
+        .collect();
+    Err(lines.join("\n"))
 }
 
 fn open(link: &Link) -> Result<Box<dyn Player>, String> {
     without_complaints((crate::ENTRY.open)(link))
 }
 
+/// Parses a link to a single run of this topic. A link to a lesson's step gives that step's run.
 fn read_link(text: &str) -> Result<Link, String> {
     let fragment = match text.split_once('#') {
         Some((_, fragment)) => format!("#{fragment}"),
         None if text.contains('?') => format!("#/{}", text.trim_start_matches('/')),
         None => format!("#/quorum?{text}"),
     };
-    let (link, _) = revision::opened(&World::META, &without_complaints(link::parse(&fragment))?);
+    let parsed = without_complaints(link::parse(&fragment))?;
+    let (link, _) = revision::opened(&World::META, &parsed);
+
     if link.slug != World::META.slug {
         return Err("this is no link of the topic quorum; give one that has #/quorum?".into());
     }
     if link.versus.is_some() {
-        return Err("vs: the link compares two runs; leave out its vs parts, and give one run at \
-                    a time"
-            .into());
+        let why = "vs: the link compares two runs; leave out its vs parts, and give one run at a \
+                   time";
+        return Err(why.into());
     }
-    match &link.lesson {
-        Some((slug, number)) if !revision::names_run(&link) => {
-            let lesson = open(&link)?.lessons().iter().find(|lesson| lesson.slug == slug);
-            let step = lesson.and_then(|lesson| lesson.steps.get(number.checked_sub(1)?));
-            step.map(|step| step.link())
-                .ok_or(format!("lesson={slug}.{number}: no such step; see REFERENCE.md"))
-        }
-        _ => Ok(link),
+
+    if let Some((slug, number)) = &link.lesson
+        && !revision::names_run(&link)
+    {
+        let lesson = open(&link)?.lessons().iter().find(|lesson| lesson.slug == slug);
+        let step = lesson.and_then(|lesson| lesson.steps.get(number.checked_sub(1)?));
+        return match step {
+            Some(step) => Ok(step.link()),
+            None => Err(format!("lesson={slug}.{number}: no such step; see REFERENCE.md")),
+        };
     }
+    Ok(link)
 }
 
 /// The consistency level that waits for as many replicas as the operation does, if Cassandra has
@@ -182,16 +207,15 @@ fn level_name(world: &World, op: &Op) -> Option<&'static str> {
     if !matches!(level, Level::Count(_)) {
         return Some(level.name());
     }
-    let all: u8 = world.factors(Level::All, op.key).iter().sum();
-    let named = [
-        (level::quorum(all), Level::Quorum),
-        (all, Level::All),
-        (1, Level::One),
-        (2, Level::Two),
-        (3, Level::Three),
-    ];
-    named
-        .into_iter()
-        .find(|(count, _)| *count == world.needed(op.kind, op.key, 0))
-        .map(|(_, level)| level.name())
+
+    let replicas: u8 = world.replication_factors(Level::All, op.key).iter().sum();
+    let equivalent = match world.needed(op.kind, op.key, 0) {
+        needed if needed == level::quorum(replicas) => Level::Quorum,
+        needed if needed == replicas => Level::All,
+        1 => Level::One,
+        2 => Level::Two,
+        3 => Level::Three,
+        _ => return None,
+    };
+    Some(equivalent.name())
 }

@@ -1,23 +1,20 @@
-//! The settings of the quorum explainer.
+//! What a link or the user can choose: the settings, and the actions during a run.
+//!
+//! `derived` computes what follows from the settings. `rules` and `caveats` have what the page says
+//! about them.
 
+mod caveats;
+mod derived;
 mod rules;
 
-use crate::import::{self, Data};
 use crate::model::level::Level;
-use crate::model::pbs::{Fitted, Legs};
-use crate::model::version;
-use crate::types::{MOST_DATA_CENTRES, MOST_NODES, PerDataCentre};
+use crate::types::{MOST_DATA_CENTRES, MOST_NODES};
 use explainer::settings::Choice;
 use explainer::{Assignment, Kind, Millis, Percent};
 use serde::{Deserialize, Serialize};
-use sim::latency::Delay;
 use sim::{MS, Micros};
 
-/// The most random operations that a run can have. Simulating them takes about a second.
-const MOST_RANDOM_OPS: u64 = 40_000;
-
-const USUAL_REPLICAS_PER_DC: usize = 3;
-
+/// The upper end of `MessageDelays::Plain`.
 const LONGEST_PLAIN_DELAY: Micros = 20 * MS;
 
 /// The largest W and R that can be given as a number.
@@ -26,13 +23,15 @@ pub const LARGEST_QUORUM: usize = 7;
 /// The index of the node whose clock the setting `skew` moves.
 pub const SKEWED_NODE: usize = 1;
 
-/// The reader's actions. Nodes and clients are numbered from 1, keys have names.
+/// The user's actions. Nodes, clients and data centres are numbered from 1, and keys have names.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Action {
     /// A client writes a key. Its value is new: v1, v2 and so on.
     Write(u32, String),
+    /// A client reads a key.
     Read(u32, String),
+    /// A node crashes, and keeps its disk.
     Crash(u32),
     /// A crashed node restarts with the data that is on its disk.
     Restart(u32),
@@ -45,7 +44,9 @@ pub enum Action {
     /// Cuts the network in two. The text names the nodes on one side, such as `12` or `AB`; all
     /// others are on the other side.
     Cut(String),
+    /// Cuts only the link between two nodes.
     CutLink(u32, u32),
+    /// Undoes all cuts.
     Heal,
     /// Two nodes compare their Merkle trees and exchange what differs (anti-entropy).
     Sync(u32, u32),
@@ -150,23 +151,24 @@ explainer::choice! {
 }
 
 impl Driver {
-    /// For a driver that is not known, it is the weakest that is usual.
+    /// The consistency level of a request that sets none. An unknown driver is assumed to have the
+    /// weakest of the usual defaults.
     pub fn default_level(self) -> Level {
         if self == Driver::Gocql { Level::Quorum } else { Level::LocalOne }
     }
 }
 
 impl Level {
-    /// `None` for a count.
+    /// The change of settings that makes writes use this level. `None` for a count.
     pub(crate) fn for_writes(self) -> Option<Assignment> {
-        let level = WriteLevel::all().find(|it| it.label() == self.name())?;
-        Some(Setting::WriteLevel.to(level))
+        let choice = WriteLevel::all().find(|choice| choice.label() == self.name())?;
+        Some(Setting::WriteLevel.to(choice))
     }
 
-    /// `None` for a count, and for ANY.
+    /// The change of settings that makes reads use this level. `None` for a count, and for ANY.
     pub(crate) fn for_reads(self) -> Option<Assignment> {
-        let level = ReadLevel::all().find(|it| it.label() == self.name())?;
-        Some(Setting::ReadLevel.to(level))
+        let choice = ReadLevel::all().find(|choice| choice.label() == self.name())?;
+        Some(Setting::ReadLevel.to(choice))
     }
 }
 
@@ -297,151 +299,5 @@ explainer::settings! {
         /// consistency levels, and how “Try to break it” spells a remedy.
         #[setting("driver", "Cassandra driver")]
         driver: Driver = Driver::None,
-    }
-}
-
-impl Settings {
-    /// How many random operations all clients together send each second.
-    pub fn total_load(&self) -> u64 {
-        self.load * self.clients as u64
-    }
-
-    /// An operation stays in memory until its timeout, so a heavy load with a long timeout has to
-    /// end sooner.
-    pub fn most_random_ops(&self) -> u64 {
-        const MOST_PENDING_OPS: u64 = 8_000;
-        /// An operation has messages for each replica.
-        const MOST_PENDING_REQUESTS: u64 = 9 * MOST_PENDING_OPS;
-        let most_pending =
-            MOST_PENDING_OPS.min(MOST_PENDING_REQUESTS / self.replication_factor().max(1) as u64);
-        let pending = self.total_load() * self.timeout.0 / 1_000;
-        if pending > most_pending { most_pending } else { MOST_RANDOM_OPS }
-    }
-
-    /// The duration of the random load, capped at the time needed to generate `most_random_ops`
-    /// operations.
-    pub fn capped_load_duration(&self) -> Millis {
-        let per_second = self.total_load().max(1);
-        self.load_duration.min(Millis(self.most_random_ops() * 1_000 / per_second))
-    }
-
-    pub fn legs(&self, data: &Data) -> Legs {
-        // The simplest distribution has delays from 1 to 20 ms. They vary enough for a read to
-        // overtake a write: while the write is still on its way to one replica, another replica can
-        // acknowledge it, and a read can begin and end.
-        let plain = || Delay::Uniform { from: MS, to: LONGEST_PLAIN_DELAY };
-        match self.delays {
-            MessageDelays::Plain | MessageDelays::WorstCase => Legs::new(plain(), plain()),
-            MessageDelays::LinkedInSsd => Fitted::LnkdSsd.legs(),
-            MessageDelays::LinkedInDisk => Fitted::LnkdDisk.legs(),
-            MessageDelays::Yammer => Fitted::Ymmr.legs(),
-            MessageDelays::WideArea => Fitted::Wan.legs(),
-            MessageDelays::Own => {
-                let own = import::delay(data).unwrap_or_else(plain);
-                Legs::new(own.clone(), own)
-            }
-        }
-    }
-
-    pub fn extra_delay(&self) -> Micros {
-        if self.delays == MessageDelays::WideArea {
-            (Fitted::Wan.far() * MS as f64) as Micros
-        } else {
-            0
-        }
-    }
-
-    /// The acknowledgements that a write waits for.
-    pub fn level_of_writes(&self) -> Level {
-        match self.write_level {
-            WriteLevel::Count => Level::Count(self.write_quorum as u8),
-            WriteLevel::Any => Level::Any,
-            WriteLevel::One => Level::One,
-            WriteLevel::Two => Level::Two,
-            WriteLevel::Three => Level::Three,
-            WriteLevel::Quorum => Level::Quorum,
-            WriteLevel::LocalQuorum => Level::LocalQuorum,
-            WriteLevel::EachQuorum => Level::EachQuorum,
-            WriteLevel::All => Level::All,
-            WriteLevel::LocalOne => Level::LocalOne,
-        }
-    }
-
-    /// The answers that a read waits for.
-    pub fn level_of_reads(&self) -> Level {
-        match self.read_level {
-            ReadLevel::Count => Level::Count(self.read_quorum as u8),
-            ReadLevel::One => Level::One,
-            ReadLevel::Two => Level::Two,
-            ReadLevel::Three => Level::Three,
-            ReadLevel::Quorum => Level::Quorum,
-            ReadLevel::LocalQuorum => Level::LocalQuorum,
-            ReadLevel::EachQuorum => Level::EachQuorum,
-            ReadLevel::All => Level::All,
-            ReadLevel::LocalOne => Level::LocalOne,
-        }
-    }
-
-    /// How many replicas a read and a write wait for if there is a single data centre.
-    pub fn needs(&self) -> (u8, u8) {
-        let needed = |level: Level| {
-            let factors = self.factors(level, [self.replication_factor() as u8, 0, 0]);
-            level.needed(&[factors.iter().sum()], 0)
-        };
-        (needed(self.level_of_reads()), needed(self.level_of_writes()))
-    }
-
-    /// The replication factors that a level counts from. Cassandra's levels include the replicas
-    /// that have no node.
-    pub(crate) fn factors(&self, level: Level, mut placed: PerDataCentre) -> PerDataCentre {
-        if self.replicas_per_dc == 0 && !matches!(level, Level::Count(_)) {
-            (self.nodes..self.replicas)
-                .for_each(|unplaced| placed[unplaced % self.data_centres] += 1);
-        }
-        placed
-    }
-
-    /// With one of Cassandra's consistency levels, the nodes also gossip, and discard late writes.
-    pub(crate) fn has_named_level(&self) -> bool {
-        self.write_level != WriteLevel::Count || self.read_level != ReadLevel::Count
-    }
-
-    /// How many replicas each key has in all data centres together: no more than there are nodes.
-    pub fn replication_factor(&self) -> usize {
-        match self.replicas_per_dc {
-            0 => self.replicas.min(self.nodes),
-            in_each => in_each * self.data_centres,
-        }
-    }
-
-    /// The first scheduled repair after this day.
-    pub(crate) fn next_repair_day(&self, after: u32) -> Option<u32> {
-        (after + 1).checked_next_multiple_of(self.repair_interval_days)
-    }
-
-    /// Whether a repair is scheduled after this day and before that one, or anti-entropy runs all
-    /// the time.
-    pub(crate) fn repairs_between(&self, after: u32, before: u32) -> bool {
-        !self.anti_entropy_interval.is_zero()
-            || self.next_repair_day(after).is_some_and(|day| day < before)
-    }
-
-    /// The worst day for a delete is that of a repair, such as day 0.
-    pub(crate) fn repairs_within_grace_period(&self) -> bool {
-        self.repairs_between(0, self.grace_days)
-    }
-
-    /// Clients connect to the first so many nodes. With vector clocks, each of them needs a
-    /// counter.
-    pub(crate) fn coordinator_count(&self) -> usize {
-        if self.conflict_resolution == ConflictResolution::VectorClocks {
-            self.node_count().min(version::MAX_NODES)
-        } else {
-            self.node_count()
-        }
-    }
-
-    pub fn node_count(&self) -> usize {
-        self.nodes.max(self.replication_factor())
     }
 }
