@@ -47,19 +47,19 @@ impl<T> CowVec<T> {
     /// Iterates from `index` to the end, without visiting earlier elements.
     pub fn from(&self, index: usize) -> impl DoubleEndedIterator<Item = &T> {
         let chunks = self.chunks.get(index / CHUNK..).unwrap_or_default();
-        let skip = move |i: usize| if i == 0 { index % CHUNK } else { 0 };
-        chunks
-            .iter()
-            .enumerate()
-            .flat_map(move |(i, chunk)| chunk.get(skip(i)..).unwrap_or_default())
+        chunks.iter().enumerate().flat_map(move |(nth, chunk)| {
+            let start = if nth == 0 { index % CHUNK } else { 0 };
+            chunk.get(start..).unwrap_or_default()
+        })
     }
 
-    /// The index of the first element that fails the predicate `before`, by binary search, like
+    /// The index of the first element that fails the predicate `is_before`, by binary search, like
     /// `slice::partition_point`.
-    pub fn partition_point(&self, mut before: impl FnMut(&T) -> bool) -> usize {
-        let full = self.chunks.partition_point(|chunk| chunk.last().is_some_and(&mut before));
-        match self.chunks.get(full) {
-            Some(chunk) => full * CHUNK + chunk.partition_point(before),
+    pub fn partition_point(&self, mut is_before: impl FnMut(&T) -> bool) -> usize {
+        let chunks_before =
+            self.chunks.partition_point(|chunk| chunk.last().is_some_and(&mut is_before));
+        match self.chunks.get(chunks_before) {
+            Some(chunk) => chunks_before * CHUNK + chunk.partition_point(is_before),
             None => self.len,
         }
     }
@@ -94,7 +94,8 @@ impl<T: Clone> CowVec<T> {
             return;
         }
         self.chunks.truncate(len.div_ceil(CHUNK));
-        if let Some(chunk) = self.chunks.last_mut().filter(|_| !len.is_multiple_of(CHUNK)) {
+        let ends_inside_a_chunk = !len.is_multiple_of(CHUNK);
+        if ends_inside_a_chunk && let Some(chunk) = self.chunks.last_mut() {
             Rc::make_mut(chunk).truncate(len % CHUNK);
         }
         self.len = len;
@@ -106,14 +107,18 @@ impl<T: Clone> CowVec<T> {
     where
         T: Default,
     {
-        (self.len..=index).for_each(|_| _ = self.push(T::default()));
-        &mut Rc::make_mut(&mut self.chunks[index / CHUNK])[index % CHUNK]
+        while self.len <= index {
+            self.push(T::default());
+        }
+        let chunk = Rc::make_mut(&mut self.chunks[index / CHUNK]);
+        &mut chunk[index % CHUNK]
     }
 
     /// Returns a mutable reference to an element. If a clone shares the element's chunk, the chunk
     /// is copied first.
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
-        Rc::make_mut(self.chunks.get_mut(index / CHUNK)?).get_mut(index % CHUNK)
+        let chunk = self.chunks.get_mut(index / CHUNK)?;
+        Rc::make_mut(chunk).get_mut(index % CHUNK)
     }
 }
 
@@ -139,72 +144,109 @@ mod tests {
     use crate::digest;
     use proptest::prelude::*;
 
-    proptest! {
-        /// A `CowVec` and its clones behave like ordinary lists that share no memory.
-        #[test]
-        fn is_a_list(steps in proptest::collection::vec((0u8..9, 0usize..700, any::<u16>()), 0..60)) {
-            let mut lists: Vec<(CowVec<u16>, Vec<u16>)> = vec![Default::default()];
-            for (kind, at, value) in steps {
-                let n = lists.len();
-                let (cow_vec, list) = &mut lists[at % n];
-                match kind {
-                    0 => {
-                        let copy = (cow_vec.clone(), list.clone());
-                        lists.push(copy);
-                    }
-                    1 => {
-                        cow_vec.truncate(at);
-                        list.truncate(at);
-                    }
-                    2..5 => {
-                        prop_assert_eq!(cow_vec.get_mut(at).copied(), list.get(at).copied());
-                        if let (Some(a), Some(b)) = (cow_vec.get_mut(at), list.get_mut(at)) {
-                            (*a, *b) = (value, value);
-                        }
-                    }
-                    _ => (0..at as u16 % 150).for_each(|i| {
-                        assert_eq!(cow_vec.push(value ^ i), list.len());
-                        list.push(value ^ i);
-                    }),
+    /// A `CowVec`, and the `Vec` to which the same changes are made.
+    type Twins = (CowVec<u16>, Vec<u16>);
+
+    #[derive(Clone, Debug)]
+    enum Change {
+        Clone,
+        Truncate,
+        Overwrite,
+        PushSeveral,
+    }
+
+    fn any_change() -> impl Strategy<Value = Change> {
+        prop_oneof![
+            1 => Just(Change::Clone),
+            1 => Just(Change::Truncate),
+            3 => Just(Change::Overwrite),
+            4 => Just(Change::PushSeveral),
+        ]
+    }
+
+    /// Changes one of the lists. The random `number` selects the list, and is also the index, the
+    /// length or the count that the change needs.
+    fn apply(lists: &mut Vec<Twins>, change: Change, number: usize, value: u16) {
+        let chosen = number % lists.len();
+        let (cow_vec, vec) = &mut lists[chosen];
+        match change {
+            Change::Clone => {
+                let copy = (cow_vec.clone(), vec.clone());
+                lists.push(copy);
+            }
+            Change::Truncate => {
+                cow_vec.truncate(number);
+                vec.truncate(number);
+            }
+            Change::Overwrite => {
+                assert_eq!(cow_vec.get_mut(number).copied(), vec.get(number).copied());
+                if let Some(element) = cow_vec.get_mut(number) {
+                    *element = value;
+                    vec[number] = value;
                 }
             }
-            for (cow_vec, list) in &lists {
-                prop_assert_eq!(cow_vec.len(), list.len());
-                prop_assert_eq!(cow_vec.is_empty(), list.is_empty());
-                prop_assert!(cow_vec.iter().eq(list));
-                prop_assert!(cow_vec.iter().rev().eq(list.iter().rev()));
-                prop_assert_eq!(cow_vec.last(), list.last());
-                for from in [0, 1, 127, 128, 129, 300, list.len()] {
-                    prop_assert!(cow_vec.from(from).eq(list.iter().skip(from)));
-                    prop_assert_eq!(cow_vec.get(from), list.get(from));
+            Change::PushSeveral => {
+                for nth in 0..number as u16 % 150 {
+                    assert_eq!(cow_vec.push(value ^ nth), vec.len());
+                    vec.push(value ^ nth);
                 }
-                for (other, other_list) in &lists {
-                    prop_assert_eq!(cow_vec == other, list == other_list);
-                    prop_assert_eq!(digest(cow_vec) == digest(other), list == other_list);
+            }
+        }
+    }
+
+    fn counting_up_to(end: u16) -> CowVec<u16> {
+        let mut list = CowVec::default();
+        for number in 0..end {
+            list.push(number);
+        }
+        list
+    }
+
+    proptest! {
+        #[test]
+        fn a_list_and_its_clones_behave_like_independent_vecs(
+            steps in proptest::collection::vec((any_change(), 0usize..700, any::<u16>()), 0..60),
+        ) {
+            let mut lists = vec![Twins::default()];
+            for (change, number, value) in steps {
+                apply(&mut lists, change, number, value);
+            }
+
+            for (cow_vec, vec) in &lists {
+                prop_assert_eq!(cow_vec.len(), vec.len());
+                prop_assert_eq!(cow_vec.is_empty(), vec.is_empty());
+                prop_assert!(cow_vec.iter().eq(vec));
+                prop_assert!(cow_vec.iter().rev().eq(vec.iter().rev()));
+                prop_assert_eq!(cow_vec.last(), vec.last());
+                for index in [0, 1, CHUNK - 1, CHUNK, CHUNK + 1, 300, vec.len()] {
+                    prop_assert!(cow_vec.from(index).eq(vec.iter().skip(index)));
+                    prop_assert_eq!(cow_vec.get(index), vec.get(index));
+                }
+                for (other_cow_vec, other_vec) in &lists {
+                    let are_equal = vec == other_vec;
+                    prop_assert_eq!(cow_vec == other_cow_vec, are_equal);
+                    prop_assert_eq!(digest(cow_vec) == digest(other_cow_vec), are_equal);
                 }
             }
         }
 
         #[test]
-        fn finds_by_halves(n in 0u16..600, limit in 0u16..700) {
-            let mut cow_vec = CowVec::default();
-            (0..n).for_each(|i| { cow_vec.push(i); });
-            prop_assert_eq!(cow_vec.partition_point(|i| *i < limit), usize::from(limit.min(n)));
+        fn binary_search_finds_the_partition_point(len in 0u16..600, limit in 0u16..700) {
+            let found = counting_up_to(len).partition_point(|number| *number < limit);
+            prop_assert_eq!(found, usize::from(limit.min(len)));
         }
     }
 
     #[test]
-    fn clones_share_and_copy_only_what_changes() {
-        let mut first = CowVec::default();
-        (0..1_000).for_each(|i| {
-            first.push(i);
-        });
-        let mut second = first.clone();
-        if let Some(element) = second.get_mut(999) {
-            *element = 7;
-        }
-        let shared =
-            first.chunks.iter().zip(&second.chunks).filter(|(a, b)| Rc::ptr_eq(a, b)).count();
-        assert_eq!((first.chunks.len(), shared), (8, 7));
+    fn changing_a_clone_copies_only_one_chunk() {
+        let original = counting_up_to(1_000);
+        let mut clone = original.clone();
+
+        *clone.get_mut(999).unwrap() = 7;
+
+        let chunk_pairs = original.chunks.iter().zip(&clone.chunks);
+        let shared_chunks = chunk_pairs.filter(|(a, b)| Rc::ptr_eq(a, b)).count();
+        assert_eq!(original.chunks.len(), 8);
+        assert_eq!(shared_chunks, 7);
     }
 }

@@ -1,74 +1,116 @@
-//! Formats and parses numbers. For floats with a few decimals, integer arithmetic is enough. The
-//! standard library's functions are exact to the last digit, but their tables would be a tenth of
-//! the download.
+//! Formats and parses decimal numbers, with little code.
+//!
+//! The standard library's conversions of floats are exact to the last digit, but their tables would
+//! be a tenth of the WebAssembly download. For a few decimals, integer arithmetic is enough.
 
-/// Formats a float with a given number of decimals, up to 9. It rounds as `format!("{v:.n$}")`
+/// The most decimals that [`fixed`] writes.
+const MAX_DECIMALS: u32 = 9;
+
+/// The highest power of ten that fits into a `u64`.
+const MAX_U64_POWER: u32 = 19;
+
+/// The highest power of ten that an `f64` represents exactly.
+const MAX_EXACT_POWER: u32 = 22;
+
+/// Formats a float with a given number of decimals, up to 9. It rounds as `format!("{value:.n$}")`
 /// does: to the nearest, ties to even. Values are limited to 2^63.
-pub fn fixed(v: f64, decimals: u32) -> String {
-    if !v.is_finite() {
-        return if v.is_nan() {
-            "NaN"
-        } else if v < 0.0 {
-            "-inf"
-        } else {
-            "inf"
-        }
-        .to_string();
+pub fn fixed(value: f64, decimals: u32) -> String {
+    if value.is_nan() {
+        return "NaN".to_string();
     }
-    let bits = v.to_bits();
-    let exponent = (bits >> 52 & 0x7ff) as i32;
-    let fraction = bits & ((1 << 52) - 1);
-    let mantissa = if exponent == 0 { fraction } else { fraction | 1 << 52 };
-    // The float is mantissa × 2^power. Even with nine decimals, the scaled mantissa has only 83
-    // bits, so it fits into 128.
-    let power = exponent.max(1) - 1075;
-    let one = 10u64.pow(decimals.min(9));
-    let scaled = u128::from(mantissa) * u128::from(one);
-    let units = match power {
-        0.. => scaled << power.min(11),
-        -127..0 => {
-            let whole = scaled >> -power;
-            let rest = scaled & ((1 << -power) - 1);
-            let half = 1 << (-power - 1);
-            whole + u128::from(rest > half || (rest == half && whole & 1 == 1))
-        }
-        _ => 0,
-    };
-    let whole = (units / u128::from(one)) as u64;
-    let part = (units % u128::from(one)) as u64;
-    let sign = if v.is_sign_negative() { "-" } else { "" };
-    match decimals.min(9) as usize {
+    let sign = if value.is_sign_negative() { "-" } else { "" };
+    if value.is_infinite() {
+        return format!("{sign}inf");
+    }
+
+    // Count in units of the last decimal: with two decimals, 1.5 is 150 units. Even with nine
+    // decimals, the scaled mantissa has only 83 bits, so it fits into 128.
+    let decimals = decimals.min(MAX_DECIMALS);
+    let units_in_one = u128::from(10u64.pow(decimals));
+    let (mantissa, exponent) = mantissa_and_exponent(value);
+    let units = times_power_of_two(u128::from(mantissa) * units_in_one, exponent);
+
+    let whole = (units / units_in_one) as u64;
+    let fraction = (units % units_in_one) as u64;
+    match decimals as usize {
         0 => format!("{sign}{whole}"),
-        width => format!("{sign}{whole}.{part:0width$}"),
+        width => format!("{sign}{whole}.{fraction:0width$}"),
     }
+}
+
+/// Splits a finite float into two integers, so that its magnitude is mantissa × 2^exponent.
+fn mantissa_and_exponent(value: f64) -> (u64, i32) {
+    // IEEE 754 stores a sign bit, 11 bits of the exponent and 52 bits of the fraction.
+    const FRACTION_BITS: i32 = 52;
+    const EXPONENT_MASK: u64 = 0x7ff;
+    const EXPONENT_BIAS: i32 = 1023;
+    const IMPLICIT_ONE: u64 = 1 << FRACTION_BITS;
+
+    let bits = value.to_bits();
+    let stored_exponent = ((bits >> FRACTION_BITS) & EXPONENT_MASK) as i32;
+    let fraction = bits & (IMPLICIT_ONE - 1);
+
+    let is_subnormal = stored_exponent == 0;
+    let mantissa = if is_subnormal { fraction } else { fraction | IMPLICIT_ONE };
+    (mantissa, stored_exponent.max(1) - EXPONENT_BIAS - FRACTION_BITS)
+}
+
+/// Returns `number` × 2^`exponent`, rounded to the nearest integer, ties to even.
+fn times_power_of_two(number: u128, exponent: i32) -> u128 {
+    // A mantissa has 53 bits, so after a larger shift the whole part would not fit into 64.
+    const MAX_EXPONENT: i32 = 11;
+
+    if exponent >= 0 {
+        return number << exponent.min(MAX_EXPONENT);
+    }
+    let shift = exponent.unsigned_abs();
+    if shift >= u128::BITS {
+        return 0;
+    }
+
+    let rounded_down = number >> shift;
+    let remainder = number & ((1 << shift) - 1);
+    let half = 1 << (shift - 1);
+    let is_odd = (rounded_down & 1) == 1;
+    if remainder > half || (remainder == half && is_odd) { rounded_down + 1 } else { rounded_down }
 }
 
 /// Like [`fixed`], but drops trailing zeros (`1.5`, not `1.500`) and the sign of negative zero.
-pub fn trimmed(v: f64, decimals: u32) -> String {
-    let text = fixed(v, decimals);
-    let text =
-        if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.') } else { &text };
-    if text == "-0" { "0" } else { text }.to_string()
+pub fn trimmed(value: f64, decimals: u32) -> String {
+    let padded = fixed(value, decimals);
+    let mut text = padded.as_str();
+    if text.contains('.') {
+        text = text.trim_end_matches('0').trim_end_matches('.');
+    }
+    if text == "-0" {
+        text = "0";
+    }
+    text.to_string()
 }
 
 /// Formats an integer with thousands separators and a typographic minus: `12,345` or `−3`.
-pub fn grouped(n: i64) -> String {
-    with_thousands_separators(&n.to_string())
+pub fn grouped(number: i64) -> String {
+    with_thousands_separators(&number.to_string())
 }
 
 /// Adds thousands separators and a typographic minus to a formatted number: `-12345.5` becomes
 /// `−12,345.5`.
 pub fn with_thousands_separators(number: &str) -> String {
-    let (sign, number) = number.strip_prefix('-').map_or(("", number), |rest| ("−", rest));
-    let whole = number.find('.').unwrap_or(number.len());
-    let mut out = String::from(sign);
-    for (i, c) in number.chars().enumerate() {
-        if i > 0 && i < whole && (whole - i).is_multiple_of(3) {
-            out.push(',');
+    let (sign, magnitude) = match number.strip_prefix('-') {
+        Some(magnitude) => ("−", magnitude),
+        None => ("", number),
+    };
+    let whole_digits = magnitude.find('.').unwrap_or(magnitude.len());
+
+    let mut text = String::from(sign);
+    for (index, character) in magnitude.chars().enumerate() {
+        let is_inside_whole_part = index > 0 && index < whole_digits;
+        if is_inside_whole_part && (whole_digits - index).is_multiple_of(3) {
+            text.push(',');
         }
-        out.push(c);
+        text.push(character);
     }
-    out
+    text
 }
 
 /// Parses a number such as `12`, `-0.25`, `.5` or `1e3`. The result is correctly rounded for up to
@@ -78,40 +120,56 @@ pub fn parse(text: &str) -> Option<f64> {
         Some(rest) => (-1.0, rest),
         None => (1.0, text.strip_prefix('+').unwrap_or(text)),
     };
-    let (number, power) = match text.split_once(['e', 'E']) {
-        Some((number, power)) => (number, power.parse::<i16>().ok()?),
+    let (number, exponent) = match text.split_once(['e', 'E']) {
+        Some((number, exponent)) => (number, exponent.parse::<i16>().ok()?),
         None => (text, 0),
     };
-    let (whole, part) = number.split_once('.').unwrap_or((number, ""));
-    if whole.is_empty() && part.is_empty() {
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+    if whole.is_empty() && fraction.is_empty() {
         return None;
     }
-    let mut digits = 0u64;
-    let mut power = i32::from(power);
-    for (place, byte) in whole.bytes().chain(part.bytes()).enumerate() {
-        if !byte.is_ascii_digit() {
+
+    // The magnitude of the number is `significand` × 10^`exponent`.
+    let mut significand = 0u64;
+    let mut exponent = i32::from(exponent);
+    for (index, digit) in whole.bytes().chain(fraction.bytes()).enumerate() {
+        if !digit.is_ascii_digit() {
             return None;
         }
-        // Digits after the nineteenth only change the power of ten.
-        let kept = digits < 1_000_000_000_000_000_000;
-        if kept {
-            digits = digits * 10 + u64::from(byte - b'0');
+        // Nineteen digits fit into the significand. Later ones only change the exponent.
+        let has_room = significand < 10u64.pow(MAX_U64_POWER - 1);
+        if has_room {
+            significand = significand * 10 + u64::from(digit - b'0');
+        } else {
+            exponent += 1;
         }
-        power += i32::from(!kept) - i32::from(place >= whole.len());
+        let is_after_the_point = index >= whole.len();
+        if is_after_the_point {
+            exponent -= 1;
+        }
     }
-    Some(sign * scaled(digits as f64, power))
+    Some(sign * times_power_of_ten(significand as f64, exponent))
 }
 
-/// Returns `v` × 10^power. The result is rounded only once if `v` and the power of ten are exact.
-fn scaled(mut v: f64, power: i32) -> f64 {
-    let mut left = if v == 0.0 { 0 } else { power.unsigned_abs().min(400) };
-    while left > 0 {
-        let step = left.min(22);
-        let ten = 10u64.pow(step.min(19)) as f64 * 10u64.pow(step - step.min(19)) as f64;
-        v = if power < 0 { v / ten } else { v * ten };
-        left -= step;
+/// Returns `value` × 10^`exponent`. The result is rounded only once if `value` and the power of ten
+/// are exact.
+fn times_power_of_ten(mut value: f64, exponent: i32) -> f64 {
+    // Beyond this exponent, the result is 0 or infinite anyway.
+    const MAX_EXPONENT: u32 = 400;
+
+    if value == 0.0 {
+        return value;
     }
-    v
+    let mut remaining = exponent.unsigned_abs().min(MAX_EXPONENT);
+    while remaining > 0 {
+        let step = remaining.min(MAX_EXACT_POWER);
+        // 10^step may be too large for a `u64`, so it is the product of two smaller powers.
+        let first_power = step.min(MAX_U64_POWER);
+        let factor = 10u64.pow(first_power) as f64 * 10u64.pow(step - first_power) as f64;
+        value = if exponent < 0 { value / factor } else { value * factor };
+        remaining -= step;
+    }
+    value
 }
 
 #[cfg(test)]
@@ -121,22 +179,33 @@ mod tests {
 
     proptest! {
         #[test]
-        fn prints_as_the_standard_library_does(any in any::<f64>(), near in -1e6..1e6f64, eighths in -4000i32..4000) {
-            for v in [any, near, f64::from(eighths) / 8.0] {
-                if v.is_finite() && v.abs() > 9e18 {
+        fn formats_like_the_standard_library(
+            any_float in any::<f64>(),
+            moderate in -1e6..1e6f64,
+            eighths in -4000i32..4000,
+        ) {
+            // Eighths are exact in binary, so they test how ties are rounded.
+            for value in [any_float, moderate, f64::from(eighths) / 8.0] {
+                let is_too_large = value.is_finite() && value.abs() > 9e18;
+                if is_too_large {
                     continue;
                 }
                 for decimals in 0..=9 {
-                    prop_assert_eq!(fixed(v, decimals), format!("{v:.n$}", n = decimals as usize));
+                    let expected = format!("{value:.n$}", n = decimals as usize);
+                    prop_assert_eq!(fixed(value, decimals), expected);
                 }
             }
         }
 
         #[test]
-        fn reads_as_the_standard_library_does(digits in 0u64..1_000_000_000_000_000, places in 0usize..15, sign in any::<bool>()) {
+        fn parses_15_digits_like_the_standard_library(
+            digits in 0u64..1_000_000_000_000_000,
+            decimals in 0usize..15,
+            is_negative in any::<bool>(),
+        ) {
             let mut text = format!("{digits:016}");
-            text.insert(text.len() - places, '.');
-            if sign {
+            text.insert(text.len() - decimals, '.');
+            if is_negative {
                 text.insert(0, '-');
             }
             prop_assert_eq!(parse(&text), text.parse().ok());
@@ -144,35 +213,35 @@ mod tests {
     }
 
     #[test]
-    fn for_people() {
-        let all = [0, 7, -7, 999, 1_000, -12_345, 1_234_567].map(grouped);
-        assert_eq!(all, ["0", "7", "−7", "999", "1,000", "−12,345", "1,234,567"]);
+    fn thousands_are_separated_by_commas() {
+        let texts = [0, 7, -7, 999, 1_000, -12_345, 1_234_567].map(grouped);
+        assert_eq!(texts, ["0", "7", "−7", "999", "1,000", "−12,345", "1,234,567"]);
         assert_eq!(with_thousands_separators("-1234.5678"), "−1,234.5678");
-        let all = [(1.5, 3), (2.0, 2), (100.0, 0), (-0.0, 0), (-0.001, 2)]
-            .map(|(v, decimals)| trimmed(v, decimals));
-        assert_eq!(all, ["1.5", "2", "100", "0", "0"]);
     }
 
     #[test]
-    fn reads_numbers_only() {
-        for text in [
-            "1",
-            "+1",
-            ".5",
-            "1.",
-            "1e3",
-            "1.5E-3",
-            "0e999",
-            "-0",
-            "1e22",
-            "1e400",
-            "12345678901234567890",
-        ] {
+    fn trimming_drops_trailing_zeros_and_the_sign_of_zero() {
+        assert_eq!(trimmed(1.5, 3), "1.5");
+        assert_eq!(trimmed(2.0, 2), "2");
+        assert_eq!(trimmed(100.0, 0), "100");
+        assert_eq!(trimmed(-0.0, 0), "0");
+        assert_eq!(trimmed(-0.001, 2), "0");
+    }
+
+    #[test]
+    fn parses_signs_points_and_exponents() {
+        let ordinary = ["1", "+1", ".5", "1.", "1e3", "1.5E-3"];
+        let extreme = ["0e999", "-0", "1e22", "1e400", "12345678901234567890"];
+        for text in ordinary.into_iter().chain(extreme) {
             assert_eq!(parse(text), text.parse().ok(), "{text}");
         }
-        for text in
-            ["", ".", "-", "1.2.3", "e5", "1e", "--1", "1 ", "0x1", "NaN", "inf", "²", "1e99999"]
-        {
+    }
+
+    #[test]
+    fn rejects_what_is_not_a_decimal_number() {
+        let invalid =
+            ["", ".", "-", "1.2.3", "e5", "1e", "--1", "1 ", "0x1", "NaN", "inf", "²", "1e99999"];
+        for text in invalid {
             assert_eq!(parse(text), None, "{text}");
         }
     }

@@ -1,36 +1,41 @@
-//! A hash that is the same on every machine. `usize` is widened to 64 bits, because its width
-//! differs between machines.
+//! Two uses of a value's `Hash` implementation: a hash that is the same on every machine, and an
+//! estimate of the memory that the value takes.
 
 use std::hash::{Hash, Hasher};
 use xxhash_rust::xxh64::Xxh64;
 
-/// A list of numbers takes as much memory as it supplies bytes. Single fields take about this many
-/// times as much, with their padding, the pointers to them, and the room for other variants of
-/// their enum.
+/// How many bytes of memory are assumed for each byte of a single field that is hashed. The factor
+/// covers the field's padding, the pointers to it, and the room for other variants of its enum. A
+/// list of numbers is hashed in one piece and has no such overhead.
 const FIELD_FACTOR: u64 = 3;
 
-/// One type for both jobs, so that each `Hash` implementation is compiled once.
+/// One type for both uses, so that each `Hash` implementation is compiled only once.
 enum PortableHasher {
     Digest(Xxh64),
-    Length(u64),
+    EstimatedBytes(u64),
 }
 
 impl Hasher for PortableHasher {
     fn finish(&self) -> u64 {
         match self {
             PortableHasher::Digest(state) => state.digest(),
-            PortableHasher::Length(bytes) => *bytes,
+            PortableHasher::EstimatedBytes(total) => *total,
         }
     }
+
     fn write(&mut self, bytes: &[u8]) {
         match self {
             PortableHasher::Digest(state) => state.update(bytes),
-            PortableHasher::Length(length) if bytes.len() <= size_of::<u64>() => {
-                *length += FIELD_FACTOR * bytes.len() as u64
+            PortableHasher::EstimatedBytes(total) => {
+                let is_single_field = bytes.len() <= size_of::<u64>();
+                let factor = if is_single_field { FIELD_FACTOR } else { 1 };
+                *total += factor * bytes.len() as u64;
             }
-            PortableHasher::Length(length) => *length += bytes.len() as u64,
         }
     }
+
+    // The default methods depend on the machine's byte order and on the width of `usize`. These
+    // always write little-endian bytes, and widen `usize` to 64 bits.
     fn write_u16(&mut self, n: u16) {
         self.write(&n.to_le_bytes());
     }
@@ -61,7 +66,7 @@ pub fn digest<T: Hash + ?Sized>(value: &T) -> u64 {
 /// Estimates the memory that a copy of a value takes with all its lists, from what its `Hash`
 /// implementation supplies. Parts that are shared count as if they were not.
 pub fn estimated_bytes<T: Hash + ?Sized>(value: &T) -> usize {
-    let mut hasher = PortableHasher::Length(0);
+    let mut hasher = PortableHasher::EstimatedBytes(0);
     value.hash(&mut hasher);
     usize::try_from(hasher.finish()).unwrap_or(usize::MAX)
 }

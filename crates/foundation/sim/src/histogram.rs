@@ -1,6 +1,8 @@
-//! Histograms of durations, which estimate quantiles without keeping the values. They differ in
-//! their bins and in the estimate within a bin, so a topic's figures change if it takes another
-//! one. [`Means`] is the usual choice.
+//! Histograms of durations, which estimate quantiles without keeping the values.
+//!
+//! Their bins get wider as the durations get longer, so that the relative error is about the same
+//! everywhere. The three types differ in their bins and in the estimate within a bin, so a
+//! simulation's results change if it switches to another one. [`Means`] is the usual choice.
 
 use super::{Micros, quantile};
 
@@ -25,24 +27,36 @@ pub fn find(counts: impl Iterator<Item = u64>, mut rank: u64) -> Option<Place> {
     None
 }
 
-/// The nearest rank, from 1, of a percentile of this many values.
-fn rank_of(percent: u64, values: u64) -> u64 {
-    (values * percent).div_ceil(100).max(1)
+/// The rank, from 1, of the value that is a percentile by the nearest-rank method.
+fn percentile_rank(percent: u64, value_count: u64) -> u64 {
+    (value_count * percent).div_ceil(100).max(1)
 }
 
-/// [`Means`] and [`Counts`] split each doubling into two to the power of this many bins.
-const BITS: u32 = 5;
+/// [`Means`] and [`Counts`] split the range from one power of two to the next into 2^5 = 32 bins.
+const PRECISION_BITS: u32 = 5;
 
-/// The bin of a number on a log-linear scale. Each of the smallest numbers has its own.
+/// The bin of a number on a log-linear scale. The numbers up to 63 each have their own bin. From
+/// there on, every 32 bins are twice as wide as the 32 before them.
 fn log_linear_bin(number: u64) -> usize {
-    let shift = number.max(1).ilog2().saturating_sub(BITS);
-    ((u64::from(shift) << BITS) + (number >> shift)) as usize
+    let width_log2 = number.max(1).ilog2().saturating_sub(PRECISION_BITS);
+    let leading_bits = number >> width_log2;
+    ((u64::from(width_log2) << PRECISION_BITS) + leading_bits) as usize
+}
+
+/// The inverse of [`log_linear_bin`]: the smallest number in a bin, and the bin's width as a power
+/// of two.
+fn log_linear_start_and_width_log2(bin: u64) -> (u64, u64) {
+    let width_log2 = (bin >> PRECISION_BITS).saturating_sub(1);
+    let leading_bits = bin - (width_log2 << PRECISION_BITS);
+    (leading_bits << width_log2, width_log2)
 }
 
 /// Has 32 bins for each doubling, and estimates a percentile as the mean of its bin. That is exact
 /// if the durations in the bin are equal.
 #[derive(Clone, Default, Hash)]
-pub struct Means(Vec<Bin>);
+pub struct Means {
+    bins: Vec<Bin>,
+}
 
 #[derive(Clone, Copy, Default, Hash)]
 struct Bin {
@@ -55,24 +69,28 @@ impl Means {
 
     pub fn add(&mut self, duration: Micros) {
         let bin = log_linear_bin(duration / Self::NARROWEST_BIN);
-        if self.0.len() <= bin {
-            self.0.resize(bin + 1, Bin::default());
+        if self.bins.len() <= bin {
+            self.bins.resize(bin + 1, Bin::default());
         }
-        self.0[bin].count += 1;
-        self.0[bin].sum += duration;
+        self.bins[bin].count += 1;
+        self.bins[bin].sum += duration;
     }
 
     fn counts(&self) -> impl Iterator<Item = u64> {
-        self.0.iter().map(|bin| bin.count)
+        self.bins.iter().map(|bin| bin.count)
     }
 
+    /// `None` without durations.
     pub fn mean(&self) -> Option<Micros> {
-        self.0.iter().map(|bin| bin.sum).sum::<Micros>().checked_div(self.counts().sum())
+        let sum: Micros = self.bins.iter().map(|bin| bin.sum).sum();
+        sum.checked_div(self.counts().sum())
     }
 
+    /// `None` without durations.
     pub fn percentile(&self, percent: u64) -> Option<Micros> {
-        let place = find(self.counts(), rank_of(percent, self.counts().sum()))?;
-        Some(self.0.get(place.bin)?.sum / place.count)
+        let rank = percentile_rank(percent, self.counts().sum());
+        let place = find(self.counts(), rank)?;
+        Some(self.bins.get(place.bin)?.sum / place.count)
     }
 }
 
@@ -96,24 +114,27 @@ impl Counts {
         self.sum += duration;
     }
 
+    /// `None` without durations.
     pub fn mean(&self) -> Option<Micros> {
         self.sum.checked_div(self.count)
     }
 
+    /// `None` without durations.
     pub fn percentile(&self, percent: u64) -> Option<Micros> {
-        let place =
-            find(self.bins.iter().map(|count| u64::from(*count)), rank_of(percent, self.count))?;
-        let bin = place.bin as u64;
-        let shift = (bin >> BITS).saturating_sub(1);
-        let start = (bin - (shift << BITS)) << shift;
-        Some(start + (place.rank << shift) / (place.count + 1))
+        let counts = self.bins.iter().map(|count| u64::from(*count));
+        let place = find(counts, percentile_rank(percent, self.count))?;
+
+        let (start, width_log2) = log_linear_start_and_width_log2(place.bin as u64);
+        let offset_in_bin = (place.rank << width_log2) / (place.count + 1);
+        Some(start + offset_in_bin)
     }
 }
 
-/// For studies, with times as floats in ms. It has 1,024 bins for each doubling from 2⁻¹⁰ to 2²³ ms
-/// (1 µs to over two hours), so a quantile is off by less than 1/1,024. One extra bin holds values
-/// up to 0, and another holds positive values below 2⁻¹⁰. The values in a bin are taken to be
-/// spread evenly.
+/// A precise histogram for statistics over many trials, with times as floats in ms.
+///
+/// It has 1,024 bins for each doubling from 2⁻¹⁰ to 2²³ ms (1 µs to over two hours), so a quantile
+/// is off by less than 1/1,024. Before these come two special bins: one for values up to 0, and one
+/// for positive values below 2⁻¹⁰. The values in a bin are taken to be spread evenly.
 #[derive(Clone, Debug)]
 pub struct Fine(Vec<u32>);
 
@@ -124,30 +145,38 @@ impl Default for Fine {
 }
 
 impl Fine {
-    /// The bits of 2⁻¹⁰ as an `f32`.
-    const FIRST: u32 = (127 - 10) << 23;
-    const BINS: usize = 2 + 33 * 1_024;
+    const ZERO_BIN: usize = 0;
+    const TINY_BIN: usize = 1;
+    const FIRST_REGULAR_BIN: usize = 2;
+    const DOUBLINGS: usize = 33;
+    const BINS: usize = Fine::FIRST_REGULAR_BIN + Fine::DOUBLINGS * 1_024;
 
-    /// The bin follows from the bits of the float: the exponent, and ten bits of the fraction.
+    /// The bits of the `f32` at which the first regular bin begins, 2⁻¹⁰.
+    const FIRST_REGULAR_BITS: u32 = (1.0f32 / 1_024.0).to_bits();
+    /// The bits of an `f32` grow with its value, so they can serve as the index of a bin. Dropping
+    /// 13 of the 23 bits of the fraction leaves 1,024 bins for each exponent.
+    const DROPPED_BITS: u32 = 13;
+
     #[inline]
     fn bin(ms: f64) -> usize {
         if ms.is_nan() || ms <= 0.0 {
-            return 0;
+            return Fine::ZERO_BIN;
         }
         let bits = (ms as f32).to_bits();
-        if bits < Fine::FIRST {
-            1
-        } else {
-            (((bits - Fine::FIRST) >> 13) as usize + 2).min(Fine::BINS - 1)
+        if bits < Fine::FIRST_REGULAR_BITS {
+            return Fine::TINY_BIN;
         }
+        let offset = ((bits - Fine::FIRST_REGULAR_BITS) >> Fine::DROPPED_BITS) as usize;
+        (Fine::FIRST_REGULAR_BIN + offset).min(Fine::BINS - 1)
     }
 
     /// The smallest time in a bin.
-    fn begin(bin: usize) -> f64 {
-        match bin {
-            0 | 1 => 0.0,
-            _ => f64::from(f32::from_bits(Fine::FIRST + ((bin as u32 - 2) << 13))),
+    fn start_of(bin: usize) -> f64 {
+        if bin < Fine::FIRST_REGULAR_BIN {
+            return 0.0;
         }
+        let offset = (bin - Fine::FIRST_REGULAR_BIN) as u32;
+        f64::from(f32::from_bits(Fine::FIRST_REGULAR_BITS + (offset << Fine::DROPPED_BITS)))
     }
 
     #[inline]
@@ -161,6 +190,7 @@ impl Fine {
         self.0.iter().map(|count| u64::from(*count))
     }
 
+    /// The number of values.
     pub fn total(&self) -> u64 {
         self.counts().sum()
     }
@@ -168,23 +198,28 @@ impl Fine {
     /// The share of the values that are at most `ms`.
     pub fn up_to(&self, ms: f64) -> f64 {
         let bin = Fine::bin(ms);
-        let before = self.counts().take(bin).sum::<u64>() as f64;
-        let inside = f64::from(self.0.get(bin).copied().unwrap_or(0));
-        let from = Fine::begin(bin);
-        let to = Fine::begin(bin + 1);
-        let part = if bin == 0 { 1.0 } else { ((ms - from) / (to - from)).clamp(0.0, 1.0) };
-        (before + inside * part) / self.total().max(1) as f64
+        let in_earlier_bins = self.counts().take(bin).sum::<u64>() as f64;
+        let in_this_bin = f64::from(self.0.get(bin).copied().unwrap_or(0));
+
+        let start = Fine::start_of(bin);
+        let end = Fine::start_of(bin + 1);
+        let share_of_bin = if bin == Fine::ZERO_BIN {
+            1.0
+        } else {
+            ((ms - start) / (end - start)).clamp(0.0, 1.0)
+        };
+        (in_earlier_bins + in_this_bin * share_of_bin) / self.total().max(1) as f64
     }
 
     /// The `p` quantile (0 to 1) by nearest rank, or 0 without values.
     pub fn quantile(&self, p: f64) -> f64 {
-        let index = quantile::rank(self.total() as usize, p);
-        let Some(place) = index.and_then(|index| find(self.counts(), index as u64 + 1)) else {
-            return 0.0;
-        };
-        let from = Fine::begin(place.bin);
-        let to = Fine::begin(place.bin + 1);
-        from + (to - from) * (place.rank as f64 - 0.5) / place.count as f64
+        let Some(index) = quantile::rank(self.total() as usize, p) else { return 0.0 };
+        let Some(place) = find(self.counts(), index as u64 + 1) else { return 0.0 };
+
+        // Each value is taken to lie in the middle of its equal share of the bin.
+        let start = Fine::start_of(place.bin);
+        let end = Fine::start_of(place.bin + 1);
+        start + (end - start) * (place.rank as f64 - 0.5) / place.count as f64
     }
 }
 
@@ -194,17 +229,22 @@ mod tests {
     use crate::MS;
 
     #[test]
+    fn an_empty_histogram_has_no_mean_and_no_percentile() {
+        assert_eq!(Means::default().mean(), None);
+        assert_eq!(Means::default().percentile(50), None);
+        assert_eq!(Counts::default().mean(), None);
+        assert_eq!(Counts::default().percentile(50), None);
+    }
+
+    #[test]
     fn percentiles_are_within_two_per_cent() {
         let mut means = Means::default();
         let mut counts = Counts::default();
-        assert_eq!(
-            [means.mean(), means.percentile(50), counts.mean(), counts.percentile(50)],
-            [None; 4]
-        );
         for ms in 1..=10_000 {
             means.add(ms * MS);
             counts.add(ms * MS);
         }
+
         for percent in [1, 50, 99] {
             let exact = percent * 100 * MS;
             for found in [means.percentile(percent).unwrap(), counts.percentile(percent).unwrap()] {
@@ -214,38 +254,45 @@ mod tests {
     }
 
     #[test]
-    fn bins_are_as_fine_as_said() {
-        for (bin, v) in [
-            (0, 0.0),
-            (0, -3.0),
-            (0, f64::NAN),
-            (1, 1e-5),
-            (2, 1.0 / 1024.0),
-            (Fine::BINS - 1, 1e12),
-        ] {
-            assert_eq!(Fine::bin(v), bin, "{v}");
-        }
-        let mut v = 0.001;
-        while v < 8e6 {
-            let here = Fine::bin(v);
-            assert!(
-                Fine::begin(here) <= v * (1.0 + 1e-7) && v < Fine::begin(here + 1) * (1.0 + 1e-7),
-                "{v}"
-            );
-            assert!(Fine::begin(here + 1) / Fine::begin(here) <= 1.0 + 1.0 / 1024.0, "{v}");
-            v *= 1.000_37;
+    fn extreme_values_go_into_the_first_and_last_fine_bins() {
+        assert_eq!(Fine::bin(0.0), 0);
+        assert_eq!(Fine::bin(-3.0), 0);
+        assert_eq!(Fine::bin(f64::NAN), 0);
+        assert_eq!(Fine::bin(1e-5), 1);
+        assert_eq!(Fine::bin(1.0 / 1024.0), 2);
+        assert_eq!(Fine::bin(1e12), Fine::BINS - 1);
+    }
+
+    #[test]
+    fn a_fine_bin_contains_its_values_and_is_at_most_one_1024th_wide() {
+        // Allows for the rounding from `f64` to `f32`.
+        const ROUNDING: f64 = 1.0 + 1e-7;
+
+        let mut ms = 0.001;
+        while ms < 8e6 {
+            let bin = Fine::bin(ms);
+            let start = Fine::start_of(bin);
+            let end = Fine::start_of(bin + 1);
+            assert!(start <= ms * ROUNDING && ms < end * ROUNDING, "{ms}");
+            assert!(end / start <= 1.0 + 1.0 / 1024.0, "{ms}");
+            ms *= 1.000_37;
         }
     }
 
     #[test]
-    fn quantiles_and_parts_of_a_histogram() {
-        let mut counts = Fine::default();
-        (0..1_000).for_each(|i| counts.add(f64::from(i) - 299.0));
-        assert_eq!(counts.quantile(0.3), 0.0);
-        for (p, v) in [(0.301, 1.0), (0.5, 200.0), (1.0, 700.0)] {
-            assert!((counts.quantile(p) / v - 1.0).abs() < 1e-3, "{p}: {}", counts.quantile(p));
+    fn a_fine_histogram_gives_quantiles_and_shares() {
+        // 1,000 values, of which 300 are at most 0.
+        let mut histogram = Fine::default();
+        for ms in -299..=700 {
+            histogram.add(f64::from(ms));
         }
-        assert_eq!(counts.up_to(0.0), 0.3);
-        assert!((counts.up_to(100.5) - 0.4).abs() < 1e-9);
+
+        assert_eq!(histogram.quantile(0.3), 0.0);
+        for (p, expected) in [(0.301, 1.0), (0.5, 200.0), (1.0, 700.0)] {
+            let found = histogram.quantile(p);
+            assert!((found / expected - 1.0).abs() < 1e-3, "{p}: {found}");
+        }
+        assert_eq!(histogram.up_to(0.0), 0.3);
+        assert!((histogram.up_to(100.5) - 0.4).abs() < 1e-9);
     }
 }

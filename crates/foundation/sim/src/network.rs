@@ -1,14 +1,18 @@
-//! Messages on their way, for a topic whose network is too unlike the cluster kit's. The topic
-//! decides how long a message takes and what loses it; this module keeps the messages in the order
-//! of their arrival.
+//! A list of the messages that have been sent but have not arrived yet.
+//!
+//! It is for simulations that cannot use the complete network of the `cluster` crate. The caller
+//! decides how long a message takes and when it is lost. This module only keeps the messages in the
+//! order of their arrival.
 
 use super::Micros;
 use std::ops::Deref;
 
+/// A message in transit. `Place` identifies a sender or a receiver, and `Cargo` is the content.
 #[derive(Clone, Hash)]
 pub struct Flight<Place, Cargo> {
     pub from: Place,
     pub to: Place,
+    /// When the message was sent.
     pub left: Micros,
     pub arrives: Micros,
     pub cargo: Cargo,
@@ -45,10 +49,13 @@ impl<Place, Cargo> InFlight<Place, Cargo> {
 
     /// Removes the next flight, if it arrives at or before `until`.
     pub fn take_arrival(&mut self, until: Micros) -> Option<Flight<Place, Cargo>> {
-        (self.next_arrival()? <= until).then(|| self.0.remove(0))
+        if self.next_arrival()? > until {
+            return None;
+        }
+        Some(self.0.remove(0))
     }
 
-    /// Removes the flights that are cut off on their way.
+    /// Removes and returns the flights that satisfy `is_cut_off`, such as those on a broken link.
     pub fn take_if(
         &mut self,
         is_cut_off: impl Fn(&Flight<Place, Cargo>) -> bool,
@@ -67,15 +74,14 @@ mod tests {
         for (to, arrives, cargo) in [(1, 30, 'a'), (1, 10, 'b'), (2, 10, 'c'), (1, 10, 'd')] {
             network.send(Flight { from: 0, to, left: 0, arrives, cargo });
         }
-        assert_eq!(
-            network.take_if(|flight| flight.to == 2).iter().map(|it| it.cargo).collect::<String>(),
-            "c"
-        );
+        let cut_off = network.take_if(|flight| flight.to == 2);
+        assert_eq!(cut_off.len(), 1);
+        assert_eq!(cut_off[0].cargo, 'c');
+
         assert!(network.take_arrival(9).is_none());
-        assert_eq!(
-            std::iter::from_fn(|| Some(network.take_arrival(10)?.cargo)).collect::<String>(),
-            "bd"
-        );
+        assert_eq!(network.take_arrival(10).unwrap().cargo, 'b');
+        assert_eq!(network.take_arrival(10).unwrap().cargo, 'd');
+        assert!(network.take_arrival(10).is_none());
         assert_eq!(network.next_arrival(), Some(30));
     }
 }

@@ -1,40 +1,72 @@
-//! Sorting by integer keys. The standard sort adds a few kilobytes of WebAssembly per element type,
-//! so all lists share one function that sorts (key, index) pairs.
+//! Stable sorting by integer keys, with little code.
+//!
+//! The standard sort adds a few kilobytes of WebAssembly for each type of element. To avoid that,
+//! all lists share the one function [`sort`], which sorts (key, index) pairs.
 
-/// Sorts pairs by their first number; equal ones keep their order. It is a radix sort by bytes, so
-/// its time is proportional to the number of pairs. Bytes that are the same in all numbers are
-/// skipped.
+use super::Micros;
+
+/// Up to this many pairs, an insertion sort is faster than a radix sort, which has to count all 256
+/// values of each byte.
+const INSERTION_SORT_LIMIT: usize = 32;
+
+/// The sign bit of an `f64`.
+const SIGN_BIT: u64 = 1 << 63;
+
+/// Sorts (key, index) pairs by their key. Pairs with equal keys keep their order. The time is
+/// proportional to the number of pairs.
 #[inline(never)]
 pub fn sort(pairs: &mut Vec<(u64, u32)>) {
-    // For a few pairs, counting 256 values of each byte takes much longer than an insertion sort.
-    if pairs.len() <= 32 {
-        for end in 1..pairs.len() {
-            let mut place = end;
-            while place > 0 && pairs[place - 1].0 > pairs[place].0 {
-                pairs.swap(place - 1, place);
-                place -= 1;
-            }
+    if pairs.len() <= INSERTION_SORT_LIMIT {
+        insertion_sort(pairs);
+    } else {
+        radix_sort(pairs);
+    }
+}
+
+fn insertion_sort(pairs: &mut [(u64, u32)]) {
+    for first_unsorted in 1..pairs.len() {
+        let mut index = first_unsorted;
+        while index > 0 && pairs[index - 1].0 > pairs[index].0 {
+            pairs.swap(index - 1, index);
+            index -= 1;
         }
+    }
+}
+
+/// Makes one pass of a counting sort for each byte of the keys, least significant byte first.
+fn radix_sort(pairs: &mut Vec<(u64, u32)>) {
+    // The bits that are not the same in all keys. A byte without such bits needs no pass.
+    let differing_bits = pairs.windows(2).fold(0, |bits, next| bits | (next[0].0 ^ next[1].0));
+    if differing_bits == 0 {
         return;
     }
-    let differ = pairs.windows(2).fold(0, |bits, pair| bits | (pair[0].0 ^ pair[1].0));
-    let mut other = vec![(0, 0); if differ == 0 { 0 } else { pairs.len() }];
-    for shift in (0..64).step_by(8).filter(|shift| differ >> shift & 0xff != 0) {
-        let byte = |pair: &(u64, u32)| (pair.0 >> shift & 0xff) as usize;
-        let mut next = [0; 256];
-        for pair in pairs.iter() {
-            next[byte(pair)] += 1;
+
+    let mut sorted = vec![(0, 0); pairs.len()];
+    for shift in (0..u64::BITS).step_by(8) {
+        let byte_of = |key: u64| ((key >> shift) & 0xff) as usize;
+        if byte_of(differing_bits) == 0 {
+            continue;
         }
-        let mut sum = 0;
-        for count in &mut next {
-            sum += std::mem::replace(count, sum);
+
+        // First count how many keys have each value of the byte. Then replace each count by the
+        // position at which the keys with that value begin.
+        let mut next_position = [0; 256];
+        for (key, _) in pairs.iter() {
+            next_position[byte_of(*key)] += 1;
         }
-        for pair in pairs.iter() {
-            let place = &mut next[byte(pair)];
-            other[*place] = *pair;
-            *place += 1;
+        let mut smaller_keys = 0;
+        for entry in &mut next_position {
+            let count = *entry;
+            *entry = smaller_keys;
+            smaller_keys += count;
         }
-        std::mem::swap(pairs, &mut other);
+
+        for &(key, index) in pairs.iter() {
+            let position = &mut next_position[byte_of(key)];
+            sorted[*position] = (key, index);
+            *position += 1;
+        }
+        std::mem::swap(pairs, &mut sorted);
     }
 }
 
@@ -42,55 +74,64 @@ pub fn sort(pairs: &mut Vec<(u64, u32)>) {
 pub fn sorted_indices(keys: &[u64]) -> Vec<u32> {
     let mut pairs: Vec<(u64, u32)> = keys.iter().copied().zip(0..).collect();
     sort(&mut pairs);
-    pairs.iter().map(|pair| pair.1).collect()
+    pairs.iter().map(|(_, index)| *index).collect()
 }
 
 /// The floats in ascending order.
 pub fn sorted_floats(values: &[f64]) -> Vec<f64> {
-    let mut pairs: Vec<(u64, u32)> = values.iter().map(|v| (sort_key(*v), 0)).collect();
+    // The key is enough to restore the float, so the index is not used.
+    let mut pairs: Vec<(u64, u32)> = values.iter().map(|value| (sort_key(*value), 0)).collect();
     sort(&mut pairs);
-    pairs.into_iter().map(|pair| from_sort_key(pair.0)).collect()
+    pairs.into_iter().map(|(key, _)| from_sort_key(key)).collect()
 }
 
 /// Maps a float to an integer that sorts in the same way: in the order of `f64::total_cmp`.
-pub fn sort_key(v: f64) -> u64 {
-    let bits = v.to_bits();
-    if bits >> 63 == 1 { !bits } else { bits | 1 << 63 }
+pub fn sort_key(value: f64) -> u64 {
+    // The bits of positive floats already sort correctly, and setting the top bit puts them above
+    // the negative ones. The bits of negative floats sort in reverse, so they are inverted.
+    let bits = value.to_bits();
+    if value.is_sign_negative() { !bits } else { bits | SIGN_BIT }
 }
 
 /// Turns an integer from [`sort_key`] back into its float.
-pub fn from_sort_key(rank: u64) -> f64 {
-    f64::from_bits(if rank >> 63 == 1 { rank & !(1 << 63) } else { !rank })
+pub fn from_sort_key(key: u64) -> f64 {
+    let was_negative = (key & SIGN_BIT) == 0;
+    f64::from_bits(if was_negative { !key } else { key & !SIGN_BIT })
 }
 
 /// Sorts by timestamp. The sort is stable.
-pub fn by_time<T>(things: Vec<(super::Micros, T)>) -> Vec<(super::Micros, T)> {
-    let times: Vec<u64> = things.iter().map(|thing| thing.0).collect();
-    let mut things: Vec<Option<(super::Micros, T)>> = things.into_iter().map(Some).collect();
+pub fn by_time<T>(entries: Vec<(Micros, T)>) -> Vec<(Micros, T)> {
+    let times: Vec<u64> = entries.iter().map(|(time, _)| *time).collect();
+
+    // An `Option` lets each entry be moved out of the list without a clone.
+    let mut entries: Vec<Option<(Micros, T)>> = entries.into_iter().map(Some).collect();
     sorted_indices(&times)
         .into_iter()
-        .filter_map(|place| things.get_mut(place as usize)?.take())
+        .filter_map(|index| entries.get_mut(index as usize)?.take())
         .collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use proptest::collection::vec;
     use proptest::prelude::*;
 
     proptest! {
         #[test]
-        fn as_the_standard_library_sorts(wide in proptest::collection::vec(any::<u64>(), 0..60),
-                                         narrow in proptest::collection::vec(0u64..4, 0..60)) {
-            for keys in [wide, narrow] {
+        fn sorts_like_the_standard_stable_sort(
+            any_keys in vec(any::<u64>(), 0..60),
+            keys_with_many_ties in vec(0u64..4, 0..60),
+        ) {
+            for keys in [any_keys, keys_with_many_ties] {
                 let mut expected: Vec<u32> = (0..keys.len() as u32).collect();
-                expected.sort_by_key(|place| keys[*place as usize]);
+                expected.sort_by_key(|index| keys[*index as usize]);
                 prop_assert_eq!(sorted_indices(&keys), expected);
             }
         }
 
         #[test]
-        fn floats_in_their_total_order(a in any::<f64>(), b in any::<f64>()) {
+        fn sort_keys_keep_the_order_and_the_bits_of_floats(a in any::<f64>(), b in any::<f64>()) {
             prop_assert_eq!(sort_key(a).cmp(&sort_key(b)), a.total_cmp(&b));
             prop_assert_eq!(from_sort_key(sort_key(a)).to_bits(), a.to_bits());
         }

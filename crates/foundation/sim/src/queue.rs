@@ -21,31 +21,45 @@ impl<E> Default for Queue<E> {
 }
 
 impl<E> Queue<E> {
+    /// Adds an event, behind all events that are due at or before `at`.
     pub fn schedule(&mut self, at: Micros, event: E) {
-        let index = self.chunks.partition_point(|chunk| chunk[0].0 <= at).saturating_sub(1);
-        let Some(chunk) = self.chunks.get_mut(index) else {
-            return self.chunks.push_back([(at, event)].into());
+        // The event belongs in the last chunk that starts at or before it, or else in the first.
+        let started_chunks = self.chunks.partition_point(|chunk| {
+            let (start, _) = &chunk[0];
+            *start <= at
+        });
+        let chunk_index = started_chunks.saturating_sub(1);
+        let Some(chunk) = self.chunks.get_mut(chunk_index) else {
+            // The queue is empty.
+            self.chunks.push_back(VecDeque::from([(at, event)]));
+            return;
         };
-        chunk.insert(chunk.partition_point(|(then, _)| *then <= at), (at, event));
+
+        let position = chunk.partition_point(|(time, _)| *time <= at);
+        chunk.insert(position, (at, event));
         if chunk.len() > CHUNK {
-            let later = chunk.split_off(CHUNK / 2);
-            self.chunks.insert(index + 1, later);
+            let second_half = chunk.split_off(CHUNK / 2);
+            self.chunks.insert(chunk_index + 1, second_half);
         }
     }
 
-    /// Removes the earliest event and returns it, if it is at or before `to`.
-    pub fn pop(&mut self, to: Micros) -> Option<(Micros, E)> {
-        let first = self.chunks.front_mut()?.pop_front_if(|(at, _)| *at <= to);
+    /// Removes the earliest event and returns it with its time, if it is due at or before `until`.
+    pub fn pop(&mut self, until: Micros) -> Option<(Micros, E)> {
+        let earliest = self.chunks.front_mut()?.pop_front_if(|(at, _)| *at <= until);
         self.chunks.pop_front_if(|chunk| chunk.is_empty());
-        first
+        earliest
     }
 
+    /// The time of the earliest event.
     pub fn next_at(&self) -> Option<Micros> {
-        Some(self.chunks.front()?.front()?.0)
+        let (at, _) = self.chunks.front()?.front()?;
+        Some(*at)
     }
 
+    /// The time of the latest event.
     pub fn last_at(&self) -> Option<Micros> {
-        Some(self.chunks.back()?.back()?.0)
+        let (at, _) = self.chunks.back()?.back()?;
+        Some(*at)
     }
 
     pub fn count(&self) -> usize {
@@ -53,13 +67,17 @@ impl<E> Queue<E> {
     }
 
     pub fn retain(&mut self, mut keep: impl FnMut(Micros, &E) -> bool) {
-        self.chunks.iter_mut().for_each(|chunk| chunk.retain(|(at, event)| keep(*at, event)));
+        for chunk in &mut self.chunks {
+            chunk.retain(|(at, event)| keep(*at, event));
+        }
         self.chunks.retain(|chunk| !chunk.is_empty());
     }
 
     /// Moves all events earlier by `by`. Events that would then be before 0 are moved to 0.
     pub fn rebase(&mut self, by: Micros) {
-        self.chunks.iter_mut().flatten().for_each(|(at, _)| *at = at.saturating_sub(by));
+        for (at, _) in self.chunks.iter_mut().flatten() {
+            *at = at.saturating_sub(by);
+        }
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (Micros, &E)> {
@@ -74,23 +92,29 @@ mod tests {
     #[test]
     fn order_holds_across_chunks() {
         let mut queue = Queue::default();
-        let mut all: Vec<_> = (0..3_000).map(|nth| (nth * 7 % 5, nth)).collect();
-        all.iter().for_each(|(at, nth)| queue.schedule(*at, *nth));
-        all.sort();
-        assert!(std::iter::from_fn(|| queue.pop(9)).eq(all));
+        // Many chunks of events, at only five different times.
+        let mut events: Vec<_> = (0..3_000).map(|nth| (nth * 7 % 5, nth)).collect();
+        for (at, nth) in &events {
+            queue.schedule(*at, *nth);
+        }
+
+        let popped: Vec<_> = std::iter::from_fn(|| queue.pop(9)).collect();
+
+        events.sort();
+        assert_eq!(popped, events);
     }
 
     #[test]
-    fn same_time_first_come_first_served() {
+    fn events_at_the_same_time_keep_the_order_of_scheduling() {
         let mut queue = Queue::default();
         queue.schedule(5, 'b');
         queue.schedule(3, 'a');
         queue.schedule(5, 'c');
+
         assert_eq!(queue.pop(4), Some((3, 'a')));
         assert_eq!(queue.pop(4), None);
-        assert_eq!(
-            (queue.pop(5), queue.pop(9), queue.pop(9)),
-            (Some((5, 'b')), Some((5, 'c')), None)
-        );
+        assert_eq!(queue.pop(5), Some((5, 'b')));
+        assert_eq!(queue.pop(9), Some((5, 'c')));
+        assert_eq!(queue.pop(9), None);
     }
 }

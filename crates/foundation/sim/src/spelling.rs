@@ -1,8 +1,8 @@
 //! Compares words regardless of letter case and typos.
 
 pub trait Lowercase {
-    /// Like `to_lowercase`. The page lets the browser convert, because Rust's Unicode tables add 6
-    /// KB to a figure.
+    /// Like `to_lowercase`. In a browser it calls JavaScript for text that is not ASCII, because
+    /// Rust's Unicode tables would add 6 KB to the download.
     fn lowercase(&self) -> String;
 }
 
@@ -19,12 +19,15 @@ impl Lowercase for str {
     }
 }
 
-/// Whether two words differ by one letter that is missing, added or wrong.
+/// Whether two words differ by at most one letter that is missing, added or wrong. They must not
+/// both be empty.
 pub fn differs_by_one_letter(a: &str, b: &str) -> bool {
     let a: Vec<char> = a.chars().collect();
     let b: Vec<char> = b.chars().collect();
-    let first = a.iter().zip(&b).take_while(|(a, b)| a == b).count();
-    let last = a.iter().rev().zip(b.iter().rev()).take_while(|(a, b)| a == b).count();
+    let common_prefix = a.iter().zip(&b).take_while(|(a, b)| a == b).count();
+    let common_suffix = a.iter().rev().zip(b.iter().rev()).take_while(|(a, b)| a == b).count();
+
+    // Together, the prefix and the suffix must cover all but one letter of the longer word.
     let longer = a.len().max(b.len());
-    a.len().abs_diff(b.len()) <= 1 && first + last >= longer - 1
+    a.len().abs_diff(b.len()) <= 1 && common_prefix + common_suffix >= longer - 1
 }

@@ -1,61 +1,86 @@
-//! Draws millions of delays from the distributions of [`Delay`]. With tables, this is about three
-//! times as fast as with `libm` alone.
+//! Draws millions of delays from the distributions of [`Delay`], about three times as fast as
+//! [`Delay::sample_ms`] does.
+//!
+//! [`Tables`] replaces the logarithm and the exponential function of `libm`, and [`Sampler`]
+//! computes in advance whatever does not depend on the random number.
 
+use std::f64::consts::LN_2;
 use std::rc::Rc;
 
-use super::{Delay, MAX, ms, total};
-use crate::Micros;
+use super::{Delay, MAX, sample_in_ms, to_ms, total_weight};
 use crate::random::Stream;
 
-const SIZE: usize = 256;
-const LN_2: f64 = std::f64::consts::LN_2;
+/// A table is indexed by this many bits.
+const TABLE_BITS: u32 = 8;
+const TABLE_SIZE: usize = 1 << TABLE_BITS;
+
+// An `f64` is (1 + fraction) × 2^exponent. It stores the fraction in its low bits, and above them
+// the exponent plus a bias.
+const FRACTION_BITS: u32 = 52;
+const FRACTION_MASK: u64 = (1 << FRACTION_BITS) - 1;
+const EXPONENT_BIAS: i32 = 1023;
 
 /// Computes logarithms and powers of e with a table of 256 steps and a short polynomial. It uses
 /// only sums and products, so the results are the same on every machine. `libm` fills the tables at
 /// run time, which keeps the download small.
 #[derive(Clone, Debug)]
 pub struct Tables {
-    /// The table for logarithms. The range from 1 to 2 is cut into 256 steps, and the table has 1 /
-    /// m and ln m for the middle m of each step.
-    ln: [(f64, f64); SIZE],
+    /// The table for logarithms. The range from 1 to 2 is cut into 256 steps, and the table has the
+    /// pair (1/m, ln m) for the middle m of each step.
+    ln: [(f64, f64); TABLE_SIZE],
     /// The table for powers of e. It has 2^(i / 256) at the index i.
-    exp: [f64; SIZE],
+    exp: [f64; TABLE_SIZE],
 }
 
 impl Tables {
     pub fn new() -> Rc<Tables> {
-        let mut tables = Tables { ln: [(0.0, 0.0); SIZE], exp: [0.0; SIZE] };
-        for (i, (ln, exp)) in tables.ln.iter_mut().zip(&mut tables.exp).enumerate() {
-            let middle = 1.0 + (i as f64 + 0.5) / SIZE as f64;
+        let mut tables = Tables { ln: [(0.0, 0.0); TABLE_SIZE], exp: [0.0; TABLE_SIZE] };
+        for (step, (ln, exp)) in tables.ln.iter_mut().zip(&mut tables.exp).enumerate() {
+            let middle = 1.0 + (step as f64 + 0.5) / TABLE_SIZE as f64;
             *ln = (1.0 / middle, libm::log(middle));
-            *exp = libm::exp2(i as f64 / SIZE as f64);
+            *exp = libm::exp2(step as f64 / TABLE_SIZE as f64);
         }
         Rc::new(tables)
     }
 
     /// The natural logarithm of a normal positive number, with an error below 10⁻¹¹.
     #[inline]
-    pub fn ln(&self, v: f64) -> f64 {
-        let bits = v.to_bits();
-        let exponent = (bits >> 52) as i32 - 1023;
-        let (inverse, ln) = self.ln[(bits >> 44) as usize % SIZE];
-        let m = f64::from_bits(bits & ((1 << 52) - 1) | 1023 << 52);
-        // The polynomial's argument is at most 1/512, so the first term that is left out is below 4
-        // · 10⁻¹².
-        let z = m * inverse - 1.0;
-        f64::from(exponent) * LN_2 + (ln + z * (1.0 - z * (0.5 - z * (1.0 / 3.0))))
+    pub fn ln(&self, value: f64) -> f64 {
+        // Split the value into mantissa × 2^exponent, with a mantissa from 1 to 2.
+        let bits = value.to_bits();
+        let exponent = (bits >> FRACTION_BITS) as i32 - EXPONENT_BIAS;
+        let mantissa = f64::from_bits((bits & FRACTION_MASK) | 1f64.to_bits());
+
+        // The top bits of the fraction select the step that the mantissa lies in.
+        let step = (bits >> (FRACTION_BITS - TABLE_BITS)) as usize % TABLE_SIZE;
+        let (inverse_of_middle, ln_of_middle) = self.ln[step];
+
+        // The mantissa is middle × (1 + z), and ln(1 + z) comes from its Taylor series. Since z is
+        // at most 1/512, the first term that is left out is below 4·10⁻¹².
+        let z = mantissa * inverse_of_middle - 1.0;
+        let series = z * (1.0 - z * (0.5 - z * (1.0 / 3.0)));
+        f64::from(exponent) * LN_2 + (ln_of_middle + series)
     }
 
-    /// e^v for v from −700 to 700, with a relative error below 10⁻¹¹.
+    /// e^`value`, for values from −700 to 700, with a relative error below 10⁻¹¹.
     #[inline]
-    pub fn exp(&self, v: f64) -> f64 {
-        // Adding this constant rounds to a whole number, which ends up in the low bits of the sum.
-        const WHOLE: f64 = 1.5 * (1u64 << 52) as f64;
-        let steps = v * (SIZE as f64 / LN_2) + WHOLE;
-        let whole = steps.to_bits() as i32;
-        let r = v - (steps - WHOLE) * (LN_2 / SIZE as f64);
-        let power = f64::from_bits((((whole >> 8) + 1023) as u64) << 52);
-        power * self.exp[whole as usize % SIZE] * (1.0 + r * (1.0 + r * (0.5 + r * (1.0 / 6.0))))
+    pub fn exp(&self, value: f64) -> f64 {
+        // A float of this size has no bits for a fraction. Adding it rounds to a whole number,
+        // which ends up in the low bits of the sum. That is faster than a call of `round`.
+        const ROUNDER: f64 = 1.5 * (1u64 << FRACTION_BITS) as f64;
+
+        // Split the value into whole steps of ln(2) / 256 and a small remainder r, so that the
+        // result is 2^(steps / 256) × e^r.
+        let sum = value * (TABLE_SIZE as f64 / LN_2) + ROUNDER;
+        let steps = sum.to_bits() as i32;
+        let r = value - (sum - ROUNDER) * (LN_2 / TABLE_SIZE as f64);
+
+        // Whole doublings become the exponent of a float, the remaining steps are in the table, and
+        // e^r comes from its Taylor series.
+        let doublings = steps >> TABLE_BITS;
+        let power_of_two = f64::from_bits(((doublings + EXPONENT_BIAS) as u64) << FRACTION_BITS);
+        let series = 1.0 + r * (1.0 + r * (0.5 + r * (1.0 / 6.0)));
+        power_of_two * self.exp[steps as usize % TABLE_SIZE] * series
     }
 }
 
@@ -64,160 +89,184 @@ impl Tables {
 #[derive(Clone, Debug)]
 pub struct Sampler {
     tables: Rc<Tables>,
-    parts: Vec<Part>,
+    components: Vec<Component>,
 }
 
 #[derive(Clone, Debug)]
-struct Part {
-    /// The cumulative weight of the preceding mixture components. This component is chosen if a
-    /// uniform random number lies between its `from` and the next component's.
-    from: f64,
-    shape: Shape,
+struct Component {
+    /// The sum of the weights of the preceding components. This component is chosen if a uniform
+    /// random number lies between its `start` and the next component's.
+    start: f64,
+    formula: Formula,
 }
 
-/// The formula for a delay in ms, where `x` is the random number minus the `from` of the chosen
-/// part.
+/// How a component turns `x` into a delay in ms. `x` is the random number minus the component's
+/// `start`, so it is uniform between 0 and the component's weight.
 #[derive(Clone, Debug)]
-enum Shape {
-    /// The formula a + b x, for fixed and uniform delays.
-    Line(f64, f64),
-    /// The formula a + b ln x, for exponential delays.
-    Log(f64, f64),
-    /// The formula e^(a + b ln x), for Pareto delays.
-    Power(f64, f64),
-    /// Measured delays and a scale factor, which turns the random number into an index into the
-    /// delays.
-    Sample(Rc<[u32]>, f64),
-    /// A distribution that draws its own random numbers.
+enum Formula {
+    /// offset + slope · x, for fixed and uniform delays.
+    Linear { offset: f64, slope: f64 },
+    /// offset + slope · ln x, for exponential delays.
+    Logarithmic { offset: f64, slope: f64 },
+    /// e^(offset + slope · ln x), for Pareto delays.
+    Power { offset: f64, slope: f64 },
+    /// The measured delay at the index scale · x.
+    Lookup { sorted: Rc<[u32]>, scale: f64 },
+    /// A distribution that ignores `x` and draws its own random numbers.
     Other(Delay),
 }
 
 impl Sampler {
     pub fn new(delay: &Delay, tables: &Rc<Tables>) -> Sampler {
-        let mut parts = Vec::new();
-        flatten(delay, 0.0, 1.0, &mut parts);
-        Sampler { tables: tables.clone(), parts }
+        let mut components = Vec::new();
+        flatten(delay, 0.0, 1.0, &mut components);
+        Sampler { tables: tables.clone(), components }
     }
 
-    /// Draws one delay in ms, from 0 to [`MAX`]. Except for log-normal parts, it equals
+    /// Draws one delay in ms, from 0 to [`MAX`]. Except for log-normal components, it equals
     /// [`Delay::sample_ms`] for the same stream, apart from rounding. It always draws a random
     /// number, also for fixed delays.
     #[inline]
-    pub fn sample_ms(&self, chance: &mut Stream) -> f64 {
-        let u = chance.unit();
-        let Some(mut part) = self.parts.first() else { return 0.0 };
-        for other in self.parts.iter().skip(1) {
-            if u >= other.from {
-                part = other;
+    pub fn sample_ms(&self, stream: &mut Stream) -> f64 {
+        let uniform = stream.unit();
+        let Some(mut chosen) = self.components.first() else { return 0.0 };
+        for component in self.components.iter().skip(1) {
+            if uniform >= component.start {
+                chosen = component;
             }
         }
-        let x = (u - part.from).max(f64::EPSILON / 8.0);
-        let drawn = match &part.shape {
-            Shape::Line(a, b) => a + b * x,
-            Shape::Log(a, b) => a + b * self.tables.ln(x),
-            // The exponent can be cut at 17, because e^17 ms is more than the longest delay.
-            Shape::Power(a, b) => self.tables.exp((a + b * self.tables.ln(x)).clamp(-100.0, 17.0)),
-            Shape::Sample(sorted, b) => {
-                let place = ((b * x) as usize).min(sorted.len().saturating_sub(1));
-                sorted.get(place).map_or(0.0, |delay| ms(Micros::from(*delay)))
+
+        // `x` must be above 0, so that its logarithm is finite.
+        let x = (uniform - chosen.start).max(f64::EPSILON / 8.0);
+        let delay = match &chosen.formula {
+            Formula::Linear { offset, slope } => offset + slope * x,
+            Formula::Logarithmic { offset, slope } => offset + slope * self.tables.ln(x),
+            Formula::Power { offset, slope } => {
+                let exponent = offset + slope * self.tables.ln(x);
+                // The exponent can be cut at 17, because e^17 ms is more than the longest delay.
+                self.tables.exp(exponent.clamp(-100.0, 17.0))
             }
-            Shape::Other(delay) => delay.sample_ms(chance),
+            Formula::Lookup { sorted, scale } => {
+                let index = ((scale * x) as usize).min(sorted.len().saturating_sub(1));
+                sorted.get(index).copied().map_or(0.0, sample_in_ms)
+            }
+            Formula::Other(delay) => delay.sample_ms(stream),
         };
-        drawn.clamp(0.0, ms(MAX))
+        delay.clamp(0.0, to_ms(MAX))
     }
 }
 
-/// Appends the mixture components of `delay` to `parts`. Together they cover the random numbers
-/// from `from` to `from + weight`.
-fn flatten(delay: &Delay, from: f64, weight: f64, parts: &mut Vec<Part>) {
+/// Appends the components of `delay` to `components`. Together they cover the random numbers from
+/// `start` to `start + weight`.
+fn flatten(delay: &Delay, start: f64, weight: f64, components: &mut Vec<Component>) {
+    // Each formula is that of `Delay::delay_for`, with x / weight as its uniform random number.
     let ln_weight = libm::log(weight);
-    let shape = match delay {
-        Delay::Fixed(delay) => Shape::Line(ms(*delay), 0.0),
-        Delay::Uniform { from, to } => Shape::Line(ms(*from), (ms(*to) - ms(*from)) / weight),
-        Delay::Exponential { mean } => Shape::Log(mean * ln_weight, -mean),
-        Delay::Pareto { xm, alpha } => {
-            Shape::Power(libm::log(*xm) + ln_weight / alpha, -1.0 / alpha)
+    let formula = match delay {
+        Delay::Fixed(delay) => Formula::Linear { offset: to_ms(*delay), slope: 0.0 },
+        Delay::Uniform { from, to } => {
+            let range = to_ms(*to) - to_ms(*from);
+            Formula::Linear { offset: to_ms(*from), slope: range / weight }
         }
-        Delay::LogNormal { .. } => Shape::Other(delay.clone()),
-        Delay::Samples(sorted) => Shape::Sample(sorted.clone(), sorted.len() as f64 / weight),
-        Delay::Mixture(of) => {
-            let all = total(of);
-            let mut from = from;
-            for (share, part) in of.iter().filter(|part| part.0 > 0.0) {
-                let width = weight * share / all;
-                flatten(part, from, width, parts);
-                from += width;
+        Delay::Exponential { mean } => {
+            Formula::Logarithmic { offset: mean * ln_weight, slope: -mean }
+        }
+        Delay::Pareto { xm, alpha } => {
+            Formula::Power { offset: libm::log(*xm) + ln_weight / alpha, slope: -1.0 / alpha }
+        }
+        Delay::LogNormal { .. } => Formula::Other(delay.clone()),
+        Delay::Samples(sorted) => {
+            Formula::Lookup { sorted: sorted.clone(), scale: sorted.len() as f64 / weight }
+        }
+        Delay::Mixture(parts) => {
+            let total = total_weight(parts);
+            let mut part_start = start;
+            for (share, part) in parts.iter().filter(|(share, _)| *share > 0.0) {
+                let part_weight = weight * share / total;
+                flatten(part, part_start, part_weight, components);
+                part_start += part_weight;
             }
             return;
         }
     };
-    parts.push(Part { from, shape });
+    components.push(Component { start, formula });
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::tests::all;
+    use super::super::tests::delays_of_every_kind;
     use super::*;
-    use crate::random::stream;
+    use crate::random;
     use proptest::prelude::*;
 
     proptest! {
         #[test]
-        fn as_exact_as_said(v in 1e-300..1e300f64, near in 0.0..3.0f64, e in -700.0..700.0f64) {
+        fn ln_and_exp_have_the_documented_precision(
+            any_value in 1e-300..1e300f64,
+            small in 0.0..3.0f64,
+            any_exponent in -700.0..700.0f64,
+        ) {
             let tables = Tables::new();
-            for v in [v, near.max(1e-18), 1.0 - near * 1e-6] {
-                prop_assert!((tables.ln(v) - libm::log(v)).abs() < 1e-11 + libm::log(v).abs() * 1e-15, "{}", v);
+            for value in [any_value, small.max(1e-18), 1.0 - small * 1e-6] {
+                let exact = libm::log(value);
+                let error = (tables.ln(value) - exact).abs();
+                prop_assert!(error < 1e-11 + exact.abs() * 1e-15, "{}", value);
             }
-            for e in [e, near, -near * 1e-9] {
-                prop_assert!((tables.exp(e) / libm::exp(e) - 1.0).abs() < 1e-11, "{}", e);
+            for exponent in [any_exponent, small, -small * 1e-9] {
+                let relative_error = (tables.exp(exponent) / libm::exp(exponent) - 1.0).abs();
+                prop_assert!(relative_error < 1e-11, "{}", exponent);
             }
         }
     }
 
     #[test]
-    fn every_step_of_the_tables() {
+    fn every_step_of_the_tables_is_precise() {
         let tables = Tables::new();
-        for i in 0..100_000 {
-            let v = 0.5 + f64::from(i) / 50_000.0;
-            assert!((tables.ln(v) - libm::log(v)).abs() < 1e-11, "{v}");
-            assert!((tables.exp(v) / libm::exp(v) - 1.0).abs() < 1e-11, "{v}");
+        for step in 0..100_000 {
+            let value = 0.5 + f64::from(step) / 50_000.0;
+            assert!((tables.ln(value) - libm::log(value)).abs() < 1e-11, "{value}");
+            assert!((tables.exp(value) / libm::exp(value) - 1.0).abs() < 1e-11, "{value}");
         }
     }
 
-    /// `Sampler` draws the same delays as `Delay::sample_ms`.
     #[test]
-    fn draws_as_the_plain_way_does() {
+    fn a_sampler_draws_the_same_delays_as_its_distribution() {
         let tables = Tables::new();
-        // Log-normal and fixed delays are left out, because `Sampler` and `Delay::sample_ms` need
-        // different amounts of random numbers for them.
-        let same = |delay: &Delay| {
-            !matches!(delay, Delay::Fixed(_)) && !format!("{delay:?}").contains("LogNormal")
-        };
-        for delay in all().into_iter().filter(same) {
+        for delay in delays_of_every_kind() {
+            // For these, the two methods consume different amounts of random numbers.
+            if matches!(delay, Delay::Fixed(_)) || format!("{delay:?}").contains("LogNormal") {
+                continue;
+            }
             let sampler = Sampler::new(&delay, &tables);
-            let mut one = stream(4, "draws");
-            let mut other = stream(4, "draws");
+            let mut plain_stream = random::stream(4, "draws");
+            let mut fast_stream = random::stream(4, "draws");
             for _ in 0..20_000 {
-                let a = delay.sample_ms(&mut one);
-                let b = sampler.sample_ms(&mut other);
-                assert!((a - b).abs() <= 1e-9 * (1.0 + a), "{delay:?}: {a} {b}");
+                let plain = delay.sample_ms(&mut plain_stream);
+                let fast = sampler.sample_ms(&mut fast_stream);
+                assert!((plain - fast).abs() <= 1e-9 * (1.0 + plain), "{delay:?}: {plain} {fast}");
             }
-        }
-        for delay in all() {
-            let sampler = Sampler::new(&delay, &tables);
-            let mut chance = stream(4, "draws");
-            let n = 100_000;
-            let below = (0..n)
-                .filter(|_| sampler.sample_ms(&mut chance) < delay.quantile(0.5) * 0.999_999)
-                .count();
-            assert!(below as f64 <= 0.51 * f64::from(n), "{delay:?}: {below}");
         }
     }
 
     #[test]
-    fn nonsense_is_drawn_without_panic() {
+    fn at_most_half_of_the_draws_are_below_the_median() {
+        const DRAWS: u32 = 100_000;
         let tables = Tables::new();
-        let mut chance = stream(1, "whole");
+        for delay in delays_of_every_kind() {
+            let sampler = Sampler::new(&delay, &tables);
+            let mut stream = random::stream(4, "draws");
+            let just_below_median = delay.quantile(0.5) * 0.999_999;
+
+            let draws = (0..DRAWS).map(|_| sampler.sample_ms(&mut stream));
+            let below = draws.filter(|draw| *draw < just_below_median).count();
+
+            assert!(below as f64 <= 0.51 * f64::from(DRAWS), "{delay:?}: {below}");
+        }
+    }
+
+    #[test]
+    fn invalid_parameters_cause_no_panic() {
+        let tables = Tables::new();
+        let mut stream = random::stream(1, "whole");
         for delay in [
             Delay::samples(&[]),
             Delay::Mixture(Rc::new([])),
@@ -229,8 +278,8 @@ mod tests {
         ] {
             let sampler = Sampler::new(&delay, &tables);
             for _ in 0..100 {
-                let drawn = sampler.sample_ms(&mut chance);
-                assert!(drawn.is_nan() || (0.0..=ms(MAX)).contains(&drawn), "{delay:?}: {drawn}");
+                let draw = sampler.sample_ms(&mut stream);
+                assert!(draw.is_nan() || (0.0..=to_ms(MAX)).contains(&draw), "{delay:?}: {draw}");
             }
         }
     }
