@@ -9,10 +9,10 @@ const LONGEST_QUOTE: usize = 24;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Error<'a> {
     NoNumber(&'a str),
-    /// As in `1,2,3`.
+    /// The commas or points separate neither thousands nor decimals, as in `1,2,3`.
     MisplacedSeparator(&'a str),
     TooLarge(&'a str),
-    /// What follows the quantity.
+    /// More text follows the quantity.
     Unexpected(&'a str),
 }
 

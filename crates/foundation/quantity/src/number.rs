@@ -1,9 +1,13 @@
-//! Numbers with their separators: `1,200.5`, `2,5`, `10 000`, `1e-3`.
+//! Parses numbers with their separators: `1,200.5`, `2,5`, `10 000`, `1e-3`.
+//!
+//! A comma or a point may separate thousands or begin the decimals, depending on the language. The
+//! parser first splits the digits into groups at the separators. Then it tries two readings: as a
+//! whole number, and with the last group as the decimals.
 
 use crate::Error;
 use sim::decimal;
 
-/// What may stand between the digits of a number.
+/// Which characters are allowed between the digits of a number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Separators {
     /// Nothing. The number has no sign and no exponent either.
@@ -27,67 +31,86 @@ pub struct Number {
     pub alternative: Option<f64>,
 }
 
+/// The digits of a number, split at its separators. In `1,200.5`, the leading digits are `1`, and
+/// the groups are `,200` and `.5`.
+struct Digits<'a> {
+    leading: &'a str,
+    groups: Vec<Group<'a>>,
+}
+
 /// A separator and the digits after it.
-type Group<'a> = (char, &'a str);
+#[derive(Clone, Copy)]
+struct Group<'a> {
+    separator: char,
+    digits: &'a str,
+}
 
 const GROUP_LENGTH: usize = 3;
-/// As in `10,00,000`.
+/// In India, all groups but the last have two digits, as in `10,00,000`.
 const INDIAN_GROUP_LENGTH: usize = 2;
+
+const NO_BREAK_SPACE: char = '\u{a0}';
+const NARROW_NO_BREAK_SPACE: char = '\u{202f}';
+const THIN_SPACE: char = '\u{2009}';
 
 impl Number {
     /// Parses a text that is only a number.
     pub fn parse(text: &str, separators: Separators) -> Result<Number, Error<'_>> {
         let (number, rest) = Number::at_start(text.trim(), separators)?;
-        expect_end(rest, separators).map(|()| number)
+        expect_end(rest, separators)?;
+        Ok(number)
     }
 
     /// Parses the number with which the text begins, and returns the rest, too.
     pub fn at_start(text: &str, separators: Separators) -> Result<(Number, &str), Error<'_>> {
         if separators == Separators::DigitsOnly {
             let (digits, rest) = split_digits(text);
-            let value = decimal::parse(digits).ok_or(Error::NoNumber(text))?;
-            return Ok((Number { value: finite(Some(value), digits)?, alternative: None }, rest));
+            if digits.is_empty() {
+                return Err(Error::NoNumber(text));
+            }
+            let value = parse_finite(digits, digits)?;
+            return Ok((Number { value, alternative: None }, rest));
         }
+
         let (sign, unsigned) = split_sign(text);
-        let (first, groups, rest) = split_groups(unsigned, separators);
-        if first.is_empty() && groups.is_empty() {
+        let (Digits { leading, groups }, rest) = split_groups(unsigned, separators);
+        if leading.is_empty() && groups.is_empty() {
             return Err(Error::NoNumber(text));
         }
         let (exponent, rest) = split_exponent(rest);
         let source = &text[..text.len() - rest.len()];
-        // Logs have millions of plain numbers, which need no copy.
-        if separators != Separators::Typed
-            && matches!(groups[..], [] | [('.', _)])
-            && source.is_ascii()
-        {
-            return Ok((
-                Number { value: finite(decimal::parse(source), source)?, alternative: None },
-                rest,
-            ));
+
+        // A fast path without a copy, because logs have millions of plain numbers.
+        let is_plain = matches!(groups[..], [] | [Group { separator: '.', .. }]);
+        if separators != Separators::Typed && is_plain && source.is_ascii() {
+            let value = parse_finite(source, source)?;
+            return Ok((Number { value, alternative: None }, rest));
         }
-        let value_of = |whole: &[Group], fraction: &str| {
-            finite(
-                decimal::parse(&format!("{sign}{first}{}.{fraction}{exponent}", joined(whole))),
-                source,
-            )
+
+        let value_of = |thousands: &[Group], decimals: &str| {
+            let thousands = joined_digits(thousands);
+            parse_finite(&format!("{sign}{leading}{thousands}.{decimals}{exponent}"), source)
+        };
+        let as_integer = if can_be_integer(leading, &groups, separators) {
+            Some(value_of(&groups, "")?)
+        } else {
+            None
+        };
+        let with_decimals = match split_decimals(leading, &groups, separators) {
+            Some((thousands, decimals)) => Some(value_of(thousands, decimals)?),
+            None => None,
         };
 
-        let has_point = groups.iter().any(|(mark, _)| *mark == '.');
-        let may_be_whole = is_integer(first, &groups, separators);
-        let as_whole = if may_be_whole { Some(value_of(&groups, "")?) } else { None };
-        let as_fraction = match groups.split_last() {
-            Some(((mark @ ('.' | ','), fraction), whole))
-                if are_thousands(first, whole, separators)
-                    && whole.iter().all(|(other, _)| other != mark) =>
-            {
-                Some(value_of(whole, fraction)?)
-            }
-            _ => None,
-        };
+        // In English, a point begins the decimals and a comma separates thousands.
+        let has_point = groups.iter().any(|group| group.separator == '.');
         let (english, swapped) =
-            if has_point { (as_fraction, as_whole) } else { (as_whole, as_fraction) };
-        let value = english.or(swapped).ok_or(Error::MisplacedSeparator(source))?;
-        Ok((Number { value, alternative: english.and(swapped) }, rest))
+            if has_point { (with_decimals, as_integer) } else { (as_integer, with_decimals) };
+        let number = match (english, swapped) {
+            (Some(value), alternative) => Number { value, alternative },
+            (None, Some(value)) => Number { value, alternative: None },
+            (None, None) => return Err(Error::MisplacedSeparator(source)),
+        };
+        Ok((number, rest))
     }
 
     /// The reading where a comma is known to be a decimal comma.
@@ -101,47 +124,52 @@ impl Number {
     }
 }
 
-/// The integer that a value is, apart from the rounding errors of a conversion. Values beyond `i64`
-/// saturate.
+/// The value as an integer, if it is one apart from the rounding errors of a conversion. Values
+/// beyond `i64` saturate.
 pub fn whole(value: f64) -> Option<i64> {
     const ROUNDING_ERROR: f64 = 4.0 * f64::EPSILON;
     let nearest = libm::round(value);
-    if (value - nearest).abs() <= nearest.abs() * ROUNDING_ERROR {
-        Some(nearest as i64)
-    } else {
-        None
-    }
+    let is_whole = (value - nearest).abs() <= nearest.abs() * ROUNDING_ERROR;
+    if is_whole { Some(nearest as i64) } else { None }
 }
 
 /// Parses a count, exactly. It has no decimals, so every separator must separate thousands.
-/// `12_345` is no count, because ids look like that.
+/// `12_345` is refused, because ids look like that.
 pub fn integer(text: &str, separators: Separators) -> Option<i64> {
     let (sign, unsigned) = split_sign(text);
-    let (first, groups, rest) = split_groups(unsigned, separators);
-    if !rest.is_empty() || text.contains('_') || !is_integer(first, &groups, separators) {
+    let (Digits { leading, groups }, rest) = split_groups(unsigned, separators);
+    if !rest.is_empty() || text.contains('_') || !can_be_integer(leading, &groups, separators) {
         return None;
     }
+
+    // A plain number needs no copy.
     if groups.is_empty() && text.is_ascii() {
-        text.parse().ok()
-    } else {
-        [sign, first, &joined(&groups)].concat().parse().ok()
+        return text.parse().ok();
     }
+    let thousands = joined_digits(&groups);
+    format!("{sign}{leading}{thousands}").parse().ok()
 }
 
-/// Only a full stop may follow a text that has to be used up.
+/// Checks that nothing is left of a text after parsing, except perhaps a full stop.
 pub(crate) fn expect_end(rest: &str, separators: Separators) -> Result<(), Error<'_>> {
     let is_full_stop = rest == "." && separators != Separators::DigitsOnly;
     if rest.is_empty() || is_full_stop { Ok(()) } else { Err(Error::Unexpected(rest.trim_start())) }
 }
 
-fn finite(value: Option<f64>, source: &str) -> Result<f64, Error<'_>> {
-    value.filter(|value| value.is_finite()).ok_or(Error::TooLarge(source))
+/// Parses a number that is known to be well formed and has no separators of thousands. An error
+/// quotes `source`, the number as the user wrote it.
+fn parse_finite<'a>(plain: &str, source: &'a str) -> Result<f64, Error<'a>> {
+    match decimal::parse(plain) {
+        Some(value) if value.is_finite() => Ok(value),
+        _ => Err(Error::TooLarge(source)),
+    }
 }
 
-fn joined(groups: &[Group]) -> String {
-    groups.iter().map(|(_, digits)| *digits).collect()
+fn joined_digits(groups: &[Group]) -> String {
+    groups.iter().map(|group| group.digits).collect()
 }
 
+/// Returns `"-"` or `""`, and the text after the sign.
 fn split_sign(text: &str) -> (&str, &str) {
     match text.strip_prefix(['-', '−']) {
         Some(unsigned) => ("-", unsigned),
@@ -149,71 +177,109 @@ fn split_sign(text: &str) -> (&str, &str) {
     }
 }
 
-/// The first digits, the groups that follow them, and the rest of the text.
-fn split_groups(text: &str, separators: Separators) -> (&str, Vec<Group<'_>>, &str) {
-    let (first, mut rest) = split_digits(text);
-    let mut groups = Vec::new();
-    while let Some((group, after)) = next_group(first, &groups, rest, separators) {
-        groups.push(group);
-        rest = after;
-    }
-    (first, groups, rest)
-}
-
+/// Returns the digits with which the text begins, if any, and the rest.
 fn split_digits(text: &str) -> (&str, &str) {
     text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
 }
 
+/// Returns the exponent with which the text begins, such as `e-3` or `""`, and the rest.
 fn split_exponent(text: &str) -> (&str, &str) {
     let Some(signed) = text.strip_prefix(['e', 'E']) else { return ("", text) };
     let (digits, rest) = split_digits(signed.strip_prefix(['+', '-']).unwrap_or(signed));
     if digits.is_empty() { ("", text) } else { text.split_at(text.len() - rest.len()) }
 }
 
-/// The group with which `text` continues a number, and the text after it.
-fn next_group<'a>(
-    first: &str,
-    earlier: &[Group],
-    text: &'a str,
-    separators: Separators,
-) -> Option<(Group<'a>, &'a str)> {
-    let mark = text.chars().next()?;
-    let (digits, rest) = split_digits(&text[mark.len_utf8()..]);
-    let continues_thousands = are_thousands(first, &[(mark, digits)], separators)
-        && earlier.last().is_none_or(|(last, _)| *last == mark);
-    let belongs = match mark {
-        _ if separators == Separators::DigitsOnly => false,
-        '.' => true,
-        _ if separators == Separators::Plain || first.is_empty() => false,
-        ',' => true,
-        _ if separators == Separators::Ungrouped => false,
-        '_' | '\'' | '’' => true,
-        '\u{a0}' | '\u{202f}' | '\u{2009}' => continues_thousands,
-        ' ' => continues_thousands && separators == Separators::Typed,
-        _ => false,
-    };
-    if belongs && !digits.is_empty() { Some(((mark, digits), rest)) } else { None }
+/// Returns the digits and separators with which the text begins, and the rest.
+fn split_groups(text: &str, separators: Separators) -> (Digits<'_>, &str) {
+    let (leading, mut rest) = split_digits(text);
+    let mut number = Digits { leading, groups: Vec::new() };
+    while let Some(separator) = rest.chars().next() {
+        let (digits, after) = split_digits(&rest[separator.len_utf8()..]);
+        let group = Group { separator, digits };
+        if digits.is_empty() || !number.is_continued_by(group, separators) {
+            break;
+        }
+        number.groups.push(group);
+        rest = after;
+    }
+    (number, rest)
 }
 
-/// Whether all separators may separate thousands. Without a decimal comma after them, points do so
-/// only if typed.
-fn is_integer(first: &str, groups: &[Group], separators: Separators) -> bool {
-    are_thousands(first, groups, separators)
-        && (separators == Separators::Typed || !matches!(groups, [('.', _), ..]))
+impl Digits<'_> {
+    /// Whether the group that follows these digits still belongs to the same number.
+    fn is_continued_by(&self, next: Group, separators: Separators) -> bool {
+        use Separators::{DigitsOnly, Printed, Typed, Ungrouped};
+
+        // Only a point may begin a number, as in `.5`.
+        if self.leading.is_empty() && next.separator != '.' {
+            return false;
+        }
+
+        // A space may also separate two numbers, so it counts only where thousands would fit.
+        let has_same_separator =
+            self.groups.last().is_none_or(|last| last.separator == next.separator);
+        let fits_as_thousands =
+            has_same_separator && are_thousands(self.leading, &[next], separators);
+
+        let allows_thousands = matches!(separators, Printed | Typed);
+        match next.separator {
+            '.' => separators != DigitsOnly,
+            ',' => allows_thousands || separators == Ungrouped,
+            '_' | '\'' | '’' => allows_thousands,
+            NO_BREAK_SPACE | NARROW_NO_BREAK_SPACE | THIN_SPACE => {
+                allows_thousands && fits_as_thousands
+            }
+            ' ' => separators == Typed && fits_as_thousands,
+            _ => false,
+        }
+    }
+}
+
+/// Whether the digits can be read as a whole number, with every separator between thousands.
+fn can_be_integer(leading: &str, groups: &[Group], separators: Separators) -> bool {
+    // Only in typed input may `1.000` mean a thousand.
+    let has_points = groups.first().is_some_and(|group| group.separator == '.');
+    if has_points && separators != Separators::Typed {
+        return false;
+    }
+    are_thousands(leading, groups, separators)
+}
+
+/// If the last group can be read as the decimals, returns the groups before it and its digits.
+fn split_decimals<'a>(
+    leading: &str,
+    groups: &'a [Group<'a>],
+    separators: Separators,
+) -> Option<(&'a [Group<'a>], &'a str)> {
+    let (last, thousands) = groups.split_last()?;
+    let is_decimal_separator = matches!(last.separator, '.' | ',')
+        && thousands.iter().all(|group| group.separator != last.separator);
+    if is_decimal_separator && are_thousands(leading, thousands, separators) {
+        Some((thousands, last.digits))
+    } else {
+        None
+    }
 }
 
 /// Whether these digits are a correctly grouped whole number.
-fn are_thousands(first: &str, groups: &[Group], separators: Separators) -> bool {
-    let Some(((mark, last), middle)) = groups.split_last() else { return true };
-    if separators == Separators::Ungrouped || middle.iter().any(|(other, _)| other != mark) {
+fn are_thousands(leading: &str, groups: &[Group], separators: Separators) -> bool {
+    let Some((last, middle)) = groups.split_last() else { return true };
+    let has_mixed_separators = middle.iter().any(|group| group.separator != last.separator);
+    if separators == Separators::Ungrouped || has_mixed_separators {
         return false;
     }
+    // As in programming languages, underscores may be anywhere.
+    if last.separator == '_' {
+        return true;
+    }
+    if last.digits.len() != GROUP_LENGTH || leading.starts_with('0') {
+        return false;
+    }
+
     let is_grouped_by = |length: usize| {
-        (1..=length).contains(&first.len())
-            && middle.iter().all(|(_, digits)| digits.len() == length)
+        (1..=length).contains(&leading.len())
+            && middle.iter().all(|group| group.digits.len() == length)
     };
-    let is_indian =
-        separators == Separators::Typed && *mark == ',' && is_grouped_by(INDIAN_GROUP_LENGTH);
-    let is_grouped = is_grouped_by(GROUP_LENGTH) || is_indian;
-    *mark == '_' || (is_grouped && last.len() == GROUP_LENGTH && !first.starts_with('0'))
+    let may_be_indian = separators == Separators::Typed && last.separator == ',';
+    is_grouped_by(GROUP_LENGTH) || (may_be_indian && is_grouped_by(INDIAN_GROUP_LENGTH))
 }

@@ -1,11 +1,16 @@
+//! Tests of the parser's public functions: separators, units, errors, and random input.
+
 use crate::Separators::{DigitsOnly, Plain, Printed, Typed, Ungrouped};
 use crate::*;
 use proptest::prelude::*;
 
 const TYPED: Notation = Notation::typed(&[]);
 
+const ALL_SEPARATORS: [Separators; 5] = [DigitsOnly, Plain, Ungrouped, Printed, Typed];
+
 #[test]
 fn separators_depend_on_the_source() {
+    // Each row has the text's value for each of `ALL_SEPARATORS`.
     for (text, values) in [
         ("12", [Some(12.0); 5]),
         ("−1.5e3", [None, Some(-1500.0), Some(-1500.0), Some(-1500.0), Some(-1500.0)]),
@@ -18,7 +23,7 @@ fn separators_depend_on_the_source() {
         ("10,00,000", [None, None, None, None, Some(1e6)]),
     ] {
         let parse = |separators| Number::parse(text, separators).ok().map(|number| number.value);
-        assert_eq!([DigitsOnly, Plain, Ungrouped, Printed, Typed].map(parse), values, "{text}");
+        assert_eq!(ALL_SEPARATORS.map(parse), values, "{text}");
     }
 }
 
@@ -50,6 +55,10 @@ fn units_are_converted() {
     ] {
         assert_eq!(TYPED.value(text, unit), Some(value), "{text}");
     }
+}
+
+#[test]
+fn a_text_that_is_not_clearly_a_duration_has_no_value_in_seconds() {
     for text in ["5 MB", "5m", "5 secnds", "5/s", "1h 30", "1s 1h"] {
         assert_eq!(TYPED.value(text, Unit::SECOND), None, "{text}");
     }
@@ -58,10 +67,9 @@ fn units_are_converted() {
 #[test]
 fn a_strict_notation_knows_only_its_table() {
     let notation = Notation::strict(&[("m", Unit::MINUTE), ("", Unit::SECOND)]);
-    assert_eq!(
-        ["1m30", "1min", "1k"].map(|text| notation.value(text, Unit::SECOND)),
-        [Some(90.0), None, None]
-    );
+    assert_eq!(notation.value("1m30", Unit::SECOND), Some(90.0));
+    assert_eq!(notation.value("1min", Unit::SECOND), None);
+    assert_eq!(notation.value("1k", Unit::SECOND), None);
 }
 
 #[test]
@@ -74,30 +82,41 @@ fn errors_quote_their_cause() {
 
 proptest! {
     #[test]
-    fn grouped_integers_are_exact(number: i64, mark in "[,. ’]") {
-        let digits = sim::decimal::with_thousands_separators(&number.to_string());
-        prop_assert_eq!(integer(&digits.replace(',', &mark), Typed), Some(number));
+    fn grouped_integers_are_exact(number: i64, separator in "[,. ’]") {
+        let with_commas = sim::decimal::with_thousands_separators(&number.to_string());
+        let text = with_commas.replace(',', &separator);
+        prop_assert_eq!(integer(&text, Typed), Some(number));
     }
 
     #[test]
     fn conversions_keep_whole_numbers_whole(ms in 0..1_000_000_000_000i64) {
-        let in_ms = |tail: &str| whole(TYPED.value(&format!("{}.{:03}{tail} s", ms / 1000, ms % 1000), Unit::MILLISECOND)?);
-        prop_assert_eq!((in_ms(""), in_ms("1")), (Some(ms), None));
+        let whole_ms = |text: &str| whole(TYPED.value(text, Unit::MILLISECOND)?);
+        let seconds = format!("{}.{:03}", ms / 1000, ms % 1000);
+        prop_assert_eq!(whole_ms(&format!("{seconds} s")), Some(ms));
+        // A fourth decimal is a tenth of a millisecond.
+        prop_assert_eq!(whole_ms(&format!("{seconds}1 s")), None);
     }
 
+    /// The text is up to three numbers without a 9, each with a separator or a word after it. If it
+    /// parses, then changing any digit to 9 must change the result.
     #[test]
     fn no_digit_is_dropped(text in "([1-8]{1,3}(|,|\\.| |k|h|min |s|/s| x |-| keys )){1,3}") {
-        for (at, _) in text.match_indices(|it: char| it.is_ascii_digit()) {
-            let changed = [&text[..at], "9", &text[at + 1..]].concat();
-            prop_assert!(TYPED.parse(&text).is_err() || TYPED.parse(&text) != TYPED.parse(&changed));
+        let result = TYPED.parse(&text);
+        for (index, _) in text.match_indices(|character: char| character.is_ascii_digit()) {
+            let mut changed = text.clone();
+            changed.replace_range(index..=index, "9");
+            prop_assert!(result.is_err() || result != TYPED.parse(&changed));
         }
     }
 
     #[test]
-    fn any_text_gives_its_rest_or_a_message(text in "[-−+0-9.,_’ \u{a0}eµsBb%/é]{0,30}") {
-        for separators in [DigitsOnly, Plain, Ungrouped, Printed, Typed] {
+    fn any_text_gives_a_finite_number_or_a_message(text in "[-−+0-9.,_’ \u{a0}eµsBb%/é]{0,30}") {
+        for separators in ALL_SEPARATORS {
             match TYPED.with_separators(separators).at_start(&text) {
-                Ok((quantity, rest)) => prop_assert!(quantity.number.value.is_finite() && text.ends_with(rest)),
+                Ok((quantity, rest)) => {
+                    prop_assert!(quantity.number.value.is_finite());
+                    prop_assert!(text.ends_with(rest));
+                }
                 Err(error) => prop_assert!(!error.to_string().is_empty()),
             }
         }

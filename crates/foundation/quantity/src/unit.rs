@@ -17,8 +17,8 @@ impl Dimension {
     pub const BANDWIDTH: Dimension = Dimension { data: 1, time: -1 };
 }
 
-/// A unit's size in bytes and seconds is a fraction of whole numbers, so that 1 s is exactly 1,000
-/// ms.
+/// A unit of measurement. Its size in bytes and seconds is kept as a fraction of whole numbers, so
+/// that 1 s is exactly 1,000 ms.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Unit {
     numerator: f64,
@@ -52,6 +52,7 @@ impl Unit {
         Unit { numerator: self.numerator * factor, ..self }
     }
 
+    /// This unit divided by another, such as bytes per second.
     pub const fn per(self, other: Unit) -> Unit {
         Unit {
             numerator: self.numerator * other.denominator,
@@ -68,7 +69,7 @@ impl Unit {
         self.numerator / self.denominator
     }
 
-    /// A value of this unit in another one. `None` if the two measure different things.
+    /// Converts a value from this unit to another. `None` if the two measure different things.
     pub fn convert(self, value: f64, to: Unit) -> Option<f64> {
         let Unit { numerator, denominator, dimension } = self.per(to);
         if dimension != Dimension::NONE {
@@ -121,6 +122,8 @@ const DATA_PREFIXES: &[(&str, f64)] = &[
     ("ei exbi", (1u64 << 60) as f64),
 ];
 
+/// The unit of data or bandwidth that a word names. `lower` is the word in lower case.
+///
 /// `Mb` and `mbps` are bits. `MB`, `MBps` and the casual `mb` are bytes.
 fn data_unit(word: &str, lower: &str) -> Option<Unit> {
     let (prefix, ending) = lower.split_at(lower.rfind('b')?);
@@ -151,14 +154,12 @@ const MAGNITUDE_WORDS: &[(&str, f64)] = &[
 /// The factor that a word means, as in `300 M` and `2 billion`.
 pub fn magnitude(word: &str) -> Option<f64> {
     let lower = word.lowercase();
-    lookup(MAGNITUDE_LETTERS, word)
-        .or_else(|| lookup(MAGNITUDE_WORDS, lower.strip_suffix('s').unwrap_or(&lower)))
+    let singular = lower.strip_suffix('s').unwrap_or(&lower);
+    lookup(MAGNITUDE_LETTERS, word).or_else(|| lookup(MAGNITUDE_WORDS, singular))
 }
 
-/// Each row of a table has its names separated by spaces.
+/// Finds the value for a word in a table. Each row has one or more names, separated by spaces.
 pub(crate) fn lookup<T: Copy>(table: &[(&str, T)], word: &str) -> Option<T> {
-    table
-        .iter()
-        .find(|(names, _)| names.split(' ').any(|name| name == word))
-        .map(|(_, value)| *value)
+    let (_, value) = table.iter().find(|(names, _)| names.split(' ').any(|name| name == word))?;
+    Some(*value)
 }
