@@ -2,9 +2,10 @@
 //! not affect the simulation, so they go in the URL's query string, not its fragment:
 //! `?embed&controls=play,scrub&theme=dark#/quorum`.
 
-use super::{Complaint, decode, shorten};
+use super::{Complaint, decode, parse_step_number, query_string, shorten};
 use draw::theme::{Theme, contrast};
 
+/// The display mode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind {
     #[default]
@@ -19,6 +20,7 @@ pub enum Kind {
     Handout,
 }
 
+/// The URL parameter that selects each mode. The normal page needs none.
 const KINDS: [(&str, Kind); 4] = [
     ("embed", Kind::Embed),
     ("present", Kind::Present),
@@ -33,6 +35,7 @@ pub struct Show(u16);
 impl Show {
     pub const NONE: Show = Show(0);
     pub const PLAY: Show = Show(1);
+    /// The time line, on which the reader drags to another moment.
     pub const SCRUB: Show = Show(1 << 1);
     /// The buttons for the next and previous event.
     pub const STEP: Show = Show(1 << 2);
@@ -43,6 +46,7 @@ impl Show {
     pub const CAPTION: Show = Show(1 << 6);
     pub const LESSON: Show = Show(1 << 7);
     pub const SETTINGS: Show = Show(1 << 8);
+    /// The panel of key numbers.
     pub const FIGURES: Show = Show(1 << 9);
     pub const CHECKS: Show = Show(1 << 10);
     pub const CHARTS: Show = Show(1 << 11);
@@ -64,9 +68,9 @@ impl Show {
     pub const TRANSPORT: Show =
         Show(Self::PLAY.0 | Self::SCRUB.0 | Self::STEP.0 | Self::SPEED.0 | Self::RESTART.0);
 
-    /// Whether any flag in `of` is set.
-    pub fn any(self, of: Show) -> bool {
-        self.0 & of.0 != 0
+    /// Whether any of these flags is set.
+    pub fn any(self, flags: Show) -> bool {
+        (self.0 & flags.0) != 0
     }
 
     pub fn bits(self) -> u16 {
@@ -77,8 +81,9 @@ impl Show {
         Show(bits & Self::ALL.0)
     }
 
-    pub fn with(self, more: Show, on: bool) -> Show {
-        Show(if on { self.0 | more.0 } else { self.0 & !more.0 })
+    /// A copy in which these flags are set or cleared.
+    pub fn with(self, flags: Show, is_on: bool) -> Show {
+        Show(if is_on { self.0 | flags.0 } else { self.0 & !flags.0 })
     }
 }
 
@@ -100,6 +105,7 @@ pub const CONTROLS: [(&str, Show, &str); 14] = [
     ("title", Show::TITLE, "title, with a link to the page"),
 ];
 
+/// How the page is displayed: all options of the query string.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Frame {
     pub kind: Kind,
@@ -136,61 +142,62 @@ impl Default for Frame {
 /// add their own.
 pub fn read(query: &str) -> (Frame, Vec<Complaint>) {
     let mut frame = Frame::default();
-    let mut bad = Vec::new();
+    let mut complaints = Vec::new();
     let mut controls = None;
+
     // Split at `?` too: some hosts append `?secret=…` to a URL that already has a query string.
     for part in query.trim_start_matches('?').split(['&', '?']) {
         let (key, value) = part.split_once('=').unwrap_or((part, ""));
         let value = decode(value);
-        let mut wrong = |why: String| bad.push(Complaint::new(shorten(&decode(part)), why));
+        let mut complain = |why: &str| complaints.push(Complaint::new(shorten(&decode(part)), why));
         match key {
-            "controls" => controls = Some(shown(&value, &mut wrong)),
+            "controls" => controls = Some(parse_controls(&value, &mut complain)),
             "theme" => match value.as_str() {
                 "light" => frame.theme = Some(Theme::Light),
                 "dark" => frame.theme = Some(Theme::Dark),
                 "auto" | "" => frame.theme = None,
-                _ => wrong("write light, dark or auto".into()),
+                _ => complain("write light, dark or auto"),
             },
-            "accent" => match colour(&value) {
+            "accent" => match parse_colour(&value) {
                 Some(colour) => frame.accent = Some(colour),
-                None => wrong("write a colour as six hexadecimal digits, such as 0072b2".into()),
+                None => complain("write a colour as six hexadecimal digits, such as 0072b2"),
             },
-            "steps" => match range(&value) {
+            "steps" => match parse_steps(&value) {
                 Some(steps) => frame.steps = Some(steps),
-                None => wrong(
+                None => complain(
                     "write one step, such as 3, or a range from low to high, such as 2-5; the \
-                     first step is 1"
-                        .into(),
+                     first step is 1",
                 ),
             },
             "autoplay" => frame.autoplay = value != "0",
             "loop" => frame.again = value != "0",
             "fit" => frame.fit = value != "0",
             _ => {
-                if let Some((_, kind)) = KINDS.iter().find(|(word, _)| *word == key) {
+                if let Some((_, kind)) = KINDS.iter().find(|(name, _)| *name == key) {
                     frame.kind = *kind;
                 }
             }
         }
     }
+
+    // Only an embedded figure can leave out controls.
     if frame.kind == Kind::Embed {
         frame.show = controls.unwrap_or(Show::USUAL);
     }
-    (frame, bad)
+    (frame, complaints)
 }
 
-/// Formats `frame` as a URL query string, including the `?`.
+/// Formats `frame` as a URL query string, including the `?`. Defaults are left out.
 pub fn write(frame: &Frame) -> String {
-    let mut parts: Vec<String> = KINDS
-        .iter()
-        .filter(|(_, kind)| *kind == frame.kind)
-        .map(|(word, _)| word.to_string())
-        .collect();
+    let mut parts = Vec::new();
+    if let Some((name, _)) = KINDS.iter().find(|(_, kind)| *kind == frame.kind) {
+        parts.push(name.to_string());
+    }
     if frame.kind == Kind::Embed && frame.show != Show::USUAL {
         parts.push(format!("controls={}", words(frame.show)));
     }
     if let Some(theme) = frame.theme {
-        parts.push(format!("theme={}", if theme == Theme::Dark { "dark" } else { "light" }));
+        parts.push(format!("theme={}", theme_name(theme)));
     }
     if let Some(accent) = &frame.accent {
         parts.push(format!("accent={}", accent.trim_start_matches('#')));
@@ -198,12 +205,17 @@ pub fn write(frame: &Frame) -> String {
     if let Some((first, last)) = frame.steps {
         parts.push(format!("steps={first}-{last}"));
     }
-    for (word, on) in [("autoplay", frame.autoplay), ("loop", frame.again), ("fit", frame.fit)] {
-        if on {
-            parts.push(word.into());
+    for (name, is_on) in [("autoplay", frame.autoplay), ("loop", frame.again), ("fit", frame.fit)] {
+        if is_on {
+            parts.push(name.into());
         }
     }
-    if parts.is_empty() { String::new() } else { format!("?{}", parts.join("&")) }
+    query_string(&parts)
+}
+
+/// The value of the `theme=` parameter.
+pub(crate) fn theme_name(theme: Theme) -> &'static str {
+    if theme == Theme::Dark { "dark" } else { "light" }
 }
 
 /// Formats `show` as the value of the `controls=` parameter, such as `play,scrub`.
@@ -211,33 +223,28 @@ pub fn words(show: Show) -> String {
     match show {
         Show::ALL => "all".into(),
         Show::NONE => "none".into(),
-        _ => {
-            let named = CONTROLS
-                .iter()
-                .filter(|(_, control, _)| show.any(*control))
-                .map(|(word, _, _)| *word);
-            named.collect::<Vec<_>>().join(",")
-        }
+        _ => control_names(show).join(","),
     }
 }
 
-fn shown(value: &str, wrong: &mut impl FnMut(String)) -> Show {
+fn control_names(show: Show) -> Vec<&'static str> {
+    CONTROLS.iter().filter(|(_, flag, _)| show.any(*flag)).map(|(name, _, _)| *name).collect()
+}
+
+/// Reads the value of the `controls=` parameter, and complains about each unknown name in it.
+fn parse_controls(value: &str, complain: &mut impl FnMut(&str)) -> Show {
     let mut show = Show::NONE;
     for word in value.split([',', ' ']).filter(|word| !word.is_empty()) {
-        match word {
-            "all" => show = Show::ALL,
-            "none" => show = Show::NONE,
-            _ => match CONTROLS.iter().find(|(name, _, _)| *name == word) {
-                Some((_, control, _)) => show = show.with(*control, true),
-                None => {
-                    let names: Vec<&str> = CONTROLS.iter().map(|(name, _, _)| *name).collect();
-                    wrong(format!(
-                        "there is no control “{}”: the controls are {}",
-                        shorten(word),
-                        names.join(", ")
-                    ));
-                }
-            },
+        if word == "all" {
+            show = Show::ALL;
+        } else if word == "none" {
+            show = Show::NONE;
+        } else if let Some((_, flag, _)) = CONTROLS.iter().find(|(name, _, _)| *name == word) {
+            show = show.with(*flag, true);
+        } else {
+            let unknown = shorten(word);
+            let names = control_names(Show::ALL).join(", ");
+            complain(&format!("there is no control “{unknown}”: the controls are {names}"));
         }
     }
     show
@@ -245,35 +252,36 @@ fn shown(value: &str, wrong: &mut impl FnMut(String)) -> Show {
 
 /// Reads a colour of three or six hexadecimal digits. The result is always `#rrggbb`, so a link
 /// cannot put anything else into the page's CSS.
-fn colour(text: &str) -> Option<String> {
+fn parse_colour(text: &str) -> Option<String> {
     let digits = text.strip_prefix('#').unwrap_or(text);
     if !digits.bytes().all(|digit| digit.is_ascii_hexdigit()) {
         return None;
     }
     match digits.len() {
         6 => Some(format!("#{digits}")),
-        3 => Some(format!(
-            "#{}",
-            digits.chars().flat_map(|digit| [digit, digit]).collect::<String>()
-        )),
+        3 => {
+            let doubled: String = digits.chars().flat_map(|digit| [digit, digit]).collect();
+            Some(format!("#{doubled}"))
+        }
         _ => None,
     }
 }
 
-/// Black or white, whichever is easier to read on a colour.
+/// Black or white, whichever is easier to read on a colour. Both are written as `#rrggbb`, and an
+/// invalid colour counts as black.
 pub fn readable_on(colour: &str) -> &'static str {
-    let value = u32::from_str_radix(colour.trim_start_matches('#'), 16).unwrap_or(0);
-    let [_, r, g, b] = value.to_be_bytes();
-    let against = |other| contrast([r, g, b], other);
-    if against([255; 3]) >= against([0; 3]) { "#ffffff" } else { "#000000" }
+    let rgb = u32::from_str_radix(colour.trim_start_matches('#'), 16).unwrap_or(0);
+    let [_, r, g, b] = rgb.to_be_bytes();
+    let against_white = contrast([r, g, b], [255; 3]);
+    let against_black = contrast([r, g, b], [0; 3]);
+    if against_white >= against_black { "#ffffff" } else { "#000000" }
 }
 
-fn range(text: &str) -> Option<(usize, usize)> {
+/// Reads one step, such as `3`, or a range, such as `2-5`, as (first, last).
+fn parse_steps(text: &str) -> Option<(usize, usize)> {
     let (first, last) = text.split_once(['-', '–']).unwrap_or((text, text));
-    let step =
-        |text: &str| text.trim().parse::<usize>().ok().filter(|step| (1..=99).contains(step));
-    let first = step(first)?;
-    let last = step(last)?;
+    let first = parse_step_number(first.trim())?;
+    let last = parse_step_number(last.trim())?;
     (first <= last).then_some((first, last))
 }
 
@@ -283,50 +291,67 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_figure_by_hand() {
-        let (frame, bad) =
+    fn reads_a_query_that_was_written_by_hand() {
+        let (frame, complaints) =
             read("?embed&controls=play,scrub&theme=dark&accent=0af&steps=2-5&utm_source=x&loop");
-        assert_eq!(bad, []);
-        assert_eq!((frame.kind, frame.theme), (Kind::Embed, Some(Theme::Dark)));
-        assert!(
-            frame.show.any(Show::PLAY)
-                && frame.show.any(Show::SCRUB)
-                && !frame.show.any(Show::CAPTION)
-        );
-        assert_eq!((frame.accent.as_deref(), frame.steps), (Some("#00aaff"), Some((2, 5))));
-        assert!(frame.again && !frame.autoplay);
-        assert_eq!(read("?embed?secret=abc123").0.kind, Kind::Embed);
+
+        assert_eq!(complaints, []);
+        let expected = Frame {
+            kind: Kind::Embed,
+            show: Show::PLAY.with(Show::SCRUB, true),
+            theme: Some(Theme::Dark),
+            accent: Some("#00aaff".into()),
+            steps: Some((2, 5)),
+            again: true,
+            ..Frame::default()
+        };
+        assert_eq!(frame, expected);
     }
 
     #[test]
-    fn what_cannot_be_used_is_named() {
-        let (frame, bad) = read("embed&controls=play,fly&theme=pink&accent=red;x&steps=5-2");
-        let parts: Vec<&str> = bad.iter().map(|bad| bad.part.as_str()).collect();
+    fn a_second_question_mark_is_a_separator() {
+        let (frame, _) = read("?embed?secret=abc123");
+        assert_eq!(frame.kind, Kind::Embed);
+    }
+
+    #[test]
+    fn invalid_parameters_are_reported_and_valid_ones_apply() {
+        let (frame, complaints) = read("embed&controls=play,fly&theme=pink&accent=red;x&steps=5-2");
+
+        let parts: Vec<&str> = complaints.iter().map(|complaint| complaint.part.as_str()).collect();
         assert_eq!(parts, ["controls=play,fly", "theme=pink", "accent=red;x", "steps=5-2"]);
         assert_eq!(frame, Frame { kind: Kind::Embed, show: Show::PLAY, ..Frame::default() });
     }
 
     #[test]
-    fn the_page_itself_has_everything() {
-        assert_eq!(read("").0, Frame::default());
-        assert_eq!(read("?controls=none").0.show, Show::ALL, "only a figure leaves something out");
-        assert_eq!(read("?embed").0.show, Show::USUAL);
+    fn only_an_embedded_figure_leaves_out_controls() {
+        let frame_of = |query| read(query).0;
+        assert_eq!(frame_of(""), Frame::default());
+        assert_eq!(frame_of("?controls=none").show, Show::ALL);
+        assert_eq!(frame_of("?embed").show, Show::USUAL);
     }
 
     proptest! {
         #[test]
-        fn what_is_written_reads_the_same(
-            kind in 0..5usize, show in 0..(1u16 << 14), dark in any::<Option<bool>>(), accent in "#[0-9a-f]{6}",
-            steps in proptest::option::of((1..9usize, 0..9usize)), flags in any::<[bool; 3]>(),
+        fn reads_what_it_writes(
+            kind in proptest::sample::select(
+                &[Kind::Page, Kind::Embed, Kind::Present, Kind::Speaker, Kind::Handout],
+            ),
+            show_bits in 0..=Show::ALL.bits(),
+            is_dark in any::<Option<bool>>(),
+            accent in "#[0-9a-f]{6}",
+            steps in proptest::option::of((1..9usize, 0..9usize)),
+            [autoplay, again, fit] in any::<[bool; 3]>(),
         ) {
-            let kind = [Kind::Page, Kind::Embed, Kind::Present, Kind::Speaker, Kind::Handout][kind];
             let frame = Frame {
                 kind,
-                show: if kind == Kind::Embed { Show::of_bits(show) } else { Show::ALL },
-                theme: dark.map(|dark| if dark { Theme::Dark } else { Theme::Light }),
+                show: if kind == Kind::Embed { Show::of_bits(show_bits) } else { Show::ALL },
+                theme: is_dark.map(|is_dark| if is_dark { Theme::Dark } else { Theme::Light }),
                 accent: Some(accent),
-                steps: steps.map(|(first, more)| (first, first + more)),
-                autoplay: flags[0], again: flags[1], fit: flags[2],
+                steps: steps.map(|(first, further)| (first, first + further)),
+                autoplay,
+                again,
+                fit,
             };
             prop_assert_eq!(read(&write(&frame)), (frame, vec![]));
         }
@@ -334,12 +359,13 @@ mod tests {
         // On any colour, black or white text reaches a contrast of at least 4.5:1.
         #[test]
         fn text_on_an_accent_can_be_read(r: u8, g: u8, b: u8) {
-            let on = if readable_on(&format!("#{r:02x}{g:02x}{b:02x}")) == "#ffffff" { [255; 3] } else { [0; 3] };
-            prop_assert!(contrast([r, g, b], on) >= 4.5);
+            let is_white = readable_on(&format!("#{r:02x}{g:02x}{b:02x}")) == "#ffffff";
+            let text_colour = if is_white { [255; 3] } else { [0; 3] };
+            prop_assert!(contrast([r, g, b], text_colour) >= 4.5);
         }
 
         #[test]
-        fn any_query_is_read(query in ".*") {
+        fn no_query_causes_a_panic(query in ".*") {
             let _ = read(&query);
         }
     }

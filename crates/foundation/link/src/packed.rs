@@ -1,5 +1,5 @@
-//! Long texts in links, such as a lesson's Markdown: `z1.`, then a zlib stream in base64url without
-//! padding.
+//! Compresses long texts for links, such as a lesson's Markdown. A packed text is `z1.`, followed
+//! by a zlib stream in base64url without padding.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -16,11 +16,13 @@ const TOO_LONG: &str =
     "this link holds more than 1 MB of text, which is too much; ask its author to split it";
 
 pub fn pack(text: &str) -> String {
-    PREFIX.to_string()
-        + &URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(text.as_bytes(), BEST_COMPRESSION))
+    let compressed = compress_to_vec_zlib(text.as_bytes(), BEST_COMPRESSION);
+    let encoded = URL_SAFE_NO_PAD.encode(compressed);
+    format!("{PREFIX}{encoded}")
 }
 
-/// The text in the value of a link. A value that is not packed is the text itself.
+/// Undoes [`pack`]. A value without the prefix is returned as it is. The error is a message for the
+/// user.
 pub fn unpack(value: &str) -> Result<String, &'static str> {
     let Some(packed) = value.strip_prefix(PREFIX) else { return Ok(value.into()) };
     let stream = URL_SAFE_NO_PAD.decode(packed).map_err(|_| DAMAGED)?;
@@ -39,7 +41,7 @@ mod tests {
         "# Größe\n\nA write goes to all three replicas, and a read asks two replicas.\n";
 
     #[test]
-    fn a_text_comes_back_from_a_link_that_needs_no_escapes() {
+    fn a_packed_text_needs_no_escapes_and_unpacks_to_the_original() {
         let packed = pack(TEXT);
         assert_eq!(crate::encode(&packed), packed);
         assert_eq!(unpack(&packed).as_deref(), Ok(TEXT));
