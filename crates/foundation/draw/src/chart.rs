@@ -2,21 +2,29 @@
 //! each chart's title and note, so they are not drawn here.
 
 mod axes;
+mod backend;
 mod bars;
 pub mod curves;
+mod description;
 mod grid;
+mod labels;
 mod lines;
-mod words;
+mod marks;
+mod numbers;
+mod scale;
 
 pub use curves::Curve;
+pub use description::describe;
 pub use grid::{Cell, Heads};
-pub use words::{describe, figure};
+pub use numbers::figure;
 
-use super::scene::{Anchor, Face, Hit, Ink, Layer, Scene, Shape, Subject, Token, text_width};
+use super::scene::{Hit, Layer, Scene, Subject, Token};
+use bars::BarChart;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
+    /// Identifies the chart among those of its explainer.
     pub key: &'static str,
     pub title: String,
     pub note: String,
@@ -27,7 +35,9 @@ pub struct Chart {
 pub enum Plot {
     Bars {
         bars: Vec<Bar>,
+        /// Drawn as a dotted line across the bars.
         mean: Option<f64>,
+        /// A value that is drawn as a dashed red line, and its label.
         limit: Option<(f64, String)>,
         unit: &'static str,
     },
@@ -65,6 +75,7 @@ pub struct Bar {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Axis {
     pub label: String,
+    /// Whether the axis is logarithmic.
     pub log: bool,
     /// The axis runs from `min` to `max`. A non-finite bound is computed from the data.
     pub min: f64,
@@ -74,6 +85,7 @@ pub struct Axis {
     pub ticks: Vec<(f64, String)>,
 }
 
+/// One line of a line chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Series {
     pub name: String,
@@ -83,6 +95,7 @@ pub struct Series {
     pub points: Vec<(f64, f64)>,
 }
 
+/// A labelled dot at one point of a line chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Mark {
     pub x: f64,
@@ -94,6 +107,7 @@ pub struct Mark {
 }
 
 impl Chart {
+    /// A line chart without marks.
     pub fn lines(
         key: &'static str,
         title: &str,
@@ -128,33 +142,37 @@ impl Series {
     }
 }
 
-/// The size of all text in charts, in pixels.
-const SIZE: f32 = 13.0;
-/// Opacity, up to 255, of bars and lines that are not in focus.
-const FADED: u8 = 90;
-
 /// The preferred height of a chart, in pixels.
 pub fn height(chart: &Chart) -> f32 {
     match &chart.plot {
         Plot::Grid { heads, cells } => {
-            grid::height(heads, cells.first().map_or(1, |cell| cell.lines.len()))
+            let lines_per_cell = cells.first().map_or(1, |cell| cell.lines.len());
+            grid::height(heads, lines_per_cell)
         }
+        // The legend grows with the number of curves.
         Plot::Curves { curves, .. } => 220.0 + 8.0 * curves.len() as f32,
-        _ => 190.0,
+        Plot::Bars { .. } | Plot::Lines { .. } => 190.0,
     }
 }
 
-/// Draws a chart without its title and note. Width and height are in CSS pixels. The base layer
-/// gets revision 0, so that the painter always paints it.
+/// Draws a chart without its title and note. Width and height are in CSS pixels. If the chart has a
+/// bar or a mark for the subject in `focus`, the others fade.
+///
+/// The base layer gets revision 0, so that the painter always paints it.
 pub fn draw(chart: &Chart, width: f32, height: f32, focus: Option<Subject>) -> Scene {
-    let sane = |v: f32| if v.is_finite() { v.clamp(0.0, 10_000.0) } else { 0.0 };
-    let width = sane(width);
-    let height = sane(height);
+    // A chart that is narrower or lower than this stays empty.
+    const MIN_SIZE: f32 = 60.0;
+
+    let sanitised = |size: f32| if size.is_finite() { size.clamp(0.0, 10_000.0) } else { 0.0 };
+    let width = sanitised(width);
+    let height = sanitised(height);
+
     let mut layer = Layer::default();
-    if width >= 60.0 && height >= 60.0 {
+    if width >= MIN_SIZE && height >= MIN_SIZE {
         match &chart.plot {
             Plot::Bars { bars, mean, limit, unit } => {
-                bars::draw(&mut layer, (width, height), bars, *mean, limit.as_ref(), unit, focus);
+                let bar_chart = BarChart::new(bars, *mean, limit.as_ref(), unit, focus);
+                bar_chart.draw(&mut layer, width, height);
             }
             Plot::Lines { x, y, series, marks } => {
                 lines::draw(&mut layer, (width, height), (x, y), series, marks, focus);
@@ -168,64 +186,37 @@ pub fn draw(chart: &Chart, width: f32, height: f32, focus: Option<Subject>) -> S
     Scene { width, height, base: Rc::new(layer), live: Layer::default(), picks: None }
 }
 
-type Box4 = (f32, f32, f32, f32);
-
-fn overlap(a: Box4, b: Box4, gap: f32) -> bool {
-    a.0 < b.2 + gap && b.0 < a.2 + gap && a.1 < b.3 && b.1 < a.3
+/// How a bar or a mark is drawn, depending on what the reader points at.
+#[derive(Clone, Copy, PartialEq)]
+enum Emphasis {
+    /// Nothing in the chart is in focus.
+    Normal,
+    Focused,
+    /// Something else in the chart is in focus.
+    Faded,
 }
 
-fn label_width(text: &str) -> f32 {
-    text_width(text, SIZE, 400, Face::Sans)
-}
-
-fn text(x: f32, y: f32, anchor: Anchor, weight: u16, fill: impl Into<Ink>, text: &str) -> Shape {
-    Shape::Text {
-        x,
-        y,
-        size: SIZE,
-        weight,
-        face: Face::Sans,
-        anchor,
-        fill: fill.into(),
-        text: text.to_string(),
-    }
-}
-
-/// A text centred at a position, moved inwards where it would leave the frame.
-fn centred(x: f32, y: f32, width: f32, weight: u16, fill: impl Into<Ink>, label: &str) -> Shape {
-    let half = text_width(label, SIZE, weight, Face::Sans) / 2.0;
-    if x - half < 0.0 {
-        text(0.0, y, Anchor::Start, weight, fill, label)
-    } else if x + half > width {
-        text(width, y, Anchor::End, weight, fill, label)
-    } else {
-        text(x, y, Anchor::Middle, weight, fill, label)
-    }
-}
-
-/// The text, shortened to fit into `room` pixels.
-fn fit(label: &str, room: f32, weight: u16) -> String {
-    let width = |text: &str| text_width(text, SIZE, weight, Face::Sans);
-    // A very long text is cut first, so that only characters that may fit are measured.
-    let head: String = label.chars().take(200).collect();
-    if head.len() == label.len() && width(label) <= room {
-        return head;
-    }
-    let mut out = String::new();
-    let mut used = width("…");
-    for c in head.chars() {
-        used += width(c.encode_utf8(&mut [0; 4]));
-        if used > room {
-            break;
+impl Emphasis {
+    /// `focus` must be `None` unless the chart shows that subject.
+    fn of(subject: Option<Subject>, focus: Option<Subject>) -> Emphasis {
+        if focus.is_none() {
+            Emphasis::Normal
+        } else if subject == focus {
+            Emphasis::Focused
+        } else {
+            Emphasis::Faded
         }
-        out.push(c);
     }
-    let out = out.trim_end();
-    if out.is_empty() { String::new() } else { format!("{out}…") }
+
+    /// The opacity, from 0 to 255.
+    fn alpha(self) -> u8 {
+        if self == Emphasis::Faded { 90 } else { 255 }
+    }
 }
 
-fn hit(subject: Option<Subject>, label: String) -> Rc<Hit> {
-    Rc::new(Hit { subject, label, act: None })
+/// Makes a shape show a tooltip, and put its subject in focus, while the pointer is on it.
+fn hover(subject: Option<Subject>, tooltip: String) -> Rc<Hit> {
+    Rc::new(Hit { subject, label: tooltip, act: None })
 }
 
 #[cfg(test)]

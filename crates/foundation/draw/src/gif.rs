@@ -10,11 +10,11 @@ pub struct Gif {
     palette: Palette,
     width: u16,
     height: u16,
-    /// The current picture, as indices into the palette.
-    shown: Vec<u8>,
+    /// The picture that was added last, as indices into the palette. Empty before the first one.
+    previous: Vec<u8>,
     /// The latest frame, held back so that its delay can be extended if the next frame is
     /// identical.
-    waiting: Option<Frame<'static>>,
+    pending: Option<Frame<'static>>,
     frames: usize,
 }
 
@@ -29,73 +29,99 @@ impl Gif {
         let mut encoder =
             Encoder::new(Vec::new(), width, height, colours).map_err(encoding_error)?;
         encoder.set_repeat(Repeat::Infinite).map_err(encoding_error)?;
-        Ok(Gif { encoder, palette, width, height, shown: Vec::new(), waiting: None, frames: 0 })
+        Ok(Gif { encoder, palette, width, height, previous: Vec::new(), pending: None, frames: 0 })
     }
 
-    /// Adds an RGBA frame, ignoring alpha. `hold` is the frame's duration in hundredths of a
+    /// Adds an RGBA frame, ignoring alpha. `delay` is the frame's duration in hundredths of a
     /// second.
-    pub fn add(&mut self, rgba: &[u8], hold: u16) -> Result<(), String> {
+    pub fn add(&mut self, rgba: &[u8], delay: u16) -> Result<(), String> {
         let width = usize::from(self.width);
         let height = usize::from(self.height);
         if rgba.len() != width * height * 4 || width == 0 || height == 0 {
             return Err("a picture of the film has another size".into());
         }
-        let mut last = (u32::MAX, 0);
-        let palette = &mut self.palette;
-        let look = |pixel: &[u8]| {
-            let colour = packed(pixel);
-            if colour != last.0 {
-                last = (colour, palette.nearest(colour));
-            }
-            last.1
+        let picture = self.quantise(rgba);
+        let is_first = self.previous.is_empty();
+        let changed = if is_first {
+            Some(Region { left: 0, top: 0, right: width, bottom: height })
+        } else {
+            changed_region(&self.previous, &picture, width)
         };
-        let now: Vec<u8> = rgba.chunks_exact(4).map(look).collect();
-        let first = self.shown.is_empty();
-        let area =
-            if first { Some((0, 0, width, height)) } else { changed(&self.shown, &now, width) };
-        let Some((left, top, right, bottom)) = area else {
+        let Some(region) = changed else {
             // Nothing changed, so extend the previous frame's delay.
-            if let Some(waiting) = &mut self.waiting {
-                waiting.delay = waiting.delay.saturating_add(hold);
+            if let Some(pending) = &mut self.pending {
+                pending.delay = pending.delay.saturating_add(delay);
             }
             return Ok(());
         };
-        let clear = self.palette.colours.len() as u8;
-        let mut buffer = Vec::with_capacity((right - left) * (bottom - top));
-        for y in top..bottom {
-            let row = y * width + left..y * width + right;
-            let new = now.get(row.clone()).unwrap_or_default();
-            match self.shown.get(row) {
-                Some(old) if !first => {
-                    buffer.extend(
-                        new.iter().zip(old).map(|(new, old)| if new == old { clear } else { *new }),
-                    );
-                }
-                _ => buffer.extend_from_slice(new),
-            }
-        }
+
         let frame = Frame {
-            delay: hold,
+            delay,
             dispose: DisposalMethod::Keep,
-            transparent: (!first).then_some(clear),
+            transparent: if is_first { None } else { Some(self.transparent_index()) },
             needs_user_input: false,
-            top: top as u16,
-            left: left as u16,
-            width: (right - left) as u16,
-            height: (bottom - top) as u16,
+            top: region.top as u16,
+            left: region.left as u16,
+            width: (region.right - region.left) as u16,
+            height: (region.bottom - region.top) as u16,
             interlaced: false,
             palette: None,
-            buffer: Cow::Owned(buffer),
+            buffer: Cow::Owned(self.changed_pixels(&picture, region)),
         };
-        self.shown = now;
+        self.previous = picture;
         self.flush()?;
-        self.waiting = Some(frame);
+        self.pending = Some(frame);
         Ok(())
+    }
+
+    /// The first index that the palette does not use.
+    fn transparent_index(&self) -> u8 {
+        self.palette.colours.len() as u8
+    }
+
+    /// Replaces each pixel by the index of its nearest colour in the palette.
+    fn quantise(&mut self, rgba: &[u8]) -> Vec<u8> {
+        // Most pixels have the same colour as the one before them, and need no lookup.
+        let mut last_colour = None;
+        let mut index = 0;
+        let indices = rgba.chunks_exact(4).map(|pixel| {
+            let colour = packed(pixel);
+            if last_colour != Some(colour) {
+                last_colour = Some(colour);
+                index = self.palette.nearest(colour);
+            }
+            index
+        });
+        indices.collect()
+    }
+
+    /// The pixels of a region, in which those that equal the previous picture are transparent.
+    fn changed_pixels(&self, picture: &[u8], region: Region) -> Vec<u8> {
+        let Region { left, top, right, bottom } = region;
+        let width = usize::from(self.width);
+        let transparent = self.transparent_index();
+
+        let mut pixels = Vec::with_capacity((right - left) * (bottom - top));
+        for y in top..bottom {
+            let row = y * width + left..y * width + right;
+            let new_row = picture.get(row.clone()).unwrap_or_default();
+            match self.previous.get(row) {
+                Some(old_row) => {
+                    let pairs = new_row.iter().zip(old_row);
+                    pixels.extend(
+                        pairs.map(|(new, old)| if new == old { transparent } else { *new }),
+                    );
+                }
+                // This is the first picture.
+                None => pixels.extend_from_slice(new_row),
+            }
+        }
+        pixels
     }
 
     /// Writes the last frame, if it has not been written yet.
     pub fn flush(&mut self) -> Result<(), String> {
-        let Some(frame) = self.waiting.take() else { return Ok(()) };
+        let Some(frame) = self.pending.take() else { return Ok(()) };
         self.frames += 1;
         self.encoder.write_frame(&frame).map_err(encoding_error)
     }
@@ -117,20 +143,34 @@ impl Gif {
     }
 }
 
-/// The rectangle (left, top, right, bottom) in which two pictures differ.
-fn changed(then: &[u8], now: &[u8], width: usize) -> Option<(usize, usize, usize, usize)> {
-    let mut area: Option<(usize, usize, usize, usize)> = None;
-    for (y, (a, b)) in then.chunks_exact(width).zip(now.chunks_exact(width)).enumerate() {
-        if a == b {
+/// A rectangle of pixels. `right` and `bottom` are excluded.
+#[derive(Clone, Copy)]
+struct Region {
+    left: usize,
+    top: usize,
+    right: usize,
+    bottom: usize,
+}
+
+/// The smallest rectangle that contains all differences between two pictures.
+fn changed_region(old: &[u8], new: &[u8], width: usize) -> Option<Region> {
+    let mut region: Option<Region> = None;
+    let rows = old.chunks_exact(width).zip(new.chunks_exact(width));
+    for (y, (old_row, new_row)) in rows.enumerate() {
+        // Comparing whole rows is much faster than searching them.
+        if old_row == new_row {
             continue;
         }
-        let differs = |x: &usize| a[*x] != b[*x];
-        let from = (0..width).find(differs).unwrap_or(0);
-        let to = (0..width).rfind(differs).unwrap_or(0) + 1;
-        let (left, top, right, _) = area.unwrap_or((from, y, to, y));
-        area = Some((left.min(from), top, right.max(to), y + 1));
+        let differs = |x: &usize| old_row[*x] != new_row[*x];
+        let left = (0..width).find(differs)?;
+        let right = (0..width).rfind(differs)? + 1;
+
+        let region = region.get_or_insert(Region { left, top: y, right, bottom: y });
+        region.left = region.left.min(left);
+        region.right = region.right.max(right);
+        region.bottom = y + 1;
     }
-    area
+    region
 }
 
 #[cfg(test)]
@@ -139,57 +179,61 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    const SIZE: (usize, usize) = (16, 12);
+    const WIDTH: usize = 16;
+    const HEIGHT: usize = 12;
 
-    fn film(pictures: &[Vec<u8>], holds: &[u16]) -> Vec<u8> {
+    fn encode(pictures: &[Vec<u8>], delays: &[u16]) -> Vec<u8> {
         let mut counts = Counts::default();
-        pictures.iter().for_each(|rgba| counts.add(rgba));
-        let mut gif =
-            Gif::new(SIZE.0 as u16, SIZE.1 as u16, Palette::of(&counts, &[])).expect("a film");
-        for (rgba, hold) in pictures.iter().zip(holds) {
-            gif.add(rgba, *hold).expect("a picture");
+        for rgba in pictures {
+            counts.add(rgba);
         }
-        gif.finish().expect("a file").0
+        let mut gif = Gif::new(WIDTH as u16, HEIGHT as u16, Palette::of(&counts, &[])).unwrap();
+        for (rgba, delay) in pictures.iter().zip(delays) {
+            gif.add(rgba, *delay).unwrap();
+        }
+        let (file, _frames) = gif.finish().unwrap();
+        file
     }
 
     /// Decodes a file into its pictures, each with its duration.
-    fn seen(file: &[u8]) -> Vec<(Vec<u8>, u16)> {
+    fn decode(file: &[u8]) -> Vec<(Vec<u8>, u16)> {
         let mut options = gif::DecodeOptions::new();
         options.set_color_output(gif::ColorOutput::RGBA);
         let mut decoder = options.read_info(file).expect("a gif");
-        assert_eq!((usize::from(decoder.width()), usize::from(decoder.height())), SIZE);
-        let mut screen = vec![0; SIZE.0 * SIZE.1 * 4];
-        let mut all = Vec::new();
+        assert_eq!((usize::from(decoder.width()), usize::from(decoder.height())), (WIDTH, HEIGHT));
+
+        // Each frame is painted over the ones before it, as in a viewer.
+        let mut screen = vec![0; WIDTH * HEIGHT * 4];
+        let mut pictures = Vec::new();
         while let Some(frame) = decoder.read_next_frame().expect("a frame") {
-            for y in 0..usize::from(frame.height) {
-                for x in 0..usize::from(frame.width) {
-                    let from = (y * usize::from(frame.width) + x) * 4;
-                    let to =
-                        ((y + usize::from(frame.top)) * SIZE.0 + x + usize::from(frame.left)) * 4;
-                    if frame.buffer[from + 3] != 0 {
-                        screen[to..to + 4].copy_from_slice(&frame.buffer[from..from + 4]);
-                    }
+            for (index, pixel) in frame.buffer.chunks_exact(4).enumerate() {
+                let x = usize::from(frame.left) + index % usize::from(frame.width);
+                let y = usize::from(frame.top) + index / usize::from(frame.width);
+                let is_transparent = pixel[3] == 0;
+                if !is_transparent {
+                    set_pixel(&mut screen, x, y, pixel);
                 }
             }
-            all.push((screen.clone(), frame.delay));
+            pictures.push((screen.clone(), frame.delay));
         }
-        all
+        pictures
     }
 
-    fn blank(colour: [u8; 3]) -> Vec<u8> {
-        (0..SIZE.0 * SIZE.1).flat_map(|_| [colour[0], colour[1], colour[2], 255]).collect()
+    fn set_pixel(picture: &mut [u8], x: usize, y: usize, rgba: &[u8]) {
+        let start = (y * WIDTH + x) * 4;
+        picture[start..start + 4].copy_from_slice(rgba);
     }
 
     #[test]
-    fn what_stays_the_same_stays_for_longer() {
-        let white = blank([255; 3]);
-        let mut dot = blank([255; 3]);
-        dot[(5 * SIZE.0 + 3) * 4..][..3].copy_from_slice(&[200, 0, 0]);
-        let file = film(
-            &[white.clone(), white.clone(), dot.clone(), dot.clone(), white.clone()],
-            &[10, 10, 10, 50, 10],
-        );
-        assert_eq!(seen(&file), [(white.clone(), 20), (dot, 60), (white, 10)]);
+    fn equal_pictures_become_one_longer_frame_and_only_changes_are_stored() {
+        let white = vec![255; WIDTH * HEIGHT * 4];
+        let mut dot = white.clone();
+        set_pixel(&mut dot, 3, 5, &[200, 0, 0, 255]);
+        let pictures = [white.clone(), white.clone(), dot.clone(), dot.clone(), white.clone()];
+
+        let file = encode(&pictures, &[10, 10, 10, 50, 10]);
+
+        assert_eq!(decode(&file), [(white.clone(), 20), (dot, 60), (white, 10)]);
         let mut decoder = gif::DecodeOptions::new().read_info(&file[..]).expect("a gif");
         let mut areas = Vec::new();
         while let Some(frame) = decoder.read_next_frame().expect("a frame") {
@@ -205,7 +249,7 @@ mod tests {
         assert!(gif.add(&[0; 16], 1).is_ok());
     }
 
-    fn picture() -> impl Strategy<Value = Vec<u8>> {
+    fn any_picture() -> impl Strategy<Value = Vec<u8>> {
         // Most pixels of these random pictures have one of three colours, so that two pictures have
         // many pixels in common.
         let pixel = prop_oneof![
@@ -214,29 +258,34 @@ mod tests {
             Just([29, 29, 32]),
             any::<[u8; 3]>()
         ];
-        proptest::collection::vec(pixel, 12).prop_map(|few| {
-            let at = |i: usize| few[(i / 7 + i % 5) % few.len()];
-            (0..SIZE.0 * SIZE.1).flat_map(|i| [at(i)[0], at(i)[1], at(i)[2], 255]).collect()
+        proptest::collection::vec(pixel, 12).prop_map(|colours| {
+            // Spread the colours over the picture in an irregular pattern.
+            let pixels = (0..WIDTH * HEIGHT).flat_map(|index| {
+                let [r, g, b] = colours[(index / 7 + index % 5) % colours.len()];
+                [r, g, b, 255]
+            });
+            pixels.collect()
         })
     }
 
     proptest! {
         /// Frames and durations survive an encode/decode round trip, and encoding is deterministic.
         #[test]
-        fn what_goes_in_comes_out(
-            pictures in proptest::collection::vec((picture(), 1u16..100), 1..8)
+        fn decoding_gives_the_same_pictures_and_durations(
+            pictures in proptest::collection::vec((any_picture(), 1u16..100), 1..8)
         ) {
-            let (rgba, holds): (Vec<_>, Vec<_>) = pictures.into_iter().unzip();
-            let file = film(&rgba, &holds);
+            let (rgba, delays): (Vec<_>, Vec<_>) = pictures.into_iter().unzip();
+            let file = encode(&rgba, &delays);
+            // Equal pictures in a row are expected as one, with the sum of their delays.
             let mut expected: Vec<(Vec<u8>, u16)> = Vec::new();
-            for (rgba, hold) in rgba.iter().zip(&holds) {
+            for (rgba, delay) in rgba.iter().zip(&delays) {
                 match expected.last_mut() {
-                    Some(last) if last.0 == *rgba => last.1 += hold,
-                    _ => expected.push((rgba.clone(), *hold)),
+                    Some((last, total_delay)) if last == rgba => *total_delay += delay,
+                    _ => expected.push((rgba.clone(), *delay)),
                 }
             }
-            prop_assert_eq!(seen(&file), expected);
-            prop_assert_eq!(film(&rgba, &holds), file);
+            prop_assert_eq!(decode(&file), expected);
+            prop_assert_eq!(encode(&rgba, &delays), file);
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Finds what makes a text hard to read: other texts, the picture's edge, and lines. Also records
 //! the labels that a picture has no room for.
 
+use super::bounds::Bounds;
 use super::note::NoteMark;
 use super::pen::Area;
 use super::scene::{Anchor, Face, Ink, Scene, Seg, Shape, Stroke, Token, text_width};
@@ -14,6 +15,7 @@ pub struct LeftOut<'a> {
 }
 
 impl LeftOut<'_> {
+    /// The invisible text that records this label. Its colour says whether the label is optional.
     pub fn shape(self) -> Shape {
         let fill = if self.is_optional { Token::Soft } else { Token::Red }.into();
         let text = self.words.into();
@@ -29,6 +31,7 @@ impl LeftOut<'_> {
         }
     }
 
+    /// The inverse of [`LeftOut::shape`]. `None` for any other shape.
     pub fn of(shape: &Shape) -> Option<LeftOut<'_>> {
         match shape {
             Shape::Text { size: 0.0, fill, text, .. } if !NoteMark::is(shape) => {
@@ -43,32 +46,34 @@ impl LeftOut<'_> {
 /// shapes.
 fn text_box(shape: &Shape) -> Option<(Area, &str)> {
     let Shape::Text { x, y, size, weight, face, anchor, text, .. } = shape else { return None };
+    if text.trim().is_empty() {
+        return None;
+    }
     let w = text_width(text, *size, *weight, *face);
-    let x = match anchor {
-        Anchor::Start => *x,
-        Anchor::Middle => x - w / 2.0,
-        Anchor::End => x - w,
-    };
     // The box extends from the baseline to the top of the lowercase letters.
-    (!text.trim().is_empty()).then_some((Area { x, y: y - size * 0.6, w, h: size * 0.6 }, text))
+    let h = size * 0.6;
+    Some((Area { x: anchor.left_edge(*x, w), y: y - h, w, h }, text))
 }
 
 /// Describes the first text that leaves the picture or overlaps another.
 pub fn first_overlap(scene: &Scene) -> Option<String> {
-    let all: Vec<(Area, &str)> = scene.shapes().filter_map(text_box).collect();
-    for (i, (a, text)) in all.iter().enumerate() {
-        if a.x < -0.5
-            || a.y < -0.5
-            || a.x + a.w > scene.width + 0.5
-            || a.y + a.h > scene.height + 0.5
-        {
-            return Some(format!(
-                "“{text}” {a:?} leaves the picture of {}×{}",
-                scene.width, scene.height
-            ));
+    // In pixels.
+    const TOLERANCE: f32 = 0.5;
+
+    let Scene { width, height, .. } = *scene;
+    let texts: Vec<(Area, &str)> = scene.shapes().filter_map(text_box).collect();
+    for (index, (area, text)) in texts.iter().enumerate() {
+        let leaves_picture = area.x < -TOLERANCE
+            || area.y < -TOLERANCE
+            || area.x + area.w > width + TOLERANCE
+            || area.y + area.h > height + TOLERANCE;
+        if leaves_picture {
+            return Some(format!("“{text}” {area:?} leaves the picture of {width}×{height}"));
         }
-        if let Some((b, other)) = all[..i].iter().find(|(b, _)| a.touches(b, -0.5)) {
-            return Some(format!("“{text}” {a:?} lies on “{other}” {b:?}"));
+        for (other_area, other_text) in &texts[..index] {
+            if area.touches(other_area, -TOLERANCE) {
+                return Some(format!("“{text}” {area:?} lies on “{other_text}” {other_area:?}"));
+            }
         }
     }
     None
@@ -82,39 +87,50 @@ pub fn first_crossed_text(scene: &Scene) -> Option<String> {
 /// Describes each text that a line crosses, or that a shape covers.
 pub fn obstructed_texts(scene: &Scene) -> Vec<String> {
     let obstacles = Obstacles::new(&mut scene.shapes());
-    let describe = |(depth, shape): (usize, &Shape)| {
-        let Shape::Text { text, .. } = shape else { return None };
-        let (left, top, right, bottom) = shape.bounds();
-        let found = obstacles
-            .in_way_of(Area { x: left, y: top, w: right - left, h: bottom - top }, depth)?;
-        let found: String = format!("{found:?}").chars().take(150).collect();
-        (!text.trim().is_empty())
-            .then(|| format!("“{text}” at {left:.0}, {top:.0} is crossed or covered by {found}"))
-    };
-    scene.shapes().enumerate().filter_map(describe).collect()
+    let mut descriptions = Vec::new();
+    for (depth, shape) in scene.shapes().enumerate() {
+        let Shape::Text { text, .. } = shape else { continue };
+        if text.trim().is_empty() {
+            continue;
+        }
+        let area = Bounds::of(shape).to_area();
+        if let Some(obstacle) = obstacles.in_way_of(area, depth) {
+            let Area { x, y, .. } = area;
+            let obstacle: String = format!("{obstacle:?}").chars().take(150).collect();
+            descriptions
+                .push(format!("“{text}” at {x:.0}, {y:.0} is crossed or covered by {obstacle}"));
+        }
+    }
+    descriptions
 }
 
+/// The two ends of a straight line.
 type Piece = [(f32, f32); 2];
 
-/// A path as short straight lines.
+/// Approximates a path by short straight lines.
 pub fn straight_pieces(segs: &[Seg]) -> Vec<Piece> {
     const PIECES_OF_CURVE: u32 = 12;
+
     let mut pieces = Vec::new();
-    let mut start = (0.0, 0.0);
-    let mut at = start;
+    let mut subpath_start = (0.0, 0.0);
+    let mut current = subpath_start;
     for seg in segs {
-        let from = at;
-        let mut line_to = |to| pieces.push([std::mem::replace(&mut at, to), to]);
+        let (x0, y0) = current;
+        let mut line_to = |end| {
+            pieces.push([current, end]);
+            current = end;
+        };
         match *seg {
-            Seg::Move(x, y) => (start, at) = ((x, y), (x, y)),
+            Seg::Move(x, y) => {
+                subpath_start = (x, y);
+                current = subpath_start;
+            }
             Seg::Line(x, y) => line_to((x, y)),
-            Seg::Close => line_to(start),
-            Seg::Cubic(a, b, c, d, x, y) => {
-                for t in (1..=PIECES_OF_CURVE).map(|piece| piece as f32 / PIECES_OF_CURVE as f32) {
-                    let u = 1.0 - t;
-                    let mix =
-                        |p, q, r, s| u * u * u * p + 3.0 * u * t * (u * q + t * r) + t * t * t * s;
-                    line_to((mix(from.0, a, c, x), mix(from.1, b, d, y)));
+            Seg::Close => line_to(subpath_start),
+            Seg::Cubic(x1, y1, x2, y2, x3, y3) => {
+                for piece in 1..=PIECES_OF_CURVE {
+                    let t = piece as f32 / PIECES_OF_CURVE as f32;
+                    line_to((cubic([x0, x1, x2, x3], t), cubic([y0, y1, y2, y3], t)));
                 }
             }
         }
@@ -122,18 +138,31 @@ pub fn straight_pieces(segs: &[Seg]) -> Vec<Piece> {
     pieces
 }
 
-/// The shapes of a picture from the bottom up, as things that may be in a text's way.
+/// One coordinate of a cubic Bézier curve, at `t` from 0 to 1.
+fn cubic([start, control_1, control_2, end]: [f32; 4], t: f32) -> f32 {
+    let u = 1.0 - t;
+    u * u * u * start + 3.0 * u * t * (u * control_1 + t * control_2) + t * t * t * end
+}
+
+/// The shapes of a picture that may cross or cover a text.
 pub struct Obstacles<'a> {
+    /// From the bottom up, each with its bounding box.
     shapes: Vec<(&'a Shape, Area)>,
 }
 
-/// How a shape lies to the letters of a text.
+/// How a shape overlaps the letters of a text.
 #[derive(PartialEq)]
-enum Meeting {
+enum Overlap {
     Apart,
     /// The shape's outline passes through them.
-    Edge,
-    Around,
+    Crosses,
+    Encloses,
+}
+
+impl Overlap {
+    fn crosses_if(is_crossing: bool) -> Overlap {
+        if is_crossing { Overlap::Crosses } else { Overlap::Apart }
+    }
 }
 
 /// Whether a line in this colour disturbs a text. Grid lines and tints do not.
@@ -147,42 +176,45 @@ fn is_opaque(ink: Ink) -> bool {
 
 impl<'a> Obstacles<'a> {
     pub fn new(shapes: &mut dyn Iterator<Item = &'a Shape>) -> Self {
-        let with_bounds = |shape: &'a Shape| {
-            let (x, y, right, bottom) = shape.bounds();
-            (shape, Area { x, y, w: right - x, h: bottom - y })
-        };
-        Obstacles { shapes: shapes.map(with_bounds).collect() }
+        Obstacles { shapes: shapes.map(|shape| (shape, Bounds::of(shape).to_area())).collect() }
     }
 
-    /// A shape that crosses or covers a text in this area, which lies above `depth` of the shapes.
+    /// A shape that crosses or covers a text in this area. `depth` is the number of shapes that are
+    /// painted before the text.
     pub fn in_way_of(&self, text: Area, depth: usize) -> Option<&'a Shape> {
         // Widths are overestimated, and most letters have room above and below them.
         let letters =
             Area::around(text.middle(), (0.9 * text.w - 2.0).max(1.0), (text.h - 7.0).max(1.0));
-        let mut found = None;
-        for (index, (shape, _)) in
-            self.shapes.iter().enumerate().filter(|(_, (_, it))| it.touches(&letters, 0.0))
-        {
-            let (fill, stroke) = paint(shape);
-            // A line that is wider than the letters, such as a pipe, is their ground.
-            let has_line =
-                stroke.is_some_and(|stroke| is_strong(stroke.ink) && stroke.width < letters.h);
-            let hides = fill.is_some_and(is_opaque);
-            if !has_line && !hides && !fill.is_some_and(is_strong) {
+
+        let mut crossing = None;
+        for (index, (shape, bounding_box)) in self.shapes.iter().enumerate() {
+            if !bounding_box.touches(&letters, 0.0) {
                 continue;
             }
-            match meeting(shape, letters) {
-                Meeting::Edge | Meeting::Around if hides && index >= depth => return Some(shape),
-                Meeting::Edge if has_line || fill.is_some_and(is_strong) => found = Some(*shape),
-                Meeting::Around if hides => found = None,
+            let (fill, stroke) = fill_and_stroke(shape);
+            // A line that is wider than the letters, such as a pipe, is their background.
+            let has_strong_line =
+                stroke.is_some_and(|stroke| is_strong(stroke.ink) && stroke.width < letters.h);
+            let has_strong_edge = has_strong_line || fill.is_some_and(is_strong);
+            let has_opaque_fill = fill.is_some_and(is_opaque);
+            if !has_strong_edge && !has_opaque_fill {
+                continue;
+            }
+
+            let covers_text = has_opaque_fill && index >= depth;
+            match overlap(shape, letters) {
+                Overlap::Crosses | Overlap::Encloses if covers_text => return Some(shape),
+                Overlap::Crosses if has_strong_edge => crossing = Some(*shape),
+                // An opaque background under the text hides all that was painted before it.
+                Overlap::Encloses if has_opaque_fill => crossing = None,
                 _ => {}
             }
         }
-        found
+        crossing
     }
 }
 
-fn paint(shape: &Shape) -> (Option<Ink>, Option<Stroke>) {
+fn fill_and_stroke(shape: &Shape) -> (Option<Ink>, Option<Stroke>) {
     match shape {
         Shape::Line { stroke, .. } => (None, Some(*stroke)),
         Shape::Circle { fill, stroke, .. }
@@ -193,47 +225,53 @@ fn paint(shape: &Shape) -> (Option<Ink>, Option<Stroke>) {
     }
 }
 
-fn meeting(shape: &Shape, letters: Area) -> Meeting {
-    let (x, y) = letters.middle();
-    let of = |is_touched: bool, is_within: bool| match (is_touched, is_within) {
-        (_, true) => Meeting::Around,
-        (true, false) => Meeting::Edge,
-        (false, false) => Meeting::Apart,
-    };
-    let nearest_to = |x: f32, y: f32| {
-        (x.max(letters.x).min(letters.x + letters.w), y.max(letters.y).min(letters.y + letters.h))
-    };
-    let is_inside = |(x, y): (f32, f32)| shape.distance(x, y) <= 0.0;
-    let has_all_corners = || letters.corners().into_iter().all(is_inside);
+fn overlap(shape: &Shape, letters: Area) -> Overlap {
+    let is_in_shape = |(x, y): (f32, f32)| shape.distance(x, y) <= 0.0;
+    let corners = letters.corners();
     match shape {
-        Shape::Line { x1, y1, x2, y2, .. } => {
-            of(letters.crossed((*x1, *y1), (*x2, *y2), 0.0), false)
+        Shape::Rect { .. } | Shape::Circle { .. } | Shape::Arcs { .. }
+            if corners.into_iter().all(is_in_shape) =>
+        {
+            Overlap::Encloses
         }
         Shape::Rect { x, y, .. } | Shape::Circle { x, y, .. } => {
-            of(is_inside(nearest_to(*x, *y)), has_all_corners())
+            // If these shapes touch the letters at all, they contain the point of the letters that
+            // is nearest to (x, y).
+            let nearest_x = x.max(letters.x).min(letters.x + letters.w);
+            let nearest_y = y.max(letters.y).min(letters.y + letters.h);
+            Overlap::crosses_if(is_in_shape((nearest_x, nearest_y)))
         }
-        Shape::Arcs { .. } => {
-            of(letters.corners().into_iter().chain([(x, y)]).any(is_inside), has_all_corners())
-        }
-        Shape::Dots { at, r, .. } => of(
-            at.iter().any(|dot| Area::around(*dot, 1.6 * r, 1.6 * r).touches(&letters, 0.0)),
-            false,
+        Shape::Arcs { .. } => Overlap::crosses_if(
+            corners.into_iter().any(is_in_shape) || is_in_shape(letters.middle()),
         ),
-        Shape::Path { segs, .. } => {
-            let pieces = straight_pieces(segs);
-            if pieces.iter().any(|[from, to]| letters.crossed(*from, *to, 0.0)) {
-                return Meeting::Edge;
-            }
-            // A point is inside an outline if a ray from it crosses the outline an odd number of
-            // times.
-            let is_on_ray = |[from, to]: &&Piece| {
-                (from.1 > y) != (to.1 > y)
-                    && x < from.0 + (to.0 - from.0) * (y - from.1) / (to.1 - from.1)
-            };
-            of(false, pieces.iter().filter(is_on_ray).count() % 2 == 1)
+        Shape::Line { x1, y1, x2, y2, .. } => {
+            Overlap::crosses_if(letters.crossed((*x1, *y1), (*x2, *y2), 0.0))
         }
-        Shape::Text { .. } => Meeting::Apart,
+        Shape::Dots { at, r, .. } => {
+            // Each dot counts as a square of a little less than its diameter.
+            let side = 1.6 * r;
+            let touches = |dot: &(f32, f32)| Area::around(*dot, side, side).touches(&letters, 0.0);
+            Overlap::crosses_if(at.iter().any(touches))
+        }
+        Shape::Path { segs, .. } => path_overlap(&straight_pieces(segs), letters),
+        Shape::Text { .. } => Overlap::Apart,
     }
+}
+
+fn path_overlap(pieces: &[Piece], letters: Area) -> Overlap {
+    if pieces.iter().any(|[from, to]| letters.crossed(*from, *to, 0.0)) {
+        return Overlap::Crosses;
+    }
+
+    // A point is inside an outline if a ray from it to the right crosses the outline an odd number
+    // of times.
+    let (x, y) = letters.middle();
+    let crosses_ray = |[(x0, y0), (x1, y1)]: &&Piece| {
+        let passes_height_of_ray = (*y0 > y) != (*y1 > y);
+        passes_height_of_ray && x < x0 + (x1 - x0) * (y - y0) / (y1 - y0)
+    };
+    let crossings = pieces.iter().filter(crosses_ray).count();
+    if crossings % 2 == 1 { Overlap::Encloses } else { Overlap::Apart }
 }
 
 #[cfg(test)]
@@ -243,24 +281,22 @@ mod tests {
 
     /// Whether a text around (50, 50) is obstructed, with these shapes under it and over it.
     fn is_obstructed(under: &[Shape], over: &[Shape]) -> bool {
-        let mut live = Layer::default();
-        under.iter().for_each(|shape| live.add(shape.clone()));
-        let face = crate::scene::Face::Sans;
-        let anchor = Anchor::Middle;
-        let fill = Token::Ink.into();
-        live.add(Shape::Text {
+        let text = Shape::Text {
             x: 50.0,
             y: 55.0,
             size: 14.0,
             weight: 400,
-            face,
-            anchor,
-            fill,
+            face: Face::Sans,
+            anchor: Anchor::Middle,
+            fill: Token::Ink.into(),
             text: "name".into(),
-        });
-        over.iter().for_each(|shape| live.add(shape.clone()));
-        first_crossed_text(&Scene { width: 100.0, height: 100.0, live, ..Scene::default() })
-            .is_some()
+        };
+        let mut live = Layer::default();
+        for shape in under.iter().chain([&text]).chain(over) {
+            live.add(shape.clone());
+        }
+        let scene = Scene { width: 100.0, height: 100.0, live, ..Scene::default() };
+        first_crossed_text(&scene).is_some()
     }
 
     fn line(token: Token) -> Shape {
@@ -280,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn a_shape_obstructs_a_text_that_it_covers_or_cannot_hold() {
+    fn a_shape_obstructs_a_text_that_it_covers_or_is_too_small_for() {
         assert!(!is_obstructed(&[disc(30.0, Token::Blue)], &[]));
         assert!(is_obstructed(&[disc(8.0, Token::Blue)], &[]));
         assert!(is_obstructed(&[], &[disc(30.0, Token::Card)]));
@@ -288,6 +324,7 @@ mod tests {
 
     #[test]
     fn a_curve_obstructs_only_where_it_runs() {
+        // A U-shaped curve whose lowest point is at three quarters of `y`.
         let curve = |y| Shape::Path {
             segs: [Seg::Move(0.0, 0.0), Seg::Cubic(0.0, y, 100.0, y, 100.0, 0.0)].into(),
             fill: None,

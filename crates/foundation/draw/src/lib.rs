@@ -1,15 +1,35 @@
-//! Draws pictures as plain data, a `Scene`. The result depends only on the arguments, such as time
-//! and size, and nothing here uses the DOM.
+//! Pictures as plain data, and their export to files.
+//!
+//! The same picture has to appear on a canvas, in an SVG file, in an animation and in a test that
+//! runs without a browser. So drawing code does not paint. It builds a [`scene::Scene`], a list of
+//! shapes in CSS pixels, and each output interprets that list in its own way.
+//!
+//! - A scene depends only on the arguments that it was drawn from, such as the time and the size.
+//!   Nothing here uses the DOM, not even to measure text, whose width is estimated.
+//! - Colours are symbolic ([`scene::Token`]), so one scene serves the light and the dark [`theme`].
+//! - Angles are in turns (1 = 360°), clockwise from the top, and y grows downwards.
+//!
+//! [`chart`], [`motion`], [`pen`] and [`polyline`] help to build scenes. [`change`] compares two
+//! frames, and [`legible`] finds texts that cannot be read. [`svg`], [`gif`], [`webm`] and [`qr`]
+//! write files.
+//!
+//! # Example
+//!
+//! ```ignore
+#![doc = include_str!("example.rs")]
+//! ```
 
+mod bounds;
 pub mod change;
 pub mod chart;
+#[cfg(test)]
+mod example;
 pub mod gif;
 pub mod legible;
 pub mod motion;
 pub mod note;
 pub mod palette;
 pub mod pen;
-mod plot;
 pub mod polyline;
 pub mod qr;
 pub mod scene;
@@ -20,8 +40,8 @@ pub mod webm;
 
 use sim::order;
 
-/// The indices that would sort `keys` (a stable argsort).
-fn ranked(keys: impl Iterator<Item = f64>) -> Vec<usize> {
+/// The indices that would sort `keys` in ascending order. Equal keys keep their order.
+fn argsort(keys: impl Iterator<Item = f64>) -> Vec<usize> {
     let keys: Vec<u64> = keys.map(order::sort_key).collect();
-    order::sorted_indices(&keys).into_iter().map(|i| i as usize).collect()
+    order::sorted_indices(&keys).into_iter().map(|index| index as usize).collect()
 }

@@ -11,6 +11,7 @@ pub struct NoteMark {
 }
 
 impl NoteMark {
+    /// The invisible text that stands in for this mark in a layer.
     pub fn shape(self) -> Shape {
         let (x, y) = self.at;
         let fill = Token::Ink.into();
@@ -26,6 +27,7 @@ impl NoteMark {
         }
     }
 
+    /// Whether a shape is such a mark. Its colour distinguishes it from a `LeftOut`.
     pub fn is(shape: &Shape) -> bool {
         matches!(shape, Shape::Text { size: 0.0, fill, .. } if fill.token == Token::Ink)
     }

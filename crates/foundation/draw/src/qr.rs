@@ -5,32 +5,44 @@ use qrcodegen_no_heap::{QrCode, QrCodeEcc, Version};
 
 /// The largest QR version allowed: 117 × 117 modules, or about 1,200 characters. A phone can still
 /// scan that from a screen a few metres away.
-const LARGEST: u8 = 25;
+const LARGEST_VERSION: u8 = 25;
 /// Width of the light border that the standard requires, in modules.
 pub const QUIET: usize = 4;
 
+/// A QR code as a square of modules, the small dark and light squares.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Modules {
-    /// The number of modules (the code's squares) on each side, without the light border.
+    /// The number of modules on each side, without the light border.
     pub side: usize,
+    /// Row by row.
     dark: Vec<bool>,
 }
 
 impl Modules {
     /// Encodes a text. `None` if the text is too long.
     pub fn of(text: &str) -> Option<Modules> {
-        let largest = Version::new(LARGEST);
-        let mut aside = vec![0; largest.buffer_len()];
-        let mut out = vec![0; largest.buffer_len()];
+        let largest = Version::new(LARGEST_VERSION);
+        let mut scratch = vec![0; largest.buffer_len()];
+        let mut output = vec![0; largest.buffer_len()];
         // The crate qrcodegen panics if the text does not fit into its buffers.
-        if text.len() > aside.len() {
+        if text.len() > scratch.len() {
             return None;
         }
-        let low = Version::new(1);
-        let high = largest;
-        let code =
-            QrCode::encode_text(text, &mut aside, &mut out, QrCodeEcc::Low, low, high, None, true)
-                .ok()?;
+
+        let automatic_mask = None;
+        let raise_error_correction_if_it_fits = true;
+        let code = QrCode::encode_text(
+            text,
+            &mut scratch,
+            &mut output,
+            QrCodeEcc::Low,
+            Version::new(1),
+            largest,
+            automatic_mask,
+            raise_error_correction_if_it_fits,
+        )
+        .ok()?;
+
         let side = code.size();
         let dark = (0..side)
             .flat_map(|y| (0..side).map(move |x| (x, y)))
@@ -39,6 +51,7 @@ impl Modules {
         Some(Modules { side: usize::try_from(side).ok()?, dark })
     }
 
+    /// Whether a module is dark. Those outside of the code are not.
     pub fn dark(&self, x: usize, y: usize) -> bool {
         x < self.side && self.dark.get(y * self.side + x) == Some(&true)
     }
@@ -66,6 +79,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
+    /// Paints the code as a greyscale image, and decodes that with an independent scanner.
     fn read(code: &Modules) -> String {
         let scale = 4;
         let size = (code.side + 2 * QUIET) * scale;
@@ -81,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_written_is_read() {
+    fn a_scanner_reads_short_and_long_texts() {
         for text in [
             "https://example.org/",
             "HTTPS://EXAMPLE.ORG/123",
@@ -97,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_too_long_has_none() {
+    fn a_text_that_is_too_long_has_no_code() {
         assert!(Modules::of(&"a".repeat(1_273)).is_some(), "the most that 117 modules hold");
         for length in [1_274, 1_500, 5_000, 1_000_000] {
             assert_eq!(Modules::of(&"a".repeat(length)), None, "{length}");
@@ -105,27 +119,30 @@ mod tests {
     }
 
     #[test]
-    fn the_path_is_the_modules() {
+    fn the_svg_path_covers_exactly_the_dark_modules() {
         let code = Modules::of("https://example.org/").expect("it fits");
-        let mut drawn = vec![false; code.side * code.side];
-        for run in code.path().split('M').skip(1) {
-            let (place, rest) = run.split_once('h').expect("a run");
-            let (x, y) = place.split_once(' ').expect("a place");
-            let x: usize = x.parse().expect("x");
-            let y: usize = y.parse().expect("y");
-            let wide: usize = rest.split_once('v').expect("its end").0.parse().expect("a width");
-            (0..wide).for_each(|i| drawn[(y - QUIET) * code.side + x - QUIET + i] = true);
+
+        // Each rectangle looks like `M4 4h7v1h-7z`, and begins with its x, y and width.
+        let mut covered = vec![false; code.side * code.side];
+        for rectangle in code.path().split('M').skip(1) {
+            let mut numbers = rectangle.split([' ', 'h', 'v']);
+            let mut next_number = || numbers.next().unwrap().parse::<usize>().unwrap();
+            let x = next_number() - QUIET;
+            let y = next_number() - QUIET;
+            let width = next_number();
+            let start = y * code.side + x;
+            covered[start..start + width].fill(true);
         }
-        let dark = (0..code.side)
-            .flat_map(|y| (0..code.side).map(move |x| (x, y)))
-            .map(|(x, y)| code.dark(x, y));
-        assert_eq!(drawn, dark.collect::<Vec<_>>());
+
+        for (index, is_covered) in covered.into_iter().enumerate() {
+            assert_eq!(is_covered, code.dark(index % code.side, index / code.side), "{index}");
+        }
     }
 
     proptest! {
         #![proptest_config(ProptestConfig::with_cases(40))]
         #[test]
-        fn any_text_is_read_again(text in "[ -~]{1,300}") {
+        fn a_scanner_reads_any_text(text in "[ -~]{1,300}") {
             prop_assert_eq!(read(&Modules::of(&text).expect("it fits")), text);
         }
     }

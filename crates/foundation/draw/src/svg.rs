@@ -2,35 +2,38 @@
 
 use std::fmt::Write;
 
-use super::ranked;
-use super::scene::{Anchor, Cloud, Face, Ink, Layer, Scene, Seg, Shape, Stroke, Token, on_circle};
+use super::argsort;
+use super::scene::{
+    Anchor, Cloud, Face, Ink, Layer, REGULAR, Scene, Seg, Shape, Stroke, Token, on_circle,
+};
 use super::sheet::Sheet;
 use super::theme::Theme;
 
+/// Writes one picture as an SVG file.
 pub fn svg(scene: &Scene, theme: Theme, title: &str) -> String {
-    let mut out = Out { text: String::with_capacity(4096), theme, night_theme: theme };
-    out.begin((scene.width, scene.height), (scene.width, scene.height), title);
-    out.scene(scene);
-    out.put("</svg>\n");
-    out.text
+    let mut writer = Writer { text: String::with_capacity(4096), theme, night_theme: theme };
+    writer.begin((scene.width, scene.height), (scene.width, scene.height), title);
+    writer.scene(scene);
+    writer.put("</svg>\n");
+    writer.text
 }
 
 /// Writes several pictures on one sheet.
 pub fn sheet(sheet: &Sheet, theme: Theme, title: &str) -> String {
-    write_sheet(Out { text: String::new(), theme, night_theme: theme }, sheet, title)
+    write_sheet(Writer { text: String::new(), theme, night_theme: theme }, sheet, title)
 }
 
 /// A light sheet that turns dark in a dark page. Its style sheet finds the shapes by their light
 /// colours.
 pub fn sheet_in_both_themes(sheet: &Sheet) -> String {
-    let picture = write_sheet(
-        Out { text: String::new(), theme: Theme::Light, night_theme: Theme::Dark },
-        sheet,
-        "",
-    );
+    let writer = Writer { text: String::new(), theme: Theme::Light, night_theme: Theme::Dark };
+    let picture = write_sheet(writer, sheet, "");
+
+    // One rule for each colour that is used, such as `[fill="#0072b2"]{fill:#5ab4ee}`.
     let mut rules = String::new();
     for token in Token::ALL.into_iter().filter(|token| *token != Token::Night) {
-        let [light, dark] = [Theme::Light, Theme::Dark].map(|theme| theme.css(token.into()));
+        let light = Theme::Light.css(token.into());
+        let dark = Theme::Dark.css(token.into());
         for property in ["fill", "stroke"] {
             let attribute = format!("{property}=\"{light}\"");
             if picture.contains(&attribute) {
@@ -38,28 +41,29 @@ pub fn sheet_in_both_themes(sheet: &Sheet) -> String {
             }
         }
     }
-    picture.replacen(
-        "<title></title>",
-        &format!("<style>@media(prefers-color-scheme:dark){{{rules}}}</style>"),
-        1,
-    )
+
+    let style = format!("<style>@media(prefers-color-scheme:dark){{{rules}}}</style>");
+    picture.replacen("<title></title>", &style, 1)
 }
 
-fn write_sheet(mut out: Out, sheet: &Sheet, title: &str) -> String {
-    let size = (sheet.width as f32, sheet.height as f32);
-    out.begin(size, (size.0 / sheet.scale, size.1 / sheet.scale), title);
+fn write_sheet(mut writer: Writer, sheet: &Sheet, title: &str) -> String {
+    let width = sheet.width as f32;
+    let height = sheet.height as f32;
+    writer.begin((width, height), (width / sheet.scale, height / sheet.scale), title);
+
+    // Each picture is a nested `<svg>`, which moves it and clips it.
     for part in &sheet.parts {
-        out.put("<svg");
-        out.attr("x", part.x);
-        out.attr("y", part.y);
-        out.attr("width", part.scene.width);
-        out.attr("height", part.scene.height);
-        out.put(">\n");
-        out.scene(&part.scene);
-        out.put("</svg>\n");
+        writer.put("<svg");
+        writer.attribute("x", part.x);
+        writer.attribute("y", part.y);
+        writer.attribute("width", part.scene.width);
+        writer.attribute("height", part.scene.height);
+        writer.put(">\n");
+        writer.scene(&part.scene);
+        writer.put("</svg>\n");
     }
-    out.put("</svg>\n");
-    out.text
+    writer.put("</svg>\n");
+    writer.text
 }
 
 /// The font families of a typeface, as in the page's style sheet. Names are in single quotes,
@@ -75,36 +79,51 @@ pub fn font_stack(face: Face) -> &'static str {
     }
 }
 
-struct Out {
+/// The direction of an arc. The values are those of SVG's sweep flag.
+#[derive(Clone, Copy)]
+enum Sweep {
+    Anticlockwise = 0,
+    Clockwise = 1,
+}
+
+/// An SVG file that is being written. Writing to a `String` cannot fail, so the results of `write!`
+/// are ignored.
+struct Writer {
     text: String,
     theme: Theme,
-    /// The theme of `Token::Night`. In the light one, it has the colour of `Ink`, and would turn
-    /// white with it.
+    /// The theme for `Token::Night` alone. In the light theme it has the same colour as `Ink`, so
+    /// the style sheet of [`sheet_in_both_themes`] would turn it white along with `Ink`.
     night_theme: Theme,
 }
 
-impl Out {
+impl Writer {
     fn put(&mut self, text: &str) {
         self.text.push_str(text);
     }
 
-    /// Writes the `<svg>` tag, the title and the background. `size` is in pixels; `units` is the
-    /// size of the `viewBox`.
-    fn begin(&mut self, size: (f32, f32), units: (f32, f32), title: &str) {
+    /// Writes the `<svg>` tag, the title and the background. The first size is in pixels, and the
+    /// second is that of the `viewBox`.
+    fn begin(
+        &mut self,
+        (width, height): (f32, f32),
+        (view_width, view_height): (f32, f32),
+        title: &str,
+    ) {
         self.put("<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\"");
-        self.attr("width", size.0);
-        self.attr("height", size.1);
+        self.attribute("width", width);
+        self.attribute("height", height);
         self.put(" viewBox=\"0 0 ");
-        self.nums(&[units.0, units.1]);
-        let _ = write!(
-            self.text,
-            "\" font-family=\"{}\" stroke-linejoin=\"round\"><title>",
-            font_stack(Face::Sans)
-        );
+        self.numbers(&[view_width, view_height]);
+        let fonts = font_stack(Face::Sans);
+        let _ = write!(self.text, "\" font-family=\"{fonts}\" stroke-linejoin=\"round\">");
+
+        self.put("<title>");
         self.escaped(title);
-        self.put("</title><rect");
-        self.attr("width", units.0);
-        self.attr("height", units.1);
+        self.put("</title>");
+
+        self.put("<rect");
+        self.attribute("width", view_width);
+        self.attribute("height", view_height);
         self.ink("fill", Token::Card.into());
         self.put("/>\n");
     }
@@ -115,31 +134,38 @@ impl Out {
     }
 
     /// Writes a number with at most one decimal. A tenth of a pixel cannot be seen.
-    fn num(&mut self, v: f32) {
-        let tenths = if v.is_finite() { (f64::from(v) * 10.0).round() as i64 } else { 0 };
+    fn number(&mut self, value: f32) {
+        let tenths = if value.is_finite() { (f64::from(value) * 10.0).round() as i64 } else { 0 };
         let whole = tenths.unsigned_abs() / 10;
-        let rest = tenths.unsigned_abs() % 10;
+        let decimal = tenths.unsigned_abs() % 10;
         if tenths < 0 {
             self.text.push('-');
         }
-        let _ = match rest {
+        let _ = match decimal {
             0 => write!(self.text, "{whole}"),
-            _ => write!(self.text, "{whole}.{rest}"),
+            _ => write!(self.text, "{whole}.{decimal}"),
         };
     }
 
-    fn nums(&mut self, all: &[f32]) {
-        for (i, v) in all.iter().enumerate() {
-            if i > 0 {
+    /// Writes numbers with spaces between them.
+    fn numbers(&mut self, values: &[f32]) {
+        for (index, value) in values.iter().enumerate() {
+            if index > 0 {
                 self.text.push(' ');
             }
-            self.num(*v);
+            self.number(*value);
         }
     }
 
-    fn attr(&mut self, name: &str, v: f32) {
+    /// Writes a command of a path, such as `M10 20`.
+    fn command(&mut self, letter: char, arguments: &[f32]) {
+        self.text.push(letter);
+        self.numbers(arguments);
+    }
+
+    fn attribute(&mut self, name: &str, value: f32) {
         let _ = write!(self.text, " {name}=\"");
-        self.num(v);
+        self.number(value);
         self.text.push('"');
     }
 
@@ -171,28 +197,28 @@ impl Out {
 
     fn stroke(&mut self, stroke: Stroke) {
         self.ink("stroke", stroke.ink);
-        self.attr("stroke-width", stroke.width);
+        self.attribute("stroke-width", stroke.width);
         if let Some((on, off)) = stroke.dash {
             self.put(" stroke-dasharray=\"");
-            self.nums(&[on, off]);
+            self.numbers(&[on, off]);
             self.put("\"");
         }
     }
 
     /// Writes a text with markup escaped, without the characters that XML does not allow.
     fn escaped(&mut self, text: &str) {
-        for c in text.chars() {
-            match c {
+        for character in text.chars() {
+            match character {
                 '&' => self.put("&amp;"),
                 '<' => self.put("&lt;"),
                 '>' => self.put("&gt;"),
                 '"' => self.put("&quot;"),
                 '\'' => self.put("&#39;"),
                 '\t' | '\n' | '\r' => self.text.push(' '),
-                c if c.is_control() || ('\u{fffe}'..='\u{ffff}').contains(&c) => {
+                other if other.is_control() || matches!(other, '\u{fffe}' | '\u{ffff}') => {
                     self.text.push('\u{fffd}')
                 }
-                c => self.text.push(c),
+                other => self.text.push(other),
             }
         }
     }
@@ -210,34 +236,30 @@ impl Out {
     /// colours lie on top, as on the canvas.
     fn cloud(&mut self, cloud: &Cloud, scene: &Scene) {
         let half = cloud.size / 2.0;
-        let order = ranked(cloud.inks.iter().map(|ink| f64::from(ink.alpha)));
+        let order = argsort(cloud.inks.iter().map(|ink| f64::from(ink.alpha)));
         for index in order {
-            let mut begun = false;
+            let mut is_path_open = false;
             for (point, ink) in cloud.xy.chunks_exact(2).zip(cloud.ink.iter()) {
                 let x = point[0];
                 let y = point[1];
-                let inside = x + half > 0.0
+                let is_visible = x + half > 0.0
                     && x - half < scene.width
                     && y + half > 0.0
                     && y - half < scene.height;
-                if usize::from(*ink) != index || !inside {
+                if usize::from(*ink) != index || !is_visible {
                     continue;
                 }
-                if !begun {
+                if !is_path_open {
                     self.put("<path d=\"");
-                    begun = true;
+                    is_path_open = true;
                 }
-                self.put("M");
-                self.nums(&[x - half, y - half]);
-                self.put("h");
-                self.num(cloud.size);
-                self.put("v");
-                self.num(cloud.size);
-                self.put("h");
-                self.num(-cloud.size);
+                self.command('M', &[x - half, y - half]);
+                self.command('h', &[cloud.size]);
+                self.command('v', &[cloud.size]);
+                self.command('h', &[-cloud.size]);
                 self.put("z");
             }
-            if begun {
+            if is_path_open {
                 self.put("\"");
                 self.ink("fill", cloud.inks[index]);
                 self.put("/>\n");
@@ -248,10 +270,9 @@ impl Out {
     fn shape(&mut self, shape: &Shape) {
         match shape {
             Shape::Line { x1, y1, x2, y2, stroke } => {
-                self.put("<path d=\"M");
-                self.nums(&[*x1, *y1]);
-                self.put("L");
-                self.nums(&[*x2, *y2]);
+                self.put("<path d=\"");
+                self.command('M', &[*x1, *y1]);
+                self.command('L', &[*x2, *y2]);
                 self.put("\"");
                 self.stroke(*stroke);
             }
@@ -261,19 +282,19 @@ impl Out {
             | Shape::Path { fill: None, stroke: None, .. } => return,
             Shape::Circle { x, y, r, fill, stroke } => {
                 self.put("<circle");
-                self.attr("cx", *x);
-                self.attr("cy", *y);
-                self.attr("r", r.max(0.0));
+                self.attribute("cx", *x);
+                self.attribute("cy", *y);
+                self.attribute("r", r.max(0.0));
                 self.paint(*fill, *stroke);
             }
             Shape::Rect { x, y, w, h, r, fill, stroke } => {
                 self.put("<rect");
-                self.attr("x", *x);
-                self.attr("y", *y);
-                self.attr("width", w.max(0.0));
-                self.attr("height", h.max(0.0));
+                self.attribute("x", *x);
+                self.attribute("y", *y);
+                self.attribute("width", w.max(0.0));
+                self.attribute("height", h.max(0.0));
                 if *r > 0.0 {
-                    self.attr("rx", *r);
+                    self.attribute("rx", *r);
                 }
                 self.paint(*fill, *stroke);
             }
@@ -286,16 +307,16 @@ impl Out {
             Shape::Arcs { x, y, inner, outer, spans, fill } => {
                 self.put("<path d=\"");
                 for &(from, to) in spans.iter() {
-                    self.band((*x, *y), *inner, *outer, from, to);
+                    self.ring_segment((*x, *y), *inner, *outer, from, to);
                 }
                 self.put("\"");
                 self.ink("fill", *fill);
             }
             Shape::Dots { at, r, fill } => {
                 self.put("<path d=\"");
+                // A line of length 0 with round ends is the shortest way to write a dot.
                 for &(x, y) in at.iter() {
-                    self.put("M");
-                    self.nums(&[x, y]);
+                    self.command('M', &[x, y]);
                     self.put("h0");
                 }
                 self.put("\" stroke-linecap=\"round\"");
@@ -306,10 +327,10 @@ impl Out {
             }
             Shape::Text { x, y, size, weight, face, anchor, fill, text } => {
                 self.put("<text");
-                self.attr("x", *x);
-                self.attr("y", *y);
-                self.attr("font-size", *size);
-                if *weight != 400 {
+                self.attribute("x", *x);
+                self.attribute("y", *y);
+                self.attribute("font-size", *size);
+                if *weight != REGULAR {
                     let _ = write!(self.text, " font-weight=\"{weight}\"");
                 }
                 if *face != Face::Sans {
@@ -333,195 +354,60 @@ impl Out {
     fn segs(&mut self, segs: &[Seg]) {
         for seg in segs {
             match *seg {
-                Seg::Move(x, y) => {
-                    self.put("M");
-                    self.nums(&[x, y]);
-                }
-                Seg::Line(x, y) => {
-                    self.put("L");
-                    self.nums(&[x, y]);
-                }
-                Seg::Cubic(a, b, c, d, x, y) => {
-                    self.put("C");
-                    self.nums(&[a, b, c, d, x, y]);
-                }
+                Seg::Move(x, y) => self.command('M', &[x, y]),
+                Seg::Line(x, y) => self.command('L', &[x, y]),
+                Seg::Cubic(x1, y1, x2, y2, x, y) => self.command('C', &[x1, y1, x2, y2, x, y]),
                 Seg::Close => self.put("z"),
             }
         }
     }
 
-    /// Writes an arc of a ring. A whole ring consists of two circles in opposite directions.
-    fn band(&mut self, (x, y): (f32, f32), inner: f32, outer: f32, from: f32, to: f32) {
+    /// Writes the part of a ring between two angles, which are in turns.
+    fn ring_segment(&mut self, (x, y): (f32, f32), inner: f32, outer: f32, from: f32, to: f32) {
+        const MIN_GAP_PIXELS: f32 = 0.3;
+
         let to = if to < from { to + 1.0 } else { to };
-        let turn = to - from;
-        if !turn.is_finite() || turn <= 0.0 {
+        let turns = to - from;
+        if !turns.is_finite() || turns <= 0.0 {
             return;
         }
-        // Rounding can join the ends of a nearly whole arc, and SVG leaves such an arc out.
-        const LEAST_GAP_PX: f32 = 0.3;
-        if (1.0 - turn) * std::f32::consts::TAU * outer < LEAST_GAP_PX {
-            for (r, sweep) in [(outer, 1), (inner, 0)] {
-                self.put("M");
-                self.nums(&[x, y - r]);
-                for end in [y + r, y - r] {
-                    self.arc(r, false, sweep, (x, end));
-                }
-                self.put("z");
-            }
+
+        // Rounding can join the ends of a nearly whole arc, and SVG leaves such an arc out. So it
+        // becomes a whole ring: two circles in opposite directions.
+        let gap = (1.0 - turns) * std::f32::consts::TAU * outer;
+        if gap < MIN_GAP_PIXELS {
+            self.circle_path((x, y), outer, Sweep::Clockwise);
+            self.circle_path((x, y), inner, Sweep::Anticlockwise);
             return;
         }
-        let place = |r: f32, turn: f32| on_circle(x, y, r, turn);
-        let begin = place(outer, from);
-        self.put("M");
-        self.nums(&[begin.0, begin.1]);
-        self.arc(outer, turn > 0.5, 1, place(outer, to));
-        let back = place(inner, to);
-        self.put("L");
-        self.nums(&[back.0, back.1]);
-        self.arc(inner, turn > 0.5, 0, place(inner, from));
+
+        // Go along the outer edge, and back along the inner one.
+        let (start_x, start_y) = on_circle(x, y, outer, from);
+        self.command('M', &[start_x, start_y]);
+        self.arc(outer, turns, Sweep::Clockwise, on_circle(x, y, outer, to));
+        let (inner_x, inner_y) = on_circle(x, y, inner, to);
+        self.command('L', &[inner_x, inner_y]);
+        self.arc(inner, turns, Sweep::Anticlockwise, on_circle(x, y, inner, from));
         self.put("z");
     }
 
-    fn arc(&mut self, r: f32, large: bool, sweep: u8, (x, y): (f32, f32)) {
-        self.put("A");
-        self.nums(&[r, r]);
-        let _ = write!(self.text, " 0 {} {sweep} ", u8::from(large));
-        self.nums(&[x, y]);
+    /// Writes a circle as two half arcs.
+    fn circle_path(&mut self, (x, y): (f32, f32), r: f32, sweep: Sweep) {
+        self.command('M', &[x, y - r]);
+        self.arc(r, 0.5, sweep, (x, y + r));
+        self.arc(r, 0.5, sweep, (x, y - r));
+        self.put("z");
+    }
+
+    /// Writes an arc of this radius and angle, from the current point to (`x`, `y`).
+    fn arc(&mut self, r: f32, turns: f32, sweep: Sweep, (x, y): (f32, f32)) {
+        let large_arc_flag = u8::from(turns > 0.5);
+        let sweep_flag = sweep as u8;
+        self.command('A', &[r, r]);
+        let _ = write!(self.text, " 0 {large_arc_flag} {sweep_flag} ");
+        self.numbers(&[x, y]);
     }
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use proptest::prelude::*;
-    use std::rc::Rc;
-
-    fn with(shapes: Vec<Shape>) -> Scene {
-        let mut scene = Scene { width: 100.0, height: 80.0, ..Scene::default() };
-        shapes.into_iter().for_each(|shape| scene.live.add(shape));
-        scene
-    }
-
-    fn text(text: &str) -> Shape {
-        Shape::Text {
-            x: 1.0,
-            y: 12.0,
-            size: 12.0,
-            weight: 600,
-            face: Face::Mono,
-            anchor: Anchor::End,
-            fill: Token::Ink.into(),
-            text: text.to_string(),
-        }
-    }
-
-    #[test]
-    fn numbers_are_short() {
-        let mut out = Out { text: String::new(), theme: Theme::Light, night_theme: Theme::Light };
-        out.nums(&[1.0, -0.04, 0.25, 12.34, -3.96, f32::NAN, f32::INFINITY]);
-        assert_eq!(out.text, "1 0 0.3 12.3 -4 0 0");
-    }
-
-    #[test]
-    fn hostile_text_stays_text() {
-        let hostile = "</title><script>alert(\"1\")</script>&'\0\u{b}\u{ffff}";
-        let scene = with(vec![text(hostile)]);
-        let out = svg(&scene, Theme::Dark, hostile);
-        let doc = roxmltree::Document::parse(&out).expect("well formed");
-        assert!(!out.contains("<script"));
-        let kept = hostile.replace(['\0', '\u{b}', '\u{ffff}'], "\u{fffd}");
-        let found = |name: &str| {
-            doc.descendants().find(|n| n.has_tag_name(name)).and_then(|n| n.text()).unwrap_or("")
-        };
-        assert_eq!(found("title").len(), found("text").len());
-        assert!(doc.descendants().filter_map(|n| n.text()).any(|t| t == kept));
-    }
-
-    #[test]
-    fn shapes_are_compact() {
-        let at: Rc<[(f32, f32)]> = Rc::from([(1.0, 2.0), (3.5, 4.0)]);
-        let spans: Rc<[(f32, f32)]> = Rc::from([(0.0, 0.25), (0.9, 0.1), (0.0, 1.0)]);
-        let fill = Ink::with_alpha(Token::Blue, 128);
-        let out = svg(
-            &with(vec![
-                Shape::Dots { at, r: 2.0, fill },
-                Shape::Arcs { x: 50.0, y: 40.0, inner: 20.0, outer: 30.0, spans, fill },
-                Shape::Rect { x: 0.0, y: 0.0, w: 9.0, h: 9.0, r: 0.0, fill: None, stroke: None },
-            ]),
-            Theme::Light,
-            "t",
-        );
-        let dots = "<path d=\"M1 2h0M3.5 4h0\" stroke-linecap=\"round\" stroke=\"#0072b2\" \
-                    stroke-width=\"4\" opacity=\"50%\"/>";
-        assert!(out.contains(dots), "{out}");
-        assert!(out.contains("M50 10A30 30 0 0 1 80 40L70 40A20 20 0 0 0 50 20z"), "{out}");
-        assert!(out.contains("fill=\"#0072b2\" fill-opacity=\"50%\"/>"), "{out}");
-        assert_eq!(out.matches("<rect").count(), 1, "only the ground: {out}");
-    }
-
-    #[test]
-    fn clouds_are_paths_of_squares() {
-        let mut scene = with(vec![]);
-        scene.live.cloud = Some(Cloud {
-            xy: Rc::new(vec![10.0, 10.0, 20.0, 20.0, 999.0, 5.0, f32::NAN, 1.0]),
-            ink: Rc::new(vec![0, 1, 0, 0]),
-            inks: vec![Token::Blue.into(), Ink::with_alpha(Token::Red, 90)],
-            size: 2.0,
-        });
-        let out = svg(&scene, Theme::Light, "");
-        let red = out.find("M19 19h2v2h-2z").expect("red");
-        let blue = out.find("M9 9h2v2h-2z\"").expect("blue, and nothing from outside");
-        assert!(red < blue, "the stronger ink is on top");
-    }
-
-    fn any_number() -> impl Strategy<Value = f32> {
-        prop_oneof![-1e4f32..1e4, Just(f32::NAN), Just(f32::INFINITY), Just(f32::MAX), Just(-0.0)]
-    }
-
-    fn any_shape() -> impl Strategy<Value = Shape> {
-        let n = any_number;
-        let stroke = || {
-            (n(), proptest::option::of((n(), n()))).prop_map(|(width, dash)| Stroke {
-                ink: Ink::with_alpha(Token::Gold, 17),
-                width,
-                dash,
-            })
-        };
-        prop_oneof![
-            ".*".prop_map(|t: String| text(&t)),
-            (n(), n(), n(), n(), stroke()).prop_map(|(x1, y1, x2, y2, stroke)| Shape::Line {
-                x1,
-                y1,
-                x2,
-                y2,
-                stroke
-            }),
-            (n(), n(), n(), proptest::option::of(stroke()))
-                .prop_map(|(x, y, r, stroke)| Shape::Circle { x, y, r, fill: None, stroke }),
-            proptest::collection::vec((n(), n()), 0..5).prop_map(|spans| Shape::Arcs {
-                x: 1.0,
-                y: 2.0,
-                inner: 3.0,
-                outer: 4.0,
-                spans: spans.into(),
-                fill: Token::Sky.into()
-            }),
-            (n(), n(), n(), stroke()).prop_map(|(a, b, c, stroke)| Shape::Path {
-                segs: Rc::from([Seg::Move(a, b), Seg::Cubic(a, b, c, a, b, c), Seg::Close]),
-                fill: None,
-                stroke: Some(stroke)
-            }),
-        ]
-    }
-
-    proptest! {
-        #[test]
-        fn always_well_formed(shapes in proptest::collection::vec(any_shape(), 0..8), title in ".*", w in any_number()) {
-            let mut scene = with(shapes);
-            scene.width = w;
-            let out = svg(&scene, Theme::Dark, &title);
-            prop_assert!(roxmltree::Document::parse(&out).is_ok(), "{}", out);
-            prop_assert_eq!(out.clone(), svg(&scene, Theme::Dark, &title));
-        }
-    }
-}
+mod tests;

@@ -38,14 +38,15 @@ impl Theme {
         }
     }
 
-    /// The text colour for the background `under`: the first of `Card`, `Ink` and `Paper` to reach
-    /// 4.5:1 contrast, or failing that, the one with the highest contrast.
-    pub fn on(self, under: Token) -> Token {
-        let under = self.rgb(under);
-        let reach = |token: Token| contrast(self.rgb(token), under);
-        let offered = [Token::Card, Token::Ink, Token::Paper];
-        let best = offered.into_iter().max_by(|a, b| reach(*a).total_cmp(&reach(*b)));
-        offered.into_iter().find(|token| reach(*token) >= 4.5).or(best).unwrap_or(Token::Ink)
+    /// The text colour for a background: the first of `Card`, `Ink` and `Paper` to reach 4.5:1
+    /// contrast, or failing that, the one with the highest contrast.
+    pub fn on(self, background: Token) -> Token {
+        let contrast_of = |token: Token| contrast(self.rgb(token), self.rgb(background));
+        let candidates = [Token::Card, Token::Ink, Token::Paper];
+        let sufficient = candidates.into_iter().find(|token| contrast_of(*token) >= 4.5);
+        let highest =
+            candidates.into_iter().max_by(|a, b| contrast_of(*a).total_cmp(&contrast_of(*b)));
+        sufficient.or(highest).unwrap_or(Token::Ink)
     }
 }
 
@@ -56,6 +57,7 @@ pub fn contrast(a: [u8; 3], b: [u8; 3]) -> f64 {
     (a.max(b) + 0.05) / (a.min(b) + 0.05)
 }
 
+/// The relative luminance of an sRGB colour, from 0 to 1, by the formula of WCAG 2.
 fn luminance(rgb: [u8; 3]) -> f64 {
     let [r, g, b] = rgb.map(|c| {
         let c = f64::from(c) / 255.0;
@@ -70,7 +72,7 @@ mod tests {
 
     const BOTH: [Theme; 2] = [Theme::Light, Theme::Dark];
 
-    fn reach(theme: Theme, a: Token, b: Token) -> f64 {
+    fn contrast_of(theme: Theme, a: Token, b: Token) -> f64 {
         contrast(theme.rgb(a), theme.rgb(b))
     }
 
@@ -84,14 +86,16 @@ mod tests {
     #[test]
     fn text_can_be_read_and_hues_seen() {
         for theme in BOTH {
-            for ground in [Token::Paper, Token::Card, Token::Wash] {
+            for background in [Token::Paper, Token::Card, Token::Wash] {
                 for text in [Token::Ink, Token::Soft] {
-                    assert!(reach(theme, text, ground) >= 4.5, "{theme:?} {text:?} on {ground:?}");
+                    let contrast = contrast_of(theme, text, background);
+                    assert!(contrast >= 4.5, "{theme:?} {text:?} on {background:?}");
                 }
             }
-            for ground in [Token::Paper, Token::Card] {
+            for background in [Token::Paper, Token::Card] {
                 for hue in Token::HUES {
-                    assert!(reach(theme, hue, ground) >= 3.0, "{theme:?} {hue:?} on {ground:?}");
+                    let contrast = contrast_of(theme, hue, background);
+                    assert!(contrast >= 3.0, "{theme:?} {hue:?} on {background:?}");
                 }
             }
         }
@@ -101,10 +105,10 @@ mod tests {
     fn text_on_any_token_can_be_read() {
         for theme in BOTH {
             for token in Token::ALL.into_iter().filter(|t| *t != Token::Night) {
-                let on = theme.on(token);
-                assert!(reach(theme, on, token) >= 4.5, "{theme:?}: {on:?} on {token:?}");
-                let fixed = token.text_on();
-                assert!(reach(theme, fixed, token) >= 4.5, "{theme:?}: {fixed:?} on {token:?}");
+                for text in [theme.on(token), token.text_on()] {
+                    let contrast = contrast_of(theme, text, token);
+                    assert!(contrast >= 4.5, "{theme:?}: {text:?} on {token:?}");
+                }
             }
         }
     }
@@ -116,8 +120,10 @@ mod tests {
             for hue in Token::HUES {
                 let top = theme.rgb(hue);
                 let under = theme.rgb(Token::Card);
-                let mixed = [0, 1, 2]
-                    .map(|i| ((u32::from(top[i]) * 90 + u32::from(under[i]) * 165) / 255) as u8);
+                // The bar's alpha is 90 of 255.
+                let mixed = [0, 1, 2].map(|channel| {
+                    ((u32::from(top[channel]) * 90 + u32::from(under[channel]) * 165) / 255) as u8
+                });
                 assert!(contrast(theme.rgb(Token::Ink), mixed) >= 4.5, "{theme:?} {hue:?}");
             }
         }

@@ -1,116 +1,158 @@
-//! Lays out chart axes. The `plotters` crate draws the axes and the data lines.
+//! Lays out the axes of a chart. The `plotters` crate draws them, and the data lines.
+//!
+//! The data are drawn in the *plot area*. Above its left end is the title of the y-axis, and to its
+//! left are the y-axis's tick labels. Below it are the x-axis's tick labels, and below those, at
+//! the right end, the title of the x-axis.
 
 use plotters::chart::{ChartBuilder, LabelAreaPosition};
 use plotters::drawing::IntoDrawingArea;
 use plotters::series::LineSeries;
 use plotters::style::{FontDesc, FontFamily, FontStyle, TextStyle};
 
-use super::words::{abbreviated, with_unit};
-use super::{Box4, SIZE, figure, fit, label_width, text};
-use crate::plot::{FINE, LayerBackend, Scale, Window, style, to_backend_units};
-use crate::scene::{Anchor, Ink, Layer, Stroke, Token};
+use super::backend::{LayerBackend, SharedClip, UNITS_PER_PIXEL, to_backend_units, to_style};
+use super::labels::{FONT_SIZE, label_at, label_width, shortened};
+use super::numbers::{abbreviated, figure, with_unit};
+use super::scale::Scale;
+use crate::bounds::Bounds;
+use crate::scene::{Anchor, Ink, Layer, REGULAR, Stroke, Token};
 
-/// The height reserved for an axis title, in pixels.
-pub(super) const NAME_ROW: f32 = 17.0;
-/// The smallest gap between two labels under the horizontal axis, in pixels.
-pub(super) const GAP: f32 = 6.0;
+// All lengths are in pixels.
+
+/// The height of the row for an axis title.
+pub(super) const TITLE_ROW: f32 = 17.0;
+/// The room above the plot area for the upper half of the highest tick label.
+pub(super) const TOP_PADDING: f32 = 7.0;
+/// The height of the row for the tick labels of the x-axis.
+pub(super) const TICK_ROW: f32 = 22.0;
+/// The smallest gap between two tick labels of the x-axis.
+pub(super) const X_LABEL_GAP: f32 = 6.0;
+/// The smallest distance between the middles of two tick labels of the y-axis.
+const Y_LABEL_DISTANCE: f32 = 16.0;
+
+/// The preferred distances between ticks.
+const X_TICK_SPACING: f32 = 64.0;
+const Y_TICK_SPACING: f32 = 32.0;
+
+/// Charts that are lower than this leave out the title of an axis.
+const MIN_HEIGHT_FOR_X_TITLE: f32 = 110.0;
+const MIN_HEIGHT_FOR_Y_TITLE: f32 = 90.0;
+
+/// The smallest width and height of the plot area.
+const MIN_PLOT_SIZE: f32 = 8.0;
+
+/// The space that a chart keeps free around its plot area.
+#[derive(Clone, Copy)]
+pub(super) struct Margins {
+    /// The title of the y-axis shares this space.
+    pub top: f32,
+    pub right: f32,
+}
 
 /// A chart's x and y axes and its plot area.
 pub struct Axes {
-    /// The left, top, right and bottom of the area between the axes, in pixels.
-    pub(super) frame: Box4,
+    /// The area between the axes.
+    pub(super) plot: Bounds,
     pub(super) x: Scale,
     pub(super) y: Scale,
-    /// The right and the bottom edge of the chart. Labels do not go beyond them.
-    ends: (f32, f32),
+    /// The whole chart. Labels do not go beyond its right and bottom edges.
+    chart: Bounds,
 }
 
 impl Axes {
-    /// Lays out the axes in a rectangle and draws their titles. `above` and `beside` are the top
-    /// and right margins of the plot area, in pixels; the y-axis title shares the top margin.
-    /// `None` if the rectangle is too small.
+    /// Lays out the axes in `chart` and draws their titles. `None` if there is too little room.
     pub(super) fn new(
         layer: &mut Layer,
-        (left, top, right, bottom): Box4,
-        (above, beside): (f32, f32),
+        chart: Bounds,
+        margins: Margins,
         mut x: Scale,
         mut y: Scale,
     ) -> Option<Axes> {
-        let width = right - left;
-        let height = bottom - top;
         // A one-character unit, such as %, is appended to the tick labels instead of being shown as
         // the axis title.
-        let short = y.ticks.is_empty() && y.label.chars().count() == 1;
-        let unit = if short { std::mem::take(&mut y.label) } else { String::new() };
-        let row = |label: &str, least: f32| {
-            if label.is_empty() || height < least { 0.0 } else { NAME_ROW }
+        let mut y_unit = String::new();
+        if y.ticks.is_empty() && y.label.chars().count() == 1 {
+            y_unit = std::mem::take(&mut y.label);
+        }
+
+        let y_title_row = title_row(&y.label, chart.height(), MIN_HEIGHT_FOR_Y_TITLE);
+        let x_title_row = title_row(&x.label, chart.height(), MIN_HEIGHT_FOR_X_TITLE);
+        let mut plot = Bounds {
+            left: chart.left,
+            top: chart.top + TOP_PADDING + margins.top.max(y_title_row),
+            right: chart.right - margins.right,
+            bottom: chart.bottom - TICK_ROW - x_title_row,
         };
-        let over = row(&y.label, 90.0);
-        let under = row(&x.label, 110.0);
-        let mut frame = (left, top + 7.0 + above.max(over), right - beside, bottom - 22.0 - under);
-        let tall = frame.3 - frame.1;
-        choose_ticks(&mut y, tall / 32.0, &unit);
-        y.ticks.iter_mut().for_each(|(_, label)| *label = fit(label, width * 0.3, 400));
-        let heights: Vec<f32> = y.ticks.iter().map(|(v, _)| y.share(*v) as f32 * tall).collect();
-        keep_apart(&mut y.ticks, 16.0, &heights.iter().map(|y| (*y, *y)).collect::<Vec<_>>());
-        let widest = y.ticks.iter().map(|(_, label)| label_width(label)).fold(0.0, f32::max);
-        // A bar chart without y-axis labels needs no left margin. A line chart always needs one,
-        // for the stroke width.
-        frame.0 += if widest > 0.0 || beside > 0.0 { widest + 9.0 } else { 0.0 };
-        if tall < 8.0 || frame.2 - frame.0 < 8.0 {
+
+        // The labels of the y-axis decide where the plot area begins. A bar chart without them
+        // needs no left margin. A line chart, which has a right margin, always needs one for the
+        // width of its strokes.
+        choose_ticks(&mut y, plot.height() / Y_TICK_SPACING, &y_unit);
+        fit_y_labels(&mut y, plot.height(), chart.width() * 0.3);
+        let widest_label = y.ticks.iter().map(|(_, label)| label_width(label)).fold(0.0, f32::max);
+        if widest_label > 0.0 || margins.right > 0.0 {
+            plot.left += widest_label + 9.0;
+        }
+        if plot.height() < MIN_PLOT_SIZE || plot.width() < MIN_PLOT_SIZE {
             return None;
         }
-        choose_ticks(&mut x, (frame.2 - frame.0) / 64.0, "");
-        if over > 0.0 {
-            layer.add(text(
-                left,
-                top + 11.0,
-                Anchor::Start,
-                400,
-                Token::Soft,
-                &fit(&y.label, width, 400),
-            ));
+        choose_ticks(&mut x, plot.width() / X_TICK_SPACING, "");
+
+        let mut draw_title = |title: &str, position, anchor| {
+            let title = shortened(title, chart.width(), REGULAR);
+            layer.add(label_at(position, anchor, REGULAR, Token::Soft, &title));
+        };
+        if y_title_row > 0.0 {
+            draw_title(&y.label, (chart.left, chart.top + 11.0), Anchor::Start);
         }
-        if under > 0.0 {
-            layer.add(text(
-                right,
-                bottom - 4.0,
-                Anchor::End,
-                400,
-                Token::Soft,
-                &fit(&x.label, width, 400),
-            ));
+        if x_title_row > 0.0 {
+            draw_title(&x.label, (chart.right, chart.bottom - 4.0), Anchor::End);
         }
-        Some(Axes { frame, x, y, ends: (right, bottom) })
+        Some(Axes { plot, x, y, chart })
     }
 
     /// Converts a data point to pixel coordinates, clamped to the plot area.
     pub fn place(&self, x: f64, y: f64) -> (f32, f32) {
-        let (left, top, right, bottom) = self.frame;
-        let share = |scale: &Scale, v: f64| scale.share(v).clamp(0.0, 1.0) as f32;
-        (left + (right - left) * share(&self.x, x), bottom - (bottom - top) * share(&self.y, y))
+        (self.pixel_x(x), self.pixel_y(y))
     }
 
-    /// The left and the right end of a label under the horizontal axis, in pixels.
-    pub(super) fn label_span(&self, (v, label): &(f64, String)) -> (f32, f32) {
+    pub(super) fn pixel_x(&self, value: f64) -> f32 {
+        let share = self.x.share(value).clamp(0.0, 1.0) as f32;
+        self.plot.left + self.plot.width() * share
+    }
+
+    pub(super) fn pixel_y(&self, value: f64) -> f32 {
+        let share = self.y.share(value).clamp(0.0, 1.0) as f32;
+        self.plot.bottom - self.plot.height() * share
+    }
+
+    /// The left and the right end of a tick label of the x-axis. It is centred under its tick,
+    /// unless it would then leave the chart.
+    pub(super) fn label_span(&self, (value, label): &(f64, String)) -> (f32, f32) {
         let width = label_width(label);
-        let left = (self.place(*v, 0.0).0 - width / 2.0).min(self.ends.0 - width).max(0.0);
+        let left = (self.pixel_x(*value) - width / 2.0).min(self.chart.right - width).max(0.0);
         (left, left + width)
+    }
+
+    /// Shortens the tick labels of the x-axis, and removes those that would overlap.
+    fn fit_x_labels(&mut self) {
+        for (_, label) in &mut self.x.ticks {
+            *label = shortened(label, self.chart.right * 0.4, REGULAR);
+        }
+        let spans: Vec<(f32, f32)> =
+            self.x.ticks.iter().map(|tick| self.label_span(tick)).collect();
+        remove_crowded_ticks(&mut self.x.ticks, X_LABEL_GAP, &spans);
     }
 
     /// Draws the axes, then `lines` in order. `plotters` errors are ignored: only the backend
     /// (`LayerBackend`) could cause one, and it never fails.
     pub(super) fn draw(&mut self, layer: &mut Layer, lines: &[(&[(f64, f64)], Stroke)]) {
-        let (left, top, right, bottom) = self.frame;
-        let (width, height) = self.ends;
-        self.x.ticks.iter_mut().for_each(|(_, label)| *label = fit(label, width * 0.4, 400));
-        let spans: Vec<(f32, f32)> =
-            self.x.ticks.iter().map(|tick| self.label_span(tick)).collect();
-        keep_apart(&mut self.x.ticks, GAP, &spans);
+        self.fit_x_labels();
 
-        let window = Window::default();
-        let area =
-            LayerBackend { layer, width, height, window: window.clone() }.into_drawing_area();
+        // Tell `plotters` where the plot area is. Its drawing area begins at the layer's origin.
+        let Bounds { right: width, bottom: height, .. } = self.chart;
+        let Bounds { left, top, right, bottom } = self.plot;
+        let clip = SharedClip::default();
+        let area = LayerBackend { layer, width, height, clip: clip.clone() }.into_drawing_area();
         let mut builder = ChartBuilder::on(&area);
         builder
             .margin_top(to_backend_units(top))
@@ -120,25 +162,29 @@ impl Axes {
         let Ok(mut chart) = builder.build_cartesian_2d(self.x.clone(), self.y.clone()) else {
             return;
         };
-        let font = FontDesc::new(FontFamily::SansSerif, f64::from(SIZE * FINE), FontStyle::Normal);
-        let drawn = chart
+
+        // Draw the horizontal grid lines and the tick labels. The axes themselves are transparent.
+        let font_size = f64::from(FONT_SIZE * UNITS_PER_PIXEL);
+        let font = FontDesc::new(FontFamily::SansSerif, font_size, FontStyle::Normal);
+        let label_colour = to_style(Stroke::new(Token::Soft, 0.0)).color;
+        let mesh = chart
             .configure_mesh()
             .disable_x_mesh()
-            .bold_line_style(style(Stroke::new(Token::Line, 1.0)))
-            .axis_style(style(Stroke::new(Ink::with_alpha(Token::Line, 0), 0.0)))
+            .bold_line_style(to_style(Stroke::new(Token::Line, 1.0)))
+            .axis_style(to_style(Stroke::new(Ink::with_alpha(Token::Line, 0), 0.0)))
             .set_all_tick_mark_size(to_backend_units(4.0))
-            .label_style(TextStyle::from(font).color(&style(Stroke::new(Token::Soft, 0.0)).color))
+            .label_style(TextStyle::from(font).color(&label_colour))
             .draw();
-        if drawn.is_err() {
+        if mesh.is_err() {
             return;
         }
-        window.set(Some(self.frame));
+
+        clip.set(Some(self.plot));
         for (points, stroke) in lines {
-            for piece in points.split(|(x, y)| !(x.is_finite() && y.is_finite())) {
-                if chart
-                    .draw_series(LineSeries::new(piece.iter().copied(), style(*stroke)))
-                    .is_err()
-                {
+            // A point that is not finite is a gap in the line.
+            for piece in points.split(|(x, y)| !x.is_finite() || !y.is_finite()) {
+                let series = LineSeries::new(piece.iter().copied(), to_style(*stroke));
+                if chart.draw_series(series).is_err() {
                     return;
                 }
             }
@@ -146,15 +192,30 @@ impl Axes {
     }
 }
 
+/// The height of the row for an axis title, which is 0 if the title is not shown.
+fn title_row(title: &str, chart_height: f32, min_chart_height: f32) -> f32 {
+    if title.is_empty() || chart_height < min_chart_height { 0.0 } else { TITLE_ROW }
+}
+
+/// Shortens the tick labels of the y-axis, and removes those that would overlap.
+fn fit_y_labels(y: &mut Scale, plot_height: f32, max_width: f32) {
+    for (_, label) in &mut y.ticks {
+        *label = shortened(label, max_width, REGULAR);
+    }
+    let heights = y.ticks.iter().map(|(value, _)| y.share(*value) as f32 * plot_height);
+    let spans: Vec<(f32, f32)> = heights.map(|height| (height, height)).collect();
+    remove_crowded_ticks(&mut y.ticks, Y_LABEL_DISTANCE, &spans);
+}
+
 /// Removes ticks until their labels are at least `gap` apart, always keeping the last tick. `spans`
 /// holds each label's start and end along the axis.
-fn keep_apart(ticks: &mut Vec<(f64, String)>, gap: f32, spans: &[(f32, f32)]) {
-    let mut free = f32::INFINITY;
-    for (i, (from, to)) in spans.iter().enumerate().rev() {
-        if to + gap > free {
-            ticks.remove(i);
+fn remove_crowded_ticks(ticks: &mut Vec<(f64, String)>, gap: f32, spans: &[(f32, f32)]) {
+    let mut start_of_next = f32::INFINITY;
+    for (index, (start, end)) in spans.iter().enumerate().rev() {
+        if end + gap > start_of_next {
+            ticks.remove(index);
         } else {
-            free = *from;
+            start_of_next = *start;
         }
     }
 }
@@ -165,29 +226,41 @@ fn choose_ticks(scale: &mut Scale, wanted: f32, unit: &str) {
         return;
     }
     let values = if scale.log {
-        let from = libm::log10(scale.min) - 1e-6;
-        let to = libm::log10(scale.max) + 1e-6;
-        let from = from.ceil() as i32;
-        let to = to.floor() as i32;
-        let step = ((to - from) / (wanted as i32).clamp(1, 8)).max(1);
-        (from..=to).step_by(step as usize).map(|power| libm::pow(10.0, f64::from(power))).collect()
+        powers_of_ten(scale.min, scale.max, (wanted as i32).clamp(1, 8))
     } else {
         round_values(scale.min, scale.max, (wanted as usize).clamp(1, 6))
     };
+
     // Abbreviate either all tick labels or none, so that they are easy to compare.
-    let write = if scale.max.max(-scale.min) < 10_000.0 { figure } else { abbreviated };
-    scale.ticks = values.into_iter().map(|v| (v, with_unit(&write(v), unit))).collect();
+    let largest_magnitude = scale.max.max(-scale.min);
+    let format = if largest_magnitude < 10_000.0 { figure } else { abbreviated };
+    scale.ticks = values.into_iter().map(|tick| (tick, with_unit(&format(tick), unit))).collect();
+}
+
+/// Lets a tick at the very end of an axis survive rounding errors.
+const TOLERANCE: f64 = 1e-6;
+
+/// About `wanted` evenly spaced powers of ten from `min` to `max`.
+fn powers_of_ten(min: f64, max: f64, wanted: i32) -> Vec<f64> {
+    let first = (libm::log10(min) - TOLERANCE).ceil() as i32;
+    let last = (libm::log10(max) + TOLERANCE).floor() as i32;
+    let step = ((last - first) / wanted).max(1);
+    (first..=last).step_by(step as usize).map(|power| libm::pow(10.0, f64::from(power))).collect()
 }
 
 /// About `wanted` round values from `min` to `max`.
 fn round_values(min: f64, max: f64, wanted: usize) -> Vec<f64> {
-    let rough = (max - min) / wanted as f64;
-    let power = libm::pow(10.0, libm::log10(rough).floor());
-    let step =
-        [1.0, 2.0, 2.5, 5.0, 10.0].map(|m| m * power).into_iter().find(|s| *s >= rough * 0.999);
-    let step = step.unwrap_or(power * 10.0);
-    let first = (min / step - 1e-6).ceil();
-    let last = (max / step + 1e-6).floor();
-    let count = (last - first + 1.0).clamp(0.0, 50.0) as usize;
-    (0..count).map(|i| (first + i as f64) * step).collect()
+    const MAX_VALUES: f64 = 50.0;
+
+    // Round the step up to 1, 2, 2.5, 5 or 10 times a power of ten.
+    let exact_step = (max - min) / wanted as f64;
+    let power_of_ten = libm::pow(10.0, libm::log10(exact_step).floor());
+    let round_steps = [1.0, 2.0, 2.5, 5.0, 10.0].map(|factor| factor * power_of_ten);
+    let step = round_steps.into_iter().find(|step| *step >= exact_step * 0.999);
+    let step = step.unwrap_or(power_of_ten * 10.0);
+
+    let first_multiple = (min / step - TOLERANCE).ceil();
+    let last_multiple = (max / step + TOLERANCE).floor();
+    let count = (last_multiple - first_multiple + 1.0).clamp(0.0, MAX_VALUES) as usize;
+    (0..count).map(|nth| (first_multiple + nth as f64) * step).collect()
 }

@@ -1,304 +1,421 @@
-//! Bar charts. If there are more bars than pixels, neighbouring bars are merged into one column.
+//! Draws bar charts.
+//!
+//! If there is room, each bar is labelled with its value and the y-axis has only its zero line.
+//! Otherwise the y-axis gets ticks. If there are more bars than pixels, neighbouring bars are
+//! merged into one column. A dotted line across the bars may mark their mean, and a dashed red line
+//! a limit.
 
 use std::rc::Rc;
 
-use super::axes::{Axes, GAP, NAME_ROW};
-use super::words::{brief, figure, with_unit};
-use super::{Axis, Bar, FADED, SIZE, centred, fit, hit, label_width, text};
-use crate::plot::Scale;
-use crate::ranked;
-use crate::scene::{Anchor, Face, Ink, Layer, Seg, Shape, Stroke, Subject, Token, text_width};
+use super::axes::{Axes, Margins, TICK_ROW, TITLE_ROW, TOP_PADDING, X_LABEL_GAP};
+use super::labels::{FONT_SIZE, centred_label, label_at, label_width, shortened, width_in_weight};
+use super::numbers::{brief, figure, with_unit};
+use super::scale::Scale;
+use super::{Axis, Bar, Emphasis, hover};
+use crate::argsort;
+use crate::bounds::Bounds;
+use crate::scene::{Anchor, BOLD, Ink, Layer, REGULAR, Seg, Shape, Stroke, Subject, Token};
 
 /// Bar values are clamped to this limit, so that their sums stay finite and the axis can extend
 /// above them.
-const FAR: f64 = 1e99;
-const BOLD: u16 = 600;
+const MAX_MAGNITUDE: f64 = 1e99;
 
-pub(super) fn draw(
-    layer: &mut Layer,
-    (width, height): (f32, f32),
-    bars: &[Bar],
+/// Each bar has an equal slot along the x-axis, and fills this share of it.
+const BAR_SHARE_OF_SLOT: f32 = 0.7;
+
+// The following lengths are in pixels.
+const MAX_BAR_WIDTH: f32 = 72.0;
+/// A focused bar is at least this wide, so that it stands out.
+const MIN_FOCUSED_WIDTH: f32 = 3.0;
+/// A value label must be this much narrower than the bar or the slot that holds it.
+const LABEL_PADDING: f32 = 4.0;
+
+/// The data of a bar chart, prepared for drawing.
+pub(super) struct BarChart<'a> {
+    bars: &'a [Bar],
+    /// The value of each bar, or `None` if it is not finite.
+    values: Vec<Option<f64>>,
     mean: Option<f64>,
-    limit: Option<&(f64, String)>,
-    unit: &str,
+    /// The limit's value and its label.
+    limit: Option<(f64, &'a str)>,
+    unit: &'a str,
+    /// The subject in focus, if it has a bar in this chart.
     focus: Option<Subject>,
-) {
-    let drawn = |v: f64| v.is_finite().then(|| v.clamp(-FAR, FAR));
-    let values: Vec<Option<f64>> = bars.iter().map(|bar| drawn(bar.value)).collect();
-    let mean = mean.and_then(drawn);
-    let limit = limit.and_then(|(v, label)| Some((drawn(*v)?, label)));
-    if values.iter().all(Option::is_none) {
-        let said = fit("Nothing measured yet", width, 400);
-        layer.add(centred(width / 2.0, height / 2.0, width, 400, Token::Soft, &said));
-        return;
+}
+
+impl<'a> BarChart<'a> {
+    pub(super) fn new(
+        bars: &'a [Bar],
+        mean: Option<f64>,
+        limit: Option<&'a (f64, String)>,
+        unit: &'a str,
+        focus: Option<Subject>,
+    ) -> BarChart<'a> {
+        let has_focused_bar = bars.iter().any(|bar| bar.subject == focus);
+        BarChart {
+            bars,
+            values: bars.iter().map(|bar| drawable(bar.value)).collect(),
+            mean: mean.and_then(drawable),
+            limit: limit.and_then(|(value, label)| Some((drawable(*value)?, label.as_str()))),
+            unit,
+            focus: if has_focused_bar { focus } else { None },
+        }
     }
-    let lines: Vec<f64> = mean.into_iter().chain(limit.map(|l| l.0)).collect();
-    let ends = values.iter().flatten().chain(&lines);
-    let (low, high) = ends.fold((0.0f64, 0.0f64), |(low, high), v| (low.min(*v), high.max(*v)));
-    let high = if high > low { high } else { low + 1.0 };
 
-    // If the subject in focus has a bar in this chart, all other bars fade.
-    let focused = |bar: &Bar| focus.is_some() && bar.subject == focus;
-    let any_focused = bars.iter().any(&focused);
-    let alpha = |bar: &Bar| if any_focused && !focused(bar) { FADED } else { 255 };
+    pub(super) fn draw(&self, layer: &mut Layer, width: f32, height: f32) {
+        if self.values.iter().all(Option::is_none) {
+            let message = shortened("Nothing measured yet", width, REGULAR);
+            let middle = (width / 2.0, height / 2.0);
+            layer.add(centred_label(middle, width, REGULAR, Token::Soft, &message));
+            return;
+        }
 
-    let slot = width / bars.len() as f32;
-    let bar_width = (slot * 0.7).min(72.0);
-    let labels = values_that_fit(&values, unit, slot, bar_width);
-    let above = if limit.is_some() { NAME_ROW } else { 0.0 };
-    let mut scale =
-        Axis { label: String::new(), log: false, min: low, max: high, ticks: Vec::new() };
-    if let Some(labels) = &labels {
-        // Each bar is labelled with its value, so the y-axis needs only the zero line. Labels that
-        // do not fit inside their bars need 17 pixels of headroom.
-        scale.ticks.push((0.0, String::new()));
-        let outside = labels.iter().any(|l| bold_text_width(l) > bar_width - 4.0);
-        let tall = f64::from(height - above - 29.0);
-        let beyond = |end: f64, any: bool| {
-            let near = end.abs() / (high - low) * tall < 36.0;
-            if any && (outside || near) { 17.0 } else { 0.0 }
+        // With value labels, the y-axis has no labels, so the bars share the whole width.
+        let value_labels = self.value_labels(width / self.bars.len() as f32);
+
+        let margins =
+            Margins { top: if self.limit.is_some() { TITLE_ROW } else { 0.0 }, right: 0.0 };
+        let plot_height = height - margins.top - (TOP_PADDING + TICK_ROW);
+        let x = Scale::without_data(&Axis { max: self.bars.len() as f64, ..Axis::from_zero("") });
+        let y = Scale::without_data(&self.y_axis(value_labels.as_ref(), plot_height));
+        let Some(mut axes) = Axes::new(layer, Bounds::of_size(width, height), margins, x, y) else {
+            return;
         };
-        let up = beyond(high, values.iter().flatten().any(|v| *v >= 0.0));
-        let down = beyond(low, values.iter().flatten().any(|v| *v < 0.0));
-        let pixel = (high - low) / (tall - up - down).max(1.0);
-        scale.min = low - down * pixel;
-        scale.max = high + up * pixel;
-    } else {
-        scale.label = unit.to_string();
-    }
-    let places = Axis {
-        label: String::new(),
-        log: false,
-        min: 0.0,
-        max: bars.len() as f64,
-        ticks: Vec::new(),
-    };
-    let [x, y] = [places, scale].map(|axis| Scale::new(&axis, &mut std::iter::empty()));
-    let Some(mut axes) = Axes::new(layer, (0.0, 0.0, width, height), (above, 0.0), x, y) else {
-        return;
-    };
-    name_bars(layer, &mut axes, bars, &focused);
-    axes.draw(layer, &[]);
-    let (left, _, right, _) = axes.frame;
-    let y = |v: f64| axes.place(0.0, v).1;
-    let zero = y(0.0);
+        self.label_x_axis(layer, &mut axes);
+        axes.draw(layer, &[]);
 
-    let room = right - left;
-    if bars.len() as f32 > room {
-        columns(layer, &axes, bars, &values, (any_focused, focus), unit);
-    } else {
-        let slot = room / bars.len() as f32;
-        let bar_width = (slot * 0.7).clamp(1.0, 72.0).min(slot);
-        // Draw a thin focused bar last: it is widened to stand out, and overlaps its neighbours.
-        let last = |bar: &Bar| if bar_width < 3.0 && focused(bar) { 1.0 } else { 0.0 };
-        let order = ranked(bars.iter().map(last));
-        for i in order {
-            let (bar, Some(value)) = (&bars[i], values[i]) else { continue };
-            let bar_width = if focused(bar) { bar_width.max(3.0) } else { bar_width };
-            let x = left + slot * (i as f32 + 0.5) - bar_width / 2.0;
-            let x = x.min(right - bar_width).max(left);
-            let said = format!("{}: {}", bar.name, with_unit(&figure(bar.value), unit));
-            let shape = column(x, bar_width, zero, y(value), Ink::with_alpha(bar.ink, alpha(bar)));
-            layer.add_hit(shape, &hit(bar.subject, said));
-        }
-    }
-    let lines: Vec<f32> = lines.into_iter().map(&y).collect();
-    if let Some(labels) = &labels {
-        for (i, (bar, value)) in bars.iter().zip(&values).enumerate() {
-            let Some(value) = *value else { continue };
-            let x = slot * (i as f32 + 0.5);
-            let tip = y(value);
-            let faded = alpha(bar) < 255;
-            value_label(layer, &labels[i], x, bar_width, (zero, tip), &lines, bar.ink, faded);
-        }
-    }
-    if let Some(mean) = mean {
-        let y = y(mean);
-        let stroke = Stroke::dashed(Token::Ink, 1.3, 2.0, 3.0);
-        layer.add(Shape::Line { x1: left, y1: y, x2: right, y2: y, stroke });
-    }
-    if let Some((at, label)) = limit {
-        // Leave room for the y-axis title, which shares a row with the limit's label.
-        let taken = if labels.is_none() && unit.chars().count() > 1 {
-            label_width(unit) + 14.0
+        if self.bars.len() as f32 > axes.plot.width() {
+            self.draw_merged_bars(layer, &axes);
         } else {
-            0.0
+            self.draw_bars(layer, &axes);
+        }
+        if let Some(labels) = &value_labels {
+            self.draw_value_labels(layer, &axes, labels);
+        }
+
+        if let Some(mean) = self.mean {
+            draw_line_across(layer, &axes, mean, Stroke::dashed(Token::Ink, 1.3, 2.0, 3.0));
+        }
+        if let Some((value, label)) = self.limit {
+            // Leave room for the y-axis title, which shares a row with the limit's label.
+            let has_y_title = value_labels.is_none() && self.unit.chars().count() > 1;
+            let title_width = if has_y_title { label_width(self.unit) + 14.0 } else { 0.0 };
+            draw_limit(layer, &axes, value, label, title_width);
+        }
+    }
+
+    fn emphasis(&self, bar: &Bar) -> Emphasis {
+        Emphasis::of(bar.subject, self.focus)
+    }
+
+    fn is_focused(&self, bar: &Bar) -> bool {
+        self.emphasis(bar) == Emphasis::Focused
+    }
+
+    /// The values of the mean and the limit, as far as the chart has them.
+    fn line_values(&self) -> impl Iterator<Item = f64> {
+        self.mean.into_iter().chain(self.limit.map(|(value, _)| value))
+    }
+
+    /// The bars' value labels, either all in full or all abbreviated. `None` if neither form fits
+    /// into slots of this width.
+    fn value_labels(&self, slot_width: f32) -> Option<ValueLabels> {
+        if slot_width < 12.0 || self.values.len() > 64 {
+            return None;
+        }
+        // Only a unit of one character, such as %, is repeated on every bar.
+        let unit = if self.unit.chars().count() == 1 { self.unit } else { "" };
+
+        let formats: [fn(f64) -> String; 2] = [figure, brief];
+        for format in formats {
+            let text_of = |value: &Option<f64>| match value {
+                Some(value) => with_unit(&format(*value), unit),
+                None => String::new(),
+            };
+            let texts: Vec<String> = self.values.iter().map(text_of).collect();
+            let widest = texts.iter().map(|text| width_in_weight(text, BOLD)).fold(0.0, f32::max);
+            if widest <= slot_width - LABEL_PADDING {
+                let bar_width = (slot_width * BAR_SHARE_OF_SLOT).min(MAX_BAR_WIDTH);
+                return Some(ValueLabels { texts, slot_width, bar_width });
+            }
+        }
+        None
+    }
+
+    /// An axis that includes 0, all bars, the mean and the limit, and has room for value labels.
+    fn y_axis(&self, value_labels: Option<&ValueLabels>, plot_height: f32) -> Axis {
+        // The height in pixels of a value label beyond the tip of its bar.
+        const LABEL_HEADROOM: f64 = 17.0;
+        // A bar that is shorter than this, in pixels, may have its label outside.
+        const SHORT_BAR: f64 = 36.0;
+
+        let bar_values = || self.values.iter().flatten().copied();
+        let mut low = 0.0f64;
+        let mut high = 0.0f64;
+        for value in bar_values().chain(self.line_values()) {
+            low = low.min(value);
+            high = high.max(value);
+        }
+        if high <= low {
+            high = low + 1.0;
+        }
+        let Some(labels) = value_labels else {
+            return Axis { min: low, max: high, ..Axis::from_zero(self.unit) };
         };
-        limit_line(layer, &axes, at, label, taken);
-    }
-}
 
-fn bold_text_width(text: &str) -> f32 {
-    text_width(text, SIZE, BOLD, Face::Sans)
-}
-
-/// The bars' value labels, either all in full or all abbreviated. `None` if neither form fits.
-fn values_that_fit(
-    values: &[Option<f64>],
-    unit: &str,
-    slot: f32,
-    bar_width: f32,
-) -> Option<Vec<String>> {
-    if slot < 12.0 || values.len() > 64 {
-        return None;
+        // Extend each end of the axis at which a label may lie outside of its bar.
+        let plot_height = f64::from(plot_height);
+        let has_wide_label = labels.texts.iter().any(|text| !labels.is_narrower_than_bar(text));
+        let headroom = |end: f64, has_bars: bool| {
+            let are_bars_short = end.abs() / (high - low) * plot_height < SHORT_BAR;
+            if has_bars && (has_wide_label || are_bars_short) { LABEL_HEADROOM } else { 0.0 }
+        };
+        let above = headroom(high, bar_values().any(|value| value >= 0.0));
+        let below = headroom(low, bar_values().any(|value| value < 0.0));
+        let value_per_pixel = (high - low) / (plot_height - above - below).max(1.0);
+        Axis {
+            min: low - below * value_per_pixel,
+            max: high + above * value_per_pixel,
+            // Each bar is labelled with its value, so the axis needs only the zero line.
+            ticks: vec![(0.0, String::new())],
+            ..Axis::from_zero("")
+        }
     }
-    let unit = if unit.chars().count() == 1 { unit } else { "" };
-    [figure as fn(f64) -> String, brief].into_iter().find_map(|say| {
-        let said: Vec<String> = values
+
+    /// Names the bars along the x-axis: always the focused bar, plus as many others as fit without
+    /// overlapping. The focused bar's name is drawn here, and the others become the axis's ticks.
+    fn label_x_axis(&self, layer: &mut Layer, axes: &mut Axes) {
+        let plot = axes.plot;
+        let name = |bar: &Bar, weight| shortened(&bar.label, plot.right * 0.4, weight);
+        // On the x-axis, bar number `index` reaches from `index` to `index + 1`.
+        let middle_of = |index: usize| index as f64 + 0.5;
+
+        // To save time, only the first names are measured.
+        let widths: Vec<f32> =
+            self.bars.iter().take(2000).map(|bar| label_width(&name(bar, REGULAR))).collect();
+        let step = label_step(&widths, plot.width() / self.bars.len() as f32);
+        let labelled = self.bars.iter().enumerate().step_by(step);
+        let mut ticks: Vec<(f64, String)> =
+            labelled.map(|(index, bar)| (middle_of(index), name(bar, REGULAR))).collect();
+
+        let focused = self
+            .bars
             .iter()
-            .map(|v| v.map(|v| with_unit(&say(v), unit)).unwrap_or_default())
-            .collect();
-        let widest = said.iter().map(|s| bold_text_width(s)).fold(0.0, f32::max);
-        (widest <= (slot - 4.0).max(bar_width - 4.0)).then_some(said)
-    })
+            .enumerate()
+            .find(|(_, bar)| self.is_focused(bar) && !bar.label.is_empty());
+        if let Some((index, bar)) = focused {
+            // This is the baseline on which `plotters` puts the other names.
+            let position = (axes.pixel_x(middle_of(index)), plot.bottom + 18.4);
+            let label = centred_label(position, plot.right, BOLD, Token::Ink, &name(bar, BOLD));
+            let taken = Bounds::of(&label);
+            ticks.retain(|tick| {
+                let (left, right) = axes.label_span(tick);
+                right + X_LABEL_GAP < taken.left || left > taken.right + X_LABEL_GAP
+            });
+            layer.add(label);
+        }
+        axes.x.ticks = ticks;
+    }
+
+    /// Draws each bar in its own slot.
+    fn draw_bars(&self, layer: &mut Layer, axes: &Axes) {
+        let plot = axes.plot;
+        let slot_width = plot.width() / self.bars.len() as f32;
+        let usual_width =
+            (slot_width * BAR_SHARE_OF_SLOT).clamp(1.0, MAX_BAR_WIDTH).min(slot_width);
+
+        // A focused bar that has to be widened overlaps its neighbours, so it is drawn last.
+        let is_widened = |bar: &Bar| usual_width < MIN_FOCUSED_WIDTH && self.is_focused(bar);
+        let order = argsort(self.bars.iter().map(|bar| if is_widened(bar) { 1.0 } else { 0.0 }));
+
+        for index in order {
+            let bar = &self.bars[index];
+            let Some(value) = self.values[index] else { continue };
+            let width = if is_widened(bar) { MIN_FOCUSED_WIDTH } else { usual_width };
+            let centred_left = plot.left + slot_width * (index as f32 + 0.5) - width / 2.0;
+            let left = centred_left.min(plot.right - width).max(plot.left);
+
+            let fill = Ink::with_alpha(bar.ink, self.emphasis(bar).alpha());
+            let tooltip = format!("{}: {}", bar.name, with_unit(&figure(bar.value), self.unit));
+            layer.add_hit(bar_shape(axes, left, width, value, fill), &hover(bar.subject, tooltip));
+        }
+    }
+
+    /// Draws a column of one pixel for each group of neighbouring bars: in half the opacity up to
+    /// the group's maximum, and in full colour up to its mean.
+    fn draw_merged_bars(&self, layer: &mut Layer, axes: &Axes) {
+        let columns = (axes.plot.width() as usize).max(1);
+        for column in 0..columns {
+            let start = self.bars.len() * column / columns;
+            let end = self.bars.len() * (column + 1) / columns;
+            // The bars of this column that have a value, as (value, bar).
+            let group =
+                || (start..end).filter_map(|index| Some((self.values[index]?, &self.bars[index])));
+
+            let Some((max, highest)) = group().max_by(|(a, _), (b, _)| a.total_cmp(b)) else {
+                continue;
+            };
+            let count = group().count();
+            let mean: f64 = group().map(|(value, _)| value / count as f64).sum();
+
+            let name = &highest.name;
+            let max_text = with_unit(&figure(max), self.unit);
+            let tooltip = if count == 1 {
+                format!("{name}: {max_text}")
+            } else {
+                format!("{count} bars, mean {}, highest {max_text} ({name})", figure(mean))
+            };
+
+            // The column looks like its focused bar, or else like its highest.
+            let focused = group().map(|(_, bar)| bar).find(|bar| self.is_focused(bar));
+            let bar = focused.unwrap_or(highest);
+            let alpha = self.emphasis(bar).alpha();
+            let left = axes.plot.left + column as f32;
+            let up_to_max = bar_shape(axes, left, 1.0, max, Ink::with_alpha(bar.ink, alpha / 2));
+            layer.add_hit(up_to_max, &hover(bar.subject, tooltip));
+            layer.add(bar_shape(axes, left, 1.0, mean, Ink::with_alpha(bar.ink, alpha)));
+        }
+    }
+
+    /// Writes each bar's value at its tip: inside the bar if it fits, and otherwise beyond it.
+    fn draw_value_labels(&self, layer: &mut Layer, axes: &Axes, labels: &ValueLabels) {
+        const MIN_LENGTH_FOR_LABEL: f32 = 20.0;
+
+        let zero = axes.pixel_y(0.0);
+        let lines: Vec<f32> = self.line_values().map(|value| axes.pixel_y(value)).collect();
+        for (index, (bar, text)) in self.bars.iter().zip(&labels.texts).enumerate() {
+            let Some(value) = self.values[index] else { continue };
+            let tip = axes.pixel_y(value);
+            let is_inside =
+                labels.is_narrower_than_bar(text) && (tip - zero).abs() >= MIN_LENGTH_FOR_LABEL;
+
+            let x = labels.slot_width * (index as f32 + 0.5);
+            let y = value_baseline(zero, tip, is_inside, &lines);
+            let is_on_full_colour = is_inside && self.emphasis(bar) != Emphasis::Faded;
+            let fill = if is_on_full_colour { bar.ink.text_on() } else { Token::Ink };
+            layer.add(label_at((x, y), Anchor::Middle, BOLD, fill, text));
+        }
+    }
 }
 
-/// A bar from the zero line to its tip, rounded at the tip. A bar of 0 keeps a minimum height, so
-/// that the reader can point at it.
-fn column(x: f32, w: f32, zero: f32, tip: f32, fill: Ink) -> Shape {
-    let tip = if (tip - zero).abs() < 1.0 { zero - 1.0 } else { tip };
-    let r = 3.0f32.min(w / 3.0).min((tip - zero).abs());
-    if r < 1.0 {
-        let y = tip.min(zero);
-        let h = (tip - zero).abs();
-        return Shape::Rect { x, y, w, h, r: 0.0, fill: Some(fill), stroke: None };
+/// The values of all bars as text, and the widths in pixels that they were chosen for.
+struct ValueLabels {
+    texts: Vec<String>,
+    slot_width: f32,
+    bar_width: f32,
+}
+
+impl ValueLabels {
+    fn is_narrower_than_bar(&self, text: &str) -> bool {
+        width_in_weight(text, BOLD) <= self.bar_width - LABEL_PADDING
     }
-    // Control points at 0.448 of the radius from the corner make a quarter of a circle.
-    let inward = if tip < zero { r } else { -r };
-    let c = 0.448;
-    let right = x + w;
+}
+
+/// The value, clamped so that it can be drawn. `None` if it is not finite.
+fn drawable(value: f64) -> Option<f64> {
+    if value.is_finite() { Some(value.clamp(-MAX_MAGNITUDE, MAX_MAGNITUDE)) } else { None }
+}
+
+/// Every n-th bar gets a name. Returns the smallest n of 1, 2, 5, 10, 20, … that leaves room for
+/// nine in ten of the names.
+fn label_step(name_widths: &[f32], slot_width: f32) -> usize {
+    let by_width = argsort(name_widths.iter().map(|width| f64::from(*width)));
+    let p90_width = by_width.get(by_width.len() * 9 / 10).map_or(0.0, |index| name_widths[*index]);
+    let min_step = (((p90_width + X_LABEL_GAP) / slot_width).ceil() as usize).max(1);
+
+    let mut round_steps =
+        (0..9).flat_map(|power| [1, 2, 5].map(|digit| digit * 10usize.pow(power)));
+    round_steps.find(|step| *step >= min_step).unwrap_or(min_step)
+}
+
+/// A bar from the zero line to its value, rounded at the tip. A bar of 0 keeps a minimum height, so
+/// that the reader can point at it.
+fn bar_shape(axes: &Axes, left: f32, width: f32, value: f64, fill: Ink) -> Shape {
+    // Control points at this share of the radius from the corner make a quarter of a circle.
+    const CONTROL: f32 = 0.448;
+
+    let zero = axes.pixel_y(0.0);
+    let mut tip = axes.pixel_y(value);
+    if (tip - zero).abs() < 1.0 {
+        tip = zero - 1.0;
+    }
+    let length = (tip - zero).abs();
+    let fill = Some(fill);
+
+    let radius = 3.0f32.min(width / 3.0).min(length);
+    if radius < 1.0 {
+        let y = tip.min(zero);
+        return Shape::Rect { x: left, y, w: width, h: length, r: 0.0, fill, stroke: None };
+    }
+
+    let right = left + width;
+    let towards_zero = if tip < zero { radius } else { -radius };
+    let corner_y = tip + towards_zero;
+    let control_y = tip + towards_zero * CONTROL;
     let segs = [
-        Seg::Move(x, zero),
-        Seg::Line(x, tip + inward),
-        Seg::Cubic(x, tip + inward * c, x + r * c, tip, x + r, tip),
-        Seg::Line(right - r, tip),
-        Seg::Cubic(right - r * c, tip, right, tip + inward * c, right, tip + inward),
+        Seg::Move(left, zero),
+        Seg::Line(left, corner_y),
+        Seg::Cubic(left, control_y, left + radius * CONTROL, tip, left + radius, tip),
+        Seg::Line(right - radius, tip),
+        Seg::Cubic(right - radius * CONTROL, tip, right, control_y, right, corner_y),
         Seg::Line(right, zero),
         Seg::Close,
     ];
-    Shape::Path { segs: Rc::from(segs), fill: Some(fill), stroke: None }
+    Shape::Path { segs: Rc::from(segs), fill, stroke: None }
 }
 
-/// Draws one column per group of bars: faded up to the group's maximum, and in full colour up to
-/// its mean.
-fn columns(
-    layer: &mut Layer,
-    axes: &Axes,
-    bars: &[Bar],
-    values: &[Option<f64>],
-    (any_focused, focus): (bool, Option<Subject>),
-    unit: &str,
-) {
-    let count = ((axes.frame.2 - axes.frame.0) as usize).max(1);
-    let y = |v: f64| axes.place(0.0, v).1;
-    let zero = y(0.0);
-    for i in 0..count {
-        let range = bars.len() * i / count..bars.len() * (i + 1) / count;
-        let here = || range.clone().filter_map(|k| values[k].map(|v| (v, &bars[k])));
-        let Some((top, highest)) = here().max_by(|a, b| a.0.total_cmp(&b.0)) else { continue };
-        let known = here().count();
-        let mean = here().map(|(v, _)| v / known as f64).sum::<f64>();
-        let chosen = here().map(|(_, bar)| bar).find(|bar| any_focused && bar.subject == focus);
-        let strong = if any_focused && chosen.is_none() { FADED } else { 255 };
-        let x = axes.frame.0 + i as f32;
-        let subject = chosen.unwrap_or(highest).subject;
-        let said = with_unit(&figure(top), unit);
-        let said = match known {
-            1 => format!("{}: {said}", highest.name),
-            n => format!("{n} bars, mean {}, highest {said} ({})", figure(mean), highest.name),
-        };
-        let ink = chosen.unwrap_or(highest).ink;
-        layer.add_hit(
-            column(x, 1.0, zero, y(top), Ink::with_alpha(ink, strong / 2)),
-            &hit(subject, said),
-        );
-        layer.add(column(x, 1.0, zero, y(mean), Ink::with_alpha(ink, strong)));
-    }
-}
+/// The baseline of the value label for a bar from `zero` to `tip`. `lines` are the y-coordinates of
+/// the mean and the limit, which the label avoids.
+fn value_baseline(zero: f32, tip: f32, is_inside: bool, lines: &[f32]) -> f32 {
+    // How far a label reaches above and below its baseline.
+    const ASCENT: f32 = 11.0;
+    const DESCENT: f32 = 3.0;
 
-#[allow(clippy::too_many_arguments)] // It has one caller, and a struct for its arguments would not make that clearer.
-fn value_label(
-    layer: &mut Layer,
-    label: &str,
-    x: f32,
-    bar_width: f32,
-    (zero, tip): (f32, f32),
-    lines: &[f32],
-    hue: Token,
-    faded: bool,
-) {
-    let tall = (tip - zero).abs();
-    let down = tip > zero;
-    let inside = bold_text_width(label) <= bar_width - 4.0 && tall >= 20.0;
-    let mut base = match (inside, down) {
+    let points_down = tip > zero;
+    let mut baseline = match (is_inside, points_down) {
         (true, false) => tip + 15.0,
         (true, true) => tip - 6.0,
         (false, false) => tip - 4.0,
         (false, true) => tip + 14.0,
     };
-    // Move the bar's value label clear of the mean and limit lines: down if the label is inside an
-    // upward bar, otherwise up.
-    for _ in lines {
-        for line in lines {
-            if *line > base - 11.0 && *line < base + 3.0 {
-                let moved = if inside && !down { line + 14.0 } else { line - 4.0 };
-                let still_in =
-                    !inside || (moved - 11.0 > tip.min(zero) && moved + 3.0 < tip.max(zero));
-                if still_in && moved > SIZE {
-                    base = moved;
-                }
+
+    // Moving clear of one line may put the label on another, so there is one pass for each line.
+    for _pass in 0..lines.len() {
+        for &line in lines {
+            let is_crossed = line > baseline - ASCENT && line < baseline + DESCENT;
+            if !is_crossed {
+                continue;
+            }
+            // Inside an upward bar the label moves below the line, and otherwise above it.
+            let moved = if is_inside && !points_down { line + 14.0 } else { line - 4.0 };
+            let is_within_bar = moved - ASCENT > tip.min(zero) && moved + DESCENT < tip.max(zero);
+            let is_within_chart = moved > FONT_SIZE;
+            if (!is_inside || is_within_bar) && is_within_chart {
+                baseline = moved;
             }
         }
     }
-    let fill = if inside && !faded { hue.text_on() } else { Token::Ink };
-    layer.add(text(x, base, Anchor::Middle, BOLD, fill, label));
+    baseline
 }
 
-/// Draws the dashed limit line, and its legend entry above the plot.
-fn limit_line(layer: &mut Layer, axes: &Axes, at: f64, label: &str, taken: f32) {
-    let (left, _, right, _) = axes.frame;
-    let y = axes.place(0.0, at).1;
+/// Draws a horizontal line across the plot area, at this value.
+fn draw_line_across(layer: &mut Layer, axes: &Axes, value: f64, stroke: Stroke) {
+    let y = axes.pixel_y(value);
+    layer.add(Shape::Line { x1: axes.plot.left, y1: y, x2: axes.plot.right, y2: y, stroke });
+}
+
+/// Draws the dashed limit line, and its legend entry at the right end of the row above the plot.
+/// `title_width` is the part of that row which the title of the y-axis takes.
+fn draw_limit(layer: &mut Layer, axes: &Axes, value: f64, label: &str, title_width: f32) {
     let stroke = Stroke::dashed(Token::Red, 1.6, 6.0, 3.0);
-    layer.add(Shape::Line { x1: left, y1: y, x2: right, y2: y, stroke });
-    let label = fit(label, right - taken - 24.0, 400);
+    draw_line_across(layer, axes, value, stroke);
+
+    let right = axes.plot.right;
+    let label = shortened(label, right - title_width - 24.0, REGULAR);
     if label.is_empty() {
         return;
     }
-    let start = right - label_width(&label) - 21.0;
-    layer.add(Shape::Line { x1: start, y1: 7.0, x2: start + 15.0, y2: 7.0, stroke });
-    layer.add(text(right, 11.0, Anchor::End, 400, Token::Ink, &label));
-}
-
-/// Labels the bars along the x-axis: always the focused bar, plus as many others as fit without
-/// overlapping.
-fn name_bars(layer: &mut Layer, axes: &mut Axes, bars: &[Bar], focused: &impl Fn(&Bar) -> bool) {
-    let (left, _, right, bottom) = axes.frame;
-    let slot = (right - left) / bars.len() as f32;
-    let name = |bar: &Bar, weight| fit(&bar.label, right * 0.4, weight);
-    // Label every n-th bar, using the smallest n of 1, 2, 5, 10, 20, … that leaves room for the
-    // 90th-percentile label width.
-    let widths: Vec<f32> = bars.iter().take(2000).map(|bar| label_width(&name(bar, 400))).collect();
-    let order = ranked(widths.iter().map(|w| f64::from(*w)));
-    let usual = order.get(order.len() * 9 / 10).map_or(0.0, |i| widths[*i]);
-    let least = (((usual + GAP) / slot).ceil() as usize).max(1);
-    let step = (0..9)
-        .flat_map(|p| [1, 2, 5].map(|m| m * 10usize.pow(p)))
-        .find(|s| *s >= least)
-        .unwrap_or(least);
-    let middle = |i: usize| i as f64 + 0.5;
-    let mut ticks: Vec<(f64, String)> =
-        bars.iter().enumerate().step_by(step).map(|(i, bar)| (middle(i), name(bar, 400))).collect();
-    if let Some((i, bar)) =
-        bars.iter().enumerate().find(|(_, bar)| focused(bar) && !bar.label.is_empty())
-    {
-        let x = axes.place(middle(i), 0.0).0;
-        let label = centred(x, bottom + 18.4, right, BOLD, Token::Ink, &name(bar, BOLD));
-        let (from, _, to, _) = label.bounds();
-        ticks.retain(|tick| {
-            let (left, right) = axes.label_span(tick);
-            right + GAP < from || left > to + GAP
-        });
-        layer.add(label);
-    }
-    axes.x.ticks = ticks;
+    let sample_left = right - label_width(&label) - 21.0;
+    layer.add(Shape::Line { x1: sample_left, y1: 7.0, x2: sample_left + 15.0, y2: 7.0, stroke });
+    layer.add(label_at((right, 11.0), Anchor::End, REGULAR, Token::Ink, &label));
 }

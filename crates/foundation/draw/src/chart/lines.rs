@@ -1,13 +1,23 @@
-//! Draws line charts, with their point markers, labels and legend.
+//! Draws line charts: solid lines for measurements, dashed lines for theory, and the lines' names.
+//!
+//! With several solid lines, the names go to the right of the lines' ends if they fit, and
+//! otherwise into a legend above the plot.
 
-use super::axes::Axes;
-use super::{Axis, Box4, FADED, Mark, Series, fit, hit, label_width, overlap, text};
-use crate::plot::Scale;
-use crate::ranked;
-use crate::scene::{Anchor, Ink, Layer, Shape, Stroke, Subject, Token};
+use super::axes::{Axes, Margins};
+use super::labels::{label_at, label_width, shortened};
+use super::scale::Scale;
+use super::{Axis, Mark, Series, marks};
+use crate::argsort;
+use crate::bounds::Bounds;
+use crate::scene::{Anchor, Layer, REGULAR, Shape, Stroke, Subject, Token};
 
-/// The height of a legend row above the plot, in pixels.
-const ROW: f32 = 17.0;
+// All lengths are in pixels.
+const LINE_WIDTH: f32 = 2.2;
+const LEGEND_ROW: f32 = 17.0;
+/// The margin to the right of the plot if no names are there.
+const RIGHT_MARGIN: f32 = 8.0;
+/// The distance from the middle of a text down to its baseline.
+const MIDDLE_TO_BASELINE: f32 = 4.0;
 
 pub(super) fn draw(
     layer: &mut Layer,
@@ -17,236 +27,124 @@ pub(super) fn draw(
     marks: &[Mark],
     focus: Option<Subject>,
 ) {
-    let points = || {
-        series.iter().flat_map(|s| s.points.iter().copied()).chain(marks.iter().map(|m| (m.x, m.y)))
+    let all_points = || {
+        let on_lines = series.iter().flat_map(|line| line.points.iter().copied());
+        on_lines.chain(marks.iter().map(|mark| (mark.x, mark.y)))
     };
-    let x = Scale::new(x, &mut points().map(|p| p.0));
-    let y = Scale::new(y, &mut points().map(|p| p.1));
-    let (top, beside, named) = legend(layer, series, (width, height));
-    let Some(mut axes) = Axes::new(layer, (0.0, top, width, height), (0.0, beside), x, y) else {
-        return;
-    };
-    // Draw the theoretical curves first, so that the measured curves appear on top.
-    let theory = series
-        .iter()
-        .filter(|s| s.dashed)
-        .map(|s| (&*s.points, Stroke::dashed(Token::Soft, 1.3, 4.0, 3.0)));
-    let measured =
-        series.iter().filter(|s| !s.dashed).map(|s| (&*s.points, Stroke::new(s.ink, 2.2)));
-    axes.draw(layer, &theory.chain(measured).collect::<Vec<_>>());
-    for (one, y) in at_ends(&axes, &named) {
-        let x = axes.frame.2 + 7.0;
-        layer.add(Shape::Circle {
-            x,
-            y: y - 4.0,
-            r: 3.0,
-            fill: Some(one.ink.into()),
-            stroke: None,
-        });
-        layer.add(text(x + 7.0, y, Anchor::Start, 400, Token::Ink, &one.name));
+    let x = Scale::new(x, &mut all_points().map(|(x, _)| x));
+    let y = Scale::new(y, &mut all_points().map(|(_, y)| y));
+
+    let named = lines_to_name(series);
+    let margin_for_names = margin_for_names(&named, width, height);
+    let mut chart = Bounds::of_size(width, height);
+    if margin_for_names.is_none() {
+        chart.top = draw_legend(layer, &named, width, height);
     }
-    draw_marks(layer, &axes, series, marks, focus);
+    let margins = Margins { top: 0.0, right: margin_for_names.unwrap_or(RIGHT_MARGIN) };
+    let Some(mut axes) = Axes::new(layer, chart, margins, x, y) else { return };
+
+    // The theoretical lines come first, so that the measured ones appear on top.
+    let mut lines = Vec::new();
+    for theory in series.iter().filter(|line| line.dashed) {
+        lines.push((theory.points.as_slice(), Stroke::dashed(Token::Soft, 1.3, 4.0, 3.0)));
+    }
+    for measured in series.iter().filter(|line| !line.dashed) {
+        lines.push((measured.points.as_slice(), Stroke::new(measured.ink, LINE_WIDTH)));
+    }
+    axes.draw(layer, &lines);
+
+    if margin_for_names.is_some() {
+        draw_names_at_ends(layer, &axes, &named);
+    }
+    marks::draw(layer, &axes, series, marks, focus);
 }
 
-/// Draws a legend above the plot, unless the series names fit at the ends of their lines. Returns
-/// the legend's height, the plot's right margin, and the series to label in that margin.
-fn legend<'a>(
-    layer: &mut Layer,
-    series: &'a [Series],
-    (width, height): (f32, f32),
-) -> (f32, f32, Vec<&'a Series>) {
-    let named: Vec<&Series> = series.iter().filter(|s| !s.dashed && !s.name.is_empty()).collect();
-    if series.iter().filter(|s| !s.dashed).count() < 2 || named.is_empty() {
-        return (0.0, 8.0, Vec::new());
+/// The solid lines that have a name. A single solid line needs none.
+fn lines_to_name(series: &[Series]) -> Vec<&Series> {
+    let solid = series.iter().filter(|line| !line.dashed);
+    if solid.clone().count() < 2 {
+        return Vec::new();
     }
-    let widest = named.iter().map(|s| label_width(&s.name)).fold(0.0, f32::max) + 16.0;
-    if widest <= width * 0.3 && named.len() as f32 * 16.0 <= height - 64.0 {
-        return (0.0, widest, named);
-    }
+    solid.filter(|line| !line.name.is_empty()).collect()
+}
+
+/// The right margin that the names need at the ends of their lines. `None` if there are no names,
+/// or if they do not fit there.
+fn margin_for_names(named: &[&Series], width: f32, height: f32) -> Option<f32> {
+    let margin = named.iter().map(|line| label_width(&line.name)).fold(0.0, f32::max) + 16.0;
+    let fits_in_width = margin <= width * 0.3;
+    let fits_in_height = named.len() as f32 * 16.0 <= height - 64.0;
+    if !named.is_empty() && fits_in_width && fits_in_height { Some(margin) } else { None }
+}
+
+/// Draws the names in rows at the top of the chart, each after a sample of its line. Returns the
+/// height of these rows.
+fn draw_legend(layer: &mut Layer, named: &[&Series], width: f32, height: f32) -> f32 {
+    const SAMPLE_WIDTH: f32 = 20.0;
+    const ENTRY_GAP: f32 = 12.0;
+
+    let max_height = (height - 60.0) * 0.4;
+    let mut legend_height = 0.0;
     let mut x = 0.0;
-    let mut top = 0.0;
-    for one in named {
-        let label = fit(&one.name, width - 20.0, 400);
-        let wanted = label_width(&label) + 20.0;
-        if x == 0.0 || x + wanted > width {
+    for (index, line) in named.iter().enumerate() {
+        let name = shortened(&line.name, width - SAMPLE_WIDTH, REGULAR);
+        let entry_width = label_width(&name) + SAMPLE_WIDTH;
+
+        let begins_row = index == 0 || x + entry_width > width;
+        if begins_row {
             // With very many lines, the last names are left out to keep room for the plot.
-            if top + ROW > (height - 60.0) * 0.4 {
+            if legend_height + LEGEND_ROW > max_height {
                 break;
             }
-            (x, top) = (0.0, top + ROW);
+            x = 0.0;
+            legend_height += LEGEND_ROW;
         }
-        let y = top - 6.0;
-        let stroke = Stroke::new(one.ink, 2.2);
-        layer.add(Shape::Line { x1: x + 1.0, y1: y - 4.0, x2: x + 14.0, y2: y - 4.0, stroke });
-        layer.add(text(x + 19.0, y, Anchor::Start, 400, Token::Ink, &label));
-        x += wanted + 12.0;
+
+        let baseline = legend_height - 6.0;
+        let middle = baseline - MIDDLE_TO_BASELINE;
+        let stroke = Stroke::new(line.ink, LINE_WIDTH);
+        layer.add(Shape::Line { x1: x + 1.0, y1: middle, x2: x + 14.0, y2: middle, stroke });
+        layer.add(label_at((x + 19.0, baseline), Anchor::Start, REGULAR, Token::Ink, &name));
+        x += entry_width + ENTRY_GAP;
     }
-    (top, 8.0, Vec::new())
+    legend_height
 }
 
-/// The baseline of each series' end-of-line label, adjusted so that no labels overlap.
-fn at_ends<'a>(axes: &Axes, named: &[&'a Series]) -> Vec<(&'a Series, f32)> {
-    let end = |one: &Series| {
-        let last = one.points.iter().rev().find(|p| p.0.is_finite() && p.1.is_finite());
-        last.map_or(axes.frame.3, |p| axes.place(p.0, p.1).1) + 4.0
+/// Draws each name to the right of the plot, after a dot in the colour of its line.
+fn draw_names_at_ends(layer: &mut Layer, axes: &Axes, named: &[&Series]) {
+    let x = axes.plot.right + 7.0;
+    for (line, baseline) in name_baselines(axes, named) {
+        let y = baseline - MIDDLE_TO_BASELINE;
+        layer.add(Shape::Circle { x, y, r: 3.0, fill: Some(line.ink.into()), stroke: None });
+        layer.add(label_at((x + 7.0, baseline), Anchor::Start, REGULAR, Token::Ink, &line.name));
+    }
+}
+
+/// The baseline of each line's name, from top to bottom: level with the end of the line, but moved
+/// so that no names overlap.
+fn name_baselines<'a>(axes: &Axes, named: &[&'a Series]) -> Vec<(&'a Series, f32)> {
+    const MIN_DISTANCE: f32 = 15.0;
+
+    let preferred_baseline = |line: &Series| {
+        let last_point = line.points.iter().rev().find(|(x, y)| x.is_finite() && y.is_finite());
+        last_point.map_or(axes.plot.bottom, |(_, y)| axes.pixel_y(*y)) + MIDDLE_TO_BASELINE
     };
-    let order = ranked(named.iter().map(|one| f64::from(end(one))));
-    let mut ends: Vec<(&Series, f32)> =
-        order.into_iter().map(|i| (named[i], end(named[i]))).collect();
-    let mut least = axes.frame.1 + 4.0;
-    for end in &mut ends {
-        end.1 = end.1.max(least);
-        least = end.1 + 15.0;
-    }
-    let mut most = axes.frame.3 + 2.0;
-    for end in ends.iter_mut().rev() {
-        end.1 = end.1.min(most);
-        most = end.1 - 15.0;
-    }
-    ends
-}
+    let top_down = argsort(named.iter().map(|line| f64::from(preferred_baseline(line))));
+    let mut names: Vec<(&Series, f32)> = top_down
+        .into_iter()
+        .map(|index| (named[index], preferred_baseline(named[index])))
+        .collect();
 
-fn draw_marks(
-    layer: &mut Layer,
-    axes: &Axes,
-    series: &[Series],
-    marks: &[Mark],
-    focus: Option<Subject>,
-) {
-    let (left, _, right, _) = axes.frame;
-    let focused = |mark: &Mark| focus.is_some() && mark.subject == focus;
-    let any_focused = marks.iter().any(&focused);
-    let inside = |mark: &&Mark| axes.x.contains(mark.x) && axes.y.contains(mark.y);
-    let shown: Vec<(&Mark, (f32, f32))> =
-        marks.iter().filter(inside).map(|mark| (mark, axes.place(mark.x, mark.y))).collect();
-    // The mark in focus is drawn last, so that it lies on top of the other marks. Its label is
-    // placed first, so that it gets the best position.
-    let order = ranked(shown.iter().map(|(mark, _)| if focused(mark) { 1.0 } else { 0.0 }));
-    let shown: Vec<(&Mark, (f32, f32))> = order.into_iter().map(|i| shown[i]).collect();
-    let mut taken: Vec<Box4> = Vec::new();
-    for (mark, (x, y)) in &shown {
-        let r = if focused(mark) { 6.0 } else { 4.5 };
-        let x = x.max(r + 1.0).min(right + 1.0);
-        let y = y.max(r + 1.0);
-        let ink =
-            Ink::with_alpha(mark.ink, if any_focused && !focused(mark) { FADED } else { 255 });
-        let stroke = Stroke::new(
-            if mark.hollow { ink } else { Token::Card.into() },
-            if mark.hollow { 2.0 } else { 1.2 },
-        );
-        let fill = if mark.hollow { Token::Card.into() } else { ink };
-        let shape = Shape::Circle { x, y, r, fill: Some(fill), stroke: Some(stroke) };
-        layer.add_hit(shape, &hit(mark.subject, mark.label.clone()));
-        taken.push((x - r, y - r, x + r, y + r));
+    // Push overlapping names down. Then push those back up that have left the plot at the bottom.
+    let mut min_y = axes.plot.top + MIDDLE_TO_BASELINE;
+    for (_, baseline) in &mut names {
+        *baseline = baseline.max(min_y);
+        min_y = *baseline + MIN_DISTANCE;
     }
-    // Convert the series to pixel coordinates, to test them for overlap with labels.
-    let on_screen = |one: &Series| one.points.iter().map(|(x, y)| axes.place(*x, *y)).collect();
-    let curves: Vec<Vec<(f32, f32)>> = series.iter().map(on_screen).collect();
-    for (mark, at) in shown.iter().rev().filter(|(mark, _)| !mark.label.is_empty()) {
-        let (weight, fill) = match (any_focused, focused(mark)) {
-            (_, true) => (600, Token::Ink),
-            (true, false) => (400, Token::Soft),
-            _ => (400, Token::Ink),
-        };
-        let label = fit(&mark.label, (right - left) * 0.9, weight);
-        if let Some((covered, far, shape)) =
-            beside(axes.frame, *at, &label, weight, fill, &curves, &taken)
-        {
-            let b = shape.bounds();
-            if far {
-                // A label far from its mark is joined to it by a line.
-                let x2 = at.0.max(b.0).min(b.2);
-                let y2 = if b.1 > at.1 { b.1 } else { b.3 };
-                let stroke = Stroke::new(Token::Soft, 1.0);
-                layer.add(Shape::Line { x1: at.0, y1: at.1, x2, y2, stroke });
-            }
-            if covered {
-                let fill = Some(Ink::with_alpha(Token::Card, 215));
-                // Pad the label's background by two pixels on each side, without leaving the chart.
-                let x = b.0.max(2.0) - 2.0;
-                let right = (b.2 + 2.0).min(right + 8.0);
-                let y = b.1;
-                let w = right - x;
-                let h = b.3 - b.1;
-                layer.add(Shape::Rect { x, y, w, h, r: 3.0, fill, stroke: None });
-            }
-            taken.push(b);
-            layer.add(shape);
-        }
+    let mut max_y = axes.plot.bottom + 2.0;
+    for (_, baseline) in names.iter_mut().rev() {
+        *baseline = baseline.min(max_y);
+        max_y = *baseline - MIN_DISTANCE;
     }
-}
-
-/// Places a marker's label so that it covers no other label and as little of the curves as
-/// possible. Also returns whether the label covers a curve, and whether it is far from the marker.
-/// `None` if the label fits nowhere.
-fn beside(
-    frame: Box4,
-    (x, y): (f32, f32),
-    label: &str,
-    weight: u16,
-    fill: Token,
-    curves: &[Vec<(f32, f32)>],
-    taken: &[Box4],
-) -> Option<(bool, bool, Shape)> {
-    for far in [0.0, 12.0, 26.0] {
-        let mut best: Option<(usize, Shape)> = None;
-        let offers = [
-            (9.0 + far, -8.0 - far, Anchor::Start),
-            (-9.0 - far, -8.0 - far, Anchor::End),
-            (9.0 + far, 16.0 + far, Anchor::Start),
-            (-9.0 - far, 16.0 + far, Anchor::End),
-            (0.0, -11.0 - far, Anchor::Middle),
-            (0.0, 20.0 + far, Anchor::Middle),
-            (11.0 + far, 4.0, Anchor::Start),
-            (-11.0 - far, 4.0, Anchor::End),
-        ];
-        for (dx, dy, anchor) in offers {
-            let shape = moved_into_frame(frame, text(x + dx, y + dy, anchor, weight, fill, label));
-            let b = shape.bounds();
-            let inside =
-                b.0 >= frame.0 && b.2 <= frame.2 + 8.0 && b.1 >= frame.1 - 8.0 && b.3 <= frame.3;
-            if !inside || taken.iter().any(|t| overlap(*t, b, 2.0)) {
-                continue;
-            }
-            let covered = curves
-                .iter()
-                .map(|curve| curve.windows(2).filter(|p| crosses(p[0], p[1], b)).count())
-                .sum();
-            if best.as_ref().is_none_or(|(least, _)| covered < *least) {
-                best = Some((covered, shape));
-            }
-        }
-        // A label near its mark that covers a curve is better than one far away that covers
-        // nothing.
-        if let Some((covered, shape)) = best {
-            return Some((covered > 0, far > 0.0, shape));
-        }
-    }
-    None
-}
-
-/// Shifts a centred label into `frame`. Left- and right-aligned labels are not shifted, because
-/// they can go on the other side of their marker.
-fn moved_into_frame(frame: Box4, mut shape: Shape) -> Shape {
-    let b = shape.bounds();
-    if let Shape::Text { x, anchor: Anchor::Middle, .. } = &mut shape {
-        *x += (frame.2 - b.2).min(0.0).max(frame.0 - b.0);
-    }
-    shape
-}
-
-/// Whether a segment of a curve goes through a box. Only some points of the segment are checked,
-/// which is exact enough to place a label.
-fn crosses(a: (f32, f32), b: (f32, f32), rect: Box4) -> bool {
-    let apart = a.0.max(b.0) < rect.0
-        || a.0.min(b.0) > rect.2
-        || a.1.max(b.1) < rect.1
-        || a.1.min(b.1) > rect.3;
-    !apart
-        && (0..=24).any(|i| {
-            let t = i as f32 / 24.0;
-            let x = a.0 + (b.0 - a.0) * t;
-            let y = a.1 + (b.1 - a.1) * t;
-            x >= rect.0 && x <= rect.2 && y >= rect.1 && y <= rect.3
-        })
+    names
 }

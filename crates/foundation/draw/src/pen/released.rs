@@ -1,4 +1,5 @@
-//! No picture uses these. They stay because the released library has them.
+//! Deprecated drawing functions, which the crate `sketch` has replaced. No picture of this project
+//! uses them. They stay because they are part of the stable API of a released version.
 
 #![allow(deprecated)]
 
@@ -13,6 +14,7 @@ pub enum Weight {
     Strong,
 }
 
+/// Draws a text whose baseline passes through `at`.
 #[deprecated(note = "draw with `sketch`")]
 pub fn write(
     layer: &mut Layer,
@@ -51,8 +53,10 @@ pub fn cross(layer: &mut Layer, (x, y): (f32, f32), arm: f32, ink: Ink) {
 /// Draws the head of an arrow. `tip` is its point, and `heading` its direction in turns.
 #[deprecated(note = "draw with `sketch`")]
 pub fn arrow_head(layer: &mut Layer, tip: (f32, f32), heading: f32, size: f32, ink: Ink) {
-    let a = on_circle(tip.0, tip.1, size, heading + 0.5 - 0.075);
-    let b = on_circle(tip.0, tip.1, size, heading + 0.5 + 0.075);
-    let segs = vec![Seg::Move(tip.0, tip.1), Seg::Line(a.0, a.1), Seg::Line(b.0, b.1), Seg::Close];
+    // The other two corners lie half a turn from the heading, a little to each side.
+    let (x, y) = tip;
+    let (x1, y1) = on_circle(x, y, size, heading + 0.5 - 0.075);
+    let (x2, y2) = on_circle(x, y, size, heading + 0.5 + 0.075);
+    let segs = vec![Seg::Move(x, y), Seg::Line(x1, y1), Seg::Line(x2, y2), Seg::Close];
     layer.add(Shape::Path { segs: segs.into(), fill: Some(ink), stroke: None });
 }

@@ -5,8 +5,9 @@ use super::measure_text;
 /// A word is split only if it is wider than this many times the text's size. In a narrower place, a
 /// caller does better to try a shorter wording.
 const NARROWEST_SPLIT: f32 = 14.0;
-/// In Chinese and Japanese, no line begins with one of the first, or ends with one of the second.
+/// In Chinese and Japanese, no line begins with one of these characters.
 const CLOSING: &str = "、。，．：；？！）」』】》ー々ゃゅょっャュョッ”’…,.:;?!)%";
+/// In Chinese and Japanese, no line ends with one of these characters.
 const OPENING: &str = "（「『【《“‘(";
 
 /// Whether a character fills a square, as those of Chinese, Japanese and Korean do.
@@ -19,26 +20,23 @@ pub fn is_wide(letter: char) -> bool {
 /// do not fit on one line.
 pub fn wrap(text: &str, room: f32, size: f32, weight: u16) -> Vec<String> {
     let fits = |text: &str| measure_text(text, size, weight) <= room;
-    let mut lines: Vec<String> = Vec::new();
-    let mut add = |gap: &str, piece: &str| {
-        let longer =
-            lines.last().map(|line| [line, gap, piece].concat()).filter(|longer| fits(longer));
-        match (longer, lines.last_mut()) {
-            (Some(longer), Some(line)) => *line = longer,
-            _ => lines.push(piece.to_string()),
-        }
-    };
+    let keeps_words_whole = room < NARROWEST_SPLIT * size;
+
+    let mut lines = Vec::new();
     for phrase in text.split(' ') {
         let words = if fits(phrase) { vec![phrase] } else { phrase.split('\u{a0}').collect() };
         for word in words {
+            // Only the first piece of a word has a space before it.
             let mut gap = " ";
+            let mut add = |piece: &str| {
+                append_or_break(&mut lines, gap, piece, &fits);
+                gap = "";
+            };
             for piece in split(word, may_break) {
-                if room < NARROWEST_SPLIT * size || fits(piece) {
-                    add(std::mem::take(&mut gap), piece);
-                    continue;
-                }
-                for letter in split(piece, are_separate) {
-                    add(std::mem::take(&mut gap), letter);
+                if keeps_words_whole || fits(piece) {
+                    add(piece);
+                } else {
+                    split(piece, are_separate).into_iter().for_each(&mut add);
                 }
             }
         }
@@ -46,6 +44,21 @@ pub fn wrap(text: &str, room: f32, size: f32, weight: u16) -> Vec<String> {
     lines
 }
 
+/// Appends `gap` and `piece` to the last line if they fit, or else begins a new line with `piece`.
+fn append_or_break(lines: &mut Vec<String>, gap: &str, piece: &str, fits: &impl Fn(&str) -> bool) {
+    if let Some(line) = lines.last_mut() {
+        let old_len = line.len();
+        line.push_str(gap);
+        line.push_str(piece);
+        if fits(line) {
+            return;
+        }
+        line.truncate(old_len);
+    }
+    lines.push(piece.to_string());
+}
+
+/// Splits a text between each two characters for which `is_boundary` is true.
 fn split(text: &str, is_boundary: fn(char, char) -> bool) -> Vec<&str> {
     let mut pieces = Vec::new();
     let mut start = 0;
@@ -59,20 +72,25 @@ fn split(text: &str, is_boundary: fn(char, char) -> bool) -> Vec<&str> {
     pieces
 }
 
-/// Korean has spaces, so its words stay whole.
+/// Whether a line may end between two characters although there is no space: next to a Chinese or
+/// Japanese character. Korean has spaces, so its words stay whole.
 fn may_break(before: char, after: char) -> bool {
-    let has_no_spaces =
+    let is_chinese_or_japanese =
         |letter| matches!(letter, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ff60}');
-    (has_no_spaces(before) || has_no_spaces(after))
+    (is_chinese_or_japanese(before) || is_chinese_or_japanese(after))
         && !OPENING.contains(before)
         && !CLOSING.contains(after)
 }
 
-/// Accents, Thai vowel and tone marks, and the parts of an emoji stay with the character before
-/// them.
+/// Whether two characters are separate letters. Accents, Thai vowel and tone marks, and the parts
+/// of an emoji stay with the character before them.
 fn are_separate(before: char, after: char) -> bool {
     const JOINER: char = '\u{200d}';
-    let is_mark = matches!(after, '\u{300}'..='\u{36f}' | '\u{e30}'..='\u{e3a}' | '\u{e47}'..='\u{e4e}' | '\u{fe0f}');
+    const EMOJI_SELECTOR: char = '\u{fe0f}';
+
+    let is_accent = matches!(after, '\u{300}'..='\u{36f}');
+    let is_thai_mark = matches!(after, '\u{e30}'..='\u{e3a}' | '\u{e47}'..='\u{e4e}');
+    let is_mark = is_accent || is_thai_mark || after == EMOJI_SELECTOR;
     !is_mark && before != JOINER && after != JOINER
 }
 
