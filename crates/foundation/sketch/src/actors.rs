@@ -1,21 +1,22 @@
-//! The things that act: people, servers, databases, workers, and the entries of their logs.
+//! Icons for the components of a system: people, servers, databases, cluster nodes, workers, and
+//! the entries of their logs.
 
 use crate::sizes::{BADGE_RADIUS, THIN};
 use crate::{Area, Em, Path, Place, Point, Sketch, Style, Text, WIRE, tint};
 use draw::scene::{Ink, Token};
 
-/// A state has the same look in every topic.
+/// How a component is drawn, depending on its state. A state has the same look in every topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
-    /// Grey: running, and not the subject.
+    /// Grey: running, and not what the picture is about.
     Plain,
-    /// A pale colour: running, with an identity.
+    /// A pale colour: running, and identified by this colour.
     Tinted(Token),
     /// A full colour: in charge, or certain.
     Solid(Token),
     /// Dashed: standing by, not certain yet, or given up.
     Ghost(Token),
-    /// Faint, under a cross.
+    /// Faint, under a cross: crashed.
     Down,
 }
 
@@ -32,7 +33,7 @@ impl Look {
         }
     }
 
-    /// The colour of a thing with this look, for the lines that belong to it.
+    /// The colour of a component with this look, for the lines that belong to it.
     pub fn colour(self) -> Token {
         match self {
             Look::Solid(colour) | Look::Tinted(colour) | Look::Ghost(colour) => colour,
@@ -40,7 +41,7 @@ impl Look {
         }
     }
 
-    /// The colour of text on a thing with this look.
+    /// The colour of text on a component with this look.
     pub fn text(self) -> Token {
         match self {
             Look::Solid(colour) => colour.text_on(),
@@ -55,7 +56,7 @@ impl Look {
 pub struct Entry<'a> {
     /// Its number or term.
     pub head: &'a str,
-    /// What it says, such as `x=1`. It is left out of a small cell.
+    /// Its command or value, such as `x=1`. It is left out of a small cell.
     pub content: &'a str,
     pub look: Look,
 }
@@ -64,49 +65,57 @@ impl Sketch {
     /// A client or a user, `size` high.
     pub fn person(&mut self, middle: Point, size: f32, ink: impl Into<Ink>) {
         let style = Style::filled(ink);
-        self.circle(middle.up(0.26 * size), 0.23 * size, style);
+        let head = middle.up(0.26 * size);
+        self.circle(head, 0.23 * size, style);
+        // The shoulders are the upper half of an ellipse.
         let body = Area::around(middle.down(0.5 * size), 0.88 * size, 0.92 * size);
         self.path(&Path::default().arc(body, -0.25, 0.25).close(), style);
     }
 
     /// A machine, as a rack that fills the area. A higher rack has more units.
     pub fn server(&mut self, area: Area, look: Look) {
-        let units = ((area.h / (area.w * 0.34).max(1.0)).round() as usize).clamp(1, 12);
-        let lamp = match look {
+        const MIN_HEIGHT_FOR_DETAILS: f32 = 6.0;
+
+        let preferred_unit_height = (area.w * 0.34).max(1.0);
+        let units = ((area.h / preferred_unit_height).round() as usize).clamp(1, 12);
+        let lamp_colour = match look {
             Look::Plain => Token::Green,
             Look::Tinted(colour) => colour,
             _ => look.text(),
         };
-        for unit in (0..units).map(|unit| area.row(unit, units).inset(1.0)) {
+        let slot_style = Style::line(Ink::with_alpha(look.text(), 130), 1.3);
+
+        for index in 0..units {
+            let unit = area.row(index, units).inset(1.0);
             self.rect(unit, unit.h * 0.28, look.style());
-            if unit.h >= 6.0 && look != Look::Down {
-                self.circle(unit.point(0.2, 0.5), (unit.h * 0.13).max(1.2), Style::filled(lamp));
-                self.line(
-                    unit.point(0.48, 0.5),
-                    unit.point(0.84, 0.5),
-                    Style::line(Ink::with_alpha(look.text(), 130), 1.3),
-                );
+            // A running unit has a lamp on the left, and a slot on the right.
+            if unit.h >= MIN_HEIGHT_FOR_DETAILS && look != Look::Down {
+                let lamp_radius = (unit.h * 0.13).max(1.2);
+                self.circle(unit.point(0.2, 0.5), lamp_radius, Style::filled(lamp_colour));
+                self.line(unit.point(0.48, 0.5), unit.point(0.84, 0.5), slot_style);
             }
         }
         self.cross_if_down(area.middle(), area.w.min(area.h) * 0.3, look);
     }
 
-    /// A database or a disk, with a short name on it.
+    /// A database or a disk, as a cylinder with a short name on it.
     pub fn database(&mut self, area: Area, look: Look, name: &str) {
-        let top = area.top_part((area.w * 0.32).min(area.h * 0.4));
-        let body =
-            Path::default().arc(top, -0.25, 0.25).arc(area.bottom_part(top.h), 0.25, 0.75).close();
-        self.path(&body, look.style());
-        let rim = look
-            .style()
-            .stroke
-            .map_or(Style::line(Token::Card, 1.6), |it| Style { fill: None, stroke: Some(it) });
-        self.path(&Path::default().arc(top, 0.25, 0.75), rim);
-        let name = Text::name(name)
-            .scaled((0.36 * area.w / self.em).min(1.35))
-            .ink(look.text())
-            .shrinking();
-        self.label(name, Place::inside(area.bottom_part(area.h - 0.7 * top.h).padded(2.0, 0.0)));
+        // The outline is the far half of the upper ellipse and the near half of the lower one.
+        let lid = area.top_part((area.w * 0.32).min(area.h * 0.4));
+        let base = area.bottom_part(lid.h);
+        let outline = Path::default().arc(lid, -0.25, 0.25).arc(base, 0.25, 0.75).close();
+        self.path(&outline, look.style());
+
+        let rim_style = match look.style().stroke {
+            Some(stroke) => Style { fill: None, stroke: Some(stroke) },
+            None => Style::line(Token::Card, 1.6),
+        };
+        self.path(&Path::default().arc(lid, 0.25, 0.75), rim_style);
+
+        let text_scale = (0.36 * area.w / self.em).min(1.35);
+        let name = Text::name(name).scaled(text_scale).ink(look.text()).shrinking();
+        let below_lid = area.bottom_part(area.h - 0.7 * lid.h).padded(2.0, 0.0);
+        self.label(name, Place::inside(below_lid));
         self.crash_badge(area.middle(), area.point(0.95, 0.9), look);
     }
 
@@ -119,21 +128,22 @@ impl Sketch {
         self.crash_badge(centre, centre.on_circle(radius * 0.95, 0.125), look);
     }
 
-    /// Something that works on a job: a gear, turned by `turns`. Draw the job in its middle.
+    /// A worker, as a gear that is rotated by `turns`. Draw its job in the middle.
     pub fn gear(&mut self, centre: Point, radius: f32, turns: f32, look: Look) {
         const TEETH: u32 = 10;
         // The corners of one tooth: how far along it each is, and at which share of the radius.
         const TOOTH: [(f32, f32); 4] = [(0.0, 0.84), (0.12, 1.0), (0.42, 1.0), (0.54, 0.84)];
         let corners = (0..TEETH).flat_map(|tooth| {
-            TOOTH.map(|(part, out)| {
-                centre.on_circle(radius * out, turns + (tooth as f32 + part) / TEETH as f32)
+            TOOTH.map(|(along_tooth, share_of_radius)| {
+                let angle = turns + (tooth as f32 + along_tooth) / TEETH as f32;
+                centre.on_circle(radius * share_of_radius, angle)
             })
         });
         self.path(&Path::through(corners).close(), look.style());
         self.cross_if_down(centre, radius * 0.3, look);
     }
 
-    /// The sign of a leader, `width` wide.
+    /// A crown, which marks a leader, `width` wide.
     pub fn crown(&mut self, middle: Point, width: f32, colour: Token) {
         let outline = [
             (0.1, 0.82),
@@ -144,13 +154,11 @@ impl Sketch {
             (1.0, 0.3),
             (0.9, 0.82),
         ];
-        self.path(
-            &Path::in_area(Area::around(middle, width, width), &outline).close(),
-            Style::filled(colour),
-        );
+        let square = Area::around(middle, width, width);
+        self.path(&Path::in_area(square, &outline).close(), Style::filled(colour));
     }
 
-    /// A cell of a log, with its words if they fit. `None` is a place that has no entry yet.
+    /// A cell of a log, with its text if that fits. `None` is a slot that has no entry yet.
     pub fn log_cell(&mut self, area: Area, entry: Option<Entry>) {
         let radius = area.w.min(area.h) * 0.16;
         let Some(Entry { head, content, look }) = entry else {
@@ -162,7 +170,7 @@ impl Sketch {
         self.crash_badge(area.middle(), area.point(0.92, 0.92), look);
     }
 
-    /// The link between two things.
+    /// The network link between two components.
     pub fn wire(&mut self, route: &Path) {
         self.path(route, Style::line(WIRE, THIN));
     }
@@ -173,11 +181,13 @@ impl Sketch {
         }
     }
 
-    /// A small cross at the edge of a thing, whose name has to stay legible.
+    /// Marks a component that is down with a small cross at `edge`. If that is too close to the
+    /// name in the `middle`, the cross moves further out.
     fn crash_badge(&mut self, middle: Point, edge: Point, look: Look) {
         const CLEAR_OF_NAME: Em = Em(1.4);
         if look == Look::Down {
-            let at = middle.towards(edge, middle.distance_to(edge).max(CLEAR_OF_NAME * self.em));
+            let distance = middle.distance_to(edge).max(CLEAR_OF_NAME * self.em);
+            let at = middle.towards(edge, distance);
             self.failure_badge(at, BADGE_RADIUS * self.em);
         }
     }

@@ -25,12 +25,12 @@ impl Area {
     }
 
     /// The area with these two opposite corners.
-    pub fn between(one: Point, other: Point) -> Area {
+    pub fn between(corner: Point, opposite: Point) -> Area {
         Area {
-            x: one.x.min(other.x),
-            y: one.y.min(other.y),
-            w: (other.x - one.x).abs(),
-            h: (other.y - one.y).abs(),
+            x: corner.x.min(opposite.x),
+            y: corner.y.min(opposite.y),
+            w: (opposite.x - corner.x).abs(),
+            h: (opposite.y - corner.y).abs(),
         }
     }
 
@@ -51,7 +51,8 @@ impl Area {
         self.w.min(self.h)
     }
 
-    /// The point at these shares of the width and the height.
+    /// The point at these fractions of the width and the height: (0, 0) is the top left corner, and
+    /// (1, 1) the bottom right.
     pub fn point(self, x_share: f32, y_share: f32) -> Point {
         Point::new(self.x + self.w * x_share, self.y + self.h * y_share)
     }
@@ -194,13 +195,12 @@ impl Area {
     /// The smallest area that holds both.
     pub fn union(self, other: Area) -> Area {
         let top_left = Point::new(self.x.min(other.x), self.y.min(other.y));
-        Area::between(
-            top_left,
-            Point::new(self.right().max(other.right()), self.bottom().max(other.bottom())),
-        )
+        let bottom_right =
+            Point::new(self.right().max(other.right()), self.bottom().max(other.bottom()));
+        Area::between(top_left, bottom_right)
     }
 
-    /// The area after a share of its change into another, from 0 to 1.
+    /// Interpolates between this area, where `share` is 0, and another, where it is 1.
     pub fn blended(self, to: Area, share: f32) -> Area {
         let mix = |from, to| lerp(from, to, share);
         Area {
@@ -214,7 +214,8 @@ impl Area {
     /// The same area, moved the shortest way into another.
     pub fn moved_into(self, room: Area) -> Area {
         let x = self.x.min(room.right() - self.w).max(room.x);
-        Area { x, y: self.y.min(room.bottom() - self.h).max(room.y), ..self }
+        let y = self.y.min(room.bottom() - self.h).max(room.y);
+        Area { x, y, ..self }
     }
 
     pub fn contains(self, point: Point) -> bool {

@@ -1,14 +1,17 @@
-//! A slim chart over time, for the spare room of a picture.
+//! A slim chart of values over time, for the spare room of a picture.
+//!
+//! The title is in a row at the top, and the time axis in a row at the bottom. On the left, the
+//! y-axis is labelled only with 0 and its maximum. Each series is a step line, labelled at its end.
 
 use crate::sizes::{HAIRLINE, LINE_HEIGHT, MEDIUM, THIN};
 use crate::{Area, Em, Key, Path, Place, Point, Size, Sketch, Style, Text, TimeScale, WIRE, tint};
 use draw::scene::{Ink, Token};
 use sim::{Micros, decimal};
 
-/// The ground of a time in which something is wrong.
+/// The background of a period in which something is wrong.
 pub const FAULT_SHADE: Ink = Ink::with_alpha(Token::Red, 30);
 
-// The margins do not depend on the values, so that the axis stands still while the run plays.
+// The margins do not depend on the values, so that the axis does not move while the run plays.
 const VALUES_WIDTH: Em = Em(3.0);
 const LINE_LABELS_WIDTH: Em = Em(8.0);
 const LANE_TITLE_WIDTH: Em = Em(9.6);
@@ -25,10 +28,10 @@ pub struct TimeChart<'a> {
     /// The moment at the right end.
     pub to: Micros,
     pub series: &'a [Series<'a>],
-    /// The axis reaches at least this value, so that small values look small, or several charts
+    /// The y-axis reaches at least this value, so that small values look small, or several charts
     /// share one scale.
     pub least_top: f64,
-    /// A dashed line, with its label.
+    /// A value that is marked by a dashed line, and its label.
     pub limit: Option<(f64, &'a str)>,
     pub bands: &'a [Band<'a>],
 }
@@ -43,121 +46,146 @@ pub struct Series<'a> {
     pub values: &'a [(Micros, f64)],
 }
 
-/// A shaded time, such as that of a fault.
+/// A shaded period, such as that of a fault.
 pub struct Band<'a> {
     pub from: Micros,
     pub until: Micros,
     pub label: &'a str,
 }
 
-/// The tops of a chart in each power of ten. The highest value reaches at least two thirds of the
-/// top.
-const TOPS: &[f64] = &[1.0, 1.5, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 8.0];
+/// The y-axis ends at one of these times a power of ten. They are so close together that the
+/// highest value reaches at least two thirds of the axis.
+const ROUND_FACTORS: &[f64] = &[1.0, 1.5, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 8.0];
 
-/// The least whole number from `least` on that is one of `TOPS` times a power of ten.
-fn round_up(least: f64) -> f64 {
-    let decades = std::iter::successors(Some(1.0), |decade| Some(decade * 10.0)).take(16);
-    let mut round = decades.flat_map(|decade| TOPS.iter().map(move |factor| factor * decade));
-    round.find(|it| it.fract() == 0.0 && *it >= least).unwrap_or(least)
+/// The smallest whole number from `value` on that is one of `ROUND_FACTORS` times a power of ten.
+fn round_up(value: f64) -> f64 {
+    let mut power_of_ten = 1.0;
+    for _ in 0..16 {
+        for factor in ROUND_FACTORS {
+            let candidate = factor * power_of_ten;
+            if candidate.fract() == 0.0 && candidate >= value {
+                return candidate;
+            }
+        }
+        power_of_ten *= 10.0;
+    }
+    value
 }
 
 impl TimeChart<'_> {
     pub const LEAST_HEIGHT: Em = Em(5.0);
 
-    fn top(&self) -> f64 {
+    /// The value at the top of the y-axis. It leaves some room above the limit.
+    fn y_max(&self) -> f64 {
         let values = self.series.iter().flat_map(|series| series.values).map(|(_, value)| *value);
-        round_up(
-            values.chain(self.limit.map(|(limit, _)| limit * 1.15)).fold(self.least_top, f64::max),
-        )
+        let above_limit = self.limit.map(|(limit, _)| limit * 1.15);
+        round_up(values.chain(above_limit).fold(self.least_top, f64::max))
     }
 }
 
-fn height_of(value: f64, top: f64, plot: Area) -> f32 {
-    plot.bottom() - plot.h * (value / top).clamp(0.0, 1.0) as f32
+/// The y-coordinate of a value.
+fn y_of(value: f64, y_max: f64, plot: Area) -> f32 {
+    plot.bottom() - plot.h * (value / y_max).clamp(0.0, 1.0) as f32
 }
 
 impl Sketch {
     /// Draws a chart that fills an area of at least `TimeChart::LEAST_HEIGHT`.
     pub fn time_chart(&mut self, area: Area, chart: &TimeChart) -> TimeScale {
-        let top = chart.top();
+        let line_height = LINE_HEIGHT * self.em;
         let has_labels = chart.series.iter().any(|series| !series.label.is_empty());
-        let right =
+        let right_margin =
             if has_labels { (LINE_LABELS_WIDTH * self.em).min(area.w * 0.27) } else { self.em };
-        let (head, rest) = area.split_top(LINE_HEIGHT * self.em);
-        let body = rest.split_top(self.space.small).1.split_bottom(LINE_HEIGHT * self.em).0;
-        let (values, plot) = body.split_right(right).0.split_left(VALUES_WIDTH * self.em);
+
+        let (title_row, body) = area.split_top(line_height);
+        let (_gap, body) = body.split_top(self.space.small);
+        let (body, _time_row) = body.split_bottom(line_height);
+        let (body, _line_labels) = body.split_right(right_margin);
+        let (y_labels, plot) = body.split_left(VALUES_WIDTH * self.em);
         let scale = TimeScale { plot, from: chart.from, to: chart.to };
 
         let mut keys = vec![Key::words(Text::soft(chart.title))];
-        let named_limit = chart.limit.filter(|(_, label)| !label.is_empty());
-        keys.extend(
-            named_limit.map(|(_, label)| Key::line(Text::soft(label).optional(), limit_style())),
-        );
-        self.legend(head, keys);
-        self.line(values.top_left(), plot.top_right(), Style::line(Token::Line, HAIRLINE));
-        let corner = values.top_right().moved(-self.space.small, LINE_HEIGHT * self.em / 2.0);
-        self.label(Text::soft(&decimal::grouped(top as i64)), Place::ending_at(corner));
-        self.label(
-            Text::soft("0").optional(),
-            Place::left_of(plot.bottom_left().up(self.space.small)),
-        );
+        if let Some((_, label)) = chart.limit
+            && !label.is_empty()
+        {
+            keys.push(Key::line(Text::soft(label).optional(), limit_style()));
+        }
+        self.legend(title_row, keys);
+
+        // The y-axis has a grid line at the top, with its value below it, and a 0 at the bottom.
+        let y_max = chart.y_max();
+        self.line(y_labels.top_left(), plot.top_right(), Style::line(Token::Line, HAIRLINE));
+        let below_line = y_labels.top_right().moved(-self.space.small, line_height / 2.0);
+        self.label(Text::soft(&decimal::grouped(y_max as i64)), Place::ending_at(below_line));
+        let above_origin = plot.bottom_left().up(self.space.small);
+        self.label(Text::soft("0").optional(), Place::left_of(above_origin));
+
         self.time_axis(scale);
-        self.plot(scale, top, chart);
+        self.draw_plot(scale, y_max, chart);
         scale
     }
 
-    /// The same chart for one of several low lanes, which share a `least_top` and one `time_axis`
-    /// under the last. Its title and the label of its limit stand on its left.
+    /// A low variant of the chart, for stacking several that share a `least_top` and one
+    /// `time_axis` under the last. Its title and the label of its limit are on its left.
     pub fn time_lane(&mut self, area: Area, chart: &TimeChart) -> TimeScale {
-        let top = chart.top();
         let title_width =
             if self.size == Size::Phone { LANE_TITLE_WIDTH_ON_PHONE } else { LANE_TITLE_WIDTH };
-        let (left, rest) = area.split_left(title_width * self.em);
-        let scale = TimeScale {
-            plot: rest.split_right(LANE_LABELS_WIDTH * self.em).0,
-            from: chart.from,
-            to: chart.to,
-        };
+        let (titles, body) = area.split_left(title_width * self.em);
+        let (plot, _line_labels) = body.split_right(LANE_LABELS_WIDTH * self.em);
+        let scale = TimeScale { plot, from: chart.from, to: chart.to };
+
+        let y_max = chart.y_max();
         if let Some((limit, label)) = chart.limit {
-            let end = Point::new(left.right(), height_of(limit, top, scale.plot));
-            self.label(Text::soft(label).optional(), Place::left_of(end).within(left.w));
+            let line_start = Point::new(titles.right(), y_of(limit, y_max, plot));
+            self.label(Text::soft(label).optional(), Place::left_of(line_start).within(titles.w));
         }
-        self.label(
-            Text::soft(chart.title),
-            Place::left_of(left.top_right().down(self.em / 2.0)).within(left.w),
-        );
-        self.plot(scale, top, chart);
+        let title_end = titles.top_right().down(self.em / 2.0);
+        self.label(Text::soft(chart.title), Place::left_of(title_end).within(titles.w));
+
+        self.draw_plot(scale, y_max, chart);
         scale
     }
 
     /// Draws what lies between a chart's axes.
-    fn plot(&mut self, scale: TimeScale, top: f64, chart: &TimeChart) {
+    fn draw_plot(&mut self, scale: TimeScale, y_max: f64, chart: &TimeChart) {
         let plot = scale.plot;
-        for band in
-            chart.bands.iter().filter(|band| band.until > scale.from && band.from < scale.to)
-        {
-            let shade = scale.during(band.from, band.until, plot);
-            self.rect(shade, 0.0, Style::filled(FAULT_SHADE));
-            let at = |height: f32| Place::aligned_in(shade.padded(0.0, 1.0), 0.5, height);
-            self.label(Text::new(band.label).small().optional(), at(0.0).or(at(0.5)).or(at(1.0)));
+        for band in chart.bands {
+            let is_visible = band.until > scale.from && band.from < scale.to;
+            if is_visible {
+                self.draw_band(scale, band);
+            }
         }
+
         self.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
         if let Some((limit, _)) = chart.limit {
-            let start = Point::new(plot.x, height_of(limit, top, plot));
+            let start = Point::new(plot.x, y_of(limit, y_max, plot));
             self.line(start, start.right(plot.w), limit_style());
         }
-        let ends: Vec<_> =
-            chart.series.iter().filter_map(|it| Some((self.series(scale, top, it)?, it))).collect();
+
+        let mut ends = Vec::new();
+        for series in chart.series {
+            if let Some(end) = self.draw_series(scale, y_max, series) {
+                ends.push((end, series));
+            }
+        }
         self.label_ends(plot, &ends);
     }
 
-    /// Returns the end of the line, if it has any values.
-    fn series(&mut self, scale: TimeScale, top: f64, series: &Series) -> Option<Point> {
-        let point = |&(at, value): &(Micros, f64)| {
-            Point::new(scale.x(at), height_of(value, top, scale.plot))
-        };
+    /// Shades a period. Its label is at the top, in the middle or at the bottom, wherever it fits.
+    fn draw_band(&mut self, scale: TimeScale, band: &Band) {
+        let shade = scale.during(band.from, band.until, scale.plot);
+        self.rect(shade, 0.0, Style::filled(FAULT_SHADE));
+
+        let at = |y_share: f32| Place::aligned_in(shade.padded(0.0, 1.0), 0.5, y_share);
+        self.label(Text::new(band.label).small().optional(), at(0.0).or(at(0.5)).or(at(1.0)));
+    }
+
+    /// Draws a step line with a dot at its end. Returns that end, if the series has any values.
+    fn draw_series(&mut self, scale: TimeScale, y_max: f64, series: &Series) -> Option<Point> {
+        let point =
+            |&(at, value): &(Micros, f64)| Point::new(scale.x(at), y_of(value, y_max, scale.plot));
         let start = point(series.values.first()?);
         let end = point(series.values.last()?);
+
         let mut line = Path::at(start);
         let mut level = start.y;
         for next in series.values.iter().map(point) {
@@ -167,6 +195,7 @@ impl Sketch {
             }
         }
         line = line.line_to(end);
+
         if series.is_filled {
             let y = scale.plot.bottom();
             let under = line.clone().line_to(Point { y, ..end }).line_to(Point { y, ..start });
@@ -177,20 +206,25 @@ impl Sketch {
         Some(end)
     }
 
-    /// Each label stands beside its line's end, or as near to that as the others allow.
+    /// Puts each label beside its line's end, or as near to that as the other labels allow.
     fn label_ends(&mut self, plot: Area, ends: &[(Point, &Series)]) {
         let spacing = LABEL_SPACING * self.em;
-        let heights: Vec<_> =
+        let heights: Vec<u64> =
             ends.iter().map(|(end, _)| sim::order::sort_key(f64::from(-end.y))).collect();
-        let mut lowest = plot.bottom() - spacing / 2.0;
-        for (below, index) in sim::order::sorted_indices(&heights).into_iter().enumerate() {
+        let bottom_up = sim::order::sorted_indices(&heights);
+
+        // Each label stays above the one before it, and leaves room for those still to come.
+        let mut max_y = plot.bottom() - spacing / 2.0;
+        for (labels_below, index) in bottom_up.into_iter().enumerate() {
             let (end, series) = ends[index as usize];
-            let highest = plot.y + self.space.small + spacing * (ends.len() - 1 - below) as f32;
-            let y = end.y.max(highest).min(lowest);
-            // Beside an unfinished line, the label hides the lines that pass behind it.
+            let labels_above = ends.len() - 1 - labels_below;
+            let min_y = plot.y + self.space.small + spacing * labels_above as f32;
+            let y = end.y.max(min_y).min(max_y);
+
+            // A line may end before the right edge, so its label hides the lines that pass behind.
             let text = Text::name(series.label).small().ink(series.colour).on_patch();
             self.label(text, Place::starting_at(Point::new(end.x + self.em / 2.0, y)));
-            lowest = y - spacing;
+            max_y = y - spacing;
         }
     }
 }
@@ -225,10 +259,11 @@ mod tests {
             bands: &[],
         };
         sketch.time_chart(sketch.frame(), &chart);
-        let text = |shape: &Shape| {
-            if let Shape::Text { text, x, .. } = shape { Some((text.clone(), *x)) } else { None }
+        let text_and_x = |shape: &Shape| match shape {
+            Shape::Text { text, x, .. } => Some((text.clone(), *x)),
+            _ => None,
         };
-        sketch.finish().shapes().filter_map(text).collect()
+        sketch.finish().shapes().filter_map(text_and_x).collect()
     }
 
     fn x_of(words: &str, texts: &[(String, f32)]) -> Option<f32> {
@@ -247,10 +282,8 @@ mod tests {
     #[test]
     fn a_label_follows_the_end_of_its_line() {
         let texts = texts((4 * SECOND, 5.0), 0.0);
-        assert!(
-            x_of("4 s", &texts) < x_of("line", &texts)
-                && x_of("line", &texts) < x_of("6 s", &texts)
-        );
+        assert!(x_of("4 s", &texts) < x_of("line", &texts));
+        assert!(x_of("line", &texts) < x_of("6 s", &texts));
     }
 
     #[test]

@@ -1,5 +1,5 @@
-//! For pictures of thousands of things: dots that are painted together, and a layer that is kept
-//! between frames.
+//! Keeps pictures with thousands of dots fast. A [`Swarm`] paints many dots as a few shapes, and a
+//! [`Backdrop`] is a layer that is kept from one frame to the next.
 
 use crate::{Point, Sketch};
 use draw::scene::{Cloud, Hit, Ink, Layer, Picks, Scene, Shape, Subject};
@@ -11,10 +11,11 @@ use std::rc::Rc;
 #[derive(Default)]
 pub struct Swarm {
     groups: Vec<Group>,
-    /// The side of the square that stands for each dot, if they are painted as pixels.
+    /// The side of the square that represents each dot, if they are painted as pixels.
     pixel_size: Option<f32>,
 }
 
+/// The dots of one size and colour.
 struct Group {
     radius: f32,
     ink: Ink,
@@ -36,21 +37,29 @@ impl Swarm {
     }
 
     fn paint(self, layer: &mut Layer) {
-        let Some(size) = self.pixel_size.filter(|_| !self.groups.is_empty()) else {
-            for Group { radius, ink, dots } in self.groups {
-                layer.add(Shape::Dots { at: dots.into(), r: radius, fill: ink });
-            }
+        if self.groups.is_empty() {
             return;
-        };
+        }
+        if let Some(size) = self.pixel_size {
+            layer.cloud = Some(self.into_cloud(size));
+            return;
+        }
+        for Group { radius, ink, dots } in self.groups {
+            layer.add(Shape::Dots { at: dots.into(), r: radius, fill: ink });
+        }
+    }
+
+    /// A cloud has at most 256 colours, so any further groups are left out.
+    fn into_cloud(self, size: f32) -> Cloud {
         let mut xy = Vec::new();
-        let mut ink = Vec::new();
+        let mut ink_of_dot = Vec::new();
         let mut inks = Vec::new();
-        for (index, group) in (0..=u8::MAX).zip(self.groups) {
-            ink.resize(ink.len() + group.dots.len(), index);
+        for (ink_index, group) in (0..=u8::MAX).zip(self.groups) {
             xy.extend(group.dots.iter().flat_map(|(x, y)| [*x, *y]));
+            ink_of_dot.resize(ink_of_dot.len() + group.dots.len(), ink_index);
             inks.push(group.ink);
         }
-        layer.cloud = Some(Cloud { xy: Rc::new(xy), ink: Rc::new(ink), inks, size });
+        Cloud { xy: Rc::new(xy), ink: Rc::new(ink_of_dot), inks, size }
     }
 }
 
@@ -63,18 +72,21 @@ pub struct Backdrop {
 }
 
 impl Backdrop {
+    /// Whether the backdrop is up to date. Revision 0 counts as 1, because in a layer 0 means
+    /// “always repaint”.
     pub fn has_revision(&self, revision: u64) -> bool {
         self.layer.revision == revision.max(1)
     }
 }
 
 impl Sketch {
-    /// Ends a backdrop. `revision` is a digest of all that it depends on, and `picks` are the dots
-    /// that a reader can point at. Labels of the picture above it take no notice of it.
+    /// Turns the sketch into a backdrop. `revision` is a digest of all that it depends on, and
+    /// `picks` are the dots that a reader can point at. Labels drawn over it do not avoid it.
     pub fn into_backdrop(self, revision: u64, swarm: Swarm, picks: Picks) -> Backdrop {
         let mut layer = Layer { revision: revision.max(1), ..self.finish().live };
         swarm.paint(&mut layer);
-        Backdrop { layer: Rc::new(layer), picks: (!picks.at.is_empty()).then(|| Rc::new(picks)) }
+        let picks = if picks.at.is_empty() { None } else { Some(Rc::new(picks)) };
+        Backdrop { layer: Rc::new(layer), picks }
     }
 
     /// Like `finish`, for a picture with a backdrop and with dots that move.
@@ -106,8 +118,8 @@ impl Sketch {
         });
     }
 
-    /// Makes the shape that was drawn last a thing that the reader can point at and follow. It gets
-    /// no glow.
+    /// Lets the reader point at the shape that was drawn last, and follow its subject. Unlike a
+    /// `hit_area`, it does not glow while it is highlighted.
     pub fn name_last_shape(&mut self, subject: Subject, name: &str) {
         if let Some(item) = self.items.last_mut() {
             item.hit = Some(Rc::new(Hit { subject: Some(subject), label: name.into(), act: None }));
@@ -131,7 +143,7 @@ mod tests {
 
     #[test]
     fn equal_dots_are_one_shape_and_pixels_keep_their_colours() {
-        assert_eq!(painted(Swarm::default()).items.len(), 2);
+        assert_eq!(painted(Swarm::default()).items.len(), 2, "one shape for each colour");
         let cloud = painted(Swarm::of_pixels(1.0)).cloud.unwrap();
         assert_eq!(*cloud.xy, [1.0, 9.0, 3.0, 9.0, 2.0, 9.0]);
         let colours: Vec<_> =

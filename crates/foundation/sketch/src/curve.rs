@@ -1,4 +1,4 @@
-//! The bent way of a message between two nodes.
+//! The curved route of a message between two nodes.
 
 use crate::{Path, Point, Sketch, Style};
 
@@ -12,8 +12,17 @@ pub struct Curve {
 }
 
 impl Curve {
+    /// The point at a share of the way.
     pub fn at(&self, share: f32) -> Point {
-        self.from.along(self.control, share).along(self.control.along(self.to, share), share)
+        self.control_between(share, share)
+    }
+
+    /// The control point of the part of the curve between two shares, by De Casteljau's algorithm.
+    /// If the shares are equal, that part is one point of the curve.
+    fn control_between(&self, start: f32, end: f32) -> Point {
+        let on_first_leg = self.from.along(self.control, start);
+        let on_second_leg = self.control.along(self.to, start);
+        on_first_leg.along(on_second_leg, end)
     }
 
     pub fn reversed(self) -> Curve {
@@ -22,7 +31,8 @@ impl Curve {
 
     /// An estimate, which is never 0.
     pub fn length(&self) -> f32 {
-        (self.from.distance_to(self.at(0.5)) + self.at(0.5).distance_to(self.to)).max(1.0)
+        let middle = self.at(0.5);
+        (self.from.distance_to(middle) + middle.distance_to(self.to)).max(1.0)
     }
 
     /// The line from the start to a share of the way.
@@ -32,13 +42,12 @@ impl Curve {
 
     /// Adds the same line to a path, so that many curves are one shape.
     pub fn added_to(&self, path: Path, share: f32) -> Path {
-        // The bounds of a path include its control points. Those of two halves stay near the line.
-        let half = |path: Path, start: f32, end: f32| {
-            let control =
-                self.from.along(self.control, start).along(self.control.along(self.to, start), end);
-            path.bend_to(control, self.at(end))
-        };
-        half(half(path.jump_to(self.from), 0.0, share / 2.0), share / 2.0, share)
+        // The bounds of a path include its control points. So the curve is added in two halves,
+        // whose control points stay near the line.
+        let half = share / 2.0;
+        path.jump_to(self.from)
+            .bend_to(self.control_between(0.0, half), self.at(half))
+            .bend_to(self.control_between(half, share), self.at(share))
     }
 }
 
@@ -47,10 +56,12 @@ impl Sketch {
     pub fn curved_arrow(&mut self, curve: &Curve, share: f32, style: Style) {
         const STEPS: u8 = 100;
         let tip = curve.at(share);
-        let mut shares = (0..STEPS).map(|step| share * (1.0 - f32::from(step) / f32::from(STEPS)));
-        let neck = shares
-            .find(|share| curve.at(*share).distance_to(tip) >= style.arrow_head_length())
-            .unwrap_or(0.0);
+        // Step back from the tip to the neck, where the arrow's head begins.
+        let mut backwards =
+            (0..STEPS).map(|step| share * (1.0 - f32::from(step) / f32::from(STEPS)));
+        let leaves_room_for_head =
+            |share: &f32| curve.at(*share).distance_to(tip) >= style.arrow_head_length();
+        let neck = backwards.find(leaves_room_for_head).unwrap_or(0.0);
         self.path(&curve.path(neck), style);
         self.arrow(curve.at(neck), tip, style);
     }

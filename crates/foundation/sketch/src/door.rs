@@ -1,15 +1,17 @@
-//! Link buttons with a door icon, which open another explainer from a picture.
+//! Buttons in a picture that open another explainer. Such a button is called a door after its icon.
+//! From left to right, it shows the icon of an open door, a name, and a chevron.
 
 use crate::sizes::{CARD_CORNER, THIN};
 use crate::{Area, Em, Path, Place, Point, Sketch, Style, Text};
 use draw::scene::Token;
 
 const HEIGHT: Em = Em(1.7);
-/// The room for the door's sign, left of its name.
+/// The room for the door's icon, left of its name.
 const SIGN_WIDTH: Em = Em(1.85);
 /// The room for the chevron, right of its name.
 const CHEVRON_WIDTH: Em = Em(1.25);
 const CHEVRON_ARM: Em = Em(0.28);
+/// The direction of the chevron, in turns.
 const RIGHTWARDS: f32 = 0.25;
 
 impl Sketch {
@@ -21,18 +23,16 @@ impl Sketch {
         self.inside(Area::around(left.right(w / 2.0), w, HEIGHT * self.em))
     }
 
-    /// The name of a part, on a button that opens `link`, such as `#/cache?size=20`. The explainer
-    /// must have the same link among its `related` ones. Labels keep out of it. Returns its area.
+    /// Draws a component's name on a button that opens `link`, such as `#/cache?size=20`, and
+    /// returns its area. The explainer must list the same link as `related`. Labels avoid it.
     pub fn door(&mut self, left: Point, name: &str, link: &str) -> Area {
         let area = self.door_area(left, name);
-        let (sign, rest) = area.split_left(SIGN_WIDTH * self.em);
+        let (icon, rest) = area.split_left(SIGN_WIDTH * self.em);
         let (words, chevron) = rest.split_right(CHEVRON_WIDTH * self.em);
-        self.rect(
-            area,
-            CARD_CORNER * self.em,
-            Style::filled(Token::Card).outlined(Token::Ink, THIN),
-        );
-        self.door_sign(sign.middle(), self.em);
+
+        let button_style = Style::filled(Token::Card).outlined(Token::Ink, THIN);
+        self.rect(area, CARD_CORNER * self.em, button_style);
+        self.door_sign(icon.middle(), self.em);
         self.label(Text::name(name).small().important(), Place::left_in(words));
         self.chevron(chevron.middle(), CHEVRON_ARM * self.em, RIGHTWARDS, Token::Ink);
         self.keep_clear(area);
@@ -40,17 +40,17 @@ impl Sketch {
         area
     }
 
-    /// Makes an area open a link. Draw a `door_sign` in it.
+    /// Makes a click in an area open a link. Draw a `door_sign` in it.
     pub fn door_handle(&mut self, area: Area, name: &str, link: &str) {
         self.clickable(area, &format!("Open the explainer: {name}"), link.into());
     }
 
-    /// An open door, `size` high.
+    /// The icon of an open door, `size` high.
     pub fn door_sign(&mut self, middle: Point, size: f32) {
         let area = Area::around(middle, size, size);
         let frame = Path::in_area(area, &[(0.14, 1.0), (0.14, 0.0), (0.86, 0.0), (0.86, 1.0)]);
-        let sill = frame.jump_to(area.point(-0.04, 1.0)).line_to(area.point(1.04, 1.0));
-        self.path(&sill, Style::line(Token::Ink, 1.2));
+        let frame_and_floor = frame.jump_to(area.point(-0.04, 1.0)).line_to(area.point(1.04, 1.0));
+        self.path(&frame_and_floor, Style::line(Token::Ink, 1.2));
         let leaf = Path::in_area(area, &[(0.14, 0.0), (0.6, 0.18), (0.6, 1.14), (0.14, 1.0)]);
         self.path(&leaf.close(), Style::filled(Token::Ink));
     }

@@ -1,4 +1,5 @@
-//! Draws every piece into `docs/parts.svg`, which is also their golden picture.
+//! A snapshot test that draws the crate's icons and widgets, each above the name of its method. The
+//! expected picture is `docs/parts.svg`, which the manual shows too.
 
 use crate::sizes::MEDIUM;
 use crate::*;
@@ -6,67 +7,74 @@ use draw::scene::Token::{Blue, Green, Ink, Orange, Pink, Red, Soft};
 use explainer::View;
 use sim::SECOND;
 
+/// Draws one sample into an area.
 type Draw<'a> = &'a dyn Fn(&mut Sketch, Area);
 
-/// Pieces side by side, each over its name.
-fn shelf(sketch: &mut Sketch, area: Area, pieces: &[(&str, Draw)]) {
-    for (cell, (name, draw)) in area.grid(pieces.len(), 1, sketch.space.medium).cells().zip(pieces)
-    {
-        let [piece, caption] = cell.rows(sketch.space.small, [Track::rest(), sketch.lines(1)]);
-        draw(sketch, piece);
+/// Draws samples side by side, each above its name.
+fn draw_row(sketch: &mut Sketch, area: Area, samples: &[(&str, Draw)]) {
+    let grid = area.grid(samples.len(), 1, sketch.space.medium);
+    for (cell, (name, draw)) in grid.cells().zip(samples) {
+        let [sample, caption] = cell.rows(sketch.space.small, [Track::rest(), sketch.lines(1)]);
+        draw(sketch, sample);
         sketch.label(Text::soft(name), Place::inside(caption));
     }
 }
 
-fn looks(sketch: &mut Sketch, area: Area) {
-    let looks =
-        [Look::Plain, Look::Tinted(Blue), Look::Solid(Green), Look::Ghost(Orange), Look::Down];
-    let names = ["Plain", "Tinted", "Solid", "Ghost", "Down"];
-    let each = |draw: fn(&mut Sketch, Area, Look)| {
-        move |sketch: &mut Sketch, column: Area| {
-            column
-                .grid(1, looks.len(), 8.0)
-                .cells()
-                .zip(looks)
-                .for_each(|(cell, look)| draw(sketch, cell, look));
+const LOOKS: [(&str, Look); 5] = [
+    ("Plain", Look::Plain),
+    ("Tinted", Look::Tinted(Blue)),
+    ("Solid", Look::Solid(Green)),
+    ("Ghost", Look::Ghost(Orange)),
+    ("Down", Look::Down),
+];
+
+/// Turns a function that draws in one look into one that fills a column with all looks.
+fn in_every_look(draw: fn(&mut Sketch, Area, Look)) -> impl Fn(&mut Sketch, Area) {
+    move |sketch, column| {
+        for (cell, (_, look)) in column.grid(1, LOOKS.len(), 8.0).cells().zip(LOOKS) {
+            draw(sketch, cell, look);
         }
-    };
-    let write_names = |sketch: &mut Sketch, column: Area| {
-        for (cell, name) in column.grid(1, names.len(), 8.0).cells().zip(names) {
+    }
+}
+
+/// A table with a row for each look, and a column for each icon that takes a look.
+fn looks(sketch: &mut Sketch, area: Area) {
+    let names = |sketch: &mut Sketch, column: Area| {
+        for (cell, (name, _)) in column.grid(1, LOOKS.len(), 8.0).cells().zip(LOOKS) {
             sketch.label(Text::name(name), Place::inside(cell));
         }
     };
-    let entry = |sketch: &mut Sketch, cell: Area, look| {
+    let servers = in_every_look(|sketch, cell, look| sketch.server(cell.fitted(1.0), look));
+    let databases =
+        in_every_look(|sketch, cell, look| sketch.database(cell.fitted(0.9), look, "A"));
+    let nodes = in_every_look(|sketch, cell, look| {
+        sketch.node(cell.middle(), cell.h / 2.0, look, "B", "term 3");
+    });
+    let gears = in_every_look(|sketch, cell, look| {
+        sketch.gear(cell.middle(), cell.h / 2.0, 0.0, look);
+    });
+    let log_cells = in_every_look(|sketch, cell, look| {
         sketch.log_cell(cell.fitted(0.9), Some(Entry { head: "7", content: "x=1", look }));
-    };
-    shelf(
+    });
+    let envelopes = in_every_look(|sketch, cell, look| {
+        sketch.envelope(cell.fitted(1.4).scaled(0.7), look, "12");
+    });
+    let messages = in_every_look(|sketch, cell, look| {
+        sketch.message(cell.middle(), "append 8", look);
+    });
+
+    draw_row(
         sketch,
         area,
         &[
-            ("Look", &write_names),
-            ("server", &each(|sketch, cell, look| sketch.server(cell.fitted(1.0), look))),
-            ("database", &each(|sketch, cell, look| sketch.database(cell.fitted(0.9), look, "A"))),
-            (
-                "node",
-                &each(|sketch, cell, look| {
-                    sketch.node(cell.middle(), cell.h / 2.0, look, "B", "term 3")
-                }),
-            ),
-            (
-                "gear",
-                &each(|sketch, cell, look| sketch.gear(cell.middle(), cell.h / 2.0, 0.0, look)),
-            ),
-            ("log_cell", &each(entry)),
-            (
-                "envelope",
-                &each(|sketch, cell, look| {
-                    sketch.envelope(cell.fitted(1.4).scaled(0.7), look, "12")
-                }),
-            ),
-            (
-                "message",
-                &each(|sketch, cell, look| sketch.message(cell.middle(), "append 8", look)),
-            ),
+            ("Look", &names),
+            ("server", &servers),
+            ("database", &databases),
+            ("node", &nodes),
+            ("gear", &gears),
+            ("log_cell", &log_cells),
+            ("envelope", &envelopes),
+            ("message", &messages),
         ],
     );
 }
@@ -74,7 +82,7 @@ fn looks(sketch: &mut Sketch, area: Area) {
 fn marks(sketch: &mut Sketch, area: Area) {
     let bend =
         |area: Area| Path::rounded(&[area.top_left(), area.top_right(), area.bottom_right()], 16.0);
-    shelf(
+    draw_row(
         sketch,
         area,
         &[
@@ -96,7 +104,7 @@ fn marks(sketch: &mut Sketch, area: Area) {
 }
 
 fn signs(sketch: &mut Sketch, area: Area) {
-    shelf(
+    draw_row(
         sketch,
         area,
         &[
@@ -119,22 +127,21 @@ fn shop(sketch: &mut Sketch, area: Area) {
         }
     };
     let tags = |sketch: &mut Sketch, area: Area| {
-        for (cell, look) in
-            area.grid(3, 1, 8.0).cells().zip([Look::Plain, Look::Solid(Orange), Look::Tinted(Red)])
-        {
+        let looks = [Look::Plain, Look::Solid(Orange), Look::Tinted(Red)];
+        for (cell, look) in area.grid(looks.len(), 1, 8.0).cells().zip(looks) {
             sketch.price_tag(sketch.price_tag_at(cell.middle(), "$12"), "$12", look);
         }
     };
-    shelf(sketch, area, &[("product", &products), ("price_tag", &tags)]);
+    draw_row(sketch, area, &[("product", &products), ("price_tag", &tags)]);
 }
 
-fn words(sketch: &mut Sketch, area: Area) {
+fn widgets_with_text(sketch: &mut Sketch, area: Area) {
     let tally = Tally { seats: 5, needed: 3, yes: 2, no: 1, letters: "AC", colour: Green };
     let keys = || {
         let key = |words, colour| Key::square(Text::soft(words), Style::filled(colour));
         vec![key("alive", Green), key("dead", Pink)]
     };
-    shelf(
+    draw_row(
         sketch,
         area,
         &[
@@ -161,35 +168,26 @@ fn words(sketch: &mut Sketch, area: Area) {
 
 fn panels(sketch: &mut Sketch, area: Area) {
     let ledger = |sketch: &mut Sketch, area| {
-        for (line, look) in sketch
-            .ledger(area, "Ledger", "2 charges", 3)
-            .into_iter()
-            .zip([Look::Plain, Charge::TWICE])
-        {
-            sketch.charge(
-                line,
-                Charge { text: Text::new("charge Ann"), amount: "$5", look, indent: 0.0 },
-            );
+        let lines = sketch.ledger(area, "Ledger", "2 charges", 3);
+        for (line, look) in lines.into_iter().zip([Look::Plain, Charge::TWICE]) {
+            let charge = Charge { text: Text::new("charge Ann"), amount: "$5", look, indent: 0.0 };
+            sketch.charge(line, charge);
         }
     };
     let lanes = |sketch: &mut Sketch, area: Area| {
         let [note, area] = area.rows(sketch.space.large, [sketch.note_row(1), Track::rest()]);
-        let lanes = sketch.lanes(
-            area,
-            0,
-            4 * SECOND,
-            ["A", "B"].map(|name| (Text::name(name), Track::rest())).into(),
-        );
+        let names = vec![(Text::name("A"), Track::rest()), (Text::name("B"), Track::rest())];
+        let lanes = sketch.lanes(area, 0, 4 * SECOND, names);
         let bar = lanes.scale.during(SECOND, 3 * SECOND, lanes.row(1).flattened_to(20.0));
         sketch.labelled_bar(bar, Look::Tinted(Blue), Text::new("leads"));
         sketch.note(note, Text::note("A note has a line."), bar.top_right());
     };
-    shelf(sketch, area, &[("ledger, charge", &ledger), ("lanes, note", &lanes)]);
+    draw_row(sketch, area, &[("ledger, charge", &ledger), ("lanes, note", &lanes)]);
 }
 
 fn chart(sketch: &mut Sketch, area: Area) {
-    let [sent, good] = [[(0, 14.0), (5, 56.0), (8, 56.0)], [(0, 13.0), (5, 0.0), (8, 0.0)]]
-        .map(|values| values.map(|(second, value)| (second * SECOND, value)));
+    let sent = [(0, 14.0), (5 * SECOND, 56.0), (8 * SECOND, 56.0)];
+    let good = [(0, 13.0), (5 * SECOND, 0.0), (8 * SECOND, 0.0)];
     let chart = TimeChart {
         title: "time_chart",
         from: 0,
@@ -208,20 +206,23 @@ fn chart(sketch: &mut Sketch, area: Area) {
 #[test]
 fn the_pieces_look_as_the_manual_shows_them() {
     let mut sketch = Sketch::new(&View::sized(880.0, 1040.0));
-    let rows = sketch
-        .stage()
-        .rows(sketch.space.large, [330.0, 70.0, 55.0, 55.0, 50.0, 150.0, 130.0].map(Track::share));
-    for (row, draw) in rows.into_iter().zip([looks, marks, signs, shop, words, panels, chart]) {
-        draw(&mut sketch, row);
+    let sections = [looks, marks, signs, shop, widgets_with_text, panels, chart];
+    let relative_heights = [330.0, 70.0, 55.0, 55.0, 50.0, 150.0, 130.0].map(Track::share);
+    let rows = sketch.stage().rows(sketch.space.large, relative_heights);
+    for (row, draw_section) in rows.into_iter().zip(sections) {
+        draw_section(&mut sketch, row);
     }
     let scene = sketch.finish();
+
     let picture =
         draw::svg::svg(&scene, draw::theme::Theme::Light, "The parts that pictures share");
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/parts.svg");
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
         std::fs::write(file, &picture).unwrap();
     }
-    assert_eq!(scene.left_out().map(|it| it.words).collect::<Vec<_>>(), [""; 0]);
+
+    let left_out: Vec<&str> = scene.left_out().map(|label| label.words).collect();
+    assert_eq!(left_out, [""; 0]);
     assert_eq!(draw::legible::obstructed_texts(&scene), [""; 0]);
     assert!(
         std::fs::read_to_string(file).unwrap() == picture,

@@ -21,24 +21,23 @@ fn sine_and_cosine(degrees: f32) -> (f32, f32) {
 }
 
 impl Globe {
-    /// Where a place is drawn, and whether it can be seen. A place on the far side is drawn on the
-    /// rim.
+    /// Where a place is drawn, by orthographic projection, and whether it can be seen. A place on
+    /// the far side is drawn on the rim.
     pub fn project(self, east: f32, north: f32) -> (Point, bool) {
         let (sin_east, cos_east) = sine_and_cosine(east - self.east);
         let (sin_north, cos_north) = sine_and_cosine(north);
         let (sin_tilt, cos_tilt) = sine_and_cosine(self.north);
+        // The place on a sphere of radius 1, as the viewer sees it.
         let right = cos_north * sin_east;
         let up = cos_tilt * sin_north - sin_tilt * cos_north * cos_east;
-        let is_seen = sin_tilt * sin_north + cos_tilt * cos_north * cos_east > 0.0;
+        let towards_viewer = sin_tilt * sin_north + cos_tilt * cos_north * cos_east;
+
         let point = self.centre.moved(right * self.radius, -up * self.radius);
-        (
-            if is_seen {
-                point
-            } else {
-                self.centre.on_circle(self.radius, self.centre.turn_to(point))
-            },
-            is_seen,
-        )
+        if towards_viewer > 0.0 {
+            return (point, true);
+        }
+        let on_rim = self.centre.on_circle(self.radius, self.centre.turn_to(point));
+        (on_rim, false)
     }
 }
 
@@ -50,13 +49,15 @@ impl Sketch {
         self.land(ROUNDING * globe.radius, &|east, north| globe.project(east, north));
     }
 
-    /// `project` gives the point in the area for degrees east and north.
+    /// A flat map in the colours of the globe. `project` gives the point in the area for degrees
+    /// east and north.
     pub fn flat_globe(&mut self, area: Area, project: &dyn Fn(f32, f32) -> Point) {
         let corner = CARD_CORNER * self.em;
         self.rect(area, corner, Style::filled(tint(Token::Blue)));
         self.land(corner / 2.0, &|east, north| (project(east, north), true));
     }
 
+    /// Draws each land mass that is at least partly visible. `project` is like [`Globe::project`].
     fn land(&mut self, rounding: f32, project: &dyn Fn(f32, f32) -> (Point, bool)) {
         let land = Style::filled(Token::Card).outlined(Ink::with_alpha(Token::Blue, 95), HAIRLINE);
         for coast in WORLD {

@@ -1,10 +1,11 @@
-//! A ledger: the effects of requests, as lines on a receipt.
+//! A ledger shows the effects of requests, such as payments, as lines on a paper receipt. It has a
+//! title at the top, ruled lines below that, and a jagged lower edge.
 
 use crate::sizes::HAIRLINE;
 use crate::{Area, Em, Look, Path, Place, Sketch, Style, Text, WIRE, tint};
 use draw::scene::Token;
 
-/// A lower ledger has no teeth, to leave its lines more room.
+/// A lower ledger has no teeth in its lower edge, to leave its lines more room.
 const LEAST_WITH_TEETH: Em = Em(9.0);
 const TOOTH: Em = Em(0.45);
 const LOWEST_LINE: Em = Em(1.15);
@@ -33,25 +34,29 @@ impl Charge<'_> {
 }
 
 impl Sketch {
-    /// A ruled slip of paper with a title, which shares its height among `wanted` lines as far as
-    /// they stay legible. Returns the lines that it has.
+    /// Draws an empty ledger, and returns the areas of its lines. It makes room for `wanted` lines
+    /// if they stay legible, and may have more if it is high.
     pub fn ledger(&mut self, area: Area, title: &str, remark: &str, wanted: usize) -> Vec<Area> {
         let tooth = if area.h < LEAST_WITH_TEETH * self.em { 0.0 } else { TOOTH * self.em };
         self.paper(area, tooth);
-        let page = area.split_bottom(tooth).0.padded(PADDING * self.em, tooth / 2.0);
-        let h =
-            (page.h / (wanted + 1) as f32).min(HIGHEST_LINE * self.em).max(LOWEST_LINE * self.em);
-        let line = |nth: usize| Area { y: page.y + h * nth as f32, h, ..page };
+
+        let (above_teeth, _) = area.split_bottom(tooth);
+        let page = above_teeth.padded(PADDING * self.em, tooth / 2.0);
+        // Line 0 is the title.
+        let even_share = page.h / (wanted + 1) as f32;
+        let line_height = even_share.min(HIGHEST_LINE * self.em).max(LOWEST_LINE * self.em);
+        let line =
+            |nth: usize| Area { y: page.y + line_height * nth as f32, h: line_height, ..page };
 
         let head = Text::name(title).then(Text::soft(remark).optional());
         self.label(head, Place::left_in(line(0).padded(PADDING * self.em, 0.0)));
-        let lines: Vec<_> = (1..((page.h + 1.0) / h) as usize).map(line).collect();
+
+        // The extra pixel keeps a rounding error from costing the last line.
+        let line_count = ((page.h + 1.0) / line_height) as usize;
+        let lines: Vec<Area> = (1..line_count).map(line).collect();
+        let rule = Style::line(Token::Line, HAIRLINE);
         for line in &lines {
-            self.line(
-                line.point(0.04, 0.0),
-                line.point(0.96, 0.0),
-                Style::line(Token::Line, HAIRLINE),
-            );
+            self.line(line.point(0.04, 0.0), line.point(0.96, 0.0), rule);
         }
         lines
     }
@@ -65,7 +70,8 @@ impl Sketch {
         }
         let ink = charge.ink();
         let styled = |text: Text| {
-            if charge.look == Look::Plain { text } else { text.bold() }.small().ink(ink)
+            let text = if charge.look == Look::Plain { text } else { text.bold() };
+            text.small().ink(ink)
         };
         let amount = styled(Text::new(charge.amount));
         let (indent, rest) = line.padded(PADDING * self.em, 0.0).split_left(charge.indent);
@@ -81,12 +87,13 @@ impl Sketch {
         if tooth == 0.0 {
             return self.rect(area, 6.0, style);
         }
-        let teeth = 2 * (area.w / (3.6 * tooth)) as usize;
         let corners = [area.bottom_left(), area.top_left(), area.top_right(), area.bottom_right()];
         let mut outline = Path::rounded(&corners, 8.0);
-        for nth in (1..teeth).rev() {
-            let raised = if nth % 2 == 1 { tooth } else { 0.0 };
-            outline = outline.line_to(area.point(nth as f32 / teeth as f32, 1.0).up(raised));
+        // The lower edge runs from right to left, one step up and one down for each tooth.
+        let steps = 2 * (area.w / (3.6 * tooth)) as usize;
+        for step in (1..steps).rev() {
+            let raised = if step % 2 == 1 { tooth } else { 0.0 };
+            outline = outline.line_to(area.point(step as f32 / steps as f32, 1.0).up(raised));
         }
         self.path(&outline.close(), style);
     }

@@ -1,10 +1,13 @@
-//! A legend: signs with their meanings, in one or several lines.
+//! A legend, in one or several lines. Each of its entries, called a key, is a small symbol (its
+//! sign) followed by a text that says what the symbol means.
 
 use crate::sizes::{CELL_CORNER, LINE_HEIGHT, MARK_ARM};
 use crate::text::Importance;
 use crate::{Area, Em, Place, Sketch, Style, Text};
 
+/// The height of every sign, and the width of most.
 const SIGN: Em = Em(0.8);
+/// The width of a sample of a line.
 const LINE_SIGN: Em = Em(1.5);
 const AFTER_SIGN: Em = Em(0.3);
 const BETWEEN_KEYS: Em = Em(0.7);
@@ -52,36 +55,47 @@ impl<'a> Key<'a> {
 
     /// Words without a sign, such as the legend's title.
     pub fn words(text: Text) -> Key<'a> {
+        // The negative width cancels the gap that follows a sign.
         Key::drawn(text, Em(-AFTER_SIGN.0), |_, _| {})
     }
 }
 
 impl Sketch {
-    /// Fills an area from the left, with as many lines as it is high. If the keys do not fit, they
-    /// get their shorter wordings, and then the optional ones go, the last first.
+    /// Fills an area from the left, with as many lines as its height allows. If the keys do not
+    /// fit, they get their shorter wordings, and then optional ones are dropped, the last first.
     pub fn legend(&mut self, area: Area, mut keys: Vec<Key>) {
         let mut cells = self.cells_of(area, &keys);
         while cells.len() < keys.len() {
-            if !keys.iter_mut().rev().any(|key| key.text.shorten()) {
-                let spare =
-                    keys.iter().rposition(|key| key.text.importance == Importance::Optional);
-                let gone = keys.remove(spare.unwrap_or(keys.len() - 1));
-                self.leave_out(&gone.text);
-            }
+            self.shorten_or_drop_one(&mut keys);
             cells = self.cells_of(area, &keys);
         }
-        let lines = cells.last().map_or(0.0, |last| last.bottom() - area.y);
+
+        let used_height = cells.last().map_or(0.0, |last| last.bottom() - area.y);
         for (key, cell) in keys.into_iter().zip(cells) {
-            let cell = cell.moved(0.0, (area.h - lines) / 2.0);
+            // Centre the lines vertically.
+            let cell = cell.moved(0.0, (area.h - used_height) / 2.0);
             let sign = cell.left_part(key.sign_width * self.em).flattened_to(SIGN * self.em);
             (key.draw_sign)(self, sign);
             let words = cell.right_part(self.width_of(&key.text));
-            // A sign without its words would be a riddle, so the words come before other labels.
+            // A sign is useless without its text, so the text is placed before other labels.
             self.label(key.text.important(), Place::left_in(words));
         }
     }
 
-    /// The width of a legend whose keys stand in one line, with their longest wordings.
+    /// Shortens the last key that can be shortened. Failing that, drops the last optional key, or
+    /// else the last of all. `keys` must not be empty.
+    fn shorten_or_drop_one(&mut self, keys: &mut Vec<Key>) {
+        for key in keys.iter_mut().rev() {
+            if key.text.shorten() {
+                return;
+            }
+        }
+        let optional = keys.iter().rposition(|key| key.text.importance == Importance::Optional);
+        let dropped = keys.remove(optional.unwrap_or(keys.len() - 1));
+        self.leave_out(&dropped.text);
+    }
+
+    /// The width of a legend whose keys are all in one line, with their longest wordings.
     pub fn width_of_legend(&self, keys: &[Key]) -> f32 {
         keys.iter().map(|key| self.width_of_key(key) + BETWEEN_KEYS * self.em).sum()
     }
@@ -96,10 +110,13 @@ impl Sketch {
         let mut next = area.top_left();
         let mut cells = Vec::new();
         for w in keys.iter().map(|key| self.width_of_key(key)) {
-            if next.x + w > area.right() {
+            let needs_new_line = next.x + w > area.right();
+            if needs_new_line {
                 next = area.top_left().down(next.y - area.y + h);
             }
-            if w > area.w || h < SIGN * self.em || next.y + h > area.bottom() + 1.0 {
+            let is_too_large = w > area.w || h < SIGN * self.em;
+            let is_below_area = next.y + h > area.bottom() + 1.0;
+            if is_too_large || is_below_area {
                 break;
             }
             cells.push(Area { x: next.x, y: next.y, w, h });
@@ -114,8 +131,14 @@ mod tests {
     use super::*;
     use draw::scene::Shape;
 
-    /// The texts that a legend of this size shows, and those that it needs but lacks.
-    fn legend(w: f32, h: f32) -> (Vec<String>, Vec<String>) {
+    struct Outcome {
+        shown: Vec<String>,
+        /// The texts that are left out although they are not optional.
+        missing: Vec<String>,
+    }
+
+    /// Draws three keys in an area of this size.
+    fn legend(w: f32, h: f32) -> Outcome {
         let mut sketch = Sketch::new(&explainer::View::sized(600.0, 100.0));
         let texts = [
             Text::soft("extra").optional(),
@@ -124,20 +147,28 @@ mod tests {
         ];
         sketch.legend(Area { x: 10.0, y: 10.0, w, h }, texts.map(Key::cross).into());
         let scene = sketch.finish();
-        let shown = scene.shapes().filter_map(|it| {
-            if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None }
+        let shown = scene.shapes().filter_map(|shape| match shape {
+            Shape::Text { text, .. } => Some(text.clone()),
+            _ => None,
         });
-        (
-            shown.collect(),
-            scene.left_out().filter(|it| !it.is_optional).map(|it| it.words.into()).collect(),
-        )
+        let missing = scene.left_out().filter(|label| !label.is_optional);
+        Outcome {
+            shown: shown.collect(),
+            missing: missing.map(|label| label.words.into()).collect(),
+        }
     }
 
     #[test]
     fn a_legend_wraps_then_shortens_then_drops() {
-        assert_eq!(legend(170.0, 40.0).0, ["extra", "timed out", "lost"]);
-        assert_eq!(legend(170.0, 20.0).0, ["extra", "late", "lost"]);
-        assert_eq!(legend(110.0, 20.0), (vec!["late".into(), "lost".into()], vec![]));
-        assert_eq!(legend(60.0, 20.0), (vec!["late".into()], vec!["lost".into()]));
+        assert_eq!(legend(170.0, 40.0).shown, ["extra", "timed out", "lost"]);
+        assert_eq!(legend(170.0, 20.0).shown, ["extra", "late", "lost"]);
+
+        let narrow = legend(110.0, 20.0);
+        assert_eq!(narrow.shown, ["late", "lost"]);
+        assert!(narrow.missing.is_empty());
+
+        let too_narrow = legend(60.0, 20.0);
+        assert_eq!(too_narrow.shown, ["late"]);
+        assert_eq!(too_narrow.missing, ["lost"]);
     }
 }

@@ -1,6 +1,26 @@
 //! The drawing API for topics: layout, label placement, and ready-made shapes such as servers and
-//! charts. A topic creates a [`Sketch`], splits its area into rows and columns, and draws into
-//! them. `docs/pictures.md` is the guide.
+//! charts.
+//!
+//! A picture has to work from a phone to a projector, with names that the reader may have typed.
+//! Fixed coordinates cannot do that. So a topic creates a [`Sketch`], splits its [`Area`] into rows
+//! and columns ([`Track`]), and draws into them. Lengths are multiples of the font size ([`Em`]).
+//!
+//! Shapes are drawn at once, but labels are only collected, each with the wordings ([`Text`]) and
+//! the positions ([`Place`]) that it accepts. [`Sketch::finish`] places them when all shapes are
+//! known, and returns a `draw::scene::Scene`. These rules then hold:
+//!
+//! - No label covers another label or leaves the picture, and no text is smaller than 13 px.
+//! - A label that finds no room is not dropped silently. The scene records it, for tests to find.
+//! - A state, such as “crashed”, looks the same in every topic ([`Look`]).
+//!
+//! Angles are in turns (1 = 360°), clockwise from the top. A *share* is a fraction from 0 to 1.
+//! `docs/pictures.md` is the guide.
+//!
+//! # Example
+//!
+//! ```ignore
+#![doc = include_str!("example.rs")]
+//! ```
 
 mod actors;
 mod area;
@@ -8,6 +28,8 @@ mod chart;
 mod crowd;
 mod curve;
 mod door;
+#[cfg(test)]
+mod example;
 #[cfg(test)]
 mod gallery;
 mod globe;

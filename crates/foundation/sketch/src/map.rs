@@ -1,4 +1,4 @@
-//! Land and sea.
+//! A rough map of the world, with each land mass as a polygon.
 
 use crate::{Area, Path, Point, Sketch, Style};
 use draw::scene::{Ink, Token};
@@ -46,10 +46,8 @@ impl Sketch {
         for coast in WORLD {
             let corners =
                 coast.iter().map(|(east, north)| project(f32::from(*east), f32::from(*north)));
-            self.path(
-                &Path::through(corners).close(),
-                Style::filled(Token::Wash).outlined(Token::Line, 1.0),
-            );
+            let land = Style::filled(Token::Wash).outlined(Token::Line, 1.0);
+            self.path(&Path::through(corners).close(), land);
         }
     }
 }

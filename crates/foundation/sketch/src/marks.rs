@@ -1,35 +1,40 @@
-//! Small signs, and shapes that show a time or a quantity.
+//! Small symbols such as crosses and arrows, and shapes that show a time or a quantity. Lengths are
+//! in pixels, and a symbol's `arm` is the distance from its middle to its side.
 
 use crate::sizes::MEDIUM;
 use crate::{Area, Path, Point, Sketch, Style, WIRE};
 use draw::scene::{Ink, Layer, Token};
 
+/// The line of a cross or a tick, which is wider in a larger one.
+fn mark_style(colour: Token, arm: f32) -> Style {
+    Style::line(colour, (arm * 0.4).clamp(1.5, 3.5))
+}
+
 impl Sketch {
-    /// Failed, lost or refused.
+    /// A red cross, which means failed, lost or refused.
     pub fn cross(&mut self, at: Point, arm: f32) {
-        self.path(
-            &Path::default().with_cross(at, arm),
-            Style::line(Token::Red, (arm * 0.4).clamp(1.5, 3.5)),
-        );
+        self.path(&Path::default().with_cross(at, arm), mark_style(Token::Red, arm));
     }
 
-    /// Succeeded.
+    /// A green tick, which means succeeded.
     pub fn tick(&mut self, at: Point, arm: f32) {
         let path =
             Path::in_area(Area::of_disc(at, arm), &[(0.0, 0.5), (0.35, 0.875), (1.05, 0.075)]);
-        self.path(&path, Style::line(Token::Green, (arm * 0.4).clamp(1.5, 3.5)));
+        self.path(&path, mark_style(Token::Green, arm));
     }
 
-    /// The direction of a flow. `heading` is in turns, clockwise from up.
+    /// A “^” that shows the direction of a flow. `heading` is in turns, clockwise from up.
     pub fn chevron(&mut self, at: Point, arm: f32, heading: f32, ink: impl Into<Ink>) {
-        let up =
-            Path::in_area(Area::around(at, 2.0 * arm, arm), &[(0.0, 1.0), (0.5, 0.0), (1.0, 1.0)]);
-        self.path(&up.rotated(at, heading), Style::line(ink, MEDIUM));
+        let area = Area::around(at, 2.0 * arm, arm);
+        let pointing_up = Path::in_area(area, &[(0.0, 1.0), (0.5, 0.0), (1.0, 1.0)]);
+        self.path(&pointing_up.rotated(at, heading), Style::line(ink, MEDIUM));
     }
 
+    /// A straight arrow. It is not drawn if it is no longer than a pixel.
     pub fn arrow(&mut self, from: Point, to: Point, style: Style) {
-        if from.distance_to(to) > 1.0 {
-            let neck = to.towards(from, style.arrow_head_length().min(from.distance_to(to)));
+        let length = from.distance_to(to);
+        if length > 1.0 {
+            let neck = to.towards(from, style.arrow_head_length().min(length));
             self.line(from, neck, style);
             self.arrow_head(neck, to, style);
         }
@@ -43,17 +48,17 @@ impl Sketch {
         self.arrow_head(neck, tip, style);
     }
 
+    /// A filled triangle, whose base has its middle at `neck`.
     fn arrow_head(&mut self, neck: Point, tip: Point, style: Style) {
         let Some(stroke) = style.stroke else { return };
-        let side =
-            |turn: f32| neck.on_circle(0.45 * neck.distance_to(tip), neck.turn_to(tip) + turn);
-        self.path(
-            &Path::through([tip, side(-0.25), side(0.25)]).close(),
-            Style::filled(stroke.ink),
-        );
+        let half_width = 0.45 * neck.distance_to(tip);
+        let heading = neck.turn_to(tip);
+        let left = neck.on_circle(half_width, heading - 0.25);
+        let right = neck.on_circle(half_width, heading + 0.25);
+        self.path(&Path::through([tip, left, right]).close(), Style::filled(stroke.ink));
     }
 
-    /// A cut in the network.
+    /// A red zigzag line, which means a cut in the network.
     pub fn zigzag(&mut self, from: Point, to: Point) {
         let teeth = (from.distance_to(to) / 6.0).max(2.0) as u32;
         let across = from.turn_to(to) + 0.25;
@@ -102,43 +107,53 @@ impl Sketch {
         );
     }
 
-    /// A pipe along a route, in which things wait or travel.
+    /// A pipe along a route, in which messages wait or travel.
     pub fn pipe(&mut self, route: &Path, width: f32) {
         self.path(route, Style::line(WIRE, width + 3.0));
         self.path(route, Style::line(Token::Wash, width));
     }
 
     /// Fills an area with `count` dots, row by row from the bottom, so that the pile's size shows
-    /// the number. The dots are as large as `capacity` of them can be, up to `largest`; give piles
-    /// that are compared the same capacity. Where single dots would be too small, the area is
-    /// filled to the same level.
+    /// the number. The dots are as large as `capacity` of them can be, up to `largest_radius`; give
+    /// piles that are compared the same capacity. Where single dots would be too small, the area
+    /// is filled to the same level.
     pub fn pile(
         &mut self,
         area: Area,
         count: usize,
         capacity: usize,
-        largest: f32,
+        largest_radius: f32,
         ink: impl Into<Ink>,
     ) {
-        const SMALLEST_STEP: f32 = 3.0;
-        let capacity = capacity.max(count).max(1);
-        let fit = |step: f32| (area.w / step) as usize * (area.h / step) as usize;
-        let mut step = 2.3 * largest;
-        while step >= SMALLEST_STEP && fit(step) < capacity {
-            step *= 0.94;
-        }
+        // The spacing is the distance between the centres of neighbouring dots.
+        const SPACING_PER_RADIUS: f32 = 2.3;
+        const MIN_SPACING: f32 = 3.0;
+
         if count == 0 {
             return;
         }
-        if step < SMALLEST_STEP {
-            let level = area.bottom_part((area.h * count as f32 / capacity as f32).max(1.0));
-            return self.rect(level, 2.0, Style::filled(ink));
+        let capacity = capacity.max(count);
+        let dots_that_fit =
+            |spacing: f32| (area.w / spacing) as usize * (area.h / spacing) as usize;
+        let mut spacing = SPACING_PER_RADIUS * largest_radius;
+        while spacing >= MIN_SPACING && dots_that_fit(spacing) < capacity {
+            spacing *= 0.94;
         }
-        let columns = ((area.w / step) as usize).max(1);
-        let first = area.bottom_middle().moved(-step * (columns - 1) as f32 / 2.0, -step / 2.0);
-        let place = |dot: usize| {
-            first.right(step * (dot % columns) as f32).up(step * (dot / columns) as f32)
-        };
-        self.dots((0..count).map(place), step / 2.3, ink);
+
+        if spacing < MIN_SPACING {
+            let filled = area.bottom_part((area.h * count as f32 / capacity as f32).max(1.0));
+            self.rect(filled, 2.0, Style::filled(ink));
+            return;
+        }
+
+        let columns = ((area.w / spacing) as usize).max(1);
+        let half_row = spacing * (columns - 1) as f32 / 2.0;
+        let bottom_left = area.bottom_middle().moved(-half_row, -spacing / 2.0);
+        let centres = (0..count).map(|dot| {
+            let column = dot % columns;
+            let row = dot / columns;
+            bottom_left.right(spacing * column as f32).up(spacing * row as f32)
+        });
+        self.dots(centres, spacing / SPACING_PER_RADIUS, ink);
     }
 }

@@ -1,4 +1,5 @@
-//! Messages, which carry their content, and other shapes with words in them.
+//! Draws messages and other shapes with text in them. A message in flight is a pill, a rectangle
+//! with round ends, that shows its content. A stored message is an envelope.
 
 use crate::pen::rect;
 use crate::sizes::{CELL_CORNER, THIN};
@@ -8,15 +9,16 @@ use draw::scene::{Shape, Token};
 /// The size of a message whose words have no room.
 const MESSAGE_DOT: Em = Em(0.7);
 
-/// A tint alone would let the lines under a thing shine through.
+/// A rectangle in a look, on top of one in the background colour. A tint alone would let the lines
+/// behind it shine through.
 pub(crate) fn opaque(area: Area, radius: f32, look: Look) -> [Shape; 2] {
-    [Style::filled(Token::Card), look.style()].map(|style| rect(area, radius, style))
+    [rect(area, radius, Style::filled(Token::Card)), rect(area, radius, look.style())]
 }
 
 impl Sketch {
     /// A rectangle in a look, which hides the lines behind it.
     pub fn card(&mut self, area: Area, radius: f32, look: Look) {
-        opaque(area, radius, look).into_iter().for_each(|shape| self.add(shape));
+        self.add_all(opaque(area, radius, look));
     }
 
     /// A message that says a word or two, such as `append 8`. It is `Solid` for a request, `Tinted`
@@ -41,14 +43,17 @@ impl Sketch {
         });
     }
 
-    /// A dot that steps above or below a label in its way. Returns its area.
+    /// Draws a dot, moved up or down if a label is in its way. Returns its area.
     fn message_dot(&mut self, at: Point, look: Look) -> Area {
+        // The vertical offsets to try, as multiples of the dot's size.
+        const OFFSETS: [f32; 9] = [0.0, -0.5, 0.5, -1.0, 1.0, -1.5, 1.5, -2.0, 2.0];
+
         let size = MESSAGE_DOT * self.em;
-        let straight = self.inside(Area::around(at, size, size));
+        let preferred = self.inside(Area::around(at, size, size));
         let is_free = |dot: &Area| !self.taken.iter().any(|label| label.overlaps(dot.inset(1.0)));
-        let steps = [0.0, -0.5, 0.5, -1.0, 1.0, -1.5, 1.5, -2.0, 2.0];
-        let mut aside = steps.into_iter().map(|step| self.inside(straight.moved(0.0, step * size)));
-        let dot = aside.find(is_free).unwrap_or(straight);
+        let mut candidates =
+            OFFSETS.into_iter().map(|offset| self.inside(preferred.moved(0.0, offset * size)));
+        let dot = candidates.find(is_free).unwrap_or(preferred);
         self.card(dot, size, look);
         dot
     }
@@ -74,19 +79,16 @@ impl Sketch {
     /// A message that is stored or waits, with its number if that fits.
     pub fn envelope(&mut self, area: Area, look: Look, number: &str) {
         self.card(area, area.h * 0.14, look);
-        let flap = match look {
+        let flap_ink = match look {
             Look::Solid(_) => Token::Card.into(),
             Look::Tinted(colour) => faded(colour),
             _ => tint(Token::Ink),
         };
-        self.path(
-            &Path::in_area(area, &[(0.08, 0.1), (0.5, 0.36), (0.92, 0.1)]),
-            Style::line(flap, THIN),
-        );
+        let flap = Path::in_area(area, &[(0.08, 0.1), (0.5, 0.36), (0.92, 0.1)]);
+        self.path(&flap, Style::line(flap_ink, THIN));
+
         let below_flap = area.bottom_part(0.66 * area.h).padded(2.0, 1.0);
-        self.label(
-            Text::name(number).ink(look.text()).shrinking().optional(),
-            Place::inside(below_flap),
-        );
+        let text = Text::name(number).ink(look.text()).shrinking().optional();
+        self.label(text, Place::inside(below_flap));
     }
 }

@@ -1,4 +1,6 @@
-//! The sheet that a picture is drawn on, and its plain shapes.
+//! [`Sketch`], which collects the shapes and labels of one picture. This module has its plain
+//! shapes, their styles, and the areas that react to the pointer. The crate's other modules add
+//! methods for labels, icons and charts.
 
 use crate::labels::Label;
 use crate::{Area, Path, Point, Size, Space};
@@ -9,15 +11,15 @@ use explainer::overlay::NotePlace;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The colour of links between things, and of outlines that stay in the background.
+/// The colour of links between components, and of outlines that stay in the background.
 pub const WIRE: Ink = Ink::with_alpha(Token::Soft, 170);
 
-/// A pale ground in this colour, on which ordinary text can be read.
+/// A pale background in this colour, on which ordinary text can be read.
 pub const fn tint(token: Token) -> Ink {
     Ink::with_alpha(token, 44)
 }
 
-/// This colour for a line or a mark that is not the subject.
+/// A weaker form of this colour, for a line or a mark that is not the centre of attention.
 pub const fn faded(token: Token) -> Ink {
     Ink::with_alpha(token, 150)
 }
@@ -55,20 +57,21 @@ impl Style {
 
     /// Dashes mean “not really there”: uncommitted, given up, standing by, still to come.
     pub fn dashed(self) -> Style {
-        Style {
-            stroke: self.stroke.map(|stroke| Stroke { dash: Some((4.0, 3.5)), ..stroke }),
-            ..self
-        }
+        let stroke = self.stroke.map(|stroke| Stroke { dash: Some((4.0, 3.5)), ..stroke });
+        Style { stroke, ..self }
     }
 }
 
+/// A picture that is being drawn. Later shapes lie on top of earlier ones.
 pub struct Sketch {
     /// The size of ordinary text in pixels. An `Em` times this is in pixels.
     pub em: f32,
     pub size: Size,
     pub space: Space,
     frame: Area,
+    /// The subject that the reader points at or follows.
     lit: Option<Subject>,
+    /// Whether the note, the sentence that says what happens now, is switched off.
     pub(crate) hides_note: bool,
     pub(crate) note_place: NotePlace,
     pub(crate) items: Vec<Item>,
@@ -76,7 +79,9 @@ pub struct Sketch {
     pub(crate) labels: Vec<Label>,
     /// The areas of the labels that have one.
     pub(crate) taken: Vec<Area>,
+    /// The areas that labels must avoid.
     pub(crate) kept_clear: Vec<Area>,
+    // These lines are drawn after the labels are placed, so that they can have gaps for them.
     pub(crate) note_lines: Vec<[Point; 2]>,
     pub(crate) lines_behind_labels: Vec<([Point; 2], Style)>,
 }
@@ -121,14 +126,15 @@ impl Sketch {
         self.inside(Area::of_disc(centre, radius)).middle()
     }
 
-    /// Whether the reader points at this thing, or follows it.
+    /// Whether the reader points at this subject, or follows it.
     pub fn is_lit(&self, subject: Subject) -> bool {
         self.lit == Some(subject)
     }
 
-    /// What is drawn from here on lies above all earlier labels and takes no notice of them, like a
-    /// thing that the reader drags.
+    /// What is drawn from here on lies above all earlier labels and does not avoid them, like an
+    /// object that the reader drags.
     pub fn begin_overlay(&mut self) {
+        // Placing a label may add further labels, through `label_then`.
         while !self.labels.is_empty() {
             self.place_labels();
         }
@@ -137,24 +143,28 @@ impl Sketch {
         self.kept_clear.clear();
     }
 
-    /// Draws on a sheet that may reach out of the picture, and shows it only between the top and
-    /// the bottom of `window`. What lies above and below is painted over, so draw that afterwards.
+    /// Draws content that scrolls vertically. `draw` fills `sheet`, which may reach out of the
+    /// picture, and only the part between the top and the bottom of `window` is shown. The rest of
+    /// the picture is painted over, so draw that afterwards.
     pub fn through_window(&mut self, window: Area, sheet: Area, draw: &mut dyn FnMut(&mut Sketch)) {
+        // Enlarge the frame for a while, or the sheet's labels would be moved into the picture.
         let frame = self.frame;
         self.frame = frame.union(sheet);
         draw(self);
         self.begin_overlay();
         self.frame = frame;
+
         self.items.retain(|item| {
             let (_, top, _, bottom) = item.shape.bounds();
             bottom >= window.y && top <= window.bottom()
         });
-        let nothing = Rc::new(Hit { subject: None, label: String::new(), act: None });
-        for cover in [frame.top_part(window.y), frame.split_top(window.bottom()).1] {
-            self.items.push(Item {
-                shape: rect(cover, 0.0, Style::filled(Token::Card)),
-                hit: Some(nothing.clone()),
-            });
+
+        // Scenes have no clipping. Two rectangles hide what sticks out, also from the pointer.
+        let above = frame.top_part(window.y);
+        let (_, below) = frame.split_top(window.bottom());
+        for cover in [above, below] {
+            let no_reaction = Hit { subject: None, label: String::new(), act: None };
+            self.add_interactive(rect(cover, 0.0, Style::filled(Token::Card)), no_reaction);
         }
     }
 
@@ -169,6 +179,16 @@ impl Sketch {
         self.items.push(Item { shape, hit: None });
     }
 
+    pub(crate) fn add_all(&mut self, shapes: impl IntoIterator<Item = Shape>) {
+        for shape in shapes {
+            self.add(shape);
+        }
+    }
+
+    fn add_interactive(&mut self, shape: Shape, hit: Hit) {
+        self.items.push(Item { shape, hit: Some(Rc::new(hit)) });
+    }
+
     pub fn line(&mut self, from: Point, to: Point, style: Style) {
         if let Some(stroke) = style.stroke {
             self.add(Shape::Line { x1: from.x, y1: from.y, x2: to.x, y2: to.y, stroke });
@@ -181,23 +201,9 @@ impl Sketch {
 
     /// The part of a ring between two radii and two angles. With an inner radius of 0, it is a
     /// slice of a pie.
-    pub fn sector(
-        &mut self,
-        Point { x, y }: Point,
-        radii: Range<f32>,
-        turns: Range<f32>,
-        fill: Ink,
-    ) {
+    pub fn sector(&mut self, centre: Point, radii: Range<f32>, turns: Range<f32>, fill: Ink) {
         if !turns.is_empty() {
-            let spans = [(turns.start, turns.end)].into();
-            self.add(Shape::Arcs {
-                x,
-                y,
-                inner: radii.start.max(0.0),
-                outer: radii.end.max(0.0),
-                spans,
-                fill,
-            });
+            self.sectors(centre, radii, &[(turns.start, turns.end)], fill);
         }
     }
 
@@ -216,6 +222,7 @@ impl Sketch {
         self.add_dots(at.into_iter().map(Into::into).collect(), radius, ink.into());
     }
 
+    /// This part of `dots` is not generic, so that it is compiled only once.
     fn add_dots(&mut self, at: Vec<(f32, f32)>, radius: f32, fill: Ink) {
         if !at.is_empty() {
             self.add(Shape::Dots { at: at.into(), r: radius.max(0.0), fill });
@@ -225,42 +232,43 @@ impl Sketch {
     /// Lets the user point at and select `subject` in this area, which glows while it is
     /// highlighted. Call this before drawing the object.
     pub fn hit_area(&mut self, area: Area, subject: Subject, name: &str) {
-        let glow = if self.is_lit(subject) { 56 } else { 0 };
-        self.touchable(area, glow, Hit { subject: Some(subject), label: name.into(), act: None });
+        let glow_alpha = if self.is_lit(subject) { 56 } else { 0 };
+        let hit = Hit { subject: Some(subject), label: name.into(), act: None };
+        self.add_hit_box(area, glow_alpha, hit);
     }
 
     /// Like `hit_area`, for a straight line. It has no glow.
     pub fn hit_line(&mut self, from: Point, to: Point, subject: Subject, name: &str) {
-        let stroke = Stroke::new(Ink::with_alpha(Token::Orange, 0), 1.0);
-        let hit = Some(Rc::new(Hit { subject: Some(subject), label: name.into(), act: None }));
-        self.items.push(Item {
-            shape: Shape::Line { x1: from.x, y1: from.y, x2: to.x, y2: to.y, stroke },
-            hit,
-        });
+        let invisible = Stroke::new(Ink::with_alpha(Token::Orange, 0), 1.0);
+        let line = Shape::Line { x1: from.x, y1: from.y, x2: to.x, y2: to.y, stroke: invisible };
+        self.add_interactive(line, Hit { subject: Some(subject), label: name.into(), act: None });
     }
 
-    /// Makes an area a button for an action, such as `Crash(2)`. The explainer must offer the same
-    /// action as a button.
+    /// Makes a click in an area perform an action, such as `Crash(2)`. The explainer must also have
+    /// an ordinary button for the same action.
     pub fn handle(&mut self, area: Area, label: &str, action: &impl LinkAction) {
         self.clickable(area, label, action.to_link());
     }
 
-    /// `target` is an action as a link spells it, or a whole link.
+    /// `target` is an action as it is written in links, or a whole link.
     pub(crate) fn clickable(&mut self, area: Area, label: &str, target: String) {
-        self.touchable(area, 0, Hit { subject: None, label: label.into(), act: Some(target) });
+        self.add_hit_box(area, 0, Hit { subject: None, label: label.into(), act: Some(target) });
     }
 
-    fn touchable(&mut self, area: Area, glow: u8, hit: Hit) {
+    /// Adds a rectangle a little larger than `area` that reacts to the pointer. It glows with this
+    /// opacity, and is cut off at the picture's edges.
+    fn add_hit_box(&mut self, area: Area, glow_alpha: u8, hit: Hit) {
         const GLOW_WIDTH: f32 = 5.0;
-        let glowing = area.grown(GLOW_WIDTH);
-        let [from, to] = [glowing.top_left(), glowing.bottom_right()]
-            .map(|it| Area::from(it).moved_into(self.frame));
-        let shape =
-            rect(from.union(to), self.em, Style::filled(Ink::with_alpha(Token::Orange, glow)));
-        self.items.push(Item { shape, hit: Some(Rc::new(hit)) });
+
+        let with_glow = area.grown(GLOW_WIDTH);
+        let top_left = Area::from(with_glow.top_left()).moved_into(self.frame);
+        let bottom_right = Area::from(with_glow.bottom_right()).moved_into(self.frame);
+        let glow = Style::filled(Ink::with_alpha(Token::Orange, glow_alpha));
+        self.add_interactive(rect(top_left.union(bottom_right), self.em, glow), hit);
     }
 }
 
+/// A rectangle with rounded corners, whose radius is limited to half of the shorter side.
 pub(crate) fn rect(Area { x, y, w, h }: Area, radius: f32, Style { fill, stroke }: Style) -> Shape {
     let w = w.max(0.0);
     let h = h.max(0.0);

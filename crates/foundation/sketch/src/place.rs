@@ -1,4 +1,4 @@
-//! Where a label may stand.
+//! Describes the positions at which a label may be drawn. The module `labels` chooses among them.
 
 use crate::{Area, Path, Point};
 
@@ -8,6 +8,7 @@ pub struct Place {
     pub(crate) spots: Vec<Spot>,
 }
 
+/// One position for a label, relative to an anchor point, and the size that it may have there.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Spot {
     pub anchor: Point,
@@ -15,18 +16,20 @@ pub(crate) struct Spot {
     pub share_left: f32,
     /// The share of the label's height that is above the anchor.
     pub share_above: f32,
-    pub most_width: f32,
-    pub most_height: f32,
+    pub max_width: f32,
+    pub max_height: f32,
     pub relation: Relation,
 }
 
-/// How a label stands to the thing at its anchor.
+/// How a label is positioned relative to the object at its anchor.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Relation {
+    /// Directly at the anchor.
     At,
     /// A small gap away from it.
     Beside,
-    /// It is the thing's own label, so it may stand there even if the thing is kept clear.
+    /// Inside the object. It is the object's own label, so it may be there even if the object is
+    /// kept clear of labels.
     Inside,
 }
 
@@ -36,8 +39,8 @@ impl Place {
             anchor,
             share_left,
             share_above,
-            most_width: f32::MAX,
-            most_height: f32::MAX,
+            max_width: f32::MAX,
+            max_height: f32::MAX,
             relation,
         };
         Place { spots: vec![spot] }
@@ -61,10 +64,11 @@ impl Place {
     /// The label has to fit into the area. The shares say where: 0 is left or top, 0.5 the middle,
     /// and 1 right or bottom.
     pub fn aligned_in(area: Area, x_share: f32, y_share: f32) -> Place {
-        let mut place =
-            Place::new(area.point(x_share, y_share), x_share, y_share, Relation::Inside)
-                .within(area.w);
-        place.spots.iter_mut().for_each(|spot| spot.most_height = area.h);
+        let anchor = area.point(x_share, y_share);
+        let mut place = Place::new(anchor, x_share, y_share, Relation::Inside).within(area.w);
+        for spot in &mut place.spots {
+            spot.max_height = area.h;
+        }
         place
     }
 
@@ -81,45 +85,43 @@ impl Place {
         Place::aligned_in(area, 1.0, 0.5)
     }
 
-    /// `hit_area` is an area or a point.
-    pub fn above(thing: impl Into<Area>) -> Place {
-        Place::new(thing.into().top_middle(), 0.5, 1.0, Relation::Beside)
+    /// Centred above an area or a point, with a small gap.
+    pub fn above(target: impl Into<Area>) -> Place {
+        Place::new(target.into().top_middle(), 0.5, 1.0, Relation::Beside)
     }
 
-    pub fn below(thing: impl Into<Area>) -> Place {
-        Place::new(thing.into().bottom_middle(), 0.5, 0.0, Relation::Beside)
+    pub fn below(target: impl Into<Area>) -> Place {
+        Place::new(target.into().bottom_middle(), 0.5, 0.0, Relation::Beside)
     }
 
-    pub fn left_of(thing: impl Into<Area>) -> Place {
-        Place::new(thing.into().left_middle(), 1.0, 0.5, Relation::Beside)
+    pub fn left_of(target: impl Into<Area>) -> Place {
+        Place::new(target.into().left_middle(), 1.0, 0.5, Relation::Beside)
     }
 
-    pub fn right_of(thing: impl Into<Area>) -> Place {
-        Place::new(thing.into().right_middle(), 0.0, 0.5, Relation::Beside)
+    pub fn right_of(target: impl Into<Area>) -> Place {
+        Place::new(target.into().right_middle(), 0.0, 0.5, Relation::Beside)
     }
 
     /// Above, below, right or left, whichever is free first.
-    pub fn around(thing: Area) -> Place {
-        Place::above(thing)
-            .or(Place::below(thing))
-            .or(Place::right_of(thing))
-            .or(Place::left_of(thing))
+    pub fn around(target: Area) -> Place {
+        Place::above(target)
+            .or(Place::below(target))
+            .or(Place::right_of(target))
+            .or(Place::left_of(target))
     }
 
-    /// On a route, as near its middle as there is room. For a text with a ground of its own.
+    /// On a route, as near its middle as there is room. For a text with a background.
     pub fn along(route: &Path) -> Place {
         const SHARES: [f32; 7] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
-        Place {
-            spots: SHARES
-                .iter()
-                .flat_map(|share| Place::at(route.point_at(*share)).spots)
-                .collect(),
-        }
+        let spots = SHARES.iter().flat_map(|share| Place::at(route.point_at(*share)).spots);
+        Place { spots: spots.collect() }
     }
 
     /// The label may be at most this wide, at each of the positions so far.
     pub fn within(mut self, width: f32) -> Place {
-        self.spots.iter_mut().for_each(|spot| spot.most_width = spot.most_width.min(width));
+        for spot in &mut self.spots {
+            spot.max_width = spot.max_width.min(width);
+        }
         self
     }
 

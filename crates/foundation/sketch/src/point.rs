@@ -41,7 +41,7 @@ impl Point {
         (across * across + down * down).sqrt()
     }
 
-    /// The point after a share of the way to another, from 0 to 1.
+    /// Interpolates between this point, where `share` is 0, and another, where it is 1.
     pub fn along(self, to: Point, share: f32) -> Point {
         Point::new(lerp(self.x, to.x, share), lerp(self.y, to.y, share))
     }

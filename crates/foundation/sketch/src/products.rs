@@ -1,4 +1,5 @@
-//! The products of a small shop and their prices, which stand for keys and values.
+//! Icons for the products of a small shop, and price tags. Pictures use a product to represent a
+//! key, and its price to represent the value.
 
 use crate::sizes::{HAIRLINE, PILL_HEIGHT, THIN};
 use crate::{Area, Look, Path, Place, Point, Sketch, Style, Text};
@@ -24,7 +25,7 @@ pub enum Product {
 enum Piece {
     Jump(u8, u8),
     Line(u8, u8),
-    /// A control point, then the end.
+    /// A quadratic Bézier curve: the control point, then the end.
     Bend(u8, u8, u8, u8),
 }
 
@@ -48,8 +49,14 @@ impl Product {
 
     /// For pictures in which colour has no other meaning.
     pub fn colour(self) -> Token {
-        use Token::*;
-        [Blue, Green, Sky, Pink, Gold, Orange, Green, Pink][self as usize]
+        match self {
+            Product::Mug => Token::Blue,
+            Product::Shirt | Product::Apple => Token::Green,
+            Product::Lamp => Token::Sky,
+            Product::Umbrella | Product::Bottle => Token::Pink,
+            Product::Hat => Token::Gold,
+            Product::Sock => Token::Orange,
+        }
     }
 
     #[rustfmt::skip]
@@ -99,7 +106,7 @@ impl Sketch {
         self.path(&shape_in(Area::around(middle, size, size), product), Style::filled(ink));
     }
 
-    /// A sheet with lines of text, which replaces a product where an author wants plain things.
+    /// A sheet with lines of text, which replaces a product if an author wants neutral icons.
     pub fn record(&mut self, middle: Point, size: f32, ink: impl Into<Ink>) {
         const ASPECT: f32 = 0.78;
         /// Where each line ends, as shares of the sheet's width and height.
@@ -107,13 +114,13 @@ impl Sketch {
         const INDENT: f32 = 0.25;
         let ink = ink.into();
         let sheet = Area::around(middle, ASPECT * size, size).inset(THIN / 2.0);
-        let add_line =
-            |path: Path, (x, y)| path.jump_to(sheet.point(INDENT, y)).line_to(sheet.point(x, y));
         self.rect(sheet, size / 8.0, Style::line(ink, THIN));
-        self.path(
-            &LINE_ENDS.into_iter().fold(Path::default(), add_line),
-            Style::line(ink, HAIRLINE),
-        );
+
+        let mut lines = Path::default();
+        for (x, y) in LINE_ENDS {
+            lines = lines.jump_to(sheet.point(INDENT, y)).line_to(sheet.point(x, y));
+        }
+        self.path(&lines, Style::line(ink, HAIRLINE));
     }
 
     /// The area that a price tag with these words needs.
@@ -129,10 +136,13 @@ impl Sketch {
             [tip.point(0.7, 0.0), body.top_right(), body.bottom_right(), tip.point(0.7, 1.0)];
         let outline = Path::rounded(&corners, area.h / 7.0)
             .line_to(tip.point(0.0, 0.73))
-            .line_to(tip.point(0.0, 0.27));
-        let outline = outline.close();
+            .line_to(tip.point(0.0, 0.27))
+            .close();
+        // A tint alone would let the lines behind the tag shine through.
         self.path(&outline, Style::filled(Token::Card));
         self.path(&outline, look.style());
+
+        // The hole for the string.
         self.circle(tip.middle(), area.h / 14.0, Style::filled(look.text()));
         self.label(Text::name(words).ink(look.text()).shrinking().optional(), Place::inside(body));
     }

@@ -21,13 +21,13 @@ impl Mul<f32> for Em {
 pub const LINE_HEIGHT: Em = Em(1.3);
 /// The height of a message or a tag.
 pub const PILL_HEIGHT: Em = Em(1.55);
-/// The radius of a request or another small thing that moves.
+/// The radius of a request or another small object that moves.
 pub const DOT_RADIUS: Em = Em(0.25);
-/// The arm of a tick, a cross or a chevron.
+/// Half the width of a tick, a cross or a chevron.
 pub const MARK_ARM: Em = Em(0.35);
 /// The radius of a badge, or of a disc with one letter.
 pub const BADGE_RADIUS: Em = Em(0.55);
-/// The size of a person or a server that stands beside a text.
+/// The size of a person or a server beside a text.
 pub const ICON: Em = Em(1.6);
 /// The corner radius of a cell or a bar.
 pub const CELL_CORNER: Em = Em(0.2);
@@ -40,7 +40,7 @@ pub const HAIRLINE: f32 = 1.0;
 pub const THIN: f32 = 1.4;
 /// The width of a line that carries meaning, such as an arrow or a curve.
 pub const MEDIUM: f32 = 1.8;
-/// The width of the line that is lit.
+/// The width of a highlighted line.
 pub const THICK: f32 = 2.6;
 
 /// How much room a picture has, measured by its text.
@@ -48,9 +48,10 @@ pub const THICK: f32 = 2.6;
 pub enum Size {
     /// Under 38 em wide: a phone, or one half of a comparison.
     Phone,
-    /// Wider, but under 50 em wide or 30 em high: a figure in a post, or a picture that shares its
-    /// place.
+    /// Wider, but under 50 em wide or 30 em high: a figure in a blog post, or a picture that
+    /// shares the screen.
     Post,
+    /// At least 50 em wide and 30 em high: a desktop screen.
     Desk,
     /// As little room as in a post, because the text is large. It is read from afar.
     Projector,
@@ -77,11 +78,11 @@ impl Size {
 /// The scale of gaps and paddings, in pixels. It is tighter on a phone.
 #[derive(Clone, Copy, Debug)]
 pub struct Space {
-    /// Between the cells of one thing.
+    /// Between the cells of one object.
     pub tiny: f32,
-    /// Between a thing and its label; the padding of a cell.
+    /// Between an object and its label; the padding of a cell.
     pub small: f32,
-    /// Between things of one group; the padding of a card, and the picture's margin.
+    /// Between objects of one group; the padding of a card, and the picture's margin.
     pub medium: f32,
     /// Between groups.
     pub large: f32,

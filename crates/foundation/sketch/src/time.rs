@@ -1,4 +1,5 @@
-//! Time that runs from left to right: its scale, its axis, and lanes that share them.
+//! Timelines, in which time runs from left to right. A [`TimeScale`] maps moments to x-coordinates,
+//! and [`Lanes`] are named rows that share one scale and one axis.
 
 use crate::sizes::{HAIRLINE, LINE_HEIGHT};
 use crate::{Area, Em, Place, Point, Sketch, Style, Text, Track, WIRE};
@@ -8,7 +9,7 @@ use sim::{MS, Micros, SECOND, decimal};
 const MINUTE: Micros = 60 * SECOND;
 const HOUR: Micros = 60 * MINUTE;
 const DAY: Micros = 24 * HOUR;
-/// The least distance between two moments on an axis.
+/// The least distance between two ticks on an axis.
 const TICK_SPACING: Em = Em(5.5);
 
 /// An area in which time runs evenly from left to right.
@@ -22,12 +23,12 @@ pub struct TimeScale {
 }
 
 impl TimeScale {
-    /// A moment outside the scale is at the nearest end.
+    /// The x-coordinate of a moment. One outside the scale is at the nearest end.
     pub fn x(&self, at: Micros) -> f32 {
         self.plot.x + self.plot.w * between(at, self.from, self.to)
     }
 
-    /// A moment in the middle of a row.
+    /// The point for a moment, halfway up a row.
     pub fn point(&self, at: Micros, row: Area) -> Point {
         Point::new(self.x(at), row.middle().y)
     }
@@ -47,7 +48,7 @@ impl TimeScale {
 pub struct Lanes {
     /// Its plot holds all rows.
     pub scale: TimeScale,
-    /// The column in which the names stand.
+    /// The column for the lanes' names.
     pub names: Area,
     rows: Vec<Area>,
 }
@@ -59,47 +60,74 @@ impl Lanes {
     }
 }
 
-/// The step between the moments on an axis, and the unit in which they are written.
-fn ticks(scale: TimeScale, most: f32) -> (Micros, Micros, &'static str) {
-    const DECIMAL: &[Micros] =
-        &[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000];
-    let length = scale.to.saturating_sub(scale.from).max(1);
-    let (unit, name, steps): (Micros, &str, &[Micros]) = match length {
-        ..MS => (1, "µs", DECIMAL),
-        _ if length < 15 * MINUTE => (SECOND, "s", &[]),
-        _ if length < 4 * HOUR => (MINUTE, "min", &[1, 2, 5, 10, 15, 30, 60, 120]),
-        _ if length < 4 * DAY => (HOUR, "h", &[1, 2, 3, 6, 12, 24, 48]),
-        _ => (DAY, "d", DECIMAL),
-    };
-    let (base, steps) = match steps {
-        [] if length < 100 * MS => (MS / 10, DECIMAL),
-        [] => (10 * MS, DECIMAL),
-        steps => (unit, steps),
-    };
-    // Even a short axis has a moment besides its start.
+/// The ticks of a time axis.
+struct Ticks {
+    step: Micros,
+    /// The unit in which the ticks are labelled, and its symbol.
+    unit: Micros,
+    symbol: &'static str,
+}
+
+const DECIMAL_FACTORS: &[Micros] =
+    &[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000];
+
+impl Ticks {
+    /// Chooses a round step that divides an axis of this length into at most `max_steps`.
+    fn for_axis(length: Micros, max_steps: f32) -> Ticks {
+        let step_of = |base, factors| round_step(base, factors, length, max_steps);
+
+        if length < MS {
+            Ticks { step: step_of(1, DECIMAL_FACTORS), unit: 1, symbol: "µs" }
+        } else if length < 15 * MINUTE {
+            let base = if length < 100 * MS { MS / 10 } else { 10 * MS };
+            let step = step_of(base, DECIMAL_FACTORS);
+            if step < SECOND / 10 {
+                Ticks { step, unit: MS, symbol: "ms" }
+            } else {
+                Ticks { step, unit: SECOND, symbol: "s" }
+            }
+        } else if length < 4 * HOUR {
+            let step = step_of(MINUTE, &[1, 2, 5, 10, 15, 30, 60, 120]);
+            Ticks { step, unit: MINUTE, symbol: "min" }
+        } else if length < 4 * DAY {
+            Ticks { step: step_of(HOUR, &[1, 2, 3, 6, 12, 24, 48]), unit: HOUR, symbol: "h" }
+        } else {
+            Ticks { step: step_of(DAY, DECIMAL_FACTORS), unit: DAY, symbol: "d" }
+        }
+    }
+}
+
+/// The smallest of these multiples of `base` that divides `length` into at most `max_steps`. It is
+/// never longer than the axis, so that even a short axis has a tick besides its start.
+fn round_step(base: Micros, factors: &[Micros], length: Micros, max_steps: f32) -> Micros {
     let mut step = base;
-    for next in steps.iter().map(|factor| factor * base).take_while(|next| *next <= length) {
-        step = next;
-        if step as f32 * most >= length as f32 {
+    for factor in factors {
+        if factor * base > length {
+            break;
+        }
+        step = factor * base;
+        if step as f32 * max_steps >= length as f32 {
             break;
         }
     }
-    if unit == SECOND && step < SECOND / 10 { (step, MS, "ms") } else { (step, unit, name) }
+    step
 }
 
 impl Sketch {
-    /// Writes round moments under a scale's plot. They need a row of one line there.
+    /// Labels round moments under a scale's plot. They need a row of one line there.
     pub fn time_axis(&mut self, scale: TimeScale) {
-        const MOST_TICKS: usize = 60;
-        let (step, unit, name) = ticks(scale, (scale.plot.w / (TICK_SPACING * self.em)).max(1.0));
-        for at in
-            (scale.from.div_ceil(step)..=scale.to / step).take(MOST_TICKS).map(|index| index * step)
-        {
-            let words = format!("{} {name}", decimal::trimmed(at as f64 / unit as f64, 3));
-            self.label(
-                Text::soft(&words).optional(),
-                Place::below(Point::new(scale.x(at), scale.plot.bottom())),
-            );
+        const MAX_TICKS: usize = 60;
+
+        let length = scale.to.saturating_sub(scale.from).max(1);
+        let max_steps = (scale.plot.w / (TICK_SPACING * self.em)).max(1.0);
+        let Ticks { step, unit, symbol } = Ticks::for_axis(length, max_steps);
+
+        let multiples = scale.from.div_ceil(step)..=scale.to / step;
+        for multiple in multiples.take(MAX_TICKS) {
+            let at = multiple * step;
+            let words = format!("{} {symbol}", decimal::trimmed(at as f64 / unit as f64, 3));
+            let on_axis = Point::new(scale.x(at), scale.plot.bottom());
+            self.label(Text::soft(&words).optional(), Place::below(on_axis));
         }
     }
 
@@ -114,21 +142,23 @@ impl Sketch {
     ) -> Lanes {
         const LEAST_SHARE_OF_TIME: f32 = 0.68;
         let (texts, tracks): (Vec<Text>, Vec<Track>) = lanes.into_iter().unzip();
-        let (body, _) = area.split_bottom(LINE_HEIGHT * self.em);
+        let (body, _axis_row) = area.split_bottom(LINE_HEIGHT * self.em);
         let time = Track::rest().at_least(LEAST_SHARE_OF_TIME * area.w);
         let [names, plot] = body.columns(self.space.medium, [self.column_for(&texts), time]);
         let rows = plot.rows_of(self.space.tiny, tracks);
         for (text, row) in texts.into_iter().zip(&rows) {
             self.label(text, Place::right_in(names.in_row(*row)));
         }
-        let plot = plot.in_row(rows.iter().copied().reduce(Area::union).unwrap_or(plot));
+        // The rows may need less than the whole height, and the axis belongs right under them.
+        let all_rows = rows.iter().copied().reduce(Area::union).unwrap_or(plot);
+        let plot = plot.in_row(all_rows);
         let scale = TimeScale { plot, from, to };
         self.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
         self.time_axis(scale);
         Lanes { scale, names, rows }
     }
 
-    /// An upright line through a scale's plot, at a moment.
+    /// A vertical line through a scale's plot, at a moment.
     pub fn moment_line(&mut self, scale: TimeScale, at: Micros, style: Style) {
         let top = Point::new(scale.x(at), scale.plot.y);
         self.line(top, top.down(scale.plot.h), style);
@@ -140,15 +170,17 @@ mod tests {
     use super::*;
     use draw::scene::Shape;
 
+    /// The labels of an axis from 0 to this moment, separated by commas.
     fn axis(to: Micros) -> String {
         let mut sketch = Sketch::new(&explainer::View::sized(400.0, 100.0));
         sketch.time_axis(TimeScale { plot: sketch.frame().inset(30.0), from: 0, to });
         let scene = sketch.finish();
-        scene
-            .shapes()
-            .filter_map(|it| if let Shape::Text { text, .. } = it { Some(&**text) } else { None })
-            .collect::<Vec<_>>()
-            .join(", ")
+        let labels = scene.shapes().filter_map(|shape| match shape {
+            Shape::Text { text, .. } => Some(text.as_str()),
+            _ => None,
+        });
+        let labels: Vec<&str> = labels.collect();
+        labels.join(", ")
     }
 
     #[test]
