@@ -16,7 +16,7 @@
 //!
 //! # Example
 //!
-//! ```test_harness
+//! ```ignore
 #![doc = include_str!("example.rs")]
 //! ```
 

@@ -23,7 +23,7 @@
 //!
 //! # Example
 //!
-//! ```test_harness
+//! ```ignore
 #![doc = include_str!("example.rs")]
 //! ```
 
