@@ -1,6 +1,9 @@
 //! The Bloom filter (Bloom 1970): a set that keeps a few bits for each key, and not the keys.
 //!
-//! It answers "no" or "maybe". "No" is always right; a wrong "maybe" is a false positive.
+//! The filter is an array of m bits with k hash functions. Inserting a key sets the k bits that the
+//! functions choose for it. A lookup answers "no" if one of these bits is clear, and otherwise
+//! "maybe". "No" is always right. A wrong "maybe" is a false positive: other keys have set all k
+//! bits.
 
 use std::f64::consts::LN_2;
 
@@ -9,6 +12,9 @@ use crate::functions::{fnv1a_from, murmur3_x64_128};
 /// The distance between the seeds of MurmurHash3. With small seeds such as 0, 1 and 2, the hashes
 /// of a short key would depend on each other.
 const SEED_STEP: u32 = 0x9e37_79b9;
+
+/// The filter's bits are packed into words of this size.
+const WORD_BITS: u32 = u64::BITS;
 
 /// A family of hash functions, numbered from 0.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Default)]
@@ -26,14 +32,15 @@ impl Family {
     pub fn hash(self, key: &[u8], function: u32) -> u64 {
         match self {
             Family::Murmur3 => {
-                murmur3_x64_128(key, function.wrapping_add(1).wrapping_mul(SEED_STEP).into()).0
+                let seed = function.wrapping_add(1).wrapping_mul(SEED_STEP);
+                murmur3_x64_128(key, u64::from(seed)).0
             }
             Family::Fnv1a => fnv1a_from(31 * u64::from(function), key),
         }
     }
 
-    /// The place of `key` among `places`, by the function with this number. It is 0 if there are no
-    /// places.
+    /// The index in `0..places` that the function with this number chooses for `key`. It is 0 if
+    /// there are no places.
     pub fn place(self, key: &[u8], function: u32, places: u32) -> u32 {
         self.hash(key, function).checked_rem(u64::from(places)).unwrap_or(0) as u32
     }
@@ -48,7 +55,8 @@ pub struct Shape {
 }
 
 impl Shape {
-    /// More hash functions than this are never of use: they suit a false positive rate below 2^-64.
+    /// The limit for the number of hash functions. More would only be optimal for a false positive
+    /// rate below 2^-64.
     pub const MOST_HASHES: u32 = 64;
 
     /// A filter of `bits` bits, of which each key sets `hashes`.
@@ -62,7 +70,9 @@ impl Shape {
 
     /// A filter of `bits` bits, with the number of hash functions that is best for `keys` keys.
     pub fn best(bits: u32, keys: u64) -> Self {
-        Shape::new(bits, libm::round(LN_2 * f64::from(bits) / keys.max(1) as f64) as u32)
+        // k = (m / n) ln 2 sets about half of the bits, which minimises the false positives.
+        let hashes = LN_2 * f64::from(bits) / keys.max(1) as f64;
+        Shape::new(bits, libm::round(hashes) as u32)
     }
 
     /// A filter with `bits_per_key` bits for each of `keys` keys. Ten bits give about 1% false
@@ -75,7 +85,8 @@ impl Shape {
     /// The smallest filter for `keys` keys with this false positive rate, such as 0.01. It has
     /// fewer than 2^32 bits.
     pub fn for_rate(keys: u64, rate: f64) -> Self {
-        Shape::best(libm::ceil(keys as f64 * bits_per_key(rate)) as u32, keys)
+        let bits = libm::ceil(keys as f64 * bits_per_key(rate)) as u32;
+        Shape::best(bits, keys)
     }
 
     /// The same size with other hash functions.
@@ -101,7 +112,8 @@ impl Shape {
     /// The false positive rate that theory expects after `keys` different keys: (1 - e^(-kn/m))^k.
     pub fn expected_rate(self, keys: u64) -> f64 {
         let hashes = f64::from(self.hashes);
-        libm::pow(1.0 - libm::exp(-hashes * keys as f64 / f64::from(self.bits)), hashes)
+        let share_of_clear_bits = libm::exp(-hashes * keys as f64 / f64::from(self.bits));
+        libm::pow(1.0 - share_of_clear_bits, hashes)
     }
 }
 
@@ -110,7 +122,7 @@ pub fn bits_per_key(rate: f64) -> f64 {
     -libm::log(rate) / (LN_2 * LN_2)
 }
 
-/// A Bloom filter. A number is a key by its bytes: `filter.insert(&key.to_le_bytes())`.
+/// A Bloom filter. To insert a number, pass its bytes: `filter.insert(&key.to_le_bytes())`.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Bloom {
     shape: Shape,
@@ -120,7 +132,7 @@ pub struct Bloom {
 impl Bloom {
     /// An empty filter.
     pub fn new(shape: Shape) -> Self {
-        Bloom { shape, words: vec![0; shape.bits.div_ceil(64) as usize] }
+        Bloom { shape, words: vec![0; shape.bits.div_ceil(WORD_BITS) as usize] }
     }
 
     /// The filter's size, which also knows the positions of a key.
@@ -142,18 +154,22 @@ impl Bloom {
 
     /// Whether this bit is set. A position past the end is not.
     pub fn is_set(&self, position: u32) -> bool {
-        self.words
-            .get((position / 64) as usize)
-            .is_some_and(|word| word >> (position % 64) & 1 == 1)
+        let (index, mask) = word_and_mask(position);
+        self.words.get(index).is_some_and(|word| (word & mask) != 0)
     }
 
     /// Sets or clears one bit. Once a bit is cleared, the filter may answer "no" for a key that was
     /// inserted.
     pub fn set(&mut self, position: u32, is_set: bool) {
-        if position < self.shape.bits
-            && let Some(word) = self.words.get_mut((position / 64) as usize)
-        {
-            *word = *word & !(1 << (position % 64)) | u64::from(is_set) << (position % 64);
+        if position >= self.shape.bits {
+            return;
+        }
+        let (index, mask) = word_and_mask(position);
+        let Some(word) = self.words.get_mut(index) else { return };
+        if is_set {
+            *word |= mask;
+        } else {
+            *word &= !mask;
         }
     }
 
@@ -169,14 +185,23 @@ impl Bloom {
 
     /// The chance that a key that was never inserted finds all its bits set.
     pub fn false_positive_rate(&self) -> f64 {
-        libm::pow(f64::from(self.ones()) / f64::from(self.shape.bits), f64::from(self.shape.hashes))
+        let share_of_set_bits = f64::from(self.ones()) / f64::from(self.shape.bits);
+        libm::pow(share_of_set_bits, f64::from(self.shape.hashes))
     }
 
     /// The filter of the keys of both, or `None` if their shapes differ.
     pub fn union(&self, other: &Bloom) -> Option<Bloom> {
+        if self.shape != other.shape {
+            return None;
+        }
         let words = self.words.iter().zip(&other.words).map(|(ours, theirs)| ours | theirs);
-        (self.shape == other.shape).then(|| Bloom { shape: self.shape, words: words.collect() })
+        Some(Bloom { shape: self.shape, words: words.collect() })
     }
+}
+
+/// The index of the word that holds the bit at `position`, and the mask of that bit in the word.
+fn word_and_mask(position: u32) -> (usize, u64) {
+    ((position / WORD_BITS) as usize, 1 << (position % WORD_BITS))
 }
 
 #[cfg(test)]
@@ -185,18 +210,24 @@ mod tests {
 
     fn filled(shape: Shape, keys: std::ops::Range<u64>) -> Bloom {
         let mut filter = Bloom::new(shape);
-        keys.for_each(|key| filter.insert(&key.to_le_bytes()));
+        for key in keys {
+            filter.insert(&key.to_le_bytes());
+        }
         filter
     }
 
     #[test]
-    fn finds_every_key_and_errs_as_promised() {
+    fn finds_every_key_and_has_the_requested_false_positive_rate() {
         let shape = Shape::for_rate(1_000, 0.01);
         assert_eq!((shape.bits(), shape.hashes()), (9_586, 7));
+
         let filter = filled(shape, 0..1_000);
-        assert!((0..1_000u64).all(|key| filter.may_contain(&key.to_le_bytes())));
-        let wrong = (1_000..51_000u64).filter(|key| filter.may_contain(&key.to_le_bytes())).count();
-        assert!((400..600).contains(&wrong), "{wrong}");
+        let may_contain = |key: &u64| filter.may_contain(&key.to_le_bytes());
+        assert!((0..1_000).all(|key| may_contain(&key)));
+
+        // 1% of 50,000 other keys is 500.
+        let false_positives = (1_000..51_000).filter(may_contain).count();
+        assert!((400..600).contains(&false_positives), "{false_positives}");
         assert!((filter.false_positive_rate() - shape.expected_rate(1_000)).abs() < 0.002);
     }
 
@@ -204,6 +235,7 @@ mod tests {
     fn the_functions_do_not_depend_on_each_other() {
         let is_odd =
             |key: u64, function: u32| Family::Murmur3.hash(&key.to_le_bytes(), function) % 2 == 1;
+        // Two independent hashes are both odd for a quarter of the keys: about 1,000 of 4,000.
         for function in 0..16 {
             let both = (0..4_000)
                 .filter(|key| is_odd(*key, function) && is_odd(*key, function + 1))
@@ -220,12 +252,17 @@ mod tests {
     }
 
     #[test]
-    fn odd_sizes_give_a_working_filter() {
-        for shape in
-            [Shape::new(0, 0), Shape::for_rate(0, 0.0), Shape::for_rate(9, 2.0), Shape::best(70, 0)]
-        {
+    fn degenerate_sizes_give_a_working_filter() {
+        let shapes = [
+            Shape::new(0, 0),
+            Shape::for_rate(0, 0.0),
+            Shape::for_rate(9, 2.0),
+            Shape::best(70, 0),
+        ];
+        for shape in shapes {
             let mut filter = filled(shape, 0..1);
             assert!(filter.may_contain(&0u64.to_le_bytes()));
+            // Setting the bit just past the end has no effect.
             filter.set(shape.bits(), true);
             assert_eq!(filter.bits().filter(|&bit| bit).count(), filter.ones() as usize);
         }

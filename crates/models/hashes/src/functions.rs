@@ -72,8 +72,8 @@ impl HashFn {
             HashFn::XxHash64 => xxhash_rust::xxh64::xxh64(bytes, 0),
             HashFn::SipHash => siphash24(0, 0, bytes),
             HashFn::Md5 => {
-                let digest = md5(bytes);
-                u64::from(digest[0]) | u64::from(digest[1]) << 32
+                let [low, high, ..] = md5(bytes);
+                u64::from(low) | (u64::from(high) << 32)
             }
         }
     }
@@ -96,10 +96,14 @@ fn fnv1a(bytes: &[u8]) -> u64 {
 
 /// FNV-1a, with `offset` added to its offset basis.
 pub(crate) fn fnv1a_from(offset: u64, bytes: &[u8]) -> u64 {
-    let basis = offset.wrapping_add(0xcbf2_9ce4_8422_2325);
-    bytes
-        .iter()
-        .fold(basis, |hash, &byte| (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3))
+    const OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
+    const PRIME: u64 = 0x0000_0100_0000_01b3;
+
+    let mut hash = offset.wrapping_add(OFFSET_BASIS);
+    for &byte in bytes {
+        hash = (hash ^ u64::from(byte)).wrapping_mul(PRIME);
+    }
+    hash
 }
 
 /// CRC-32 (IEEE), as zlib and Go compute it.
@@ -114,124 +118,138 @@ pub fn siphash24(k0: u64, k1: u64, bytes: &[u8]) -> u64 {
 
 /// An MD5 digest as its four little-endian 32-bit words.
 pub fn md5(bytes: &[u8]) -> [u32; 4] {
-    let digest: [u8; 16] = Md5::digest(bytes).into();
-    let all = u128::from_le_bytes(digest);
-    [0, 32, 64, 96].map(|shift| (all >> shift) as u32)
+    let digest = u128::from_le_bytes(Md5::digest(bytes).into());
+    [0, 32, 64, 96].map(|shift| (digest >> shift) as u32)
 }
 
-/// Little-endian read of up to four bytes.
-fn le32(bytes: &[u8]) -> u32 {
-    bytes.iter().rev().fold(0, |word, &byte| word << 8 | u32::from(byte))
+/// Reads up to four bytes as a little-endian number.
+pub(crate) fn read_u32(bytes: &[u8]) -> u32 {
+    bytes.iter().rev().fold(0, |word, &byte| (word << 8) | u32::from(byte))
 }
 
-/// Little-endian read of up to eight bytes.
-fn le64(bytes: &[u8]) -> u64 {
-    bytes.iter().rev().fold(0, |word, &byte| word << 8 | u64::from(byte))
+/// Reads up to eight bytes as a little-endian number.
+fn read_u64(bytes: &[u8]) -> u64 {
+    bytes.iter().rev().fold(0, |word, &byte| (word << 8) | u64::from(byte))
+}
+
+/// Reads up to eight bytes as Cassandra's Java code does: each byte is sign-extended to 64 bits
+/// before it is shifted into place and XORed in.
+fn read_u64_from_signed_bytes(bytes: &[u8]) -> u64 {
+    let mut word = 0;
+    for (&byte, shift) in bytes.iter().zip((0..64).step_by(8)) {
+        let extended = i64::from(byte as i8) as u64;
+        word ^= extended << shift;
+    }
+    word
 }
 
 /// MurmurHash64A (Appleby 2008), the hash of Redis's HyperLogLog.
 pub fn murmur2_64a(bytes: &[u8], seed: u64) -> u64 {
     const M: u64 = 0xc6a4_a793_5bd1_e995;
-    let fold = |word: u64| word ^ word >> 47;
+    let xor_shift = |word: u64| word ^ (word >> 47);
+
     let mut hash = seed ^ (bytes.len() as u64).wrapping_mul(M);
     let (blocks, tail) = bytes.as_chunks::<8>();
     for &block in blocks {
-        hash = (hash ^ fold(u64::from_le_bytes(block).wrapping_mul(M)).wrapping_mul(M))
-            .wrapping_mul(M);
+        let mixed = xor_shift(u64::from_le_bytes(block).wrapping_mul(M)).wrapping_mul(M);
+        hash = (hash ^ mixed).wrapping_mul(M);
     }
     if !tail.is_empty() {
-        hash = (hash ^ le64(tail)).wrapping_mul(M);
+        hash = (hash ^ read_u64(tail)).wrapping_mul(M);
     }
-    fold(fold(hash).wrapping_mul(M))
+
+    xor_shift(xor_shift(hash).wrapping_mul(M))
 }
 
-/// MurmurHash3_x86_32 (Appleby 2011), what `mmh3.hash(…, signed=False)` and clandestined compute.
+/// MurmurHash3_x86_32 (Appleby 2011), as the Python packages mmh3 (with `signed=False`) and
+/// clandestined compute it.
 pub fn murmur3_x86_32(bytes: &[u8], seed: u32) -> u32 {
     fn mix(word: u32) -> u32 {
         word.wrapping_mul(0xcc9e_2d51).rotate_left(15).wrapping_mul(0x1b87_3593)
     }
+
     let mut hash = seed;
     let (blocks, tail) = bytes.as_chunks::<4>();
     for &block in blocks {
-        hash = (hash ^ mix(u32::from_le_bytes(block)))
-            .rotate_left(13)
-            .wrapping_mul(5)
-            .wrapping_add(0xe654_6b64);
+        hash ^= mix(u32::from_le_bytes(block));
+        hash = hash.rotate_left(13).wrapping_mul(5).wrapping_add(0xe654_6b64);
     }
+    hash ^= mix(read_u32(tail));
+
     // The reference implementation takes the length as a 32-bit int. The cast to `u32` wraps in the
     // same way.
-    hash ^= mix(le32(tail)) ^ bytes.len() as u32;
-    hash = (hash ^ hash >> 16).wrapping_mul(0x85eb_ca6b);
-    hash = (hash ^ hash >> 13).wrapping_mul(0xc2b2_ae35);
-    hash ^ hash >> 16
+    hash ^= bytes.len() as u32;
+
+    // The final mix, `fmix32` in the reference implementation.
+    hash = (hash ^ (hash >> 16)).wrapping_mul(0x85eb_ca6b);
+    hash = (hash ^ (hash >> 13)).wrapping_mul(0xc2b2_ae35);
+    hash ^ (hash >> 16)
 }
 
-/// MurmurHash3_x64_128 (Appleby 2011). Both halves start from `seed` (in the reference
-/// implementation, it has 32 bits).
+/// MurmurHash3_x64_128 (Appleby 2011), as its first and second half. Both halves start from `seed`
+/// (in the reference implementation, it has 32 bits).
 pub fn murmur3_x64_128(bytes: &[u8], seed: u64) -> (u64, u64) {
-    let tail = &bytes[bytes.len() / 16 * 16..];
-    let (low, high) = tail.split_at(tail.len().min(8));
-    murmur3_x64_128_with_tail(bytes, seed, (le64(low), le64(high)))
+    let (low, high) = split_tail(bytes);
+    murmur3_x64_128_with_tail(bytes, seed, read_u64(low), read_u64(high))
 }
 
-/// Cassandra's variant: its Java code reads the last, incomplete block from signed bytes, so each
-/// byte of it is sign-extended to 64 bits before it is shifted and XORed in (Cassandra
-/// `MurmurHash.hash3_x64_128`, CASSANDRA-2975).
+/// Cassandra's variant of [`murmur3_x64_128`]: its Java code reads the last, incomplete block from
+/// signed bytes (Cassandra `MurmurHash.hash3_x64_128`, CASSANDRA-2975).
 pub fn murmur3_x64_128_cassandra(bytes: &[u8]) -> (u64, u64) {
-    let tail = &bytes[bytes.len() / 16 * 16..];
-    let (low, high) = tail.split_at(tail.len().min(8));
-    let signed = |bytes: &[u8]| {
-        bytes
-            .iter()
-            .zip((0..64).step_by(8))
-            .fold(0, |word, (&byte, shift)| word ^ (i64::from(byte as i8) as u64) << shift)
-    };
-    murmur3_x64_128_with_tail(bytes, 0, (signed(low), signed(high)))
+    let (low, high) = split_tail(bytes);
+    let tail_low = read_u64_from_signed_bytes(low);
+    let tail_high = read_u64_from_signed_bytes(high);
+    murmur3_x64_128_with_tail(bytes, 0, tail_low, tail_high)
+}
+
+/// The bytes after the last whole 16-byte block: up to eight, and the rest.
+fn split_tail(bytes: &[u8]) -> (&[u8], &[u8]) {
+    let (_blocks, tail) = bytes.as_chunks::<16>();
+    tail.split_at(tail.len().min(8))
 }
 
 /// Hashes all whole 16-byte blocks, and then the last, incomplete block, which the caller has read
-/// as two words.
-fn murmur3_x64_128_with_tail(bytes: &[u8], seed: u64, tail: (u64, u64)) -> (u64, u64) {
+/// as two words. The names of the constants and the state are those of the reference
+/// implementation.
+fn murmur3_x64_128_with_tail(bytes: &[u8], seed: u64, tail_low: u64, tail_high: u64) -> (u64, u64) {
     const C1: u64 = 0x87c3_7b91_1142_53d5;
     const C2: u64 = 0x4cf5_ad43_2745_937f;
-    let mix1 = |word: u64| word.wrapping_mul(C1).rotate_left(31).wrapping_mul(C2);
-    let mix2 = |word: u64| word.wrapping_mul(C2).rotate_left(33).wrapping_mul(C1);
-    fn finish(mut word: u64) -> u64 {
-        word = (word ^ word >> 33).wrapping_mul(0xff51_afd7_ed55_8ccd);
-        word = (word ^ word >> 33).wrapping_mul(0xc4ce_b9fe_1a85_ec53);
-        word ^ word >> 33
-    }
+    let mix_low = |word: u64| word.wrapping_mul(C1).rotate_left(31).wrapping_mul(C2);
+    let mix_high = |word: u64| word.wrapping_mul(C2).rotate_left(33).wrapping_mul(C1);
+
     let mut h1 = seed;
     let mut h2 = seed;
-    for &block in bytes.as_chunks::<16>().0 {
-        let both = u128::from_le_bytes(block);
-        let low = both as u64;
-        let high = (both >> 64) as u64;
-        h1 = (h1 ^ mix1(low))
-            .rotate_left(27)
-            .wrapping_add(h2)
-            .wrapping_mul(5)
-            .wrapping_add(0x52dc_e729);
-        h2 = (h2 ^ mix2(high))
-            .rotate_left(31)
-            .wrapping_add(h1)
-            .wrapping_mul(5)
-            .wrapping_add(0x3849_5ab5);
+    let (blocks, _tail) = bytes.as_chunks::<16>();
+    for &block in blocks {
+        let block = u128::from_le_bytes(block);
+        h1 ^= mix_low(block as u64);
+        h1 = h1.rotate_left(27).wrapping_add(h2).wrapping_mul(5).wrapping_add(0x52dc_e729);
+        h2 ^= mix_high((block >> 64) as u64);
+        h2 = h2.rotate_left(31).wrapping_add(h1).wrapping_mul(5).wrapping_add(0x3849_5ab5);
     }
+
     let length = bytes.len() as u64;
-    h1 ^= mix1(tail.0) ^ length;
-    h2 ^= mix2(tail.1) ^ length;
+    h1 ^= mix_low(tail_low) ^ length;
+    h2 ^= mix_high(tail_high) ^ length;
+
     h1 = h1.wrapping_add(h2);
     h2 = h2.wrapping_add(h1);
-    h1 = finish(h1);
-    h2 = finish(h2);
+    h1 = final_mix(h1);
+    h2 = final_mix(h2);
     h1 = h1.wrapping_add(h2);
     h2 = h2.wrapping_add(h1);
     (h1, h2)
 }
 
-/// Appends a number in decimal to `buffer`. This is done for every point of a ring, where `format!`
-/// would be too slow.
+/// MurmurHash3's `fmix64`, which makes every bit of the result depend on every bit of `word`.
+fn final_mix(mut word: u64) -> u64 {
+    word = (word ^ (word >> 33)).wrapping_mul(0xff51_afd7_ed55_8ccd);
+    word = (word ^ (word >> 33)).wrapping_mul(0xc4ce_b9fe_1a85_ec53);
+    word ^ (word >> 33)
+}
+
+/// Appends a number in decimal to `buffer`. This is done for every point of a hash ring, where
+/// `format!` would be too slow.
 pub fn push_decimal(buffer: &mut Vec<u8>, number: u32) {
     let start = buffer.len();
     let mut rest = number;
@@ -242,6 +260,7 @@ pub fn push_decimal(buffer: &mut Vec<u8>, number: u32) {
             break;
         }
     }
+    // The digits were pushed lowest first.
     buffer[start..].reverse();
 }
 
@@ -252,7 +271,7 @@ mod tests {
     /// Compares the hash functions with published test values: from the FNV page, the CRC
     /// catalogue, the SipHash paper, RFC 1321 and xxHash's specification.
     #[test]
-    fn published_values() {
+    fn hashes_match_the_published_test_values() {
         assert_eq!(HashFn::Fnv1a.hash(b""), 0xcbf2_9ce4_8422_2325);
         assert_eq!(HashFn::Fnv1a.hash(b"foobar"), 0x8594_4171_f739_67e8);
         assert_eq!(HashFn::Crc32.hash(b"123456789"), 0xcbf4_3926);
@@ -271,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn decimals() {
+    fn push_decimal_appends_the_digits() {
         let mut buffer = b"n#".to_vec();
         push_decimal(&mut buffer, 0);
         push_decimal(&mut buffer, u32::MAX);
