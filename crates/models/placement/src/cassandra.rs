@@ -1,10 +1,15 @@
-//! Apache Cassandra's Murmur3Partitioner: signed tokens on a ring.
+//! Apache Cassandra's Murmur3Partitioner.
+//!
+//! A *token* is a position on the ring, as a signed 64-bit number. A key's token is its hash. A
+//! node's tokens are not hashes, but are drawn or chosen when it joins.
 
 use super::ring::MAX_POINTS;
 use hashes::functions::{murmur3_x64_128_cassandra, siphash24};
 use rand_core::Rng;
 use rand_pcg::Pcg64;
 use std::collections::BTreeSet;
+
+const SIGN_BIT: u64 = 1 << 63;
 
 /// The token of a partition key: the first half of Cassandra's MurmurHash3_x64_128, with `i64::MIN`
 /// replaced by `i64::MAX` (Cassandra reserves the minimum for "before all keys"). Range
@@ -27,7 +32,9 @@ fn normalize(token: i64) -> i64 {
 /// `allocate_tokens_for_local_replication_factor` is set. With that, Cassandra 4 and later choose
 /// tokens that give even shares. Cassandra allows at most 1,536 tokens; the limit here is 2^22.
 pub fn cassandra_tokens_for(name: &str, n: u32, seed: u64) -> Vec<i64> {
-    let mut random = Pcg64::new(u128::from(seed), u128::from(siphash24(0, 0, name.as_bytes())));
+    let stream = siphash24(0, 0, name.as_bytes());
+    let mut random = Pcg64::new(u128::from(seed), u128::from(stream));
+
     let wanted = n.min(MAX_POINTS) as usize;
     let mut drawn = BTreeSet::new();
     let mut tokens = Vec::new();
@@ -42,12 +49,12 @@ pub fn cassandra_tokens_for(name: &str, n: u32, seed: u64) -> Vec<i64> {
 
 /// Maps a signed token to an unsigned ring position, preserving order.
 pub(super) fn position_of(token: i64) -> u64 {
-    token as u64 ^ 1 << 63
+    (token as u64) ^ SIGN_BIT
 }
 
 /// The Cassandra token at a position from 0 to 2^64.
 pub(super) fn token_at(position: u64) -> i64 {
-    (position ^ 1 << 63) as i64
+    (position ^ SIGN_BIT) as i64
 }
 
 #[cfg(test)]
@@ -64,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn order_is_kept() {
+    fn positions_keep_the_order_of_tokens() {
         assert_eq!(position_of(i64::MIN), 0);
         assert_eq!(position_of(i64::MAX), u64::MAX);
         assert_eq!(token_at(position_of(-42)), -42);

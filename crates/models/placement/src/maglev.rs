@@ -10,15 +10,18 @@ use hashes::functions::siphash24;
 /// table has 655,373 entries.
 pub const MAX_TABLE: u32 = 4_194_301;
 
-/// The key with which go-maglev computes SipHash.
-const GO_MAGLEV: (u64, u64) = (0xdead_beef_cafe_babe, 0);
+/// Marks an entry that no server has taken yet.
+const FREE: u32 = u32::MAX;
+
+/// The first half of the key with which go-maglev computes SipHash. The second half is 0.
+const GO_MAGLEV_KEY: u64 = 0xdead_beef_cafe_babe;
 
 /// The hash by which the go-maglev placement finds a key's entry.
 ///
 /// go-maglev's `Lookup` takes a `u64` that the caller has hashed. Here that is the SipHash-2-4 of
 /// the key's bytes, with the SipHash key that go-maglev uses for names.
-pub(super) fn sip(bytes: &[u8]) -> u64 {
-    siphash24(GO_MAGLEV.0, GO_MAGLEV.1, bytes)
+pub(super) fn sip_hash(bytes: &[u8]) -> u64 {
+    siphash24(GO_MAGLEV_KEY, 0, bytes)
 }
 
 /// Limits a table size to [`MAX_TABLE`].
@@ -30,7 +33,7 @@ pub(super) fn table_size(size: u32) -> u32 {
 /// as go-maglev computes them from the server's name (commit 8961b9b): the two halves of one
 /// SipHash.
 pub fn maglev_sip_permutation(name: &str, size: u32) -> (u32, u32) {
-    let hash = sip(name.as_bytes());
+    let hash = sip_hash(name.as_bytes());
     permutation(hash >> 32, hash & 0xffff_ffff, size)
 }
 
@@ -45,10 +48,13 @@ pub fn maglev_xx_permutation(name: &str, size: u32) -> (u32, u32) {
     permutation(salted(0xba), salted(0xbe), size)
 }
 
-fn permutation(offset: u64, skip: u64, size: u32) -> (u32, u32) {
+/// Reduces two hashes to an offset in `0..size` and a skip in `1..size`.
+fn permutation(offset_hash: u64, skip_hash: u64, size: u32) -> (u32, u32) {
     let size = u64::from(size).max(1);
-    // The offset and the step are at most `size`, so they fit into `u32`.
-    ((offset % size) as u32, (skip % (size - 1).max(1) + 1) as u32)
+    let offset = offset_hash % size;
+    let skip = skip_hash % (size - 1).max(1) + 1;
+    // Both are at most `size`, so they fit into `u32`.
+    (offset as u32, skip as u32)
 }
 
 /// The lookup table: entry → index into `permutations`, which are pairs of offset and skip.
@@ -62,32 +68,24 @@ pub fn maglev_table(permutations: &[(u32, u32)], size: u32) -> Vec<u32> {
     if permutations.is_empty() || size == 0 {
         return Vec::new();
     }
-    let mut table = vec![u32::MAX; size as usize];
-    // For each server: the next entry of its permutation, the step to the one after it, and how
-    // many entries it has tried.
-    let mut cursors: Vec<(u32, u32, u32)> =
-        permutations.iter().map(|&(offset, skip)| (offset % size, skip % size, 0)).collect();
+    let mut cursors: Vec<Cursor> = permutations
+        .iter()
+        .map(|&(offset, skip)| Cursor { next_entry: offset % size, skip: skip % size, tried: 0 })
+        .collect();
+
+    let mut table = vec![FREE; size as usize];
     let mut lowest_free = 0;
     let mut filled = 0;
     loop {
-        for (server, (next, skip, tried)) in cursors.iter_mut().enumerate() {
-            let entry = loop {
-                if *tried == size {
-                    while table[lowest_free] != u32::MAX {
-                        lowest_free += 1;
-                    }
-                    break lowest_free;
+        for (server, cursor) in cursors.iter_mut().enumerate() {
+            let entry = cursor.next_free_entry(&table).unwrap_or_else(|| {
+                while table[lowest_free] != FREE {
+                    lowest_free += 1;
                 }
-                let entry = *next as usize;
-                // A table has fewer than 2^22 entries, so the sum of an entry's index and a step
-                // fits into `u32`.
-                *next = (*next + *skip) % size;
-                *tried += 1;
-                if table[entry] == u32::MAX {
-                    break entry;
-                }
-            };
+                lowest_free
+            });
             table[entry] = server as u32;
+
             filled += 1;
             if filled == size {
                 return table;
@@ -96,16 +94,39 @@ pub fn maglev_table(permutations: &[(u32, u32)], size: u32) -> Vec<u32> {
     }
 }
 
+/// How far a server has come in its permutation of the entries.
+struct Cursor {
+    next_entry: u32,
+    skip: u32,
+    /// How many entries the server has tried.
+    tried: u32,
+}
+
+impl Cursor {
+    /// Advances to the next free entry of the permutation. `None` if the permutation is used up.
+    fn next_free_entry(&mut self, table: &[u32]) -> Option<usize> {
+        let size = table.len() as u32;
+        while self.tried < size {
+            let entry = self.next_entry as usize;
+            // A table has fewer than 2^22 entries, so this sum fits into `u32`.
+            self.next_entry = (self.next_entry + self.skip) % size;
+            self.tried += 1;
+            if table[entry] == FREE {
+                return Some(entry);
+            }
+        }
+        None
+    }
+}
+
 /// The least prime that is at least `n`; the greatest prime below 2^32 if there is none.
 pub fn next_prime(n: u32) -> u32 {
     const GREATEST: u32 = 4_294_967_291;
-    let is_prime = |n: u32| {
-        n >= 2
-            && (2..)
-                .take_while(|d: &u32| u64::from(*d) * u64::from(*d) <= u64::from(n))
-                .all(|d| !n.is_multiple_of(d))
-    };
-    (n..=GREATEST).find(|&n| is_prime(n)).unwrap_or(GREATEST)
+    (n..=GREATEST).find(|&candidate| is_prime(candidate)).unwrap_or(GREATEST)
+}
+
+fn is_prime(n: u32) -> bool {
+    n >= 2 && (2..=n.isqrt()).all(|divisor| !n.is_multiple_of(divisor))
 }
 
 /// The lowest hash position that maps to `entry`. The entries divide the range 0..2^64 equally.
@@ -123,7 +144,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn primes() {
+    fn next_prime_rounds_up_to_a_prime() {
         assert_eq!(
             [0, 2, 3, 4, 65_536, 65_537, 655_360].map(next_prime),
             [2, 2, 3, 5, 65_537, 65_537, 655_373]
@@ -134,11 +155,10 @@ mod tests {
     }
 
     #[test]
-    fn positions_invert() {
+    fn entry_at_is_the_inverse_of_entry_position() {
         for size in [1, 2, 3, 7, 13, 251, 65_537, 655_373, u64::from(MAX_TABLE)] {
-            for entry in
-                [0, 1, size / 3, size / 2, size - 1].into_iter().filter(|&entry| entry < size)
-            {
+            let entries = [0, 1, size / 3, size / 2, size - 1];
+            for entry in entries.into_iter().filter(|&entry| entry < size) {
                 assert_eq!(entry_at(entry_position(entry, size), size), entry);
             }
             assert_eq!(entry_at(u64::MAX, size), size - 1);
@@ -146,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn any_size_ends() {
+    fn the_table_is_filled_even_if_its_size_is_not_a_prime() {
         for size in 0..40 {
             for servers in 0..6u32 {
                 let permutations: Vec<_> =

@@ -1,8 +1,12 @@
 //! Rendezvous hashing (highest random weight): each server has a score for the key, and the server
 //! with the highest score owns the key.
 //!
+//! A score depends only on the server and the key. So when a server joins or leaves, the only keys
+//! that move are those for which it has the highest score.
+//!
 //! Thaler and Ravishankar 1998, "Using Name-Based Mappings to Increase Hit Rates".
 
+use super::method::Server;
 use hashes::functions::murmur3_x86_32;
 use std::cmp::Ordering;
 
@@ -20,22 +24,23 @@ pub fn rendezvous_score(node: &str, key: &[u8], seed: u32) -> u32 {
 /// which is between 0 and 1. Shares come out in proportion to the weights.
 ///
 /// Schindelhauer and Schomaker 2005, "Weighted Distributed Hash Tables" (logarithmic method); in
-/// this form by Resch
-/// 2015. The logarithm is that of `libm`, because native and wasm logarithms differ in the last
-///       bits.
+/// this form by Resch (2015). The logarithm is that of `libm`, because native and wasm logarithms
+/// differ in the last bits.
 pub fn weighted_rendezvous_score(node: &str, key: &[u8], seed: u32, weight: u32) -> f64 {
     weigh(rendezvous_score(node, key, seed), weight)
 }
 
 fn weigh(score: u32, weight: u32) -> f64 {
-    f64::from(weight) / -libm::log((f64::from(score) + 0.5) / 4_294_967_296.0)
+    const TWO_TO_THE_32: f64 = 4_294_967_296.0;
+    let fraction = (f64::from(score) + 0.5) / TWO_TO_THE_32;
+    f64::from(weight) / -libm::log(fraction)
 }
 
 /// The servers that compete for each key, with their names prepared for hashing.
 #[derive(Clone, Debug)]
 pub(super) struct RendezvousHasher {
     seed: u32,
-    weighted: bool,
+    is_weighted: bool,
     nodes: Vec<Node>,
 }
 
@@ -47,18 +52,46 @@ struct Node {
     weight: u32,
 }
 
+impl Node {
+    fn name(&self) -> &[u8] {
+        &self.prefix[..self.prefix.len() - 1]
+    }
+}
+
+/// A node with its score for one key.
+#[derive(Clone, Copy)]
+struct Scored<'a> {
+    /// A weighted score is a float and is kept as its bits, which sort in the same order for
+    /// positive numbers.
+    score: u64,
+    node: &'a Node,
+}
+
+impl Scored<'_> {
+    /// The higher score wins. A tie goes to the greater name, then to the earlier server.
+    fn beats(self, other: Scored) -> bool {
+        let order = self
+            .score
+            .cmp(&other.score)
+            .then_with(|| self.node.name().cmp(other.node.name()))
+            .then_with(|| other.node.server.cmp(&self.node.server));
+        order == Ordering::Greater
+    }
+}
+
 impl RendezvousHasher {
+    /// `servers` are the servers that can get keys, each with its index in the placement.
     pub(super) fn new(
         seed: u32,
-        weighted: bool,
-        servers: impl Iterator<Item = (u32, String, u32)>,
+        is_weighted: bool,
+        servers: &[(u32, &Server)],
     ) -> RendezvousHasher {
-        let node = |(server, name, weight): (u32, String, u32)| {
-            let mut prefix = name.into_bytes();
+        let nodes = servers.iter().map(|&(index, server)| {
+            let mut prefix = server.name.clone().into_bytes();
             prefix.push(b'-');
-            Node { prefix, server, weight }
-        };
-        RendezvousHasher { seed, weighted, nodes: servers.map(node).collect() }
+            Node { prefix, server: index, weight: server.weight }
+        });
+        RendezvousHasher { seed, is_weighted, nodes: nodes.collect() }
     }
 
     /// A hash of the key alone, used only to position the key in the drawing.
@@ -66,73 +99,67 @@ impl RendezvousHasher {
         murmur3_x86_32(key, self.seed)
     }
 
-    /// Calls `visit` with each node and its score for the key. A weighted score is a float and is
-    /// passed as its bits, which sort in the same order for positive numbers.
-    fn ranks<'a>(&'a self, key: &[u8], mut visit: impl FnMut(u64, &'a Node)) {
+    /// Calls `visit` with each node and its score for the key.
+    fn for_each_score<'a>(&'a self, key: &[u8], mut visit: impl FnMut(Scored<'a>)) {
         let mut text = Vec::new();
         for node in &self.nodes {
             text.clear();
             text.extend_from_slice(&node.prefix);
             text.extend_from_slice(key);
-            let score = murmur3_x86_32(&text, self.seed);
-            visit(
-                if self.weighted { weigh(score, node.weight).to_bits() } else { u64::from(score) },
-                node,
-            );
+
+            let hash = murmur3_x86_32(&text, self.seed);
+            let score =
+                if self.is_weighted { weigh(hash, node.weight).to_bits() } else { u64::from(hash) };
+            visit(Scored { score, node });
         }
     }
 
-    /// The server with the highest score; a tie goes to the greater name, then to the earlier
-    /// server.
+    /// The server with the highest score for the key.
     pub(super) fn winner(&self, key: &[u8]) -> Option<u32> {
-        let mut best: Option<(u64, &Node)> = None;
-        self.ranks(key, |rank, node| {
-            if best.is_none_or(|best| compare_scores((rank, node), best) == Ordering::Less) {
-                best = Some((rank, node));
+        let mut best: Option<Scored> = None;
+        self.for_each_score(key, |candidate| {
+            if best.is_none_or(|best| candidate.beats(best)) {
+                best = Some(candidate);
             }
         });
-        best.map(|(_, node)| node.server)
+        best.map(|best| best.node.server)
     }
 
     /// Appends the `n` servers with the highest scores for the key to `out`, the highest first.
     pub(super) fn best(&self, key: &[u8], n: usize, out: &mut Vec<u32>) {
-        let mut ranked = Vec::with_capacity(n.min(self.nodes.len()) + 1);
-        self.ranks(key, |rank, node| {
-            let place = ranked
-                .partition_point(|&other| compare_scores(other, (rank, node)) == Ordering::Less);
+        let mut ranking: Vec<Scored> = Vec::with_capacity(n.min(self.nodes.len()) + 1);
+        self.for_each_score(key, |candidate| {
+            let place = ranking.partition_point(|ranked| ranked.beats(candidate));
             if place < n {
-                ranked.insert(place, (rank, node));
-                ranked.truncate(n);
+                ranking.insert(place, candidate);
+                ranking.truncate(n);
             }
         });
-        out.extend(ranked.iter().map(|(_, node)| node.server));
+        out.extend(ranking.iter().map(|ranked| ranked.node.server));
     }
 
-    /// The expected share of keys for each server.
+    /// The expected share of keys for each of the first `servers` servers.
     pub(super) fn shares(&self, servers: usize) -> Vec<f64> {
-        let part = |node: &Node| if self.weighted { u64::from(node.weight) } else { 1 };
-        let total: u64 = self.nodes.iter().map(part).sum();
+        let weight_of = |node: &Node| if self.is_weighted { u64::from(node.weight) } else { 1 };
+        let total_weight: u64 = self.nodes.iter().map(weight_of).sum();
+
         let mut shares = vec![0.0; servers];
         for node in &self.nodes {
             if let Some(share) = shares.get_mut(node.server as usize) {
-                *share = part(node) as f64 / total as f64;
+                *share = weight_of(node) as f64 / total_weight as f64;
             }
         }
         shares
     }
 }
 
-/// Compares two servers, each with its score for the same key: `Less` if `a` is the better one.
-fn compare_scores(a: (u64, &Node), b: (u64, &Node)) -> Ordering {
-    let name = |node: &'_ Node| node.prefix.len() - 1;
-    b.0.cmp(&a.0)
-        .then_with(|| b.1.prefix[..name(b.1)].cmp(&a.1.prefix[..name(a.1)]))
-        .then_with(|| a.1.server.cmp(&b.1.server))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn scored(score: u64, node: &Node) -> Scored<'_> {
+        Scored { score, node }
+    }
 
     #[test]
     fn ties_go_to_the_greater_name_then_the_earlier_server() {
@@ -143,12 +170,12 @@ mod tests {
         };
         let a = node("a", 0);
         let b = node("b", 1);
-        assert_eq!(compare_scores((7, &b), (7, &a)), Ordering::Less);
-        assert_eq!(compare_scores((8, &a), (7, &b)), Ordering::Less);
-        assert_eq!(compare_scores((7, &node("a", 0)), (7, &node("a", 1))), Ordering::Less);
+        assert!(scored(7, &b).beats(scored(7, &a)));
+        assert!(scored(8, &a).beats(scored(7, &b)));
+        assert!(scored(7, &node("a", 0)).beats(scored(7, &node("a", 1))));
         // The greater name wins a tie. "a-b" is greater than "a", though their prefixes "a-b-" and
         // "a-" begin alike.
-        assert_eq!(compare_scores((7, &node("a-b", 1)), (7, &a)), Ordering::Less);
+        assert!(scored(7, &node("a-b", 1)).beats(scored(7, &a)));
     }
 
     #[test]

@@ -10,6 +10,9 @@ use sim::order;
 /// most an equal share of this limit.
 pub const MAX_POINTS: u32 = 1 << 22;
 
+/// Takes the place of a server index in a list of owners, for a key that has no owner.
+pub(super) const NO_OWNER: u32 = u32::MAX;
+
 /// A server's point on the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Point {
@@ -19,14 +22,14 @@ pub struct Point {
     pub server: u32,
 }
 
-/// How many points lie before `position`, by binary search. Calls `look` with every index that it
+/// How many points lie before `position`, by binary search. Calls `visit` with every index that it
 /// compares.
-pub(super) fn lower_bound(points: &[Point], position: u64, mut look: impl FnMut(usize)) -> usize {
+pub(super) fn lower_bound(points: &[Point], position: u64, mut visit: impl FnMut(usize)) -> usize {
     let mut left = 0;
     let mut right = points.len();
     while left < right {
         let middle = left + (right - left) / 2;
-        look(middle);
+        visit(middle);
         if points[middle].position < position {
             left = middle + 1;
         } else {
@@ -39,7 +42,11 @@ pub(super) fn lower_bound(points: &[Point], position: u64, mut look: impl FnMut(
 /// How many points a plain ring gives a server: `vnodes` × `weight` %, rounded half up; at least 1
 /// unless the weight is 0.
 pub(super) fn point_count(vnodes: u32, weight: u32) -> u64 {
-    if weight == 0 { 0 } else { ((u64::from(vnodes) * u64::from(weight) + 50) / 100).max(1) }
+    if weight == 0 {
+        return 0;
+    }
+    let rounded = (u64::from(vnodes) * u64::from(weight) + 50) / 100;
+    rounded.max(1)
 }
 
 /// The most points that each of `servers` servers may have, so that the whole ring stays within
@@ -58,9 +65,9 @@ pub(super) fn add_plain(
 ) {
     let mut buffer = name.as_bytes().to_vec();
     buffer.push(b'#');
-    let prefix = buffer.len();
+    let prefix_length = buffer.len();
     for replica in 0..count as u32 {
-        buffer.truncate(prefix);
+        buffer.truncate(prefix_length);
         push_decimal(&mut buffer, replica);
         points.push(Point { position: hash.position(&buffer), server });
     }
@@ -89,10 +96,10 @@ pub(super) fn sort(points: &mut [Point]) {
 
 /// Gives all points at the same position to the last of their servers. groupcache keeps a map from
 /// position to server, in which a later server overwrites an earlier one.
-pub(super) fn last_wins(points: &mut [Point]) {
-    for same in points.chunk_by_mut(|a, b| a.position == b.position) {
-        if let Some(&Point { server, .. }) = same.last() {
-            same.iter_mut().for_each(|point| point.server = server);
+pub(super) fn give_collisions_to_last_server(points: &mut [Point]) {
+    for colliding in points.chunk_by_mut(|a, b| a.position == b.position) {
+        if let Some(&last) = colliding.last() {
+            colliding.fill(last);
         }
     }
 }
@@ -101,7 +108,7 @@ pub(super) fn last_wins(points: &mut [Point]) {
 /// should be ascending; each out-of-order position costs a binary search.
 pub(super) fn sweep(points: &[Point], positions: &[u64], out: &mut Vec<u32>) {
     let Some(first) = points.first() else {
-        out.extend(positions.iter().map(|_| u32::MAX));
+        out.extend(positions.iter().map(|_| NO_OWNER));
         return;
     };
     // If there are few positions, a search for each of them is faster than a pass over all points.
@@ -117,26 +124,27 @@ pub(super) fn sweep(points: &[Point], positions: &[u64], out: &mut Vec<u32>) {
             }
         }
         previous = position;
+        // Past the last point, the ring wraps around to the first.
         out.push(points.get(index).unwrap_or(first).server);
     }
 }
 
-/// Merges two sorted lists of points.
-pub(super) fn merge(old: impl Iterator<Item = Point>, fresh: &[Point], room: usize) -> Vec<Point> {
-    let mut all = Vec::with_capacity(room + fresh.len());
-    let mut fresh = fresh.iter().copied().peekable();
-    for point in old {
-        while let Some(first) = fresh.next_if(|first| *first < point) {
-            all.push(first);
+/// Merges two sorted lists of points. `old` has at most `max_old` points.
+pub(super) fn merge(old: impl Iterator<Item = Point>, new: &[Point], max_old: usize) -> Vec<Point> {
+    let mut merged = Vec::with_capacity(max_old + new.len());
+    let mut new = new.iter().copied().peekable();
+    for old_point in old {
+        while let Some(new_point) = new.next_if(|new_point| *new_point < old_point) {
+            merged.push(new_point);
         }
-        all.push(point);
+        merged.push(old_point);
     }
-    all.extend(fresh);
-    all
+    merged.extend(new);
+    merged
 }
 
 /// The total length of each server's arcs. The whole ring is 2^64, which does not fit into `u64`.
-pub(super) fn arcs(points: &[Point], servers: usize) -> Vec<u128> {
+pub(super) fn arc_lengths(points: &[Point], servers: usize) -> Vec<u128> {
     let mut covered = vec![0; servers];
     let (Some(first), Some(last)) = (points.first(), points.last()) else { return covered };
     let mut add = |server: u32, length: u128| {
@@ -171,19 +179,19 @@ mod tests {
     }
 
     #[test]
-    fn one_point_owns_the_turn() {
+    fn a_single_point_owns_the_whole_ring() {
         let points = [Point { position: 5, server: 0 }];
-        assert_eq!(arcs(&points, 1), [1 << 64]);
+        assert_eq!(arc_lengths(&points, 1), [1 << 64]);
         let mut out = Vec::new();
         sweep(&points, &[0, 5, 6, 3, u64::MAX], &mut out);
         assert_eq!(out, [0; 5]);
     }
 
     #[test]
-    fn the_last_writer_takes_a_shared_place() {
+    fn colliding_points_go_to_the_last_server() {
         let point = |position, server| Point { position, server };
         let mut points = [point(1, 0), point(1, 2), point(2, 1)];
-        last_wins(&mut points);
+        give_collisions_to_last_server(&mut points);
         assert_eq!(points, [point(1, 2), point(1, 2), point(2, 1)]);
     }
 }

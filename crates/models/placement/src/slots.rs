@@ -12,7 +12,9 @@ pub const SLOTS: u32 = 16384;
 
 /// The table for CRC-16 is computed at first use, so it does not make the download larger.
 static CRC16: LazyLock<Crc<u16>> = LazyLock::new(|| Crc::<u16>::new(&CRC_16_XMODEM));
-const UNCOVERED: u16 = u16::MAX;
+
+/// The entry of a slot that no master serves.
+pub(super) const UNCOVERED: u16 = u16::MAX;
 
 /// The slot of a key, below [`SLOTS`]: CRC-16/XMODEM modulo 16,384 (Redis Cluster specification).
 ///
@@ -24,9 +26,9 @@ pub fn key_slot(key: &[u8]) -> u16 {
 }
 
 fn hash_tag(key: &[u8]) -> Option<&[u8]> {
-    let open = key.iter().position(|&byte| byte == b'{')? + 1;
-    let length = key[open..].iter().position(|&byte| byte == b'}')?;
-    if length == 0 { None } else { Some(&key[open..open + length]) }
+    let start = key.iter().position(|&byte| byte == b'{')? + 1;
+    let length = key[start..].iter().position(|&byte| byte == b'}')?;
+    if length == 0 { None } else { Some(&key[start..start + length]) }
 }
 
 /// The owner table that `redis-cli --cluster create` makes for `n` masters: contiguous ranges whose
@@ -34,23 +36,26 @@ fn hash_tag(key: &[u8]) -> Option<&[u8]> {
 /// an owner if `n` is 0.
 pub fn slots_create(n: u32) -> Vec<u16> {
     let mut owner = vec![UNCOVERED; SLOTS as usize];
-    let run = SLOTS as f32 / n as f32;
+    let slots_per_master = SLOTS as f32 / n as f32;
+
+    // Where the next master's range begins: rounded to a slot, and exactly.
     let mut first = 0;
-    let mut cursor = 0.0_f32;
-    for primary in 0..n.min(u32::from(UNCOVERED)) {
+    let mut exact_start = 0.0_f32;
+    for master in 0..n.min(u32::from(UNCOVERED)) {
         if first >= SLOTS {
             break;
         }
         // `round` rounds halves away from zero, as C's `lround` does.
-        let rounded = (cursor + run - 1.0).round();
-        let last = if primary == n - 1 {
+        let rounded_end = (exact_start + slots_per_master - 1.0).round();
+        let last = if master == n - 1 {
             SLOTS - 1
         } else {
-            (rounded.max(0.0) as u32).clamp(first, SLOTS - 1)
+            (rounded_end.max(0.0) as u32).clamp(first, SLOTS - 1)
         };
-        owner[first as usize..=last as usize].fill(primary as u16);
+        owner[first as usize..=last as usize].fill(master as u16);
+
         first = last + 1;
-        cursor += run;
+        exact_start += slots_per_master;
     }
     owner
 }
@@ -77,37 +82,49 @@ pub fn slots_join_at(owner: &[u16], newcomer: u16, servers: u32) -> Vec<u16> {
     if newcomer == UNCOVERED || servers == 0 {
         return owner;
     }
-    let asked = SLOTS / servers;
-    let mut held = vec![0u32; usize::from(UNCOVERED)];
-    for &server in owner.iter().filter(|&&server| server != newcomer) {
-        if let Some(count) = held.get_mut(usize::from(server)) {
-            *count += 1;
-        }
-    }
-    let total: u32 = held.iter().sum();
-    let mut sources: Vec<(u64, u32)> = Vec::new();
-    for (count, server) in held.into_iter().zip(0..).filter(|&(count, _)| count > 0) {
-        sources.push((!u64::from(count), server));
-    }
-    order::sort(&mut sources);
-    let mut left = asked;
-    let mut given = vec![0u32; usize::from(UNCOVERED)];
-    for (turn, &(key, server)) in sources.iter().enumerate() {
-        let count = !key as u32;
-        let part = asked as f32 / total as f32 * count as f32;
-        let gives = (if turn == 0 { part.ceil() } else { part.floor() } as u32).min(left);
-        given[server as usize] = gives;
-        left -= gives.min(count);
-    }
-    for slot in &mut owner {
-        if let Some(gives) = given.get_mut(usize::from(*slot))
-            && *gives > 0
+    let mut to_give = reshard_plan(&owner, newcomer, SLOTS / servers);
+    for slot_owner in &mut owner {
+        if let Some(remaining) = to_give.get_mut(usize::from(*slot_owner))
+            && *remaining > 0
         {
-            *gives -= 1;
-            *slot = newcomer;
+            *remaining -= 1;
+            *slot_owner = newcomer;
         }
     }
     owner
+}
+
+/// How many slots each master gives to `newcomer`, which wants `wanted` in all. The result is
+/// indexed by master.
+fn reshard_plan(owner: &[u16], newcomer: u16, wanted: u32) -> Vec<u32> {
+    let mut slots_held = vec![0u32; usize::from(UNCOVERED)];
+    for &master in owner.iter().filter(|&&master| master != newcomer) {
+        if let Some(held) = slots_held.get_mut(usize::from(master)) {
+            *held += 1;
+        }
+    }
+    let total_held: u32 = slots_held.iter().sum();
+
+    // The sort is ascending, so the sort key is inverted to put the largest master first.
+    let mut donors: Vec<(u64, u32)> = Vec::new();
+    for (&held, master) in slots_held.iter().zip(0..) {
+        if held > 0 {
+            donors.push((u64::MAX - u64::from(held), master));
+        }
+    }
+    order::sort(&mut donors);
+
+    let mut missing = wanted;
+    let mut to_give = vec![0u32; usize::from(UNCOVERED)];
+    for (rank, &(_, master)) in donors.iter().enumerate() {
+        let held = slots_held[master as usize];
+        let exact = wanted as f32 / total_held as f32 * held as f32;
+        let rounded = if rank == 0 { exact.ceil() } else { exact.floor() };
+        let gives = (rounded as u32).min(missing);
+        to_give[master as usize] = gives;
+        missing -= gives.min(held);
+    }
+    to_give
 }
 
 /// The owner table after `leaver` has given its slots to the servers in `alive`: equal, contiguous
@@ -121,13 +138,17 @@ pub fn slots_leave(owner: &[u16], leaver: u16, alive: &[u16]) -> Vec<u16> {
         return owner;
     }
     let mut slots: Vec<&mut u16> = owner.iter_mut().filter(|slot| **slot == leaver).collect();
-    let count = slots.len();
     let parts = heirs.len().max(1);
+    let base_length = slots.len() / parts;
+    let longer_parts = slots.len() % parts;
+
     let mut start = 0;
     for part in 0..parts {
-        let length = count / parts + usize::from(part < count % parts);
+        let length = if part < longer_parts { base_length + 1 } else { base_length };
         let heir = heirs.get(part).copied().unwrap_or(UNCOVERED);
-        slots[start..start + length].iter_mut().for_each(|slot| **slot = heir);
+        for slot in &mut slots[start..start + length] {
+            **slot = heir;
+        }
         start += length;
     }
     owner
@@ -146,6 +167,7 @@ pub fn slots_failover(owner: &[u16], dead: u16, heir: Option<u16>) -> Vec<u16> {
 mod tests {
     use super::*;
 
+    /// Each run of slots with the same owner, as (owner, length).
     fn runs(owner: &[u16]) -> Vec<(u16, usize)> {
         owner.chunk_by(|a, b| a == b).map(|run| (run[0], run.len())).collect()
     }
@@ -157,7 +179,7 @@ mod tests {
     /// Compares the slots of three primaries with those that `redis-cli --cluster create` prints:
     /// 0-5460, 5461-10922, 10923-16383.
     #[test]
-    fn create_as_redis_cli_prints() {
+    fn a_new_cluster_has_the_ranges_that_redis_cli_prints() {
         assert_eq!(runs(&slots_create(3)), [(0, 5461), (1, 5462), (2, 5461)]);
         assert_eq!(
             runs(&slots_create(6)),
@@ -167,15 +189,13 @@ mod tests {
         assert_eq!(runs(&slots_create(0)), [(UNCOVERED, 16384)]);
         for n in [2, 7, 100, 999, 1000, 16383, 16384, 16385, 70_000, u32::MAX] {
             let owner = slots_create(n);
-            assert!(
-                owner.windows(2).all(|pair| pair[0] <= pair[1])
-                    && owner.iter().all(|&server| u32::from(server) < n)
-            );
+            assert!(owner.is_sorted());
+            assert!(owner.iter().all(|&server| u32::from(server) < n));
         }
     }
 
     #[test]
-    fn join_takes_from_everyone() {
+    fn a_new_master_takes_slots_from_all_others() {
         let three = slots_create(3);
         let four = slots_join(&three, 4);
         assert_eq!([0, 1, 2, 3].map(|server| count(&four, server)), [4096, 4096, 4096, 4096]);
@@ -186,6 +206,7 @@ mod tests {
         assert_eq!(four[1365], 0);
         assert_eq!(four[5461 + 1365], 3);
         assert_eq!(four[5461 + 1366], 1);
+        // Impossible joins change nothing.
         assert_eq!(slots_join(&three, 0), three);
         assert_eq!(slots_join(&three, u32::MAX), three);
         assert_eq!(slots_join(&slots_create(0), 1), slots_create(0));
@@ -193,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn leave_and_failover() {
+    fn the_slots_of_a_departed_master_go_to_its_heirs_or_are_uncovered() {
         let four = slots_create(4);
         let left = slots_leave(&four, 2, &[0, 1, 2, 3]);
         assert_eq!([0, 1, 2, 3].map(|server| count(&left, server)), [5462, 5461, 0, 5461]);

@@ -1,6 +1,7 @@
 //! How evenly a plain ring distributes keys.
 
-use super::placement::{Method, Placement, Server};
+use super::method::{Method, Server};
+use super::placement::Placement;
 use hashes::functions::HashFn;
 
 /// The standard deviation of the servers' shares of a plain ring, divided by their mean. The ring
@@ -13,7 +14,8 @@ pub fn spread(hash: HashFn, servers: u32, vnodes: u32, ring: u32) -> f64 {
     let named: Vec<Server> = (0..servers)
         .map(|index| Server { name: format!("s{ring}-{index}"), weight: 100, tokens: Vec::new() })
         .collect();
-    deviation(&Placement::build(&Method::Ring { hash, vnodes }, &named).shares(named.len()))
+    let placement = Placement::build(&Method::Ring { hash, vnodes }, &named);
+    deviation(&placement.shares(named.len()))
 }
 
 /// The standard deviation of the servers' shares, divided by the mean share. The shares must sum to
@@ -23,7 +25,9 @@ fn deviation(shares: &[f64]) -> f64 {
         return 0.0;
     }
     let n = shares.len() as f64;
-    let squares: f64 = shares.iter().map(|share| (share * n - 1.0) * (share * n - 1.0)).sum();
+    // The mean share is 1 / n.
+    let relative_errors = shares.iter().map(|share| share * n - 1.0);
+    let squares: f64 = relative_errors.map(|error| error * error).sum();
     (squares / n).sqrt()
 }
 
@@ -32,7 +36,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn edges() {
+    fn spread_is_zero_below_two_servers_and_relative_to_the_mean() {
         assert_eq!(spread(HashFn::Murmur3, 0, 10, 0), 0.0);
         assert_eq!(spread(HashFn::Murmur3, 1, 10, 0), 0.0);
         assert_eq!(deviation(&[0.25, 0.75]), 0.5);
