@@ -1,7 +1,11 @@
 //! What a run counts, and how much of it each server has. Picture, captions and readouts take their
 //! numbers from here.
+//!
+//! All amounts are in the run's [`Unit`]: keys, replicas if keys are replicated, or bytes for
+//! Cassandra with a size of data. Only such a run has `World::ranges`.
 
-use crate::world::{Change, World};
+use crate::change::Change;
+use crate::world::World;
 use explainer::words::{bytes, count, number, quantity};
 use sim::decimal;
 
@@ -17,7 +21,7 @@ pub enum Unit {
 }
 
 impl Unit {
-    /// “of the keys”, “of the data”.
+    /// The noun in phrases such as “of the keys” and “of the data”.
     pub fn noun(self) -> &'static str {
         match self {
             Unit::Keys => "keys",
@@ -39,7 +43,7 @@ impl Unit {
         }
     }
 
-    /// Like `text`, for a place where the noun stands nearby.
+    /// Like `text`, but without “keys” or “replicas”, for a place where that noun is nearby.
     pub fn short_text(self, amount: u64) -> String {
         if self == Unit::Bytes { self.text(amount) } else { number(amount) }
     }
@@ -77,6 +81,7 @@ pub fn rate_text(bits_per_second: f64) -> String {
     }
 }
 
+/// A ratio with two decimals: “1.25”.
 pub fn ratio_text(ratio: f64) -> String {
     decimal::fixed(ratio, 2)
 }
@@ -88,29 +93,36 @@ impl World {
 
     /// The unit of what is counted key by key, such as the dots of the picture.
     pub fn key_unit(&self) -> Unit {
-        if self.setup.settings.replication_factor > 1 { Unit::Replicas } else { Unit::Keys }
+        if self.replication_factor() > 1 { Unit::Replicas } else { Unit::Keys }
     }
 
     /// What a server stores when the latest handover has ended. Bytes that only wait for a cleanup
     /// do not count.
     pub fn stored(&self, id: u16) -> u64 {
         match &self.ranges {
-            Some(ranges) => ranges.of(id).stored,
-            None => self.servers.get(usize::from(id)).map_or(0, |server| u64::from(server.held)),
+            Some(ranges) => ranges.volume_of(id).stored,
+            None => self.server(id).map_or(0, |server| u64::from(server.held_replicas)),
         }
+    }
+
+    /// What the fullest server stores. `None` if no server is up.
+    pub fn most_stored(&self) -> Option<u64> {
+        self.live.iter().map(|id| self.stored(*id)).max()
     }
 
     /// The servers that store the most and the least. Of equal ones, the first is the fullest and
     /// the last the emptiest.
     pub fn fullest_and_emptiest(&self) -> Option<(u16, u16)> {
+        // Of equal ones, `max_by_key` takes the last and `min_by_key` the first.
         let backwards = || self.live.iter().rev().copied();
-        let stored = |id: &u16| self.stored(*id);
-        backwards().max_by_key(stored).zip(backwards().min_by_key(stored))
+        let fullest = backwards().max_by_key(|id| self.stored(*id))?;
+        let emptiest = backwards().min_by_key(|id| self.stored(*id))?;
+        Some((fullest, emptiest))
     }
 
     /// The size of the data without replicas.
     pub fn unreplicated(&self) -> u64 {
-        match self.setup.settings.data_bytes() {
+        match self.settings().data_bytes() {
             Some(bytes) if self.ranges.is_some() => bytes,
             _ => self.setup.keys.len() as u64,
         }
@@ -122,7 +134,7 @@ impl World {
 
     /// How many replicas each key has. With few servers, that is less than the replication factor.
     pub fn replicas_per_key(&self) -> u64 {
-        self.setup.settings.replication_factor.min(self.live.len()).max(1) as u64
+        self.replication_factor().min(self.live.len()).max(1) as u64
     }
 
     /// What all servers together store if nothing is lost.
@@ -143,65 +155,71 @@ impl World {
         }
     }
 
-    /// What the latest handover sends. Unlike `moved`, it has no lost keys, but those of an
-    /// interrupted handover.
+    /// What the latest handover sends. Unlike `moved`, this leaves out lost keys, and includes the
+    /// keys of an earlier handover that was interrupted.
     pub fn copied(&self) -> u64 {
         match &self.ranges {
             Some(ranges) => ranges.streamed_bytes(),
-            None => self.change.as_ref().map_or(0, |change| change.transfers.len() as u64),
+            None => self.transfers().len() as u64,
         }
     }
 
-    /// The number of changes that `copied` is for, if there are several.
+    /// The number of changes that `copied` is for, if there are several. Bytes are always for one
+    /// change, because Cassandra streams for one node at a time.
     pub fn merged_changes(&self, change: &Change) -> Option<u32> {
-        (change.changes_in_handover > 1 && self.ranges.is_none())
-            .then_some(change.changes_in_handover)
+        let is_merged = change.changes_in_handover > 1 && self.ranges.is_none();
+        is_merged.then_some(change.changes_in_handover)
     }
 
     /// The least real time for the streams of the latest change, if the run counts bytes.
     pub fn streaming_seconds(&self) -> Option<f64> {
-        self.ranges
-            .as_ref()
-            .map(|ranges| ranges.streaming_seconds(self.setup.settings.stream_limit))
+        let ranges = self.ranges.as_ref()?;
+        Some(ranges.streaming_seconds(self.settings().stream_limit))
     }
 
     /// The server that receives the most in `streaming_seconds`, and its mean rate in bit/s.
-    pub fn inbound(&self) -> Option<(u16, f64)> {
-        self.ranges.as_ref()?.inbound(self.setup.settings.stream_limit)
+    pub fn busiest_receiver(&self) -> Option<(u16, f64)> {
+        self.ranges.as_ref()?.busiest_receiver(self.settings().stream_limit)
     }
 
-    /// What the bars show: a server's requests per second if the run is about them, and otherwise
+    /// What a server's bar shows: its requests per second if the run is about them, and otherwise
     /// what it stores.
-    pub fn burden(&self, id: u16) -> u64 {
-        if self.counts_requests() {
-            self.servers.get(usize::from(id)).map_or(0, |server| server.load)
-        } else {
-            self.stored(id)
-        }
+    pub fn usage(&self, id: u16) -> u64 {
+        if self.counts_requests() { self.load_of(id) } else { self.stored(id) }
     }
 
-    pub fn mean_burden(&self) -> f64 {
-        let all = if self.counts_requests() {
+    /// The noun for what `usage` counts.
+    pub fn usage_noun(&self) -> &'static str {
+        if self.counts_requests() { "requests" } else { self.unit().noun() }
+    }
+
+    /// The mean `usage` of the servers that are up.
+    pub fn mean_usage(&self) -> f64 {
+        let total = if self.counts_requests() {
             self.total_requests()
         } else {
             (self.unreplicated() - self.lost_amount()) * self.replicas_per_key()
         };
-        all as f64 / self.live.len().max(1) as f64
+        total as f64 / self.live.len().max(1) as f64
     }
 
-    pub fn balance(&self, amount: fn(&World, u16) -> u64) -> Option<Balance> {
-        let weight =
-            |id: u16| self.servers.get(usize::from(id)).map_or(100, |server| server.weight.max(1));
-        let amounts: Vec<_> = self
-            .live
-            .iter()
-            .map(|id| amount(self, *id) as f64 * 100.0 / f64::from(weight(*id)))
-            .collect();
+    /// How evenly the servers share an amount, such as `World::stored`. `None` if they have
+    /// nothing.
+    pub fn balance(&self, amount_of: fn(&World, u16) -> u64) -> Option<Balance> {
+        // Weights are in per cent.
+        let amount_per_weight =
+            |id: u16| amount_of(self, id) as f64 * 100.0 / f64::from(self.weight_of(id).max(1));
+        let amounts: Vec<f64> = self.live.iter().map(|id| amount_per_weight(*id)).collect();
+
         let servers = amounts.len().max(1) as f64;
         let mean = amounts.iter().sum::<f64>() / servers;
-        let variance =
-            amounts.iter().map(|amount| (amount - mean) * (amount - mean)).sum::<f64>() / servers;
-        let most = amounts.iter().copied().fold(0.0, f64::max);
-        (mean > 0.0).then(|| Balance { peak: most / mean, spread: variance.sqrt() / mean })
+        if mean <= 0.0 {
+            return None;
+        }
+
+        let squared_errors = amounts.iter().map(|amount| (amount - mean) * (amount - mean));
+        let variance = squared_errors.sum::<f64>() / servers;
+        let largest = amounts.iter().copied().fold(0.0, f64::max);
+        Some(Balance { peak: largest / mean, spread: variance.sqrt() / mean })
     }
 }

@@ -1,66 +1,143 @@
-//! What follows from a change of the cluster: new owners, keys to hand over, and keys that are
-//! lost.
+//! A *change* of the cluster: a server joins, leaves, fails, moves or gets another weight, or a key
+//! becomes hot. Each goes through `World::apply_change`, which gives the keys their new owners at
+//! once, measures how many have moved, and starts the handover of their data.
 
-use crate::cassandra::ranges::Start;
+use crate::cassandra::ranges::PreviousHandover;
+use crate::handover::Transfer;
+use crate::servers::NO_SERVER;
 use crate::start::placement_method;
-use crate::world::{Cause, Change, Edit, HANDOVER_TIME, NONE, Pending, State, Transfer, World};
-use sim::{Micros, order};
+use crate::world::{Pending, World};
+use sim::Micros;
 use std::rc::Rc;
 
-impl World {
-    /// Subtracts lost keys from each server's key count: a lost key still has an owner, but no
-    /// stored value.
-    fn uncount_lost_keys(&mut self) {
-        let copies = self.setup.settings.replication_factor;
-        for rank in self.lost.iter().map(|rank| *rank as usize) {
-            // With too few servers, an owner or a holder is `NONE`.
-            let owner = self.owner.get(rank).copied().unwrap_or(NONE);
-            if let Some(server) = self.servers.get_mut(usize::from(owner)) {
-                server.keys = server.keys.saturating_sub(1);
-            }
-            for id in self.holders.get(rank * copies..(rank + 1) * copies).unwrap_or_default() {
-                if let Some(server) = self.servers.get_mut(usize::from(*id)) {
-                    server.held = server.held.saturating_sub(1);
-                }
-            }
-        }
+/// The cause of a change, with the id of the server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Cause {
+    Join(u16),
+    Leave(u16),
+    Crash(u16),
+    /// A crash because of too many requests.
+    Overload(u16),
+    Weight(u16),
+    /// A key has become hot, or has cooled down.
+    HotKey,
+    /// The reader has moved one of the server's points.
+    Move(u16),
+}
+
+impl Cause {
+    pub(super) fn is_crash(self) -> bool {
+        matches!(self, Cause::Crash(_) | Cause::Overload(_))
     }
 
-    /// Applies a change to the servers, weights, slots or hot key: reassigns all keys, plans
-    /// transfers, finds lost keys, updates the checks and logs an event.
+    /// The server that the change is about, or `NO_SERVER`.
+    pub fn server(self) -> u16 {
+        use Cause::*;
+        match self {
+            Join(id) | Leave(id) | Crash(id) | Overload(id) | Weight(id) | Move(id) => id,
+            HotKey => NO_SERVER,
+        }
+    }
+}
+
+/// What a change does to the placement, beyond what follows from the list of servers.
+pub enum Edit {
+    /// For Redis Cluster: the new server of each slot.
+    Slots(Vec<u16>),
+    /// A point of the change's server is placed by hand. `nth` counts its points from 0, clockwise.
+    Point { nth: usize, position: u64 },
+}
+
+/// A change, and its effect on the keys.
+#[derive(Clone, Debug, Hash)]
+pub struct Change {
+    pub at: Micros,
+    pub cause: Cause,
+    /// The number of replicas that belong to another server now. Without replication, each key is
+    /// one replica.
+    pub moved: u32,
+    /// The same number under hash mod N.
+    pub moved_by_mod_n: u32,
+    /// The number of servers that were up before the change.
+    pub servers_before: u32,
+    pub servers_after: u32,
+    /// The share of all keys that an ideal placement would have moved, in parts per million. This
+    /// is the weight of the server that joined or left, divided by the weight of all servers; 0 for
+    /// other changes.
+    pub ideal_ppm: u32,
+    /// How many changes `transfers` is for: this one, and those whose handover it has interrupted.
+    pub changes_in_handover: u32,
+    /// In the order of their keys' ranks.
+    pub transfers: Rc<Vec<Transfer>>,
+    /// After a join with several racks: the rack of the servers that store less now, if they are
+    /// all in the same one.
+    pub only_relieved_rack: Option<u16>,
+    /// How many keys have lost their last replica in this change.
+    pub lost_keys: u32,
+}
+
+impl Change {
+    /// How many servers have joined. If there are several, `cause` names the last.
+    pub fn newcomers(&self) -> u32 {
+        self.servers_after.saturating_sub(self.servers_before)
+    }
+
+    /// Whether this is the server of `cause`, or one that has joined together with it.
+    pub fn is_about(&self, id: u16) -> bool {
+        // Servers that join together have consecutive ids.
+        let last_id = self.cause.server();
+        id <= last_id && u32::from(last_id - id) < self.newcomers().max(1)
+    }
+
+    /// Whether hash mod N can be compared with this change: N has changed, and is not 0.
+    pub fn is_comparable_with_mod_n(&self) -> bool {
+        self.servers_before != self.servers_after && self.servers_after > 0
+    }
+}
+
+impl World {
+    /// Reassigns all keys, plans transfers, finds lost keys, updates the checks and logs an event.
+    /// The caller has already updated the servers or the hot key.
     pub(super) fn apply_change(&mut self, at: Micros, cause: Cause, edit: Option<Edit>) {
         self.remember_former_points();
         self.balance_before = self.balance(World::stored);
-        let interrupted = self.change_under_way(at).map_or(0, |it| it.changes_in_handover);
-        let owner = self.owner.clone();
-        let holders = self.holders.clone();
-        let before = self.live.len() as u32;
-        let old_weights = self.live_weight();
+        let old_owners = self.owners.clone();
+        let old_holders = self.holders.clone();
+        let servers_before = self.live.len() as u32;
+        let old_total_weight = self.total_weight();
+
+        // This change's handover replaces an unfinished one. The holders that were still waiting
+        // for data then stay unconfirmed.
+        let unfinished_changes =
+            self.change_under_way(at).map_or(0, |change| change.changes_in_handover);
+        self.queue.retain(|_, pending| !matches!(pending, Pending::HandoverEnds));
+        let previous_handover = if unfinished_changes == 0 {
+            self.confirmed_holders = old_holders.clone();
+            PreviousHandover::Finished
+        } else if cause.is_crash() {
+            PreviousHandover::Interrupted
+        } else {
+            PreviousHandover::StillStreaming
+        };
+
         if cause != Cause::HotKey {
             self.rebuild_placement(cause, edit);
         }
-        // Update `confirmed_holders` only if the previous handover has finished. Until then, the
-        // new holders may not have the data.
-        if interrupted == 0 {
-            self.confirmed_holders = holders.clone();
-        }
-        self.queue.retain(|_, due| !matches!(due, Pending::HandoverEnds));
         self.assign_keys();
-        let start = match interrupted {
-            0 => Start::Settled,
-            _ if cause.is_crash() => Start::Interrupted,
-            _ => Start::Queued,
-        };
-        self.ranges = self.ranges.as_ref().and_then(|ranges| ranges.next(self, start)).map(Rc::new);
+        if let Some(ranges) = &self.ranges {
+            self.ranges = ranges.after_change(self, previous_handover).map(Rc::new);
+        }
+
         let mut change = Change {
             at,
             cause,
-            moved: self.count_moved(&holders),
-            moved_by_mod_n: self.count_moved_by_mod_n(before),
-            servers_before: before,
+            moved: self.count_moved(&old_holders),
+            moved_by_mod_n: self.count_moved_by_mod_n(servers_before),
+            servers_before,
             servers_after: self.live.len() as u32,
-            ideal_ppm: self.ideal_share_ppm(cause, old_weights),
-            changes_in_handover: interrupted + 1,
+            ideal_ppm: self.ideal_share_ppm(cause, old_total_weight),
+            changes_in_handover: unfinished_changes + 1,
+            // `begin_handover` fills in the rest.
             transfers: Rc::default(),
             only_relieved_rack: None,
             lost_keys: 0,
@@ -68,204 +145,95 @@ impl World {
         self.begin_handover(&mut change);
         self.bump_revision(&(at, cause));
         self.change = Some(change);
-        self.narrate(at, cause, &holders);
-        self.update_checks(at, Some((cause, &owner)));
+
+        self.announce_change(&old_holders);
+        self.update_checks(at, Some((cause, &old_owners)));
         self.schedule_overload_failures(at);
     }
 
     /// The latest change, until its handover ends.
     pub(super) fn change_under_way(&self, at: Micros) -> Option<&Change> {
-        if at < self.busy_until { self.change.as_ref() } else { None }
+        if at < self.handover_ends_at { self.change.as_ref() } else { None }
     }
 
+    /// Brings `live` and `placement` up to date with the servers' states and weights.
     fn rebuild_placement(&mut self, cause: Cause, edit: Option<Edit>) {
         if let Some(Edit::Slots(slots)) = &edit {
-            let last = slots.iter().zip(self.last_masters.iter());
-            self.last_masters =
-                Rc::new(last.map(|(now, last)| if *now == NONE { *last } else { *now }).collect());
-            self.slots = Rc::new(slots.clone());
+            self.set_slots(slots);
         }
         let live = Rc::new(self.up().map(|(id, _)| id).collect());
-        let old = std::mem::replace(&mut self.live, live);
-        let (method, servers) =
-            placement_method(&self.setup.settings, &self.servers, &self.live, &self.slots);
-        let changed = match cause {
-            Cause::Weight(id) => id,
-            _ => NONE,
-        };
-        let kept_index = |id: &u16| {
-            if *id == changed {
+        let old_live = std::mem::replace(&mut self.live, live);
+
+        // The new placement index of a server, unless it is gone or needs new points.
+        let kept_index = |id: u16| {
+            if cause == Cause::Weight(id) {
                 return None;
             }
-            self.live.binary_search(id).ok().map(|i| i as u32)
+            self.index_of(id).map(|index| index as u32)
         };
-        let kept: Vec<Option<u32>> = old.iter().map(kept_index).collect();
+        let kept: Vec<Option<u32>> = old_live.iter().map(|id| kept_index(*id)).collect();
+        let (method, servers) =
+            placement_method(self.settings(), &self.servers, &self.live, &self.slots);
         let mut placement = self.placement.rebuild(&method, &servers, &kept);
-        if let (Some(Edit::Point { nth, position }), Some(server)) =
-            (edit, kept_index(&cause.server()))
+
+        if let Some(Edit::Point { nth, position }) = edit
+            && let Some(index) = kept_index(cause.server())
         {
-            placement.move_point(server, nth, position);
+            placement.move_point(index, nth, position);
             self.bump_revision(&position);
         }
         self.placement = Rc::new(placement);
     }
 
-    /// Plans the transfers, notes them and the lost keys in `change`, and schedules the end of the
-    /// handover.
-    fn begin_handover(&mut self, change: &mut Change) {
-        let at = change.at;
-        let cause = change.cause;
-        let (transfers, gone) = self.plan_transfers();
-        change.lost_keys = gone.len() as u32;
-        self.record_lost_keys(gone);
-        if cause.is_crash() {
-            self.forget_crashed_holders();
-        }
-        self.uncount_lost_keys();
-        if matches!(cause, Cause::Join(_)) && self.has_racks() {
-            change.only_relieved_rack = self.only_relieved_rack(&transfers);
-        }
-        let streams = self.ranges.as_ref().is_some_and(|ranges| ranges.streamed_bytes() > 0);
-        self.is_handing_over = streams || !transfers.is_empty() || change.lost_keys > 0;
-        let over = if self.is_handing_over { at + HANDOVER_TIME } else { at };
-        change.transfers = Rc::new(transfers);
-        self.busy_until = over;
-        if over > at {
-            self.queue.schedule(over, Pending::HandoverEnds);
-        } else {
-            // If there is nothing to hand over, a server that leaves is gone at once.
-            self.remove_leavers();
-        }
+    /// The sum of the weights of the servers in the placement.
+    fn total_weight(&self) -> u64 {
+        self.live.iter().map(|id| u64::from(self.weight_of(*id))).sum()
     }
 
-    fn record_lost_keys(&mut self, gone: Vec<u32>) {
-        if !gone.is_empty() {
-            let lost = Rc::make_mut(&mut self.lost);
-            lost.extend(gone);
-            // A key is lost only once, so the list of lost keys has no duplicates.
-            let ranks: Vec<u64> = lost.iter().map(|rank| u64::from(*rank)).collect();
-            *lost = order::sorted_indices(&ranks)
-                .into_iter()
-                .filter_map(|i| lost.get(i as usize).copied())
-                .collect();
+    /// See [`Change::ideal_ppm`].
+    fn ideal_share_ppm(&self, cause: Cause, old_total_weight: u64) -> u32 {
+        let weight_with_server = match cause {
+            Cause::Join(_) => self.total_weight(),
+            Cause::Leave(_) | Cause::Crash(_) | Cause::Overload(_) => old_total_weight,
+            Cause::Weight(_) | Cause::Move(_) | Cause::HotKey => return 0,
+        };
+        let weight = u64::from(self.weight_of(cause.server()));
+        (weight * 1_000_000 / weight_with_server.max(1)) as u32
+    }
+
+    /// The number of replicas that are on another server than in `old_holders`. Without
+    /// replication, a key also counts when it loses its owner.
+    fn count_moved(&self, old_holders: &[u16]) -> u32 {
+        let copies = self.replication_factor();
+        let counts_as_holder = |id: u16| id != NO_SERVER || copies == 1;
+
+        let mut moved = 0;
+        for (new, old) in self.holders.chunks(copies).zip(old_holders.chunks(copies)) {
+            moved += new.iter().filter(|id| !old.contains(id) && counts_as_holder(**id)).count();
         }
+        moved as u32
     }
 
-    fn forget_crashed_holders(&mut self) {
-        // A crash deletes the server's data. So the server cannot be a source of replicas, even if
-        // it restarts during the handover.
-        let down =
-            |id: &u16| self.servers.get(usize::from(*id)).is_some_and(|it| it.state == State::Down);
-        Rc::make_mut(&mut self.confirmed_holders)
-            .iter_mut()
-            .filter(|id| down(id))
-            .for_each(|id| *id = NONE);
-    }
-
-    fn live_weight(&self) -> u64 {
-        self.live.iter().map(|id| u64::from(self.servers[usize::from(*id)].weight)).sum()
-    }
-
-    fn ideal_share_ppm(&self, cause: Cause, old_weights: u64) -> u32 {
-        match cause {
-            Cause::Join(id) => share_ppm(self.servers[usize::from(id)].weight, self.live_weight()),
-            Cause::Leave(id) | Cause::Crash(id) | Cause::Overload(id) => {
-                share_ppm(self.servers[usize::from(id)].weight, old_weights)
-            }
-            Cause::Weight(_) | Cause::Move(_) | Cause::HotKey => 0,
-        }
-    }
-
+    /// The number of replicas that hash mod N would move for the same change of N.
     fn count_moved_by_mod_n(&self, servers_before: u32) -> u32 {
         let servers_after = self.live.len() as u32;
         if servers_before == servers_after {
             return 0;
         }
-        let copies = self.setup.settings.replication_factor;
-        let moved = |hash: &u64| {
+
+        let copies = self.replication_factor();
+        let mut moved = 0;
+        for &hash in &self.setup.mod_n_hashes {
             let is_new =
-                |place: &u64| !mod_n_places(*hash, servers_before, copies).any(|old| old == *place);
-            mod_n_places(*hash, servers_after, copies).filter(is_new).count() as u32
-        };
-        self.setup.mod_n_hashes.iter().map(moved).sum()
-    }
-
-    /// The replicas that are on another server than in `before`. Without replication, a key counts
-    /// when it loses its owner, too.
-    fn count_moved(&self, before: &[u16]) -> u32 {
-        let copies = self.setup.settings.replication_factor;
-        let moved = |(new, old): (&[u16], &[u16])| {
-            new.iter().filter(|id| !old.contains(id) && (**id != NONE || copies == 1)).count()
-                as u32
-        };
-        self.holders.chunks(copies).zip(before.chunks(copies)).map(moved).sum()
-    }
-
-    fn only_relieved_rack(&self, transfers: &[Transfer]) -> Option<u16> {
-        let givers = match &self.ranges {
-            Some(ranges) => self
-                .live
-                .iter()
-                .copied()
-                .filter(|id| ranges.of(*id).given_up > 0)
-                .collect::<Vec<_>>(),
-            None => {
-                transfers.iter().filter(|it| self.relieves_sender(it)).map(|it| it.from).collect()
-            }
-        };
-        let rack = self.rack_of(*givers.first()?);
-        givers.iter().all(|id| self.rack_of(*id) == rack).then_some(rack)
-    }
-
-    /// Returns the replicas that have to be copied, and the ranks of the keys that no server holds
-    /// any more.
-    fn plan_transfers(&self) -> (Vec<Transfer>, Vec<u32>) {
-        let copies = self.setup.settings.replication_factor;
-        let mut transfers = Vec::new();
-        let mut gone = Vec::new();
-        for (rank, (new, old)) in
-            self.holders.chunks(copies).zip(self.confirmed_holders.chunks(copies)).enumerate()
-        {
-            if new == old {
-                continue;
-            }
-            let rank = rank as u32;
-            let Some(copies) = sources(old, new, |id| self.has_data(id)) else {
-                if !old.iter().all(|id| *id == NONE) && self.lost.binary_search(&rank).is_err() {
-                    gone.push(rank);
-                }
-                continue;
-            };
-            if self.lost.binary_search(&rank).is_ok() {
-                continue;
-            }
-            transfers.extend(copies.map(|(from, to)| Transfer { rank, from, to }));
+                |index: &u64| !mod_n_holders(hash, servers_before, copies).any(|old| old == *index);
+            moved += mod_n_holders(hash, servers_after, copies).filter(is_new).count();
         }
-        (transfers, gone)
+        moved as u32
     }
 }
 
-/// For each server in `new` that is not in `old`: (the server that sends it the data, the server
-/// itself). The sender is the server whose place it takes, or else the first old one. `None` if no
-/// old server has the data.
-pub fn sources(
-    old: &[u16],
-    new: &[u16],
-    has_data: impl Fn(u16) -> bool,
-) -> Option<impl Iterator<Item = (u16, u16)>> {
-    let first = old.iter().copied().find(|id| has_data(*id))?;
-    let mut displaced = old.iter().copied().filter(move |id| has_data(*id) && !new.contains(id));
-    let newcomers = new.iter().copied().filter(|id| *id != NONE && !old.contains(id));
-    Some(newcomers.map(move |to| (displaced.next().unwrap_or(first), to)))
-}
-
-/// The places in a list of servers at which hash mod N has the replicas of a key.
-pub fn mod_n_places(hash: u64, servers: u32, copies: usize) -> impl Iterator<Item = u64> {
+/// The indices, in a list of servers, at which hash mod N has the replicas of a key.
+pub fn mod_n_holders(hash: u64, servers: u32, copies: usize) -> impl Iterator<Item = u64> {
     let servers = u64::from(servers.max(1));
     (0..servers.min(copies as u64)).map(move |nth| (hash % servers + nth) % servers)
-}
-
-/// The share of one server's weight in the sum of all weights, in parts per million.
-fn share_ppm(weight: u32, of: u64) -> u32 {
-    (u64::from(weight) * 1_000_000 / of.max(1)) as u32
 }

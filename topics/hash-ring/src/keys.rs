@@ -27,11 +27,18 @@ impl KeySet {
         self.ends.is_empty()
     }
 
+    /// The key with this id, which is its index in the list. Empty if there is no such key.
     pub fn get(&self, id: u32) -> &[u8] {
         let id = id as usize;
-        let from = if id == 0 { 0 } else { self.ends.get(id - 1).copied().unwrap_or(0) as usize };
-        let to = self.ends.get(id).copied().unwrap_or(0) as usize;
-        self.bytes.get(from..to).unwrap_or_default()
+        let Some(&end) = self.ends.get(id) else { return &[] };
+        let start = self.bytes_in_first(id);
+        self.bytes.get(start..end as usize).unwrap_or_default()
+    }
+
+    /// The total length of the first `count` keys, or of all if there are fewer.
+    fn bytes_in_first(&self, count: usize) -> usize {
+        let ends = self.ends.get(..count).unwrap_or(&self.ends);
+        ends.last().map_or(0, |end| *end as usize)
     }
 
     pub fn text(&self, id: u32) -> String {
@@ -45,28 +52,25 @@ impl KeySet {
     /// The first `n` keys.
     pub fn truncated(&self, n: usize) -> KeySet {
         let ends = self.ends.get(..n).unwrap_or(&self.ends).to_vec();
-        let bytes = self
-            .bytes
-            .get(..ends.last().copied().unwrap_or(0) as usize)
-            .unwrap_or_default()
-            .to_vec();
+        let bytes = self.bytes.get(..self.bytes_in_first(n)).unwrap_or_default().to_vec();
         KeySet { bytes, ends }
     }
 }
 
 /// Generates `n` different keys that look like those of applications: `user:8812`, `cart:1047`.
 pub fn generate_keys(n: u32, seed: u64) -> Rc<KeySet> {
+    // The keys' numbers are below `modulus`. It is prime, so a fixed step visits every number once
+    // before it cycles, and no key repeats.
     let mut random_numbers = random::stream(seed, "keys");
-    let range = u64::from(next_prime((n.saturating_mul(9)).max(9_000)));
-    let step = 1 + u64::from(random_numbers.next_u32()) % (range - 1);
-    let mut at = u64::from(random_numbers.next_u32()) % range;
+    let modulus = u64::from(next_prime(n.saturating_mul(9).max(9_000)));
+    let step = 1 + u64::from(random_numbers.next_u32()) % (modulus - 1);
+    let mut number = u64::from(random_numbers.next_u32()) % modulus;
+
     let mut keys = KeySet::default();
     for _ in 0..n {
-        // `range` is prime, so a fixed step visits every number once before it cycles, and no key
-        // repeats.
-        at = (at + step) % range;
-        let kind = ["user", "cart", "post", "img"][random_numbers.below(4) as usize];
-        keys.push(format!("{kind}:{at}").as_bytes());
+        number = (number + step) % modulus;
+        let prefix = ["user", "cart", "post", "img"][random_numbers.below(4) as usize];
+        keys.push(format!("{prefix}:{number}").as_bytes());
     }
     Rc::new(keys)
 }
@@ -79,8 +83,8 @@ mod tests {
     fn no_two_keys_are_the_same() {
         for n in [10, 1_000, 20_000] {
             let keys = generate_keys(n, 7);
-            let all: std::collections::BTreeSet<&[u8]> = keys.iter().collect();
-            assert_eq!(all.len(), n as usize);
+            let distinct: std::collections::BTreeSet<&[u8]> = keys.iter().collect();
+            assert_eq!(distinct.len(), n as usize);
         }
     }
 }

@@ -1,9 +1,17 @@
 //! Consistent hashing, compared with other ways to place keys on servers.
+//!
+//! The algorithms are in the crate `placement`, which is this topic's [`model`]. This crate runs a
+//! cluster on top of them: servers join, leave and fail, their keys are handed over, and the page
+//! shows how many have moved. The README has a map of the code.
 
 mod actions;
 mod amounts;
+mod assignment;
+mod captions;
 mod cassandra;
 mod change;
+mod failures;
+mod handover;
 mod import;
 mod keys;
 mod listing;
@@ -12,10 +20,11 @@ mod naming;
 mod picture;
 mod points;
 mod readouts;
+mod redis;
+mod servers;
 mod settings;
 mod shop;
 mod start;
-mod story;
 mod study;
 mod subjects;
 mod typical;
@@ -32,14 +41,19 @@ use sim::SECOND;
 
 explainer::register!(World, listing::LISTING);
 
+// `World` also implements a trait in each of `world`, `actions`, `picture`, `readouts` and
+// `subjects`.
 impl Explainer for World {
     const META: Meta = Meta {
         slug: "hash-ring",
         title: "Consistent hashing",
-        question: "Which server stores a key, and how many keys move when a server joins or leaves?",
-        claim: "With consistent hashing, a new server takes over only its share of the keys. With hash mod N, most keys move.",
+        question: "Which server stores a key, and how many keys move when a server joins or \
+                   leaves?",
+        claim: "With consistent hashing, a new server takes over only its share of the keys. With \
+                hash mod N, most keys move.",
         pace: SECOND,
-        first: "names=shop&servers=3&vnodes=2&keys=24&do=0s:lookup(mug:9151);3.3s:add;8s:lookup(hat:224);14s:leave(2);\
+        first: "names=shop&servers=3&vnodes=2&keys=24&do=0s:lookup(mug:9151);3.3s:add;\
+                8s:lookup(hat:224);14s:leave(2);\
                 19s:add;24s:lookup(mug:9151);30s:leave(5);35s:restart(2)&t=2&play=1",
         opening: "names=shop&servers=3&vnodes=2&keys=24&do=0s:lookup(mug:9151);3.3s:add&t=4.15",
         sources: &[
@@ -60,7 +74,8 @@ impl Explainer for World {
                 url: "https://arxiv.org/abs/1406.2294",
             },
             Source {
-                what: "Thaler & Ravishankar, Using Name-Based Mappings to Increase Hit Rates, 1998 (rendezvous)",
+                what: "Thaler & Ravishankar, Using Name-Based Mappings to Increase Hit Rates, \
+                       1998 (rendezvous)",
                 url: "https://doi.org/10.1109/90.663936",
             },
             Source {
@@ -68,7 +83,8 @@ impl Explainer for World {
                 url: "https://www.usenix.org/conference/nsdi16/technical-sessions/presentation/eisenbud",
             },
             Source {
-                what: "Mirrokni, Thorup & Zadimoghaddam, Consistent Hashing with Bounded Loads, 2016",
+                what: "Mirrokni, Thorup & Zadimoghaddam, Consistent Hashing with Bounded Loads, \
+                       2016",
                 url: "https://arxiv.org/abs/1608.01350",
             },
             Source {
@@ -85,21 +101,42 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "Every client learns at once that a server has joined or left. In a real cluster that takes a while, and clients disagree until then.",
-            "A handover takes 1.8 s, however many keys move, and the keys belong to their new server from the start. Real handovers take as long as disks and networks need.",
-            "Cassandra’s bytes assume that the data lies evenly around the ring. Its hours are a lower bound: the busiest sender streams at its limit all the time. The receiver takes any rate. A slow receiver, compaction and building indexes add to the hours.",
-            "Cassandra has one data centre and one keyspace, and the allocator is told that keyspace’s replication factor. Nodes join one by one, each in the rack with the fewest nodes. On a ring with over 3,200 tokens, further nodes get random ones. Between two equally good tokens, Cassandra may choose the other.",
-            "A crashed Cassandra node is removed at once, as with “nodetool removenode”, and the first surviving replica of each range sends it. A node’s bytes are what it owns. Its disk also keeps the ranges that it has given away, until “nodetool cleanup”.",
-            "Servers hand keys over when others join or leave, as databases do. Most caches do not: they load the keys again. After a crash, the keys have new owners at once, and missing replicas are made again.",
-            "A point that you place by hand goes back to its hashed position when its server restarts or gets another weight.",
-            "The comparison with hash mod N assumes that the server that joins or leaves is the last of the list.",
-            "The shop’s names are really hashed, but chosen so that its first 24 products lie evenly around the ring. Beside a product, the picture of hash mod N shows its hash mod 60, which has the same remainders for up to six servers.",
-            "The typical range is the 10th to the 90th percentile of 20 to 200 rings with other server names or random tokens. Rings with over 16,384 points, or under 15 keys for each server, have none.",
+            "Every client learns at once that a server has joined or left. In a real cluster that \
+             takes a while, and clients disagree until then.",
+            "A handover takes 1.8 s, however many keys move, and the keys belong to their new \
+             server from the start. Real handovers take as long as disks and networks need.",
+            "Cassandra’s bytes assume that the data lies evenly around the ring. Its hours are a \
+             lower bound: the busiest sender streams at its limit all the time. The receiver \
+             takes any rate. A slow receiver, compaction and building indexes add to the hours.",
+            "Cassandra has one data centre and one keyspace, and the allocator is told that \
+             keyspace’s replication factor. Nodes join one by one, each in the rack with the \
+             fewest nodes. On a ring with over 3,200 tokens, further nodes get random ones. \
+             Between two equally good tokens, Cassandra may choose the other.",
+            "A crashed Cassandra node is removed at once, as with “nodetool removenode”, and the \
+             first surviving replica of each range sends it. A node’s bytes are what it owns. Its \
+             disk also keeps the ranges that it has given away, until “nodetool cleanup”.",
+            "Servers hand keys over when others join or leave, as databases do. Most caches do \
+             not: they load the keys again. After a crash, the keys have new owners at once, and \
+             missing replicas are made again.",
+            "A point that you place by hand goes back to its hashed position when its server \
+             restarts or gets another weight.",
+            "The comparison with hash mod N assumes that the server that joins or leaves is the \
+             last of the list.",
+            "The shop’s names are really hashed, but chosen so that its first 24 products lie \
+             evenly around the ring. Beside a product, the picture of hash mod N shows its hash \
+             mod 60, which has the same remainders for up to six servers.",
+            "The typical range is the 10th to the 90th percentile of 20 to 200 rings with other \
+             server names or random tokens. Rings with over 16,384 points, or under 15 keys for \
+             each server, have none.",
             "A lost key stays lost. A real cache would load it again from the database.",
-            "Each key gets one request per second, which only its first replica answers, and a server fails after 3 s above its capacity. Real servers slow down first.",
+            "Each key gets one request per second, which only its first replica answers, and a \
+             server fails after 3 s above its capacity. Real servers slow down first.",
             "Bounded loads have the same bound for every server, whatever its weight.",
-            "Jump hash, hash mod N and Maglev do not define where replicas go: here, replicas are on the next servers of the list (or of the table).",
-            "With Redis Cluster, the replicas of a master run on the next servers of the list, and one of them takes over all slots of a failed master. A master that comes back gets slots by resharding; a real master comes back as a replica.",
+            "Jump hash, hash mod N and Maglev do not define where replicas go: here, replicas are \
+             on the next servers of the list (or of the table).",
+            "With Redis Cluster, the replicas of a master run on the next servers of the list, \
+             and one of them takes over all slots of a failed master. A master that comes back \
+             gets slots by resharding; a real master comes back as a replica.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[Correction {
@@ -108,7 +145,7 @@ impl Explainer for World {
         }],
     };
     const RELATED: &'static [Related] = &[("Sharding: which key should decide?", "#/sharding")];
-    const STROKES: Option<&'static dyn Strokes<Self>> = Some(&picture::Hands);
+    const STROKES: Option<&'static dyn Strokes<Self>> = Some(&picture::RingGestures);
     const STUDIES: Option<&'static dyn Studies<Self>> = Some(&study::SpreadStudies);
 }
 

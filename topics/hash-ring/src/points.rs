@@ -1,12 +1,18 @@
-//! Points of the ring that the reader places by hand.
+//! The servers' points on the ring (their virtual nodes), and how the reader moves them by hand.
+//!
+//! A *position* on the ring is a `u64`. Actions give it as an angle in whole degrees, clockwise
+//! from the top.
 
-use crate::world::{Cause, Edit, NONE, State, World};
+use crate::change::{Cause, Edit};
+use crate::world::World;
 use explainer::words::{no_such, within};
 use sim::Micros;
 
 /// On a ring with at most this many points, each is drawn as a server that the reader can move.
 pub const FEW_POINTS: usize = 16;
-const FEW_POINTS_EACH: usize = 8;
+/// A further limit for such a ring, for each server that is up.
+const FEW_POINTS_PER_SERVER: usize = 8;
+/// In degrees.
 pub const FULL_TURN: u32 = 360;
 const ONE_DEGREE: u64 = u64::MAX / FULL_TURN as u64;
 
@@ -25,53 +31,49 @@ pub fn degrees_of(position: u64) -> u32 {
 }
 
 impl World {
-    /// The id of the server that has this index in the placement.
-    pub fn id_of(&self, index: u32) -> u16 {
-        self.live.get(index as usize).copied().unwrap_or(NONE)
-    }
-
     /// The positions of a server's points, clockwise from the top.
     pub fn points_of(&self, id: u16) -> Vec<u64> {
-        let own = self.placement.points().iter().filter(|point| self.id_of(point.server) == id);
-        own.map(|point| point.position).collect()
+        let points = self.placement.points().iter().filter(|point| self.id_of(point.server) == id);
+        points.map(|point| point.position).collect()
     }
 
     /// How many points a server has on the ring.
-    pub fn point_count(&self, id: u16) -> i64 {
-        let Some(index) = self.live.iter().position(|live| *live == id) else { return 0 };
-        self.placement.points().iter().filter(|point| point.server as usize == index).count() as i64
+    pub fn point_count(&self, id: u16) -> usize {
+        let Some(index) = self.index_of(id) else { return 0 };
+        self.placement.points().iter().filter(|point| point.server as usize == index).count()
     }
 
+    /// Whether the ring has so few points that each is drawn as a server.
     pub fn has_few_points(&self) -> bool {
         match self.placement.points().len() {
+            // A small ring whose servers are all down still shows where they were.
             0 => !self.former_points.is_empty(),
-            points => points <= FEW_POINTS.min(FEW_POINTS_EACH * self.live.len()),
+            points => points <= FEW_POINTS.min(FEW_POINTS_PER_SERVER * self.live.len()),
         }
     }
 
-    /// Call this when servers have changed their states, and the placement still has their points.
+    /// Updates `former_points`. Call this when servers have changed their states, and the placement
+    /// still has their points.
     pub(super) fn remember_former_points(&mut self) {
-        let state = |id: u16| self.servers.get(usize::from(id)).map(|server| server.state);
-        let mut former = Vec::new();
+        let mut former_points = Vec::new();
         if self.has_few_points() {
-            let points = self
-                .placement
-                .points()
-                .iter()
-                .map(|point| (self.id_of(point.server), point.position));
-            former.extend(points.filter(|(id, _)| state(*id) != Some(State::Up)));
-            former.extend(
-                self.former_points.iter().filter(|(id, _)| state(*id) == Some(State::Down)),
-            );
-            former.truncate(FEW_POINTS);
+            for point in self.placement.points() {
+                let id = self.id_of(point.server);
+                if !self.is_up(id) {
+                    former_points.push((id, point.position));
+                }
+            }
+            // The points of a server that has left are shown only until the next change.
+            former_points.extend(self.former_points.iter().filter(|(id, _)| self.is_down(*id)));
+            former_points.truncate(FEW_POINTS);
         }
-        self.former_points = former;
+        self.former_points = former_points;
     }
 
-    /// The position for a point that is placed at this angle.
-    pub(super) fn chosen_position(&self, degrees: u32) -> Result<u64, String> {
-        if !self.setup.settings.has_movable_points() {
-            let placement = self.setup.settings.placement_label();
+    /// The position for a point that the reader places at this angle, or why that is not possible.
+    pub(super) fn position_placed_by_hand(&self, degrees: u32) -> Result<u64, String> {
+        if !self.settings().has_movable_points() {
+            let placement = self.settings().placement_label();
             return Err(format!(
                 "the placement “{placement}” has no points to place by hand; choose “Ring with \
                  virtual nodes”"
@@ -88,10 +90,13 @@ impl World {
         point: u32,
         degrees: u32,
     ) -> Result<(), String> {
-        let position = self.chosen_position(degrees)?;
-        let count = self.points_of(id).len();
-        let nth = (point as usize).checked_sub(1).filter(|nth| *nth < count);
-        let nth = nth.ok_or_else(|| no_such("point", point, count))?;
+        let position = self.position_placed_by_hand(degrees)?;
+        let count = self.point_count(id);
+        if !(1..=count).contains(&(point as usize)) {
+            return Err(no_such("point", point, count));
+        }
+
+        let nth = point as usize - 1;
         self.apply_change(at, Cause::Move(id), Some(Edit::Point { nth, position }));
         Ok(())
     }

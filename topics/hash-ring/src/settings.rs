@@ -1,10 +1,11 @@
-//! The settings of the consistent-hashing explainer.
+//! The settings and actions of the consistent-hashing explainer, as links spell them, and the rules
+//! for which settings matter under which placement.
 
 use crate::amounts::GB;
 use crate::cassandra::USUAL_REPLICAS;
 use crate::cassandra::allocator::MOST_ALLOCATED_TOKENS;
 use crate::cassandra::ranges::MOST_RANGES;
-use crate::model::HashFn;
+use crate::model::{HashFn, KETAMA_POINTS, KETAMA_WEIGHTED_POINTS};
 use crate::picture::FEW_KEYS;
 use crate::shop::TREES;
 use crate::typical::sample_name;
@@ -190,29 +191,33 @@ impl SettingRules for Settings {
         vec![Setting::Placement.to(KeyPlacement::ModN)]
     }
 
+    /// What Cassandra, HAProxy and Envoy call the settings.
     fn real_names() -> Vec<RealName> {
         use KeyPlacement::*;
-        let of = |placement: KeyPlacement, setting: Setting, name| {
+        let under = |placement: KeyPlacement, setting: Setting, name| {
             RealName::new(setting, name).needing(Setting::Placement.to(placement))
         };
         vec![
-            of(Cassandra, Setting::Vnodes, "num_tokens"),
-            of(Cassandra, Setting::ReplicationFactor, "replication_factor"),
-            of(Cassandra, Setting::Allocation, "allocate_tokens_for_local_replication_factor"),
-            of(Cassandra, Setting::StreamLimit, "stream_throughput_outbound")
+            under(Cassandra, Setting::Vnodes, "num_tokens"),
+            under(Cassandra, Setting::ReplicationFactor, "replication_factor"),
+            under(Cassandra, Setting::Allocation, "allocate_tokens_for_local_replication_factor"),
+            under(Cassandra, Setting::StreamLimit, "stream_throughput_outbound")
                 .needing(Setting::DataGb.to(1_000)),
-            of(Bounded, Setting::LoadBound, "hash-balance-factor"),
-            of(MaglevXx, Setting::MaglevTable, "table_size"),
+            under(Bounded, Setting::LoadBound, "hash-balance-factor"),
+            under(MaglevXx, Setting::MaglevTable, "table_size"),
             RealName::new(Setting::Placement, "hash-type"),
         ]
     }
 
+    /// Whether the results depend on chance, so that the reader may want another sample.
     fn is_one_sample(&self) -> bool {
-        match self.placement {
-            KeyPlacement::Cassandra => self.allocation == Allocation::Random,
-            _ if self.ring_like() => self.keys as usize > FEW_KEYS,
-            // Without a ring, chance lies in the keys, and the shop's are fixed.
-            _ => self.names != Names::Shop,
+        if self.placement == KeyPlacement::Cassandra {
+            self.allocation == Allocation::Random
+        } else if self.uses_ring() {
+            self.keys as usize > FEW_KEYS
+        } else {
+            // Without a ring, only the keys are random, and the shop's keys are fixed.
+            self.names != Names::Shop
         }
     }
 
@@ -225,58 +230,37 @@ impl SettingRules for Settings {
             Setting::LoadBound => self.placement == Bounded,
             Setting::Racks | Setting::DataGb | Setting::Allocation => self.placement == Cassandra,
             Setting::StreamLimit => self.data_bytes().is_some(),
-            Setting::Sample => self.ring_like() && self.placement != Cassandra,
-            Setting::LookupSeconds => self.ring_like() && self.keys as usize > FEW_KEYS,
+            Setting::Sample => self.uses_ring() && self.placement != Cassandra,
+            Setting::LookupSeconds => self.uses_ring() && self.keys as usize > FEW_KEYS,
             _ => true,
         }
     }
 
+    /// Whether the seed, or the optional part of the picture with this name, has any effect.
     fn has_use_for(&self, name: &str) -> bool {
         match name {
             "seed" => self.names != Names::Shop || self.placement == KeyPlacement::Cassandra,
-            "mod-n" => self.ring_like() && self.data_bytes().is_none(),
-            "spare" => self.ring_like() || self.keys as usize <= FEW_KEYS,
-            "typical" => self.ring_like(),
+            "mod-n" => self.uses_ring() && self.data_bytes().is_none(),
+            "spare" => self.uses_ring() || self.keys as usize <= FEW_KEYS,
+            "typical" => self.uses_ring(),
             _ => true,
         }
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let mut all = Vec::new();
+        let mut caveats = Vec::new();
         if self.placement != KeyPlacement::Cassandra {
-            return all;
+            return caveats;
         }
-        let tokens = self.servers * self.vnodes as usize;
         if self.allocation == Allocation::Allocated {
-            if (2..self.replication_factor).contains(&(self.racks as usize)) {
-                let why = "Cassandra’s allocator needs one rack, or at least as many racks as \
-                           replicas. Otherwise a rack’s second node refuses to start; here it \
-                           gets random tokens.";
-                all.push((Setting::Racks, why.into()));
-            } else if tokens + self.vnodes as usize > MOST_ALLOCATED_TOKENS {
-                let most = number(MOST_ALLOCATED_TOKENS);
-                all.push((
-                    Setting::Allocation,
-                    format!("This page allocates up to {most} tokens. Further ones are random."),
-                ));
-            }
-            if self.replication_factor != USUAL_REPLICAS {
-                let why = "These shares need allocate_tokens_for_local_replication_factor to \
-                           equal the replication factor. cassandra.yaml comes with 3, which gives \
-                           other shares.";
-                all.push((Setting::ReplicationFactor, why.into()));
-            }
+            caveats = self.allocator_caveats();
         }
-        if self.data_gb > 0 && tokens >= MOST_RANGES {
-            all.push((
-                Setting::DataGb,
-                format!(
-                    "From {} tokens on, this page counts keys and not bytes.",
-                    number(MOST_RANGES)
-                ),
-            ));
+        if self.data_gb > 0 && self.initial_points() >= MOST_RANGES {
+            let limit = number(MOST_RANGES);
+            let text = format!("From {limit} tokens on, this page counts keys and not bytes.");
+            caveats.push((Setting::DataGb, text));
         }
-        all
+        caveats
     }
 
     fn real_defaults(&self) -> RealDefaults {
@@ -302,6 +286,36 @@ impl SettingRules for Settings {
 }
 
 impl Settings {
+    /// Where Cassandra's real token allocator would behave otherwise with these settings.
+    fn allocator_caveats(&self) -> Vec<(Setting, String)> {
+        let mut caveats = Vec::new();
+        let has_too_few_racks = (2..self.replication_factor).contains(&(self.racks as usize));
+        let tokens_after_a_join = self.initial_points() + self.vnodes as usize;
+        if has_too_few_racks {
+            let text = "Cassandra’s allocator needs one rack, or at least as many racks as \
+                        replicas. Otherwise a rack’s second node refuses to start; here it gets \
+                        random tokens.";
+            caveats.push((Setting::Racks, text.into()));
+        } else if tokens_after_a_join > MOST_ALLOCATED_TOKENS {
+            let limit = number(MOST_ALLOCATED_TOKENS);
+            let text =
+                format!("This page allocates up to {limit} tokens. Further ones are random.");
+            caveats.push((Setting::Allocation, text));
+        }
+
+        if self.replication_factor != USUAL_REPLICAS {
+            let text = "These shares need allocate_tokens_for_local_replication_factor to equal \
+                        the replication factor. cassandra.yaml comes with 3, which gives other \
+                        shares.";
+            caveats.push((Setting::ReplicationFactor, text.into()));
+        }
+        caveats
+    }
+
+    /// The number of points (or tokens) at the start, if each server has `vnodes` of them.
+    pub fn initial_points(&self) -> usize {
+        self.servers * self.vnodes as usize
+    }
     /// The name of the example's server with this index.
     pub fn server_name(&self, index: usize) -> String {
         let name = self.plain_server_name(index);
@@ -312,6 +326,7 @@ impl Settings {
         }
     }
 
+    /// That name without the suffix of a sample.
     pub fn plain_server_name(&self, index: usize) -> String {
         match (self.names, TREES.get(index)) {
             (Names::Shop, Some(tree)) => tree.to_string(),
@@ -322,8 +337,8 @@ impl Settings {
 
     /// The size of the data without replicas, if the run is to count bytes.
     pub fn data_bytes(&self) -> Option<u64> {
-        (self.placement == KeyPlacement::Cassandra && self.data_gb > 0)
-            .then(|| u64::from(self.data_gb) * GB)
+        let counts_bytes = self.placement == KeyPlacement::Cassandra && self.data_gb > 0;
+        counts_bytes.then_some(u64::from(self.data_gb) * GB)
     }
 
     pub fn hash(&self) -> HashFn {
@@ -354,9 +369,15 @@ impl Settings {
     }
 
     /// Whether the placement method gives servers points on a ring.
-    pub fn ring_like(&self) -> bool {
+    pub fn uses_ring(&self) -> bool {
         use KeyPlacement::*;
         matches!(self.placement, Ring | KetamaWeighted | Ketama | Groupcache | Cassandra | Bounded)
+    }
+
+    /// Whether the placement method gives a server with a higher weight more keys.
+    pub fn supports_weights(&self) -> bool {
+        use KeyPlacement::*;
+        matches!(self.placement, Ring | KetamaWeighted | Bounded)
     }
 
     /// Whether points can be placed by hand. The rings of client libraries follow from the names
@@ -374,19 +395,21 @@ impl Settings {
     /// large n. Keys fall into the shares at random, which adds to the deviation if servers have
     /// few keys. The formula holds only for random points and one replica.
     pub fn expected_deviation(&self, servers: usize, keys: usize) -> Option<f64> {
-        let v = match self.placement {
-            _ if self.replication_factor > 1 || self.data_bytes().is_some() => return None,
+        if self.replication_factor > 1 || self.data_bytes().is_some() || servers == 0 || keys == 0 {
+            return None;
+        }
+        let points_per_server = match self.placement {
             KeyPlacement::Cassandra if self.allocation == Allocation::Allocated => return None,
-            KeyPlacement::Ring | KeyPlacement::Groupcache | KeyPlacement::Cassandra => {
-                f64::from(self.vnodes)
-            }
-            KeyPlacement::KetamaWeighted => 160.0,
-            KeyPlacement::Ketama => 100.0,
+            KeyPlacement::Ring | KeyPlacement::Groupcache | KeyPlacement::Cassandra => self.vnodes,
+            KeyPlacement::KetamaWeighted => KETAMA_WEIGHTED_POINTS,
+            KeyPlacement::Ketama => KETAMA_POINTS,
             _ => return None,
         };
+
         let n = servers as f64;
-        let arcs = (n - 1.0) / (n * v + 1.0);
-        (servers > 0 && keys > 0).then(|| libm::sqrt(arcs + (n - 1.0 - arcs) / keys as f64))
+        let variance_from_points = (n - 1.0) / (n * f64::from(points_per_server) + 1.0);
+        let variance_from_keys = (n - 1.0 - variance_from_points) / keys as f64;
+        Some(libm::sqrt(variance_from_points + variance_from_keys))
     }
 
     /// The deviation that the points alone cause, if having so few keys makes the expected one much
@@ -394,7 +417,7 @@ impl Settings {
     pub(crate) fn deviation_with_many_keys(&self, servers: usize, keys: usize) -> Option<f64> {
         const MUCH_LARGER: f64 = 1.4;
         let expected = self.expected_deviation(servers, keys)?;
-        self.expected_deviation(servers, u32::MAX as usize)
-            .filter(|least| expected > MUCH_LARGER * least)
+        let with_many_keys = self.expected_deviation(servers, u32::MAX as usize)?;
+        (expected > MUCH_LARGER * with_many_keys).then_some(with_many_keys)
     }
 }

@@ -1,17 +1,19 @@
 //! The small example: a shop whose keys are products, and whose servers are named after trees. All
-//! names are really hashed. They are chosen so that, with xxHash64, few things of a small ring lie
-//! on each other.
+//! names are really hashed. They are chosen so that, with xxHash64, few servers and keys overlap in
+//! the picture of a small ring.
 
 use crate::keys::KeySet;
 use sketch::Product;
 
+/// The names of the first servers.
 pub const TREES: [&str; 14] = [
     "Cedar", "Willow", "Linden", "Hazel", "Plum", "Spruce", "Oak", "Elm", "Pine", "Ash", "Birch",
     "Maple", "Fir", "Yew",
 ];
 
-/// The article numbers of the first products. Each dozen has every remainder of 12 once, so hash
-/// mod N moves exactly the share of them that theory expects when a fourth server joins.
+/// The article numbers of the first products. In each dozen, the keys' hashes leave every
+/// remainder of 12 once. So hash mod N moves exactly the share of them that theory expects when a
+/// fourth server joins.
 const ARTICLES: [u16; 24] = [
     9151, 23, 231, 53, 306, 239, 625, 612, 1695, 1054, 319, 1513, 224, 88, 162, 114, 599, 726, 67,
     276, 1484, 2253, 375, 4602,
@@ -23,9 +25,12 @@ const FURTHER_ARTICLES: usize = 20_000;
 pub fn products(count: u32) -> KeySet {
     let mut keys = KeySet::default();
     for index in 0..count as usize {
-        let article =
-            ARTICLES.get(index).map_or(FURTHER_ARTICLES + index, |article| usize::from(*article));
-        keys.push(format!("{}:{article}", Product::nth(index).name()).as_bytes());
+        let product = Product::nth(index).name();
+        let article = match ARTICLES.get(index) {
+            Some(article) => usize::from(*article),
+            None => FURTHER_ARTICLES + index,
+        };
+        keys.push(format!("{product}:{article}").as_bytes());
     }
     keys
 }

@@ -1,12 +1,16 @@
 //! Measures how evenly rings with different numbers of points per server divide the keys.
+//!
+//! A *study* is a chart that the page computes in small steps, apart from the run. Here each step
+//! builds one ring and measures its *spread*: the standard deviation of the servers' shares,
+//! divided by their mean. The chart sets the results against the theory, 1/√points.
 
 use crate::model::{HashFn, spread};
 use crate::settings::{KeyPlacement, Settings};
 use crate::world::World;
 use draw::chart::{Axis, Chart, Mark, Plot, Series};
 use draw::scene::Token;
-use explainer::words::percent_number;
-use explainer::{Run, Studies, Study, grouped};
+use explainer::words::{count, percent_number};
+use explainer::{Run, Studies, Study};
 use sim::digest;
 
 /// The numbers of points per server for which rings are measured.
@@ -15,162 +19,173 @@ const SERVERS: u32 = 20;
 /// How many rings are measured for each number of points.
 const RINGS: u32 = 12;
 
+const TOTAL_STEPS: u32 = POINTS.len() as u32 * RINGS;
+/// The chart always marks these numbers of points.
+const REFERENCE_POINTS: [u32; 2] = [100, 1_000];
+
+/// The results so far for one number of points per server.
+#[derive(Clone, Copy, Default)]
+struct Measurements {
+    sum_of_squared_spreads: f64,
+    rings: u32,
+}
+
 pub struct Spread {
     hash: HashFn,
-    /// The number of points per server that the user has set. The chart marks it.
-    own_points: u32,
-    /// For each entry of `POINTS`: (sum of squared standard deviations, number of rings measured).
-    sums: [(f64, u32); POINTS.len()],
+    /// The number of points per server that the reader has set. The chart marks it.
+    chosen_points: u32,
+    /// One for each entry of `POINTS`.
+    measurements: [Measurements; POINTS.len()],
     /// How many rings have been measured so far.
-    done: u32,
+    steps_done: u32,
 }
 
 impl Spread {
+    /// `None` unless the placement is the plain ring.
     pub fn new(settings: &Settings) -> Option<Spread> {
-        let ring = matches!(settings.placement, KeyPlacement::Ring | KeyPlacement::Bounded);
-        let own_points = settings.vnodes;
-        ring.then(|| Spread {
+        if !matches!(settings.placement, KeyPlacement::Ring | KeyPlacement::Bounded) {
+            return None;
+        }
+        Some(Spread {
             hash: settings.hash(),
-            own_points,
-            sums: [(0.0, 0); POINTS.len()],
-            done: 0,
+            chosen_points: settings.vnodes,
+            measurements: [Measurements::default(); POINTS.len()],
+            steps_done: 0,
         })
     }
 
-    /// For each number of points: the measured standard deviation in per cent of the mean, as the
-    /// root mean square over all rings.
-    fn measured(&self) -> Vec<(f64, f64)> {
-        let done = POINTS.iter().zip(&self.sums).filter(|(_, (_, rings))| *rings > 0);
-        done.map(|(v, (sum, rings))| (f64::from(*v), (sum / f64::from(*rings)).sqrt() * 100.0))
-            .collect()
+    /// Pairs of a number of points and its spread in per cent, as the root mean square over all
+    /// rings.
+    fn measured_curve(&self) -> Vec<(f64, f64)> {
+        let mut curve = Vec::new();
+        for (points, measured) in POINTS.iter().zip(&self.measurements) {
+            if measured.rings > 0 {
+                let mean_square = measured.sum_of_squared_spreads / f64::from(measured.rings);
+                curve.push((f64::from(*points), mean_square.sqrt() * 100.0));
+            }
+        }
+        curve
     }
 
-    /// Estimates the standard deviation of keys per server for any number of points per server, by
-    /// linear interpolation on logarithmic axes.
+    /// Estimates the spread in per cent for any number of points per server, by linear
+    /// interpolation on logarithmic axes.
     fn interpolated(&self, points: f64) -> Option<f64> {
-        let all = self.measured();
-        let after = all.iter().position(|(v, _)| *v >= points)?;
-        let (v1, s1) = all[after];
-        let Some(&(v0, s0)) = after.checked_sub(1).and_then(|i| all.get(i)) else {
-            return Some(s1);
-        };
-        let along = (libm::log(points) - libm::log(v0)) / (libm::log(v1) - libm::log(v0));
-        Some(libm::exp(libm::log(s0) + along * (libm::log(s1) - libm::log(s0))))
+        use libm::{exp, log};
+        let curve = self.measured_curve();
+        let next = curve.iter().position(|(measured_points, _)| *measured_points >= points)?;
+        let (x1, y1) = curve[next];
+        let Some(&(x0, y0)) = curve[..next].last() else { return Some(y1) };
+
+        let fraction = (log(points) - log(x0)) / (log(x1) - log(x0));
+        Some(exp(log(y0) + fraction * (log(y1) - log(y0))))
+    }
+
+    /// A solid mark for the reader's number of points, and hollow ones for comparison.
+    fn marks(&self) -> Vec<Mark> {
+        let references =
+            REFERENCE_POINTS.into_iter().filter(|points| *points != self.chosen_points);
+        let marked_points = std::iter::once(self.chosen_points).chain(references);
+        marked_points.filter_map(|points| self.mark(points)).collect()
+    }
+
+    fn mark(&self, points: u32) -> Option<Mark> {
+        let percent = self.interpolated(f64::from(points))?;
+        let label = format!("{}: {}%", count(points, "vnode"), percent_number(percent / 100.0));
+        let hollow = points != self.chosen_points;
+        Some(Mark {
+            x: f64::from(points),
+            y: percent,
+            ink: Token::Blue,
+            label,
+            hollow,
+            subject: None,
+        })
     }
 }
 
+/// 1/√points in per cent, from 1 to 1,000 points, in ten steps for each power of ten.
+fn theory_curve() -> Vec<(f64, f64)> {
+    let all_points = (0..=30).map(|step| libm::pow(10.0, f64::from(step) / 10.0));
+    all_points.map(|points| (points, 100.0 / points.sqrt())).collect()
+}
+
+fn logarithmic_axis(label: &str, min: f64, max: f64, ticks: [(f64, &str); 4]) -> Axis {
+    let ticks = ticks.iter().map(|(value, text)| (*value, text.to_string())).collect();
+    Axis { label: label.into(), log: true, min, max, ticks }
+}
+
 impl Study for Spread {
+    /// Measures one more ring, and returns whether any are left. The numbers of points take turns,
+    /// so that the whole curve appears early.
     fn step(&mut self) -> bool {
-        let total = POINTS.len() as u32 * RINGS;
-        if self.done >= total {
+        if self.steps_done >= TOTAL_STEPS {
             return false;
         }
-        let which = self.done as usize % POINTS.len();
-        let ring = self.done / POINTS.len() as u32;
-        let found = spread(self.hash, SERVERS, POINTS[which], ring);
-        self.sums[which].0 += found * found;
-        self.sums[which].1 += 1;
-        self.done += 1;
-        self.done < total
+        let index = self.steps_done as usize % POINTS.len();
+        let ring = self.steps_done / POINTS.len() as u32;
+        let ring_spread = spread(self.hash, SERVERS, POINTS[index], ring);
+
+        self.measurements[index].sum_of_squared_spreads += ring_spread * ring_spread;
+        self.measurements[index].rings += 1;
+        self.steps_done += 1;
+        self.steps_done < TOTAL_STEPS
     }
 
     fn progress(&self) -> f64 {
-        f64::from(self.done) / f64::from(POINTS.len() as u32 * RINGS)
+        f64::from(self.steps_done) / f64::from(TOTAL_STEPS)
     }
 
     fn key(&self) -> u32 {
-        digest(&("spread", self.hash.name(), self.own_points)) as u32
+        digest(&("spread", self.hash.name(), self.chosen_points)) as u32
     }
 
+    /// The state as a flat list: the steps done, and then the two numbers of each `Measurements`.
     fn found(&self) -> Vec<f64> {
-        let sums = self.sums.iter().flat_map(|(sum, rings)| [*sum, f64::from(*rings)]);
-        std::iter::once(f64::from(self.done)).chain(sums).collect()
+        let mut state = vec![f64::from(self.steps_done)];
+        for measured in &self.measurements {
+            state.extend([measured.sum_of_squared_spreads, f64::from(measured.rings)]);
+        }
+        state
     }
 
+    /// Restores the state from the result of `found`.
     fn resume(&mut self, found: &[f64]) {
-        let Some((done, sums)) = found.split_first() else { return };
-        self.done = *done as u32;
-        for (mine, found) in self.sums.iter_mut().zip(sums.chunks_exact(2)) {
-            *mine = (found[0], found[1] as u32);
+        let Some((steps_done, pairs)) = found.split_first() else { return };
+        self.steps_done = *steps_done as u32;
+        for (measured, pair) in self.measurements.iter_mut().zip(pairs.chunks_exact(2)) {
+            *measured = Measurements { sum_of_squared_spreads: pair[0], rings: pair[1] as u32 };
         }
     }
 
     fn chart(&self) -> Chart {
-        let mut marks = Vec::new();
-        for (points, hollow) in [(self.own_points, false), (100, true), (1_000, true)] {
-            if hollow && points == self.own_points {
-                continue;
-            }
-            if let Some(value) = self.interpolated(f64::from(points)) {
-                let what = if points == 1 { "vnode" } else { "vnodes" };
-                let label = format!(
-                    "{} {what}: {}%",
-                    grouped(i64::from(points)),
-                    percent_number(value / 100.0)
-                );
-                marks.push(Mark {
-                    x: f64::from(points),
-                    y: value,
-                    ink: Token::Blue,
-                    label,
-                    hollow,
-                    subject: None,
-                });
-            }
-        }
-        let theory = (0..=30)
-            .map(|i| libm::pow(10.0, f64::from(i) / 10.0))
-            .map(|v| (v, 100.0 / v.sqrt()))
-            .collect();
-        let tick = |v: f64, label: &str| (v, label.to_string());
+        let x_ticks = [(1.0, "1"), (10.0, "10"), (100.0, "100"), (1_000.0, "1,000")];
+        let y_ticks = [(3.0, "3%"), (10.0, "10%"), (30.0, "30%"), (100.0, "100%")];
+        let theory = Series {
+            name: "1/√vnodes".into(),
+            ink: Token::Soft,
+            dashed: true,
+            points: theory_curve(),
+        };
+        let measured = Series {
+            name: "measured".into(),
+            ink: Token::Blue,
+            dashed: false,
+            points: self.measured_curve(),
+        };
+
+        let hash = self.hash.name();
         Chart {
             key: "spread",
             title: "Standard deviation of the servers’ shares of the ring".into(),
             note: format!(
                 "in per cent of the mean share; average of {RINGS} rings with {SERVERS} servers \
-                 and {}; the dashed line is 1/√vnodes",
-                self.hash.name()
+                 and {hash}; the dashed line is 1/√vnodes"
             ),
             plot: Plot::Lines {
-                x: Axis {
-                    label: "virtual nodes per server".into(),
-                    log: true,
-                    min: 1.0,
-                    max: 1_000.0,
-                    ticks: vec![
-                        tick(1.0, "1"),
-                        tick(10.0, "10"),
-                        tick(100.0, "100"),
-                        tick(1_000.0, "1,000"),
-                    ],
-                },
-                y: Axis {
-                    label: String::new(),
-                    log: true,
-                    min: 2.0,
-                    max: 120.0,
-                    ticks: vec![
-                        tick(3.0, "3%"),
-                        tick(10.0, "10%"),
-                        tick(30.0, "30%"),
-                        tick(100.0, "100%"),
-                    ],
-                },
-                series: vec![
-                    Series {
-                        name: "1/√vnodes".into(),
-                        ink: Token::Soft,
-                        dashed: true,
-                        points: theory,
-                    },
-                    Series {
-                        name: "measured".into(),
-                        ink: Token::Blue,
-                        dashed: false,
-                        points: self.measured(),
-                    },
-                ],
-                marks,
+                x: logarithmic_axis("virtual nodes per server", 1.0, 1_000.0, x_ticks),
+                y: logarithmic_axis("", 2.0, 120.0, y_ticks),
+                series: vec![theory, measured],
+                marks: self.marks(),
             },
         }
     }
@@ -180,9 +195,9 @@ pub struct SpreadStudies;
 
 impl Studies<World> for SpreadStudies {
     fn studies(&self, run: &Run<World>) -> Vec<Box<dyn Study>> {
-        Spread::new(run.settings)
-            .map(|study| Box::new(study) as Box<dyn Study>)
-            .into_iter()
-            .collect()
+        match Spread::new(run.settings) {
+            Some(study) => vec![Box::new(study)],
+            None => Vec::new(),
+        }
     }
 }

@@ -1,4 +1,7 @@
 //! How uneven rings with the run's settings usually are. The run's own ring is only one sample.
+//!
+//! This builds many rings with other server names or random tokens, and takes percentiles of their
+//! *peaks*. A peak is the fullest server's amount as a multiple of the mean.
 
 use crate::amounts::ratio_text;
 use crate::cassandra::TokenOrigin;
@@ -32,41 +35,34 @@ impl TypicalPeak {
     }
 }
 
-/// A server's name in another sample. Each has its own number, because CRC-32 would shift all
-/// points alike otherwise.
+/// A server's name in another sample, such as `cache-1-482`. Each server gets another suffix,
+/// because with the same suffix, CRC-32 would shift all points alike.
 pub fn sample_name(name: &str, seed: u64) -> String {
     format!("{name}-{}", 100 + random::stream(seed, name).below(900))
 }
 
 impl World {
-    /// `None` unless chance alone decides the shares.
+    /// `None` unless chance alone decides the shares, and the ring is small enough to sample.
     pub fn typical_peak(&self) -> Option<TypicalPeak> {
-        let points = self.placement.points().len();
-        let is_random = self.setup.settings.placement != KeyPlacement::Cassandra
-            || self.up().all(|(_, server)| server.token_origin == TokenOrigin::Random);
-        let can_differ = self.live.len() > self.setup.settings.replication_factor;
-        let has_enough_keys = self.unreplicated() >= (FEWEST_KEYS_EACH * self.live.len()) as u64;
-        let is_about_shares = !self.counts_requests() && self.lost_amount() == 0;
-        if !(is_random
-            && can_differ
-            && has_enough_keys
-            && is_about_shares
-            && (1..=MOST_POINTS).contains(&points))
-        {
+        if !self.can_sample_rings() {
             return None;
         }
+
+        // Sampling is slow, so the result is cached for as long as the servers are the same.
         let members: Vec<_> =
             self.up().map(|(id, server)| (id, server.weight, server.rack)).collect();
         let digest = sim::digest(&(members, self.unreplicated()));
-        if let Some((known, typical)) = self.setup.typical_peak.get()
-            && known == digest
+        if let Some((cached_digest, typical)) = self.setup.typical_peak.get()
+            && cached_digest == digest
         {
             return Some(typical);
         }
+
+        let points = self.placement.points().len();
         let rings = (SAMPLED_POINTS / points).clamp(FEWEST_RINGS, MOST_RINGS) as u64;
-        let peaks = order::sorted_floats(
-            &(0..rings).map(|seed| self.sampled_peak(seed)).collect::<Vec<_>>(),
-        );
+        let peaks: Vec<f64> = (0..rings).map(|seed| self.sampled_peak(seed)).collect();
+        let peaks = order::sorted_floats(&peaks);
+
         let percentile = |share| quantile::upper(&peaks, share);
         let typical =
             TypicalPeak { low: percentile(0.1)?, median: percentile(0.5)?, high: percentile(0.9)? };
@@ -74,9 +70,24 @@ impl World {
         Some(typical)
     }
 
-    /// Builds the ring with other names and tokens.
+    fn can_sample_rings(&self) -> bool {
+        let has_random_points = self.settings().placement != KeyPlacement::Cassandra
+            || self.up().all(|(_, server)| server.token_origin == TokenOrigin::Random);
+        // Otherwise every server has every key.
+        let shares_can_differ = self.live.len() > self.replication_factor();
+        let has_enough_keys = self.unreplicated() >= (FEWEST_KEYS_EACH * self.live.len()) as u64;
+        let is_about_shares = !self.counts_requests() && self.lost_amount() == 0;
+        let is_small_ring = (1..=MOST_POINTS).contains(&self.placement.points().len());
+        has_random_points
+            && shares_can_differ
+            && has_enough_keys
+            && is_about_shares
+            && is_small_ring
+    }
+
+    /// The peak of a ring like the run's, but with the names and tokens that `seed` gives.
     fn sampled_peak(&self, seed: u64) -> f64 {
-        let settings = &self.setup.settings;
+        let settings = self.settings();
         let (method, mut servers) =
             placement_method(settings, &self.servers, &self.live, &self.slots);
         for (index, server) in servers.iter_mut().enumerate() {
@@ -84,34 +95,36 @@ impl World {
             server.tokens = cassandra_tokens_for(&server.name, server.tokens.len() as u32, seed);
         }
         let shares = self.replicated_shares(&Placement::build(&method, &servers));
-        let mut chance = random::stream(seed, "sampled keys");
-        let amounts: Vec<_> = shares
-            .iter()
-            .zip(&servers)
-            .map(|(share, server)| {
-                let deviation =
-                    (share * (1.0 - share).max(0.0) / self.unreplicated() as f64).sqrt();
-                (share + deviation * chance.normal_pair(libm::log).0).max(0.0)
-                    / f64::from(server.weight.max(1))
-            })
-            .collect();
-        amounts.iter().copied().fold(0.0, f64::max) * amounts.len() as f64
-            / amounts.iter().sum::<f64>()
+
+        // Keys are not placed one by one. A server's number of keys is binomial, so its share of
+        // the keys is its share of the ring plus nearly normal noise.
+        let mut noise = random::stream(seed, "sampled keys");
+        let mut amounts = Vec::new();
+        for (share, server) in shares.iter().zip(&servers) {
+            let variance = share * (1.0 - share).max(0.0) / self.unreplicated() as f64;
+            let (standard_normal, _) = noise.normal_pair(libm::log);
+            let share_of_keys = (share + variance.sqrt() * standard_normal).max(0.0);
+            amounts.push(share_of_keys / f64::from(server.weight.max(1)));
+        }
+
+        let largest = amounts.iter().copied().fold(0.0, f64::max);
+        largest * amounts.len() as f64 / amounts.iter().sum::<f64>()
     }
 
     /// The share of the ring of which each server has a replica.
     fn replicated_shares(&self, ring: &Placement) -> Vec<f64> {
-        let copies = self.setup.settings.replication_factor;
+        let copies = self.replication_factor();
         if copies == 1 {
             return ring.shares(self.live.len());
         }
+        // Each arc counts for all servers that get a replica of its keys.
         let mut shares = vec![0.0; self.live.len()];
         let mut previous = ring.points().last().map_or(0, |point| point.position);
         for point in ring.points() {
             let arc = point.position.wrapping_sub(previous) as f64 / u64::MAX as f64;
             previous = point.position;
-            self.racks.walk(ring.points(), point.position, copies, |_, server, is_taken| {
-                if is_taken && let Some(share) = shares.get_mut(server as usize) {
+            self.racks.walk(ring.points(), point.position, copies, |_, server, gets_replica| {
+                if gets_replica && let Some(share) = shares.get_mut(server as usize) {
                     *share += arc;
                 }
             });

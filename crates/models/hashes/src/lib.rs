@@ -5,7 +5,7 @@
 //! bytes in Cassandra's MurmurHash3, for example, and the integer overflow in Guava's jump hash.
 //!
 //! - [`functions`]: FNV-1a, CRC-32, MurmurHash, xxHash64, SipHash and MD5.
-//! - [`jump`](mod@jump): jump consistent hash, which maps a key to one of n buckets without a table.
+//! - [`jump`](mod@jump): jump consistent hash, which maps a key to a bucket without a table.
 //! - [`bloom`]: the Bloom filter.
 //! - [`partition`]: PostgreSQL's hash partitioning.
 //! - [`hmac_sha256`]: message authentication with a shared secret.

@@ -1,5 +1,5 @@
 //! What Cassandra adds to a plain ring: racks, tokens that are chosen for even shares, and ranges
-//! that are streamed.
+//! that are streamed. A *token* is Cassandra's word for a server's point on the ring.
 
 pub mod allocator;
 pub mod racks;
@@ -7,8 +7,9 @@ pub mod ranges;
 
 use crate::model::cassandra_tokens_for;
 use crate::points::is_placed_by_hand;
+use crate::servers::{NORMAL_WEIGHT, Server, State};
 use crate::settings::{Allocation, KeyPlacement, Settings};
-use crate::world::{Server, State, World};
+use crate::world::World;
 use allocator::{Member, Newcomer, allocate};
 use explainer::impossible;
 use std::rc::Rc;
@@ -16,11 +17,13 @@ use std::rc::Rc;
 /// The most common replication factor, for which the stock cassandra.yaml allocates tokens.
 pub const USUAL_REPLICAS: usize = 3;
 
+/// How a server got its tokens.
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 pub enum TokenOrigin {
     /// The tokens are the reader's own, or the server has none.
     Given,
     Random,
+    /// Chosen for even shares, by the `allocator`.
     Allocated,
 }
 
@@ -33,34 +36,51 @@ pub fn choose_tokens(servers: &mut [Server], id: usize, settings: &Settings, see
     let Some(server) = servers.get(id) else {
         return impossible!("a server is listed before it gets tokens");
     };
-    let mut members = Vec::new();
-    if settings.allocation == Allocation::Allocated {
-        let others =
-            servers.iter().enumerate().filter(|(other, _)| *other != id).map(|(_, other)| other);
-        let others = others.filter(|other| other.state == State::Up && !other.tokens.is_empty());
-        members.extend(others.map(|other| Member { rack: other.rack, tokens: &other.tokens }));
-    }
-    let is_taken = |token: &i64| members.iter().any(|member| member.tokens.contains(token));
-    let has_clash = || {
-        server.returned && allocator::has_room(&members, 0) && server.tokens.iter().any(is_taken)
+    // Only the allocator looks at the other servers.
+    let members = match settings.allocation {
+        Allocation::Random => Vec::new(),
+        Allocation::Allocated => other_members(servers, id),
     };
-    if !server.tokens.is_empty() && !has_clash() {
+    if !server.tokens.is_empty() && !has_lost_a_token(server, &members) {
         return;
     }
-    let random = cassandra_tokens_for(
-        &server.name,
-        (settings.vnodes * server.weight).div_ceil(100).max(1),
-        seed,
-    );
-    let newcomer =
-        Newcomer { rack: server.rack, token_count: random.len(), random_token: random[0] };
-    let allocated = match settings.allocation {
+
+    let token_count = (settings.vnodes * server.weight).div_ceil(NORMAL_WEIGHT).max(1);
+    let random_tokens = cassandra_tokens_for(&server.name, token_count, seed);
+    let newcomer = Newcomer {
+        rack: server.rack,
+        token_count: random_tokens.len(),
+        random_token: random_tokens[0],
+    };
+    let allocated_tokens = match settings.allocation {
         Allocation::Random => None,
         Allocation::Allocated => allocate(&members, &newcomer, settings.replication_factor),
     };
-    servers[id].token_origin =
-        if allocated.is_some() { TokenOrigin::Allocated } else { TokenOrigin::Random };
-    servers[id].tokens = Rc::new(allocated.unwrap_or(random));
+
+    let (tokens, origin) = match allocated_tokens {
+        Some(tokens) => (tokens, TokenOrigin::Allocated),
+        None => (random_tokens, TokenOrigin::Random),
+    };
+    servers[id].tokens = Rc::new(tokens);
+    servers[id].token_origin = origin;
+}
+
+/// The servers that are on the ring already, without the one with this id.
+fn other_members(servers: &[Server], id: usize) -> Vec<Member<'_>> {
+    let mut members = Vec::new();
+    for (other_id, server) in servers.iter().enumerate() {
+        if other_id != id && server.state == State::Up && !server.tokens.is_empty() {
+            members.push(Member { rack: server.rack, tokens: &server.tokens });
+        }
+    }
+    members
+}
+
+/// Whether the allocator gave one of a server's tokens to a member while the server was away. The
+/// search is skipped on a ring that is too large for the allocator.
+fn has_lost_a_token(server: &Server, members: &[Member]) -> bool {
+    let is_taken = |token: &i64| members.iter().any(|member| member.tokens.contains(token));
+    server.has_restarted && allocator::has_room(members, 0) && server.tokens.iter().any(is_taken)
 }
 
 pub fn rack_name(rack: u16) -> String {
@@ -69,44 +89,52 @@ pub fn rack_name(rack: u16) -> String {
 
 impl World {
     pub fn has_racks(&self) -> bool {
-        self.setup.racks > 1
+        self.setup.rack_count > 1
     }
 
     /// How Cassandra's nodes really got their tokens. That is not always what the setting asks for.
     pub fn tokens_text(&self) -> Option<&'static str> {
-        if self.setup.settings.placement != KeyPlacement::Cassandra {
+        if self.settings().placement != KeyPlacement::Cassandra {
             return None;
         }
-        let mut origins = Vec::new();
+        let mut has_given = false;
+        let mut has_random = false;
+        let mut has_allocated = false;
         for point in self.placement.points() {
-            let server = self.servers.get(usize::from(self.id_of(point.server)))?;
+            let server = self.server(self.id_of(point.server))?;
             let origin = if is_placed_by_hand(point.position) {
                 TokenOrigin::Given
             } else {
                 server.token_origin
             };
-            if !origins.contains(&origin) {
-                origins.push(origin);
+            match origin {
+                TokenOrigin::Given => has_given = true,
+                TokenOrigin::Random => has_random = true,
+                TokenOrigin::Allocated => has_allocated = true,
             }
         }
-        let has = |origin: TokenOrigin| origins.contains(&origin);
-        match (has(TokenOrigin::Random), has(TokenOrigin::Allocated), has(TokenOrigin::Given)) {
-            (false, false, false) => None,
-            (true, false, false) => Some("random tokens"),
-            (true, ..) => Some("partly random tokens"),
-            (false, _, true) => Some("your tokens"),
-            (false, true, false) => Some("allocated tokens"),
+
+        if has_random && (has_given || has_allocated) {
+            Some("partly random tokens")
+        } else if has_random {
+            Some("random tokens")
+        } else if has_given {
+            Some("your tokens")
+        } else if has_allocated {
+            Some("allocated tokens")
+        } else {
+            None
         }
     }
 
     pub fn rack_of(&self, id: u16) -> u16 {
-        self.servers.get(usize::from(id)).map_or(0, |server| server.rack)
+        self.server(id).map_or(0, |server| server.rack)
     }
 
     /// The rack for a new server: the first of those with the fewest servers.
     pub(crate) fn emptiest_rack(&self) -> u16 {
         let size = |rack: &u16| self.up().filter(|(_, server)| server.rack == *rack).count();
-        (0..self.setup.racks).min_by_key(size).unwrap_or(0)
+        (0..self.setup.rack_count).min_by_key(size).unwrap_or(0)
     }
 
     /// Appends the placement's indices of up to `count` servers for a position, the owner first.
@@ -114,8 +142,8 @@ impl World {
         if !self.has_racks() {
             return self.placement.replicas_at(position, count, out);
         }
-        self.racks.walk(self.placement.points(), position, count, |_, server, is_taken| {
-            if is_taken {
+        self.racks.walk(self.placement.points(), position, count, |_, server, gets_replica| {
+            if gets_replica {
                 out.push(server);
             }
         });
@@ -124,13 +152,13 @@ impl World {
     /// The points from a position to its last replica, as (point, index of the server, gets a
     /// replica).
     pub fn walk(&self, position: u64) -> Vec<(u32, u32, bool)> {
-        let count = self.setup.settings.replication_factor;
+        let count = self.replication_factor();
         if !self.has_racks() {
             return self.placement.walk(position, count);
         }
         let mut steps = Vec::new();
-        self.racks.walk(self.placement.points(), position, count, |point, server, is_taken| {
-            steps.push((point, server, is_taken));
+        self.racks.walk(self.placement.points(), position, count, |point, server, gets_replica| {
+            steps.push((point, server, gets_replica));
         });
         steps
     }

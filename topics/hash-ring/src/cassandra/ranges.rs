@@ -1,14 +1,19 @@
-//! The data in bytes. It lies evenly around the ring, so a range has as much of it as it is long.
+//! Cassandra's data in bytes: how much each server stores, and how much a change makes it stream.
+//!
+//! The tokens cut the ring into *ranges*. All keys of a range have the same *holders* (the servers
+//! with a replica). The data is assumed to lie evenly around the ring, so a range's bytes are in
+//! proportion to its length.
 
-use crate::change::sources;
-use crate::world::{NONE, State, World};
+use crate::handover::senders_and_receivers;
+use crate::servers::NO_SERVER;
+use crate::world::World;
 
 /// A ring with more ranges is too slow to measure after each change. The run then counts its keys.
 pub const MOST_RANGES: usize = 100_000;
 const MOST_REPLICAS: usize = 5;
 const MIB: f64 = 1_048_576.0;
 
-/// Server ids, padded with `NONE`.
+/// Server ids, padded with `NO_SERVER`.
 type Holders = [u16; MOST_REPLICAS];
 
 /// The positions after the end of the previous range, up to and including `end`.
@@ -41,58 +46,84 @@ pub struct Ranges {
     pub lost_bytes: u64,
 }
 
-/// What a change starts from.
+/// What has become of the previous change's handover when the next change comes.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Start {
-    /// No handover is under way.
-    Settled,
-    /// Cassandra adds or removes one node at a time, so the change streams only its own part, after
-    /// the previous one.
-    Queued,
-    /// A crash has interrupted a handover.
+pub enum PreviousHandover {
+    Finished,
+    /// Cassandra adds or removes one node at a time, so the next change streams only its own part,
+    /// after the previous one.
+    StillStreaming,
+    /// The next change is a crash. The unfinished streams have to start again.
     Interrupted,
+}
+
+impl Range {
+    /// Gives the range its holders under the world's placement. Returns the holders that count as
+    /// having the data so far.
+    fn reassign(&mut self, world: &World, previous_handover: PreviousHandover) -> Holders {
+        let previous_holders = std::mem::replace(&mut self.holders, holders_at(world, self.end));
+        let old_holders = match previous_handover {
+            PreviousHandover::Finished => {
+                self.confirmed = previous_holders;
+                previous_holders
+            }
+            PreviousHandover::StillStreaming => previous_holders,
+            PreviousHandover::Interrupted => self.confirmed,
+        };
+
+        // A crash deletes a server's data, so it does not have it after a restart.
+        for id in &mut self.confirmed {
+            if world.is_down(*id) {
+                *id = NO_SERVER;
+            }
+        }
+        old_holders
+    }
 }
 
 impl Ranges {
     /// The ranges at the start of a run, if it counts bytes.
-    pub fn first(world: &World) -> Option<Ranges> {
-        let nobody = [NONE; MOST_REPLICAS];
+    pub fn at_start(world: &World) -> Option<Ranges> {
+        let nobody = [NO_SERVER; MOST_REPLICAS];
         let whole = Range { end: u64::MAX, holders: nobody, confirmed: nobody, is_lost: false };
-        Ranges { ranges: vec![whole], volumes: Vec::new(), lost_bytes: 0 }
-            .next(world, Start::Settled)
+        let unassigned = Ranges { ranges: vec![whole], volumes: Vec::new(), lost_bytes: 0 };
+        unassigned.after_change(world, PreviousHandover::Finished)
     }
 
-    /// The ranges under the world's new placement.
-    pub fn next(&self, world: &World, start: Start) -> Option<Ranges> {
-        let data_bytes = world.setup.settings.data_bytes()?;
+    /// The ranges under the world's new placement. `None` if the run cannot count bytes any more.
+    pub fn after_change(
+        &self,
+        world: &World,
+        previous_handover: PreviousHandover,
+    ) -> Option<Ranges> {
+        let data_bytes = world.settings().data_bytes()?;
         let mut ranges = self.cut_at_tokens(world)?;
         let mut volumes = vec![Volume::default(); world.servers.len()];
         let mut lost_bytes = 0;
-        let mut bytes_before = 0;
+
+        let mut bytes_to_start = 0;
         for range in &mut ranges {
-            let bytes_to_end =
-                (((u128::from(range.end) + 1) * u128::from(data_bytes)) >> 64) as u64;
-            let bytes = bytes_to_end - std::mem::replace(&mut bytes_before, bytes_to_end);
-            let previous = std::mem::replace(&mut range.holders, holders_at(world, range.end));
-            if start == Start::Settled {
-                range.confirmed = previous;
+            // Taking differences of rounded totals makes the ranges add up to `data_bytes` exactly.
+            let bytes_to_end = bytes_up_to(range.end, data_bytes);
+            let bytes = bytes_to_end - bytes_to_start;
+            bytes_to_start = bytes_to_end;
+
+            let old_holders = range.reassign(world, previous_handover);
+            let streams =
+                senders_and_receivers(&old_holders, &range.holders, |id| world.has_data(id));
+            let had_holder = old_holders.iter().any(|id| *id != NO_SERVER);
+            if had_holder && streams.is_none() {
+                range.is_lost = true;
             }
-            let old = if start == Start::Interrupted { range.confirmed } else { previous };
-            for id in
-                range.confirmed.iter_mut().filter(|id| world.state_of(**id) == Some(State::Down))
-            {
-                *id = NONE;
-            }
-            let copies = sources(&old, &range.holders, |id| world.has_data(id));
-            range.is_lost |= copies.is_none() && old.iter().any(|id| *id != NONE);
             if range.is_lost {
                 lost_bytes += bytes;
                 continue;
             }
-            for id in range.holders.iter().filter(|id| **id != NONE) {
+
+            for id in range.holders.iter().filter(|id| **id != NO_SERVER) {
                 volumes[usize::from(*id)].stored += bytes;
             }
-            for (from, to) in copies.into_iter().flatten() {
+            for (from, to) in streams.into_iter().flatten() {
                 volumes[usize::from(to)].received += bytes;
                 volumes[usize::from(from)].sent += bytes;
                 if !range.holders.contains(&from) {
@@ -103,16 +134,17 @@ impl Ranges {
         Some(Ranges { ranges, volumes, lost_bytes })
     }
 
+    /// Splits the ranges at the tokens of the world's placement. `None` if they become too many.
     fn cut_at_tokens(&self, world: &World) -> Option<Vec<Range>> {
         let mut tokens = world.placement.points().iter().map(|point| point.position).peekable();
         let mut ranges = Vec::new();
         for range in &self.ranges {
-            while let Some(end) = tokens.next_if(|token| *token <= range.end) {
+            while let Some(token) = tokens.next_if(|token| *token <= range.end) {
                 if ranges.len() >= MOST_RANGES {
                     return None;
                 }
-                if end < range.end {
-                    ranges.push(Range { end, ..*range });
+                if token < range.end {
+                    ranges.push(Range { end: token, ..*range });
                 }
             }
             ranges.push(*range);
@@ -120,7 +152,7 @@ impl Ranges {
         Some(ranges)
     }
 
-    pub fn of(&self, id: u16) -> Volume {
+    pub fn volume_of(&self, id: u16) -> Volume {
         self.volumes.get(usize::from(id)).copied().unwrap_or_default()
     }
 
@@ -140,10 +172,13 @@ impl Ranges {
 
     /// The server that receives the most, and the mean rate in bit/s that it has to take for
     /// `streaming_seconds` to hold.
-    pub fn inbound(&self, mib_per_second: u32) -> Option<(u16, f64)> {
+    pub fn busiest_receiver(&self, mib_per_second: u32) -> Option<(u16, f64)> {
         let (id, volume) = (0..).zip(&self.volumes).max_by_key(|(_, volume)| volume.received)?;
-        (volume.received > 0)
-            .then(|| (id, 8.0 * volume.received as f64 / self.streaming_seconds(mib_per_second)))
+        if volume.received == 0 {
+            return None;
+        }
+        let bits = 8.0 * volume.received as f64;
+        Some((id, bits / self.streaming_seconds(mib_per_second)))
     }
 
     pub fn memory_bytes(&self) -> usize {
@@ -151,11 +186,18 @@ impl Ranges {
     }
 }
 
+/// The part of `data_bytes` that lies at the positions from 0 to `end`, out of 2^64.
+fn bytes_up_to(end: u64, data_bytes: u64) -> u64 {
+    let positions = u128::from(end) + 1;
+    ((positions * u128::from(data_bytes)) >> 64) as u64
+}
+
 fn holders_at(world: &World, position: u64) -> Holders {
-    let mut found = Vec::new();
-    world.replicas_at(position, world.setup.settings.replication_factor, &mut found);
-    let mut holders = [NONE; MOST_REPLICAS];
-    for (holder, index) in holders.iter_mut().zip(found) {
+    let mut indices = Vec::new();
+    world.replicas_at(position, world.replication_factor(), &mut indices);
+
+    let mut holders = [NO_SERVER; MOST_REPLICAS];
+    for (holder, index) in holders.iter_mut().zip(indices) {
         *holder = world.id_of(index);
     }
     holders

@@ -1,9 +1,12 @@
-//! Where each replica lies in the pile of its server, before and after the latest change.
+//! Where each replica lies in the pile of its server, before and after the latest change. A pile is
+//! a stack of products above a server's icon, or a bar of dots beside its row. This file only
+//! computes positions, which `stacks` and `dots` draw.
 
-use super::handover::transfers;
-use crate::world::{NONE, World};
+use crate::servers::NO_SERVER;
+use crate::world::World;
 use sketch::{Area, Point};
 
+/// What the latest change does to a replica.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Fate {
     Stays,
@@ -15,10 +18,13 @@ pub enum Fate {
 
 #[derive(Clone, Copy)]
 pub struct Replica {
+    /// The index of its key, in the order of the keys' positions.
     pub rank: u32,
     pub fate: Fate,
+    /// Its server before and after the change. They are equal unless it travels.
     pub from: u16,
     pub to: u16,
+    /// Where it is drawn before and after the change. `Piles::new` sets these.
     pub start: Point,
     pub end: Point,
 }
@@ -34,31 +40,30 @@ impl Replica {
 }
 
 /// All replicas, by rank. Those that travel are in the order of their transfers.
-pub fn replicas(world: &World) -> Vec<Replica> {
-    let copies = world.setup.settings.replication_factor;
-    let mut transfers = transfers(world).iter().peekable();
-    let mut all = Vec::with_capacity(world.holders.len());
+pub fn all_replicas(world: &World) -> Vec<Replica> {
+    let copies = world.replication_factor();
+    let mut transfers = world.transfers().iter().peekable();
+    let mut replicas = Vec::with_capacity(world.holders.len());
+
     for (rank, holders) in (0..).zip(world.holders.chunks(copies)) {
-        let (fate, count) = if world.lost.binary_search(&rank).is_ok() {
-            (Fate::Lost, 1)
-        } else {
-            (Fate::Stays, copies)
-        };
-        for id in holders.iter().copied().take(count).filter(|id| *id != NONE) {
-            all.push(
-                match transfers.next_if(|transfer| transfer.rank == rank && transfer.to == id) {
-                    Some(transfer) if world.relieves_sender(transfer) => {
-                        Replica::new(rank, Fate::Moves, transfer.from, id)
-                    }
-                    Some(transfer) => Replica::new(rank, Fate::Copied, transfer.from, id),
-                    None => Replica::new(rank, fate, id, id),
-                },
-            );
+        // A lost key is shown once, at its owner.
+        let (resting_fate, shown_copies) =
+            if world.is_lost(rank) { (Fate::Lost, 1) } else { (Fate::Stays, copies) };
+
+        for id in holders.iter().copied().take(shown_copies).filter(|id| *id != NO_SERVER) {
+            let incoming = transfers.next_if(|transfer| transfer.rank == rank && transfer.to == id);
+            let (fate, from) = match incoming {
+                Some(transfer) if world.relieves_sender(transfer) => (Fate::Moves, transfer.from),
+                Some(transfer) => (Fate::Copied, transfer.from),
+                None => (resting_fate, id),
+            };
+            replicas.push(Replica::new(rank, fate, from, id));
         }
     }
-    all
+    replicas
 }
 
+/// The direction in which a pile grows.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Growth {
     /// A stack of products. Each can be told apart, so it leaves from where it lay, and those above
@@ -70,90 +75,134 @@ pub enum Growth {
 
 pub struct Piles {
     pub replicas: Vec<Replica>,
+    /// How many of the replicas travel.
     pub travelling: usize,
     /// The side of the square that each replica gets.
-    pub pitch: f32,
+    pub cell_size: f32,
     /// How many replicas lie side by side, across the direction of growth.
     pub abreast: u32,
 }
 
 impl Piles {
-    /// `trays` has the room for each server's pile, by its id. All that are used have the same
-    /// size, and take at least `room_for` replicas.
+    /// `areas` has the room for each server's pile, by its id. All that are used have the same
+    /// size, and take at least `capacity` replicas.
     pub fn new(
         mut replicas: Vec<Replica>,
-        trays: &[Area],
+        areas: &[Area],
         growth: Growth,
-        room_for: u32,
-        largest: f32,
+        capacity: u32,
+        largest_cell: f32,
     ) -> Piles {
-        let take = |heights: &mut [u32], id: u16| {
-            heights
-                .get_mut(usize::from(id))
-                .map_or(0, |height| std::mem::replace(height, *height + 1))
-        };
-        let mut settled = vec![0; trays.len()];
-        let mut after = settled.clone();
-        for replica in replicas.iter().filter(|replica| replica.fate == Fate::Stays) {
-            take(&mut after, replica.to);
-        }
-        let mut before = if growth == Growth::Up { settled.clone() } else { after.clone() };
-        let places: Vec<_> = replicas
-            .iter()
-            .map(|replica| {
-                let end = take(
-                    if replica.fate == Fate::Stays { &mut settled } else { &mut after },
-                    replica.to,
-                );
-                match (replica.fate, growth) {
-                    (Fate::Moves, _) | (Fate::Stays, Growth::Up) => {
-                        (take(&mut before, replica.from), end)
-                    }
-                    (Fate::Copied, _) => (
-                        settled.get(usize::from(replica.from)).map_or(0, |it| it.saturating_sub(1)),
-                        end,
-                    ),
-                    _ => (end, end),
-                }
-            })
-            .collect();
+        let (places, tallest) = assign_places(&replicas, areas.len(), growth);
 
-        let tray_of = |id: u16| trays.get(usize::from(id)).copied().unwrap_or_default();
-        let tray = tray_of(replicas.first().map_or(0, |replica| replica.to));
-        let (length, breadth) =
-            if growth == Growth::Up { (tray.h, tray.w) } else { (tray.w, tray.h) };
-        let most =
-            before.iter().chain(&after).fold(room_for.max(1), |most, height| most.max(*height));
-        let pitch_with = |abreast: u32| {
-            (length / most.div_ceil(abreast) as f32).min(breadth / abreast as f32).min(largest)
-        };
-        let better =
-            |best: u32, next: u32| if pitch_with(next) > pitch_with(best) { next } else { best };
-        let abreast = (2..=most.isqrt() * 2).fold(1, better);
-        let pitch = pitch_with(abreast);
-        let spot = |id: u16, place: u32| {
-            let along = ((place / abreast) as f32 + 0.5) * pitch;
-            let across = ((place % abreast) as f32 - (abreast - 1) as f32 / 2.0) * pitch;
+        let area_of = |id: u16| areas.get(usize::from(id)).copied().unwrap_or_default();
+        let any_area = area_of(replicas.first().map_or(0, |replica| replica.to));
+        let capacity = capacity.max(tallest).max(1);
+        let (abreast, cell_size) = best_packing(any_area, growth, capacity, largest_cell);
+
+        let centre_of = |id: u16, place: u32| {
+            let along = ((place / abreast) as f32 + 0.5) * cell_size;
+            let across = ((place % abreast) as f32 - (abreast - 1) as f32 / 2.0) * cell_size;
             match growth {
-                Growth::Up => tray_of(id).bottom_middle().moved(across, -along),
-                Growth::Right => tray_of(id).left_middle().moved(along, across),
+                Growth::Up => area_of(id).bottom_middle().moved(across, -along),
+                Growth::Right => area_of(id).left_middle().moved(along, across),
             }
         };
-        for (replica, (start, end)) in replicas.iter_mut().zip(places) {
-            (replica.start, replica.end) = (spot(replica.from, start), spot(replica.to, end));
+        for (replica, places) in replicas.iter_mut().zip(places) {
+            replica.start = centre_of(replica.from, places.before);
+            replica.end = centre_of(replica.to, places.after);
         }
-        Piles {
-            travelling: replicas.iter().filter(|replica| replica.travels()).count(),
-            replicas,
-            pitch,
-            abreast,
-        }
+
+        let travelling = replicas.iter().filter(|replica| replica.travels()).count();
+        Piles { replicas, travelling, cell_size, abreast }
     }
 
     /// Where the first replica of a key comes to lie.
-    pub fn spot_of(&self, rank: u32) -> Option<Point> {
-        let first =
-            self.replicas.get(self.replicas.partition_point(|replica| replica.rank < rank))?;
+    pub fn end_of(&self, rank: u32) -> Option<Point> {
+        let index = self.replicas.partition_point(|replica| replica.rank < rank);
+        let first = self.replicas.get(index)?;
         (first.rank == rank).then_some(first.end)
     }
+}
+
+/// A replica's index in its pile, counted from the pile's base, before and after the change.
+struct Places {
+    before: u32,
+    after: u32,
+}
+
+/// The height of each server's pile while the piles are built, by server id.
+#[derive(Clone)]
+struct Heights(Vec<u32>);
+
+impl Heights {
+    /// Puts a replica on a server's pile, and returns its index there.
+    fn push(&mut self, id: u16) -> u32 {
+        let Some(height) = self.0.get_mut(usize::from(id)) else { return 0 };
+        *height += 1;
+        *height - 1
+    }
+
+    /// The index of the replica on top of a server's pile. 0 for an empty pile.
+    fn top(&self, id: u16) -> u32 {
+        self.0.get(usize::from(id)).map_or(0, |height| height.saturating_sub(1))
+    }
+
+    fn tallest(&self) -> u32 {
+        self.0.iter().copied().max().unwrap_or(0)
+    }
+}
+
+/// The places of each replica, and the height of the tallest pile before or after the change.
+/// Afterwards, the replicas that stay are at the base, and all others are on top of them.
+fn assign_places(replicas: &[Replica], servers: usize, growth: Growth) -> (Vec<Places>, u32) {
+    let empty = Heights(vec![0; servers]);
+    let mut all_staying = empty.clone();
+    for replica in replicas.iter().filter(|replica| replica.fate == Fate::Stays) {
+        all_staying.push(replica.to);
+    }
+
+    let mut before = match growth {
+        Growth::Up => empty.clone(),
+        Growth::Right => all_staying.clone(),
+    };
+    let mut staying_so_far = empty;
+    let mut after = all_staying;
+
+    let mut places = Vec::with_capacity(replicas.len());
+    for replica in replicas {
+        let end = match replica.fate {
+            Fate::Stays => staying_so_far.push(replica.to),
+            _ => after.push(replica.to),
+        };
+        let start = match (replica.fate, growth) {
+            (Fate::Moves, _) | (Fate::Stays, Growth::Up) => before.push(replica.from),
+            // A copy starts at its source, which is usually the last replica that was placed there.
+            (Fate::Copied, _) => staying_so_far.top(replica.from),
+            (Fate::Stays, Growth::Right) | (Fate::Lost, _) => end,
+        };
+        places.push(Places { before: start, after: end });
+    }
+    (places, before.tallest().max(after.tallest()))
+}
+
+/// How many replicas have to lie side by side so that `count` of them are largest in an area, and
+/// the size of their cells then.
+fn best_packing(area: Area, growth: Growth, count: u32, largest_cell: f32) -> (u32, f32) {
+    let (length, breadth) = match growth {
+        Growth::Up => (area.h, area.w),
+        Growth::Right => (area.w, area.h),
+    };
+    let cell_size = |abreast: u32| {
+        let layers = count.div_ceil(abreast);
+        (length / layers as f32).min(breadth / abreast as f32).min(largest_cell)
+    };
+
+    let mut best = 1;
+    for abreast in 2..=count.isqrt() * 2 {
+        if cell_size(abreast) > cell_size(best) {
+            best = abreast;
+        }
+    }
+    (best, cell_size(best))
 }

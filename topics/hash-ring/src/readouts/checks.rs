@@ -1,9 +1,14 @@
-//! The checks: what must hold after each change.
+//! The invariants that are checked after each change of the cluster. Only the first violation of
+//! each is kept, with its time and a reason.
+//!
+//! Lists of keys are indexed by *rank*: the order of the keys' positions on the ring.
 
-use crate::world::{Cause, NONE, State, World, plural};
-use explainer::{Check, grouped};
+use crate::change::Cause;
+use crate::servers::{NO_SERVER, Server};
+use crate::world::World;
+use explainer::Check;
+use explainer::words::{count, number};
 use sim::Micros;
-use std::rc::Rc;
 
 explainer::checks! {
     pub enum Invariant {
@@ -24,138 +29,154 @@ explainer::checks! {
             "Two replicas of a key were on one server",
         ),
         Kept = ("kept", "No key is lost", "A key was lost"),
-        Bounded = ("bounded", "No server is above the bound on load", "A server was above the bound on load"),
-        Capacity = ("capacity", "No server is above its capacity", "A server was above its capacity"),
+        Bounded = (
+            "bounded",
+            "No server is above the bound on load",
+            "A server was above the bound on load",
+        ),
+        Capacity = (
+            "capacity",
+            "No server is above its capacity",
+            "A server was above its capacity",
+        ),
     }
 }
 
 impl World {
-    fn key_at(&self, rank: usize) -> String {
-        self.key_name(self.setup.order.get(rank).copied().unwrap_or(0))
-    }
-
+    /// The results of the checks that apply to this run.
     pub(super) fn verdicts(&self) -> Vec<Check> {
-        let settings = &self.setup.settings;
-        let shown = |check: &&Invariant| match check {
-            Invariant::Distinct => settings.replication_factor > 1,
-            Invariant::Bounded => self.bound.is_some(),
+        let applies = |invariant: &Invariant| match invariant {
+            Invariant::Distinct => self.replication_factor() > 1,
+            Invariant::Bounded => self.load_bound.is_some(),
             Invariant::Capacity => self.setup.capacity.is_some(),
             _ => true,
         };
-        Invariant::ALL.iter().filter(shown).map(|check| self.broken.check(*check)).collect()
+        let invariants = Invariant::ALL.iter().copied().filter(applies);
+        invariants.map(|invariant| self.violations.check(invariant)).collect()
     }
 
-    /// Records that a check has failed. Only the first failure's time and reason are kept.
-    fn break_check(&mut self, check: Invariant, at: Micros, why: String) {
-        self.broken.add_with(check, at, || why);
+    /// Checks all invariants. `change` has the cause of the change and each key's previous owner.
+    /// It is `None` at the start of the run.
+    pub(crate) fn update_checks(&mut self, at: Micros, change: Option<(Cause, &[u16])>) {
+        self.record(Invariant::OneOwner, at, self.find_keys_without_owner());
+        if let Some((cause, old_owners)) = change {
+            self.check_moves(at, cause, old_owners);
+        }
+        self.record(Invariant::Distinct, at, self.find_replicas_on_one_server());
+        self.record(Invariant::Kept, at, self.find_lost_keys());
+        self.record(Invariant::Bounded, at, self.find_server_above_bound());
+        self.record(Invariant::Capacity, at, self.find_server_above_capacity());
     }
 
-    /// Re-evaluates all invariant checks. `by` holds the cause of the cluster change and each key's
-    /// previous owner.
-    pub(crate) fn update_checks(&mut self, at: Micros, by: Option<(Cause, &Rc<Vec<u16>>)>) {
-        let setup = self.setup.clone();
-        let orphans = self.owner.iter().filter(|owner| **owner == NONE).count();
-        if let Some(rank) = self.owner.iter().position(|owner| *owner == NONE) {
-            self.break_check(
-                Invariant::OneOwner,
-                at,
-                match orphans {
-                    1 => format!("{} has no owner", self.key_at(rank)),
-                    _ => format!(
-                        "{} keys have no owner, among them {}",
-                        grouped(orphans as i64),
-                        self.key_at(rank)
-                    ),
-                },
-            );
-        }
-        if let Some((cause, before)) = by {
-            // Describes the keys whose move `fits` rejects: how many there are, and one example.
-            let stray = |id: u16, did: &str, whose: &str, fits: &dyn Fn(u16, u16) -> bool| {
-                let moved = before.iter().zip(self.owner.iter()).enumerate();
-                let mut all = moved.filter(|(_, (old, new))| old != new && !fits(**old, **new));
-                let (rank, (old, new)) = all.next()?;
-                let count = 1 + all.count() as i64;
-                let name = self.server_name(id);
-                let from = self.server_name(*old);
-                let to = self.server_name(*new);
-                let keys = format!("{} key{}", grouped(count), plural(count));
-                Some(format!(
-                    "when {name} {did}, {keys} {whose}, such as {} from {from} to {to}",
-                    self.key_at(rank)
-                ))
-            };
-            let down = |id: u16| {
-                self.servers.get(usize::from(id)).is_some_and(|server| server.state == State::Down)
-            };
-            let found = match cause {
-                Cause::Join(id) => {
-                    let goes_to_newcomer =
-                        |_, new| self.change.as_ref().is_some_and(|change| change.is_about(new));
-                    stray(id, "joined", "moved between other servers", &goes_to_newcomer)
-                        .map(|why| (Invariant::JoinOnly, why))
-                }
-                Cause::Leave(id) | Cause::Crash(id) | Cause::Overload(id) => {
-                    let did = if matches!(cause, Cause::Leave(_)) { "left" } else { "failed" };
-                    // Keys may also move off other servers that failed at the same time without
-                    // violating `LeaveOnly`.
-                    stray(id, did, "of other servers moved", &|old, _| old == id || down(old))
-                        .map(|why| (Invariant::LeaveOnly, why))
-                }
-                Cause::Weight(_) | Cause::Move(_) | Cause::HotKey => None,
-            };
-            if let Some((check, why)) = found {
-                self.break_check(check, at, why);
-            }
-        }
-        let copies = setup.settings.replication_factor;
-        if copies > 1 {
-            let doubled = self.holders.chunks(copies).position(|holders| {
-                holders.iter().enumerate().any(|(i, id)| *id != NONE && holders[..i].contains(id))
-            });
-            if let Some(rank) = doubled {
-                self.break_check(
-                    Invariant::Distinct,
-                    at,
-                    format!("one server has two replicas of {}", self.key_at(rank)),
-                );
-            }
-        }
-        if !self.lost.is_empty() {
-            let lost = grouped(self.lost.len() as i64);
-            let why = match self.change.as_ref().map(|change| change.cause) {
-                Some(Cause::Crash(id) | Cause::Overload(id)) if copies == 1 => {
-                    format!("{} had the only replica of {lost} keys", self.server_name(id))
-                }
-                _ => format!("every replica of {lost} keys is gone"),
-            };
-            self.break_check(Invariant::Kept, at, why);
-        }
-        let above = |limit: u64| {
-            let mut over = self.up().filter(|(_, server)| server.load > limit);
-            over.next().map(|(id, server)| {
-                (
-                    self.server_name(id).to_string(),
-                    grouped(server.load as i64),
-                    grouped(limit as i64),
-                )
-            })
-        };
-        let unbound = self.bound.and_then(above);
-        let full = setup.capacity.and_then(above);
-        if let Some((name, load, bound)) = unbound {
-            self.break_check(
-                Invariant::Bounded,
-                at,
-                format!("{name} gets {load} requests/s, but the bound is {bound}"),
-            );
-        }
-        if let Some((name, load, capacity)) = full {
-            self.break_check(
-                Invariant::Capacity,
-                at,
-                format!("{name} gets {load} requests/s but can take only {capacity}"),
-            );
+    /// Records a violation if there is a reason. The `find_*` functions return such a reason.
+    fn record(&mut self, invariant: Invariant, at: Micros, reason: Option<String>) {
+        if let Some(reason) = reason {
+            self.violations.add_with(invariant, at, || reason);
         }
     }
+
+    fn check_moves(&mut self, at: Micros, cause: Cause, old_owners: &[u16]) {
+        match cause {
+            Cause::Join(id) => {
+                self.record(Invariant::JoinOnly, at, self.find_moves_not_to(id, old_owners));
+            }
+            Cause::Leave(_) | Cause::Crash(_) | Cause::Overload(_) => {
+                self.record(Invariant::LeaveOnly, at, self.find_moves_not_from(cause, old_owners));
+            }
+            Cause::Weight(_) | Cause::Move(_) | Cause::HotKey => {}
+        }
+    }
+
+    fn find_keys_without_owner(&self) -> Option<String> {
+        let first_rank = self.owners.iter().position(|owner| *owner == NO_SERVER)?;
+        let example = self.key_name_by_rank(first_rank);
+        Some(match self.keys_without_owner() {
+            1 => format!("{example} has no owner"),
+            keys => format!("{} keys have no owner, among them {example}", number(keys)),
+        })
+    }
+
+    /// Finds keys that did not move to `newcomer`, nor to a server that has joined with it.
+    fn find_moves_not_to(&self, newcomer: u16, old_owners: &[u16]) -> Option<String> {
+        let goes_to_newcomer =
+            |_from, to| self.change.as_ref().is_some_and(|change| change.is_about(to));
+        let (keys, example) = self.needless_moves(old_owners, &goes_to_newcomer)?;
+        let name = self.server_name(newcomer);
+        Some(format!("when {name} joined, {keys} moved between other servers, such as {example}"))
+    }
+
+    /// Finds keys that did not move off the server of `cause`, nor off another failed server.
+    fn find_moves_not_from(&self, cause: Cause, old_owners: &[u16]) -> Option<String> {
+        let has_lost_owner = |from, _to| from == cause.server() || self.is_down(from);
+        let (keys, example) = self.needless_moves(old_owners, &has_lost_owner)?;
+        let name = self.server_name(cause.server());
+        let verb = if cause.is_crash() { "failed" } else { "left" };
+        Some(format!("when {name} {verb}, {keys} of other servers moved, such as {example}"))
+    }
+
+    /// Describes the keys that have changed their owner although `is_needed(from, to)` is false:
+    /// their number (“12 keys”), and an example (“mug:17 from Cedar to Oak”).
+    fn needless_moves(
+        &self,
+        old_owners: &[u16],
+        is_needed: &dyn Fn(u16, u16) -> bool,
+    ) -> Option<(String, String)> {
+        let moves = old_owners.iter().zip(self.owners.iter()).enumerate();
+        let mut needless = moves.filter(|&(_, (&from, &to))| from != to && !is_needed(from, to));
+        let (rank, (&from, &to)) = needless.next()?;
+
+        let key = self.key_name_by_rank(rank);
+        let example = format!("{key} from {} to {}", self.server_name(from), self.server_name(to));
+        Some((count(1 + needless.count(), "key"), example))
+    }
+
+    fn find_replicas_on_one_server(&self) -> Option<String> {
+        if self.replication_factor() == 1 {
+            return None;
+        }
+        let rank = self.holders.chunks(self.replication_factor()).position(has_repeated_server)?;
+        Some(format!("one server has two replicas of {}", self.key_name_by_rank(rank)))
+    }
+
+    fn find_lost_keys(&self) -> Option<String> {
+        if self.lost.is_empty() {
+            return None;
+        }
+        let lost = number(self.lost.len());
+        Some(match &self.change {
+            Some(change) if change.cause.is_crash() && self.replication_factor() == 1 => {
+                let name = self.server_name(change.cause.server());
+                format!("{name} had the only replica of {lost} keys")
+            }
+            _ => format!("every replica of {lost} keys is gone"),
+        })
+    }
+
+    fn find_server_above_bound(&self) -> Option<String> {
+        let bound = self.load_bound?;
+        let server = self.first_server_above(bound)?;
+        let name = server.shown_name();
+        let load = number(server.load);
+        Some(format!("{name} gets {load} requests/s, but the bound is {}", number(bound)))
+    }
+
+    fn find_server_above_capacity(&self) -> Option<String> {
+        let capacity = self.setup.capacity?;
+        let server = self.first_server_above(capacity)?;
+        let name = server.shown_name();
+        let load = number(server.load);
+        Some(format!("{name} gets {load} requests/s but can take only {}", number(capacity)))
+    }
+
+    fn first_server_above(&self, limit: u64) -> Option<&Server> {
+        self.up().map(|(_, server)| server).find(|server| server.load > limit)
+    }
+
+    fn key_name_by_rank(&self, rank: usize) -> String {
+        self.key_name(self.setup.key_id(rank))
+    }
+}
+
+fn has_repeated_server(holders: &[u16]) -> bool {
+    holders.iter().enumerate().any(|(nth, id)| *id != NO_SERVER && holders[..nth].contains(id))
 }

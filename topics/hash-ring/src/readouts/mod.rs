@@ -1,44 +1,40 @@
-//! The readouts and charts.
+//! The *readouts*: the numbers that the page shows beside the picture. Most say how much the latest
+//! change has moved, or how evenly the servers share the data.
+//!
+//! Each has a key, by which lessons, exercises and charts refer to it. A readout with an empty
+//! label exists only for these.
 
+mod chart;
 mod checks;
 mod ranking;
 
 pub use checks::Invariant;
 
 use crate::amounts::{GB, Unit, rate_text, ratio_text, time_text};
-use crate::lookup::Found;
+use crate::change::{Cause, Change};
+use crate::lookup::Search;
+use crate::servers::{NO_SERVER, State};
 use crate::settings::{KeyPlacement, Names};
-use crate::world::{Cause, Change, NONE, State, World};
-use crate::{picture, subjects};
-use draw::chart::{Bar, Chart, Plot};
-use explainer::words::{capitalised, number, percent_number};
-use explainer::{Check, KeyResult, Readout, Readouts, grouped};
-use sim::order;
+use crate::world::World;
+use draw::chart::Chart;
+use explainer::words::{number, percent_number};
+use explainer::{Check, KeyResult, Readout, Readouts};
 
-/// With more servers, the chart sorts them.
-const MOST_UNSORTED: usize = 40;
-
-fn share(key: &'static str, share: Option<f64>, label: &str) -> Readout {
-    Readout {
-        unit: "%",
-        ..Readout::word(key, share.map(|share| (share * 100.0, percent_number(share))), label)
-    }
+/// A share from 0 to 1, shown in per cent.
+fn share_readout(key: &'static str, share: Option<f64>, label: &str) -> Readout {
+    let value = share.map(|share| (share * 100.0, percent_number(share)));
+    Readout { unit: "%", ..Readout::word(key, value, label) }
 }
 
-fn ratio(key: &'static str, ratio: Option<f64>, label: &str) -> Readout {
-    Readout {
-        unit: "×",
-        ..Readout::word(key, ratio.map(|ratio| (ratio, ratio_text(ratio))), label)
-    }
+fn ratio_readout(key: &'static str, ratio: Option<f64>, label: &str) -> Readout {
+    let value = ratio.map(|ratio| (ratio, ratio_text(ratio)));
+    Readout { unit: "×", ..Readout::word(key, value, label) }
 }
 
 /// The value is in GB, and the text has the unit that fits.
-fn size(key: &'static str, bytes: Option<u64>, label: &str) -> Readout {
-    Readout::word(
-        key,
-        bytes.map(|bytes| (bytes as f64 / GB as f64, Unit::Bytes.text(bytes))),
-        label,
-    )
+fn size_readout(key: &'static str, bytes: Option<u64>, label: &str) -> Readout {
+    let value = bytes.map(|bytes| (bytes as f64 / GB as f64, Unit::Bytes.text(bytes)));
+    Readout::word(key, value, label)
 }
 
 impl Readouts for World {
@@ -46,56 +42,30 @@ impl Readouts for World {
         // A hot key moves keys only with bounded loads.
         let change =
             self.change.as_ref().filter(|change| change.cause != Cause::HotKey || change.moved > 0);
-        let mut out = self.movement_readouts(change);
-        out.extend(self.balance_readouts());
-        if self.servers.iter().any(|server| server.state == State::Down) || self.lost_amount() > 0 {
-            let how = match self.key_unit() {
-                Unit::Keys => "lost with their only replica",
-                _ => "lost with their last replica",
-            };
-            out.push(match self.unit() {
-                Unit::Bytes => size("lost-data", Some(self.lost_amount()), how),
-                _ => Readout { unit: "keys", ..Readout::count("lost", self.lost.len(), how) },
-            });
+        let mut readouts = self.movement_readouts(change);
+        readouts.extend(self.balance_readouts());
+
+        let is_any_down = self.servers.iter().any(|server| server.state == State::Down);
+        if is_any_down || self.lost_amount() > 0 {
+            readouts.push(self.loss_readout());
         }
-        if let Some(Found::Search(probes)) = self.lookup.as_ref().map(|lookup| &lookup.found) {
-            let label = format!(
-                "of {} points compared by the search",
-                number(self.placement.points().len())
-            );
-            out.push(Readout::count("probes", probes.len(), &label));
+        if let Some(lookup) = &self.lookup
+            && let Search::Binary(probes) = &lookup.search
+        {
+            let points = number(self.placement.points().len());
+            let label = format!("of {points} points compared by the search");
+            readouts.push(Readout::count("probes", probes.len(), &label));
         }
         if let Some(capacity) = self.setup.capacity {
             let label = format!("servers up; each can take {} requests/s", number(capacity));
-            out.push(Readout::count("up", self.live.len(), &label));
+            readouts.push(Readout::count("up", self.live.len(), &label));
         }
-        if self.setup.settings.names == Names::Shop && self.unit() != Unit::Bytes {
-            let most = self.live.iter().map(|id| self.stored(*id)).max().unwrap_or(0);
-            let newest = self.stored(self.servers.len().saturating_sub(1) as u16);
-            let noun = self.unit().noun();
-            let when = self.when();
-            let moved = format!("{noun} {} by the last change", self.moved_verb());
-            out.push(Readout::count("moved-keys", self.moved() as usize, &moved));
-            out.push(Readout::count(
-                "mod-n-keys",
-                change.map_or(0, |it| it.moved_by_mod_n as usize),
-                "",
-            ));
-            out.push(Readout::count(
-                "most",
-                most as usize,
-                &format!("{noun} on the fullest server{when}"),
-            ));
-            out.push(Readout::count(
-                "newest",
-                newest as usize,
-                &format!("{noun} on the newest server{when}"),
-            ));
-            out.push(Readout::count("running", self.live.len(), "servers are running"));
-            out.extend(self.server_readouts());
+        if self.settings().names == Names::Shop && self.unit() != Unit::Bytes {
+            readouts.extend(self.shop_readouts(change));
+            readouts.extend(self.exercise_readouts());
         }
-        out.extend(self.question_readouts());
-        out
+        readouts.extend(self.question_readouts());
+        readouts
     }
 
     fn key_results(&self) -> Vec<KeyResult> {
@@ -107,66 +77,26 @@ impl Readouts for World {
     }
 
     fn pending_reason(&self, check: &Check) -> Option<String> {
-        let (_, server) = self.up().find(|(_, server)| server.fails_at.is_some())?;
-        matches!(Invariant::of(check)?, Invariant::Kept | Invariant::OneOwner)
-            .then(|| format!("{} is overloaded, and about to fail.", server.shown_name()))
+        if !matches!(Invariant::of(check)?, Invariant::Kept | Invariant::OneOwner) {
+            return None;
+        }
+        let (_, server) = self.up().find(|(_, server)| server.is_overloaded())?;
+        Some(format!("{} is overloaded, and about to fail.", server.shown_name()))
     }
 
-    /// A chart of the same amounts as the bars of the picture.
     fn charts(&self) -> Vec<Chart> {
-        let (unit, scale) = match self.unit() {
-            _ if self.counts_requests() => ("requests/s", 1.0),
-            Unit::Bytes => ("GB", GB as f64),
-            unit => (unit.noun(), 1.0),
-        };
-        let rounded = |value: f64| grouped((value + 0.5) as i64);
-        let bar = |id: &u16| {
-            let value = self.burden(*id) as f64 / scale;
-            Bar {
-                label: format!("{}", id + 1),
-                value,
-                ink: picture::hue(self, *id),
-                subject: Some(subjects::server(*id)),
-                name: format!("{}: {}", self.server_name(*id), rounded(value)),
-            }
-        };
-        let mut bars: Vec<_> = self.live.iter().map(bar).collect();
-        let many = bars.len() > MOST_UNSORTED;
-        if many {
-            let keys: Vec<u64> = bars.iter().map(|bar| !order::sort_key(bar.value)).collect();
-            bars = order::sorted_indices(&keys)
-                .into_iter()
-                .filter_map(|i| bars.get(i as usize).cloned())
-                .collect();
-        }
-        let mean = bars.iter().map(|bar| bar.value).sum::<f64>() / bars.len().max(1) as f64;
-        let limit = match (self.setup.capacity, self.bound) {
-            (Some(capacity), _) => {
-                Some((capacity as f64, format!("capacity {}", number(capacity))))
-            }
-            (None, Some(bound)) => Some((bound as f64, format!("bound {}", number(bound)))),
-            _ => None,
-        };
-        let order =
-            if many { format!("; {} servers first", self.most_burdened()) } else { String::new() };
-        let owned =
-            if self.unit() == Unit::Bytes && !self.counts_requests() { " owned" } else { "" };
-        vec![Chart {
-            key: "load",
-            title: format!("{}{owned} per server{}", capitalised(unit), self.when()),
-            note: format!("dotted line: the mean, {}{order}", rounded(mean)),
-            plot: Plot::Bars { bars, mean: Some(mean), limit, unit },
-        }]
+        vec![self.usage_chart()]
     }
 }
 
 impl World {
-    /// Readouts tell the result of a change at once, while the picture still shows its handover.
-    fn when(&self) -> &'static str {
+    /// The end of a label. Readouts give the result of a change at once, while the picture still
+    /// shows its handover.
+    fn handover_suffix(&self) -> &'static str {
         if self.is_handing_over && !self.counts_requests() { ", after the handover" } else { "" }
     }
 
-    fn most_burdened(&self) -> &'static str {
+    fn busiest_or_fullest(&self) -> &'static str {
         if self.counts_requests() { "busiest" } else { "fullest" }
     }
 
@@ -174,170 +104,209 @@ impl World {
         if self.is_handing_over { "being moved" } else { "moved" }
     }
 
-    /// For the charts of `questions.md`.
-    fn question_readouts(&self) -> [Readout; 4] {
-        [
-            ratio("peak-stored", self.balance(World::stored).map(|balance| balance.peak), ""),
-            share(
-                "lost-share",
-                Some(self.lost_amount() as f64 / self.unreplicated().max(1) as f64),
-                "",
-            ),
-            ratio("storage", Some(self.replicas_per_key() as f64), ""),
-            Readout::count("hot-servers", self.servers_of_hot_key(), ""),
-        ]
-    }
-
-    /// How many servers get requests for the hot key.
-    fn servers_of_hot_key(&self) -> usize {
-        let Some(rank) = self.hot.and_then(|(key, _)| self.rank_of(key)) else { return 0 };
-        let gets_spill = |id: u16| {
-            self.spilled.iter().any(|(spilled, to, _)| *spilled as usize == rank && *to == id)
-        };
-        self.live.iter().filter(|id| self.owner.get(rank) == Some(id) || gets_spill(**id)).count()
-    }
-
-    /// For exercises: the owner of the key that was looked up, and both ends of the latest change's
-    /// first transfer.
-    fn server_readouts(&self) -> [Readout; 3] {
-        let server = |key, id: Option<u16>| {
-            let id = id.filter(|id| *id != NONE);
-            Readout::word(key, id.map(|id| (f64::from(id) + 1.0, self.server_name(id).into())), "")
-        };
-        let transfer = self.change.as_ref().and_then(|change| change.transfers.first());
-        [
-            server("owner", self.lookup.as_ref().map(|lookup| lookup.owner)),
-            server("sender", transfer.map(|it| it.from)),
-            server("receiver", transfer.map(|it| it.to)),
-        ]
-    }
-
+    /// How much a change has moved. Without a change, the readouts have no values.
     fn movement_readouts(&self, change: Option<&Change>) -> Vec<Readout> {
         let noun = self.unit().noun();
         let verb = self.moved_verb();
         let total = self.total().max(1) as f64;
-        let mut out = Vec::new();
-        if let Some(seconds) = self.streaming_seconds() {
-            let label = format!(
-                "at least, with {} MiB/s for each sender",
-                number(self.setup.settings.stream_limit)
-            );
-            out.push(size(
-                "streamed",
-                change.map(|_| self.moved()),
-                "to stream in the latest handover",
-            ));
-            out.push(Readout::word(
-                "hours",
-                change.map(|_| (seconds / 3_600.0, time_text(seconds))),
-                &label,
-            ));
-            let rate = self.inbound().map(|(_, rate)| (rate / 1e9, rate_text(rate)));
-            out.push(Readout::word(
-                "inbound",
-                rate,
-                "into one server for that time; a slower receiver needs longer",
-            ));
-        }
-        let label = match change.and_then(|change| self.ideal_text(change)) {
+        let mut readouts = self.streaming_readouts(change);
+
+        let label = match change.and_then(|change| self.ideal_share_text(change)) {
             Some(ideal) => format!("of {noun} {verb}; ideal {ideal}"),
             None if self.unit() == Unit::Bytes => format!("of data {verb} in the latest handover"),
             None => format!("of {noun} {verb} by the last change"),
         };
-        out.push(share("moved", change.map(|_| self.moved() as f64 / total), &label));
-        if self.setup.settings.placement != KeyPlacement::ModN && self.unit() != Unit::Bytes {
-            let compared =
-                change.filter(|it| it.servers_before != it.servers_after && it.servers_after > 0);
+        readouts.push(share_readout("moved", change.map(|_| self.moved() as f64 / total), &label));
+
+        if self.settings().placement != KeyPlacement::ModN && self.unit() != Unit::Bytes {
+            let compared = change.filter(|change| change.is_comparable_with_mod_n());
             let moved = compared.map(|change| f64::from(change.moved_by_mod_n) / total);
             let is_merged = change.is_some_and(|change| change.changes_in_handover > 1);
             let when = if is_merged { ", in the last change" } else { "" };
-            out.push(share(
-                "mod-n",
-                moved,
-                &format!("of {noun} would move under hash mod N{when}"),
-            ));
+            let label = format!("of {noun} would move under hash mod N{when}");
+            readouts.push(share_readout("mod-n", moved, &label));
         }
+
         if let Some(changes) = change.and_then(|change| self.merged_changes(change)) {
             let label = format!("{noun} in the handover of the last {changes} changes");
-            out.push(Readout::count("copied", self.copied() as usize, &label));
+            readouts.push(Readout::count("copied", self.copied() as usize, &label));
         }
-        out
+        readouts
+    }
+
+    /// If the run counts Cassandra's bytes: how many are streamed, for how long, and how fast.
+    fn streaming_readouts(&self, change: Option<&Change>) -> Vec<Readout> {
+        let Some(seconds) = self.streaming_seconds() else { return Vec::new() };
+
+        let streamed = change.map(|_| self.moved());
+        let hours = change.map(|_| (seconds / 3_600.0, time_text(seconds)));
+        let gbit_per_second =
+            self.busiest_receiver().map(|(_, rate)| (rate / 1e9, rate_text(rate)));
+
+        let limit = number(self.settings().stream_limit);
+        let inbound_label = "into one server for that time; a slower receiver needs longer";
+        vec![
+            size_readout("streamed", streamed, "to stream in the latest handover"),
+            Readout::word("hours", hours, &format!("at least, with {limit} MiB/s for each sender")),
+            Readout::word("inbound", gbit_per_second, inbound_label),
+        ]
     }
 
     /// The fair share of one server that has joined or left, if nothing but its weight decides
-    /// that.
-    fn ideal_text(&self, change: &Change) -> Option<String> {
+    /// that: “1/5 = 20.0%”.
+    fn ideal_share_text(&self, change: &Change) -> Option<String> {
         let before = change.servers_before;
         let after = change.servers_after;
-        let copies = self.setup.settings.replication_factor as u32;
-        let is_free = copies == 1 || (before.min(after) >= copies && !self.has_racks());
-        if change.ideal_ppm == 0
-            || before.abs_diff(after) != 1
-            || change.changes_in_handover > 1
-            || !is_free
-        {
+        let is_single_server = before.abs_diff(after) == 1 && change.changes_in_handover <= 1;
+        // With racks, or with fewer servers than replicas, a server's share is forced.
+        let copies = self.replication_factor() as u32;
+        let follows_weight = copies == 1 || (before.min(after) >= copies && !self.has_racks());
+        if change.ideal_ppm == 0 || !is_single_server || !follows_weight {
             return None;
         }
+
         let share = percent_number(f64::from(change.ideal_ppm) / 1e6);
         let servers = before.max(after);
         let has_equal_weights = change.ideal_ppm == 1_000_000 / servers;
-        Some(if has_equal_weights {
-            format!("1/{servers} = {share}%")
+        if has_equal_weights {
+            Some(format!("1/{servers} = {share}%"))
         } else {
-            format!("{share}%")
-        })
+            Some(format!("{share}%"))
+        }
     }
 
+    /// How evenly the servers share the data or the requests.
     fn balance_readouts(&self) -> Vec<Readout> {
         let noun = self.unit().noun();
-        let when = self.when();
-        let is_weighted = self.has_weights();
-        let per = if is_weighted { " per weight" } else { "" };
-        let what = if self.counts_requests() { "requests" } else { noun };
-        let peak = self.balance(World::burden).map(|balance| balance.peak);
-        let tokens = self.tokens_text().map(|tokens| format!("; {tokens}")).unwrap_or_default();
-        let label = format!(
-            "{} server’s {what}{per} compared with the mean{when}{tokens}",
-            self.most_burdened()
-        );
-        let mut out = vec![ratio("peak", peak, &label)];
+        let when = self.handover_suffix();
+        let mut readouts = vec![self.peak_readout()];
+
         if self.unit() == Unit::Bytes {
-            let before = self.balance_before.map(|balance| balance.peak);
-            let most = self.live.iter().map(|id| self.stored(*id)).max();
-            out.push(ratio(
-                "peak-before",
-                before,
-                "fullest server’s data compared with the mean, before the last change",
-            ));
-            out.push(size("fullest", most, &format!("owned by the fullest server{when}")));
+            let peak_before = self.balance_before.map(|balance| balance.peak);
+            let label = "fullest server’s data compared with the mean, before the last change";
+            readouts.push(ratio_readout("peak-before", peak_before, label));
+
+            let label = format!("owned by the fullest server{when}");
+            readouts.push(size_readout("fullest", self.most_stored(), &label));
         }
-        let theory = self.setup.settings.expected_deviation(self.live.len(), self.setup.keys.len());
-        let with_many =
-            self.setup.settings.deviation_with_many_keys(self.live.len(), self.setup.keys.len());
-        let theory = match (theory.filter(|_| !is_weighted), with_many) {
-            (Some(value), Some(least)) => {
-                format!(
-                    "; theory {}% with so few keys, {}% with many",
-                    percent_number(value),
-                    percent_number(least)
-                )
-            }
-            (Some(value), None) => format!("; theory {}%", percent_number(value)),
-            _ => String::new(),
-        };
+
+        let spread = self.balance(World::stored).map(|balance| balance.spread);
+        let theory = self.theory_suffix();
         let label = format!("standard deviation of {noun} per server{when}{theory}");
-        out.push(share(
-            "spread",
-            self.balance(World::stored).map(|balance| balance.spread),
-            &label,
-        ));
+        readouts.push(share_readout("spread", spread, &label));
+
         if let Some(typical) = self.typical_peak() {
-            let label = format!(
-                "is typical for the fullest server; 8 in 10 such rings have {}",
-                typical.range_text()
-            );
-            out.push(ratio("typical", Some(typical.median), &label));
+            let range = typical.range_text();
+            let label =
+                format!("is typical for the fullest server; 8 in 10 such rings have {range}");
+            readouts.push(ratio_readout("typical", Some(typical.median), &label));
         }
-        out
+        readouts
+    }
+
+    /// “fullest server’s keys compared with the mean”.
+    fn peak_readout(&self) -> Readout {
+        let busiest = self.busiest_or_fullest();
+        let what = self.usage_noun();
+        let per_weight = if self.has_weights() { " per weight" } else { "" };
+        let when = self.handover_suffix();
+        let mut label =
+            format!("{busiest} server’s {what}{per_weight} compared with the mean{when}");
+        if let Some(tokens) = self.tokens_text() {
+            label += &format!("; {tokens}");
+        }
+        ratio_readout("peak", self.balance(World::usage).map(|balance| balance.peak), &label)
+    }
+
+    /// The end of a label, with the standard deviation that theory expects, if there is a formula.
+    fn theory_suffix(&self) -> String {
+        if self.has_weights() {
+            return String::new();
+        }
+        let servers = self.live.len();
+        let keys = self.setup.keys.len();
+        let Some(expected) = self.settings().expected_deviation(servers, keys) else {
+            return String::new();
+        };
+
+        let expected = percent_number(expected);
+        match self.settings().deviation_with_many_keys(servers, keys).map(percent_number) {
+            Some(with_many) => {
+                format!("; theory {expected}% with so few keys, {with_many}% with many")
+            }
+            None => format!("; theory {expected}%"),
+        }
+    }
+
+    fn loss_readout(&self) -> Readout {
+        let label = match self.key_unit() {
+            Unit::Keys => "lost with their only replica",
+            _ => "lost with their last replica",
+        };
+        match self.unit() {
+            Unit::Bytes => size_readout("lost-data", Some(self.lost_amount()), label),
+            _ => Readout { unit: "keys", ..Readout::count("lost", self.lost.len(), label) },
+        }
+    }
+
+    /// Absolute numbers, for the small example of a shop and its products.
+    fn shop_readouts(&self, change: Option<&Change>) -> [Readout; 5] {
+        let moved = self.moved() as usize;
+        let moved_by_mod_n = change.map_or(0, |change| change.moved_by_mod_n as usize);
+        let on_fullest = self.most_stored().unwrap_or(0) as usize;
+        let on_newest = self.stored(self.servers.len().saturating_sub(1) as u16) as usize;
+
+        let noun = self.unit().noun();
+        let verb = self.moved_verb();
+        let when = self.handover_suffix();
+        [
+            Readout::count("moved-keys", moved, &format!("{noun} {verb} by the last change")),
+            Readout::count("mod-n-keys", moved_by_mod_n, ""),
+            Readout::count("most", on_fullest, &format!("{noun} on the fullest server{when}")),
+            Readout::count("newest", on_newest, &format!("{noun} on the newest server{when}")),
+            Readout::count("running", self.live.len(), "servers are running"),
+        ]
+    }
+
+    /// For exercises: the owner of the key that was looked up, and both ends of the latest change's
+    /// first transfer.
+    fn exercise_readouts(&self) -> [Readout; 3] {
+        let transfer = self.transfers().first();
+        [
+            self.server_readout("owner", self.lookup.as_ref().map(|lookup| lookup.owner)),
+            self.server_readout("sender", transfer.map(|transfer| transfer.from)),
+            self.server_readout("receiver", transfer.map(|transfer| transfer.to)),
+        ]
+    }
+
+    /// The value is the server's number, and the text is its name.
+    fn server_readout(&self, key: &'static str, id: Option<u16>) -> Readout {
+        let id = id.filter(|id| *id != NO_SERVER);
+        let value = id.map(|id| (f64::from(id) + 1.0, self.server_name(id).into()));
+        Readout::word(key, value, "")
+    }
+
+    /// For the charts of `questions.md`.
+    fn question_readouts(&self) -> [Readout; 4] {
+        let peak = self.balance(World::stored).map(|balance| balance.peak);
+        let lost_share = self.lost_amount() as f64 / self.unreplicated().max(1) as f64;
+        [
+            ratio_readout("peak-stored", peak, ""),
+            share_readout("lost-share", Some(lost_share), ""),
+            ratio_readout("storage", Some(self.replicas_per_key() as f64), ""),
+            Readout::count("hot-servers", self.servers_of_hot_key(), ""),
+        ]
+    }
+
+    /// How many servers get requests for the hot key: its owner, and with bounded loads those that
+    /// take what the owner has no room for.
+    fn servers_of_hot_key(&self) -> usize {
+        let Some(rank) = self.hot_key.and_then(|hot_key| self.rank_of(hot_key.id)) else {
+            return 0;
+        };
+        let owner = self.owner_by_rank(rank);
+        let gets_spill =
+            |id: u16| self.spills.iter().any(|spill| spill.rank as usize == rank && spill.to == id);
+        self.live.iter().filter(|&&id| id == owner || gets_spill(id)).count()
     }
 }

@@ -1,11 +1,12 @@
-//! The results by which a whole run is judged.
+//! The key results by which a whole run is judged, and compared with other runs.
 
-use super::{ratio, size};
+use super::{ratio_readout, size_readout};
 use crate::amounts::Unit;
 use crate::world::World;
 use explainer::summary::ranked;
 use explainer::{KeyResult, Ranked, Readout};
 
+/// The labels of the results, by the keys of their readouts.
 const RANKING: &[Ranked] = &[
     Ranked::lower_is_better("handed-over", "keys moved in all"),
     Ranked::neutral("streamed", "last handover’s data"),
@@ -24,37 +25,36 @@ impl World {
     pub(super) fn ranked_results(&self) -> Vec<KeyResult> {
         let count = |key, count: usize| Readout::count(key, count, "");
         let counts_bytes = self.unit() == Unit::Bytes;
-        let mut all = vec![
-            count("up", self.live.len()),
-            count("tolerated", self.replicas_per_key() as usize - 1),
-        ];
+        let tolerated_crashes = self.replicas_per_key() as usize - 1;
+        let mut results = vec![count("up", self.live.len()), count("tolerated", tolerated_crashes)];
+
         if counts_bytes {
-            all.extend(self.movement_readouts(self.change.as_ref().filter(|_| self.moved() > 0)));
-            all.push(size("lost-data", Some(self.lost_amount()), ""));
+            let change = if self.moved() > 0 { self.change.as_ref() } else { None };
+            results.extend(self.movement_readouts(change));
+            results.push(size_readout("lost-data", Some(self.lost_amount()), ""));
         } else {
-            all.push(count("lost", self.lost.len()));
-            all.push(count("handed-over", self.handed_over));
+            results.push(count("lost", self.lost.len()));
+            results.push(count("handed-over", self.handed_over));
         }
+
         // Losing data can make servers emptier and more even, which is no gain.
         if self.lost_amount() == 0 {
-            let most = self.live.iter().map(|id| self.stored(*id)).max().unwrap_or(0);
-            all.push(if counts_bytes {
-                size("fullest", Some(most), "")
+            let on_fullest = self.most_stored().unwrap_or(0);
+            if counts_bytes {
+                results.push(size_readout("fullest", Some(on_fullest), ""));
             } else {
-                count("most", most as usize)
-            });
+                results.push(count("most", on_fullest as usize));
+            }
             // With weights, the loads are meant to differ.
             if !self.has_weights() {
-                all.push(ratio(
-                    "peak",
-                    self.balance(World::burden).map(|balance| balance.peak),
-                    "",
-                ));
+                let peak = self.balance(World::usage).map(|balance| balance.peak);
+                results.push(ratio_readout("peak", peak, ""));
             }
         }
-        if self.setup.settings.ring_like() {
-            all.push(count("points", self.placement.points().len()));
+
+        if self.settings().uses_ring() {
+            results.push(count("points", self.placement.points().len()));
         }
-        ranked(RANKING, &all)
+        ranked(RANKING, &results)
     }
 }

@@ -1,6 +1,13 @@
 //! The tokens that a joining node chooses with `allocate_tokens_for_local_replication_factor`, in
 //! Cassandra 4.0 to 5.0.
 //!
+//! A *token* is a node's point on the ring, and a *range* is the arc between two neighbouring
+//! tokens. `allocate` picks one of three algorithms, by the numbers of replicas, racks and nodes:
+//!
+//! - `splits`, while the ring has too few nodes or tokens for the other two;
+//! - `unreplicated`, if each key has one replica, or one in each rack;
+//! - `replicated` otherwise.
+//!
 //! Only a ring's very first token is random, and it merely turns the ring. So all clusters of the
 //! same shape whose nodes have joined in the same order have the same shares, unless two candidates
 //! for a token are equally good.
@@ -14,6 +21,7 @@ use sim::order;
 /// The allocator's work grows with the square of the number of tokens. On a larger ring, nodes get
 /// random tokens.
 pub const MOST_ALLOCATED_TOKENS: usize = 3_200;
+/// The number of possible tokens, 2^64.
 const WHOLE_RING: f64 = 18_446_744_073_709_551_616.0;
 
 /// A node that is in the cluster already.
@@ -22,6 +30,7 @@ pub struct Member<'a> {
     pub tokens: &'a [i64],
 }
 
+/// The node that joins.
 pub struct Newcomer {
     pub rack: u16,
     pub token_count: usize,
@@ -32,53 +41,50 @@ pub struct Newcomer {
 #[derive(Clone, Copy)]
 struct Token {
     value: i64,
+    /// An index into the members, or a higher number for the newcomer.
     node: usize,
     /// No two replicas of a key lie in the same group. A group is a rack, or a single node.
     group: usize,
 }
 
+/// Whether the ring stays within `MOST_ALLOCATED_TOKENS` with this many more tokens.
 pub fn has_room(members: &[Member], new_tokens: usize) -> bool {
-    members.iter().map(|member| member.tokens.len()).sum::<usize>() + new_tokens
-        <= MOST_ALLOCATED_TOKENS
+    let tokens: usize = members.iter().map(|member| member.tokens.len()).sum();
+    tokens + new_tokens <= MOST_ALLOCATED_TOKENS
 }
 
-/// Returns `None` if the ring is too large, or if Cassandra refuses: with several racks, but fewer
-/// than replicas.
+/// The newcomer's tokens. Returns `None` if the ring is too large, or if Cassandra refuses: with
+/// several racks, but fewer than replicas.
 pub fn allocate(members: &[Member], newcomer: &Newcomer, replicas: usize) -> Option<Vec<i64>> {
     if !has_room(members, newcomer.token_count) {
         return None;
     }
-    let mut racks = Vec::new();
-    for member in members {
-        if !racks.contains(&member.rack) {
-            racks.push(member.rack);
-        }
-    }
-    // The first node of a rack chooses as if the cluster had no racks.
-    let rack_count = if racks.contains(&newcomer.rack) { racks.len() } else { 1 };
+    let rack_count = rack_count_seen_by(newcomer, members);
+
+    // Three ways to put the members into groups, for `ring_of`.
     let by_node = |node: usize, _: &Member| Some(node);
+    let by_rack = |_: usize, member: &Member| Some(usize::from(member.rack));
+    let by_node_in_same_rack =
+        |node: usize, member: &Member| (member.rack == newcomer.rack).then_some(node);
+
     let mut tokens = if replicas == 1 {
         unreplicated::allocate(ring_of(members, by_node), newcomer)
     } else if rack_count == replicas {
         // Each rack has one replica of every key, so it is a ring of its own, without replication.
-        let own_rack =
-            |node: usize, member: &Member| (member.rack == newcomer.rack).then_some(node);
-        unreplicated::allocate(ring_of(members, own_rack), newcomer)
+        unreplicated::allocate(ring_of(members, by_node_in_same_rack), newcomer)
     } else if rack_count > replicas {
-        let by_rack = |_: usize, member: &Member| Some(usize::from(member.rack));
-        replicated::allocate(
-            ring_of(members, by_rack),
-            newcomer,
-            usize::from(newcomer.rack),
-            replicas,
-        )
+        let newcomers_group = usize::from(newcomer.rack);
+        replicated::allocate(ring_of(members, by_rack), newcomer, newcomers_group, replicas)
     } else if rack_count > 1 {
         return None;
     } else if members.len() < replicas {
         splits::allocate(ring_of(members, by_node), newcomer)
     } else {
-        replicated::allocate(ring_of(members, by_node), newcomer, members.len(), replicas)
+        let newcomers_group = members.len();
+        replicated::allocate(ring_of(members, by_node), newcomer, newcomers_group, replicas)
     };
+
+    // A token may be taken already, for example in another rack.
     for token in &mut tokens {
         while members.iter().any(|member| member.tokens.contains(token)) {
             *token = token.wrapping_add(1);
@@ -87,7 +93,19 @@ pub fn allocate(members: &[Member], newcomer: &Newcomer, replicas: usize) -> Opt
     Some(tokens)
 }
 
-/// The tokens of the members that have a group, in ascending order.
+/// The number of racks with a member. The first node of a rack chooses as if there were only one.
+fn rack_count_seen_by(newcomer: &Newcomer, members: &[Member]) -> usize {
+    let mut racks = Vec::new();
+    for member in members {
+        if !racks.contains(&member.rack) {
+            racks.push(member.rack);
+        }
+    }
+    if racks.contains(&newcomer.rack) { racks.len() } else { 1 }
+}
+
+/// The members' tokens in ascending order. `group_of` gives a member's group, or `None` to leave
+/// the member out.
 fn ring_of(members: &[Member], group_of: impl Fn(usize, &Member) -> Option<usize>) -> Vec<Token> {
     let mut tokens = Vec::new();
     for (node, member) in members.iter().enumerate() {
@@ -95,8 +113,13 @@ fn ring_of(members: &[Member], group_of: impl Fn(usize, &Member) -> Option<usize
             tokens.extend(member.tokens.iter().map(|value| Token { value: *value, node, group }));
         }
     }
-    let positions: Vec<_> = tokens.iter().map(|token| token.value.abs_diff(i64::MIN)).collect();
+    let positions: Vec<u64> = tokens.iter().map(|token| token.value.abs_diff(i64::MIN)).collect();
     order::sorted_indices(&positions).into_iter().map(|index| tokens[index as usize]).collect()
+}
+
+/// The lowest node number above all that are on the ring.
+fn next_node(ring: &[Token]) -> usize {
+    ring.iter().map(|token| token.node + 1).max().unwrap_or(0)
 }
 
 /// The token before `ring[index]`.
@@ -110,13 +133,20 @@ fn share(from: i64, to: i64) -> f64 {
     if from == to { 1.0 } else { to.wrapping_sub(from) as u64 as f64 / WHOLE_RING }
 }
 
-/// The token after a part of the way from one token to another.
-fn part_way(from: i64, to: i64, part: f64) -> i64 {
-    from.wrapping_add((share(from, to) * part * WHOLE_RING) as u64 as i64)
+/// The token at a fraction, from 0 to 1, of the way from one token clockwise to another.
+fn interpolate(from: i64, to: i64, fraction: f64) -> i64 {
+    let distance = (share(from, to) * fraction * WHOLE_RING) as u64;
+    from.wrapping_add_unsigned(distance)
+}
+
+/// The token at a fraction of the range that ends at `ring[index]`.
+fn cut_range(ring: &[Token], index: usize, fraction: f64) -> i64 {
+    interpolate(previous(ring, index).value, ring[index].value, fraction)
 }
 
 /// The indices of the values, the largest first.
 fn largest_first(values: &[f64]) -> Vec<usize> {
-    let keys: Vec<_> = values.iter().map(|value| !order::sort_key(*value)).collect();
+    // Inverting the bits of a sort key reverses the order.
+    let keys: Vec<u64> = values.iter().map(|value| !order::sort_key(*value)).collect();
     order::sorted_indices(&keys).into_iter().map(|index| index as usize).collect()
 }

@@ -1,9 +1,10 @@
 //! Tokens for the first nodes of a ring: each cuts the longest range, a little beyond its middle.
 
-use super::{Newcomer, Token, part_way, share};
+use super::{Newcomer, Token, interpolate, share};
 
 /// A cut lies after at least 1 − 1/√5 of its range.
 const EARLIEST_CUT: f64 = 0.552_786_404_500_042_1;
+/// A random fraction of the range, up to this one, is added.
 const CUT_LEEWAY: f64 = 0.075;
 
 pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer) -> Vec<i64> {
@@ -13,27 +14,35 @@ pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer) -> Vec<i64> {
     while chosen.len() < newcomer.token_count {
         let token = match longest_range(&ring) {
             Some((from, to)) => {
-                part_way(from, to, EARLIEST_CUT + CUT_LEEWAY * random.next_double())
+                interpolate(from, to, EARLIEST_CUT + CUT_LEEWAY * random.next_double())
             }
             None => newcomer.random_token,
         };
-        ring.insert(ring.partition_point(|other| *other < token), token);
+        let index = ring.partition_point(|existing| *existing < token);
+        ring.insert(index, token);
         chosen.push(token);
     }
     chosen
 }
 
+/// The tokens at the start and the end of the longest range. Of equal ones, it is the first.
 fn longest_range(ring: &[i64]) -> Option<(i64, i64)> {
-    let starts = ring.last().into_iter().chain(ring).copied();
-    let longer = |best: (i64, i64), next: (i64, i64)| {
-        if share(next.0, next.1) > share(best.0, best.1) { next } else { best }
-    };
-    starts.zip(ring.iter().copied()).reduce(longer)
+    let mut start = *ring.last()?;
+    let mut longest = None;
+    for &end in ring {
+        if longest.is_none_or(|(from, to)| share(start, end) > share(from, to)) {
+            longest = Some((start, end));
+        }
+        start = end;
+    }
+    longest
 }
 
 /// The generator that `java.util.Random` specifies. Cassandra seeds it with the number of tokens on
 /// the ring.
-struct JavaRandom(u64);
+struct JavaRandom {
+    state: u64,
+}
 
 impl JavaRandom {
     const MULTIPLIER: u64 = 0x5_DEEC_E66D;
@@ -41,15 +50,16 @@ impl JavaRandom {
     const STATE_BITS: u32 = 48;
 
     fn new(seed: u64) -> JavaRandom {
-        JavaRandom(seed ^ Self::MULTIPLIER)
+        JavaRandom { state: seed ^ Self::MULTIPLIER }
     }
 
     fn next_bits(&mut self, bits: u32) -> u64 {
-        self.0 = self.0.wrapping_mul(Self::MULTIPLIER).wrapping_add(Self::INCREMENT)
-            % (1 << Self::STATE_BITS);
-        self.0 >> (Self::STATE_BITS - bits)
+        let next = self.state.wrapping_mul(Self::MULTIPLIER).wrapping_add(Self::INCREMENT);
+        self.state = next % (1 << Self::STATE_BITS);
+        self.state >> (Self::STATE_BITS - bits)
     }
 
+    /// A number from 0 to 1, made of 53 random bits.
     fn next_double(&mut self) -> f64 {
         let high = self.next_bits(26);
         let low = self.next_bits(27);
