@@ -6,80 +6,106 @@ use super::Key;
 use xxhash_rust::xxh64::xxh64;
 
 /// The number of shards of the hash table. Small shards keep each resize short.
-const TABLES: usize = 256;
+const SHARDS: usize = 256;
+/// Marks a free slot. No key has this hash.
+const FREE: u64 = 0;
 
+/// A map from hashes to ids, by open addressing with linear probing.
 #[derive(Clone, Debug, Default)]
-struct Table {
-    /// The hashes of the keys, stored by open addressing with linear probing. 0 marks a free slot.
+struct Shard {
+    /// The hash in each slot. The number of slots is 0 or a power of two.
     hashes: Vec<u64>,
+    /// The id in each slot.
     keys: Vec<Key>,
     len: usize,
 }
 
 #[derive(Clone, Debug)]
 pub struct Interner {
-    tables: Vec<Table>,
+    shards: Vec<Shard>,
     len: Key,
 }
 
 impl Default for Interner {
     fn default() -> Interner {
-        Interner { tables: vec![Table::default(); TABLES], len: 0 }
+        Interner { shards: vec![Shard::default(); SHARDS], len: 0 }
     }
 }
 
-impl Table {
+impl Shard {
     /// The slot that holds a hash or, if the hash is new, the free slot where it belongs.
-    fn place(&self, hash: u64) -> usize {
+    fn slot_for(&self, hash: u64) -> usize {
         let mask = self.hashes.len() - 1;
-        let mut at = hash as usize & mask;
-        while self.hashes[at] != 0 && self.hashes[at] != hash {
-            at = (at + 1) & mask;
+        let mut slot = hash as usize & mask;
+        while self.hashes[slot] != FREE && self.hashes[slot] != hash {
+            slot = (slot + 1) & mask;
         }
-        at
+        slot
+    }
+
+    fn is_three_quarters_full(&self) -> bool {
+        self.len * 4 >= self.hashes.len() * 3
     }
 
     fn grow(&mut self) {
-        let size = (self.hashes.len() * 2).max(16);
-        let hashes = std::mem::replace(&mut self.hashes, vec![0; size]);
-        let keys = std::mem::replace(&mut self.keys, vec![0; size]);
-        for (hash, key) in hashes.into_iter().zip(keys).filter(|(hash, _)| *hash != 0) {
-            let at = self.place(hash);
-            (self.hashes[at], self.keys[at]) = (hash, key);
+        let slots = (self.hashes.len() * 2).max(16);
+        let old_hashes = std::mem::replace(&mut self.hashes, vec![FREE; slots]);
+        let old_keys = std::mem::replace(&mut self.keys, vec![0; slots]);
+        for (hash, key) in old_hashes.into_iter().zip(old_keys) {
+            if hash != FREE {
+                let slot = self.slot_for(hash);
+                self.hashes[slot] = hash;
+                self.keys[slot] = key;
+            }
         }
     }
 }
 
+fn hash_of(name: &[u8], namespace: u64) -> u64 {
+    xxh64(name, namespace).max(FREE + 1)
+}
+
+/// The highest byte of a hash chooses the shard, since the lowest bits choose the slot.
+fn shard_index(hash: u64) -> usize {
+    (hash >> 56) as usize % SHARDS
+}
+
 impl Interner {
-    /// Returns the id of the key `name`, assigning the next free id if the key is new.
-    pub fn key(&mut self, name: &[u8], space: u64) -> Key {
-        let hash = xxh64(name, space).max(1);
-        let table = &mut self.tables[(hash >> 56) as usize % TABLES];
-        if table.len * 4 >= table.hashes.len() * 3 {
-            table.grow();
+    /// Returns the id of the key `name`, assigning the next free id if the key is new. Equal names
+    /// in different namespaces, such as the databases of one Redis server, are different keys.
+    pub fn key(&mut self, name: &[u8], namespace: u64) -> Key {
+        let hash = hash_of(name, namespace);
+        let shard = &mut self.shards[shard_index(hash)];
+        if shard.is_three_quarters_full() {
+            shard.grow();
         }
-        let at = table.place(hash);
-        if table.hashes[at] == 0 {
-            (table.hashes[at], table.keys[at]) = (hash, self.len);
-            table.len += 1;
+
+        let slot = shard.slot_for(hash);
+        if shard.hashes[slot] == FREE {
+            shard.hashes[slot] = hash;
+            shard.keys[slot] = self.len;
+            shard.len += 1;
             self.len += 1;
         }
-        table.keys[at]
+        shard.keys[slot]
     }
 
     /// The id of the key `name`; `None` if it has not been interned.
-    pub fn known(&self, name: &[u8], space: u64) -> Option<Key> {
-        let hash = xxh64(name, space).max(1);
-        let table =
-            self.tables.get((hash >> 56) as usize % TABLES).filter(|table| table.len > 0)?;
-        let at = table.place(hash);
-        (table.hashes[at] != 0).then(|| table.keys[at])
+    pub fn known(&self, name: &[u8], namespace: u64) -> Option<Key> {
+        let hash = hash_of(name, namespace);
+        let shard = self.shards.get(shard_index(hash))?;
+        if shard.len == 0 {
+            return None;
+        }
+        let slot = shard.slot_for(hash);
+        if shard.hashes[slot] == FREE { None } else { Some(shard.keys[slot]) }
     }
 
     /// The number of different keys.
     pub fn len(&self) -> Key {
         self.len
     }
+
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
@@ -90,24 +116,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_dense_and_stay() {
+    fn ids_are_consecutive_and_never_change() {
         let mut interner = Interner::default();
         for round in 0..2 {
             for i in 0..100_000u32 {
                 assert_eq!(interner.key(format!("user:{i}").as_bytes(), 0), i, "round {round}");
             }
         }
-        assert_eq!((interner.len(), interner.is_empty()), (100_000, false));
+        assert_eq!(interner.len(), 100_000);
+        assert!(!interner.is_empty());
         assert_eq!(interner.key(b"", 0), 100_000);
-        assert_eq!(
-            (interner.known(b"user:77", 0), interner.known(b"user:77", 1)),
-            (Some(77), None)
-        );
-        assert_eq!(
-            (interner.known(b"nobody", 0), Interner::default().known(b"user:77", 0)),
-            (None, None)
-        );
-        // A key of the same name in another database counts as a different key.
+
+        assert_eq!(interner.known(b"user:77", 0), Some(77));
+        assert_eq!(interner.known(b"nobody", 0), None);
+        assert_eq!(Interner::default().known(b"user:77", 0), None);
+
+        // A key of the same name in another namespace counts as a different key.
+        assert_eq!(interner.known(b"user:77", 1), None);
         assert_eq!(interner.key(b"user:0", 1), 100_001);
     }
 }

@@ -1,6 +1,6 @@
 //! Snapshots of an eviction policy's internal lists, for drawing.
 
-use super::arena::{NONE, Node};
+use super::arena::{ListId, NONE, Node};
 use super::policies::list;
 use super::{Cache, Key, Policy};
 
@@ -38,94 +38,102 @@ pub enum Mark {
     Count(u32),
 }
 
+impl PolicyList {
+    /// A list of cached entries that has no capacity of its own, and no hand.
+    fn new(name: &'static str, entries: Vec<Entry>) -> PolicyList {
+        PolicyList { name, ghost: false, room: None, entries, hand: None }
+    }
+
+    fn with_capacity(self, capacity: u64) -> PolicyList {
+        PolicyList { room: Some(capacity.saturating_mul(1_000)), ..self }
+    }
+
+    fn reversed(mut self) -> PolicyList {
+        self.entries.reverse();
+        self
+    }
+}
+
 impl Cache {
     /// Snapshots of the cache's internal lists, for drawing.
     pub fn lists(&self) -> Vec<PolicyList> {
-        let thousand = |size: u64| Some(size.saturating_mul(1_000));
         let limits = &self.limits;
-        let one = |name, ghost, room, at| PolicyList {
-            name,
-            ghost,
-            room,
-            entries: self.entries(at),
-            hand: None,
-        };
-        let mut all = match self.rule {
+        match self.policy {
+            Policy::Fifo => vec![self.snapshot("queue", list::ALL)],
+            Policy::Lifo => vec![self.snapshot("stack", list::ALL).reversed()],
+            Policy::Lru => vec![self.snapshot("by last use", list::ALL)],
+            Policy::Mru => vec![self.snapshot("by last use", list::ALL).reversed()],
+            Policy::Lfu => vec![PolicyList::new("by count", self.entries_by_falling_count())],
+            Policy::Random => {
+                let entries =
+                    self.random_pool.iter().map(|slot| self.entry(self.arena.node(*slot)));
+                vec![PolicyList::new("in no order", entries.collect())]
+            }
+            Policy::Clock | Policy::Sieve => {
+                vec![PolicyList { hand: self.hand_position(), ..self.snapshot("queue", list::ALL) }]
+            }
             Policy::TwoQ => vec![
-                one("A1in", false, thousand(limits.first), list::IN),
-                one("Am", false, thousand(limits.main), list::MAIN),
-                one("A1out", true, thousand(limits.ghosts), list::OUT),
+                self.snapshot("A1in", list::NEWCOMERS).with_capacity(limits.newcomers),
+                self.snapshot("Am", list::MAIN).with_capacity(limits.main),
+                self.snapshot("A1out", list::GHOSTS).with_capacity(limits.ghosts),
             ],
-            Policy::Arc => vec![
-                one("T1", false, Some((self.target() * 1e3) as u64), list::T1),
-                one("B1", true, None, list::B1),
-                one("T2", false, None, list::T2),
-                one("B2", true, None, list::B2),
-            ],
+            Policy::Arc => {
+                let target = Some(self.t1_target_in_thousandths());
+                vec![
+                    PolicyList { room: target, ..self.snapshot("T1", list::T1) },
+                    self.snapshot("B1", list::B1),
+                    self.snapshot("T2", list::T2),
+                    self.snapshot("B2", list::B2),
+                ]
+            }
             Policy::S3Fifo => vec![
-                one("small", false, thousand(limits.first), list::IN),
-                one("main", false, thousand(limits.main), list::MAIN),
-                one("ghost", true, thousand(limits.ghosts), list::OUT),
+                self.snapshot("small", list::NEWCOMERS).with_capacity(limits.newcomers),
+                self.snapshot("main", list::MAIN).with_capacity(limits.main),
+                self.snapshot("ghost", list::GHOSTS).with_capacity(limits.ghosts),
             ],
             Policy::TinyLfu => vec![
-                one("window", false, thousand(limits.first), list::WINDOW),
-                one("probation", false, None, list::PROBATION),
-                one("protected", false, thousand(limits.main), list::PROTECTED),
+                self.snapshot("window", list::WINDOW).with_capacity(limits.newcomers),
+                self.snapshot("probation", list::PROBATION),
+                self.snapshot("protected", list::PROTECTED).with_capacity(limits.main),
             ],
-            Policy::Lfu => {
-                let mut entries: Vec<Entry> = Vec::with_capacity(self.len());
-                for bucket in self.buckets.rising() {
-                    let start = entries.len();
-                    entries.extend(self.entries(bucket));
-                    entries[start..].reverse();
-                }
-                entries.reverse();
-                vec![PolicyList { name: "by count", ghost: false, room: None, entries, hand: None }]
-            }
-            Policy::Random => {
-                let entries = self
-                    .drawn
-                    .iter()
-                    .map(|slot| self.entry(&self.arena.nodes[*slot as usize]))
-                    .collect();
-                vec![PolicyList {
-                    name: "in no order",
-                    ghost: false,
-                    room: None,
-                    entries,
-                    hand: None,
-                }]
-            }
-            Policy::Fifo | Policy::Clock | Policy::Sieve => {
-                vec![one("queue", false, None, list::ALL)]
-            }
-            Policy::Lifo => vec![one("stack", false, None, list::ALL)],
-            Policy::Lru | Policy::Mru => vec![one("by last use", false, None, list::ALL)],
-        };
-        if let Some(shown) = all.first_mut() {
-            let last = shown.entries.len().checked_sub(1);
-            match self.rule {
-                Policy::Lifo | Policy::Mru => shown.entries.reverse(),
-                Policy::Clock => shown.hand = last,
-                Policy::Sieve if self.hand == NONE => shown.hand = last,
-                Policy::Sieve => {
-                    shown.hand = self.arena.each(list::ALL).position(|(slot, _)| slot == self.hand)
-                }
-                _ => {}
-            }
         }
-        all
     }
 
-    fn entries(&self, at: u32) -> Vec<Entry> {
-        self.arena.each(at).map(|(_, node)| self.entry(node)).collect()
+    /// One of the arena's lists, newest entry first.
+    fn snapshot(&self, name: &'static str, list: ListId) -> PolicyList {
+        let ghost = list >= self.first_ghost_list;
+        PolicyList { ghost, ..PolicyList::new(name, self.entries(list)) }
+    }
+
+    /// Where the next search for a victim starts, counted from the newest entry. CLOCK never sets
+    /// `sieve_hand`, and always starts at the oldest entry.
+    fn hand_position(&self) -> Option<usize> {
+        if self.sieve_hand == NONE {
+            return self.len().checked_sub(1);
+        }
+        self.arena.iter(list::ALL).position(|(slot, _)| slot == self.sieve_hand)
+    }
+
+    /// LFU's entries, with the next victim last.
+    fn entries_by_falling_count(&self) -> Vec<Entry> {
+        let mut entries = Vec::with_capacity(self.len());
+        for bucket in self.buckets.ascending() {
+            let oldest_first = self.entries(bucket).into_iter().rev();
+            entries.extend(oldest_first);
+        }
+        entries.reverse();
+        entries
+    }
+
+    fn entries(&self, list: ListId) -> Vec<Entry> {
+        self.arena.iter(list).map(|(_, node)| self.entry(node)).collect()
     }
 
     fn entry(&self, node: &Node) -> Entry {
-        let mark = match self.rule {
+        let mark = match self.policy {
             Policy::Clock | Policy::Sieve => Mark::Bit(node.count > 0),
             Policy::Lfu => Mark::Count(node.count),
-            Policy::S3Fifo if node.list != list::OUT => Mark::Count(node.count),
+            Policy::S3Fifo if node.list != list::GHOSTS => Mark::Count(node.count),
             Policy::TinyLfu => Mark::Count(self.sketch.frequency(node.key)),
             _ => Mark::None,
         };

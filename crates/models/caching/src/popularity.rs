@@ -1,11 +1,13 @@
 //! Key popularity in a trace: the rank-frequency distribution, the best-fitting Zipf law, and
-//! working set sizes.
+//! working set sizes. The most requested key has *rank* 1, the next one rank 2, and so on.
 
 use super::Key;
 
 /// `harmonic` sums this many terms exactly and approximates the tail by an integral (midpoint rule,
 /// error below 1e-7).
-const EXACT: u64 = 1_024;
+const EXACT_TERMS: u64 = 1_024;
+/// The largest exponent that a fitted Zipf law can have.
+const MAX_EXPONENT: f64 = 8.0;
 
 /// The distribution of requests over keys.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -16,6 +18,7 @@ pub struct Popularity {
     pub keys: u64,
 }
 
+/// A Zipf law that was fitted to a trace.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Zipf {
     /// The exponent of Zipf's law: the request rate of the key of rank r is proportional to
@@ -29,63 +32,62 @@ pub struct Zipf {
 impl Popularity {
     /// Takes the number of requests for each key. Keys without requests are ignored.
     pub fn of(counts: &[u32]) -> Popularity {
-        // Build a histogram of request counts: a table for small counts, and a list for the few
-        // large ones.
-        let mut table = vec![0u32; 1 << 16];
-        let mut large: Vec<(u64, u32)> = Vec::new();
-        for count in counts.iter().filter(|count| **count > 0) {
-            match table.get_mut(*count as usize) {
+        // Nearly all counts are small, and go into a histogram. Only the few large ones are sorted.
+        // `sim::order::sort` sorts pairs, whose second half is not needed here.
+        let mut keys_by_count = vec![0u32; 1 << 16];
+        let mut large_counts: Vec<(u64, u32)> = Vec::new();
+        for &count in counts.iter().filter(|count| **count > 0) {
+            match keys_by_count.get_mut(count as usize) {
                 Some(keys) => *keys += 1,
-                None => large.push((u64::from(*count), 0)),
+                None => large_counts.push((u64::from(count), 0)),
             }
         }
-        sim::order::sort(&mut large);
+        sim::order::sort(&mut large_counts);
+
         let mut groups: Vec<(u32, u32)> = Vec::new();
-        for (count, _) in large.iter().rev() {
+        for &(count, _) in large_counts.iter().rev() {
             match groups.last_mut() {
-                Some(group) if u64::from(group.0) == *count => group.1 += 1,
-                _ => groups.push((*count as u32, 1)),
+                Some((group_count, keys)) if u64::from(*group_count) == count => *keys += 1,
+                _ => groups.push((count as u32, 1)),
             }
         }
-        groups.extend(
-            table
-                .iter()
-                .enumerate()
-                .rev()
-                .filter(|one| *one.1 > 0)
-                .map(|(count, keys)| (count as u32, *keys)),
-        );
+        for (count, &keys) in keys_by_count.iter().enumerate().rev() {
+            if keys > 0 {
+                groups.push((count as u32, keys));
+            }
+        }
+
         let requests =
             groups.iter().map(|(count, keys)| u64::from(*count) * u64::from(*keys)).sum();
-        let keys = groups.iter().map(|group| u64::from(group.1)).sum();
+        let keys = groups.iter().map(|(_, keys)| u64::from(*keys)).sum();
         Popularity { groups, requests, keys }
     }
 
     /// The corners of the popularity curve, as (rank, requests). A group of equally popular keys
     /// has two corners: its first and its last rank.
     pub fn rank_frequency_points(&self) -> Vec<(u64, u32)> {
-        let mut out = Vec::new();
+        let mut points = Vec::new();
         let mut rank = 0;
-        for (count, keys) in &self.groups {
-            out.push((rank + 1, *count));
-            rank += u64::from(*keys);
-            if *keys > 1 {
-                out.push((rank, *count));
+        for &(count, keys) in &self.groups {
+            points.push((rank + 1, count));
+            rank += u64::from(keys);
+            if keys > 1 {
+                points.push((rank, count));
             }
         }
-        out
+        points
     }
 
     /// The share of requests for the `ranks` most popular keys.
     pub fn share(&self, ranks: u64) -> f64 {
-        let mut left = ranks;
-        let mut sum = 0;
-        for (count, keys) in &self.groups {
-            let some = left.min(u64::from(*keys));
-            sum += some * u64::from(*count);
-            left -= some;
+        let mut ranks_left = ranks;
+        let mut requests = 0;
+        for &(count, keys) in &self.groups {
+            let keys_taken = ranks_left.min(u64::from(keys));
+            requests += keys_taken * u64::from(count);
+            ranks_left -= keys_taken;
         }
-        sum as f64 / self.requests.max(1) as f64
+        requests as f64 / self.requests.max(1) as f64
     }
 
     /// The Zipf law with the highest likelihood, taking the measured ranks as given. `None` if
@@ -94,79 +96,105 @@ impl Popularity {
         if self.keys < 2 {
             return None;
         }
-        // Sums of logarithms of successive ranks are logarithms of factorials, so no loop over all
-        // ranks is needed.
+
+        // Under the exponent s, a request is for rank r with probability r^−s / harmonic(keys, s).
+        // This is the logarithm of that probability, averaged over all requests.
+        let mean_log_rank = self.mean_log_rank();
+        let log_likelihood = |s: f64| -s * mean_log_rank - libm::log(harmonic(self.keys, s));
+
+        let exponent = golden_section_maximum(log_likelihood, 0.0, MAX_EXPONENT);
+        Some(Zipf { exponent, off: self.distance_from_zipf(exponent) })
+    }
+
+    /// The logarithm of the requested key's rank, averaged over all requests.
+    fn mean_log_rank(&self) -> f64 {
+        // The logarithms of the ranks from 1 to r add up to ln(r!), so a group's sum is the
+        // difference of two such values, and no loop over all ranks is needed.
         let mut sum = 0.0;
-        let mut rank = 0.0;
-        let mut below = 0.0;
-        for (count, keys) in &self.groups {
-            rank += f64::from(*keys);
-            let now = libm::lgamma(rank + 1.0);
-            sum += f64::from(*count) * (now - below);
-            below = now;
+        let mut last_rank = 0.0;
+        let mut previous_log_factorial = 0.0;
+        for &(count, keys) in &self.groups {
+            last_rank += f64::from(keys);
+            let log_factorial = libm::lgamma(last_rank + 1.0);
+            sum += f64::from(count) * (log_factorial - previous_log_factorial);
+            previous_log_factorial = log_factorial;
         }
-        let mean = sum / self.requests as f64;
-        let likelihood = |s: f64| -s * mean - libm::log(harmonic(self.keys, s));
-        // The likelihood has a single maximum, which a golden-section search finds.
-        let mut low = 0.0;
-        let mut high = 8.0;
-        let part = 0.618_033_988_749_894_9;
-        let mut a = high - part * (high - low);
-        let mut b = low + part * (high - low);
-        let mut at_a = likelihood(a);
-        let mut at_b = likelihood(b);
-        for _ in 0..48 {
-            if at_a > at_b {
-                high = b;
-                b = a;
-                at_b = at_a;
-                a = high - part * (high - low);
-                at_a = likelihood(a);
-            } else {
-                low = a;
-                a = b;
-                at_a = at_b;
-                b = low + part * (high - low);
-                at_b = likelihood(b);
-            }
-        }
-        let exponent = (low + high) / 2.0;
-        let all = harmonic(self.keys, exponent);
-        let mut off = 0.0f64;
+        sum / self.requests as f64
+    }
+
+    /// The Kolmogorov–Smirnov distance from the Zipf law with this exponent. To save time, it is
+    /// not measured at every rank: each is about a tenth higher than the one before.
+    fn distance_from_zipf(&self, exponent: f64) -> f64 {
+        let total_weight = harmonic(self.keys, exponent);
+        let mut distance = 0.0f64;
         let mut rank = 1;
-        while rank <= self.keys {
-            off = off.max((harmonic(rank, exponent) / all - self.share(rank)).abs());
-            // The Kolmogorov–Smirnov distance is not measured at every rank, to save time: each
-            // measured rank is about a tenth higher than the one before.
-            rank = (rank + rank / 10 + 1).min(if rank < self.keys { self.keys } else { u64::MAX });
+        loop {
+            let expected_share = harmonic(rank, exponent) / total_weight;
+            distance = distance.max((expected_share - self.share(rank)).abs());
+            if rank >= self.keys {
+                return distance;
+            }
+            rank = (rank + rank / 10 + 1).min(self.keys);
         }
-        Some(Zipf { exponent, off })
     }
 }
 
 impl Zipf {
     /// The number of requests that Zipf's law expects for the key with this rank.
-    pub fn expected(&self, rank: f64, of: &Popularity) -> f64 {
-        of.requests as f64 * libm::pow(rank, -self.exponent) / harmonic(of.keys, self.exponent)
+    pub fn expected(&self, rank: f64, popularity: &Popularity) -> f64 {
+        let weight = libm::pow(rank, -self.exponent);
+        popularity.requests as f64 * weight / harmonic(popularity.keys, self.exponent)
     }
 }
 
-/// The harmonic sum: r^−s added up over all ranks r from 1 to n.
-fn harmonic(n: u64, s: f64) -> f64 {
-    let exact: f64 = (1..=n.min(EXACT)).map(|rank| libm::exp(-s * libm::log(rank as f64))).sum();
-    if n <= EXACT {
-        return exact;
+/// Where between `low` and `high` a function with a single maximum has it. Each step compares two
+/// inner points, and cuts off the end beyond the worse one. The better one is used again.
+fn golden_section_maximum(function: impl Fn(f64) -> f64, mut low: f64, mut high: f64) -> f64 {
+    const INVERSE_GOLDEN_RATIO: f64 = 0.618_033_988_749_894_9;
+    const STEPS: usize = 48;
+
+    let mut left = high - INVERSE_GOLDEN_RATIO * (high - low);
+    let mut right = low + INVERSE_GOLDEN_RATIO * (high - low);
+    let mut at_left = function(left);
+    let mut at_right = function(right);
+    for _ in 0..STEPS {
+        if at_left > at_right {
+            high = right;
+            right = left;
+            at_right = at_left;
+            left = high - INVERSE_GOLDEN_RATIO * (high - low);
+            at_left = function(left);
+        } else {
+            low = left;
+            left = right;
+            at_left = at_right;
+            right = low + INVERSE_GOLDEN_RATIO * (high - low);
+            at_right = function(right);
+        }
     }
-    let from = EXACT as f64 + 0.5;
+    (low + high) / 2.0
+}
+
+/// The generalised harmonic number: r^−s added up over all ranks r from 1 to n.
+fn harmonic(n: u64, s: f64) -> f64 {
+    let term = |rank: u64| libm::exp(-s * libm::log(rank as f64));
+    let exact_sum: f64 = (1..=n.min(EXACT_TERMS)).map(term).sum();
+    if n <= EXACT_TERMS {
+        return exact_sum;
+    }
+
+    // The integral of r^−s is (to^t − from^t) / t, with t = 1 − s. It is written with `expm1` to
+    // stay accurate for a small t. At t = 0, it is ln(to / from).
+    let from = EXACT_TERMS as f64 + 0.5;
     let to = n as f64 + 0.5;
     let t = 1.0 - s;
-    let span = libm::log(to / from);
-    let rest = if t.abs() < 1e-12 {
-        span
+    let log_ratio = libm::log(to / from);
+    let tail = if t.abs() < 1e-12 {
+        log_ratio
     } else {
-        libm::exp(t * libm::log(from)) * libm::expm1(t * span) / t
+        libm::exp(t * libm::log(from)) * libm::expm1(t * log_ratio) / t
     };
-    exact + rest
+    exact_sum + tail
 }
 
 /// The working set size: the mean number of distinct keys in a sliding window of consecutive
@@ -174,40 +202,52 @@ fn harmonic(n: u64, s: f64) -> f64 {
 #[derive(Clone, Debug)]
 pub struct WorkingSet {
     requests: u64,
-    /// Pairs of (window length, distinct-key count summed over all windows of that length so far).
-    windows: Vec<(u64, u64)>,
+    windows: Vec<Windows>,
+}
+
+/// All windows of one length.
+#[derive(Clone, Debug)]
+struct Windows {
+    length: u64,
+    /// The number of distinct keys, summed over these windows.
+    distinct_keys: u64,
 }
 
 impl WorkingSet {
     /// Tracks window lengths of 100, 1,000, 10,000 … requests, up to the length of the trace.
     pub fn new(requests: u64) -> WorkingSet {
-        let lengths = [100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000];
-        WorkingSet {
-            requests,
-            windows: lengths.into_iter().filter(|w| *w <= requests).map(|w| (w, 0)).collect(),
-        }
+        let windows = [100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000]
+            .into_iter()
+            .filter(|length| *length <= requests)
+            .map(|length| Windows { length, distinct_keys: 0 })
+            .collect();
+        WorkingSet { requests, windows }
     }
 
     /// Adds the request at index `at`; `next` is the index of the next request for the same key.
     /// Each window counts only its last request for a key, so no key is counted twice.
     pub fn request(&mut self, at: u64, next: Option<u64>) {
-        for (window, sum) in &mut self.windows {
-            let first = (at + 1).saturating_sub(*window);
-            let end = next.unwrap_or(self.requests);
-            // This request is the last one for its key in every window that starts in
-            // `first..last`.
-            let last =
-                (at + 1).min((end + 1).saturating_sub(*window)).min(self.requests - *window + 1);
-            *sum += last.saturating_sub(first);
+        let next = next.unwrap_or(self.requests);
+        for Windows { length, distinct_keys } in &mut self.windows {
+            // A window is identified by the index at which it starts. This request counts in the
+            // windows that contain it, but not the next one, and that lie within the trace.
+            let first_with_this = (at + 1).saturating_sub(*length);
+            let first_after_this = at + 1;
+            let first_with_next = (next + 1).saturating_sub(*length);
+            let window_count = self.requests - *length + 1;
+
+            let end = first_after_this.min(first_with_next).min(window_count);
+            *distinct_keys += end.saturating_sub(first_with_this);
         }
     }
 
     /// Pairs of (window length, mean number of distinct keys per window).
     pub fn means(&self) -> Vec<(u64, f64)> {
-        self.windows
-            .iter()
-            .map(|(w, sum)| (*w, *sum as f64 / (self.requests - w + 1) as f64))
-            .collect()
+        let length_and_mean = |windows: &Windows| {
+            let window_count = self.requests - windows.length + 1;
+            (windows.length, windows.distinct_keys as f64 / window_count as f64)
+        };
+        self.windows.iter().map(length_and_mean).collect()
     }
 }
 
@@ -224,95 +264,121 @@ pub fn counts(trace: &[Key], keys: usize) -> Vec<u32> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::next_uses;
     use super::*;
+    use crate::{NEVER, next_uses};
+    use proptest::collection::vec;
     use proptest::prelude::*;
     use sim::random::stream;
 
     #[test]
-    fn sums_of_powers() {
+    fn the_harmonic_number_is_close_to_the_exact_sum() {
         for s in [0.0, 0.3, 0.8, 1.0, 1.000_000_1, 1.5, 3.0] {
             for n in [1u64, 2, 1_024, 1_025, 5_000, 300_000] {
-                let plain: f64 = (1..=n).map(|rank| libm::pow(rank as f64, -s)).sum();
-                assert!((harmonic(n, s) / plain - 1.0).abs() < 1e-7, "{s} {n}");
+                let exact: f64 = (1..=n).map(|rank| libm::pow(rank as f64, -s)).sum();
+                assert!((harmonic(n, s) / exact - 1.0).abs() < 1e-7, "{s} {n}");
             }
         }
     }
 
+    /// Draws a trace from Zipf's law.
+    fn zipf_trace(exponent: f64, keys: u32, requests: u64) -> Vec<Key> {
+        let weights: Vec<f64> =
+            (1..=keys).map(|rank| libm::pow(f64::from(rank), -exponent)).collect();
+        let total: f64 = weights.iter().sum();
+        let mut cumulative_shares = Vec::new();
+        let mut sum = 0.0;
+        for weight in weights {
+            sum += weight / total;
+            cumulative_shares.push(sum);
+        }
+
+        let mut random = stream(5, "zipf");
+        let mut trace = Vec::new();
+        for _ in 0..requests {
+            let drawn = random.unit();
+            trace.push(cumulative_shares.partition_point(|share| *share < drawn) as Key);
+        }
+        trace
+    }
+
     #[test]
-    fn finds_the_exponent_again() {
-        for (s, keys, requests) in [
+    fn the_fit_finds_the_exponent_that_generated_a_trace() {
+        for (exponent, keys, requests) in [
             (0.0, 500, 200_000),
             (0.6, 2_000, 200_000),
             (1.0, 5_000, 400_000),
             (1.4, 1_000, 100_000),
         ] {
-            let weights: Vec<f64> = (1..=keys).map(|rank| libm::pow(f64::from(rank), -s)).collect();
-            let total: f64 = weights.iter().sum();
-            let mut sum = 0.0;
-            let mut chance = stream(5, "zipf");
-            let ends: Vec<f64> = weights
-                .iter()
-                .map(|w| {
-                    sum += w / total;
-                    sum
-                })
-                .collect();
-            let trace: Vec<Key> = (0..requests)
-                .map(|_| {
-                    let u = chance.unit();
-                    ends.partition_point(|end| *end < u) as u32
-                })
-                .collect();
+            let trace = zipf_trace(exponent, keys, requests);
             let popularity = Popularity::of(&counts(&trace, keys as usize + 1));
-            assert_eq!(popularity.requests, requests as u64);
-            let found = popularity.zipf().unwrap();
+            assert_eq!(popularity.requests, requests);
+
             // Keys are ranked by their measured counts, which makes popular keys look slightly more
             // popular than they are. The effect is small in this test.
-            assert!((found.exponent - s).abs() < 0.05, "{found:?} for {s}");
-            assert!(found.off < 0.03, "{found:?} for {s}");
+            let fit = popularity.zipf().unwrap();
+            assert!((fit.exponent - exponent).abs() < 0.05, "{fit:?} for {exponent}");
+            assert!(fit.off < 0.03, "{fit:?} for {exponent}");
         }
-        // A distribution unlike Zipf's: 100 keys share half of the requests, 900 keys the other
-        // half.
-        let half: Vec<u32> = (0..1_000).map(|key| if key < 100 { 900 } else { 100 }).collect();
-        assert!(Popularity::of(&half).zipf().unwrap().off > 0.1);
+    }
+
+    #[test]
+    fn a_distribution_unlike_zipfs_is_far_from_its_fit() {
+        // 100 keys share half of the requests, and 900 keys the other half.
+        let counts: Vec<u32> = (0..1_000).map(|key| if key < 100 { 900 } else { 100 }).collect();
+        assert!(Popularity::of(&counts).zipf().unwrap().off > 0.1);
+    }
+
+    fn count_distinct(keys: &[Key]) -> usize {
+        let mut keys = keys.to_vec();
+        keys.sort_unstable();
+        keys.dedup();
+        keys.len()
     }
 
     proptest! {
         #[test]
-        fn groups_hold_every_key(counts in prop::collection::vec(prop_oneof![0u32..5, 0u32..200_000], 0..60)) {
+        fn the_groups_contain_every_requested_key_by_falling_count(
+            counts in vec(prop_oneof![0u32..5, 0u32..200_000], 0..60),
+        ) {
+            let mut by_rank: Vec<u32> = counts.iter().copied().filter(|count| *count > 0).collect();
+            by_rank.sort_unstable_by(|a, b| b.cmp(a));
+
             let popularity = Popularity::of(&counts);
-            let mut plain: Vec<u32> = counts.iter().copied().filter(|count| *count > 0).collect();
-            plain.sort_unstable_by(|a, b| b.cmp(a));
-            let all: Vec<u32> = popularity.groups.iter().flat_map(|(count, keys)| (0..*keys).map(|_| *count)).collect();
-            prop_assert_eq!(&all, &plain);
-            prop_assert!(popularity.groups.windows(2).all(|pair| pair[0].0 > pair[1].0));
+
+            let ungrouped: Vec<u32> = popularity
+                .groups
+                .iter()
+                .flat_map(|&(count, keys)| std::iter::repeat_n(count, keys as usize))
+                .collect();
+            prop_assert_eq!(&ungrouped, &by_rank);
+            prop_assert!(popularity.groups.is_sorted_by(|(count, _), (next, _)| count > next));
             for (rank, count) in popularity.rank_frequency_points() {
-                prop_assert_eq!(plain[rank as usize - 1], count);
+                prop_assert_eq!(by_rank[rank as usize - 1], count);
             }
+
             let zipf = popularity.zipf();
-            prop_assert_eq!(zipf.is_some(), plain.len() > 1);
+            prop_assert_eq!(zipf.is_some(), by_rank.len() > 1);
             if let Some(zipf) = zipf {
-                prop_assert!((0.0..=8.0).contains(&zipf.exponent) && (0.0..=1.0).contains(&zipf.off));
+                prop_assert!((0.0..=8.0).contains(&zipf.exponent));
+                prop_assert!((0.0..=1.0).contains(&zipf.off));
             }
         }
 
         #[test]
-        fn working_sets_are_those_of_every_stretch(trace in prop::collection::vec(0u32..60, 0..260)) {
-            let mut set = WorkingSet::new(trace.len() as u64);
+        fn the_working_set_is_the_mean_over_all_windows(trace in vec(0u32..60, 0..260)) {
+            let mut working_set = WorkingSet::new(trace.len() as u64);
             for (at, next) in next_uses(&trace).into_iter().enumerate().rev() {
-                set.request(at as u64, (next != super::super::optimal::NEVER).then_some(u64::from(next)));
+                working_set.request(at as u64, (next != NEVER).then_some(u64::from(next)));
             }
-            let means = set.means();
-            prop_assert_eq!(means.len(), usize::from(trace.len() >= 100));
-            for (window, mean) in means {
-                let stretches: Vec<usize> = trace.windows(window as usize).map(|some| {
-                    let mut some = some.to_vec();
-                    some.sort_unstable();
-                    some.dedup();
-                    some.len()
-                }).collect();
-                prop_assert!((stretches.iter().sum::<usize>() as f64 / stretches.len() as f64 - mean).abs() < 1e-9);
+
+            // Only the shortest window, of 100 requests, can fit into these traces.
+            let means = working_set.means();
+            prop_assert_eq!(means.len(), if trace.len() >= 100 { 1 } else { 0 });
+            for (length, mean) in means {
+                let windows = trace.windows(length as usize);
+                let window_count = windows.len();
+                let distinct_keys: usize = windows.map(count_distinct).sum();
+                prop_assert!((distinct_keys as f64 / window_count as f64 - mean).abs() < 1e-9);
             }
         }
     }

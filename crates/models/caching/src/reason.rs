@@ -1,5 +1,6 @@
 //! Why an entry was evicted, with the numbers needed to explain it to the user. `ago` is always
-//! measured in requests.
+//! measured in requests. Under W-TinyLFU, `its` is the estimated frequency of the evicted entry,
+//! and `other` that of the entry with which it competed.
 
 use sim::decimal;
 
@@ -27,7 +28,7 @@ pub enum EvictionReason {
     /// again.
     LeastRecentMain { ago: u32 },
     /// ARC evicts the least recently used entry of T1, the list of entries that were requested
-    /// once. `target` is the target size of T1 in thousandths of an entry.
+    /// once. `once` is the size of T1, and `target` its target size in thousandths of an entry.
     OnceOnly { once: u64, target: u64 },
     /// ARC evicts the least recently used entry of T2, the list of entries that were requested
     /// again.
@@ -51,33 +52,28 @@ pub enum EvictionReason {
     /// W-TinyLFU evicts the next victim, because no other entry competes with it.
     NextInLine,
     /// The entry cannot be cached: it is larger than the whole cache, or its key is not below
-    /// `KEYS`.
+    /// 2^24.
     TooLarge,
 }
 
 impl EvictionReason {
     /// The reason in words, to complete a sentence that begins “k3 is evicted: ”.
     pub fn words(&self) -> String {
-        let past = |n: u32| match n {
-            0 => "just now".to_string(),
-            1 => "1 request ago".to_string(),
-            n => format!("{n} requests ago"),
-        };
-        let times = |n: u32| if n == 1 { "once".to_string() } else { format!("{n} times") };
-        let milli = |v: u64| {
-            decimal::fixed(v as f64 / 1_000.0, if v.is_multiple_of(1_000) { 0 } else { 2 })
-        };
         match *self {
-            EvictionReason::Oldest { ago } => format!("it came first, {}", past(ago)),
-            EvictionReason::Newest { ago } => format!("it came last, {}", past(ago)),
+            EvictionReason::Oldest { ago } => format!("it came first, {}", requests_ago(ago)),
+            EvictionReason::Newest { ago } => format!("it came last, {}", requests_ago(ago)),
             EvictionReason::LeastRecent { ago } => {
-                format!("the least recently used, last asked for {}", past(ago))
+                format!("the least recently used, last asked for {}", requests_ago(ago))
             }
             EvictionReason::MostRecent { ago } => {
-                format!("the most recently used, asked for {}", past(ago))
+                format!("the most recently used, asked for {}", requests_ago(ago))
             }
             EvictionReason::LeastFrequent { count, ago } => {
-                format!("the least frequently used, asked for {}, last {}", times(count), past(ago))
+                format!(
+                    "the least frequently used, asked for {}, last {}",
+                    times(count),
+                    requests_ago(ago)
+                )
             }
             EvictionReason::Drawn { of } => format!("drawn at random, one of {of}"),
             EvictionReason::Unvisited { passed: 0 } => "the hand found no mark on it".into(),
@@ -86,21 +82,26 @@ impl EvictionReason {
                 format!("the hand cleared {marks} and found none on it")
             }
             EvictionReason::OldestIn { ago } => {
-                format!("the oldest entry of A1in, stored {}; A1out remembers its key", past(ago))
+                format!(
+                    "the oldest entry of A1in, stored {}; A1out remembers its key",
+                    requests_ago(ago)
+                )
             }
             EvictionReason::LeastRecentMain { ago } => {
-                format!("the least recently used entry of Am, last asked for {}", past(ago))
+                format!("the least recently used entry of Am, last asked for {}", requests_ago(ago))
             }
             EvictionReason::OnceOnly { once, target } => {
+                let target = from_thousandths(target);
                 format!(
-                    "the least recently used entry of T1, which holds {once} and should hold {}",
-                    milli(target)
+                    "the least recently used entry of T1, which holds {once} and should hold \
+                     {target}"
                 )
             }
             EvictionReason::AskedAgain { once, target } => {
+                let target = from_thousandths(target);
                 format!(
-                    "the least recently used entry of T2, because T1 holds {once} and may hold {}",
-                    milli(target)
+                    "the least recently used entry of T2, because T1 holds {once} and may hold \
+                     {target}"
                 )
             }
             EvictionReason::SmallQueue { hits: 0 } => {
@@ -139,4 +140,22 @@ impl EvictionReason {
             EvictionReason::TooLarge => "larger than the whole cache".into(),
         }
     }
+}
+
+fn requests_ago(requests: u32) -> String {
+    match requests {
+        0 => "just now".to_string(),
+        1 => "1 request ago".to_string(),
+        _ => format!("{requests} requests ago"),
+    }
+}
+
+fn times(count: u32) -> String {
+    if count == 1 { "once".to_string() } else { format!("{count} times") }
+}
+
+/// Writes 3,000 thousandths as “3”, and 2,500 as “2.50”.
+fn from_thousandths(thousandths: u64) -> String {
+    let decimals = if thousandths.is_multiple_of(1_000) { 0 } else { 2 };
+    decimal::fixed(thousandths as f64 / 1_000.0, decimals)
 }

@@ -13,18 +13,25 @@ pub const KEYS: u32 = 100_000;
 /// they first appear. The second result is the number of different keys.
 pub fn zipf(requests: u32, keys: u32, exponent: f64, seed: u64) -> (Vec<Key>, u64) {
     let popularity = Table::new(keys, exponent);
-    let mut numbers = vec![Key::MAX; keys.max(1) as usize];
-    let mut chance = stream(seed, "cache sample");
-    let mut known = 0;
-    let one = |_| {
-        let rank = popularity.key(chance.unit()) as usize;
-        let Some(number) = numbers.get_mut(rank) else { return 0 };
-        if *number == Key::MAX {
-            *number = known;
-            known += 1;
-        }
-        *number
-    };
-    let trace = (0..requests).map(one).collect();
-    (trace, u64::from(known))
+    let mut random = stream(seed, "cache sample");
+    let mut key_by_rank: Vec<Option<Key>> = vec![None; keys.max(1) as usize];
+    let mut keys_seen = 0;
+
+    let mut trace = Vec::with_capacity(requests as usize);
+    for _ in 0..requests {
+        let rank = popularity.key(random.unit()) as usize;
+        let key = match key_by_rank.get_mut(rank) {
+            Some(Some(key)) => *key,
+            Some(unassigned) => {
+                let key = keys_seen;
+                *unassigned = Some(key);
+                keys_seen += 1;
+                key
+            }
+            // The table returns no rank beyond its keys.
+            None => 0,
+        };
+        trace.push(key);
+    }
+    (trace, u64::from(keys_seen))
 }

@@ -24,13 +24,16 @@ pub const fn coded(op: Op, key: Key) -> u32 {
     }
 }
 
+/// The inverse of `coded`.
 pub const fn decoded(request: u32) -> (Op, Key) {
-    let key = request & !(WRITE | DELETE);
-    match request {
-        _ if request & DELETE != 0 => (Op::Delete, key),
-        _ if request & WRITE != 0 => (Op::Write, key),
-        _ => (Op::Read, key),
-    }
+    let op = if request & DELETE != 0 {
+        Op::Delete
+    } else if request & WRITE != 0 {
+        Op::Write
+    } else {
+        Op::Read
+    };
+    (op, request & !(WRITE | DELETE))
 }
 
 /// A cache that replays a trace with writes and deletions. Every missed key is inserted.
@@ -39,43 +42,39 @@ pub struct Replay {
     cache: Cache,
     /// For each key, whether a read that missed has just inserted it. If a write follows, the
     /// application is filling the cache, and the write does not count as another use.
-    fresh: Vec<bool>,
+    has_just_missed: Vec<bool>,
 }
 
 impl Replay {
     /// Prepares the replay of a trace whose keys are all below `keys`.
     pub fn new(cache: Cache, keys: usize) -> Replay {
-        Replay { cache, fresh: vec![false; keys] }
+        Replay { cache, has_just_missed: vec![false; keys] }
     }
 
     /// Handles a request. Returns whether it is a read that misses the cache.
     pub fn misses(&mut self, request: u32) -> bool {
         let (op, key) = decoded(request);
-        let fresh = self
-            .fresh
-            .get_mut(key as usize)
-            .map(|fresh| std::mem::replace(fresh, false))
-            .unwrap_or_default();
+        let follows_miss = self.has_just_missed.get(key as usize) == Some(&true);
+
+        let mut is_miss = false;
         match op {
-            Op::Read => {
-                let missed = !self.cache.request(key);
-                if let Some(fresh) = self.fresh.get_mut(key as usize) {
-                    *fresh = missed;
-                }
-                missed
-            }
+            Op::Read => is_miss = !self.cache.request(key),
             Op::Write => {
                 // The entry that was inserted after the missed read may have been evicted since, or
                 // never admitted.
-                if !(fresh && self.cache.contains(key)) {
+                let only_fills_entry = follows_miss && self.cache.contains(key);
+                if !only_fills_entry {
                     self.cache.request(key);
                 }
-                false
             }
             Op::Delete => {
                 self.cache.remove(key);
-                false
             }
         }
+
+        if let Some(has_just_missed) = self.has_just_missed.get_mut(key as usize) {
+            *has_just_missed = is_miss;
+        }
+        is_miss
     }
 }
