@@ -12,7 +12,7 @@ use std::ops::Range;
 pub const READING_TIME: Micros = 40 * MS;
 /// The search for the moment of a result gives up after this many steps, so that a click stays
 /// quick.
-const MOST_STEPS_AHEAD: usize = 5_000;
+const MAX_STEPS_AHEAD: usize = 5_000;
 
 #[derive(Clone)]
 pub struct LatestAction {
@@ -25,18 +25,20 @@ pub struct LatestAction {
 impl LatestAction {
     /// When the last of its requests ended. `None` while one is open.
     pub fn answered_at(&self, world: &World) -> Option<Micros> {
-        self.requests
-            .clone()
-            .try_fold(self.at, |latest, id| Some(latest.max(world.request(id)?.ended?)))
+        let mut latest = self.at;
+        for id in self.requests.clone() {
+            latest = latest.max(world.request(id)?.ended?);
+        }
+        Some(latest)
     }
 
     /// Simulates ahead to the moment at which its requests have ended, and the cache has stored
     /// what they loaded.
     pub fn completes_at(&self, world: &World) -> Option<Micros> {
         let mut future = world.clone();
-        for _ in 0..MOST_STEPS_AHEAD {
+        for _ in 0..MAX_STEPS_AHEAD {
             if let Some(at) = self.answered_at(&future) {
-                return Some(at + world.settings().to_cache());
+                return Some(at + world.settings().delay_to_cache());
             }
             future.advance(future.queue.next_at()?);
         }
@@ -47,14 +49,17 @@ impl LatestAction {
 impl World {
     /// The latest action, until the workload has replaced its result.
     pub(crate) fn shown_action(&self) -> Option<&LatestAction> {
-        let newest = self.requests.last().map_or(0, |request| request.began);
-        let hold = READING_TIME + self.settings().to_cache();
-        self.latest_action().filter(|it| it.answered_at(self).is_none_or(|at| newest <= at + hold))
+        let action = self.latest_action()?;
+        let Some(answered_at) = action.answered_at(self) else { return Some(action) };
+
+        let shown_until = answered_at + self.settings().delay_to_cache() + READING_TIME;
+        let is_replaced = self.requests.last().is_some_and(|newest| newest.began > shown_until);
+        if is_replaced { None } else { Some(action) }
     }
 
     /// The requests of the shown action, the newest first.
     pub(crate) fn shown_requests(&self) -> Vec<&Request> {
-        let ids = self.shown_action().map_or(0..0, |it| it.requests.clone());
-        ids.rev().filter_map(|id| self.request(id)).collect()
+        let Some(action) = self.shown_action() else { return Vec::new() };
+        action.requests.clone().rev().filter_map(|id| self.request(id)).collect()
     }
 }

@@ -1,5 +1,10 @@
 //! The types of the simulated world: clients, cache nodes, the database, and their messages. Every
-//! picture is computed from the values of these types and the current time.
+//! picture is computed from the values of these types and the current time. `protocol/` has the
+//! rules by which they change.
+//!
+//! Values have no content, only a [`Version`]. A *load* is a read of the database that is meant to
+//! fill the cache. A field of the type [`Sealed`] holds notes of the observer, which the rules
+//! cannot read.
 
 use crate::model::{Cache, EvictionReason};
 use crate::observer::{Freshness, KeyHistory, Sealed, Tally, Usage};
@@ -21,6 +26,19 @@ pub type RequestId = u32;
 /// A per-key write sequence number, in commit order (with write-back, in the order of the cache's
 /// acknowledgements). Version 0 is the initial value.
 pub type Version = u32;
+/// The number of a database operation.
+pub type JobId = u32;
+
+pub const INITIAL_VERSION: Version = 0;
+/// The token of a message or a request that belongs to no lease and to no load of a cache node.
+pub const NO_TOKEN: u32 = 0;
+/// The token of a `Refused` message if the node crashed while it was handling the request.
+pub const CRASHED_MIDWAY: u32 = 1;
+
+/// A duration in 32 bits, for records of which a run has many. It stops at about 71 minutes.
+pub(crate) fn short_duration(duration: Micros) -> u32 {
+    duration.min(Micros::from(u32::MAX)) as u32
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum OpKind {
@@ -28,6 +46,7 @@ pub enum OpKind {
     Write,
 }
 
+/// The sender or the receiver of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Place {
     Client(ClientId),
@@ -94,31 +113,62 @@ pub struct Message {
     pub arrives: Micros,
     pub key: KeyId,
     /// The version of the key that the message carries. It has a meaning only if
-    /// [`Message::carries`] is true.
+    /// [`Message::carries_value`] is true.
     pub version: Version,
     /// The client's request to which the message belongs. `None`: it belongs to a flush, a refresh
     /// in the background, or the change log.
     pub request: Option<RequestId>,
-    /// The ID of the associated lease, or of the load if the cache loads the value itself. 0 if
-    /// there is neither.
+    /// The id of the associated lease, or of the load if the cache loads the value itself.
+    /// Otherwise it is [`NO_TOKEN`] or [`CRASHED_MIDWAY`].
     pub token: u32,
     /// For a `Set` after a miss: how long it took to load the value, in µs.
-    pub took: u32,
-    /// For a `Flush`: the keys and versions of the dirty values.
+    pub load_time: u32,
+    /// For a `Flush` and its answer: the keys and versions of the dirty values.
     pub batch: Option<Rc<[(KeyId, Version)]>>,
 }
 
 impl Message {
+    /// A message without any content but its key. `Protocol::send` sets its id and its times.
+    pub(crate) fn new(kind: MessageKind, from: Place, to: Place, key: KeyId) -> Message {
+        Message {
+            id: 0,
+            kind,
+            from,
+            to,
+            sent: 0,
+            arrives: 0,
+            key,
+            version: 0,
+            request: None,
+            token: NO_TOKEN,
+            load_time: 0,
+            batch: None,
+        }
+    }
+
+    /// A message back to the sender, about the same key and request.
+    pub(crate) fn reply(&self, kind: MessageKind) -> Message {
+        Message { request: self.request, ..Message::new(kind, self.to, self.from, self.key) }
+    }
+
+    /// The values of a flush or its answer. Other messages have none.
+    pub(crate) fn flushed_values(&self) -> &[(KeyId, Version)] {
+        self.batch.as_deref().unwrap_or_default()
+    }
+
     pub fn in_flight(&self, at: Micros) -> bool {
         self.sent <= at && at < self.arrives
     }
+
     /// The message's progress at time `at`: 0 at the sender, 1 at the receiver.
     pub fn progress(&self, at: Micros) -> f32 {
         let at = at.clamp(self.sent, self.arrives.max(self.sent));
-        (at - self.sent) as f32 / self.arrives.saturating_sub(self.sent).max(1) as f32
+        let travel_time = self.arrives.saturating_sub(self.sent).max(1);
+        (at - self.sent) as f32 / travel_time as f32
     }
+
     /// Whether the message answers another one.
-    pub fn answers(&self) -> bool {
+    pub fn is_reply(&self) -> bool {
         use MessageKind as Kind;
         !matches!(
             self.kind,
@@ -132,12 +182,13 @@ impl Message {
                 | Kind::Invalidate
         )
     }
-    /// Whether the message reports a failure.
-    pub fn fails(&self) -> bool {
+
+    pub fn is_failure(&self) -> bool {
         matches!(self.kind, MessageKind::Refused | MessageKind::Down | MessageKind::Overloaded)
     }
+
     /// Whether the message carries a value of its key.
-    pub fn carries(&self) -> bool {
+    pub fn carries_value(&self) -> bool {
         use MessageKind as Kind;
         matches!(self.kind, Kind::Value | Kind::Set | Kind::Accepted | Kind::Row | Kind::Committed)
     }
@@ -197,9 +248,9 @@ pub struct Request {
     pub key: KeyId,
     /// Whether the user started the request, rather than the generated workload. User requests are
     /// logged in detail.
-    pub own: bool,
-    /// Whether the request is part of a scan.
-    pub scan: bool,
+    pub is_from_user: bool,
+    /// Whether the request is part of a scan over all keys.
+    pub is_in_scan: bool,
     pub began: Micros,
     pub ended: Option<Micros>,
     pub phase: Phase,
@@ -210,19 +261,19 @@ pub struct Request {
     pub version: Version,
     pub freshness: Sealed<Freshness>,
     /// How often the request had to wait for a lease and ask the cache again.
-    pub tries: u8,
-    /// The ID of the request's lease, or 0 if it has none.
-    pub token: u32,
-    /// Whether the cache has revoked the request's lease.
-    pub void: bool,
+    pub lease_waits: u8,
+    /// The id of the request's lease, or [`NO_TOKEN`].
+    pub lease_token: u32,
+    pub is_lease_revoked: bool,
     /// When the request's client asked the database for the value.
-    pub asked: Option<Micros>,
+    pub queried_at: Option<Micros>,
 }
 
 impl Request {
-    pub fn open(&self) -> bool {
+    pub fn is_open(&self) -> bool {
         self.ended.is_none()
     }
+
     /// The time from the beginning to the end of the request, in µs.
     pub fn latency(&self) -> Option<Micros> {
         Some(self.ended?.saturating_sub(self.began))
@@ -233,29 +284,30 @@ impl Request {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Flight {
     pub key: KeyId,
+    /// The read that asks the database.
     pub leader: RequestId,
     pub waiting: Vec<RequestId>,
 }
 
+/// A time in which a client does nothing. Messages to it wait until the end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Pause {
+    pub since: Micros,
+    pub until: Micros,
+}
+
+/// An application server.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Client {
-    /// The number of the client's requests that have begun and not ended.
-    pub open: u32,
-    /// The beginning and the end of the client's pause. Messages to the client wait until the end.
-    pub paused: Option<(Micros, Micros)>,
+    /// The number of the client's requests that have not ended.
+    pub open_requests: u32,
+    pub pause: Option<Pause>,
     pub flights: Vec<Flight>,
     /// For each key that the client has written, the newest version whose write was acknowledged.
     /// Sorted by key.
-    pub wrote: Sealed<Vec<(KeyId, Version)>>,
+    pub acknowledged_writes: Sealed<Vec<(KeyId, Version)>>,
     /// Messages and requests that wait for the end of the client's pause, in order.
-    pub(super) inbox: VecDeque<Due>,
-}
-
-impl Client {
-    /// The number of messages and requests that wait for the end of the client's pause.
-    pub fn waits(&self) -> usize {
-        self.inbox.len()
-    }
+    pub(crate) inbox: VecDeque<Due>,
 }
 
 /// How a value came into the cache.
@@ -275,13 +327,12 @@ pub enum Origin {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     pub version: Version,
-    /// When the entry's value was stored.
-    pub since: Micros,
+    pub stored_at: Micros,
     pub origin: Origin,
     pub expires: Option<Micros>,
     /// How long it took to load the entry's value, in µs. Early refresh uses this time to decide
     /// when to load the value again.
-    pub took: u32,
+    pub load_time: u32,
     /// The size of the entry in bytes, or 1 if the cache's capacity is a number of entries.
     pub size: u32,
     pub usage: Sealed<Usage>,
@@ -296,9 +347,15 @@ pub struct Dirty {
     /// The number of acknowledged writes coalesced into this dirty value, excluding writes already
     /// sent in a flush.
     pub writes: u32,
-    /// The version being flushed to the database, and the number of writes coalesced into it.
-    /// `None` if no flush of this key is in flight.
-    pub flying: Option<(Version, u32)>,
+    pub in_flight: Option<FlushInFlight>,
+}
+
+/// A version of a dirty value that was sent to the database, whose answer has not arrived yet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct FlushInFlight {
+    pub version: Version,
+    /// The number of writes coalesced into it. 0 once the database has stored or refused it.
+    pub writes: u32,
 }
 
 /// Write-back: acknowledged writes that were on their way to the database when their cache crashed.
@@ -321,7 +378,19 @@ pub struct Load {
     pub waiting: Vec<RequestId>,
     /// With leases: whether the key was written or deleted during the load. The cache then returns
     /// the loaded value, but does not store it.
-    pub void: bool,
+    pub is_revoked: bool,
+}
+
+impl Load {
+    /// Whether this is a load of `key` that still has the right to store its value.
+    pub(crate) fn will_store(&self, key: KeyId) -> bool {
+        self.key == key && !self.is_revoked
+    }
+
+    /// All reads that need the loaded value, the leader first.
+    pub(crate) fn into_requests(self) -> impl Iterator<Item = RequestId> {
+        self.leader.into_iter().chain(self.waiting)
+    }
 }
 
 /// A lease: the permission for one request to load and store a key.
@@ -351,11 +420,11 @@ pub struct Victim {
     /// has it.
     pub dirty: bool,
     /// When the evicted entry was last read or written; 0: before the run.
-    pub used: Micros,
-    /// Why the eviction policy chose this entry.
-    pub why: EvictionReason,
+    pub last_used: Micros,
+    pub reason: EvictionReason,
 }
 
+/// One shard of the shared cache, or a client's local cache.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub up: bool,
@@ -363,13 +432,12 @@ pub struct Node {
     pub since: Micros,
     /// The node's crash count. Scheduled events carry it as a generation number, to detect events
     /// from before a crash.
-    pub life: u32,
+    pub crashes: u32,
     /// The eviction policy with its lists. It holds the same keys as `entries`.
     pub cache: Cache,
     /// The cache node's entry of each key; `None`: the node does not have the key.
     pub entries: CowVec<Option<Entry>>,
-    /// The number of entries in the cache node.
-    pub held: u32,
+    pub entry_count: u32,
     /// The sum of the sizes of all entries in the cache node.
     pub used: u64,
     /// Write-back: values that the database does not have yet, oldest first. Includes values whose
@@ -377,29 +445,41 @@ pub struct Node {
     pub dirty: Vec<Dirty>,
     pub loads: Vec<Load>,
     pub leases: Vec<Lease>,
-    pub puts: Vec<PendingWrites>,
+    pub pending_writes: Vec<PendingWrites>,
     pub tally: Sealed<Tally>,
-    /// Whether the cache node has scheduled its next flush.
-    pub(super) flushing: bool,
+    pub(crate) is_flush_scheduled: bool,
 }
 
 impl Node {
     pub fn entry(&self, key: KeyId) -> Option<&Entry> {
         self.entries.get(key as usize)?.as_ref()
     }
+
+    pub(crate) fn entry_mut(&mut self, key: KeyId) -> Option<&mut Entry> {
+        self.entries.get_mut(key as usize)?.as_mut()
+    }
+
+    /// Whether the node itself is loading a key, and may store the result.
+    pub(crate) fn is_loading(&self, key: KeyId) -> bool {
+        self.loads.iter().any(|load| load.will_store(key))
+    }
+
     pub fn dirty(&self, key: KeyId) -> Option<&Dirty> {
         self.dirty.iter().find(|dirty| dirty.key == key)
     }
+
     /// Whether the node's entry of a key is dirty.
     pub fn is_dirty(&self, key: KeyId) -> bool {
-        let version = self.entry(key).map(|entry| entry.version);
-        self.dirty(key).is_some_and(|dirty| Some(dirty.version) == version)
+        self.dirty(key).is_some_and(|dirty| self.has_entry_for(dirty))
     }
-    /// The flush buffer: dirty values that are no longer in any entry.
-    pub fn buffer(&self) -> impl Iterator<Item = &Dirty> {
-        self.dirty.iter().filter(|dirty| {
-            self.entry(dirty.key).is_none_or(|entry| entry.version != dirty.version)
-        })
+
+    /// The dirty values that are no longer in any entry.
+    pub fn flush_buffer(&self) -> impl Iterator<Item = &Dirty> {
+        self.dirty.iter().filter(|dirty| !self.has_entry_for(dirty))
+    }
+
+    fn has_entry_for(&self, dirty: &Dirty) -> bool {
+        self.entry(dirty.key).is_some_and(|entry| entry.version == dirty.version)
     }
 }
 
@@ -411,9 +491,9 @@ pub struct Row {
     /// When the database committed its version of the key.
     pub since: Micros,
     /// The highest version number that the key has had. Numbers of lost writes are not used again.
-    pub issued: Version,
+    pub last_issued: Version,
     /// The 1-based index of the key's latest commit in `Protocol::commits`, or 0 if there is none.
-    pub commits: u32,
+    pub latest_commit: u32,
     pub history: Sealed<KeyHistory>,
 }
 
@@ -425,7 +505,7 @@ pub struct Commit {
     pub version: Version,
     /// The 1-based index of the key's previous commit in `Protocol::commits`, or 0 if there is
     /// none.
-    pub before: u32,
+    pub previous: u32,
 }
 
 /// A change of a key's cache entry.
@@ -434,12 +514,13 @@ pub struct EntryChange {
     pub at: Micros,
     pub key: KeyId,
     pub node: NodeId,
-    pub what: EntryState,
+    pub state: EntryState,
     /// The 1-based index of the key's previous change in `World::entry_changes`, or 0 if there is
     /// none.
-    pub before: u32,
+    pub previous: u32,
 }
 
+/// What has become of an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum EntryState {
     /// The cache stored a version of the key.
@@ -463,7 +544,7 @@ pub enum EntryState {
 /// A database operation, either running in a slot or waiting in the queue.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Job {
-    pub id: u32,
+    pub id: JobId,
     /// The message that asked for the operation: a `Query`, `Write` or `Flush`.
     pub message: Rc<Message>,
     pub arrived: Micros,
@@ -479,7 +560,8 @@ pub struct Database {
     /// When the database last went down or came back; 0: never.
     pub since: Micros,
     /// The factor by which all operations of the database are slowed down; 1 is normal.
-    pub slow: u32,
+    pub slowdown: u32,
+    /// How many operations the database works on at once.
     pub slots: usize,
     /// The operations that have a slot of the database, in the order in which they began.
     pub serving: Vec<Job>,
@@ -487,6 +569,5 @@ pub struct Database {
     pub waiting: VecDeque<Job>,
     /// The database's record of each key. The record of an absent key never gets a version.
     pub rows: CowVec<Row>,
-    /// The ID for the next database operation.
-    pub(super) next: u32,
+    pub(crate) next_job_id: JobId,
 }

@@ -12,15 +12,19 @@ pub const DAY: Micros = 24 * HOUR;
 
 /// A time in µs, as a number in the unit that fits.
 fn in_time_unit(time: f64) -> (String, &'static str) {
-    let units = [
-        (2 * DAY, DAY, "days"),
-        (HOUR, HOUR, "h"),
-        (2 * MINUTE, MINUTE, "min"),
-        (SECOND, SECOND, "s"),
-    ];
-    let (_, length, unit) =
-        units.into_iter().find(|(from, ..)| time >= *from as f64).unwrap_or((0, MS, "ms"));
-    (quantity(time / length as f64), unit)
+    let is_at_least = |length: Micros| time >= length as f64;
+    let (unit_length, unit) = if is_at_least(2 * DAY) {
+        (DAY, "days")
+    } else if is_at_least(HOUR) {
+        (HOUR, "h")
+    } else if is_at_least(2 * MINUTE) {
+        (MINUTE, "min")
+    } else if is_at_least(SECOND) {
+        (SECOND, "s")
+    } else {
+        (MS, "ms")
+    };
+    (quantity(time / unit_length as f64), unit)
 }
 
 /// A time in µs: “200 ms”, “60 s”, “1.5 h”.
@@ -49,28 +53,40 @@ pub fn rate_decimals(per_second: f64) -> u32 {
 /// A share in per cent. Only a share of 0 or 1 is written as “0.0” or “100.0”: “31.2”, “0.0042”,
 /// “99.997”.
 fn share_number(share: f64) -> String {
-    const MOST_DECIMALS: u32 = 7;
+    const MAX_DECIMALS: u32 = 7;
     let percent = 100.0 * share;
-    let to_nearest_end = 100.0 * share.min(1.0 - share);
-    if to_nearest_end >= 0.1 || to_nearest_end <= 0.0 {
+    let distance_from_0_or_100 = 100.0 * share.min(1.0 - share);
+    if distance_from_0_or_100 >= 0.1 || distance_from_0_or_100 <= 0.0 {
         return percent_number(share);
     }
-    let zeros = -libm::log10(to_nearest_end) as u32;
-    let decimals = if share < 0.5 { zeros + 2 } else { zeros + 1 };
-    match decimals {
-        ..=MOST_DECIMALS => decimal::fixed(percent, decimals),
-        _ => format!("≈{}", decimal::fixed(percent, 0)),
+
+    // That distance gets two significant digits near 0, and one near 100.
+    let leading_zeros = -libm::log10(distance_from_0_or_100) as u32;
+    let decimals = leading_zeros + if share < 0.5 { 2 } else { 1 };
+    if decimals <= MAX_DECIMALS {
+        decimal::fixed(percent, decimals)
+    } else {
+        format!("≈{}", decimal::fixed(percent, 0))
     }
 }
 
+/// A share from 0 to 1, as [`share_number`] writes it, with “%”.
 pub fn share(share: f64) -> String {
     share_number(share) + "%"
 }
 
+/// A readout of a share from 0 to 1. Its value and its text are in per cent.
 pub fn share_readout(key: &'static str, share: Option<f64>, label: &str) -> Readout {
-    Readout {
-        unit: "%",
-        ..Readout::word(key, share.map(|share| (100.0 * share, share_number(share))), label)
+    let value_and_text = share.map(|share| (100.0 * share, share_number(share)));
+    Readout { unit: "%", ..Readout::word(key, value_and_text, label) }
+}
+
+/// Lists the first few of `total` items: “a, b, c and 5 more”.
+pub fn and_more(first_items: &[String], total: usize) -> String {
+    let listed = first_items.join(", ");
+    match total.saturating_sub(first_items.len()) {
+        0 => listed,
+        more => format!("{listed} and {more} more"),
     }
 }
 

@@ -1,4 +1,5 @@
-//! The whole simulation: the protocol, seen from outside.
+//! `World`, the whole simulation as the page drives it: starting it, advancing it, and telling when
+//! playback can stop. The rules of clients, caches and the database are in `protocol/`.
 
 use crate::import::Traces;
 use crate::latest_action::READING_TIME;
@@ -10,12 +11,13 @@ use explainer::{Event, Names, Simulation};
 use sim::Micros;
 use std::ops::{Deref, DerefMut};
 
-/// The memory of an event with its texts, and that of a key in the lists of an eviction policy.
+/// Roughly how much memory an event takes with its texts.
 const EVENT_BYTES: usize = 250;
+/// Roughly how much memory a key takes in the lists of an eviction policy.
 const POLICY_BYTES_PER_KEY: usize = 32;
 
-/// The protocol, and the right to read its observer. The protocol's own methods never get a
-/// `World`.
+/// The protocol, plus the methods that read its observer. The protocol's own rules never get a
+/// `World`, so they cannot use what only the observer knows.
 #[derive(Clone, Hash)]
 pub struct World(Protocol);
 
@@ -47,7 +49,7 @@ impl Simulation for World {
         world.report_start();
         if !settings.is_steady {
             world.warm_up();
-            world.plan();
+            world.start_workload();
         }
         world
     }
@@ -60,39 +62,26 @@ impl Simulation for World {
         self.now = to;
     }
 
-    /// The end of all work, and of the timers of stale entries. A workload always leaves some stale
-    /// entries behind, so it waits only for the expiry of the key that the reader has last asked
-    /// for.
+    /// The end of all work, and of the timers that are worth waiting for.
     fn settled(&self) -> Micros {
-        let stale = |id: NodeId, key: KeyId| {
-            self.entry_in(id, key).filter(|entry| self.stale_since(entry).is_some())
-        };
-        let own_key = self.own_request().and_then(|id| self.request(id)).map(|request| request.key);
-        let timers = self.queue.iter().filter(|(at, due)| match due {
-            Due::Bound(id, key, since) => {
-                stale(*id, *key).is_some_and(|entry| self.stale_since(entry) == Some(*since))
-            }
-            Due::Expire(id, key, _) if self.settings().rate == 0 || own_key == Some(*key) => {
-                stale(*id, *key).is_some_and(|entry| entry.expires == Some(*at))
-            }
-            _ => false,
-        });
+        let timers = self.queue.iter().filter(|(at, due)| self.is_awaited_timer(*at, due));
         timers.map(|(at, _)| at).fold(self.work_ends(), Micros::max)
     }
 
-    /// A workload would soon replace the result of an action, so playback rests on that result.
+    /// A workload would soon replace the result of an action in the picture, so playback stops at
+    /// that result.
     fn played_until(&self) -> Option<Micros> {
-        let shown = self
-            .shown_action()
-            .filter(|_| self.settings().rate > 0 && !self.settings().compares_writes)?;
-        let is_broadcast =
-            self.settings().broadcasts() && matches!(shown.action, Action::Write(..));
-        let delivery = if is_broadcast { self.settings().broadcast_delay.micros() } else { 0 };
-        Some(
-            shown.completes_at(self)?
-                + delivery
-                + if shown.requests.is_empty() { READING_TIME } else { GLIDE },
-        )
+        let settings = self.settings();
+        if settings.rate == 0 || settings.compares_writes {
+            return None;
+        }
+        let shown = self.shown_action()?;
+
+        let is_broadcast = settings.broadcasts() && matches!(shown.action, Action::Write(..));
+        let broadcast_time = if is_broadcast { settings.broadcast_delay.micros() } else { 0 };
+        // The result of a request is complete once the picture's animation has ended.
+        let time_to_show = if shown.requests.is_empty() { READING_TIME } else { GLIDE };
+        Some(shown.completes_at(self)? + broadcast_time + time_to_show)
     }
 
     fn events(&self) -> &[Event] {
@@ -112,5 +101,28 @@ impl Simulation for World {
             + (self.db.serving.len() + self.db.waiting.len()) * size_of::<Job>()
             + self.events().len() * EVENT_BYTES
             + self.all_keys() as usize * per_key
+    }
+}
+
+impl World {
+    /// Whether an event at time `at` decides the fate of a stale entry: it expires, or breaks the
+    /// staleness bound.
+    fn is_awaited_timer(&self, at: Micros, due: &Due) -> bool {
+        match *due {
+            Due::StalenessBound { node, key, stale_since } => {
+                self.entry_in(node, key).and_then(|entry| self.stale_since(entry))
+                    == Some(stale_since)
+            }
+            Due::Expire { node, key, .. } => {
+                // A workload always leaves some stale entries behind. Then only the key that the
+                // user has last asked for is worth the wait.
+                let is_of_interest =
+                    self.settings().rate == 0 || self.latest_user_key() == Some(key);
+                let expires_stale =
+                    |entry: &Entry| entry.expires == Some(at) && self.stale_since(entry).is_some();
+                is_of_interest && self.entry_in(node, key).is_some_and(expires_stale)
+            }
+            _ => false,
+        }
     }
 }

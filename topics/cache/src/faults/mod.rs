@@ -1,38 +1,42 @@
-//! The guarantees, the workload and the faults for “Try to break it”. All requests are for one key,
-//! so that they race.
+//! The plan for “Try to break it”, which searches for a short run that violates a guarantee.
+//!
+//! The search combines *episodes*: short sequences of *moves*, each an action with a range of
+//! delays after the move before. Some episodes are ordinary requests, and others contain a fault.
+//! All requests are for one key, so that they race. For each guarantee, the plan also names
+//! *remedies*: changes of settings that may restore it.
 
 mod products;
 
 pub use products::ORIGIN;
 
 use crate::actions::MAX_PAUSE_MS;
-use crate::naming::default_client;
+use crate::naming::person;
 use crate::observer::Invariant;
 use crate::picture::Extra;
 use crate::settings::{
     Action, CapacityUnit, Loads, Placement, Product, Setting, Settings, WriteStrategy,
 };
-use crate::subjects::SubjectKind;
-use crate::subjects::{DB, client, node};
+use crate::subjects::{self, DB, SubjectKind};
 use crate::types::{ClientId, NodeId};
 use explainer::faults::{
     Episode, FaultKind, Guarantee, Move, Plan, Remedy, logged_sentence, settings_of,
 };
 use explainer::words::listed;
-use explainer::{Assignment, Event, OptionalPart, Player, SettingRules, SettingsSchema};
+use explainer::{Assignment, Event, Kind, OptionalPart, Player, SettingRules, SettingsSchema};
 use sim::{MS, Micros};
+use std::ops::Range;
 
 const KEY: u32 = 1;
 /// Two are enough for a race.
-const MOST_CLIENTS: usize = 2;
-// With more of these, the picture has no room for prices.
-const MOST_ENTRIES: u64 = 8;
-const MOST_KEYS: u32 = 24;
+const MAX_CLIENTS: usize = 2;
+// With more entries or keys, the picture has no room for prices.
+const MAX_ENTRIES: u64 = 8;
+const MAX_KEYS: u32 = 24;
 const START: Micros = 10 * MS;
-/// The time in which episodes begin, and the length of a short pause, in multiples of the time of a
-/// miss.
-const WINDOW_MISSES: Micros = 8;
-const PAUSE_MISSES: Micros = 3;
+/// The length of the time in which episodes begin, in multiples of the time of a miss.
+const WINDOW_IN_MISSES: Micros = 8;
+/// The length of a short pause, in multiples of the time of a miss.
+const PAUSE_IN_MISSES: Micros = 3;
 const SLOWDOWN: u32 = 5;
 
 pub fn plan(run: &dyn Player) -> Result<Plan, String> {
@@ -40,48 +44,40 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     if settings.is_local() && settings.write == WriteStrategy::Back {
         return Err("Local caches have no write-back here. Choose another write strategy.".into());
     }
-    let miss = settings.miss_time();
-    let mut workload = Vec::new();
-    for one in clients(&settings) {
-        workload.push(vec![read(one)]);
-        for other in clients(&settings) {
-            workload.push(vec![write(one), read(other).after(0..3 * miss)]);
-        }
-        // A late read meets what a race, a delayed store or a lagging copy has left behind.
-        let delay = settings.store_delay.max(settings.replica_lag).micros();
-        workload.push(vec![read(one), read(one).after(delay..delay + WINDOW_MISSES * miss)]);
-    }
     Ok(Plan {
-        setup: setup(&settings),
+        setup: setup_in_words(&settings),
         workload_settings: workload_settings(&settings),
         guarantees: guarantees(&settings),
-        workload,
+        workload: ordinary_episodes(&settings),
         operations: 2,
         faults: faults(&settings),
         most_faults: 3,
-        window: START..START + WINDOW_MISSES * miss,
-        sentence,
+        window: START..START + WINDOW_IN_MISSES * settings.miss_time(),
+        sentence: describe_move,
     })
 }
 
-fn clients(settings: &Settings) -> std::ops::Range<ClientId> {
-    0..settings.clients.min(MOST_CLIENTS) as ClientId
+fn clients(settings: &Settings) -> Range<ClientId> {
+    0..settings.clients.min(MAX_CLIENTS) as ClientId
 }
 
 fn label(id: ClientId, verb: &str) -> String {
-    format!("{} {verb}", default_client(id.into(), false))
+    format!("{} {verb}", person(id.into()))
 }
 
 fn read(id: ClientId) -> Move {
-    Move::ordinary(Action::Read(u32::from(id) + 1, KEY), label(id, "reads")).about(client(id))
+    let action = Action::Read(u32::from(id) + 1, KEY);
+    Move::ordinary(action, label(id, "reads")).about(subjects::client(id))
 }
 
 fn write(id: ClientId) -> Move {
-    Move::ordinary(Action::Write(u32::from(id) + 1, KEY), label(id, "writes")).about(client(id))
+    let action = Action::Write(u32::from(id) + 1, KEY);
+    Move::ordinary(action, label(id, "writes")).about(subjects::client(id))
 }
 
-fn setup(settings: &Settings) -> String {
-    let mut words = Vec::new();
+/// The settings that decide the result, in one line. Minor ones appear only if they were changed.
+fn setup_in_words(settings: &Settings) -> String {
+    let mut phrases = Vec::new();
     for setting in [
         Setting::Product,
         Setting::Read,
@@ -95,20 +91,22 @@ fn setup(settings: &Settings) -> String {
         let spec = &Settings::SCHEMA[setting as usize];
         let value = settings.get(setting as usize);
         let is_main = matches!(setting, Setting::Read | Setting::Write | Setting::StalenessBound);
-        if settings.matters(setting) && (is_main || value != spec.default) {
-            let is_choice = matches!(spec.kind, explainer::Kind::Choice(_));
-            words.push(if is_choice {
-                spec.show(value)
-            } else {
-                format!("{} {}", spec.label, spec.show(value))
-            });
+        let is_shown = settings.matters(setting) && (is_main || value != spec.default);
+        if !is_shown {
+            continue;
         }
+        // A choice speaks for itself, but a number needs its label.
+        phrases.push(match spec.kind {
+            Kind::Choice(_) => spec.show(value),
+            _ => format!("{} {}", spec.label, spec.show(value)),
+        });
     }
-    words.join(" · ")
+    phrases.join(" · ")
 }
 
+/// The search starts from a small, empty cache without generated requests.
 fn workload_settings(settings: &Settings) -> Vec<Assignment> {
-    let mut all = vec![
+    let mut assignments = vec![
         Setting::Rate.to(0),
         Setting::BurstInterval.to(0),
         Setting::WarmUpRequests.to(0),
@@ -116,194 +114,241 @@ fn workload_settings(settings: &Settings) -> Vec<Assignment> {
         Setting::IsSteady.to(false),
         Setting::ChecksFreshness.to(true),
         Setting::ComparesWrites.to(false),
-        Setting::Clients.to(settings.clients.min(MOST_CLIENTS)),
-        Setting::Keys.to(settings.keys.min(MOST_KEYS)),
+        Setting::Clients.to(settings.clients.min(MAX_CLIENTS)),
+        Setting::Keys.to(settings.keys.min(MAX_KEYS)),
     ];
     if settings.capacity_unit == CapacityUnit::Entries {
-        all.push(Setting::Capacity.to(settings.capacity.min(MOST_ENTRIES)));
+        assignments.push(Setting::Capacity.to(settings.capacity.min(MAX_ENTRIES)));
     }
-    all
+    assignments
 }
 
-/// Each order of two overlapping requests with a write among them, and then a read by either
-/// client.
-fn races(settings: &Settings) -> Vec<[Move; 3]> {
-    let other = clients(settings).end - 1;
-    let pairs = [[read(0), write(other)], [write(0), read(other)], [write(0), write(other)]];
-    pairs
-        .iter()
-        .flat_map(|[first, second]| {
-            clients(settings).map(|id| [first.clone(), second.clone(), read(id)])
-        })
-        .collect()
+/// Single reads, writes followed by a read, and pairs of reads.
+fn ordinary_episodes(settings: &Settings) -> Vec<Episode> {
+    let miss = settings.miss_time();
+    // A late read finds what a race, a delayed store or a lagging replica has left behind.
+    let lag = settings.store_delay.max(settings.replica_lag).micros();
+    let late = lag..lag + WINDOW_IN_MISSES * miss;
+
+    let mut episodes = Vec::new();
+    for client in clients(settings) {
+        episodes.push(vec![read(client)]);
+        for reader in clients(settings) {
+            episodes.push(vec![write(client), read(reader).after(0..3 * miss)]);
+        }
+        episodes.push(vec![read(client), read(client).after(late.clone())]);
+    }
+    episodes
+}
+
+/// Two overlapping requests with a write among them, and a later read that shows the result.
+struct Race {
+    first: Move,
+    second: Move,
+    final_read: Move,
+}
+
+/// All races that the first client begins.
+fn races(settings: &Settings) -> Vec<Race> {
+    let last_client = clients(settings).end - 1;
+    let mut races = Vec::new();
+    for (first, second) in [
+        (read(0), write(last_client)),
+        (write(0), read(last_client)),
+        (write(0), write(last_client)),
+    ] {
+        for reader in clients(settings) {
+            races.push(Race {
+                first: first.clone(),
+                second: second.clone(),
+                final_read: read(reader),
+            });
+        }
+    }
+    races
 }
 
 /// The first client stops in the middle of a request, for a short time or beyond the staleness
 /// bound.
 fn pauses(settings: &Settings) -> Vec<Episode> {
     let miss = settings.miss_time();
-    let mut all = Vec::new();
-    for length in [PAUSE_MISSES * miss, settings.staleness_bound.micros() + 2 * miss] {
-        let ms = (length / MS).next_multiple_of(10).min(MAX_PAUSE_MS.into());
-        let pause = Move::fault(Action::Pause(1, ms as u32), label(0, "pauses"))
-            .about(client(0))
+    let mut episodes = Vec::new();
+    for length in [PAUSE_IN_MISSES * miss, settings.staleness_bound.micros() + 2 * miss] {
+        let rounded_ms = (length / MS).next_multiple_of(10).min(MAX_PAUSE_MS.into());
+        let pause = Move::fault(Action::Pause(1, rounded_ms as u32), label(0, "pauses"))
+            .about(subjects::client(0))
             .after(0..miss);
-        for [first, second, last] in races(settings) {
-            all.push(vec![
-                first,
+        let after_pause = rounded_ms * MS..rounded_ms * MS + miss;
+
+        for race in races(settings) {
+            episodes.push(vec![
+                race.first,
                 pause.clone(),
-                second.after(0..miss),
-                last.after(ms * MS..ms * MS + miss),
+                race.second.after(0..miss),
+                race.final_read.after(after_pause.clone()),
             ]);
         }
     }
-    all
+    episodes
+}
+
+/// The episodes for a fault that is repaired later. It comes alone, or it hits only the first
+/// request of a race.
+fn outages(settings: &Settings, fault: Move, repair: Move) -> Vec<Episode> {
+    let miss = settings.miss_time();
+    let soon = MS..miss / 2;
+
+    let mut episodes = vec![vec![fault.clone(), repair.clone().after(MS..2 * miss)]];
+    for race in races(settings) {
+        episodes.push(vec![
+            fault.clone(),
+            race.first.after(soon.clone()),
+            repair.clone().after(soon.clone()),
+            race.second.after(soon.clone()),
+            race.final_read.after(miss..WINDOW_IN_MISSES * miss),
+        ]);
+    }
+    episodes
+}
+
+/// Crashes of each node of a shared cache.
+fn cache_crashes(settings: &Settings) -> Vec<Episode> {
+    let mut episodes = Vec::new();
+    if !settings.has_cache() || settings.is_local() {
+        return episodes;
+    }
+    for number in 1..=settings.nodes {
+        let node = subjects::node(number as NodeId - 1);
+        let crash = Move::fault(Action::Crash(number), "cache crashes").about(node);
+        let restart = Move::ordinary(Action::Restart(number), "cache is back").about(node);
+        episodes.extend(outages(settings, crash, restart));
+    }
+    episodes
 }
 
 fn faults(settings: &Settings) -> Vec<FaultKind> {
-    let miss = settings.miss_time();
-    // The fault comes alone, or it hits only the first request of a race.
-    let outage = |fault: Move, end: Move, subject| {
-        let [fault, end] = [fault, end].map(|it| it.about(subject));
-        let soon = |it: Move| it.after(MS..miss / 2);
-        let mut all = vec![vec![fault.clone(), end.clone().after(MS..2 * miss)]];
-        for [first, second, last] in races(settings) {
-            all.push(vec![
-                fault.clone(),
-                soon(first),
-                soon(end.clone()),
-                soon(second),
-                last.after(miss..WINDOW_MISSES * miss),
-            ]);
-        }
-        all
-    };
-    let shards = if settings.cached() && !settings.is_local() { settings.nodes } else { 0 };
-    let crashes = (1..=shards).flat_map(|number| {
-        outage(
-            Move::fault(Action::Crash(number), "cache crashes"),
-            Move::ordinary(Action::Restart(number), "cache is back"),
-            node(number as NodeId - 1),
-        )
-    });
-    let slow = outage(
-        Move::fault(Action::Slowdb(SLOWDOWN), "slow database"),
-        Move::ordinary(Action::Slowdb(1), "fast again"),
-        DB,
+    let slow_queries = outages(
+        settings,
+        Move::fault(Action::Slowdb(SLOWDOWN), "slow database").about(DB),
+        Move::ordinary(Action::Slowdb(1), "fast again").about(DB),
     );
-    let down = outage(
-        Move::fault(Action::Dbdown, "database down"),
-        Move::ordinary(Action::Dbup, "database back"),
-        DB,
+    let database_outages = outages(
+        settings,
+        Move::fault(Action::Dbdown, "database down").about(DB),
+        Move::ordinary(Action::Dbup, "database back").about(DB),
     );
-    let lost = if settings.sends_deletes() {
-        vec![vec![Move::fault(Action::LoseDelete, "lost delete")]]
-    } else {
-        Vec::new()
-    };
+    let mut lost_deletes = Vec::new();
+    if settings.sends_deletes() {
+        lost_deletes.push(vec![Move::fault(Action::LoseDelete, "lost delete")]);
+    }
+
     let kind = |name, episodes: Vec<Episode>| FaultKind { name, is_default: true, episodes };
     vec![
         kind("paused servers", pauses(settings)),
-        kind("cache crashes", crashes.collect()),
-        kind("slow queries", slow),
-        kind("database outages", down),
-        FaultKind { is_default: settings.lost_deletes > 0, ..kind("lost deletes", lost) },
+        kind("cache crashes", cache_crashes(settings)),
+        kind("slow queries", slow_queries),
+        kind("database outages", database_outages),
+        FaultKind { is_default: settings.lost_deletes > 0, ..kind("lost deletes", lost_deletes) },
+        // The model does not have these faults, so they have no episodes.
         kind("server crashes", Vec::new()),
         kind("network partitions", Vec::new()),
     ]
 }
 
 fn guarantees(settings: &Settings) -> Vec<Guarantee> {
-    // By then, the cache has stored what a stale read has loaded.
-    let shown_after = settings.within_limits().to_cache();
-    let guarantee = |check: Invariant, title, remedies| {
-        let parts = vec![Extra::WriteSteps.key()];
-        let mut guarantee = Guarantee {
-            check: check.key(),
-            title,
-            parts,
-            shown_after,
-            remedies,
-            ..Guarantee::default()
-        };
-        if settings.product != Product::None {
-            products::adapt(&mut guarantee, check, settings);
-        }
-        guarantee
-    };
-    let through = Remedy::new("write-through", vec![Setting::Write.to(WriteStrategy::Through)]);
-    let expiry =
-        Remedy::new("a TTL within the bound", vec![Setting::Ttl.to(ttl_within_bound(settings))]);
+    let against_stale_reads = || remedies_for_stale_reads(settings);
+    let write_through =
+        Remedy::new("write-through", vec![Setting::Write.to(WriteStrategy::Through)]);
+    let ttl = Setting::Ttl.to(ttl_within_bound_ms(settings));
+    let expiry = Remedy::new("a TTL within the bound", vec![ttl]);
     vec![
         guarantee(
+            settings,
             Invariant::Fresh,
             "A read sees the latest write",
-            remedies_for_stale_reads(settings),
+            against_stale_reads(),
         ),
         guarantee(
+            settings,
             Invariant::ReadYourWrites,
             "You see your own writes",
-            remedies_for_stale_reads(settings),
+            against_stale_reads(),
         ),
-        guarantee(Invariant::Durable, "No acknowledged write is lost", vec![through]),
-        guarantee(Invariant::Bounded, "A stale entry leaves in time", vec![expiry]),
+        guarantee(
+            settings,
+            Invariant::Durable,
+            "No acknowledged write is lost",
+            vec![write_through],
+        ),
+        guarantee(settings, Invariant::Bounded, "A stale entry leaves in time", vec![expiry]),
     ]
 }
 
-/// In ms, with room for its jitter.
-fn ttl_within_bound(settings: &Settings) -> u64 {
+fn guarantee(
+    settings: &Settings,
+    check: Invariant,
+    title: &'static str,
+    remedies: Vec<Remedy>,
+) -> Guarantee {
+    let mut guarantee = Guarantee {
+        check: check.key(),
+        title,
+        parts: vec![Extra::WriteSteps.key()],
+        // This long after a stale read, the cache has stored what the read has loaded.
+        shown_after: settings.within_limits().delay_to_cache(),
+        remedies,
+        ..Guarantee::default()
+    };
+    if settings.product != Product::None {
+        products::adapt(&mut guarantee, check, settings);
+    }
+    guarantee
+}
+
+/// The longest time to live that stays within the staleness bound even with its jitter.
+fn ttl_within_bound_ms(settings: &Settings) -> u64 {
     (settings.staleness_bound.0 * 100 / (100 + settings.ttl_jitter.0)).max(1)
 }
 
-/// Each step towards the design of the Memcache paper, and then all of them together.
+/// Each missing step towards the design of the Memcache paper, and then all of them together.
 fn remedies_for_stale_reads(settings: &Settings) -> Vec<Remedy> {
-    let changes = [
-        (settings.is_local(), "a shared cache", Setting::Placement.to(Placement::Shared)),
-        (
-            settings.cached() && settings.write != WriteStrategy::Delete,
-            "delete-after-write",
-            Setting::Write.to(WriteStrategy::Delete),
-        ),
-        (
-            settings.cached() && settings.loads != Loads::Lease,
-            "leases",
-            Setting::Loads.to(Loads::Lease),
-        ),
-        (!settings.replica_lag.is_zero(), "reads from the primary", Setting::ReplicaLag.to(0)),
-    ];
-    let (names, all): (Vec<_>, Vec<_>) = changes
-        .into_iter()
-        .filter(|(is_needed, ..)| *is_needed)
-        .map(|(_, name, change)| (name, change))
-        .unzip();
-    let mut remedies: Vec<_> = names
-        .iter()
-        .zip(&all)
-        .map(|(name, change)| Remedy::new(name.to_string(), vec![*change]))
-        .collect();
-    if all.len() > 1 {
-        remedies.push(Remedy::new(listed(&names), all));
+    let mut steps: Vec<(&str, Assignment)> = Vec::new();
+    if settings.is_local() {
+        steps.push(("a shared cache", Setting::Placement.to(Placement::Shared)));
+    }
+    if settings.has_cache() && settings.write != WriteStrategy::Delete {
+        steps.push(("delete-after-write", Setting::Write.to(WriteStrategy::Delete)));
+    }
+    if settings.has_cache() && settings.loads != Loads::Lease {
+        steps.push(("leases", Setting::Loads.to(Loads::Lease)));
+    }
+    if !settings.replica_lag.is_zero() {
+        steps.push(("reads from the primary", Setting::ReplicaLag.to(0)));
+    }
+
+    let mut remedies: Vec<Remedy> =
+        steps.iter().map(|&(name, change)| Remedy::new(name.to_string(), vec![change])).collect();
+    if steps.len() > 1 {
+        let (names, changes): (Vec<&str>, Vec<Assignment>) = steps.into_iter().unzip();
+        remedies.push(Remedy::new(listed(&names), changes));
     }
     remedies
 }
 
-/// A write is told by its strategy and its end, and a read by its last two events, such as a miss
-/// and its value.
-fn sentence(step: &Move, events: &[Event]) -> String {
-    let request = events
-        .first()
-        .and_then(|event| event.subject)
-        .filter(|subject| SubjectKind::Request.includes(*subject));
-    match events
-        .iter()
-        .filter(|event| request.is_some() && event.subject == request)
-        .collect::<Vec<_>>()[..]
-    {
-        [begun, .., result]
-            if (0..MOST_CLIENTS as ClientId).any(|id| write(id).action == step.action) =>
-        {
-            format!("{} {}.", begun.text, result.head)
-        }
+/// Describes a move by the logged events that follow it. For a write, these are its route and its
+/// result. For a read, they are its last two events, such as a miss and its value.
+fn describe_move(step: &Move, events: &[Event]) -> String {
+    let first_subject = events.first().and_then(|event| event.subject);
+    let Some(request) = first_subject.filter(|subject| SubjectKind::Request.includes(*subject))
+    else {
+        return logged_sentence(step, events);
+    };
+    let of_request: Vec<&Event> =
+        events.iter().filter(|event| event.subject == Some(request)).collect();
+    let is_write = (0..MAX_CLIENTS as ClientId).any(|id| write(id).action == step.action);
+
+    match of_request.as_slice() {
+        [begun, .., result] if is_write => format!("{} {}.", begun.text, result.head),
         [.., cause, result] => format!("{}. {}.", cause.head, result.head),
         _ => logged_sentence(step, events),
     }

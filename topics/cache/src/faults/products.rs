@@ -1,4 +1,8 @@
-//! What a verdict on a real cache rests on, and the remedies that it has, in its own spelling.
+//! Adapts “Try to break it” to a real cache product, such as Redis, Caffeine or nginx.
+//!
+//! A verdict about a product names its *premises*: the assumptions that it rests on. It suggests
+//! only *remedies* that the product has. Each comes with instructions, which are lines to copy or a
+//! manual step with a link, and with a sentence each on its cost and its risk.
 
 use crate::observer::Invariant;
 use crate::settings::{Product, ReadStrategy, Setting, Settings, WriteStrategy};
@@ -18,45 +22,69 @@ const SPRING_PROVIDERS: &str = "https://docs.spring.io/spring-boot/reference/io/
 const CACHE_ASIDE: &str =
     "https://learn.microsoft.com/en-us/azure/architecture/patterns/cache-aside";
 
-/// Replaces a guarantee's remedies, of which leases and write-through exist in none of these
-/// products.
+/// Adds the premises to a guarantee, and replaces its remedies. The textbook's remedies include
+/// leases and write-through, which none of these products has.
 pub fn adapt(guarantee: &mut Guarantee, check: Invariant, settings: &Settings) {
-    let lower = |label: &str| [&label[..1].to_ascii_lowercase(), &label[1..]].concat();
-    let write =
-        Premise::new(Setting::Write, format!("the write strategy “{}”", settings.write.label()));
-    let origin = Premise { key: ORIGIN, words: "no data that is only in the cache".into() };
-    let placement = Premise::new(Setting::Placement, lower(settings.placement.label()));
-    let ttl = match settings.time_to_live() {
-        Some(ttl) => format!("a time to live of {}", rounded_time(ttl as f64)),
-        None => "no time to live".into(),
-    };
-    let delete = delete_after_write(settings);
-    (guarantee.premises, guarantee.remedies) = match check {
-        Invariant::Durable => (vec![write, origin], delete.into_iter().collect::<Vec<_>>()),
-        Invariant::Bounded => {
-            let mut premises = vec![write, placement, Premise::new(Setting::Ttl, ttl)];
-            if settings.product == Product::Nginx {
-                let words = "an origin whose headers do not extend that time".into();
-                premises.push(Premise { key: ORIGIN_HEADERS, words });
-            }
-            (premises, expiry(settings).into_iter().collect::<Vec<_>>())
+    guarantee.premises = premises(check, settings);
+    guarantee.remedies = remedies(check, settings);
+    guarantee.not_judged = reason_not_to_judge(check, settings).map(String::from);
+}
+
+fn premises(check: Invariant, settings: &Settings) -> Vec<Premise> {
+    let strategy = format!("the write strategy “{}”", settings.write.label());
+    let mut premises = vec![Premise::new(Setting::Write, strategy)];
+    if check == Invariant::Durable {
+        premises.push(Premise { key: ORIGIN, words: "no data that is only in the cache".into() });
+        return premises;
+    }
+
+    let (first_letter, rest) = settings.placement.label().split_at(1);
+    premises.push(Premise::new(Setting::Placement, first_letter.to_ascii_lowercase() + rest));
+
+    if check == Invariant::Bounded {
+        let ttl = match settings.time_to_live() {
+            Some(ttl) => format!("a time to live of {}", rounded_time(ttl as f64)),
+            None => "no time to live".into(),
+        };
+        premises.push(Premise::new(Setting::Ttl, ttl));
+        if settings.product == Product::Nginx {
+            let words = "an origin whose headers do not extend that time".into();
+            premises.push(Premise { key: ORIGIN_HEADERS, words });
         }
-        _ => (vec![write, placement], delete.into_iter().chain([bypass(settings)]).collect()),
-    };
-    guarantee.not_judged = match check {
+    }
+    premises
+}
+
+fn remedies(check: Invariant, settings: &Settings) -> Vec<Remedy> {
+    let mut remedies = Vec::new();
+    match check {
+        Invariant::Durable => remedies.extend(delete_after_write(settings)),
+        Invariant::Bounded => remedies.extend(expiry(settings)),
+        // The guarantees about stale reads.
+        _ => {
+            remedies.extend(delete_after_write(settings));
+            remedies.push(bypass(settings));
+        }
+    }
+    remedies
+}
+
+/// Why a guarantee that holds in the model may still fail in the real product.
+fn reason_not_to_judge(check: Invariant, settings: &Settings) -> Option<&'static str> {
+    let may_hide_write_back =
+        settings.product == Product::Unknown && settings.write != WriteStrategy::Back;
+    match check {
         Invariant::ReadYourWrites if settings.is_local() => {
             Some("a user’s next request may reach another server, which it never does here")
         }
-        Invariant::Durable
-            if settings.product == Product::Unknown && settings.write != WriteStrategy::Back =>
-        {
+        Invariant::Durable if may_hide_write_back => {
             Some("the cache is not known, and some acknowledge a write before the database has it")
         }
         _ => None,
     }
-    .map(String::from);
 }
 
+/// `None` if this is the strategy already, or there are no instructions for the product.
 fn delete_after_write(settings: &Settings) -> Option<Remedy> {
     if settings.write == WriteStrategy::Delete {
         return None;
@@ -79,17 +107,14 @@ fn delete_after_write(settings: &Settings) -> Option<Remedy> {
         )],
         Product::None | Product::Unknown | Product::Nginx => return None,
     };
-    Some(
-        Remedy::new("delete-after-write", vec![Setting::Write.to(WriteStrategy::Delete)])
-            .in_product(
-                instructions,
-                "Each write waits for the database, and the next read misses.",
-                "If the delete is lost, or a slow read stores its value after it, the old value \
-                 stays until it expires.",
-            ),
-    )
+    let cost = "Each write waits for the database, and the next read misses.";
+    let risk = "If the delete is lost, or a slow read stores its value after it, the old value \
+                stays until it expires.";
+    let changes = vec![Setting::Write.to(WriteStrategy::Delete)];
+    Some(Remedy::new("delete-after-write", changes).in_product(instructions, cost, risk))
 }
 
+/// Reads that must be fresh go straight to the primary database.
 fn bypass(settings: &Settings) -> Remedy {
     let instruction = match settings.product {
         Product::SpringRedis | Product::SpringCaffeine => Instruction::manual(
@@ -108,30 +133,27 @@ fn bypass(settings: &Settings) -> Remedy {
             CACHE_ASIDE,
         ),
     };
+    let cost = "Each such read is a query to the primary database. Use it only for the few that \
+                must be fresh.";
+    let risk = "If many reads bypass the cache, the database gets their whole load, and can fail \
+                under it.";
     let changes = vec![Setting::Read.to(ReadStrategy::NoCache), Setting::ReplicaLag.to(0)];
-    Remedy::new("reads that bypass the cache", changes).in_product(
-        vec![instruction],
-        "Each such read is a query to the primary database. Use it only for the few that must be \
-         fresh.",
-        "If many reads bypass the cache, the database gets their whole load, and can fail under \
-         it.",
-    )
+    Remedy::new("reads that bypass the cache", changes).in_product(vec![instruction], cost, risk)
 }
 
 /// `None` for a bound below a second: such a time to live would switch most real caches off.
 fn expiry(settings: &Settings) -> Option<Remedy> {
-    let seconds =
-        Some(super::ttl_within_bound(settings) / SECOND_MS).filter(|seconds| *seconds > 0)?;
-    Some(
-        Remedy::new("a TTL within the bound", vec![Setting::Ttl.to(seconds * SECOND_MS)])
-            .in_product(
-                vec![set_time_to_live(settings.product, seconds)],
-                "Each entry in use is loaded again after that time. Choose the longest that your \
-                 users can accept.",
-                "Entries that expire together can overload the database. Data that is only in the \
-                 cache, such as a session, is lost when it expires.",
-            ),
-    )
+    let seconds = super::ttl_within_bound_ms(settings) / SECOND_MS;
+    if seconds == 0 {
+        return None;
+    }
+    let instructions = vec![set_time_to_live(settings.product, seconds)];
+    let cost = "Each entry in use is loaded again after that time. Choose the longest that your \
+                users can accept.";
+    let risk = "Entries that expire together can overload the database. Data that is only in the \
+                cache, such as a session, is lost when it expires.";
+    let changes = vec![Setting::Ttl.to(seconds * SECOND_MS)];
+    Some(Remedy::new("a TTL within the bound", changes).in_product(instructions, cost, risk))
 }
 
 /// Caffeine and nginx get no lines, because an added line does not replace the one that is there.

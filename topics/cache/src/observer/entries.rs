@@ -1,4 +1,4 @@
-//! The life of cache entries: when they are stored, read and evicted.
+//! Observes the life of cache entries: when they are stored, read and evicted.
 
 use super::{Observer, Sealed};
 use crate::model::EvictionReason;
@@ -9,15 +9,15 @@ use sim::Micros;
 use std::collections::VecDeque;
 
 /// How many recent evictions each cache node keeps for drawing.
-pub const KEPT_VICTIMS: usize = 6;
+const KEPT_VICTIMS: usize = 6;
 
 /// What has happened to an entry since it was stored.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Usage {
-    /// When the entry became stale. `None` while it is up to date.
-    pub stale: Option<Micros>,
+    /// `None` while the entry is up to date.
+    pub stale_since: Option<Micros>,
     /// When the entry was last read or written.
-    pub used: Micros,
+    pub last_used: Micros,
     /// The number of hits since the entry's value was stored.
     pub hits: u32,
 }
@@ -35,45 +35,48 @@ pub struct Tally {
 
 impl Sealed<Usage> {
     pub fn count_hit(&mut self, at: Micros) {
-        self.0.used = at;
-        self.0.hits = self.0.hits.saturating_add(1);
+        self.inner.last_used = at;
+        self.inner.hits = self.inner.hits.saturating_add(1);
     }
 }
 
 impl Sealed<Tally> {
     pub fn count_hit(&mut self) {
-        self.0.hits += 1;
+        self.inner.hits += 1;
     }
 
     pub fn count_miss(&mut self) {
-        self.0.misses += 1;
+        self.inner.misses += 1;
     }
 }
 
 impl Observer {
     /// Notes for how long an entry was stale before it was removed or replaced.
     pub fn note_entry_gone(&mut self, at: Micros, entry: &Entry) {
-        let stale_for = entry.usage.0.stale.map_or(0, |since| at.saturating_sub(since));
-        self.stats.disagreed = self.stats.disagreed.max(stale_for);
+        if let Some(since) = entry.usage.inner.stale_since {
+            let longest = &mut self.stats.longest_stale_entry;
+            *longest = at.saturating_sub(since).max(*longest);
+        }
     }
 }
 
 impl Protocol {
+    /// An entry is stale from the start if its key has a newer version already.
     pub(crate) fn usage_of_new_entry(
         &self,
         at: Micros,
         key: KeyId,
         version: Version,
     ) -> Sealed<Usage> {
-        let stale = if version < self.row(key).history.0.newest { Some(at) } else { None };
-        Sealed(Usage { stale, used: at, hits: 0 })
+        let stale_since = if version < self.key_history(key).newest { Some(at) } else { None };
+        Sealed { inner: Usage { stale_since, last_used: at, hits: 0 } }
     }
 
     pub(crate) fn observe_stored(&mut self, at: Micros, id: NodeId, key: KeyId, entry: &Entry) {
         self.record_entry_change(at, id, key, EntryState::Stored(entry.version, entry.origin));
-        if let Some(since) = entry.usage.0.stale {
+        if let Some(since) = entry.usage.inner.stale_since {
             self.record_entry_change(at, id, key, EntryState::Stale(entry.version));
-            self.plan_bound(id, key, since);
+            self.schedule_staleness_check(id, key, since);
         }
         self.check_capacity(at, id);
     }
@@ -84,36 +87,41 @@ impl Protocol {
         id: NodeId,
         key: KeyId,
         entry: &Entry,
-        why: EvictionReason,
+        reason: EvictionReason,
     ) {
-        let dirty = self
-            .node(id)
-            .and_then(|node| node.dirty(key))
-            .is_some_and(|it| it.version == entry.version);
-        let victim =
-            Victim { key, at, version: entry.version, dirty, used: entry.usage.0.used, why };
-        if let Some(node) = self.node_mut(id) {
-            if node.tally.0.victims.len() >= KEPT_VICTIMS {
-                node.tally.0.victims.pop_front();
-            }
-            node.tally.0.victims.push_back(victim);
+        let Some(node) = self.node_mut(id) else { return };
+        let victim = Victim {
+            key,
+            at,
+            version: entry.version,
+            dirty: node.dirty(key).is_some_and(|dirty| dirty.version == entry.version),
+            last_used: entry.usage.inner.last_used,
+            reason,
+        };
+        let victims = &mut node.tally.inner.victims;
+        if victims.len() >= KEPT_VICTIMS {
+            victims.pop_front();
         }
+        victims.push_back(victim);
+
         self.observer.stats.evictions += 1;
         self.record_entry_change(at, id, key, EntryState::Evicted);
         self.report_evicted(at, id, &victim);
     }
 
+    /// Appends a change to the list of all changes, linked to the previous one of its key.
     pub(crate) fn record_entry_change(
         &mut self,
         at: Micros,
         node: NodeId,
         key: KeyId,
-        what: EntryState,
+        state: EntryState,
     ) {
-        let before = self.row(key).history.0.entry_changes;
-        let place = self.observer.entry_changes.push(EntryChange { at, key, node, what, before });
-        if let Some(row) = self.row_mut(key) {
-            row.history.0.entry_changes = place as u32 + 1;
+        let previous = self.key_history(key).latest_entry_change;
+        let index =
+            self.observer.entry_changes.push(EntryChange { at, key, node, state, previous });
+        if let Some(history) = self.key_history_mut(key) {
+            history.latest_entry_change = index as u32 + 1;
         }
     }
 }
@@ -121,11 +129,10 @@ impl Protocol {
 impl World {
     /// The changes of a key's cache entry, the latest first.
     pub fn entry_changes_of(&self, key: KeyId) -> impl Iterator<Item = &EntryChange> {
-        let mut next = self.row(key).history.0.entry_changes;
-        std::iter::from_fn(move || {
-            let entry_change = self.observer.entry_changes.get((next as usize).checked_sub(1)?)?;
-            next = entry_change.before;
-            Some(entry_change)
-        })
+        // Positions count from 1, and 0 ends the chain.
+        let change_at =
+            |position: u32| self.entry_changes().get((position as usize).checked_sub(1)?);
+        let latest = change_at(self.history(key).latest_entry_change);
+        std::iter::successors(latest, move |change| change_at(change.previous))
     }
 }

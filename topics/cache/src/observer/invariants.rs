@@ -1,5 +1,7 @@
-//! The invariants of a run, with the first counterexample of each.
+//! The invariants of a run, with the first counterexample of each. A counterexample is a sentence
+//! with links to objects in the picture, such as `[the mug](key-1)`.
 
+use super::LogLine;
 use crate::naming::Naming;
 use crate::protocol::Protocol;
 use crate::settings::WriteStrategy;
@@ -8,7 +10,8 @@ use crate::types::*;
 use crate::wording::run_time;
 use crate::world::World;
 use draw::scene::Subject;
-use explainer::{Tone, grouped};
+use explainer::Tone;
+use explainer::words::number;
 use sim::Micros;
 
 explainer::checks! {
@@ -19,109 +22,123 @@ explainer::checks! {
             "An entry stayed stale for longer than the bound",
         ),
         Durable = ("durable", "No acknowledged write is lost", "An acknowledged write was lost"),
-        Capacity = ("capacity", "No cache holds more than its capacity", "A cache held more than its capacity"),
-        SingleLoad = ("single", "No key is loaded more than once at a time", "A key was loaded several times at once"),
+        Capacity = (
+            "capacity",
+            "No cache holds more than its capacity",
+            "A cache held more than its capacity",
+        ),
+        SingleLoad = (
+            "single",
+            "No key is loaded more than once at a time",
+            "A key was loaded several times at once",
+        ),
         ReadYourWrites = (
             "ryw",
             "A client reads the value that it wrote, or a newer one (read your writes)",
             "A client read an older value than it had written",
         ),
-        Fresh = ("fresh", "A read sees the latest acknowledged write", "A read missed an acknowledged write"),
+        Fresh = (
+            "fresh",
+            "A read sees the latest acknowledged write",
+            "A read missed an acknowledged write",
+        ),
     }
 }
 
-/// Writes a link to an object, for the text of a counterexample.
-fn link_to(subject: Subject, words: &str) -> String {
-    format!("[{words}]({})", subject.word())
+fn link_to(subject: Subject, text: &str) -> String {
+    format!("[{text}]({})", subject.word())
 }
 
-fn linked(id: RequestId) -> String {
-    link_to(subjects::request(id), &format!("request {}", id + 1))
-}
-
-fn linked_key(naming: &Naming, key: KeyId) -> String {
+fn link_to_key(naming: &Naming, key: KeyId) -> String {
     link_to(subjects::key(key), &naming.key(key))
 }
 
-fn linked_client(naming: &Naming, client: ClientId) -> String {
+fn link_to_client(naming: &Naming, client: ClientId) -> String {
     link_to(subjects::client(client), &naming.client(client))
 }
 
+fn link_to_node(naming: &Naming, id: NodeId) -> String {
+    link_to(subjects::node(id), &naming.cache(id))
+}
+
 impl Protocol {
-    fn linked_node(&self, id: NodeId) -> String {
-        link_to(subjects::node(id), &self.naming.cache(id))
-    }
-
-    /// Counts a finished read if it is stale, and checks that it has seen the acknowledged writes.
-    pub(super) fn check_read(&mut self, at: Micros, request: &Request) {
-        if request.freshness.0.stale {
-            let age = self.age_of(at, request.key, request.version);
-            self.observer.stats.stale += 1;
-            self.observer.stats.stale_ages += age;
-            self.observer.stats.longest_stale_age = self.observer.stats.longest_stale_age.max(age);
-            self.observer.stats.oldest =
-                self.observer.stats.oldest.max(at.saturating_sub(request.freshness.0.newest_at));
-        }
-        for (check, written) in [
-            (Invariant::Fresh, request.freshness.0.newest),
-            (Invariant::ReadYourWrites, request.freshness.0.mine.unwrap_or(0)),
-        ] {
-            if written > request.version && !self.observer.violations.contains(check) {
-                let why = self.stale_read_in_words(request, written);
-                self.observer.violations.add_with(check, at, || why);
-            }
+    /// Checks that a finished read has seen the writes that were acknowledged before it began:
+    /// those of all clients, and those of its own.
+    pub(super) fn check_read(&mut self, at: Micros, read: &Request) {
+        let freshness = &read.freshness.inner;
+        self.check_read_has_seen(at, read, freshness.newest, Invariant::Fresh);
+        if let Some(own_write) = freshness.own_write {
+            self.check_read_has_seen(at, read, own_write, Invariant::ReadYourWrites);
         }
     }
 
-    fn stale_read_in_words(&self, request: &Request, written: Version) -> String {
-        let key = request.key;
-        let reader = linked_client(&self.naming, request.client);
-        let [new, old] = [written, request.version].map(|version| self.naming.value(key, version));
-        let home = self.cache_for(request).unwrap_or(0);
-        let late_source = self
-            .entry_in(home, key)
-            .filter(|it| it.version == request.version)
-            .and_then(|it| self.late_source_of(it));
-        let cause = match (request.outcome, late_source) {
-            (Some(Outcome::Hit), Some(source)) => {
-                format!(", which {source} stored after that write")
-            }
-            (Some(Outcome::Hit), _) if self.deletes_before_every_write() => {
-                ", which a read stored between the delete and the write".into()
-            }
-            (Some(Outcome::Hit), _) => format!(", which was still in {}", self.naming.cache(home)),
-            (Some(Outcome::Shared), _) => ", which another read had loaded".into(),
-            _ if self.settings().replica_lag.is_zero() => {
-                ", because the database did not have that write".into()
-            }
-            _ => " from a replica that did not have that write".into(),
+    fn check_read_has_seen(
+        &mut self,
+        at: Micros,
+        read: &Request,
+        written: Version,
+        check: Invariant,
+    ) {
+        if read.version < written && !self.observer.violations.contains(check) {
+            let counterexample = self.stale_read_in_words(read, written);
+            self.observer.violations.add_with(check, at, || counterexample);
+        }
+    }
+
+    /// Says that a read has missed the write of the version `written`, and why.
+    fn stale_read_in_words(&self, read: &Request, written: Version) -> String {
+        let is_missed_write = |request: &&Request| {
+            request.kind == OpKind::Write && request.key == read.key && request.version == written
         };
-        let write = self
-            .requests
-            .iter()
-            .rev()
-            .find(|it| (it.kind, it.key, it.version) == (OpKind::Write, key, written));
-        format!(
-            "{} had written {new} for {}, but {reader}’s {} returned {old}{cause}",
-            linked_client(&self.naming, write.unwrap_or(request).client),
-            linked_key(&self.naming, key),
-            link_to(subjects::request(request.id), "read")
-        )
+        let write = self.requests.iter().rev().find(is_missed_write);
+        let writer = link_to_client(&self.naming, write.unwrap_or(read).client);
+        let reader = link_to_client(&self.naming, read.client);
+        let key = link_to_key(&self.naming, read.key);
+        let new = self.naming.value(read.key, written);
+        let old = self.naming.value(read.key, read.version);
+        let cause = self.cause_of_stale_read(read);
+        let read = link_to(subjects::request(read.id), "read");
+        format!("{writer} had written {new} for {key}, but {reader}’s {read} returned {old}{cause}")
     }
 
-    /// What stored an entry, if its value was already stale then.
-    fn late_source_of(&self, entry: &Entry) -> Option<&'static str> {
-        match entry.origin {
-            _ if entry.usage.0.stale != Some(entry.since) => None,
-            Origin::Write => Some("an earlier write"),
-            _ if self.settings().replica_lag.is_zero() => Some("an earlier load"),
-            _ => Some("a load from the replica"),
+    /// A clause that says where a read's old value came from.
+    fn cause_of_stale_read(&self, read: &Request) -> String {
+        if read.outcome == Some(Outcome::Hit)
+            && let Some(node) = self.cache_for(read)
+        {
+            let entry = self.entry_in(node, read.key).filter(|entry| entry.version == read.version);
+            if let Some(source) = entry.and_then(|entry| self.source_if_stored_stale(entry)) {
+                format!(", which {source} stored after that write")
+            } else if self.has_deleted_before_every_write() {
+                ", which a read stored between the delete and the write".into()
+            } else {
+                format!(", which was still in {}", self.naming.cache(node))
+            }
+        } else if read.outcome == Some(Outcome::Shared) {
+            ", which another read had loaded".into()
+        } else if self.settings().replica_lag.is_zero() {
+            ", because the database did not have that write".into()
+        } else {
+            " from a replica that did not have that write".into()
+        }
+    }
+
+    /// What stored an entry, in words, if its value was already stale then.
+    fn source_if_stored_stale(&self, entry: &Entry) -> Option<&'static str> {
+        if entry.usage.inner.stale_since != Some(entry.stored_at) {
+            None
+        } else if entry.origin == Origin::Write {
+            Some("an earlier write")
+        } else if self.settings().replica_lag.is_zero() {
+            Some("an earlier load")
+        } else {
+            Some("a load from the replica")
         }
     }
 
     /// Whether every write has first deleted the only copy, so that a stale entry must have been
     /// stored since.
-    fn deletes_before_every_write(&self) -> bool {
+    fn has_deleted_before_every_write(&self) -> bool {
         self.settings().write == WriteStrategy::DeleteFirst
             && !self.settings().is_local()
             && self.observer.stats.lost_deletes == 0
@@ -129,108 +146,120 @@ impl Protocol {
 
     /// Checks whether an entry that turned stale at `since` is still there. Called when the
     /// staleness bound has passed.
-    pub(crate) fn check_bound(&mut self, at: Micros, id: NodeId, key: KeyId, since: Micros) {
-        let Some(entry) = self
-            .node(id)
-            .and_then(|node| node.entry(key))
-            .filter(|it| it.usage.0.stale == Some(since))
-        else {
+    pub(crate) fn check_staleness_bound(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        key: KeyId,
+        since: Micros,
+    ) {
+        let Some(&entry) = self.entry_in(id, key) else { return };
+        if entry.usage.inner.stale_since != Some(since) {
             return;
-        };
-        let version = self.naming.value(key, entry.version);
-        let row = self.row(key);
-        let bound = self.settings().staleness_bound.0;
-        let home = self.linked_node(id);
+        }
+
+        let newest = self.key_history(key).newest;
+        let bound_ms = self.settings().staleness_bound.0;
         self.observer.violations.add_with(Invariant::Bounded, at, || {
+            let cache = link_to_node(&self.naming, id);
+            let old = self.naming.value(key, entry.version);
+            let new = self.naming.value(key, newest);
+            let noun = self.naming.value_noun();
+            let key = link_to_key(&self.naming, key);
+            let since = run_time(since);
             format!(
-                "{home} still has {version} for {}, more than {bound} ms after it turned stale at \
-                 {}. The newest {} is {}",
-                linked_key(&self.naming, key),
-                run_time(since),
-                self.naming.value_noun(),
-                self.naming.value(key, row.history.0.newest)
+                "{cache} still has {old} for {key}, more than {bound_ms} ms after it turned stale \
+                 at {since}. The newest {noun} is {new}"
             )
         });
     }
 
     pub(super) fn check_capacity(&mut self, at: Micros, id: NodeId) {
-        let room = self.room;
-        let Some(used) = self.node(id).map(|node| node.used).filter(|used| *used > room) else {
+        let Some(&Node { used, .. }) = self.node(id) else { return };
+        if used <= self.capacity {
             return;
-        };
-        let home = self.linked_node(id);
+        }
         self.observer.violations.add_with(Invariant::Capacity, at, || {
+            let cache = link_to_node(&self.naming, id);
             format!(
-                "{home} holds {}, but has room for only {}",
-                grouped(used as i64),
-                grouped(room as i64)
+                "{cache} holds {}, but has room for only {}",
+                number(used),
+                number(self.capacity)
             )
         });
     }
 
-    /// Records that a load has begun while another load of the same key is under way.
-    pub(super) fn check_loads(
+    /// Records that a load has begun while others of the same key are under way. `request` is the
+    /// read that needs it, if any.
+    pub(super) fn record_duplicate_load(
         &mut self,
         at: Micros,
         key: KeyId,
-        loads: u16,
+        other_loads: u16,
         request: Option<RequestId>,
     ) {
-        let by = request.map_or("the cache itself".to_string(), linked);
         self.observer.violations.add_with(Invariant::SingleLoad, at, || {
-            let others = match loads {
-                2 => "another load of the key is".to_string(),
-                _ => format!("{} other loads of the key are", loads - 1),
+            let loader = match request {
+                Some(id) => link_to(subjects::request(id), &format!("request {}", id + 1)),
+                None => "the cache itself".to_string(),
             };
-            format!(
-                "{by} asks the database for {} while {others} under way",
-                linked_key(&self.naming, key)
-            )
+            let others = match other_loads {
+                1 => "another load of the key is".to_string(),
+                _ => format!("{other_loads} other loads of the key are"),
+            };
+            let key = link_to_key(&self.naming, key);
+            format!("{loader} asks the database for {key} while {others} under way")
         });
     }
 
-    /// Records acknowledged writes that are lost, because their cache crashed or their flush
-    /// failed.
-    pub(crate) fn check_lost(&mut self, at: Micros, node: Option<NodeId>, lost: u64) {
+    /// Records acknowledged writes that are lost. Either `crashed_node` has just crashed with them,
+    /// or the database has refused the last flush of a node that crashed earlier.
+    pub(crate) fn record_lost_writes(
+        &mut self,
+        at: Micros,
+        crashed_node: Option<NodeId>,
+        lost: u64,
+    ) {
         if lost == 0 {
             return;
         }
-        self.observer.stats.lost += lost;
-        let writes = if lost == 1 {
-            "1 acknowledged write".to_string()
-        } else {
-            format!("{lost} acknowledged writes")
+        self.observer.stats.lost_writes += lost;
+
+        let (writes, are, were, them) = match lost {
+            1 => ("acknowledged write", "is", "was", "it"),
+            _ => ("acknowledged writes", "are", "were", "them"),
         };
-        let (is, was) = if lost == 1 { ("is", "was") } else { ("are", "were") };
-        let head = format!("{writes} {is} lost");
-        let them = if lost == 1 { "it" } else { "them" };
+        let head = format!("{lost} {writes} {are} lost");
         let text = format!("The cache had acknowledged {them}, but the database never got {them}.");
-        self.log_event(at, head, text, Tone::Bad, node.map(subjects::node));
-        let database = link_to(subjects::DB, "the database");
-        let who = node.map(|id| self.linked_node(id));
-        self.observer.violations.add_with(Invariant::Durable, at, || match who {
-            Some(who) => {
-                format!(
-                    "{writes} {was} lost with {who}, which crashed before {database} had the \
-                     values"
-                )
-            }
-            None => {
-                format!(
-                    "{writes} {was} lost: the cache crashed during a flush, and {database} \
-                     refused the values"
-                )
+        let mut line = LogLine::new(head, text).with_tone(Tone::Bad);
+        if let Some(id) = crashed_node {
+            line = line.about(subjects::node(id));
+        }
+        self.log(at, line);
+
+        self.observer.violations.add_with(Invariant::Durable, at, || {
+            let database = link_to(subjects::DB, "the database");
+            match crashed_node.map(|id| link_to_node(&self.naming, id)) {
+                Some(cache) => format!(
+                    "{lost} {writes} {were} lost with {cache}, which crashed before {database} \
+                     had the values"
+                ),
+                None => format!(
+                    "{lost} {writes} {were} lost: the cache crashed during a flush, and \
+                     {database} refused the values"
+                ),
             }
         });
     }
 }
 
+/// The same explanations for the picture. The protocol's rules cannot call them.
 impl World {
-    pub(crate) fn late_source(&self, entry: &Entry) -> Option<&'static str> {
-        self.late_source_of(entry)
+    pub(crate) fn source_of_stale_store(&self, entry: &Entry) -> Option<&'static str> {
+        self.source_if_stored_stale(entry)
     }
 
-    pub(crate) fn is_refilled_before_writes(&self) -> bool {
-        self.deletes_before_every_write()
+    pub(crate) fn deletes_before_every_write(&self) -> bool {
+        self.has_deleted_before_every_write()
     }
 }

@@ -1,6 +1,9 @@
-//! What only the picture, the log, the readouts and the checks need. The protocol writes to it and
-//! cannot read it: the fields are private to this module, and only `World` has methods that return
-//! them.
+//! The observer records what happens in a run, for the picture, the event log, the readouts and the
+//! checks. It knows things that no client or cache could, such as which entries are stale.
+//!
+//! So that no rule of the protocol depends on such knowledge, the protocol can write to the
+//! observer but not read it: the fields are private to this module, and only `World` has methods
+//! that return them.
 
 mod entries;
 mod event_log;
@@ -9,6 +12,7 @@ mod staleness;
 mod stats;
 
 pub use entries::{Tally, Usage};
+pub use event_log::LogLine;
 pub use invariants::Invariant;
 pub use staleness::{Freshness, KeyHistory};
 pub use stats::{Count, Sample, Stats};
@@ -34,9 +38,9 @@ pub struct Observer {
     /// The statistics since the latest sample.
     sample: Sample,
     /// The latencies of successful reads since the latest sample.
-    times: Vec<Micros>,
-    /// The total busy time of all database slots up to `busy_counted_until`, in µs.
-    busy: u64,
+    sample_latencies: Vec<Micros>,
+    /// The total busy time of all database slots up to `busy_counted_until`.
+    busy_time: Micros,
     busy_counted_until: Micros,
     violations: Violations<Invariant>,
     events: Rc<Vec<Event>>,
@@ -44,46 +48,49 @@ pub struct Observer {
     workload_events: u32,
     /// Messages in the order in which they were sent: all in flight, and some that have arrived.
     messages: VecDeque<Rc<Message>>,
-    /// All changes to cache entries, oldest first. `KeyHistory::entry_changes` locates each key's
-    /// latest one.
+    /// All changes to cache entries, oldest first. `KeyHistory::latest_entry_change` locates each
+    /// key's latest one.
     entry_changes: CowVec<EntryChange>,
     /// For each key and each of its versions but the last, when the next version was written.
-    replaced: CowVec<CowVec<Micros>>,
-    /// The latest request that was started by the reader, not by the workload.
-    own_request: Option<RequestId>,
+    replaced_at: CowVec<CowVec<Micros>>,
+    /// The latest request that was started by the user, not by the workload.
+    latest_user_request: Option<RequestId>,
     latest_action: Option<LatestAction>,
 }
 
+/// Leaves out `latest_action`, which only guides the picture.
 impl Hash for Observer {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (
-            &self.stats,
-            &self.sample,
-            &self.times,
-            self.busy,
-            self.busy_counted_until,
-            &self.violations,
-        )
-            .hash(state);
-        (&self.events, self.workload_events, &self.messages, &self.entry_changes, &self.replaced)
-            .hash(state);
-        self.own_request.hash(state);
+        self.stats.hash(state);
+        self.sample.hash(state);
+        self.sample_latencies.hash(state);
+        self.busy_time.hash(state);
+        self.busy_counted_until.hash(state);
+        self.violations.hash(state);
+        self.events.hash(state);
+        self.workload_events.hash(state);
+        self.messages.hash(state);
+        self.entry_changes.hash(state);
+        self.replaced_at.hash(state);
+        self.latest_user_request.hash(state);
     }
 }
 
-/// What the observer has noted in one of the protocol's own records. The protocol carries it, but
-/// cannot open it.
+/// Notes of the observer inside one of the protocol's own records, such as an entry or a request.
+/// The protocol carries them along, but only this module can read `inner`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Sealed<T>(T);
+pub struct Sealed<T> {
+    inner: T,
+}
 
 impl Observer {
     pub fn keep_message(&mut self, at: Micros, message: Rc<Message>) {
         self.messages.push_back(message);
-        self.forget_messages(at);
+        self.forget_old_messages(at);
     }
 
     /// Drops the oldest messages that have arrived, if there are too many.
-    pub fn forget_messages(&mut self, at: Micros) {
+    pub fn forget_old_messages(&mut self, at: Micros) {
         while self.messages.len() > KEPT_MESSAGES
             && self.messages.front().is_some_and(|old| !old.in_flight(at))
         {
@@ -91,8 +98,8 @@ impl Observer {
         }
     }
 
-    pub fn note_own_request(&mut self, id: RequestId) {
-        self.own_request = Some(id);
+    pub fn note_user_request(&mut self, id: RequestId) {
+        self.latest_user_request = Some(id);
     }
 
     pub fn note_action(&mut self, action: LatestAction) {
@@ -115,53 +122,51 @@ impl World {
 
     /// The message with this number, unless it was dropped.
     pub fn message(&self, id: u32) -> Option<&Message> {
-        let place = self.observer.messages.partition_point(|message| message.id < id);
-        self.observer
-            .messages
-            .get(place)
-            .map(|message| &**message)
-            .filter(|message| message.id == id)
+        let messages = self.messages();
+        let message = messages.get(messages.partition_point(|message| message.id < id))?;
+        if message.id == id { Some(message) } else { None }
     }
 
     /// The messages in flight at time `at`.
     pub fn in_flight(&self, at: Micros) -> impl Iterator<Item = &Message> {
-        self.observer
-            .messages
-            .iter()
-            .map(|message| &**message)
-            .filter(move |message| message.in_flight(at))
+        self.messages().iter().map(Rc::as_ref).filter(move |message| message.in_flight(at))
     }
 
     pub fn entry_changes(&self) -> &CowVec<EntryChange> {
         &self.observer.entry_changes
     }
 
-    pub fn own_request(&self) -> Option<RequestId> {
-        self.observer.own_request
+    pub fn latest_user_request(&self) -> Option<RequestId> {
+        self.observer.latest_user_request
+    }
+
+    /// The key of the user's latest request.
+    pub(crate) fn latest_user_key(&self) -> Option<KeyId> {
+        Some(self.request(self.latest_user_request()?)?.key)
     }
 
     pub fn history(&self, key: KeyId) -> KeyHistory {
-        self.row(key).history.0
+        self.row(key).history.inner
     }
 
     pub fn tally<'a>(&self, node: &'a Node) -> &'a Tally {
-        &node.tally.0
+        &node.tally.inner
     }
 
     pub fn usage(&self, entry: &Entry) -> Usage {
-        entry.usage.0
+        entry.usage.inner
     }
 
     pub fn stale_since(&self, entry: &Entry) -> Option<Micros> {
-        self.usage(entry).stale
+        self.usage(entry).stale_since
     }
 
     pub fn freshness<'a>(&self, request: &'a Request) -> &'a Freshness {
-        &request.freshness.0
+        &request.freshness.inner
     }
 
     pub fn is_stale(&self, request: &Request) -> bool {
-        self.freshness(request).stale
+        self.freshness(request).is_stale
     }
 
     pub(crate) fn violations(&self) -> &Violations<Invariant> {

@@ -7,26 +7,24 @@ use crate::world::World;
 use sim::cow_vec::CowVec;
 use sim::{Micros, quantile};
 
-/// Statistics for one sampling interval.
+/// Statistics for one sampling interval, which begins at the previous sample.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Sample {
-    /// When the statistics sample was taken.
+    /// The end of the interval.
     pub at: Micros,
-    /// The number of successful reads since the previous sample.
+    /// The number of successful reads.
     pub reads: u32,
     pub hits: u32,
-    /// The number of reads since the previous sample that missed in the cache and then failed in
-    /// the database.
-    pub failed: u32,
-    /// The sum of the latencies of the successful reads since the previous sample, in µs.
-    pub time: u64,
-    /// The 99th percentile of the latencies of the successful reads since the previous sample, in
-    /// µs.
+    /// The number of reads that missed in the cache and then failed in the database.
+    pub failed_misses: u32,
+    /// The sum of the latencies of the successful reads, in µs.
+    pub read_time: u64,
+    /// The 99th percentile of these latencies, in µs. 0 if there were no reads.
     pub p99: u32,
-    /// The number of stale reads since the previous sample.
+    /// The number of stale reads.
     pub stale: u32,
-    /// The number of operations that the database has finished since the previous sample.
-    pub queries: u32,
+    /// The number of operations that the database has finished.
+    pub db_operations: u32,
     /// The length of the database's queue when the sample was taken.
     pub queue: u32,
     /// The number of dirty values in all caches when the sample was taken.
@@ -40,6 +38,7 @@ pub struct Stats {
     pub reads: u64,
     /// The number of finished writes, including failed ones.
     pub writes: u64,
+    // From here to `failed_reads`: the number of reads with each `Outcome`.
     pub hits: u64,
     pub misses: u64,
     pub shared: u64,
@@ -69,19 +68,20 @@ pub struct Stats {
     pub scan_reads: u64,
     /// The number of reads that belonged to a scan and found their key in the cache.
     pub scan_hits: u64,
+    /// The number of stale reads.
     pub stale: u64,
     /// The longest time from the acknowledgement of a key's latest write to a read that returned an
     /// older value, in µs.
-    pub oldest: Micros,
+    pub longest_missed_write: Micros,
     /// The sum over the stale reads of the time since their value was first replaced, in µs.
     pub stale_ages: u64,
     /// The longest time from the replacement of a value to a stale read that returned it, in µs.
     pub longest_stale_age: Micros,
     pub lost_deletes: u64,
     /// The longest time for which any entry was stale before it was removed or replaced, in µs.
-    pub disagreed: Micros,
+    pub longest_stale_entry: Micros,
     /// The number of acknowledged writes that no longer exist anywhere.
-    pub lost: u64,
+    pub lost_writes: u64,
     pub evictions: u64,
     pub expired: u64,
     /// The number of values that a cache did not store, because the lease for loading them was no
@@ -91,33 +91,33 @@ pub struct Stats {
     /// policy did not admit them.
     pub bypassed: u64,
     /// The number of operations that the database has finished.
-    pub queries: u64,
+    pub db_operations: u64,
     /// How many of the database's finished operations were reads.
     pub db_reads: u64,
     /// How many of the database's finished operations were flushes.
     pub flushes: u64,
     /// The total time that the database worked on its finished operations, in µs.
-    pub served: u64,
+    pub service_time: u64,
     /// The number of writes that write-back caches have acknowledged.
-    pub taken: u64,
+    pub write_back_writes: u64,
     /// The number of values flushed to the database.
     pub flushed: u64,
     /// The number of acknowledged writes coalesced into the flushed values.
     pub flushed_writes: u64,
     /// The number of operations that the database refused, because it was down or overloaded.
-    pub turned_away: u64,
+    pub refused_operations: u64,
     /// The peak length of the database's queue.
-    pub queue: u32,
+    pub peak_queue: u32,
     /// The peak number of concurrent loads of a single key.
-    pub loads: u32,
+    pub peak_loads: u32,
     /// The number of loads that caches began in the background.
     pub refreshes: u64,
     /// The number of requests for absent keys that the Bloom filter let pass.
-    pub passed: u64,
+    pub false_positives: u64,
     pub samples: CowVec<Sample>,
 }
 
-/// What the protocol has the observer count.
+/// An event that only increments one of the totals in `Stats`.
 #[derive(Clone, Copy)]
 pub enum Count {
     LostDelete,
@@ -125,37 +125,37 @@ pub enum Count {
     RefusedSet,
     Bypass,
     Expiry,
-    Refusal,
+    RefusedOperation,
     DatabaseRead,
     Flush,
-    TakenWrite,
+    WriteBackWrite,
     FalsePositive,
 }
 
 impl Observer {
     #[inline]
-    pub fn count(&mut self, what: Count) {
+    pub fn count(&mut self, event: Count) {
         let stats = &mut self.stats;
-        let total = match what {
+        let total = match event {
             Count::LostDelete => &mut stats.lost_deletes,
             Count::Refresh => &mut stats.refreshes,
             Count::RefusedSet => &mut stats.refused_sets,
             Count::Bypass => &mut stats.bypassed,
             Count::Expiry => &mut stats.expired,
-            Count::Refusal => &mut stats.turned_away,
+            Count::RefusedOperation => &mut stats.refused_operations,
             Count::DatabaseRead => &mut stats.db_reads,
             Count::Flush => &mut stats.flushes,
-            Count::TakenWrite => &mut stats.taken,
-            Count::FalsePositive => &mut stats.passed,
+            Count::WriteBackWrite => &mut stats.write_back_writes,
+            Count::FalsePositive => &mut stats.false_positives,
         };
         *total += 1;
     }
 
     /// Counts an operation that the database has finished.
-    pub fn count_served(&mut self, took: Micros) {
-        self.stats.queries += 1;
-        self.stats.served += took;
-        self.sample.queries += 1;
+    pub fn count_served(&mut self, service_time: Micros) {
+        self.stats.db_operations += 1;
+        self.stats.service_time += service_time;
+        self.sample.db_operations += 1;
     }
 
     /// Counts a flushed value, into which this many writes were coalesced.
@@ -164,123 +164,171 @@ impl Observer {
         self.stats.flushed_writes += u64::from(writes);
     }
 
-    fn busy_time(&self, at: Micros, database: &Database) -> u64 {
-        self.busy + at.saturating_sub(self.busy_counted_until) * database.serving.len() as u64
+    /// Counts a request that has ended, successfully or not.
+    pub(super) fn count_request(&mut self, at: Micros, request: &Request) {
+        let latency = at.saturating_sub(request.began);
+        let has_failed = request.outcome == Some(Outcome::Failed);
+        match request.kind {
+            OpKind::Write => {
+                self.stats.writes += 1;
+                if has_failed {
+                    self.stats.failed_writes += 1;
+                } else {
+                    self.stats.write_time += latency;
+                }
+            }
+            OpKind::Read => {
+                self.stats.count_read_by_outcome(request);
+                if !has_failed {
+                    self.stats.add_read_latency(request, latency);
+                    self.add_read_to_sample(request, latency);
+                }
+            }
+        }
     }
+
+    fn add_read_to_sample(&mut self, read: &Request, latency: Micros) {
+        self.sample.reads += 1;
+        if read.outcome == Some(Outcome::Hit) {
+            self.sample.hits += 1;
+        }
+        if read.freshness.inner.is_stale {
+            self.sample.stale += 1;
+        }
+        self.sample.read_time += latency;
+        self.sample_latencies.push(latency);
+    }
+
+    /// Counts a read whose value has been out of date for the time `age`.
+    pub(super) fn count_stale_read(&mut self, at: Micros, read: &Request, age: Micros) {
+        let stats = &mut self.stats;
+        stats.stale += 1;
+        stats.stale_ages += age;
+        stats.longest_stale_age = stats.longest_stale_age.max(age);
+
+        let since_acknowledgement = at.saturating_sub(read.freshness.inner.newest_at);
+        stats.longest_missed_write = stats.longest_missed_write.max(since_acknowledgement);
+    }
+
+    /// The total busy time of all database slots.
+    fn busy_time_until(&self, at: Micros, database: &Database) -> Micros {
+        let busy_slots = database.serving.len() as u64;
+        self.busy_time + at.saturating_sub(self.busy_counted_until) * busy_slots
+    }
+}
+
+impl Stats {
+    fn count_read_by_outcome(&mut self, read: &Request) {
+        self.reads += 1;
+        let total = match read.outcome {
+            Some(Outcome::Hit) => &mut self.hits,
+            Some(Outcome::Shared) => &mut self.shared,
+            Some(Outcome::Early) => &mut self.early,
+            Some(Outcome::Filtered) => &mut self.filtered,
+            Some(Outcome::Direct) => &mut self.direct,
+            Some(Outcome::Failed) => &mut self.failed_reads,
+            _ => &mut self.misses,
+        };
+        *total += 1;
+
+        if read.is_in_scan {
+            if read.outcome == Some(Outcome::Hit) {
+                self.scan_reads += 1;
+                self.scan_hits += 1;
+            } else if needs_load(read.outcome) {
+                self.scan_reads += 1;
+            }
+        }
+    }
+
+    fn add_read_latency(&mut self, read: &Request, latency: Micros) {
+        self.read_time += latency;
+        self.read_latency.push(short_duration(latency));
+        if read.outcome == Some(Outcome::Hit) {
+            self.hit_time += latency;
+            self.hit_latency.push(short_duration(latency));
+        } else {
+            self.miss_latency.push(short_duration(latency));
+        }
+        if read.outcome == Some(Outcome::Miss) {
+            self.miss_time += latency;
+        }
+    }
+}
+
+/// Whether a read has asked the cache, but needs a value from the database.
+fn needs_load(outcome: Option<Outcome>) -> bool {
+    matches!(outcome, Some(Outcome::Miss | Outcome::Shared | Outcome::Early))
 }
 
 impl Protocol {
     /// Call this before the number of the database's busy slots changes.
     pub(crate) fn count_busy_time(&mut self, at: Micros) {
-        self.observer.busy = self.observer.busy_time(at, &self.db);
+        self.observer.busy_time = self.observer.busy_time_until(at, &self.db);
         self.observer.busy_counted_until = self.observer.busy_counted_until.max(at);
     }
 
     pub(crate) fn observe_queue(&mut self) {
-        self.observer.stats.queue = self.observer.stats.queue.max(self.db.waiting.len() as u32);
+        let stats = &mut self.observer.stats;
+        stats.peak_queue = stats.peak_queue.max(self.db.waiting.len() as u32);
     }
 
-    /// Counts a failed request. `before` is the outcome that it was heading for.
-    pub(crate) fn count_failure(&mut self, at: Micros, request: &Request, before: Option<Outcome>) {
+    /// Counts a failed request. `outcome_before` is the outcome that it was heading for.
+    pub(crate) fn count_failure(
+        &mut self,
+        at: Micros,
+        request: &Request,
+        outcome_before: Option<Outcome>,
+    ) {
         // A read that misses and then fails in the database still counts as a miss. Else the hit
         // ratio would rise with every failure.
-        if request.kind == OpKind::Read
-            && matches!(before, Some(Outcome::Miss | Outcome::Shared | Outcome::Early))
-        {
+        if request.kind == OpKind::Read && needs_load(outcome_before) {
             self.observer.stats.failed_misses += 1;
-            self.observer.stats.scan_reads += u64::from(request.scan);
-            self.observer.sample.failed += 1;
-        }
-        self.count_request(at, request);
-    }
-
-    /// Adds a finished request to the statistics.
-    pub(super) fn count_request(&mut self, at: Micros, request: &Request) {
-        let took = at.saturating_sub(request.began);
-        let s = &mut self.observer.stats;
-        let sample = &mut self.observer.sample;
-        let failed = request.outcome == Some(Outcome::Failed);
-        match request.kind {
-            OpKind::Write => {
-                s.writes += 1;
-                s.failed_writes += u64::from(failed);
-                s.write_time += if failed { 0 } else { took };
-            }
-            OpKind::Read => {
-                s.reads += 1;
-                let count = match request.outcome {
-                    Some(Outcome::Hit) => &mut s.hits,
-                    Some(Outcome::Shared) => &mut s.shared,
-                    Some(Outcome::Early) => &mut s.early,
-                    Some(Outcome::Filtered) => &mut s.filtered,
-                    Some(Outcome::Direct) => &mut s.direct,
-                    Some(Outcome::Failed) => &mut s.failed_reads,
-                    _ => &mut s.misses,
-                };
-                *count += 1;
-                let asked = matches!(
-                    request.outcome,
-                    Some(Outcome::Hit | Outcome::Miss | Outcome::Shared | Outcome::Early)
-                );
-                if request.scan && asked {
-                    s.scan_reads += 1;
-                    s.scan_hits += u64::from(request.outcome == Some(Outcome::Hit));
-                }
-                match request.outcome {
-                    Some(Outcome::Hit) => s.hit_time += took,
-                    Some(Outcome::Miss) => s.miss_time += took,
-                    _ => {}
-                }
-                if !failed {
-                    sample.reads += 1;
-                    s.read_time += took;
-                    let short = took.min(Micros::from(u32::MAX)) as u32;
-                    s.read_latency.push(short);
-                    match request.outcome {
-                        Some(Outcome::Hit) => s.hit_latency.push(short),
-                        _ => s.miss_latency.push(short),
-                    };
-                    sample.hits += u32::from(request.outcome == Some(Outcome::Hit));
-                    sample.time += took;
-                    sample.stale += u32::from(request.freshness.0.stale);
-                    self.observer.times.push(took);
-                }
+            self.observer.sample.failed_misses += 1;
+            if request.is_in_scan {
+                self.observer.stats.scan_reads += 1;
             }
         }
+        self.observer.count_request(at, request);
     }
 
     /// Records that a load of a key has begun.
     pub(crate) fn count_load(&mut self, at: Micros, key: KeyId, request: Option<RequestId>) {
-        let Some(row) = self.row_mut(key) else { return };
-        row.history.0.loads = row.history.0.loads.saturating_add(1);
-        let loads = row.history.0.loads;
-        self.observer.stats.loads = self.observer.stats.loads.max(u32::from(loads));
+        let Some(history) = self.key_history_mut(key) else { return };
+        history.loads = history.loads.saturating_add(1);
+        let loads = history.loads;
+
+        let stats = &mut self.observer.stats;
+        stats.peak_loads = stats.peak_loads.max(u32::from(loads));
         if loads > 1 {
-            self.check_loads(at, key, loads, request);
+            self.record_duplicate_load(at, key, loads - 1, request);
         }
     }
 
     /// Records that loads of a key have ended, or can no longer store their value.
     pub(crate) fn uncount_loads(&mut self, key: KeyId, loads: u16) {
-        debug_assert!(self.row(key).history.0.loads >= loads, "each load is counted once");
+        debug_assert!(self.key_history(key).loads >= loads, "each load is counted once");
         if loads > 0
-            && let Some(row) = self.row_mut(key)
+            && let Some(history) = self.key_history_mut(key)
         {
-            row.history.0.loads = row.history.0.loads.saturating_sub(loads);
+            history.loads = history.loads.saturating_sub(loads);
         }
     }
 
-    /// Stores a statistics sample, and schedules the next one.
-    pub(crate) fn sample(&mut self, at: Micros) {
-        let sorted = quantile::sorted(&std::mem::take(&mut self.observer.times));
-        let p99 =
-            quantile::of_sorted(&sorted, 0.99).unwrap_or(0).min(Micros::from(u32::MAX)) as u32;
-        let queue = self.db.waiting.len() as u32;
-        let dirty = self.dirty();
-        let sample = Sample { at, p99, queue, dirty, ..std::mem::take(&mut self.observer.sample) };
+    /// Ends a sampling interval, and schedules the end of the next one.
+    pub(crate) fn take_sample(&mut self, at: Micros) {
+        let latencies = quantile::sorted(&std::mem::take(&mut self.observer.sample_latencies));
+        let sample = Sample {
+            at,
+            p99: quantile::of_sorted(&latencies, 0.99).map_or(0, short_duration),
+            queue: self.db.waiting.len() as u32,
+            dirty: self.dirty_count(),
+            ..std::mem::take(&mut self.observer.sample)
+        };
         self.observer.stats.samples.push(sample);
+
         if at < self.work_ends() {
-            self.queue.schedule(at + self.setup.sample, Due::Sample);
+            self.queue.schedule(at + self.setup.sample_interval, Due::Sample);
         }
     }
 }
@@ -289,7 +337,10 @@ impl World {
     /// The share of time for which a slot of the database was busy, on average over all slots, from
     /// 0 to 1.
     pub fn utilisation(&self, at: Micros) -> Option<f64> {
-        let busy = self.observer.busy_time(at, &self.db);
-        (at > 0).then(|| busy as f64 / (at as f64 * self.db.slots.max(1) as f64))
+        if at == 0 {
+            return None;
+        }
+        let available_time = at as f64 * self.db.slots.max(1) as f64;
+        Some(self.observer.busy_time_until(at, &self.db) as f64 / available_time)
     }
 }

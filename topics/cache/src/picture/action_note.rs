@@ -11,7 +11,7 @@ use explainer::words::{count, duration, number};
 pub fn fault(picture: &Picture) -> Option<String> {
     let Picture { world, at, .. } = picture;
     Some(match world.shown_action()?.action {
-        Action::Flush if world.dirty() > 0 => {
+        Action::Flush if world.dirty_count() > 0 => {
             "The cache was emptied. Its unsaved writes still wait for a flush.".into()
         }
         Action::Flush => "The cache was emptied, so each key has to be loaded again.".into(),
@@ -23,11 +23,12 @@ pub fn fault(picture: &Picture) -> Option<String> {
         }
         Action::Expire(key) => {
             let since = world.after_expiry(key - 1);
-            let expired = format!("{} expired, {since}.", world.naming.brief_key_head(key - 1));
+            let expired =
+                format!("{} expired, {since}.", world.naming.brief_key_capitalised(key - 1));
             note::stampede(picture, key - 1).unwrap_or(expired)
         }
         Action::Pause(client, _) => {
-            let (_, until) = world.clients.get(client as usize - 1)?.paused?;
+            let until = world.clients.get(client as usize - 1)?.pause?.until;
             let who = world.naming.client_within(client as ClientId - 1, NOTE_LETTERS);
             format!("{who} is paused for another {}.", duration(until.saturating_sub(*at)))
         }
@@ -53,10 +54,10 @@ pub fn burst(world: &World, reads: &[&Request]) -> Option<String> {
         format!("{} of {}", count(reads.len(), "read"), world.naming.brief_key(reads.first()?.key));
     let unanswered = [
         (
-            counted(|it| it.open() && it.outcome.is_some_and(|it| !it.is_hit())),
+            counted(|it| it.is_open() && it.outcome.is_some_and(|it| !it.is_hit())),
             "still waiting for the database",
         ),
-        (counted(Request::open), "under way"),
+        (counted(Request::is_open), "under way"),
         (counted(|it| it.outcome == Some(Outcome::Failed)), "failed"),
     ];
     if let Some((many, state)) = unanswered.into_iter().find(|(many, _)| *many > 0) {
@@ -76,7 +77,7 @@ pub fn result(world: &World, request: &Request) -> Option<String> {
     let who = world.naming.client_within(request.client, NOTE_LETTERS);
     let took = duration(request.latency()?);
     let how = match request.outcome? {
-        _ if world.absent(request.key) => return None,
+        _ if world.is_absent(request.key) => return None,
         Outcome::Failed => return None,
         Outcome::Written => return Some(format!("{who}’s write took {took}.")),
         Outcome::Hit => "A hit: ",
@@ -89,12 +90,12 @@ pub fn result(world: &World, request: &Request) -> Option<String> {
 pub fn story(world: &World, request: &Request) -> String {
     let naming = &world.naming;
     let who = naming.client_within(request.client, NOTE_LETTERS);
-    let what = naming.brief_key_head(request.key);
+    let what = naming.brief_key_capitalised(request.key);
     let value = naming.value_of(request.key);
     let version = naming.value(request.key, request.version);
     let [writes, wrote] = if naming.is_plain { ["writes", "wrote"] } else { ["raises", "raised"] };
     let is_paused =
-        world.clients.get(usize::from(request.client)).is_some_and(|it| it.paused.is_some());
+        world.clients.get(usize::from(request.client)).is_some_and(|it| it.pause.is_some());
     let took = request.latency().map(duration);
     match (request.outcome, took) {
         (Some(Outcome::Failed), _) if !world.db.up => {
@@ -109,7 +110,7 @@ pub fn story(world: &World, request: &Request) -> String {
             format!("{who} {wrote} {value}, and waited {took}.")
         }
         _ if request.kind == OpKind::Write => format!("{who} {writes} {value}."),
-        (_, Some(_)) if world.absent(request.key) => {
+        (_, Some(_)) if world.is_absent(request.key) => {
             format!("{who} learns that there is no such {}.", naming.key_noun())
         }
         (_, Some(took)) if world.is_stale(request) => {
@@ -135,7 +136,7 @@ pub fn story(world: &World, request: &Request) -> String {
             let why = match world
                 .entry_changes_of(request.key)
                 .find(|it| Some(it.node) == world.cache_for(request))
-                .map(|it| it.what)
+                .map(|it| it.state)
             {
                 Some(EntryState::Evicted) => "was evicted",
                 Some(EntryState::Expired) => "has expired",

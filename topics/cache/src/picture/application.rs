@@ -73,7 +73,7 @@ pub fn draw_client(
         .filter_map(|job| world.request(job.message.request?))
         .filter(|it| it.client == id)
         .count();
-    let waiting = (client.open as usize).saturating_sub(away);
+    let waiting = (client.open_requests as usize).saturating_sub(away);
     let size = 0.92 * body.shorter_side();
     match is_named {
         true => pieces::client(sketch, world, body.middle(), size, colour),
@@ -87,16 +87,16 @@ pub fn draw_client(
     } else if let Some(request) = request {
         draw_request(sketch, picture, request, wish.padded(0.0, sketch.space.tiny));
     }
-    if client.paused.is_some() {
+    if client.pause.is_some() {
         sketch.pause_badge(body.fitted(1.0).right_middle(), BADGE_RADIUS * sketch.em);
     }
-    if request.is_some_and(|it| world.waits_unread(it)) {
+    if request.is_some_and(|it| world.has_unread_answer(it)) {
         sketch.label(Text::tag("answer waits", Look::Plain).optional(), Place::above(area));
     }
     if has_caption {
         let words = world
             .naming
-            .own_clients
+            .custom_clients
             .small_form(sketch, id.into(), name.w)
             .unwrap_or_else(|| world.naming.client(id));
         sketch.label(Text::soft(&words).optional(), Place::inside(name));
@@ -111,7 +111,7 @@ fn draw_request(
 ) {
     let subject = subjects::request(request.id);
     sketch.hit_area(area, subject, &world.name(subject).unwrap_or_default());
-    if request.open()
+    if request.is_open()
         || request.outcome == Some(Outcome::Failed)
         || area.w < PRICED_WIDTH * sketch.em
     {

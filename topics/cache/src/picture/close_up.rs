@@ -27,7 +27,7 @@ pub fn has_loop(world: &World) -> bool {
 
 pub fn is_bestseller(world: &World, key: KeyId) -> bool {
     match world.settings().key_pattern {
-        _ if world.absent(key) => false,
+        _ if world.is_absent(key) => false,
         KeyPattern::Zipf | KeyPattern::Scan => key < BESTSELLERS,
         KeyPattern::HotSpot => {
             let (first, last) = world.hot_spot();
@@ -66,7 +66,7 @@ fn draw_loop(sketch: &mut Sketch, Picture { world, layout, recent, .. }: &Pictur
         sketch.arrow_along(&onward, Style::line(WIRE, MEDIUM));
         pieces::bubble(sketch, world, key, Area::around(place(key), size, size), Token::Line);
     }
-    let next = place(recent.iter().find(|it| !it.open()).map_or(0, |latest| latest.key + 1));
+    let next = place(recent.iter().find(|it| !it.is_open()).map_or(0, |latest| latest.key + 1));
     let style = Style::line(Token::Ink, THICK);
     sketch.circle(next, size / 2.0, style);
     sketch.arrow(ring.middle(), next.towards(ring.middle(), size / 2.0 + THICK), style);
@@ -100,14 +100,14 @@ fn note(picture: &Picture, shelved: &[Shelved]) -> String {
 fn loop_note(Picture { world, recent, .. }: &Picture) -> Option<String> {
     let victim =
         world.tally(world.node(0)?).victims.back().filter(|it| world.entry(it.key).is_none())?.key;
-    let when = match steps_between(world, recent.iter().find(|it| !it.open())?.key, victim) {
+    let when = match steps_between(world, recent.iter().find(|it| !it.is_open())?.key, victim) {
         0 => "now".into(),
         1 => "next".into(),
         reads => format!("only after {}", count(reads - 1, "other read")),
     };
     Some(format!(
         "{} was evicted, and the loop needs it {when}.",
-        world.naming.brief_key_head(victim)
+        world.naming.brief_key_capitalised(victim)
     ))
 }
 

@@ -74,7 +74,7 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, outdated: Option<KeyId>) -> 
 /// Returns the room inside it.
 fn draw_drum(sketch: &mut Sketch, Picture { world, layout, .. }: &Picture) -> Area {
     let [name, drum] = layout.database.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
-    let state = match world.db.slow {
+    let state = match world.db.slowdown {
         _ if !world.db.up => Text::soft("is down").ink(Token::Red),
         1 => Text::soft(&format!("holds all {}", number(world.setup.keys)))
             .or(&format!("holds {}", number(world.setup.keys))),
@@ -83,7 +83,7 @@ fn draw_drum(sketch: &mut Sketch, Picture { world, layout, .. }: &Picture) -> Ar
     sketch.hit_area(drum, subjects::DB, &world.naming.database());
     match world
         .naming
-        .own_database
+        .custom_database
         .small_form(sketch, 0, NAME_REACH * name.w)
         .map(|own| Text::name(&own).small())
     {
@@ -138,7 +138,7 @@ fn draw_row(sketch: &mut Sketch, picture: &Picture, row: Area, key: KeyId, light
     };
     pieces::tag(sketch, world, price, &pieces::price(world, key, version), look);
     pieces::read_handle(sketch, picture, shape.fitted(1.0), key);
-    if picture.offered.contains(&key) && !world.absent(key) {
+    if picture.offered.contains(&key) && !world.is_absent(key) {
         let act = Action::Write(world.clients.len().min(2) as u32, key + 1);
         sketch.handle(
             price.scaled(0.6),

@@ -143,22 +143,24 @@ fn latest_move(
     // Playback is about to rest on the user's result, and must not freeze another product halfway.
     let is_about_to_rest =
         picture.world.settings().rate > 0 && picture.world.shown_action().is_some();
-    if is_about_to_rest && picture.recent.iter().find(|it| it.key == key).is_none_or(|it| !it.own) {
+    if is_about_to_rest
+        && picture.recent.iter().find(|it| it.key == key).is_none_or(|it| !it.is_from_user)
+    {
         return None;
     }
     let entry = node.entry(key)?;
-    let last_use = |entry| picture.world.usage(entry).used;
+    let last_use = |entry| picture.world.usage(entry).last_used;
     let progress = |since| ease(between(picture.at, since, since + GLIDE));
     match node.cache.rule() {
-        Policy::Lru if last_use(entry) > entry.since => {
+        Policy::Lru if last_use(entry) > entry.stored_at => {
             let mut hits = picture
                 .recent
                 .iter()
                 .filter(|it| it.key == key && it.outcome == Some(Outcome::Hit));
             let before = hits
                 .nth(1)
-                .map_or(0, |it| it.began + picture.world.settings().to_cache())
-                .max(entry.since);
+                .map_or(0, |it| it.began + picture.world.settings().delay_to_cache())
+                .max(entry.stored_at);
             let others = list.entries.iter().skip(1).filter_map(|it| node.entry(it.key));
             Some((
                 others.filter(|other| last_use(other) > before).count(),
@@ -166,7 +168,7 @@ fn latest_move(
             ))
         }
         Policy::Lru | Policy::Fifo | Policy::Sieve if entry.origin == Origin::Load => {
-            Some((list.entries.len(), progress(entry.since)))
+            Some((list.entries.len(), progress(entry.stored_at)))
         }
         _ => None,
     }
@@ -215,7 +217,7 @@ fn draw_product(
         let life = if entry.origin == Origin::Warm {
             picture.world.settings().ttl.micros()
         } else {
-            expires - entry.since
+            expires - entry.stored_at
         };
         let left = between(expires.saturating_sub(picture.at), 0, life);
         sketch.timer_ring(middle, radius, left, alarm.unwrap_or(Token::Soft));

@@ -65,12 +65,12 @@ pub fn scene(world: &World, filter: &Bloom, view: &View) -> Scene {
             }
         }
     }
-    let words = match world.stats().filtered + world.stats().passed {
+    let words = match world.stats().filtered + world.stats().false_positives {
         0 => format!("An unknown {noun} passes if real {noun}s have set all its bits."),
         all => format!(
             "Of {} of unknown {noun}s, {} got past.",
             count(all, "read"),
-            number(world.stats().passed)
+            number(world.stats().false_positives)
         ),
     };
     sketch.label(Text::note(&words), Place::left_in(note));

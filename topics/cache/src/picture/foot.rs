@@ -47,7 +47,7 @@ fn draw_hit_ratio(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Ar
         [RATIO_WIDTH, NAME_WIDTH].map(|width| Track::fixed(width * sketch.em));
     let [left, all, right] = area.columns(0.0, [ratio_name, Track::rest(), loads_name]);
     let stats = world.stats();
-    let asked = world.through_cache();
+    let asked = world.cache_lookups();
     bar(sketch, all, Style::filled(Token::Wash));
     sketch.label(
         Text::name(&count(stats.db_reads, "load")).small().ink(MISS),
@@ -95,7 +95,7 @@ fn draw_reads(sketch: &mut Sketch, picture: &Picture, area: Area) {
     let arm = MARK_ARM * sketch.em;
     for (index, read) in reads.into_iter().rev().enumerate() {
         let (shape, result) = row.column(index, places).split_bottom(2.0 * arm);
-        match read.scan {
+        match read.is_in_scan {
             true => pieces::sign(
                 sketch,
                 picture.world,
@@ -167,7 +167,7 @@ fn draw_times(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) 
     };
     let hit = stats.hit_time.checked_div(stats.hits);
     let longest =
-        miss.unwrap_or(hop + world.read_times().1 as u64 * MS).max(hit.unwrap_or(0)) + hop / 2;
+        miss.unwrap_or(hop + world.database_read_ms() as u64 * MS).max(hit.unwrap_or(0)) + hop / 2;
     let width = |time: u64| bars.w * time as f32 / longest.max(TIME_SCALE) as f32;
     let name = |sketch: &mut Sketch, row: usize, what: &str, time: u64, colour: Token| {
         let time = milliseconds(time);
@@ -180,7 +180,7 @@ fn draw_times(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) 
     }
     let Some(miss) = miss else { return };
     name(sketch, 1, if is_cached { "miss " } else { "read " }, miss, MISS);
-    if miss != hop + world.read_times().1 as u64 * MS {
+    if miss != hop + world.database_read_ms() as u64 * MS {
         sketch.label(Text::soft("on average").optional(), Place::left_in(names.row(2, 3)));
     }
     let (waited, after) = bars.row(1, 3).split_left(width(miss));
@@ -192,7 +192,7 @@ fn draw_times(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) 
             bars.row(2, 3).left_part(width(longest).max(LEAST_STEPS_WIDTH * sketch.em).min(bars.w));
         let mut captions =
             vec![Text::soft("1 · lookup"), Text::soft("2 · read the database").or("2 · database")];
-        if !world.settings().cache_loads() {
+        if !world.settings().is_read_through() {
             bar(sketch, after.left_part(width(hop / 2)), Style::line(MISS, THIN).dashed());
             captions.push(Text::soft("3 · store in the cache").or("3 · store"));
         }
@@ -209,11 +209,11 @@ fn draw_times(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) 
 
 fn draw_history(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) {
     let samples = &world.stats().samples;
-    let interval = world.setup.sample;
+    let interval = world.setup.sample_interval;
     let latest = samples.from(samples.len().saturating_sub(MOST_SAMPLES));
     let per_second = SECOND as f64 / interval as f64;
     let values: Vec<_> = latest
-        .map(|it| (it.at.saturating_sub(interval), f64::from(it.queries) * per_second))
+        .map(|it| (it.at.saturating_sub(interval), f64::from(it.db_operations) * per_second))
         .collect();
     let chart = TimeChart {
         title: "database operations a second",

@@ -23,7 +23,7 @@ pub(super) fn has_edge(world: &World) -> bool {
 }
 
 fn dragged_capacity(world: &World, shelf: Area, pixels: f32) -> i64 {
-    ((world.room as f32 * (1.0 + pixels / shelf.w) + 0.5) as i64).clamp(1, MAX_CAPACITY)
+    ((world.capacity as f32 * (1.0 + pixels / shelf.w) + 0.5) as i64).clamp(1, MAX_CAPACITY)
 }
 
 /// The time to live in milliseconds whose row of the steady state lies at this point.
@@ -125,7 +125,7 @@ pub(super) fn draw_dragged_edge(
 ) {
     let Some(drag) = view.drag else { return };
     let capacity = dragged_capacity(world, layout.shelves, drag.to.0 - drag.from.0);
-    let width = (layout.shelves.w * capacity as f32 / world.room as f32).min(sketch.stage().w);
+    let width = (layout.shelves.w * capacity as f32 / world.capacity as f32).min(sketch.stage().w);
     let shelf = Area { w: width, ..layout.shelves };
     sketch.begin_overlay();
     sketch.rect(shelf, sketch.space.small, Style::line(Token::Blue, THICK).dashed());

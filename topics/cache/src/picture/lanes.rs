@@ -122,7 +122,7 @@ impl Lanes<'_> {
         for change in self.world.entry_changes_of(self.key).take(MOST_SHOWN) {
             let band =
                 self.scale.during(change.at, std::mem::replace(&mut until, change.at), self.cache);
-            let (version, look, suffix) = match change.what {
+            let (version, look, suffix) = match change.state {
                 _ if band.is_empty() => continue,
                 EntryState::Stored(version, Origin::Write)
                     if self.world.settings().write == WriteStrategy::Back =>
@@ -343,7 +343,7 @@ impl Lanes<'_> {
     fn draw_delay(&self, sketch: &mut Sketch, answer: &Message, until: Micros) {
         let delay = self.scale.during(answer.arrives, until, self.row(answer.to));
         sketch.card(delay, CELL_CORNER * sketch.em, Look::Ghost(Token::Soft));
-        let text = match answer.carries() {
+        let text = match answer.carries_value() {
             true => Text::soft(&format!(
                 "paused, holds {}",
                 pieces::price(self.world, self.key, answer.version)
@@ -365,8 +365,10 @@ impl Lanes<'_> {
         };
         let from = end(message.from, message.to, message.sent);
         let to = end(message.to, message.from, message.arrives);
-        let is_revoked =
-            message.request.and_then(|id| self.world.request(id)).is_some_and(|it| it.void);
+        let is_revoked = message
+            .request
+            .and_then(|id| self.world.request(id))
+            .is_some_and(|it| it.is_lease_revoked);
         let price = pieces::price(self.world, self.key, message.version);
         let words = match message.kind {
             Kind::Set if is_revoked && self.at >= message.arrives => format!("{price} refused"),

@@ -223,8 +223,8 @@ impl Layout {
         let Sketch { em, space, .. } = *sketch;
         let Layout { clients, nodes, .. } = self;
         let is_phone = sketch.size == Size::Phone;
-        let is_high = world.room > LONGEST_ROW || world.settings().eviction == Eviction::Clock;
-        let highest_shelf = match world.room {
+        let is_high = world.capacity > LONGEST_ROW || world.settings().eviction == Eviction::Clock;
+        let highest_shelf = match world.capacity {
             _ if is_high => body.h,
             ..=MOST_LARGE_PRODUCTS => HIGHEST_SHELF * em,
             _ => HIGHEST_LOW_SHELF * em,
@@ -268,8 +268,11 @@ impl Layout {
         let [inner_note, crowd] =
             open.rows(0.0, [sketch.note_row(3).only_if(!is_note_on_top), Track::rest()]);
         // Products travel down from the shelf on the note's left.
-        let inner_note =
-            if world.settings().cache_loads() { inner_note.split_left(em).1 } else { inner_note };
+        let inner_note = if world.settings().is_read_through() {
+            inner_note.split_left(em).1
+        } else {
+            inner_note
+        };
         Layout {
             note: if is_note_on_top { self.note } else { inner_note.split_top(space.medium).1 },
             head: upper.in_row(head),

@@ -22,7 +22,7 @@ pub fn draw(sketch: &mut Sketch, lanes: &Lanes) {
     let mut until = at;
     let mut has_expired = false;
     for change in world.entry_changes_of(key).take(MOST_SHOWN) {
-        match change.what {
+        match change.state {
             EntryState::Stale(_) => {
                 let readers = lanes.clients.last().map_or(cache, |row| row.union(cache));
                 sketch.rect(
@@ -32,7 +32,7 @@ pub fn draw(sketch: &mut Sketch, lanes: &Lanes) {
                 );
             }
             EntryState::Stored(..)
-                if has_expired || (change.before == 0 && !settings.write.deletes()) =>
+                if has_expired || (change.previous == 0 && !settings.write.deletes()) =>
             {
                 let row =
                     Area { y: cache.bottom() + sketch.space.tiny, h: sketch.space.small, ..cache };
@@ -86,7 +86,7 @@ pub fn note(world: &World, key: KeyId) -> Option<String> {
 fn refusal(world: &World, key: KeyId) -> Option<String> {
     let mut latest = world.requests.iter().rev().take(MOST_SHOWN);
     let read = latest
-        .find(|it| it.key == key && it.void && !it.open())
+        .find(|it| it.key == key && it.is_lease_revoked && !it.is_open())
         .filter(|_| world.stats().refused_sets > 0)?;
     Some(format!(
         "{}’s lease was cancelled, so the cache refused the old {}.",
@@ -99,11 +99,11 @@ fn refusal(world: &World, key: KeyId) -> Option<String> {
 fn stale_stretch(world: &World, key: KeyId) -> Option<String> {
     let mut end = None;
     for change in world.entry_changes_of(key).take(MOST_SHOWN) {
-        if !matches!(change.what, EntryState::Stale(_)) {
+        if !matches!(change.state, EntryState::Stale(_)) {
             end = Some(change);
             continue;
         }
-        let cause = match end?.what {
+        let cause = match end?.state {
             EntryState::Expired => "it expired",
             EntryState::Deleted if world.settings().write == WriteStrategy::ChangeLog => {
                 "the log’s delete came"

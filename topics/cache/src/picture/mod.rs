@@ -115,8 +115,9 @@ impl Drawing for World {
             || self.messages().iter().rev().any(|it| at <= it.arrives + GLIDE)
             || self.entry_changes().last().is_some_and(|it| at <= it.at + GLIDE)
             || !self.db.serving.is_empty()
-            || (!self.settings().ttl.is_zero() && self.nodes.iter().any(|node| node.held > 0))
-            || self.clients.iter().any(|client| client.paused.is_some());
+            || (!self.settings().ttl.is_zero()
+                && self.nodes.iter().any(|node| node.entry_count > 0))
+            || self.clients.iter().any(|client| client.pause.is_some());
         if moves { at } else { self.queue.next_at().unwrap_or(Micros::MAX).max(at) }
     }
 }
@@ -201,7 +202,7 @@ impl<'a> Picture<'a> {
             own,
             hides_workload,
             trips,
-            offered: world.followed_keys(),
+            offered: world.followable_keys(),
         }
     }
 
@@ -230,7 +231,7 @@ impl<'a> Picture<'a> {
     /// one.
     fn answered_like(&self, request: &Request) -> usize {
         let result = |it: &Request| (it.client, it.outcome, self.world.is_stale(it));
-        self.own.iter().filter(|it| !it.open() && result(it) == result(request)).count()
+        self.own.iter().filter(|it| !it.is_open() && result(it) == result(request)).count()
     }
 
     /// Whether a request had ended before the user's action, so that its badges could be taken for
@@ -253,7 +254,7 @@ impl<'a> Picture<'a> {
     /// Whether a scan has put this product on the shelf, and nobody has read it since.
     fn is_from_scan(&self, key: KeyId) -> bool {
         self.world.entry(key).is_some_and(|entry| self.world.usage(entry).hits == 0)
-            && self.recent.iter().find(|it| it.key == key).is_some_and(|it| it.scan)
+            && self.recent.iter().find(|it| it.key == key).is_some_and(|it| it.is_in_scan)
     }
 
     /// A product whose price on the shelf is not that in the database: the user's, or else the most

@@ -35,7 +35,8 @@ pub fn draw_mismatch(sketch: &mut Sketch, picture: &Picture, shelved: Shelved, r
     let style = Style::line(if is_stale { Token::Red } else { pieces::WRITE }, MEDIUM);
     let foot = Point::new(shelved.cell.middle().x, lane.y);
     // Along the free part of the plank, the line keeps clear of the ways to the shelf.
-    let is_alone = matches!(&picture.world.nodes[..], [node] if node.held == 1) && foot.x < lane.x;
+    let is_alone =
+        matches!(&picture.world.nodes[..], [node] if node.entry_count == 1) && foot.x < lane.x;
     let has_gap =
         picture.world.nodes.len() == 1 && foot.x < lane.x && shelved.cell.w > WIDE_CELL * sketch.em;
     let is_sideways = is_alone || has_gap;
@@ -137,7 +138,7 @@ fn on_own_action(
         }
         [latest, ..] => {
             let is_crowd_waiting =
-                !picture.hides_workload && picture.own.iter().all(|it| it.open());
+                !picture.hides_workload && picture.own.iter().all(|it| it.is_open());
             let stampede = if is_crowd_waiting { stampede(picture, latest.key) } else { None };
             stampede.or_else(|| action_note::burst(picture.world, &picture.own)).map(without_line)
         }
@@ -155,7 +156,7 @@ fn on_latest_trip(picture: &Picture, shelved: &[Shelved]) -> Option<Note> {
         "Every request goes to the database.".into()
     } else if !picture.is_calm() {
         return Some((summary(picture, shelved), on_shelf(picture, shelved)));
-    } else if world.dirty() > 0 {
+    } else if world.dirty_count() > 0 {
         unsaved(world)
     } else {
         eviction(world, world.cache_for(latest), latest.began)
@@ -186,7 +187,7 @@ fn consequence(world: &World, request: &Request) -> Option<String> {
         let value = naming.value(key, world.history(key).newest);
         Some(format!(
             "{} {} {value} now, {cached}.",
-            naming.brief_key_head(key),
+            naming.brief_key_capitalised(key),
             naming.value_verb()
         ))
     } else if world.is_stale(request) {
@@ -210,15 +211,18 @@ fn unsaved(world: &World) -> String {
                 [dirty.version, entry.version].map(|version| naming.value(dirty.key, version));
             format!("{new} for {}, and a slow read has put {old} back", naming.brief_key(dirty.key))
         }
-        None => count(world.dirty(), naming.value_noun()) + " in the database",
+        None => count(world.dirty_count(), naming.value_noun()) + " in the database",
     };
     format!("Write-back has yet to save {what}.")
 }
 
 fn lost_writes(world: &World) -> String {
-    let crashes: u32 = world.nodes.iter().map(|node| node.life).sum();
+    let crashes: u32 = world.nodes.iter().map(|node| node.crashes).sum();
     let cause = if crashes > 1 { "Crashes" } else { "The crash" };
-    format!("{cause} took {} that the database never got.", count(world.stats().lost, "write"))
+    format!(
+        "{cause} took {} that the database never got.",
+        count(world.stats().lost_writes, "write")
+    )
 }
 
 /// Whether the workload has ended, and its requests were the last.
@@ -226,20 +230,20 @@ fn is_over(Picture { world, at, recent, .. }: &Picture) -> bool {
     let length = world.settings().workload_length();
     *at > length
         && !world.nodes.is_empty()
-        && recent.first().is_some_and(|latest| latest.began < length && !latest.own)
-        && world.clients.iter().all(|client| client.open == 0)
+        && recent.first().is_some_and(|latest| latest.began < length && !latest.is_from_user)
+        && world.clients.iter().all(|client| client.open_requests == 0)
 }
 
 fn totals(world: &World) -> String {
     let stats = world.stats();
-    let cost = if stats.lost > 0 {
-        format!("The crash lost {}", count(stats.lost, "write"))
-    } else if world.failed_requests() > 0 && stats.turned_away > 0 && world.db.since == 0 {
+    let cost = if stats.lost_writes > 0 {
+        format!("The crash lost {}", count(stats.lost_writes, "write"))
+    } else if world.failed_requests() > 0 && stats.refused_operations > 0 && world.db.since == 0 {
         format!("{} failed from overload", count(world.failed_requests(), "request"))
     } else if world.failed_requests() > 0 {
         format!("{} failed", count(world.failed_requests(), "request"))
-    } else if stats.loads as usize >= CROWD {
-        let peak = format!("One key had {} loads at once", number(stats.loads));
+    } else if stats.peak_loads as usize >= CROWD {
+        let peak = format!("One key had {} loads at once", number(stats.peak_loads));
         if let Some(rate) = world.capped_rate() {
             return format!("{peak}, {rate}.");
         }
@@ -288,7 +292,7 @@ fn chosen(sketch: &Sketch, picture: &Picture, shelved: &[Shelved]) -> Option<(St
         victim(picture, shelved, LINE_HEIGHT * sketch.em)
     } else if picture.has(Extra::Way) {
         Some((story(world, latest), if latest.outcome? == Outcome::Hit { short_way } else { road }))
-    } else if picture.has(Extra::Write) && !latest.open() {
+    } else if picture.has(Extra::Write) && !latest.is_open() {
         let stored = world.entry(latest.key)?;
         let version = world.row(latest.key).version;
         let how = match world.settings().write {
@@ -330,8 +334,9 @@ fn victim(
             format!("The hand evicted {evicted}, which had no mark. It checks {name} next.");
         return Some((words, next.cell.top_middle().up(caption)));
     }
-    let last =
-        shelved.last().filter(|_| node.used == world.room && node.cache.rule() == Policy::Lru)?;
+    let last = shelved
+        .last()
+        .filter(|_| node.used == world.capacity && node.cache.rule() == Policy::Lru)?;
     Some((
         format!(
             "One more {}, and {} is evicted.",
@@ -346,7 +351,7 @@ fn victim(
 pub fn stampede(Picture { world, recent, .. }: &Picture, key: KeyId) -> Option<String> {
     let loads = usize::from(world.history(key).loads);
     let wanting =
-        recent.iter().filter(|it| it.key == key && it.open() && it.kind == OpKind::Read).count();
+        recent.iter().filter(|it| it.key == key && it.is_open() && it.kind == OpKind::Read).count();
     let sharing = reads_sharing_a_load(world, key);
     Some(
         if wanting > CROWD
@@ -387,9 +392,9 @@ fn trouble(picture: &Picture) -> Option<String> {
         "The database is down. Only the cache can answer.".into()
     } else if !world.db.up {
         "The database is down, and no cache can answer.".into()
-    } else if world.stats().lost > 0 && is_node_down {
+    } else if world.stats().lost_writes > 0 && is_node_down {
         lost_writes(world)
-    } else if is_node_down && world.stats().taken > 0 {
+    } else if is_node_down && world.stats().write_back_writes > 0 {
         "A cache node is down. It lost no write, as none was waiting for a flush.".into()
     } else if is_node_down {
         "A cache node is down, so its reads go to the database.".into()
@@ -397,10 +402,10 @@ fn trouble(picture: &Picture) -> Option<String> {
         words
     } else if world.db.waiting.len() >= CROWD {
         match world.failed_requests() {
-            0 if world.db.slow > 1 => {
-                format!("The database is {} times as slow, so a queue forms.", world.db.slow)
+            0 if world.db.slowdown > 1 => {
+                format!("The database is {} times as slow, so a queue forms.", world.db.slowdown)
             }
-            0 if world.nodes.iter().any(|node| node.life > 0 && node.used < world.room) => {
+            0 if world.nodes.iter().any(|node| node.crashes > 0 && node.used < world.capacity) => {
                 "The cache restarted empty, and its misses pile up at the database.".into()
             }
             0 => "Requests have come faster than the database can answer.".into(),
@@ -426,29 +431,29 @@ fn two_prices(world: &World, key: KeyId) -> String {
     let name = world.naming.brief_key(key);
     let cached = world.naming.value(key, entry.version);
     let stored = world.naming.value(key, world.row(key).version);
-    let head = world.naming.brief_key_head(key);
+    let head = world.naming.brief_key_capitalised(key);
     let is = world.naming.value_verb();
-    let flying = world.nodes.iter().find_map(|node| node.dirty(key)?.flying);
+    let flying = world.nodes.iter().find_map(|node| node.dirty(key)?.in_flight);
     match world.stale_since(entry) {
         Some(_) if world.settings().is_local() => {
             let owner = world.naming.client_within(world.home(key).unwrap_or(0), NOTE_LETTERS);
             format!("{head} {is} {stored} now, but {owner}’s server still has {cached}.")
         }
-        None if flying.is_some_and(|(version, _)| version == entry.version) => {
+        None if flying.is_some_and(|flush| flush.version == entry.version) => {
             format!("A flush is now saving {cached} for {name} in the database.")
         }
         None => format!("Dirty: only the cache knows that {name} {is} {cached} now."),
         Some(_) if entry.expires.is_some() && world.settings().write == WriteStrategy::Around => {
             format!("{head} {is} {stored} now. The cache says {cached} until its TTL runs out.")
         }
-        Some(since) if since == entry.since => {
-            let who = world.late_source(entry).unwrap_or_default();
+        Some(since) if since == entry.stored_at => {
+            let who = world.source_of_stale_store(entry).unwrap_or_default();
             format!(
                 "{head} has a newer {}, but {who} then stored {cached}.",
                 world.naming.value_noun()
             )
         }
-        Some(_) if world.is_refilled_before_writes() => {
+        Some(_) if world.deletes_before_every_write() => {
             format!("{head} {is} {stored} now. A read stored {cached} after the delete.")
         }
         Some(_) if world.settings().write.deletes() => {
@@ -474,13 +479,13 @@ fn summary(picture: &Picture, shelved: &[Shelved]) -> String {
             count(stats.db_reads, "load"),
             count(stats.reads, "read")
         )
-    } else if world.through_cache() == 0 {
+    } else if world.cache_lookups() == 0 {
         "The cache has not answered a read yet.".into()
     } else {
         let answered = format!(
             "has answered {} of {}",
             number(stats.hits),
-            count(world.through_cache(), "read")
+            count(world.cache_lookups(), "read")
         );
         match world.failed_requests() {
             0 => format!("The cache {answered}."),
@@ -492,7 +497,7 @@ fn summary(picture: &Picture, shelved: &[Shelved]) -> String {
 /// Why a product has left since this moment, from this node’s shelf.
 fn eviction(world: &World, node: Option<NodeId>, since: Micros) -> Option<String> {
     let victim = world.tally(world.node(node?)?).victims.back().filter(|it| it.at > since)?;
-    let why = match victim.why {
+    let why = match victim.reason {
         EvictionReason::Oldest { .. } => "it came first",
         EvictionReason::Newest { .. } => "it came last",
         EvictionReason::LeastRecent { .. } => "it was least recently used",
@@ -501,5 +506,5 @@ fn eviction(world: &World, node: Option<NodeId>, since: Micros) -> Option<String
         EvictionReason::Unvisited { .. } => "the hand found no mark on it",
         _ => "the cache was full",
     };
-    Some(format!("{} was evicted: {why}.", world.naming.brief_key_head(victim.key)))
+    Some(format!("{} was evicted: {why}.", world.naming.brief_key_capitalised(victim.key)))
 }

@@ -74,11 +74,11 @@ pub struct Plate {
 
 impl Plate {
     pub fn fitting(sketch: &Sketch, world: &World, key: KeyId, room: Area) -> Option<Plate> {
-        if !world.naming.is_plain || world.absent(key) || room.h < sketch.em {
+        if !world.naming.is_plain || world.is_absent(key) || room.h < sketch.em {
             return None;
         }
         let mut names =
-            world.naming.key_forms(key).into_iter().map(|form| Text::new(&form).small());
+            world.naming.key_labels(key).into_iter().map(|form| Text::new(&form).small());
         let name = names.find(|name| sketch.width_of(name) + 2.0 * MEDIUM <= room.w)?;
         let width = room.w.min(sketch.width_of(&name) + sketch.em);
         let area = Area::around(room.middle(), width, room.h.min(PILL_HEIGHT * sketch.em));
@@ -102,7 +102,7 @@ fn card(sketch: &mut Sketch, area: Area, text: Text, look: Look) {
 
 /// A product in its colour, or a question mark if it does not exist.
 pub fn product(sketch: &mut Sketch, world: &World, key: KeyId, middle: Point, size: f32) {
-    if !world.absent(key) {
+    if !world.is_absent(key) {
         return sign(sketch, world, key, middle, size, world.naming.colour(key));
     }
     let square = Area::around(middle, size, size);
@@ -125,7 +125,7 @@ pub fn bubble(sketch: &mut Sketch, world: &World, key: KeyId, room: Area, colour
 }
 
 pub fn price(world: &World, key: KeyId, version: Version) -> String {
-    if world.absent(key) { "none".into() } else { world.naming.value(key, version) }
+    if world.is_absent(key) { "none".into() } else { world.naming.value(key, version) }
 }
 
 /// A price that has been written stands out from the first one, unless a workload writes all the

@@ -28,7 +28,7 @@ pub fn latest_errand<'a>(picture: &Picture<'a>) -> Option<&'a Message> {
     let world = picture.world;
     let is_shown = |id| {
         picture.trips.iter().any(|it| it.request.id == id)
-            || world.request(id).is_some_and(|it| it.open())
+            || world.request(id).is_some_and(|it| it.is_open())
     };
     let mut errands = world
         .messages()
@@ -97,8 +97,8 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture) {
     let clients_write = !cache_writes && settings.write_fraction() > 0.0 && settings.rate > 0;
     let has_log = settings.write_strategy() == WriteStrategy::ChangeLog;
     let starts = [
-        (Sender::Client(0), !settings.cache_loads() || clients_write),
-        (Sender::Node(0), settings.cache_loads() || cache_writes || has_log),
+        (Sender::Client(0), !settings.is_read_through() || clients_write),
+        (Sender::Node(0), settings.is_read_through() || cache_writes || has_log),
     ];
     let bed = Style::line(Token::Wash, (4.0 * (LANE * sketch.em)).min(layout.road.h / 2.0));
     for (start, _) in starts.into_iter().filter(|(_, is_used)| *is_used) {

@@ -94,7 +94,7 @@ fn draw_server(
         } else {
             world
                 .naming
-                .own_caches
+                .custom_caches
                 .label(sketch, id.into(), cache.w)
                 .unwrap_or(Text::soft("local cache"))
         };

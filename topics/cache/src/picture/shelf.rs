@@ -69,7 +69,8 @@ fn draw_name(sketch: &mut Sketch, picture: &Picture, node: &Node, id: NodeId) {
             0 => Text::soft(""),
             _ => Text::soft(&of(&count(all, "read"))).or(&of(&abbreviated(all as f64))).or(&share),
         };
-        if let Some(name) = world.naming.own_caches.label(sketch, id.into(), layout.shelf(id).w) {
+        if let Some(name) = world.naming.custom_caches.label(sketch, id.into(), layout.shelf(id).w)
+        {
             return sketch.label(
                 name.then(reads.optional()),
                 Place::left_in(layout.shelf(id).in_row(layout.head)),
@@ -81,9 +82,15 @@ fn draw_name(sketch: &mut Sketch, picture: &Picture, node: &Node, id: NodeId) {
     }
     let mut state = match settings.capacity_unit {
         _ if !node.up => "is down".into(),
-        CapacityUnit::Entries if node.used == world.room => format!("holds {}", number(world.room)),
-        CapacityUnit::Entries => format!("holds {} of {}", number(node.used), number(world.room)),
-        CapacityUnit::Kilobytes => format!("holds {} of {}", bytes(node.used), bytes(world.room)),
+        CapacityUnit::Entries if node.used == world.capacity => {
+            format!("holds {}", number(world.capacity))
+        }
+        CapacityUnit::Entries => {
+            format!("holds {} of {}", number(node.used), number(world.capacity))
+        }
+        CapacityUnit::Kilobytes => {
+            format!("holds {} of {}", bytes(node.used), bytes(world.capacity))
+        }
     };
     if picture.has(Extra::Order) {
         state += &format!(", {}", node.cache.rule().name());
@@ -97,15 +104,18 @@ fn draw_name(sketch: &mut Sketch, picture: &Picture, node: &Node, id: NodeId) {
     let pending = [
         (node.loads.len(), "load"),
         (node.leases.len(), "lease"),
-        (node.puts.len() + node.dirty.len(), unsaved.as_str()),
+        (node.pending_writes.len() + node.dirty.len(), unsaved.as_str()),
     ];
     for (many, what) in
         pending.into_iter().filter(|(many, _)| *many > 0 && picture.has(Extra::Pending))
     {
         state += &format!(", {}", count(many, what));
     }
-    let name =
-        world.naming.own_caches.label(sketch, 0, layout.shelves.w).unwrap_or(Text::name("Cache"));
+    let name = world
+        .naming
+        .custom_caches
+        .label(sketch, 0, layout.shelves.w)
+        .unwrap_or(Text::name("Cache"));
     let name = name.then(Text::soft(&state).optional());
     let ring =
         Text::soft(if settings.ttl.is_zero() { "" } else { "ring: time to live" }).optional();
@@ -140,10 +150,10 @@ pub fn draw_node(
     let is_ordered = picture.has(Extra::Order);
     let lists = if is_ordered { node.cache.lists() } else { vec![by_key(node)] };
     let free = match picture.world.settings().capacity_unit {
-        CapacityUnit::Entries => picture.world.room.saturating_sub(node.used) as usize,
+        CapacityUnit::Entries => picture.world.capacity.saturating_sub(node.used) as usize,
         CapacityUnit::Kilobytes => 0,
     };
-    let places = node.held as usize + free;
+    let places = node.entry_count as usize + free;
     let is_dial = is_ordered && node.cache.rule() == Policy::Clock && places <= MOST_ON_A_DIAL;
     let prefers_rows = picture.has(Extra::CloseUp) && !super::close_up::has_loop(picture.world);
     let is_priced = !is_dial
@@ -292,7 +302,7 @@ fn draw_dial(
     // The model turns the queue. Here the oldest entry keeps its place, so that the hand turns
     // instead.
     let age = |index: &usize| {
-        list.entries.get(*index).map(|it| (node.entry(it.key).map(|it| it.since), it.key))
+        list.entries.get(*index).map(|it| (node.entry(it.key).map(|it| it.stored_at), it.key))
     };
     let oldest = (0..list.entries.len()).min_by_key(age).unwrap_or(0);
     let place = |index: usize| {
@@ -324,7 +334,7 @@ fn draw_evicted(sketch: &mut Sketch, picture: &Picture, node: &Node, last: Optio
     let fall = |end| Path::at(start).bend_to(air.point(0.6, 0.3), end);
     sketch.path(&fall(end.up(0.7 * size)), Style::line(WIRE, THIN).dashed());
     let middle = fall(end).point_at(between(picture.at, victim.at, victim.at + GLIDE));
-    match picture.world.absent(victim.key) {
+    match picture.world.is_absent(victim.key) {
         true => pieces::product(sketch, picture.world, victim.key, middle, size),
         false => pieces::sign(
             sketch,

@@ -38,7 +38,7 @@ impl Shortfall {
         let emptied = world
             .entry_changes()
             .last()
-            .filter(|it| it.what == EntryState::Emptied)
+            .filter(|it| it.state == EntryState::Emptied)
             .map(|it| it.at);
         let fault = world
             .nodes

@@ -136,8 +136,10 @@ fn draw(sketch: &mut Sketch, world: &World, state: &SteadyState, detail: Detail)
         let name = draw_reads(sketch, row, &sample.reads, detail);
         let [.., rival] = columns(sketch, row, detail);
         if !rival.is_empty() {
-            sketch
-                .label(Text::new(&share(sample.rival_stale_share)).small(), Place::right_in(rival));
+            sketch.label(
+                Text::new(&share(sample.alternative_stale_share)).small(),
+                Place::right_in(rival),
+            );
         }
         sketch.label(Text::name(&ttl_name(ttl)), Place::left_in(name));
     }
@@ -191,7 +193,10 @@ fn draw_head(sketch: &mut Sketch, row: Area, state: &SteadyState, detail: Detail
     }
     sketch.label(Text::soft("misses").ink(MISS), Place::right_in(misses));
     if !rival.is_empty() {
-        sketch.label(Text::soft(&format!("stale {}", state.rival_name())), Place::right_in(rival));
+        sketch.label(
+            Text::soft(&format!("stale {}", state.alternative_name())),
+            Place::right_in(rival),
+        );
     }
 }
 

@@ -5,6 +5,7 @@ use super::lanes::Lanes;
 use super::pieces::{self, GROUND};
 use super::{RECENT_REQUESTS, timeline};
 use crate::naming::NOTE_LETTERS;
+use crate::protocol::Initiator;
 use crate::settings::{Action, MAX_CRASH_MS, Settings, WriteStrategy};
 use crate::types::{ClientId, KeyId, OpKind, Place as Party, Request};
 use crate::world::World;
@@ -98,7 +99,7 @@ fn replay(world: &World, write: WriteStrategy, crash: Option<Micros>, until: Mic
     run.naming = world.naming.clone();
     if let Some(request) = first_write(world) {
         run.advance(request.began);
-        run.invoke(request.began, 0, OpKind::Write, MUG, true);
+        run.make_request(request.began, 0, OpKind::Write, MUG, Initiator::User);
     }
     run.advance(until.max(run.now));
     run
@@ -162,7 +163,7 @@ fn draw_panel(
     scale: TimeScale,
 ) {
     let who = run.naming.client_within(writer, NOTE_LETTERS);
-    let frame = match run.stats().lost {
+    let frame = match run.stats().lost_writes {
         0 => Style::filled(GROUND).outlined(Token::Line, THIN),
         _ => Style::filled(LOSS_GROUND).outlined(faded(Token::Red), THIN),
     };
@@ -198,7 +199,7 @@ fn draw_panel(
             [(Party::Client(writer), client), (Party::Node(0), cache), (Party::Db, database)]
         {
             sketch.label(
-                Text::soft(&run.naming.lane(sketch, party, names.w)).optional(),
+                Text::soft(&run.naming.lane_name(sketch, party, names.w)).optional(),
                 Place::left_in(names.in_row(row)),
             );
         }
@@ -216,7 +217,8 @@ fn draw_panel(
         shows_messages: true,
     }
     .draw(sketch);
-    if let Some(node) = run.node(0).filter(|node| !node.up && (!is_sparse || run.stats().lost > 0))
+    if let Some(node) =
+        run.node(0).filter(|node| !node.up && (!is_sparse || run.stats().lost_writes > 0))
     {
         const POINTS: u32 = 16;
         let middle = scale.point(node.since, cache);
@@ -227,7 +229,7 @@ fn draw_panel(
         sketch.path(&Path::through((0..POINTS).map(corner)).close(), Style::filled(Token::Red));
     }
     if run.history(MUG).acked > run.row(MUG).version && !is_sparse {
-        let verb = if run.stats().lost > 0 { "never comes" } else { "is not done" };
+        let verb = if run.stats().lost_writes > 0 { "never comes" } else { "is not done" };
         let words = Text::note(&format!("{who} has an ok, but the flush {verb}."))
             .or(&format!("The flush {verb}."));
         sketch.label(words.optional(), Place::right_in(title.right_part(0.75 * title.w)));
@@ -238,7 +240,7 @@ fn draw_panel(
 fn draw_result(sketch: &mut Sketch, run: &World, area: Area) {
     let [drum, caption] = area.rows(0.0, [Track::rest().at_most(1.2 * area.w), sketch.lines(1)]);
     let version = run.row(MUG).version;
-    let is_lost = run.stats().lost > 0;
+    let is_lost = run.stats().lost_writes > 0;
     sketch.database(drum, if is_lost { Look::Tinted(Token::Red) } else { Look::Plain }, "");
     let inside = drum.bottom_part(0.66 * drum.h).split_bottom(0.08 * drum.h).0;
     let (shape, price) = inside.split_bottom(BAND_HEIGHT * sketch.em);
@@ -255,7 +257,7 @@ fn draw_result(sketch: &mut Sketch, run: &World, area: Area) {
 
 fn verdict(run: &World) -> Text {
     match run.row(MUG).version {
-        _ if run.stats().lost > 0 => {
+        _ if run.stats().lost_writes > 0 => {
             Text::name(&format!("{} is lost", run.naming.value(MUG, 1))).or("lost").ink(Token::Red)
         }
         0 => Text::new(""),

@@ -278,7 +278,7 @@ fn many_entries_are_dots_that_can_be_picked() {
     let view = View::sized(815.0, 560.0);
     let scene = world.scene(world.now, &view, &mut ());
     let picks = scene.picks.clone().expect("picks");
-    assert_eq!(picks.at.len() as u32, world.nodes[0].held, "one for each entry");
+    assert_eq!(picks.at.len() as u32, world.nodes[0].entry_count, "one for each entry");
     let (x, y, id) = picks.at[17];
     assert_eq!(scene.pick(x, y, 3.0), Some(SubjectKind::Key.subject(id)));
 }
@@ -446,7 +446,7 @@ fn the_three_lanes_lose_a_write_exactly_when_the_run_does() {
         let settings =
             [("lanes", "on"), ("rate", "0"), ("write", "back"), ("flush", "30"), ("crash", crash)];
         let world = world(&settings, &[(5, Action::Write(1, 1))], 66);
-        assert_eq!(world.stats().lost, lost);
+        assert_eq!(world.stats().lost_writes, lost);
         assert_eq!(
             says(&world.scene(world.now, &desk(), &mut ()), "$9 is lost"),
             lost == 1,

@@ -28,7 +28,8 @@ impl Diagram<World> for KeyTimeline {
             .into_iter()
             .flatten()
             .find_map(|subject| key_of(world, subject));
-        let key = asked.or_else(|| Some(world.request(world.own_request()?)?.key)).unwrap_or(0);
+        let key =
+            asked.or_else(|| Some(world.request(world.latest_user_request()?)?.key)).unwrap_or(0);
         let mut sketch = Sketch::new(view);
         match view.gutters {
             Some(gutters) => draw_strip(&mut sketch, world, key, at, gutters, view.end),
@@ -79,7 +80,7 @@ fn draw_strip(
     for (party, row) in [(Party::Node(world.home(key).unwrap_or(0)), cache), (Party::Db, database)]
     {
         sketch.label(
-            Text::soft(&world.naming.lane(sketch, party, names.w)).optional(),
+            Text::soft(&world.naming.lane_name(sketch, party, names.w)).optional(),
             Place::right_in(names.in_row(row)),
         );
     }
@@ -132,7 +133,7 @@ fn draw_in_full(sketch: &mut Sketch, world: &World, key: KeyId, at: Micros, view
         sketch.label(Text::name(name).small().optional(), Place::left_in(names.in_row(row)));
         (band, icons.in_row(band).fitted(1.0))
     };
-    let name_of = |sketch: &Sketch, party| world.naming.lane(sketch, party, names.w);
+    let name_of = |sketch: &Sketch, party| world.naming.lane_name(sketch, party, names.w);
     let mut clients = Vec::new();
     for id in 0..world.clients.len() as u8 {
         let (band, icon) = lane(sketch, &name_of(sketch, Party::Client(id)), subjects::client(id));
@@ -196,10 +197,10 @@ pub(super) fn draw_icons(sketch: &mut Sketch, world: &World, key: KeyId, shelf: 
 }
 
 fn state(world: &World, key: KeyId) -> String {
-    let name = world.naming.brief_key_head(key);
+    let name = world.naming.brief_key_capitalised(key);
     let stored = world.row(key).version;
     let cached = match world.entry(key) {
-        _ if world.absent(key) => return format!("{name} does not exist."),
+        _ if world.is_absent(key) => return format!("{name} does not exist."),
         None => "and is not in the cache".into(),
         Some(entry) if entry.version == stored => "and the cache agrees".into(),
         Some(entry) => format!("but the cache says {}", world.naming.value(key, entry.version)),

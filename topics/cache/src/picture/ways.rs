@@ -103,7 +103,7 @@ impl<'a> Route<'a> {
         let [first, last] = [0.0, 1.0].map(|side| lane(self.feet, self.heads, side));
         let corners = match self.trip.latest(ENDS) {
             None if self.is_refused() => return Vec::new(),
-            Some(end) if !end.answers() && self.is_refused() => last.to_vec(),
+            Some(end) if !end.is_reply() && self.is_refused() => last.to_vec(),
             _ => vec![first[0], first[1], first[2], first[3], last[3], last[2], last[1], last[0]],
         };
         let path = Path::rounded(&corners, LANE_GAP * sketch.em);
@@ -139,7 +139,7 @@ fn heads(picture: &Picture, request: &Request, cell: Option<Area>, feet: Area) -
     let Picture { world, layout, trips, .. } = picture;
     let home =
         world.home(request.key).filter(|_| world.nodes.len() > 1).map(|home| layout.shelf(home));
-    let is_missing = request.open() && request.outcome == Some(Outcome::Miss);
+    let is_missing = request.is_open() && request.outcome == Some(Outcome::Miss);
     let cell = cell.filter(|_| !is_missing && world.setup.bloom.is_none());
     let Some(goal) = cell.or(home) else { return feet };
     let visits = |trip: &Trip| trip.request.id == request.id || trip.latest(VISITS).is_some();
@@ -197,7 +197,7 @@ fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Op
     } else if request.outcome == Some(Outcome::Filtered) {
         let below_filter = feet.split_top(feet.h.midpoint(sketch.em)).1;
         return draw_dead_end(sketch, lane(below_filter, below_filter, 0.5), Token::Blue);
-    } else if let Some(answer) = end.filter(|it| it.answers() && road_step.is_none()) {
+    } else if let Some(answer) = end.filter(|it| it.is_reply() && road_step.is_none()) {
         // Many loops would tangle, so a busy run shows only the answers.
         let both = [first, back];
         let corners = if picture.is_calm() { both.as_flattened() } else { &back };
@@ -209,14 +209,19 @@ fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Op
             (None, _) => {}
         }
         if let Some(end) = end {
-            draw_arrow(sketch, if end.answers() { &back } else { &last }, end.progress(*at), style);
+            draw_arrow(
+                sketch,
+                if end.is_reply() { &back } else { &last },
+                end.progress(*at),
+                style,
+            );
         }
     }
 
     if picture.is_earlier(request) {
         return;
     }
-    let ends_in_arrowhead = road_step.is_some() && end.is_some_and(|it| it.answers());
+    let ends_in_arrowhead = road_step.is_some() && end.is_some_and(|it| it.is_reply());
     let middle =
         |[foot, ..]: [Point; 4]| foot.up(if ends_in_arrowhead { 0.36 } else { 0.24 } * feet.h);
     if let Some(step) = road_step.filter(|_| are_numbered(sketch, picture)) {
@@ -237,7 +242,7 @@ fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Op
         Some(Kind::Set) => "store",
         Some(Kind::Delete) => "delete",
         Some(Kind::Wait) => "wait",
-        Some(Kind::Miss) if request.token != 0 => "lease",
+        Some(Kind::Miss) if request.lease_token != 0 => "lease",
         _ => "",
     };
     let is_said_next_door = world.is_stale(request)

@@ -1,11 +1,12 @@
-//! The charts of a run: the hit ratio, the latency of reads, and the load of the database.
+//! The charts of a run over time: the hit ratio, the latency of reads, and the load of the
+//! database. The observer's samples are joined into intervals, each of which is one point.
 
 use crate::observer::Sample;
 use crate::world::World;
 use draw::chart::{Axis, Chart, Plot, Series};
 use draw::scene::Token;
 use explainer::grouped;
-use sim::{MS, SECOND, quantile};
+use sim::{MS, Micros, SECOND, quantile};
 
 /// A curve has at most this many points.
 const MAX_POINTS: usize = 120;
@@ -13,156 +14,161 @@ const MAX_POINTS: usize = 120;
 const MIN_READS: u32 = 20;
 
 /// The time interval that is aggregated into one chart point.
-pub struct Stretch {
-    /// The sum of all samples in the interval.
+pub struct Interval {
+    /// The sum of all samples in the interval. Its `at` is the end of the interval.
     sum: Sample,
-    /// The length of the interval, in µs.
-    duration: u64,
-    /// The 99th-percentile read latency in the interval, in µs.
-    p99: Option<u64>,
+    duration: Micros,
+    /// The 99th-percentile read latency in the interval.
+    p99: Option<Micros>,
+}
+
+impl Interval {
+    /// The chart point with this value, at the end of the interval.
+    fn point(&self, value: f64) -> (f64, f64) {
+        (in_ms(self.sum.at as f64), value)
+    }
+
+    /// The base of the hit ratio. A read that missed and then failed counts as a miss.
+    fn reads_and_failed_misses(&self) -> u32 {
+        self.sum.reads + self.sum.failed_misses
+    }
+
+    fn per_second(&self, count: u32) -> f64 {
+        f64::from(count) * SECOND as f64 / self.duration.max(1) as f64
+    }
 }
 
 /// Groups the run's samples into time intervals, each with enough reads for one chart point.
-pub fn stretches(world: &World) -> Vec<Stretch> {
+pub fn intervals(world: &World) -> Vec<Interval> {
     let stats = world.stats();
-    let least = stats.samples.len().div_ceil(MAX_POINTS).max(1);
-    let mut out: Vec<Stretch> = Vec::new();
+    let min_samples = stats.samples.len().div_ceil(MAX_POINTS).max(1);
+    let mut intervals: Vec<Interval> = Vec::new();
+    let mut earlier_reads = 0;
+
     let mut sum = Sample::default();
-    let mut joined = 0;
-    let mut since = 0;
-    let mut seen = 0usize;
+    let mut samples_in_sum = 0;
     for sample in stats.samples.iter() {
+        sum.at = sample.at;
         sum.reads += sample.reads;
         sum.hits += sample.hits;
-        sum.failed += sample.failed;
-        sum.time += sample.time;
-        sum.queries += sample.queries;
-        joined += 1;
-        // End the interval once it has enough reads or covers a tenth of the run.
-        let enough = sum.reads >= MIN_READS || joined * 10 >= stats.samples.len();
-        if joined < least || !enough {
+        sum.failed_misses += sample.failed_misses;
+        sum.read_time += sample.read_time;
+        sum.db_operations += sample.db_operations;
+        samples_in_sum += 1;
+
+        let covers_a_tenth = samples_in_sum * 10 >= stats.samples.len();
+        let has_enough_data = sum.reads >= MIN_READS || covers_a_tenth;
+        if samples_in_sum < min_samples || !has_enough_data {
             continue;
         }
-        let times: Vec<u64> = stats
-            .read_latency
-            .from(seen)
-            .take(sum.reads as usize)
-            .map(|took| u64::from(*took))
-            .collect();
-        let p99 = quantile::of_sorted(&quantile::sorted(&times), 0.99);
-        seen += sum.reads as usize;
-        out.push(Stretch {
-            sum: Sample { at: sample.at, ..sum },
-            duration: sample.at.saturating_sub(since),
-            p99,
-        });
+
+        // Percentiles cannot be added up, so this one comes from the latencies themselves.
+        let latencies = stats.read_latency.from(earlier_reads).take(sum.reads as usize);
+        let latencies: Vec<Micros> = latencies.map(|latency| Micros::from(*latency)).collect();
+        let p99 = quantile::of_sorted(&quantile::sorted(&latencies), 0.99);
+        let start = intervals.last().map_or(0, |previous| previous.sum.at);
+        intervals.push(Interval { sum, duration: sum.at.saturating_sub(start), p99 });
+
+        earlier_reads += sum.reads as usize;
         sum = Sample::default();
-        joined = 0;
-        since = sample.at;
+        samples_in_sum = 0;
     }
-    out
+    intervals
 }
 
+/// A linear axis from 0. A maximum of NaN lets the chart choose one.
 fn axis(label: &str) -> Axis {
     Axis { label: label.into(), log: false, min: 0.0, max: f64::NAN, ticks: Vec::new() }
 }
 
-fn ms(us: f64) -> f64 {
-    us / MS as f64
+fn in_ms(micros: f64) -> f64 {
+    micros / MS as f64
 }
 
 fn chart(key: &'static str, title: &str, note: String, y: Axis, series: Vec<Series>) -> Chart {
-    Chart {
-        key,
-        title: title.into(),
-        note,
-        plot: Plot::Lines { x: axis("ms"), y, series, marks: Vec::new() },
-    }
+    let plot = Plot::Lines { x: axis("ms"), y, series, marks: Vec::new() };
+    Chart { key, title: title.into(), note, plot }
 }
 
 fn curve(name: &str, ink: Token, points: Vec<(f64, f64)>) -> Series {
     Series { name: name.into(), ink, dashed: false, points }
 }
 
-pub fn hits(stretches: &[Stretch]) -> Chart {
-    // A read that missed and then failed in the database counts as a miss.
-    let all = |it: &Stretch| it.sum.reads + it.sum.failed;
-    let recent = stretches.iter().filter(|it| all(it) > 0);
-    let recent = recent
-        .map(|it| (ms(it.sum.at as f64), f64::from(it.sum.hits) * 100.0 / f64::from(all(it))));
-    let mut hits = 0u64;
-    let mut reads = 0u64;
-    let mut so_far = Vec::with_capacity(stretches.len());
-    for it in stretches {
-        hits += u64::from(it.sum.hits);
-        reads += u64::from(all(it));
+pub fn hit_ratio(intervals: &[Interval]) -> Chart {
+    let mut recently = Vec::new();
+    let mut so_far = Vec::new();
+    let mut all_hits = 0u64;
+    let mut all_reads = 0u64;
+    for interval in intervals {
+        let hits = interval.sum.hits;
+        let reads = interval.reads_and_failed_misses();
         if reads > 0 {
-            so_far.push((ms(it.sum.at as f64), hits as f64 * 100.0 / reads as f64));
+            recently.push(interval.point(f64::from(hits) * 100.0 / f64::from(reads)));
+        }
+
+        all_hits += u64::from(hits);
+        all_reads += u64::from(reads);
+        if all_reads > 0 {
+            so_far.push(interval.point(all_hits as f64 * 100.0 / all_reads as f64));
         }
     }
     let series =
-        vec![curve("recently", Token::Blue, recent.collect()), curve("so far", Token::Ink, so_far)];
-    let which = if stretches.iter().any(|it| it.sum.failed > 0) {
-        "answered or failed"
-    } else {
-        "answered"
-    };
+        vec![curve("recently", Token::Blue, recently), curve("so far", Token::Ink, so_far)];
+
+    let has_failures = intervals.iter().any(|interval| interval.sum.failed_misses > 0);
+    let ended = if has_failures { "answered or failed" } else { "answered" };
     let note = format!(
-        "{} reads that were {which}; each point covers {MIN_READS} reads or more, or a tenth of \
+        "{} reads that were {ended}; each point covers {MIN_READS} reads or more, or a tenth of \
          the time",
-        grouped(reads as i64)
+        grouped(all_reads as i64)
     );
-    chart(
-        "hits",
-        "Hit ratio: reads that find their key in the cache",
-        note,
-        Axis { max: 100.0, ..axis("%") },
-        series,
-    )
+    let title = "Hit ratio: reads that find their key in the cache";
+    chart("hits", title, note, Axis { max: 100.0, ..axis("%") }, series)
 }
 
-pub fn latency(world: &World, stretches: &[Stretch]) -> Chart {
-    let recent = stretches.iter().filter(|it| it.sum.reads > 0);
-    let mean = recent
-        .clone()
-        .map(|it| (ms(it.sum.at as f64), ms(it.sum.time as f64 / f64::from(it.sum.reads))));
-    let p99 = recent.filter_map(|it| Some((ms(it.sum.at as f64), ms(it.p99? as f64))));
+pub fn latency(world: &World, intervals: &[Interval]) -> Chart {
+    let mut means = Vec::new();
+    let mut percentiles = Vec::new();
+    for interval in intervals.iter().filter(|interval| interval.sum.reads > 0) {
+        let mean = interval.sum.read_time as f64 / f64::from(interval.sum.reads);
+        means.push(interval.point(in_ms(mean)));
+        if let Some(p99) = interval.p99 {
+            percentiles.push(interval.point(in_ms(p99 as f64)));
+        }
+    }
     let series = vec![
-        curve("99th percentile", Token::Orange, p99.collect()),
-        curve("mean", Token::Blue, mean.collect()),
+        curve("99th percentile", Token::Orange, percentiles),
+        curve("mean", Token::Blue, means),
     ];
-    let (hit, load) = world.read_times();
-    let note = match world.nodes.is_empty() {
-        true => format!("a read that does not have to wait takes {load} ms"),
-        false => format!(
-            "a hit takes {hit} ms, and a miss that does not have to wait takes {} ms",
-            hit + load
-        ),
+
+    let hit = world.cache_read_ms();
+    let load = world.database_read_ms();
+    let note = if world.nodes.is_empty() {
+        format!("a read that does not have to wait takes {load} ms")
+    } else {
+        let miss = hit + load;
+        format!("a hit takes {hit} ms, and a miss that does not have to wait takes {miss} ms")
     };
     chart("latency", "How long reads take", note, axis("ms"), series)
 }
 
-pub fn queries(world: &World, stretches: &[Stretch]) -> Chart {
-    let per_second = |n: u32, duration: u64| f64::from(n) * SECOND as f64 / duration.max(1) as f64;
-    let done = stretches
-        .iter()
-        .map(|it| (ms(it.sum.at as f64), per_second(it.sum.queries, it.duration)))
-        .collect();
-    let asked = stretches
-        .iter()
-        .map(|it| (ms(it.sum.at as f64), per_second(it.sum.reads, it.duration)))
-        .collect();
-    let mut series = vec![curve("database", Token::Orange, done)];
-    if !world.nodes.is_empty() {
-        series.push(curve("all reads", Token::Blue, asked));
+pub fn database_load(world: &World, intervals: &[Interval]) -> Chart {
+    let mut operations = Vec::new();
+    let mut reads = Vec::new();
+    for interval in intervals {
+        operations.push(interval.point(interval.per_second(interval.sum.db_operations)));
+        reads.push(interval.point(interval.per_second(interval.sum.reads)));
     }
-    let settings = world.settings();
-    let most = world.db.slots as f64 * 1_000.0 / settings.operation_time.0 as f64;
-    let what = match world.nodes.is_empty() {
-        true => "operations that the database finished",
-        false => "operations that the database finished, beside all reads of the clients",
-    };
-    let note = format!("{what}. The database can do {} per second", grouped(most as i64));
+
+    let mut series = vec![curve("database", Token::Orange, operations)];
+    let mut note = "operations that the database finished".to_string();
+    if !world.nodes.is_empty() {
+        series.push(curve("all reads", Token::Blue, reads));
+        note += ", beside all reads of the clients";
+    }
+
+    let max_rate = world.db.slots as f64 * 1_000.0 / world.settings().operation_time.0 as f64;
+    note += &format!(". The database can do {} per second", grouped(max_rate as i64));
     chart("queries", "Database operations per second", note, axis("/s"), series)
 }
 
@@ -174,68 +180,68 @@ mod tests {
     use explainer::Readouts;
 
     fn series<'a>(charts: &'a [Chart], key: &str) -> &'a [Series] {
-        let chart = charts.iter().find(|chart| chart.key == key).expect("there");
-        let Plot::Lines { series, .. } = &chart.plot else { panic!("{key} is curves") };
+        let chart = charts.iter().find(|chart| chart.key == key).expect("the chart exists");
+        let Plot::Lines { series, .. } = &chart.plot else { panic!("{key} is not a line chart") };
         series
+    }
+
+    fn keys(charts: &[Chart]) -> Vec<&str> {
+        charts.iter().map(|chart| chart.key).collect()
     }
 
     #[test]
     fn each_chart_agrees_with_the_run() {
         let run = world(&[("rate", "1000")], &[], 1_000);
         let charts = run.charts();
-        assert_eq!(
-            charts.iter().map(|it| it.key).collect::<Vec<_>>(),
-            ["hits", "latency", "queries"]
-        );
+        assert_eq!(keys(&charts), ["hits", "latency", "queries"]);
+
         // The last point of the hit-ratio curve is the hit ratio of all sampled reads, including
         // failed ones.
-        let (reads, hits) = run
-            .stats()
-            .samples
-            .iter()
-            .fold((0, 0), |sum, it| (sum.0 + it.reads + it.failed, sum.1 + it.hits));
-        let so_far = series(&charts, "hits")[1].points.last().expect("a point").1;
-        assert!(
-            (so_far - f64::from(hits) * 100.0 / f64::from(reads)).abs() < 2.0,
-            "{so_far} of {hits}/{reads}"
-        );
-        // The 99th percentile is at least the mean, and no mean is above the slowest read.
-        let latency = series(&charts, "latency");
-        let longest = run.stats().read_latency.iter().copied().max().unwrap_or(0);
-        for (p99, mean) in latency[0].points.iter().zip(&latency[1].points) {
-            assert!(
-                p99.0 == mean.0 && p99.1 + 1e-9 >= mean.1 && p99.1 <= ms(f64::from(longest)),
-                "{p99:?} {mean:?}"
-            );
+        let samples = &run.stats().samples;
+        let reads: u32 = samples.iter().map(|sample| sample.reads + sample.failed_misses).sum();
+        let hits: u32 = samples.iter().map(|sample| sample.hits).sum();
+        let [_recently, so_far] = series(&charts, "hits") else { panic!("two curves") };
+        let (_, last_percentage) = so_far.points.last().expect("a point");
+        let expected = f64::from(hits) * 100.0 / f64::from(reads);
+        assert!((last_percentage - expected).abs() < 2.0, "{last_percentage} of {hits}/{reads}");
+
+        // The 99th percentile lies between the mean and the slowest read.
+        let [percentiles, means] = series(&charts, "latency") else { panic!("two curves") };
+        let slowest = run.stats().read_latency.iter().copied().max().expect("a read");
+        for (&(time, p99), &(time_of_mean, mean)) in percentiles.points.iter().zip(&means.points) {
+            assert_eq!(time, time_of_mean);
+            assert!(p99 + 1e-9 >= mean, "{p99} is below {mean} at {time}");
+            assert!(p99 <= in_ms(f64::from(slowest)), "{p99} at {time}");
         }
+
         for chart in &charts {
-            for (width, height) in [(320.0, 190.0), (560.0, 190.0)] {
-                assert!(!chart::draw(chart, width, height, None).base.items.is_empty());
+            for width in [320.0, 560.0] {
+                assert!(!chart::draw(chart, width, 190.0, None).base.items.is_empty());
             }
         }
     }
 
     #[test]
-    fn without_a_cache_there_is_no_hit_chart_and_before_the_run_there_is_none() {
+    fn without_a_cache_there_is_no_chart_of_hits() {
         let run = world(&[("read", "none")], &[], 600);
-        assert_eq!(
-            run.charts().iter().map(|it| it.key).collect::<Vec<_>>(),
-            ["latency", "queries"]
-        );
+        assert_eq!(keys(&run.charts()), ["latency", "queries"]);
+    }
+
+    #[test]
+    fn before_the_run_there_are_no_charts() {
         assert!(world(&[], &[], 0).charts().is_empty());
     }
 
     /// Failed reads record no latency, which must not shift later reads' latencies into the wrong
     /// time interval.
     #[test]
-    fn failed_reads_are_not_counted_in_stretches() {
-        let run = world(&[("rate", "2000"), ("queue", "2"), ("db", "60")], &[], 600);
-        assert!(run.stats().failed_reads > 50, "{} failed", run.stats().failed_reads);
-        let sum: u32 = run.stats().samples.iter().map(|it| it.reads).sum();
-        assert!(sum as usize <= run.stats().read_latency.len());
-        assert!(
-            run.stats().read_latency.len() - sum as usize <= 60,
-            "all but those since the last sample"
-        );
+    fn samples_count_only_reads_that_have_a_latency() {
+        let overloaded = world(&[("rate", "2000"), ("queue", "2"), ("db", "60")], &[], 600);
+        let stats = overloaded.stats();
+        assert!(stats.failed_reads > 50, "{} failed", stats.failed_reads);
+
+        let sampled: usize = stats.samples.iter().map(|sample| sample.reads as usize).sum();
+        assert!(sampled <= stats.read_latency.len());
+        assert!(stats.read_latency.len() - sampled <= 60, "all but those since the last sample");
     }
 }

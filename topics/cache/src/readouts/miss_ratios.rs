@@ -1,10 +1,11 @@
 //! Incrementally computes and plots the miss-ratio curves of all eviction policies for one
-//! workload.
+//! workload. This is a *study*: a long computation that the page runs in small steps, or in a
+//! background worker whose partial results it takes over.
 
 use crate::model::curves::{Curves, LINES, OPTIMAL, line_name};
 use crate::model::{Key, Policy};
+use crate::protocol::requested_keys;
 use crate::settings::CapacityUnit;
-use crate::workload;
 use crate::world::World;
 use draw::chart::{Axis, Chart, Curve, Plot};
 use draw::scene::Token;
@@ -45,22 +46,29 @@ fn line_style(line: usize) -> (Token, Option<(f32, f32)>) {
     }
 }
 
-/// The miss-ratio curves in per cent, as far as they are computed. The curve of the policy `own` is
-/// bold.
-pub fn lines(curves: &Curves, own: Option<Policy>) -> Vec<Curve> {
-    let one = |line: usize| {
-        let point = |(i, size): (usize, &u64)| Some((*size as f64, curves.ratio(line, i)? * 100.0));
-        let (ink, dash) = line_style(line);
-        Curve {
-            name: line_name(line).into(),
-            ink,
-            dash,
-            bold: (own.is_some() && Policy::ALL.get(line).copied() == own)
-                || (line == OPTIMAL && own.is_none()),
-            points: curves.sizes().iter().enumerate().filter_map(point).collect(),
+/// The miss-ratio curves in per cent, as far as they are computed. The curve of the `chosen` policy
+/// is bold, or else that of the optimum.
+pub fn lines(curves: &Curves, chosen: Option<Policy>) -> Vec<Curve> {
+    let mut lines = Vec::new();
+    for line in 0..LINES {
+        let mut points = Vec::new();
+        for (index, size) in curves.sizes().iter().enumerate() {
+            if let Some(ratio) = curves.ratio(line, index) {
+                points.push((*size as f64, ratio * 100.0));
+            }
         }
-    };
-    (0..LINES).map(one).filter(|curve| !curve.points.is_empty()).collect()
+        if points.is_empty() {
+            continue;
+        }
+
+        let (ink, dash) = line_style(line);
+        let bold = match chosen {
+            Some(policy) => Policy::ALL.get(line) == Some(&policy),
+            None => line == OPTIMAL,
+        };
+        lines.push(Curve { name: line_name(line).into(), ink, dash, bold, points });
+    }
+    lines
 }
 
 /// The axes of the chart: the cache size, and the miss ratio.
@@ -77,79 +85,81 @@ pub fn axes(keys: u64) -> (Axis, Axis) {
 }
 
 /// Computes the miss ratios of a run's workload, for every eviction policy at every cache size.
-pub struct Workload {
+pub struct MissRatioStudy {
     curves: Curves,
     keys: u64,
     requests: u64,
-    rule: Policy,
+    policy: Policy,
     capacity: u64,
-    key: u32,
+    /// A hash of the inputs, by which the page matches a worker's results to this study.
+    fingerprint: u32,
     /// The progress last reported by the background worker.
-    reported: f64,
+    worker_progress: f64,
 }
 
-impl Workload {
-    /// Prepares the miss-ratio curves for `requests`, whose key IDs may be sparse. `rule` and
+impl MissRatioStudy {
+    /// Prepares the miss-ratio curves for `requests`, whose key IDs may be sparse. `policy` and
     /// `capacity` are the current settings, which the chart highlights.
-    pub fn new(requests: &[Key], rule: Policy, capacity: u64, seed: u64) -> Workload {
-        let key = digest(&("curves", requests, rule, capacity, seed)) as u32;
-        let most = requests.iter().copied().max().map_or(0, |most| most as usize + 1);
-        // Renumber the keys, because `Curves` needs consecutive IDs.
-        let mut numbers = vec![Key::MAX; most];
-        let mut keys = 0;
-        let mut number = |key: &Key| {
-            let Some(number) = numbers.get_mut(*key as usize) else { return 0 };
-            if *number == Key::MAX {
-                *number = keys;
-                keys += 1;
-            }
-            *number
-        };
-        let trace: Vec<Key> = requests.iter().map(&mut number).collect();
-        let keys = u64::from(keys);
-        let requests = trace.len() as u64;
-        Workload {
+    pub fn new(requests: &[Key], policy: Policy, capacity: u64, seed: u64) -> MissRatioStudy {
+        let (trace, keys) = with_consecutive_keys(requests);
+        MissRatioStudy {
             curves: Curves::new(Rc::new(trace), keys, seed),
             keys,
-            requests,
-            rule,
+            requests: requests.len() as u64,
+            policy,
             capacity,
-            key,
-            reported: 0.0,
+            fingerprint: digest(&("curves", requests, policy, capacity, seed)) as u32,
+            worker_progress: 0.0,
         }
     }
 }
 
-impl Study for Workload {
+/// Renumbers the keys from 0 without gaps, as `Curves` needs. Also returns how many there are.
+fn with_consecutive_keys(requests: &[Key]) -> (Vec<Key>, u64) {
+    let key_range = requests.iter().max().map_or(0, |highest| *highest as usize + 1);
+    let mut new_keys: Vec<Option<Key>> = vec![None; key_range];
+    let mut key_count = 0;
+
+    let mut trace = Vec::with_capacity(requests.len());
+    for key in requests {
+        let Some(new_key) = new_keys.get_mut(*key as usize) else { continue };
+        if new_key.is_none() {
+            *new_key = Some(key_count);
+            key_count += 1;
+        }
+        trace.extend(*new_key);
+    }
+    (trace, u64::from(key_count))
+}
+
+impl Study for MissRatioStudy {
     fn step(&mut self) -> bool {
         self.curves.step(SLICE)
     }
 
     fn progress(&self) -> f64 {
-        self.curves.progress().max(self.reported)
+        self.curves.progress().max(self.worker_progress)
     }
 
     fn key(&self) -> u32 {
-        self.key
+        self.fingerprint
     }
 
+    /// The partial results that a worker sends: the miss counts, and then its progress.
     fn found(&self) -> Vec<f64> {
-        self.curves
-            .found()
-            .iter()
-            .map(|misses| f64::from(*misses))
-            .chain([self.progress()])
-            .collect()
+        let miss_counts = self.curves.found().iter().map(|misses| f64::from(*misses));
+        miss_counts.chain([self.progress()]).collect()
     }
 
     fn resume(&mut self, found: &[f64]) {
-        let Some((reported, found)) = found.split_last() else { return };
-        self.reported = *reported;
-        self.curves.resume(found.iter().map(|misses| *misses as u32));
+        let Some((progress, miss_counts)) = found.split_last() else { return };
+        self.worker_progress = *progress;
+        self.curves.resume(miss_counts.iter().map(|misses| *misses as u32));
     }
 
     fn chart(&self) -> Chart {
         let (x, y) = axes(self.keys);
+        // The cache size at which the chart lists the values of its curves.
         let cut = self.capacity.clamp(1, self.keys.max(1)) as f64;
         Chart {
             key: "curves",
@@ -160,7 +170,7 @@ impl Study for Workload {
                  future",
                 grouped(self.requests as i64)
             ),
-            plot: Plot::Curves { x, y, cut, curves: lines(&self.curves, Some(self.rule)) },
+            plot: Plot::Curves { x, y, cut, curves: lines(&self.curves, Some(self.policy)) },
         }
     }
 }
@@ -170,15 +180,17 @@ pub struct PolicyStudies;
 impl Studies<World> for PolicyStudies {
     fn studies(&self, run: &Run<World>) -> Vec<Box<dyn Study>> {
         let settings = run.settings;
-        if !settings.cached() || settings.is_steady {
+        if !settings.has_cache() || settings.is_steady {
             return Vec::new();
         }
-        // The miss-ratio curves are for a single cache with entries of equal size. So `room` is the
-        // number of entries of average size that fit into all shards together.
-        let mean = if settings.capacity_unit == CapacityUnit::Kilobytes { MEAN_SIZE } else { 1 };
-        let room = (settings.room() / mean).max(1) * settings.shards();
-        let keys = workload::requested_keys(settings, run.seed, STUDY_REQUESTS);
-        vec![Box::new(Workload::new(&keys, settings.eviction.policy(), room, run.seed))]
+        // The miss-ratio curves are for a single cache with entries of equal size. So its capacity
+        // is the number of entries of average size that fit into all shards together.
+        let entry_size =
+            if settings.capacity_unit == CapacityUnit::Kilobytes { MEAN_SIZE } else { 1 };
+        let capacity = (settings.node_capacity() / entry_size).max(1) * settings.shards();
+        let requests = requested_keys(settings, run.seed, STUDY_REQUESTS);
+        let policy = settings.eviction.policy();
+        vec![Box::new(MissRatioStudy::new(&requests, policy, capacity, run.seed))]
     }
 }
 
@@ -189,40 +201,49 @@ mod tests {
 
     #[test]
     fn a_study_continues_with_the_results_of_a_worker() {
+        // Any irregular trace will do. Its keys do not start at 0.
         let requests: Vec<Key> = (0..30_000u32).map(|i| 7 + i * i % 97 % (1 + i % 31)).collect();
-        let mut study = Workload::new(&requests, Policy::Lru, 8, 1);
-        let mut shown = Workload::new(&requests, Policy::Lru, 8, 1);
-        assert_eq!(study.key(), shown.key());
-        assert_ne!(study.key(), Workload::new(&requests[1..], Policy::Lru, 8, 1).key());
+        let study_of = |requests: &[Key]| MissRatioStudy::new(requests, Policy::Lru, 8, 1);
+        let mut worker = study_of(&requests);
+        let mut page = study_of(&requests);
+        assert_eq!(worker.key(), page.key());
+        assert_ne!(worker.key(), study_of(&requests[1..]).key());
+
         for _ in 0..40 {
-            assert!(study.step());
-            shown.resume(&study.found());
-            assert_eq!(shown.chart(), study.chart());
+            assert!(worker.step());
+            page.resume(&worker.found());
+            assert_eq!(page.chart(), worker.chart());
         }
-        assert!(!chart::describe(&shown.chart()).is_empty());
+        assert!(!chart::describe(&page.chart()).is_empty());
+
         // Resuming from a worker's partial results must give the same final curves.
-        while shown.step() {}
-        while study.step() {}
-        assert_eq!(shown.found(), study.found());
-        assert_eq!((study.progress(), shown.progress()), (1.0, 1.0));
-        let Plot::Curves { curves, .. } = study.chart().plot else { panic!("curves") };
+        while page.step() {}
+        while worker.step() {}
+        assert_eq!(page.found(), worker.found());
+        assert_eq!(worker.progress(), 1.0);
+        assert_eq!(page.progress(), 1.0);
+
+        let chart = worker.chart();
+        let Plot::Curves { curves, .. } = &chart.plot else { panic!("the plot has no curves") };
         assert_eq!(curves.len(), LINES);
         for width in [300.0, 360.0, 815.0] {
-            let chart = study.chart();
-            let scene = chart::draw(&chart, width, chart::height(&chart), None);
-            for shape in scene.shapes() {
-                let (x0, y0, x1, y1) = shape.bounds();
-                assert!(
-                    x0 >= -6.0 && y0 >= -1.0 && x1 <= width + 6.0 && y1 <= scene.height + 2.0,
-                    "{width}: {shape:?}"
-                );
-            }
+            assert_fits(&chart, width);
+        }
+    }
+
+    /// Checks that nothing sticks out of the drawn chart by more than a few pixels.
+    fn assert_fits(chart: &Chart, width: f32) {
+        let scene = chart::draw(chart, width, chart::height(chart), None);
+        for shape in scene.shapes() {
+            let (left, top, right, bottom) = shape.bounds();
+            assert!(left >= -6.0 && right <= width + 6.0, "{width}: {shape:?}");
+            assert!(top >= -1.0 && bottom <= scene.height + 2.0, "{width}: {shape:?}");
         }
     }
 
     #[test]
     fn a_study_without_requests_has_no_curves() {
-        let mut study = Workload::new(&[], Policy::Sieve, 8, 1);
+        let mut study = MissRatioStudy::new(&[], Policy::Sieve, 8, 1);
         assert!(!study.step());
         assert!(chart::describe(&study.chart()).contains("nothing"));
         chart::draw(&study.chart(), 400.0, 300.0, None);

@@ -1,4 +1,4 @@
-//! The results by which a whole run is judged.
+//! The readouts by which a whole run is summarised and compared with others, most important first.
 
 use super::CROWD;
 use crate::world::World;
@@ -13,7 +13,10 @@ const AT_RISK: Ranked = Ranked::lower_is_better("at-risk", "writes put at risk")
 const LOST: Ranked = Ranked::lower_is_better("lost", "lost writes");
 const FAILED: Ranked = Ranked::lower_is_better("failed", "failed requests");
 const LOADS: Ranked = Ranked::lower_is_better("loads", "peak loads of one key");
+const DATABASE_READS: Ranked = Ranked::neutral("db-reads", "database reads");
 
+const USUAL_ORDER: [Ranked; 10] =
+    [HITS, STALE, WRITES, READS, STALE_TIME, LOST, FAILED, AT_RISK, DATABASE_READS, LOADS];
 const STEADY_STATE: [Ranked; 4] = [
     STALE,
     Ranked { key: "hits", ..HITS },
@@ -27,28 +30,22 @@ pub fn of(world: &World) -> Vec<Ranked> {
         return STEADY_STATE.into();
     }
     let stats = world.stats();
-    let urgent = [
-        (LOST, stats.lost > 0),
-        (FAILED, world.failed_requests() > 0),
-        (LOADS, stats.loads as usize >= CROWD),
-        (WRITES, stats.taken > 0),
-        (AT_RISK, stats.taken > 0),
-    ];
-    let mut ranking: Vec<_> =
-        urgent.into_iter().filter(|(_, is_urgent)| *is_urgent).map(|(it, _)| it).collect();
-    for usual in [
-        HITS,
-        STALE,
-        WRITES,
-        READS,
-        STALE_TIME,
-        LOST,
-        FAILED,
-        AT_RISK,
-        Ranked::neutral("db-reads", "database reads"),
-        LOADS,
-    ] {
-        if ranking.iter().all(|it| it.key != usual.key) {
+    let mut ranking = Vec::new();
+    if stats.lost_writes > 0 {
+        ranking.push(LOST);
+    }
+    if world.failed_requests() > 0 {
+        ranking.push(FAILED);
+    }
+    if stats.peak_loads as usize >= CROWD {
+        ranking.push(LOADS);
+    }
+    if stats.write_back_writes > 0 {
+        ranking.extend([WRITES, AT_RISK]);
+    }
+
+    for usual in USUAL_ORDER {
+        if ranking.iter().all(|ranked| ranked.key != usual.key) {
             ranking.push(usual);
         }
     }

@@ -1,4 +1,7 @@
-//! The settings of the cache explainer.
+//! The settings and actions of the cache explainer, and the values that follow from the settings.
+//!
+//! In `choice!` and `settings!`, each item has its key in links and its label on the page. Their
+//! doc comments are the help texts that users see.
 
 mod rules;
 
@@ -20,7 +23,7 @@ const MAX_SIMULATED_RATE: u32 = 5_000;
 const LONGEST_WRITE_BACK_WORKLOAD: Micros = 10 * SECOND;
 pub const MINUTE_MS: i64 = 60_000;
 const DAY_MS: i64 = (sim::time::MAX / MS) as i64;
-/// The base of the setting “Lost deletes”.
+/// The setting “Lost deletes” counts per million.
 pub const MILLION: u32 = 1_000_000;
 
 /// User actions. Clients, cache nodes and keys are numbered from 1.
@@ -153,6 +156,16 @@ explainer::choice! {
     }
 }
 
+impl CapacityUnit {
+    /// Converts a capacity from this unit to the one in which sizes are counted.
+    pub(crate) fn in_entries_or_bytes(self, capacity: u64) -> u64 {
+        match self {
+            CapacityUnit::Entries => capacity,
+            CapacityUnit::Kilobytes => capacity * 1_000,
+        }
+    }
+}
+
 explainer::choice! {
     /// What happens when several reads miss the same key at once.
     pub enum Loads {
@@ -236,7 +249,8 @@ explainer::settings! {
         ttl: Millis = 0,
         /// How many reads there are for each write, on average. At 1,000, about 0.1% of the
         /// requests are writes. 0: “Share of writes” applies instead.
-        #[setting("ratio", "Reads for each write", Kind::log(0, 10_000_000).measuring(Measure::Ratio))]
+        #[setting("ratio", "Reads for each write",
+            Kind::log(0, 10_000_000).measuring(Measure::Ratio))]
         reads_per_write: u32 = 0,
         /// How many requests per second the clients send in total, at random times. At 0, they send
         /// only the requests that you start by hand. A run simulates at most 5,000 a second.
@@ -375,7 +389,8 @@ explainer::settings! {
         /// How strongly requests concentrate on the most popular keys. At 0, all keys are equally
         /// popular. The key of rank r gets requests in proportion to 1 / r^s, where s is this
         /// setting divided by 100.
-        #[setting("skew", "Popularity skew (Zipf × 100)", Kind::linear(0, 300).measuring(Measure::Hundredths))]
+        #[setting("skew", "Popularity skew (Zipf × 100)",
+            Kind::linear(0, 300).measuring(Measure::Hundredths))]
         skew: u32 = 100,
         /// What share of the reads ask for keys that do not exist.
         #[setting("absent", "Reads of absent keys", Kind::linear(0, 100))]
@@ -432,17 +447,32 @@ impl Settings {
         }
         settings
     }
-    /// Whether each client has a cache of its own.
-    pub fn is_local(&self) -> bool {
-        self.placement != Placement::Shared && self.cached() && !self.compares_writes
+
+    pub fn has_cache(&self) -> bool {
+        self.read != ReadStrategy::NoCache
     }
+
+    /// Whether the cache itself loads a missing key, as it also does with refresh-ahead.
+    pub fn is_read_through(&self) -> bool {
+        matches!(self.read, ReadStrategy::Through | ReadStrategy::RefreshAhead)
+    }
+
+    /// Whether each client has a cache of its own. The comparison of write strategies always uses a
+    /// shared one.
+    pub fn is_local(&self) -> bool {
+        self.placement != Placement::Shared && self.has_cache() && !self.compares_writes
+    }
+
     /// Over how many nodes the keys are divided.
     pub fn shards(&self) -> u64 {
         if self.is_local() { 1 } else { self.nodes.into() }
     }
+
+    /// Whether a writer sends a delete to the other clients' local caches.
     pub fn broadcasts(&self) -> bool {
         self.is_local() && self.placement == Placement::Broadcast
     }
+
     /// Whether deletes cross the network, where they can be lost.
     pub fn sends_deletes(&self) -> bool {
         if self.is_local() {
@@ -451,6 +481,19 @@ impl Settings {
             self.write_strategy().deletes()
         }
     }
+
+    /// The write strategy in effect: without a cache, writes go to the database only. Local caches
+    /// have no write-back.
+    pub fn write_strategy(&self) -> WriteStrategy {
+        if !self.has_cache() {
+            WriteStrategy::Around
+        } else if self.write == WriteStrategy::Back && self.is_local() {
+            WriteStrategy::Through
+        } else {
+            self.write
+        }
+    }
+
     /// The share of the requests that are writes, from 0 to 1.
     pub fn write_fraction(&self) -> f64 {
         match self.reads_per_write {
@@ -458,37 +501,26 @@ impl Settings {
             reads => 1.0 / f64::from(reads + 1),
         }
     }
-    pub fn cached(&self) -> bool {
-        self.read != ReadStrategy::NoCache
+
+    pub fn zipf_exponent(&self) -> f64 {
+        f64::from(self.skew) / 100.0
     }
-    /// Whether the cache itself loads a missing key.
-    pub fn cache_loads(&self) -> bool {
-        self.read == ReadStrategy::Through || self.read == ReadStrategy::RefreshAhead
-    }
-    /// The write strategy in effect: without a cache, writes go to the database only. Local caches
-    /// have no write-back.
-    pub fn write_strategy(&self) -> WriteStrategy {
-        match self.write {
-            _ if !self.cached() => WriteStrategy::Around,
-            WriteStrategy::Back if self.is_local() => WriteStrategy::Through,
-            chosen => chosen,
-        }
-    }
+
     /// The capacity of each cache node, in entries or in bytes.
-    pub fn room(&self) -> u64 {
-        match self.capacity_unit {
-            CapacityUnit::Entries => self.capacity,
-            CapacityUnit::Kilobytes => self.capacity * 1_000,
-        }
+    pub fn node_capacity(&self) -> u64 {
+        self.capacity_unit.in_entries_or_bytes(self.capacity)
     }
+
     /// How long a message takes to a cache node: half of a round trip.
-    pub fn to_cache(&self) -> Micros {
+    pub fn delay_to_cache(&self) -> Micros {
         self.cache_round_trip.micros() / 2
     }
+
     /// How long a message takes to the database: half of a round trip.
-    pub fn to_db(&self) -> Micros {
+    pub fn delay_to_database(&self) -> Micros {
         self.database_round_trip.micros() / 2
     }
+
     /// How long the database works on one operation.
     pub fn database_time(&self) -> Delay {
         match self.operation_spread {
@@ -496,37 +528,44 @@ impl Settings {
             Spread::Exponential => Delay::Exponential { mean: self.operation_time.0 as f64 },
         }
     }
-    /// How long a miss takes on average, if it need not wait in a queue.
-    pub fn miss_time(&self) -> Micros {
-        self.cache_round_trip.micros()
-            + self.database_round_trip.micros()
-            + self.operation_time.micros()
+
+    /// How long a read of the database takes on average, if it need not wait in a queue.
+    pub fn load_time(&self) -> Micros {
+        self.database_round_trip.micros() + self.operation_time.micros()
     }
 
-    /// The time between two statistics samples. Slow operations and long delays prolong a run
-    /// beyond its workload, so they need fewer samples a second.
+    /// How long a miss takes on average, if it need not wait in a queue.
+    pub fn miss_time(&self) -> Micros {
+        self.cache_round_trip.micros() + self.load_time()
+    }
+
+    /// The time between two statistics samples: about a hundredth of the workload. Slow operations
+    /// and long delays prolong a run beyond its workload, so they need fewer samples a second.
     pub(crate) fn sample_interval(&self) -> Micros {
-        let delay = self
+        let length = self.workload_length().max(self.operation_time.micros());
+        let longest_delay = self
             .queue_timeout
             .max(self.write_back_delay)
             .max(self.change_log_lag)
             .max(self.store_delay);
-        (self.workload_length().max(self.operation_time.micros()) / 100)
-            .max(delay.micros() / 1_000)
-            .max(5 * MS)
+        (length / 100).max(longest_delay.micros() / 1_000).max(5 * MS)
     }
 
+    /// `None` if entries do not expire.
     pub fn time_to_live(&self) -> Option<Micros> {
-        (!self.ttl.is_zero()).then(|| self.ttl.micros())
+        if self.ttl.is_zero() { None } else { Some(self.ttl.micros()) }
     }
+
     /// How long the clients send requests. It is shorter than `duration` if the run would take too
     /// long to compute.
     pub fn workload_length(&self) -> Micros {
-        if self.is_steady || (self.rate == 0 && self.burst_interval.is_zero()) {
+        let has_workload = self.rate > 0 || !self.burst_interval.is_zero();
+        if self.is_steady || !has_workload {
             return 0;
         }
-        let mut longest =
-            MAX_REQUESTS * SECOND / Micros::from(self.rate.clamp(1, MAX_SIMULATED_RATE));
+
+        let simulated_rate = Micros::from(self.rate.clamp(1, MAX_SIMULATED_RATE));
+        let mut longest = MAX_REQUESTS * SECOND / simulated_rate;
         if self.write_strategy() == WriteStrategy::Back {
             longest = longest.min(LONGEST_WRITE_BACK_WORKLOAD);
         }

@@ -1,11 +1,13 @@
-//! Which settings matter, which combinations need a warning, and which values a production system
-//! has.
+//! Rules for the page's settings panel: which settings have an effect, which combinations need a
+//! warning (a *caveat*), and which values a production system has.
+//!
+//! The explainer has two modes: a simulated *run*, and the *steady state*, computed by formula.
 
 use super::{
     CapacityUnit, Eviction, KeyPattern, LONGEST_WRITE_BACK_WORKLOAD, Loads, MAX_REQUESTS,
     Placement, Product, ReadStrategy, Setting, Settings, Spread, WriteStrategy,
 };
-use crate::clients::MAX_OPEN_REQUESTS;
+use crate::protocol::MAX_OPEN_REQUESTS;
 use crate::wording;
 use explainer::words::number;
 use explainer::{Assignment, RealDefaults, RealName, SettingRules};
@@ -36,11 +38,170 @@ impl Settings {
     }
 
     fn is_shorter_than(&self, time: Micros) -> bool {
-        !self.is_steady && self.cached() && self.rate > 0 && self.workload_length() < time
+        !self.is_steady && self.has_cache() && self.rate > 0 && self.workload_length() < time
+    }
+
+    fn matters_in_run(&self, setting: Setting) -> bool {
+        let has_cache = self.has_cache();
+        let has_shared_cache = has_cache && !self.is_local();
+        let has_ttl = !self.ttl.is_zero();
+        match setting {
+            Setting::Write
+            | Setting::Ttl
+            | Setting::Eviction
+            | Setting::Capacity
+            | Setting::CapacityUnit
+            | Setting::Loads
+            | Setting::NegativeCaching
+            | Setting::WarmUpRequests
+            | Setting::StalenessBound
+            | Setting::CrashAt => has_cache,
+            Setting::Placement => has_cache && !self.compares_writes,
+            Setting::Nodes | Setting::CacheRoundTrip => has_shared_cache,
+            Setting::BroadcastDelay => self.broadcasts(),
+
+            Setting::StoreDelay => self.read == ReadStrategy::Aside,
+            Setting::TtlJitter | Setting::EarlyRefreshBeta => has_cache && has_ttl,
+            Setting::RefreshThreshold => self.read == ReadStrategy::RefreshAhead && has_ttl,
+
+            Setting::LostDeletes => self.sends_deletes(),
+            Setting::ChangeLogLag => has_cache && self.write == WriteStrategy::ChangeLog,
+            Setting::WriteBackDelay | Setting::WriteBackBatch => {
+                has_shared_cache && self.write == WriteStrategy::Back
+            }
+
+            Setting::ReadsPerWrite => has_cache || self.reads_per_write > 0,
+            Setting::WriteShare => self.reads_per_write == 0,
+            Setting::Skew => matches!(self.key_pattern, KeyPattern::Zipf | KeyPattern::Scan),
+            Setting::BurstSize => !self.burst_interval.is_zero(),
+            Setting::AbsentShare => self.write_fraction() < 1.0,
+            _ => true,
+        }
+    }
+
+    fn matters_in_steady_state(&self, setting: Setting) -> bool {
+        match setting {
+            Setting::IsSteady
+            | Setting::Rate
+            | Setting::OperationTime
+            | Setting::DatabaseRoundTrip
+            | Setting::Keys
+            | Setting::ReplicaLag
+            | Setting::WrittenKeys
+            | Setting::Write
+            | Setting::Ttl
+            | Setting::ReadsPerWrite
+            | Setting::Skew => true,
+            // The steady state compares every strategy with cache-aside and deletes.
+            Setting::LostDeletes | Setting::StoreDelay => true,
+            // Local caches have no formula, so the user must be able to change that.
+            Setting::Placement => self.placement != Placement::Shared,
+            Setting::CacheRoundTrip => !self.is_local(),
+            Setting::WriteShare => self.reads_per_write == 0,
+            Setting::ChangeLogLag => self.write == WriteStrategy::ChangeLog,
+            Setting::Read => self.write.stores(),
+            Setting::WriteBackDelay => !self.is_local() && self.write == WriteStrategy::Back,
+            _ => false,
+        }
+    }
+
+    /// Warnings that a run is smaller or shorter than the user may expect.
+    fn add_caveats_about_limits(&self, caveats: &mut Vec<(Setting, String)>) {
+        let simulated = self.within_limits();
+        let only = |limit: u32, what: &str| {
+            format!("A run has only {} {what}. The steady state has no such limit", number(limit))
+        };
+        if simulated.keys < self.keys {
+            caveats.push((Setting::Keys, only(simulated.keys, "keys")));
+        }
+        if simulated.rate < self.rate {
+            caveats.push((Setting::Rate, only(simulated.rate, "requests a second")));
+        }
+
+        let length = self.workload_length();
+        let lasts = wording::rounded_time(length as f64);
+        if self.rate > 0 && length < self.duration.micros() {
+            let limit = if self.is_cut_short_by_write_back() {
+                "a run with write-back cannot be longer".into()
+            } else {
+                format!("a run has at most {} requests", number(MAX_REQUESTS))
+            };
+            let why = format!("The workload ends after {lasts}, because {limit}");
+            caveats.push((Setting::Duration, why));
+        }
+        if self.is_short_for_ttl() {
+            let ttl = wording::rounded_time(self.ttl.micros() as f64);
+            let why = format!(
+                "The workload lasts {lasts}, too short to show what a time to live of {ttl} does. \
+                 Under More settings, make it longer at a low rate, or turn on the steady state"
+            );
+            caveats.push((Setting::Ttl, why));
+        }
+
+        // By Little's law, this many requests are open at once if all of them miss.
+        let open_requests = u64::from(simulated.rate) * self.miss_time().min(length) / SECOND;
+        if open_requests > self.clients as u64 * u64::from(MAX_OPEN_REQUESTS) {
+            let why = format!(
+                "A client can have {} open requests, and further ones fail. Loads this slow can \
+                 reach that limit, so add clients or lower the rate",
+                number(MAX_OPEN_REQUESTS)
+            );
+            caveats.push((Setting::OperationTime, why));
+        }
+    }
+
+    /// Warnings that a strategy does less than its name says, because of other settings.
+    fn add_caveats_about_strategies(&self, caveats: &mut Vec<(Setting, String)>) {
+        let has_leases = self.has_cache() && self.loads == Loads::Lease;
+        if has_leases && self.write == WriteStrategy::Around && !self.broadcasts() {
+            let why = "With write-around, the cache does not learn of writes, so no lease is ever \
+                       taken back";
+            caveats.push((Setting::Loads, why.into()));
+        }
+
+        if self.is_local() && self.write == WriteStrategy::Back {
+            let why = "Local caches have no write-back here, so this run uses write-through";
+            caveats.push((Setting::Write, why.into()));
+        }
+
+        let deletes_first = self.write_strategy() == WriteStrategy::DeleteFirst;
+        if deletes_first && self.operation_spread == Spread::Fixed && self.rate > 0 {
+            let why = "All database operations take equally long here, so no read overtakes a \
+                       write. For more of this strategy’s stale reads, choose exponential \
+                       database times";
+            caveats.push((Setting::Write, why.into()));
+        }
+
+        if self.read == ReadStrategy::RefreshAhead && self.ttl.is_zero() {
+            let why = "Without a time to live, no entry has to be refreshed, so this is the same \
+                       as read-through";
+            caveats.push((Setting::Read, why.into()));
+        }
+    }
+}
+
+/// The settings that follow from the choice of a product.
+fn product_defaults(product: Product) -> Vec<Assignment> {
+    let caffeine = |loads: Loads| {
+        vec![
+            Setting::Placement.to(Placement::Local),
+            Setting::Eviction.to(Eviction::TinyLfu),
+            Setting::Loads.to(loads),
+        ]
+    };
+    match product {
+        Product::Caffeine => caffeine(Loads::SingleFlight),
+        // Spring gets and puts in two steps, unless a method has `sync = true`.
+        Product::SpringCaffeine => caffeine(Loads::Each),
+        Product::Nginx => {
+            vec![Setting::Read.to(ReadStrategy::Through), Setting::Write.to(WriteStrategy::Around)]
+        }
+        _ => Vec::new(),
     }
 }
 
 impl SettingRules for Settings {
+    /// The settings under “More settings”.
     const FOLDED: &'static [Setting] = &[
         Setting::Product,
         Setting::Placement,
@@ -83,6 +244,7 @@ impl SettingRules for Settings {
         Setting::ChecksFreshness,
     ];
 
+    /// What real products call these settings.
     fn real_names() -> Vec<RealName> {
         vec![
             RealName::new(Setting::Eviction, "maxmemory-policy"),
@@ -101,63 +263,16 @@ impl SettingRules for Settings {
         ]
     }
 
+    /// What the second run of a side-by-side comparison changes at first.
     fn versus() -> Vec<Assignment> {
         vec![Setting::Read.to(ReadStrategy::Through), Setting::Write.to(WriteStrategy::Back)]
     }
 
     fn matters(&self, setting: Setting) -> bool {
-        let cached = self.is_steady || self.cached();
-        match setting {
-            Setting::IsSteady
-            | Setting::Rate
-            | Setting::OperationTime
-            | Setting::DatabaseRoundTrip
-            | Setting::Keys
-            | Setting::ReplicaLag
-            | Setting::WrittenKeys => true,
-            Setting::Placement if self.is_steady => self.placement != Placement::Shared,
-            Setting::Placement => cached && !self.compares_writes,
-            Setting::BroadcastDelay => !self.is_steady && self.broadcasts(),
-            Setting::Nodes
-            | Setting::CacheRoundTrip
-            | Setting::WriteBackDelay
-            | Setting::WriteBackBatch
-                if self.is_local() =>
-            {
-                false
-            }
-            Setting::Write | Setting::Ttl | Setting::CacheRoundTrip => cached,
-            Setting::ReadsPerWrite => cached || self.reads_per_write > 0,
-            Setting::WriteShare => self.reads_per_write == 0,
-            // The steady state compares every strategy with deletes.
-            Setting::LostDeletes => self.is_steady || self.sends_deletes(),
-            Setting::StoreDelay => self.is_steady || self.read == ReadStrategy::Aside,
-            Setting::ChangeLogLag => cached && self.write == WriteStrategy::ChangeLog,
-            Setting::Skew => {
-                self.is_steady || matches!(self.key_pattern, KeyPattern::Zipf | KeyPattern::Scan)
-            }
-            Setting::Read if self.is_steady => self.write.stores(),
-            Setting::WriteBackDelay if self.is_steady => self.write == WriteStrategy::Back,
-            _ if self.is_steady => false,
-            Setting::Eviction
-            | Setting::Capacity
-            | Setting::CapacityUnit
-            | Setting::Nodes
-            | Setting::Loads
-            | Setting::NegativeCaching
-            | Setting::WarmUpRequests
-            | Setting::StalenessBound
-            | Setting::CrashAt => cached,
-            Setting::TtlJitter | Setting::EarlyRefreshBeta => cached && !self.ttl.is_zero(),
-            Setting::RefreshThreshold => {
-                self.read == ReadStrategy::RefreshAhead && !self.ttl.is_zero()
-            }
-            Setting::WriteBackDelay | Setting::WriteBackBatch => {
-                cached && self.write == WriteStrategy::Back
-            }
-            Setting::BurstSize => !self.burst_interval.is_zero(),
-            Setting::AbsentShare => self.write_fraction() < 1.0,
-            _ => true,
+        if self.is_steady {
+            self.matters_in_steady_state(setting)
+        } else {
+            self.matters_in_run(setting)
         }
     }
 
@@ -170,88 +285,12 @@ impl SettingRules for Settings {
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let mut out = Vec::new();
-        if self.is_steady {
-            return out;
+        let mut caveats = Vec::new();
+        if !self.is_steady {
+            self.add_caveats_about_limits(&mut caveats);
+            self.add_caveats_about_strategies(&mut caveats);
         }
-        let simulated = self.within_limits();
-        let length = self.workload_length();
-        for (setting, most, wanted, what) in [
-            (Setting::Keys, simulated.keys, self.keys, "keys"),
-            (Setting::Rate, simulated.rate, self.rate, "requests a second"),
-        ] {
-            if most < wanted {
-                out.push((
-                    setting,
-                    format!(
-                        "A run has only {} {what}. The steady state has no such limit",
-                        number(most)
-                    ),
-                ));
-            }
-        }
-        let lasts = wording::rounded_time(length as f64);
-        if self.rate > 0 && length < self.duration.micros() {
-            let limit = if self.is_cut_short_by_write_back() {
-                "a run with write-back cannot be longer".into()
-            } else {
-                format!("a run has at most {} requests", number(MAX_REQUESTS))
-            };
-            out.push((
-                Setting::Duration,
-                format!("The workload ends after {lasts}, because {limit}"),
-            ));
-        }
-        if self.is_short_for_ttl() {
-            let why = format!(
-                "The workload lasts {lasts}, too short to show what a time to live of {} does. \
-                 Under More settings, make it longer at a low rate, or turn on the steady state",
-                wording::rounded_time(self.ttl.micros() as f64)
-            );
-            out.push((Setting::Ttl, why));
-        }
-        let open_requests = u64::from(simulated.rate) * self.miss_time().min(length) / SECOND;
-        if open_requests > self.clients as u64 * u64::from(MAX_OPEN_REQUESTS) {
-            let why = format!(
-                "A client can have {} open requests, and further ones fail. Loads this slow can \
-                 reach that limit, so add clients or lower the rate",
-                number(MAX_OPEN_REQUESTS)
-            );
-            out.push((Setting::OperationTime, why));
-        }
-        if self.cached()
-            && self.loads == Loads::Lease
-            && self.write == WriteStrategy::Around
-            && !self.broadcasts()
-        {
-            let why = "With write-around, the cache does not learn of writes, so no lease is ever \
-                       taken back";
-            out.push((Setting::Loads, why.to_string()));
-        }
-        if self.is_local() && self.write == WriteStrategy::Back {
-            out.push((
-                Setting::Write,
-                "Local caches have no write-back here, so this run uses write-through".into(),
-            ));
-        }
-        if self.write_strategy() == WriteStrategy::DeleteFirst
-            && self.operation_spread == Spread::Fixed
-            && self.rate > 0
-        {
-            let why = "All database operations take equally long here, so no read overtakes a \
-                       write. For more of this strategy’s stale reads, choose exponential \
-                       database times";
-            out.push((Setting::Write, why.into()));
-        }
-        if self.cached() && self.ttl.is_zero() && self.read == ReadStrategy::RefreshAhead {
-            out.push((
-                Setting::Read,
-                "Without a time to live, no entry has to be refreshed, so this is the same as \
-                 read-through"
-                    .into(),
-            ));
-        }
-        out
+        caveats
     }
 
     /// Most are those of a small service whose cache and database share a data centre; a product
@@ -269,23 +308,6 @@ impl SettingRules for Settings {
             Setting::Keys.to(4_000),
             Setting::WarmUpRequests.to(100_000),
         ];
-        let of_product = match self.product {
-            Product::Caffeine | Product::SpringCaffeine => vec![
-                Setting::Placement.to(Placement::Local),
-                Setting::Eviction.to(Eviction::TinyLfu),
-                // Spring gets and puts in two steps, unless a method has `sync = true`.
-                Setting::Loads.to(if self.product == Product::Caffeine {
-                    Loads::SingleFlight
-                } else {
-                    Loads::Each
-                }),
-            ],
-            Product::Nginx => vec![
-                Setting::Read.to(ReadStrategy::Through),
-                Setting::Write.to(WriteStrategy::Around),
-            ],
-            _ => Vec::new(),
-        };
         let mut without_default = vec![
             Setting::Product,
             Setting::Read,
@@ -307,7 +329,8 @@ impl SettingRules for Settings {
             Setting::ComparesWrites,
             Setting::ChecksFreshness,
         ];
-        without_default.retain(|setting| of_product.iter().all(|it| it.key != setting.key()));
+        let of_product = product_defaults(self.product);
+        without_default.retain(|setting| of_product.iter().all(|value| value.key != setting.key()));
         values.extend(of_product);
         RealDefaults::new("", values).without_default_for(&without_default)
     }

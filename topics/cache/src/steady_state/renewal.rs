@@ -1,10 +1,20 @@
 //! The long-run averages of one key under cache-aside, if its reads and writes come at random
 //! (Poisson) times.
 //!
-//! The key goes through cycles: it waits for a read, is loaded, and stays until it expires or a
+//! The key goes through *cycles*: it waits for a read, is loaded, and stays until it expires or a
 //! delete arrives. By the renewal-reward theorem, the share of stale reads is their mean number in
-//! a cycle, divided by that of all reads. All times here are in seconds, and all rates are per
-//! second.
+//! a cycle, divided by that of all reads. Every read that misses during a cycle's first load begins
+//! another one, and the value of the last load stays.
+//!
+//! A read can be stale for four reasons:
+//!
+//! 1. A write is *undeleted*: its delete is lost, or the strategy sends none.
+//! 2. A write's delete is still in the change log.
+//! 3. A load after a delete gets the old value from a lagging replica.
+//! 4. A delete *overtakes* a load, which then stores the old value.
+//!
+//! All times here are in seconds, and all rates are per second. For Poisson events at the rate λ,
+//! e^(−λt) is the probability that none happens within the time t.
 
 use super::storing;
 use crate::settings::{MILLION, Settings, WriteStrategy};
@@ -14,17 +24,19 @@ use sim::{Micros, SECOND};
 /// The number of points at which an entry's life is integrated.
 const STEPS: u32 = 48;
 /// Hardly any entry lives longer than this many times the mean time between two deletes.
-const MOST_DELETE_GAPS: f64 = 20.0;
+const MAX_DELETE_GAPS: f64 = 20.0;
 
 /// What all keys share.
 #[derive(Clone, Copy)]
 pub struct Conditions {
     /// Infinite if entries do not expire.
     pub ttl: f64,
-    /// The share of writes whose delete never arrives. 1 if writers send none.
-    pub undeleted: f64,
+    /// The share of writes whose delete never arrives. 1 under write-around.
+    pub undeleted_share: f64,
+    /// The lag of the change log, if that sends the deletes.
     pub log_lag: f64,
     pub replica_lag: f64,
+    /// How long a client holds a loaded value before it stores it.
     pub store_delay: f64,
     pub miss_time: f64,
     pub cache_round_trip: f64,
@@ -46,6 +58,24 @@ pub struct Reads {
     pub entries: f64,
 }
 
+/// The rates of one key.
+#[derive(Clone, Copy)]
+struct Rates {
+    reads: f64,
+    /// Writes whose delete arrives.
+    deletes: f64,
+    /// Writes whose delete does not.
+    undeleted: f64,
+}
+
+/// The part of a cycle in which a write's delete overtakes the last load, which lacks that write.
+struct Overtaking {
+    time: f64,
+    /// The part of `time` in which this is repaired: the delete removes the value of an earlier
+    /// load, and a read misses before the next old value arrives.
+    repaired: f64,
+}
+
 pub fn seconds(time: Micros) -> f64 {
     time as f64 / SECOND as f64
 }
@@ -60,43 +90,62 @@ pub fn mean_wait(rate: f64, limit: f64) -> f64 {
     if rate > 0.0 { chance(rate, limit) / rate } else { limit }
 }
 
+/// The mean part of this time that comes after the first event of this rate.
+fn mean_time_after_first(rate: f64, time: f64) -> f64 {
+    time - mean_wait(rate, time)
+}
+
 impl Conditions {
     pub fn of(settings: &Settings) -> Conditions {
-        let lost = f64::from(settings.lost_deletes) / f64::from(MILLION);
-        let (undeleted, log_lag) = match settings.write {
-            WriteStrategy::Around => (1.0, 0),
-            WriteStrategy::Delete | WriteStrategy::DeleteFirst => (lost, 0),
-            WriteStrategy::ChangeLog => (lost, settings.change_log_lag.micros()),
-            WriteStrategy::Set | WriteStrategy::Through | WriteStrategy::Back => (0.0, 0),
+        let undeleted_share = if settings.write == WriteStrategy::Around {
+            1.0
+        } else if settings.write.deletes() {
+            f64::from(settings.lost_deletes) / f64::from(MILLION)
+        } else {
+            0.0
         };
-        let is_read_through = settings.write.stores() && settings.cache_loads();
-        let (miss_time, store_delay) = match is_read_through {
-            true => (settings.miss_time() - settings.cache_round_trip.micros(), 0),
-            false => (settings.miss_time(), settings.store_delay.micros()),
+        let uses_log = settings.write == WriteStrategy::ChangeLog;
+        let log_lag = if uses_log { settings.change_log_lag.micros() } else { 0 };
+
+        // A cache that loads a key itself needs no round trip to a client, and stores it at once.
+        // Only the formulas for writes that store their values cover that.
+        let is_read_through = settings.write.stores() && settings.is_read_through();
+        let (miss_time, store_delay) = if is_read_through {
+            (settings.miss_time() - settings.cache_round_trip.micros(), 0)
+        } else {
+            (settings.miss_time(), settings.store_delay.micros())
         };
+
+        let load_time = miss_time + store_delay;
         let value_lag = settings.replica_lag.micros() + store_delay;
-        let overwrite_window = match settings.write {
-            WriteStrategy::Around
-            | WriteStrategy::Delete
-            | WriteStrategy::DeleteFirst
-            | WriteStrategy::ChangeLog => None,
+        let overwrite_window = if is_read_through {
             // The cache drops its own load if the key is written meanwhile.
-            _ if is_read_through => Some(0),
-            WriteStrategy::Set => Some(value_lag),
-            WriteStrategy::Through => Some(value_lag + settings.to_cache()),
-            WriteStrategy::Back => Some(Micros::MAX),
+            Some(0)
+        } else {
+            match settings.write {
+                WriteStrategy::Set => Some(value_lag.min(load_time)),
+                WriteStrategy::Through => {
+                    Some((value_lag + settings.delay_to_cache()).min(load_time))
+                }
+                WriteStrategy::Back => Some(load_time),
+                _ => None,
+            }
         };
+
         Conditions {
             ttl: settings.time_to_live().map_or(f64::INFINITY, seconds),
-            undeleted,
+            undeleted_share,
             log_lag: seconds(log_lag),
             replica_lag: seconds(settings.replica_lag.micros()),
             store_delay: seconds(store_delay),
             miss_time: seconds(miss_time),
             cache_round_trip: seconds(settings.cache_round_trip.micros()),
-            overwrite_window: overwrite_window
-                .map(|window| seconds(window.min(miss_time + store_delay))),
+            overwrite_window: overwrite_window.map(seconds),
         }
+    }
+
+    pub fn with_ttl(self, ttl: Option<Micros>) -> Conditions {
+        Conditions { ttl: ttl.map_or(f64::INFINITY, seconds), ..self }
     }
 
     /// From a miss until its value is in the cache.
@@ -109,114 +158,154 @@ impl Conditions {
         self.replica_lag + self.store_delay
     }
 
+    /// The mean time from the first miss of a cycle to its last one.
+    pub fn time_of_misses(&self, read_rate: f64) -> f64 {
+        mean_time_after_first(read_rate, self.load_time())
+    }
+
     /// For this long after a delete, a miss loads the old value from the replica.
     fn replica_window(&self) -> f64 {
         (self.replica_lag - self.log_lag - self.miss_time).max(0.0)
     }
 
     /// The probability that the reads after a delete leave the replica's old value in the cache.
-    /// Each read that misses during the first load begins another one, and the value of the last
-    /// load stays.
-    fn replica_race(&self, reads: f64) -> f64 {
+    /// That happens if even the last miss of the cycle falls into the replica window.
+    fn replica_race(&self, read_rate: f64) -> f64 {
         let load = self.load_time();
         let window = self.replica_window();
-        let none_within = |time: f64| exp(-reads * time);
-        none_within((load - window).max(0.0))
-            - none_within((load - window).abs()).midpoint(none_within(load + window))
+        let no_read_within = |time: f64| exp(-read_rate * time);
+        // This is the closed form of an integral over the time of the first miss.
+        let mean = no_read_within((load - window).abs()).midpoint(no_read_within(load + window));
+        no_read_within((load - window).max(0.0)) - mean
     }
 
-    /// The mean time from the first miss of a cycle to its last one.
-    pub fn time_of_misses(&self, reads: f64) -> f64 {
-        self.load_time() - mean_wait(reads, self.load_time())
-    }
-
-    /// The length of the time in which a write's delete overtakes the last load, which lacks that
-    /// write. Then the part of it in which this is repaired: the delete removes the value of an
-    /// earlier load, and a read misses before the next old value arrives.
-    fn overtaking(&self, reads: f64) -> (f64, f64) {
-        let of_misses = self.time_of_misses(reads);
-        let overtaking =
-            (self.value_lag() - self.log_lag).max(0.0).min(self.load_time() + of_misses);
-        let after_first_store = overtaking.min(of_misses);
-        (overtaking, (after_first_store - mean_wait(2.0 * reads, after_first_store)) / 2.0)
+    fn overtaking(&self, read_rate: f64) -> Overtaking {
+        let time_of_misses = self.time_of_misses(read_rate);
+        let time_of_loads = self.load_time() + time_of_misses;
+        let time = (self.value_lag() - self.log_lag).max(0.0).min(time_of_loads);
+        let after_first_store = time.min(time_of_misses);
+        Overtaking {
+            time,
+            repaired: mean_time_after_first(2.0 * read_rate, after_first_store) / 2.0,
+        }
     }
 
     /// The probability that no write is missing from the value of a cycle's last load.
-    fn stored_fresh(&self, reads: f64, deletes: f64, undeleted: f64) -> f64 {
-        let after_delete = chance(deletes, self.ttl) * self.replica_race(reads);
-        let while_absent = deletes * mean_wait(deletes + reads, self.replica_window());
-        let (overtaking, repaired) = self.overtaking(reads);
-        (1.0 - after_delete)
-            * (1.0 - while_absent)
-            * exp(-undeleted * self.value_lag() - deletes * (overtaking - repaired))
+    fn chance_of_fresh_store(&self, rates: Rates) -> f64 {
+        let Rates { reads, deletes, undeleted } = rates;
+
+        // The replica may lack the write that ended the previous cycle, or one that came while the
+        // key was not cached.
+        let lacks_ending_write = chance(deletes, self.ttl) * self.replica_race(reads);
+        let lacks_later_write = deletes * mean_wait(deletes + reads, self.replica_window());
+
+        let overtaking = self.overtaking(reads);
+        let unrepaired_time = overtaking.time - overtaking.repaired;
+        let no_write_during_load = exp(-undeleted * self.value_lag() - deletes * unrepaired_time);
+
+        (1.0 - lacks_ending_write) * (1.0 - lacks_later_write) * no_write_during_load
     }
 
     /// How many reads of a cycle get an old value before its last load is stored.
-    fn stale_during_loads(&self, reads: f64, deletes: f64, undeleted: f64) -> f64 {
+    fn stale_reads_during_loads(&self, rates: Rates) -> f64 {
+        let Rates { reads, deletes, undeleted } = rates;
         let load = self.load_time();
         let window = self.replica_window();
+
+        // The replica lacks the write that ended the previous cycle.
         let later_reads = reads * window.min(load) * (2.0 - self.replica_race(reads));
         let after_delete = chance(deletes, self.ttl) * chance(reads, window) * (1.0 + later_reads);
-        let without_delete = (1.0 + reads * load) * chance(undeleted, self.replica_lag);
-        let (overtaking, repaired) = self.overtaking(reads);
-        let overtaken = self.time_of_misses(reads) * chance(deletes, overtaking)
-            + load * chance(deletes, repaired);
-        after_delete + without_delete + reads * overtaken
+
+        // The replica lacks an undeleted write.
+        let misses = 1.0 + reads * load;
+        let without_delete = misses * chance(undeleted, self.replica_lag);
+
+        // A delete has overtaken a load, whose old value is served until the next one is stored.
+        let overtaking = self.overtaking(reads);
+        let time_overtaken = self.time_of_misses(reads) * chance(deletes, overtaking.time)
+            + load * chance(deletes, overtaking.repaired);
+
+        after_delete + without_delete + reads * time_overtaken
     }
 
-    /// The reads of a key that is read and written at these rates. `reads` must be above 0.
-    pub fn reads_of_key(&self, reads: f64, writes: f64) -> Reads {
-        if let Some(window) = self.overwrite_window {
-            return storing::reads_of_key(self, window, reads, writes);
-        }
-        let deletes = writes * (1.0 - self.undeleted);
-        let undeleted = writes * self.undeleted;
-        let longest_life = self.ttl.min(MOST_DELETE_GAPS / deletes);
-        if longest_life.is_infinite() {
-            let (stale, ages) = if writes > 0.0 { (reads, f64::INFINITY) } else { (0.0, 0.0) };
-            return Reads { all: reads, misses: 0.0, stale, ages, entries: 1.0 };
-        }
-        let fresh = self.stored_fresh(reads, deletes, undeleted);
-        let mut stale = self.stale_during_loads(reads, deletes, undeleted);
-        let mut ages = stale * self.value_lag() / 2.0;
+    /// The number of stale reads in a cycle, and the sum of their ages. Those after the last load
+    /// are integrated over the entry's life, up to `longest_life`.
+    fn stale_reads_and_ages(&self, rates: Rates, longest_life: f64) -> (f64, f64) {
+        let Rates { reads, deletes, undeleted } = rates;
+        let stored_fresh = self.chance_of_fresh_store(rates);
+        let stored_stale = 1.0 - stored_fresh;
+
+        let mut stale_reads = self.stale_reads_during_loads(rates);
+        let mut ages = stale_reads * self.value_lag() / 2.0;
         for step in 0..STEPS {
-            // The points lie closer together early in the life, where a key with many writes turns
-            // stale.
-            let place = (f64::from(step) + 0.5) / f64::from(STEPS);
-            let lived = longest_life * place * place * place;
-            let hits = reads * exp(-deletes * lived) * 3.0 * lived / place / f64::from(STEPS);
+            // The midpoint rule, with lived = longest_life · x³ for x from 0 to 1. So the points
+            // lie closer together early in the life, where a key with many writes turns stale.
+            // A step is 3 · lived / x / STEPS long.
+            let x = (f64::from(step) + 0.5) / f64::from(STEPS);
+            let lived = longest_life * x * x * x;
+            let not_deleted = exp(-deletes * lived);
+            let hits = reads * not_deleted * 3.0 * lived / x / f64::from(STEPS);
+
+            // A fresh value turns stale by an undeleted write, or one whose delete is in the log.
             let in_log = lived.min(self.log_lag);
-            let overwritten = -expm1(-undeleted * lived - deletes * in_log);
-            let since_overwritten =
-                (lived - mean_wait(undeleted, lived)) + (in_log - mean_wait(deletes, in_log));
-            stale += hits * ((1.0 - fresh) + fresh * overwritten);
+            let turned_stale = -expm1(-undeleted * lived - deletes * in_log);
+            stale_reads += hits * (stored_stale + stored_fresh * turned_stale);
+
+            let age_if_stored_stale = lived + self.value_lag() / 2.0;
+            let age_if_stored_fresh =
+                mean_time_after_first(undeleted, lived) + mean_time_after_first(deletes, in_log);
             ages += hits
-                * ((1.0 - fresh) * (lived + self.value_lag() / 2.0)
-                    + fresh * since_overwritten.max(0.0));
+                * (stored_stale * age_if_stored_stale
+                    + stored_fresh * age_if_stored_fresh.max(0.0));
         }
+        (stale_reads, ages)
+    }
+
+    /// The reads of a key that is read and written at these rates. `read_rate` must be above 0.
+    pub fn reads_of_key(&self, read_rate: f64, write_rate: f64) -> Reads {
+        if let Some(window) = self.overwrite_window {
+            return storing::reads_of_key(self, window, read_rate, write_rate);
+        }
+        let rates = Rates {
+            reads: read_rate,
+            deletes: write_rate * (1.0 - self.undeleted_share),
+            undeleted: write_rate * self.undeleted_share,
+        };
+
+        let longest_life = self.ttl.min(MAX_DELETE_GAPS / rates.deletes);
+        if longest_life.is_infinite() {
+            // Nothing ever removes the entry, so after its first write it is stale for ever.
+            let all_hits = Reads { all: read_rate, entries: 1.0, ..Reads::default() };
+            if write_rate > 0.0 {
+                return Reads { stale: read_rate, ages: f64::INFINITY, ..all_hits };
+            }
+            return all_hits;
+        }
+        let (stale_reads, ages) = self.stale_reads_and_ages(rates, longest_life);
 
         // The time to live begins anew with each load, so the last of several loads prolongs the
         // entry.
-        let held = mean_wait(deletes, self.ttl) + self.time_of_misses(reads);
-        let misses = 1.0 + reads * self.load_time();
-        let cycle = misses / reads + held;
+        let time_cached = mean_wait(rates.deletes, self.ttl) + self.time_of_misses(read_rate);
+        let misses = 1.0 + read_rate * self.load_time();
+        let cycle = misses / read_rate + time_cached;
         Reads {
-            all: reads,
+            all: read_rate,
             misses: misses / cycle,
-            stale: reads.min(stale / cycle),
+            stale: read_rate.min(stale_reads / cycle),
             ages: ages / cycle,
-            entries: held / cycle,
+            entries: time_cached / cycle,
         }
     }
 }
 
 impl Reads {
-    pub fn add(&mut self, key: Reads, times: f64) {
-        self.all += times * key.all;
-        self.misses += times * key.misses;
-        self.stale += times * key.stale;
-        self.ages += times * key.ages;
-        self.entries += times * key.entries;
+    /// Adds the reads of `keys` keys that are all like `one_key`.
+    pub fn add(&mut self, one_key: Reads, keys: f64) {
+        self.all += keys * one_key.all;
+        self.misses += keys * one_key.misses;
+        self.stale += keys * one_key.stale;
+        self.ages += keys * one_key.ages;
+        self.entries += keys * one_key.entries;
     }
 
     pub fn stale_share(&self) -> f64 {

@@ -2,6 +2,9 @@
 //! write-back, or a client that sets the entry. Each store begins the time to live anew, so the
 //! entry expires only after a gap without writes. It turns stale only if a client's load that lacks
 //! a write is stored after that write.
+//!
+//! As in `renewal.rs`, the averages are those of one *cycle*, from an expiry to the next. Times are
+//! in seconds, and rates are per second.
 
 use super::renewal::{Conditions, Reads, chance, mean_wait};
 use libm::{exp, expm1};
@@ -9,39 +12,60 @@ use libm::{exp, expm1};
 /// With fewer writes than this in a time to live, stale reads are spread evenly over it.
 const HARDLY_ANY_WRITES: f64 = 1e-4;
 
-/// A load replaces a newer value if that was stored at most `window` seconds before it. `reads`
+/// A load replaces a newer value if that was stored at most `window` seconds before it. `read_rate`
 /// must be above 0.
-pub fn reads_of_key(conditions: &Conditions, window: f64, reads: f64, writes: f64) -> Reads {
+pub fn reads_of_key(
+    conditions: &Conditions,
+    window: f64,
+    read_rate: f64,
+    write_rate: f64,
+) -> Reads {
     let ttl = conditions.ttl;
     let load = conditions.load_time();
     if ttl.is_infinite() {
-        return Reads { all: reads, entries: 1.0, ..Reads::default() };
+        // The entry never leaves, so there are no misses, and no loads that could make it stale.
+        return Reads { all: read_rate, entries: 1.0, ..Reads::default() };
     }
-    // The share of cycles in which a read comes before a write.
-    let loaded = reads / (reads + writes);
-    let absent = 1.0 / (reads + writes) + loaded * mean_wait(writes, load);
-    let until_gap = if writes > 0.0 { expm1(writes * ttl) / writes } else { ttl };
-    let cycle = absent + until_gap + loaded * conditions.time_of_misses(reads);
 
-    // Only the last load's value stays. A write can come before the first store, and so end the
-    // misses, or after it.
-    let none_early = exp(-reads * (load - window));
-    let exposed = window * none_early + (window - none_early * mean_wait(reads, window));
-    // A read counts as stale only if it begins after the write is acknowledged.
+    // A cycle waits for a request. A write fills the entry at once. A read begins a load, which a
+    // write may cut short. Then the entry stays until no write has come for a whole time to live.
+    let request_rate = read_rate + write_rate;
+    let begins_with_read = read_rate / request_rate;
+    let time_uncached = 1.0 / request_rate + begins_with_read * mean_wait(write_rate, load);
+    let time_until_expiry =
+        if write_rate > 0.0 { expm1(write_rate * ttl) / write_rate } else { ttl };
+    let cycle =
+        time_uncached + time_until_expiry + begins_with_read * conditions.time_of_misses(read_rate);
+
+    // Only the last load's value stays. These are the mean times in which it would overwrite a
+    // write: before the first load is stored, which ends the misses, or after that.
+    let no_early_read = exp(-read_rate * (load - window));
+    let before_first_store = window * no_early_read;
+    let after_first_store = window - no_early_read * mean_wait(read_rate, window);
+    let is_overwritten =
+        begins_with_read * chance(write_rate, before_first_store + after_first_store);
+
+    // A read counts as stale only if it begins after the write is acknowledged. From then on, the
+    // old value stays until the next write, or for the rest of its time to live.
     let unacknowledged = (conditions.cache_round_trip - window / 2.0).max(0.0).min(ttl);
     let rest = ttl - unacknowledged;
-    let stale_time = exp(-writes * unacknowledged) * mean_wait(writes, rest);
-    let stale = loaded * chance(writes, exposed) * reads * stale_time / cycle;
-    let in_rest = if writes * rest < HARDLY_ANY_WRITES {
+    let stale_time = exp(-write_rate * unacknowledged) * mean_wait(write_rate, rest);
+    let stale = is_overwritten * read_rate * stale_time / cycle;
+
+    // How far into that rest a stale read comes, on average.
+    let time_into_rest = if write_rate * rest < HARDLY_ANY_WRITES {
         rest / 2.0
     } else {
-        1.0 / writes - rest / expm1(writes * rest)
+        1.0 / write_rate - rest / expm1(write_rate * rest)
     };
+    let mean_age =
+        window / 2.0 + unacknowledged + time_into_rest + conditions.cache_round_trip / 2.0;
+
     Reads {
-        all: reads,
-        misses: reads * absent / cycle,
+        all: read_rate,
+        misses: read_rate * time_uncached / cycle,
         stale,
-        ages: stale * (window / 2.0 + unacknowledged + in_rest + conditions.cache_round_trip / 2.0),
-        entries: 1.0 - absent / cycle,
+        ages: stale * mean_age,
+        entries: 1.0 - time_uncached / cycle,
     }
 }

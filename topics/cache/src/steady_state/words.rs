@@ -1,4 +1,5 @@
-//! The steady state in sentences and readouts.
+//! Puts the computed steady state into sentences and readouts: its result, a comparison with
+//! another write strategy, and its assumptions.
 
 use super::SteadyState;
 use super::renewal::seconds;
@@ -20,47 +21,46 @@ impl SteadyState {
         let Some((mean, longest)) = self.reads.mean_age().zip(self.longest_age()) else {
             return ttl + ", no read is stale under these conditions.";
         };
-        let age = match (mean.is_finite(), longest.is_finite()) {
-            (false, _) => "ever longer".into(),
-            (true, false) => format!("by {} on average, with no limit", rounded_time(mean)),
-            (true, true) => format!(
-                "by {} on average, and {} at most",
-                rounded_time(mean),
-                rounded_time(longest)
-            ),
+        let age = if !mean.is_finite() {
+            "ever longer".into()
+        } else if !longest.is_finite() {
+            format!("by {} on average, with no limit", rounded_time(mean))
+        } else {
+            format!("by {} on average, and {} at most", rounded_time(mean), rounded_time(longest))
         };
         let written = match self.settings.written_keys {
             WrittenKeys::Popular if self.settings.skew > 0 => "most writes to popular keys",
             _ => "writes to all keys equally",
         };
-        format!(
-            "{ttl} and {written}, {} of the reads are stale. They are out of date {age}.",
-            share(self.reads.stale_share())
-        )
+        let stale = share(self.reads.stale_share());
+        format!("{ttl} and {written}, {stale} of the reads are stale. They are out of date {age}.")
     }
 
-    /// The share of stale reads under the other way to write.
+    /// The share of stale reads under the alternative write strategy.
     pub fn comparison(&self) -> String {
-        let stale = share(self.rival_stale_share);
-        if self.rival == WriteStrategy::Around {
+        let alternative = &self.alternative;
+        let stale = share(alternative.stale_share);
+        if !alternative.has_deletes {
             return format!("With the time to live alone, and no deletes, {stale} are stale.");
         }
-        let cause = if self.rival_stale_share == 0.0 {
+
+        let cause = if alternative.stale_share == 0.0 {
             String::new()
-        } else if self.race_share > self.rival_stale_share / 2.0 {
+        } else if alternative.stale_share_from_races > alternative.stale_share / 2.0 {
             ", mostly from races with loads".into()
         } else {
             format!(", mostly because {}", self.lost_deletes())
         };
-        let rough = if self.is_rival_rough { ROUGH } else { "" };
+        let rough = if alternative.is_rough { ROUGH } else { "" };
         format!("If each write deletes the entry, {stale} are stale{cause}.{rough}")
     }
 
-    /// The other way to write, as the head of a column.
-    pub fn rival_name(&self) -> &'static str {
-        if self.rival == WriteStrategy::Around { "without deletes" } else { "with deletes" }
+    /// The alternative write strategy, as the heading of a column.
+    pub fn alternative_name(&self) -> &'static str {
+        if self.alternative.has_deletes { "with deletes" } else { "without deletes" }
     }
 
+    /// A clause that says how many deletes are lost.
     fn lost_deletes(&self) -> String {
         match f64::from(self.settings.lost_deletes) / f64::from(MILLION) {
             0.0 => "no delete is lost".into(),
@@ -78,24 +78,24 @@ impl SteadyState {
             per_day(self.writes_per_second)
         };
         let rough = if self.is_rough { ROUGH } else { "" };
-        let reading = if settings.write.stores() && settings.cache_loads() {
+        let reading = if settings.write.stores() && settings.is_read_through() {
             "read-through"
         } else {
             "cache-aside"
         };
+        let keys = count(settings.keys, "key");
+        let exponent = decimal::trimmed(settings.zipf_exponent(), 2);
+        let reads = per_day(self.reads.all);
+        let causes = self.causes_of_staleness();
         format!(
-            "Steady state of {reading}, by formula: {}, Zipf {}, no evictions. A day has {} reads \
-             and {writes} writes. {}.{rough}",
-            count(settings.keys, "key"),
-            decimal::trimmed(f64::from(settings.skew) / 100.0, 2),
-            per_day(self.reads.all),
-            self.causes()
+            "Steady state of {reading}, by formula: {keys}, Zipf {exponent}, no evictions. A day \
+             has {reads} reads and {writes} writes. {causes}.{rough}"
         )
     }
 
-    fn causes(&self) -> String {
+    fn causes_of_staleness(&self) -> String {
         let conditions = &self.conditions;
-        let mut causes = vec![match self.settings.write {
+        let write_strategy = match self.settings.write {
             WriteStrategy::Around => "Writers delete nothing".into(),
             WriteStrategy::Delete | WriteStrategy::DeleteFirst | WriteStrategy::ChangeLog => {
                 capitalised(&self.lost_deletes())
@@ -103,14 +103,16 @@ impl SteadyState {
             WriteStrategy::Set => "Writers set the entry, and never fail to".into(),
             WriteStrategy::Through => "Write-through stores each write".into(),
             WriteStrategy::Back => "Write-back stores each write; the cache never crashes".into(),
-        }];
-        for (what, time) in [
-            ("the log lags ", conditions.log_lag),
-            ("the replica lags ", conditions.replica_lag),
-            ("a client holds a loaded value for ", conditions.store_delay),
+        };
+
+        let mut causes = vec![write_strategy];
+        for (delay, seconds) in [
+            ("the log lags", conditions.log_lag),
+            ("the replica lags", conditions.replica_lag),
+            ("a client holds a loaded value for", conditions.store_delay),
         ] {
-            if time > 0.0 {
-                causes.push([what, &rounded_time(time * SECOND as f64)].concat());
+            if seconds > 0.0 {
+                causes.push(format!("{delay} {}", rounded_time(seconds * SECOND as f64)));
             }
         }
         causes.join("; ")
@@ -118,60 +120,47 @@ impl SteadyState {
 
     pub fn readouts(&self) -> Vec<Readout> {
         let reads = &self.reads;
-        let stale = format!(
+        let stale_label = format!(
             "of the reads are stale: {} of {} a day",
             per_day(reads.stale),
             per_day(reads.all)
         );
-        let (load, operations) = match self.settings.write {
-            WriteStrategy::Back => {
-                (reads.misses, "operations of the database: misses, without the flushes")
-            }
-            _ => (
-                reads.misses + self.writes_per_second,
-                "operations of the database: misses and writes",
-            ),
-        };
-        let rival_key = if self.rival == WriteStrategy::Around {
-            "stale-without-deletes"
-        } else {
-            "stale-with-deletes"
-        };
-        let rival = format!(
-            "would be stale {}{}",
-            self.rival_name(),
-            if self.is_rival_rough { ", roughly" } else { "" }
-        );
+        let mean_age_label = "average time since the value of a stale read was replaced";
+        let longest_age_label = "limit of that time, set by the time to live";
+        let hits_label = "of the reads are hits, stale ones included";
+        let entries_label = "entries are in the cache, on average";
         vec![
-            share_readout("stale-share", Some(reads.stale_share()), &stale),
-            share_readout(rival_key, Some(self.rival_stale_share), &rival),
-            time_readout(
-                "stale-age",
-                reads.mean_age(),
-                "average time since the value of a stale read was replaced",
-            ),
-            time_readout(
-                "stale-longest",
-                self.longest_age(),
-                "limit of that time, set by the time to live",
-            ),
-            share_readout(
-                "hits",
-                Some(1.0 - reads.miss_share()),
-                "of the reads are hits, stale ones included",
-            ),
-            Readout::number("load", Some(load), rate_decimals(load), "/s", operations),
-            Readout::number(
-                "entries",
-                Some(reads.entries),
-                0,
-                "",
-                "entries are in the cache, on average",
-            ),
+            share_readout("stale-share", Some(reads.stale_share()), &stale_label),
+            self.alternative_readout(),
+            time_readout("stale-age", reads.mean_age(), mean_age_label),
+            time_readout("stale-longest", self.longest_age(), longest_age_label),
+            share_readout("hits", Some(1.0 - reads.miss_share()), hits_label),
+            self.database_load_readout(),
+            Readout::number("entries", Some(reads.entries), 0, "", entries_label),
         ]
+    }
+
+    fn alternative_readout(&self) -> Readout {
+        let alternative = &self.alternative;
+        let key =
+            if alternative.has_deletes { "stale-with-deletes" } else { "stale-without-deletes" };
+        let roughly = if alternative.is_rough { ", roughly" } else { "" };
+        let label = format!("would be stale {}{roughly}", self.alternative_name());
+        share_readout(key, Some(alternative.stale_share), &label)
+    }
+
+    fn database_load_readout(&self) -> Readout {
+        let misses = self.reads.misses;
+        let (load, label) = if self.settings.write == WriteStrategy::Back {
+            (misses, "operations of the database: misses, without the flushes")
+        } else {
+            (misses + self.writes_per_second, "operations of the database: misses and writes")
+        };
+        Readout::number("load", Some(load), rate_decimals(load), "/s", label)
     }
 }
 
+/// A rate as a short number of events in a day, such as “1.2M”.
 fn per_day(per_second: f64) -> String {
     abbreviated(per_second * seconds(DAY))
 }

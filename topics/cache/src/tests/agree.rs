@@ -38,7 +38,7 @@ fn a_request_is_where_its_messages_are() {
                 world.act(*when, action).expect("can be done");
             }
             world.advance(at);
-            for request in world.requests.iter().filter(|request| request.open()) {
+            for request in world.requests.iter().filter(|request| request.is_open()) {
                 open += 1;
                 agrees(&world, request, at);
             }
@@ -65,11 +65,11 @@ fn agrees(world: &World, request: &Request, at: u64) {
         node.loads
             .iter()
             .any(|load| load.leader == Some(request.id) || load.waiting.contains(&request.id))
-            || node.puts.iter().any(|puts| puts.waiting.contains(&request.id))
+            || node.pending_writes.iter().any(|puts| puts.waiting.contains(&request.id))
     });
     let with_cache = loads || at_db_for_cache || between(|place| matches!(place, Place::Node(_)));
-    let unread = world.waits_unread(request);
-    let paused = world.clients[usize::from(request.client)].paused.is_some();
+    let unread = world.has_unread_answer(request);
+    let paused = world.clients[usize::from(request.client)].pause.is_some();
     let said = world.state(subjects::request(request.id)).unwrap_or_default();
     let fits = match request.phase {
         Phase::Held => paused,
@@ -109,10 +109,10 @@ fn texts(world: &World, at: u64) -> Vec<String> {
 fn the_picture_has_the_hit_ratio_of_the_figures() {
     let mut seen = Vec::new();
     for to in [0, 1, 3, 5, 10, 20, 40, 80, 200, 777, 1_000] {
-        let world = at("", to * MS);
+        let world = run_until("", to * MS);
         let all = World::readouts(&world);
         let figure = &all.iter().find(|readout| readout.key == "hits").expect("a figure").text;
-        let header = match world.through_cache() {
+        let header = match world.cache_lookups() {
             0 => "no hit or miss yet".to_string(),
             reads @ ..20 => {
                 format!("{} of {reads}", explainer::words::count(world.stats().hits, "hit"))
@@ -130,15 +130,19 @@ fn the_picture_has_the_hit_ratio_of_the_figures() {
 
 #[test]
 fn an_answer_that_waits_for_a_paused_client_is_said_to() {
-    let world =
-        at("rate=0&warm=0&keys=8&capacity=8&clients=2&do=1ms:read(1,1);10ms:pause(1,60)", 28 * MS);
+    let world = run_until(
+        "rate=0&warm=0&keys=8&capacity=8&clients=2&do=1ms:read(1,1);10ms:pause(1,60)",
+        28 * MS,
+    );
     assert!(
         texts(&world, world.now).iter().any(|text| text == "answer waits"),
         "{:?}",
         texts(&world, world.now)
     );
-    let world =
-        at("rate=0&warm=0&keys=8&capacity=8&clients=2&do=1ms:read(1,1);10ms:pause(1,60)", 23 * MS);
+    let world = run_until(
+        "rate=0&warm=0&keys=8&capacity=8&clients=2&do=1ms:read(1,1);10ms:pause(1,60)",
+        23 * MS,
+    );
     assert!(!texts(&world, world.now).iter().any(|text| text == "answer waits"));
 }
 
@@ -169,15 +173,15 @@ fn a_scan_and_what_it_does_to_others() {
     let world = run("work=scan&rate=400&keys=200&capacity=20&warm=2000&span=500");
     let s = world.stats();
     let scans =
-        world.requests.iter().filter(|it| it.scan && it.kind == OpKind::Read).count() as u64;
+        world.requests.iter().filter(|it| it.is_in_scan && it.kind == OpKind::Read).count() as u64;
     assert_eq!(s.scan_reads, scans);
     assert!(scans * 10 > s.reads * 4 && scans * 10 < s.reads * 6, "{scans} of {}", s.reads);
     assert!(
         world
             .requests
             .iter()
-            .filter(|it| it.scan)
-            .zip(world.requests.iter().filter(|it| it.scan).skip(1))
+            .filter(|it| it.is_in_scan)
+            .zip(world.requests.iter().filter(|it| it.is_in_scan).skip(1))
             .all(|(a, b)| b.key == (a.key + 1) % 200)
     );
     let lru = (hits("rule=lru", "hits"), hits("rule=lru&work=scan", "hits-others"));

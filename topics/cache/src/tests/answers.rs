@@ -126,7 +126,7 @@ fn a_faster_database_has_a_shorter_bar() {
 #[test]
 fn the_three_lanes_offer_only_what_they_show() {
     let buttons = |query| {
-        at(query, 10 * MS).action_buttons().into_iter().map(|it| it.act).collect::<Vec<_>>()
+        run_until(query, 10 * MS).action_buttons().into_iter().map(|it| it.act).collect::<Vec<_>>()
     };
     assert_eq!(buttons("rate=0&lanes=on"), [Action::Write(2, 1), Action::Crash(1)]);
     assert_eq!(buttons("rate=0&lanes=on&crash=62&do=6ms:write(1,1)"), []);
@@ -186,7 +186,7 @@ fn a_crash_after_the_workload_leaves_the_database_in_its_place() {
 fn an_expired_dirty_entry_promises_no_miss() {
     let query = format!("{STILL}&write=back&do=1ms:write(1,1);5ms:expire(1);9ms:read(2,1)");
     assert!(says(&frame(&mut *open(&query), 6 * MS), "reads still get"));
-    assert_eq!(super::answers(&run(&query)), [(1, 0, 1, Outcome::Hit)]);
+    assert_eq!(user_reads(&run(&query)), [(1, 0, 1, Outcome::Hit)]);
 }
 
 #[test]

@@ -9,7 +9,7 @@ const TWO_READERS: &str =
     "1ms:read(1,1);2ms:read(2,1);30ms:write(1,1);56ms:read(2,1);90ms:read(1,1);99ms:read(2,1)";
 
 fn versions_read(settings: &str, actions: &str) -> Vec<Version> {
-    answers(&run(&format!("rate=0&warm=0&clients=2&{settings}&do={actions}")))
+    user_reads(&run(&format!("rate=0&warm=0&clients=2&{settings}&do={actions}")))
         .iter()
         .map(|it| it.2)
         .collect()
@@ -53,15 +53,18 @@ fn each_server_loads_for_itself_even_with_leases() {
 #[test]
 fn a_paused_server_handles_a_broadcast_afterwards() {
     let query = "rate=0&place=broadcast&keys=1&do=1ms:pause(2,60);2ms:write(1,1)";
-    assert_eq!([50, 70].map(|ms| at(query, ms * MS).entry_in(1, 0).is_some()), [true, false]);
+    assert_eq!(
+        [50, 70].map(|ms| run_until(query, ms * MS).entry_in(1, 0).is_some()),
+        [true, false]
+    );
 }
 
 #[test]
 fn the_check_for_stale_reads_names_the_writer_and_the_copy() {
     let world = run(&format!("rate=0&warm=0&place=local&fresh=on&do={TWO_READERS}"));
-    let why = broken(&world, "fresh");
+    let why = counterexample(&world, "fresh");
     assert!(why.starts_with("[Ann]") && why.ends_with("still in Ben’s cache"), "{why}");
-    assert_eq!(broken(&world, "ryw"), "");
+    assert_eq!(counterexample(&world, "ryw"), "");
 }
 
 #[test]

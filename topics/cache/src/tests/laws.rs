@@ -58,8 +58,8 @@ fn sound(world: &World) {
         let held: Vec<KeyId> =
             (0..).zip(node.entries.iter()).filter(|it| it.1.is_some()).map(|it| it.0).collect();
         let size: u64 = held.iter().map(|key| u64::from(world.size(*key))).sum();
-        assert_eq!((node.held as usize, node.used), (held.len(), size));
-        assert!(node.used <= world.room, "{} in {}", node.used, world.room);
+        assert_eq!((node.entry_count as usize, node.used), (held.len(), size));
+        assert!(node.used <= world.capacity, "{} in {}", node.used, world.capacity);
         assert_eq!((node.cache.len(), node.cache.used()), (held.len(), size));
         for key in held {
             assert!(node.cache.contains(key) && world.holders(key).contains(&id));
@@ -71,10 +71,12 @@ fn sound(world: &World) {
                 "k{} {entry:?} {newest}",
                 key + 1
             );
-            assert!(!world.absent(key) || world.setup.settings.negative_caching);
+            assert!(!world.is_absent(key) || world.setup.settings.negative_caching);
         }
         assert!(node.loads.iter().all(|load| node.up && load.began <= world.now));
-        assert!(node.up || (node.held == 0 && node.dirty.is_empty() && node.leases.is_empty()));
+        assert!(
+            node.up || (node.entry_count == 0 && node.dirty.is_empty() && node.leases.is_empty())
+        );
     }
     let db = &world.db;
     assert!(db.serving.len() <= db.slots && db.waiting.len() <= world.setup.settings.queue_limit);
@@ -83,8 +85,8 @@ fn sound(world: &World) {
         let history = world.history(key);
         assert!(
             row.version <= history.newest
-                && history.newest <= row.issued
-                && history.acked <= row.issued,
+                && history.newest <= row.last_issued
+                && history.acked <= row.last_issued,
             "k{key} {row:?}"
         );
     }
@@ -94,14 +96,17 @@ fn sound(world: &World) {
         .nodes
         .iter()
         .flat_map(|node| &node.dirty)
-        .map(|it| it.writes + it.flying.map_or(0, |it| it.1));
+        .map(|it| it.writes + it.in_flight.map_or(0, |flush| flush.writes));
     let orphaned = world.orphans.iter().map(|it| it.writes);
     let s = world.stats();
-    assert_eq!(s.taken, s.flushed_writes + s.lost + u64::from(held.chain(orphaned).sum::<u32>()));
+    assert_eq!(
+        s.write_back_writes,
+        s.flushed_writes + s.lost_writes + u64::from(held.chain(orphaned).sum::<u32>())
+    );
     for (client, id) in world.clients.iter().zip(0..) {
-        let open = world.requests.iter().filter(|it| it.client == id && it.open()).count();
-        assert_eq!(client.open as usize, open);
-        assert!(client.open <= 1_001);
+        let open = world.requests.iter().filter(|it| it.client == id && it.is_open()).count();
+        assert_eq!(client.open_requests as usize, open);
+        assert!(client.open_requests <= 1_001);
     }
 }
 
@@ -110,7 +115,7 @@ fn conserved(world: &World) {
     let count = |fits: &dyn Fn(&Request) -> bool| {
         world.requests.iter().filter(|it| fits(it)).count() as u64
     };
-    assert_eq!(count(&|it| it.open()), 0);
+    assert_eq!(count(&|it| it.is_open()), 0);
     let s = world.stats();
     let reads = |outcome| count(&|it| it.kind == OpKind::Read && it.outcome == Some(outcome));
     let all = [s.hits, s.misses, s.shared, s.early, s.filtered, s.direct, s.failed_reads];
@@ -120,13 +125,13 @@ fn conserved(world: &World) {
     assert_eq!(s.reads, count(&|it| it.kind == OpKind::Read));
     assert_eq!(s.writes, count(&|it| it.kind == OpKind::Write));
     assert_eq!(s.read_latency.len() as u64, s.reads - s.failed_reads);
-    assert_eq!(world.clients.iter().map(|it| u64::from(it.open)).sum::<u64>(), 0);
+    assert_eq!(world.clients.iter().map(|it| u64::from(it.open_requests)).sum::<u64>(), 0);
     assert!(world.db.serving.is_empty() && world.db.waiting.is_empty());
     assert!(
         (0..world.all_keys()).all(|key| world.history(key).loads == 0),
         "a load never came back"
     );
-    assert!(world.nodes.iter().all(|it| it.loads.is_empty() && it.puts.is_empty()));
+    assert!(world.nodes.iter().all(|it| it.loads.is_empty() && it.pending_writes.is_empty()));
     assert_eq!(s.stale, count(&|it| world.is_stale(it)));
     // An acknowledged write that is not lost is in the database or dirty.
     for (key, row) in (0..).zip(world.db.rows.iter()) {
@@ -136,13 +141,13 @@ fn conserved(world: &World) {
             .and_then(|node| node.dirty(key))
             .map(|it| it.version);
         assert!(
-            s.lost > 0 || world.history(key).acked <= row.version.max(dirty.unwrap_or(0)),
+            s.lost_writes > 0 || world.history(key).acked <= row.version.max(dirty.unwrap_or(0)),
             "k{key} {row:?} {dirty:?}"
         );
     }
     assert!(world.orphans.is_empty());
-    assert_eq!(s.lost > 0, !broken(world, "durable").is_empty());
-    assert!(s.lost == 0 || world.setup.settings.write_strategy() == WriteStrategy::Back);
+    assert_eq!(s.lost_writes > 0, !counterexample(world, "durable").is_empty());
+    assert!(s.lost_writes == 0 || world.setup.settings.write_strategy() == WriteStrategy::Back);
 }
 
 proptest! {
@@ -176,13 +181,13 @@ proptest! {
             sound(&world);
         }
         // The run also ends if the database is down and dirty values cannot be flushed.
-        end(&mut world);
+        advance_to_end(&mut world);
         // A delayed store can begin a stale entry's life, which jitter can double.
         let timers = settings.store_delay.micros() + (2 * settings.ttl.micros()).max(settings.staleness_bound.micros());
         prop_assert!(world.now <= at + 120 * SECOND + timers, "ends at {}", world.now);
         sound(&world);
         conserved(&world);
-        prop_assert!(broken(&world, "capacity").is_empty());
+        prop_assert!(counterexample(&world, "capacity").is_empty());
         prop_assert!(world.messages().len() <= crate::observer::KEPT_MESSAGES || world.messages().iter().any(|it| it.in_flight(world.now)));
         prop_assert!(world.events().iter().all(|it| !it.head.trim().is_empty() && !it.text.trim().is_empty()));
         prop_assert!(world.events().windows(2).all(|pair| pair[0].at <= pair[1].at));

@@ -58,9 +58,9 @@ fn a_run_shows_each_share_with_the_base_that_its_requests_give() {
                 "do=0.2s:crash(1),0.2s:dbdown,0.2s:flush,0.2s:slowdb(5)",
             ],
         );
-        let world = at(&query, MS * Micros::from(150 + random.below(1_200)));
+        let world = run_until(&query, MS * Micros::from(150 + random.below(1_200)));
         let reads: Vec<_> =
-            world.requests.iter().filter(|it| it.kind == OpKind::Read && !it.open()).collect();
+            world.requests.iter().filter(|it| it.kind == OpKind::Read && !it.is_open()).collect();
         let answered: Vec<_> =
             reads.iter().filter(|it| it.outcome != Some(Outcome::Failed)).collect();
         let hits = reads.iter().filter(|it| it.outcome == Some(Outcome::Hit)).count();

@@ -30,8 +30,8 @@ fn short_forms_are_literal_and_only_patterns_continue() {
         ("key:4,home", ["4", "home", "home-2"], "home-3"),
     ] {
         let names = KeyNames::new(&open(keys).overlay().names).expect("named keys");
-        assert_eq!([0, 1, 2].map(|key| names.short(key)), short);
-        assert_eq!(names.whole(3), fourth);
+        assert_eq!([0, 1, 2].map(|key| names.short_name(key)), short);
+        assert_eq!(names.full_name(3), fourth);
     }
 }
 

@@ -33,7 +33,7 @@ fn the_utilisation_law_holds() {
         let to = world.settled();
         world.advance(to);
         let time = world.utilisation(to).expect("time") * to as f64 * slots as f64;
-        assert_eq!(libm::round(time) as u64, world.stats().served);
+        assert_eq!(libm::round(time) as u64, world.stats().service_time);
     }
 }
 
@@ -62,7 +62,7 @@ fn hits_are_those_of_the_rule_when_nothing_overlaps() {
             });
             let settings = &world.setup.settings;
             let lots = sim::random::stream(7, "cache eviction").next_u64();
-            let mut alone = Cache::new(settings.eviction.policy(), settings.room(), lots);
+            let mut alone = Cache::new(settings.eviction.policy(), settings.node_capacity(), lots);
             let hits = world.requests.iter().filter(|it| alone.request(it.key)).count() as u64;
             assert!(world.stats().reads > 100);
             if !overlaps {
@@ -84,7 +84,7 @@ fn each_strategy_goes_its_way() {
     let paths = |write: &str| {
         let world = run(&format!("{query}&write={write}"));
         let paths: Vec<(Version, Outcome)> =
-            answers(&world).iter().map(|it| (it.2, it.3)).collect();
+            user_reads(&world).iter().map(|it| (it.2, it.3)).collect();
         let latencies: Vec<Micros> =
             world.requests.iter().filter_map(Request::latency).map(|it| it / MS).collect();
         (paths, latencies)
@@ -119,7 +119,7 @@ fn a_loop_larger_than_the_cache_defeats_lru() {
 
 #[test]
 fn keys_are_dealt_to_nodes_and_one_that_crashes_takes_only_its_own() {
-    let world = at("nodes=3&keys=60&capacity=30&rate=0&warm=5000&do=1ms:crash(2)", 2 * MS);
+    let world = run_until("nodes=3&keys=60&capacity=30&rate=0&warm=5000&do=1ms:crash(2)", 2 * MS);
     for key in 0..60 {
         let home = world.home(key).expect("a node");
         assert_eq!(world.entry(key).is_some(), home != 1, "k{}", key + 1);
@@ -143,13 +143,13 @@ fn single_flight_answers_all_from_one_load() {
 #[test]
 fn who_finds_the_cache_down_asks_the_database() {
     let world = run("rate=0&warm=0&do=1ms:crash(1);2ms:read(1,1);6ms:write(2,1);60ms:read(1,1)");
-    assert_eq!(answers(&world), [(0, 0, 0, Outcome::Direct), (0, 0, 1, Outcome::Direct)]);
+    assert_eq!(user_reads(&world), [(0, 0, 0, Outcome::Direct), (0, 0, 1, Outcome::Direct)]);
     let world = run("rate=0&warm=0&write=back&do=1ms:crash(1);3ms:write(2,1);60ms:read(1,1)");
-    assert_eq!(answers(&world), [(0, 0, 1, Outcome::Direct)]);
+    assert_eq!(user_reads(&world), [(0, 0, 1, Outcome::Direct)]);
     // A read that the cache was handling when it crashed goes to the database instead; a write
     // fails.
     let world = run("rate=0&warm=0&read=through&do=1ms:read(1,1);10ms:crash(1)");
-    assert_eq!(answers(&world), [(0, 0, 0, Outcome::Direct)]);
+    assert_eq!(user_reads(&world), [(0, 0, 0, Outcome::Direct)]);
     let world = run("rate=0&warm=0&write=through&do=1ms:write(1,1);10ms:crash(1)");
     assert_eq!(world.stats().failed_writes, 1);
 }
@@ -158,7 +158,7 @@ fn who_finds_the_cache_down_asks_the_database() {
 fn the_database_turns_away_what_its_queue_has_no_room_for() {
     let world = run("read=none&rate=0&slots=2&queue=10&do=1ms:burst(30,1)");
     assert_eq!(
-        (world.stats().failed_reads, world.stats().queue, world.stats().direct),
+        (world.stats().failed_reads, world.stats().peak_queue, world.stats().direct),
         (18, 10, 12)
     );
     let world = run("read=none&rate=0&slots=1&queue=100&db=500&do=1ms:burst(30,1)");
@@ -166,7 +166,7 @@ fn the_database_turns_away_what_its_queue_has_no_room_for() {
     assert_eq!(world.stats().direct, 5);
     let world = run("rate=0&warm=0&do=1ms:dbdown;2ms:read(1,1);9ms:dbup;20ms:read(1,1)");
     assert_eq!(
-        answers(&world).iter().map(|it| it.3).collect::<Vec<_>>(),
+        user_reads(&world).iter().map(|it| it.3).collect::<Vec<_>>(),
         [Outcome::Failed, Outcome::Miss]
     );
 }

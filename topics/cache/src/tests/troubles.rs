@@ -22,17 +22,18 @@ fn a_value_set_after_a_delete_is_stale() {
     assert_eq!((entry.version, world.row(0).version), (0, 1));
     // C1 resumed at 70 ms, and its old value reached the cache 1 ms later.
     assert_eq!(world.stale_since(entry), Some(71 * MS));
-    assert_eq!(answers(&world), [(0, 0, 0, Outcome::Miss), (1, 0, 0, Outcome::Hit)]);
+    assert_eq!(user_reads(&world), [(0, 0, 0, Outcome::Miss), (1, 0, 0, Outcome::Hit)]);
     assert_eq!((readout(&world, "stale"), readout(&world, "stale-entries")), (1.0, 1.0));
     // The write was acknowledged at 54 ms, and the stale read ended at 92 ms, so the read was 38 ms
     // out of date.
     assert_eq!(readout(&world, "oldest"), 38.0);
     assert!(
-        broken(&world, "ryw").contains("[Ben](client-2) had written $9 for [the mug](key-1)"),
+        counterexample(&world, "ryw")
+            .contains("[Ben](client-2) had written $9 for [the mug](key-1)"),
         "{}",
-        broken(&world, "ryw")
+        counterexample(&world, "ryw")
     );
-    assert!(broken(&world, "bounded").contains("$8 for [the mug](key-1)"));
+    assert!(counterexample(&world, "bounded").contains("$8 for [the mug](key-1)"));
     // The entry has been stale since 71 ms.
     assert_eq!(readout(&world, "disagree"), (world.now - 71 * MS) as f64 / 1_000.0);
     assert!(
@@ -43,19 +44,19 @@ fn a_value_set_after_a_delete_is_stale() {
     );
     // The entry is stale until it is removed, at the latest by its time to live.
     let world = still(&format!("{STALE_SET}&ttl=40&bound=50"));
-    assert!(broken(&world, "bounded").is_empty());
+    assert!(counterexample(&world, "bounded").is_empty());
     assert_eq!(readout(&world, "disagree"), 40.0);
     let world = still("do=1ms:read(1,1);30ms:write(2,1);90ms:read(2,1)");
-    assert_eq!((readout(&world, "stale"), broken(&world, "ryw")), (0.0, String::new()));
+    assert_eq!((readout(&world, "stale"), counterexample(&world, "ryw")), (0.0, String::new()));
 }
 
 #[test]
 fn a_lease_prevents_the_stale_set() {
     let world = still(&format!("{STALE_SET}&flight=lease"));
     assert_eq!((readout(&world, "stale"), readout(&world, "refused-sets")), (0.0, 1.0));
-    assert_eq!(answers(&world)[1], (1, 0, 1, Outcome::Miss));
+    assert_eq!(user_reads(&world)[1], (1, 0, 1, Outcome::Miss));
     assert_eq!(world.entry(0).map(|entry| entry.version), Some(1));
-    assert!(broken(&world, "ryw").is_empty());
+    assert!(counterexample(&world, "ryw").is_empty());
 }
 
 #[test]
@@ -64,10 +65,10 @@ fn read_through_has_the_same_race_and_the_same_remedy() {
     // has deleted the entry.
     let race = "read=through&replica=30&do=1ms:write(2,1);15ms:read(1,1);60ms:read(2,1)";
     let world = still(race);
-    assert_eq!(answers(&world), [(0, 0, 0, Outcome::Miss), (1, 0, 0, Outcome::Hit)]);
+    assert_eq!(user_reads(&world), [(0, 0, 0, Outcome::Miss), (1, 0, 0, Outcome::Hit)]);
     assert_eq!((readout(&world, "stale"), world.entry(0).map(|it| it.version)), (1.0, Some(0)));
     let world = still(&format!("{race}&flight=lease"));
-    assert_eq!(answers(&world)[1].2, 1);
+    assert_eq!(user_reads(&world)[1].2, 1);
     assert_eq!((readout(&world, "stale"), readout(&world, "refused-sets")), (0.0, 1.0));
 }
 
@@ -76,16 +77,16 @@ fn two_writers_set_in_another_order_than_the_database() {
     let race = "do=1ms:write(1,1);2ms:write(2,1);10ms:pause(1,40);100ms:read(2,1)";
     let world = still(&format!("write=set&{race}"));
     assert_eq!((world.row(0).version, world.entry(0).map(|it| it.version)), (2, Some(1)));
-    assert_eq!(answers(&world), [(1, 0, 1, Outcome::Hit)]);
-    assert!(broken(&world, "ryw").contains("returned $9"));
+    assert_eq!(user_reads(&world), [(1, 0, 1, Outcome::Hit)]);
+    assert!(counterexample(&world, "ryw").contains("returned $9"));
     // If both writers delete the entry instead of setting it, their order does not matter.
     let world = still(&format!("write=delete&{race}"));
-    assert_eq!(answers(&world), [(1, 0, 2, Outcome::Miss)]);
-    assert!(broken(&world, "ryw").is_empty());
+    assert_eq!(user_reads(&world), [(1, 0, 2, Outcome::Miss)]);
+    assert!(counterexample(&world, "ryw").is_empty());
     // Write-through handles the writes of a key one after the other, so the newest value stays in
     // the cache.
     let world = still(&format!("write=through&{race}"));
-    assert_eq!((world.row(0).version, answers(&world)), (2, vec![(1, 0, 2, Outcome::Hit)]));
+    assert_eq!((world.row(0).version, user_reads(&world)), (2, vec![(1, 0, 2, Outcome::Hit)]));
 }
 
 #[test]
@@ -95,12 +96,12 @@ fn a_crash_loses_what_write_back_had_acknowledged() {
     let world = still(&format!("write=back&flush=200&{crash}"));
     assert_eq!(readout(&world, "lost"), 3.0);
     assert!(
-        broken(&world, "durable")
+        counterexample(&world, "durable")
             .contains("3 acknowledged writes were lost with [the cache](cache-1)")
     );
     assert_eq!((world.row(0).version, world.row(1).version), (0, 0));
-    assert_eq!(answers(&world), [(0, 0, 0, Outcome::Miss)]);
-    assert!(broken(&world, "ryw").contains("$10"));
+    assert_eq!(user_reads(&world), [(0, 0, 0, Outcome::Miss)]);
+    assert!(counterexample(&world, "ryw").contains("$10"));
     // A lost write still counts as acknowledged. So the later read counts as stale, and the number
     // of stale reads agrees with the check for read-your-writes.
     assert_eq!(readout(&world, "stale"), 1.0);
@@ -112,10 +113,10 @@ fn a_crash_loses_what_write_back_had_acknowledged() {
     // it.
     let world = still("write=back&flush=10&do=1ms:write(1,1);20ms:crash(1)");
     assert_eq!((readout(&world, "lost"), world.row(0).version), (0.0, 1));
-    assert!(broken(&world, "durable").is_empty());
+    assert!(counterexample(&world, "durable").is_empty());
     let world = still("write=back&flush=10&do=1ms:write(1,1);20ms:crash(1);25ms:dbdown");
     assert_eq!((readout(&world, "lost"), world.row(0).version), (1.0, 0));
-    assert!(broken(&world, "durable").contains("the database"));
+    assert!(counterexample(&world, "durable").contains("the database"));
     // Write-through loses nothing, but each write waits for the database.
     let world = still(&format!("write=through&{crash}"));
     assert_eq!((readout(&world, "lost"), world.row(0).version, world.row(1).version), (0.0, 2, 1));
@@ -130,8 +131,8 @@ fn write_back_answers_at_once_and_merges_writes() {
         (world.stats().flushes, world.stats().flushed, world.stats().flushed_writes),
         (1, 1, 3)
     );
-    assert_eq!((world.row(0).version, answers(&world)), (3, vec![(1, 0, 3, Outcome::Hit)]));
-    assert_eq!(world.dirty(), 0);
+    assert_eq!((world.row(0).version, user_reads(&world)), (3, vec![(1, 0, 3, Outcome::Hit)]));
+    assert_eq!(world.dirty_count(), 0);
     // A write takes 24 ms: 1 ms to the cache, 1 + 20 + 1 ms for the database, and 1 ms back.
     let world = still("write=through&do=1ms:write(1,1)");
     assert_eq!(readout(&world, "write-mean"), 24.0);
@@ -139,7 +140,7 @@ fn write_back_answers_at_once_and_merges_writes() {
 
 #[test]
 fn a_dirty_victim_is_read_from_the_flush_buffer() {
-    let world = at(
+    let world = run_until(
         &format!(
             "{}&write=back&flush=100&do=1ms:write(1,1);5ms:write(1,2);9ms:read(2,1)",
             STILL.replace("capacity=8", "capacity=1")
@@ -148,11 +149,11 @@ fn a_dirty_victim_is_read_from_the_flush_buffer() {
     );
     let node = world.node(0).expect("a node");
     assert_eq!(
-        (node.held, world.tally(node).victims.back().map(|it| (it.key, it.dirty))),
+        (node.entry_count, world.tally(node).victims.back().map(|it| (it.key, it.dirty))),
         (1, Some((0, true)))
     );
-    assert_eq!(node.buffer().map(|it| it.key).collect::<Vec<_>>(), [0]);
-    assert_eq!(answers(&world), [(1, 0, 1, Outcome::Hit)]);
+    assert_eq!(node.flush_buffer().map(|it| it.key).collect::<Vec<_>>(), [0]);
+    assert_eq!(user_reads(&world), [(1, 0, 1, Outcome::Hit)]);
 }
 
 #[test]
@@ -165,7 +166,7 @@ fn a_cold_restart_loads_the_database() {
             .samples
             .iter()
             .filter(|it| it.at > from && it.at <= to)
-            .map(|it| it.queries)
+            .map(|it| it.db_operations)
             .sum()
     };
     let warm = run(&format!("{busy}&warm=20000"));
@@ -185,7 +186,11 @@ fn an_expired_hot_key_stampedes() {
     let hot = "clients=8&warm=50&keys=8&do=10ms:expire(1);11ms:burst(64,1)";
     let loads = |more: &str| {
         let world = run(&format!("rate=0&slots=100&{hot}&{more}"));
-        (readout(&world, "loads"), readout(&world, "db-reads"), broken(&world, "single").is_empty())
+        (
+            readout(&world, "loads"),
+            readout(&world, "db-reads"),
+            counterexample(&world, "single").is_empty(),
+        )
     };
     assert_eq!(loads("flight=each"), (64.0, 64.0, false));
     // With single flight, each client loads the key once.
@@ -194,10 +199,10 @@ fn an_expired_hot_key_stampedes() {
     assert_eq!(loads("read=through&flight=each"), (64.0, 64.0, false));
     assert_eq!(loads("read=through&flight=single"), (1.0, 1.0, true));
     let world = run(&format!("rate=0&{hot}&flight=each"));
-    let why = broken(&world, "single");
+    let why = counterexample(&world, "single");
     assert!(why.contains("[request 2](request-2)") && why.contains("[the mug](key-1)"), "{why}");
     // 64 loads of 20 ms in 4 slots: the last load waits for 15 others.
-    assert_eq!(world.stats().queue, 60);
+    assert_eq!(world.stats().peak_queue, 60);
     assert_eq!(world.stats().read_latency.iter().max().copied(), Some(1_000 * (2 + 2 + 16 * 20)));
 }
 
@@ -231,7 +236,7 @@ fn jitter_spreads_what_was_loaded_at_once() {
             .samples
             .iter()
             .filter(|it| it.at > 900 * MS)
-            .map(|it| it.queries)
+            .map(|it| it.db_operations)
             .max()
             .unwrap_or(0)
     };
@@ -253,11 +258,11 @@ fn absent_keys_go_through_to_the_database() {
     assert!(2 * negative < plain, "{negative} of {plain}");
     // The Bloom filter stops all reads of absent keys except for false positives: 0.8% in theory,
     // with ten bits per key.
-    let absent = filtered.requests.iter().filter(|it| filtered.absent(it.key)).count() as f64;
+    let absent = filtered.requests.iter().filter(|it| filtered.is_absent(it.key)).count() as f64;
     assert!(2 * bloom < plain, "{bloom} of {plain}");
-    assert_eq!((filtered.stats().filtered + filtered.stats().passed) as f64, absent);
-    assert!((filtered.stats().passed as f64) < 0.1 * absent);
-    let existing = filtered.requests.iter().filter(|it| !filtered.absent(it.key));
+    assert_eq!((filtered.stats().filtered + filtered.stats().false_positives) as f64, absent);
+    assert!((filtered.stats().false_positives as f64) < 0.1 * absent);
+    let existing = filtered.requests.iter().filter(|it| !filtered.is_absent(it.key));
     assert!(existing.map(|it| it.outcome).all(|outcome| outcome != Some(Outcome::Filtered)));
 }
 
@@ -267,10 +272,10 @@ fn a_replica_that_lags_puts_old_values_into_the_cache() {
     let world = still(&format!("replica=60&{race}"));
     // The write was finished at 25 ms. But the load at 63 ms reads the replica, which is 60 ms
     // behind, so it gets the value from before the write.
-    assert_eq!(answers(&world), [(1, 0, 0, Outcome::Miss), (1, 0, 0, Outcome::Hit)]);
+    assert_eq!(user_reads(&world), [(1, 0, 0, Outcome::Miss), (1, 0, 0, Outcome::Hit)]);
     assert_eq!(world.stats().stale, 2);
     let world = still(&format!("replica=20&{race}"));
-    assert_eq!(answers(&world), [(1, 0, 1, Outcome::Miss), (1, 0, 1, Outcome::Hit)]);
+    assert_eq!(user_reads(&world), [(1, 0, 1, Outcome::Miss), (1, 0, 1, Outcome::Hit)]);
     assert_eq!(world.stats().stale, 0);
 }
 
@@ -279,13 +284,13 @@ fn a_change_log_that_lags_leaves_stale_entries_for_so_long() {
     let race = "write=log&do=1ms:read(1,1);50ms:write(2,1);100ms:read(1,1);200ms:read(1,1)";
     let world = still(&format!("{race}&log=60&bound=80"));
     // The write was committed at 71 ms, and the entry was deleted at 132 ms.
-    let versions: Vec<Version> = answers(&world).iter().map(|it| it.2).collect();
-    assert_eq!((versions, broken(&world, "bounded")), (vec![0, 0, 1], String::new()));
+    let versions: Vec<Version> = user_reads(&world).iter().map(|it| it.2).collect();
+    assert_eq!((versions, counterexample(&world, "bounded")), (vec![0, 0, 1], String::new()));
     assert_eq!(world.stats().stale, 1);
-    assert!(!broken(&still(&format!("{race}&log=60&bound=60")), "bounded").is_empty());
+    assert!(!counterexample(&still(&format!("{race}&log=60&bound=60")), "bounded").is_empty());
     let around = still(&race.replace("log", "around"));
-    assert_eq!(answers(&around).last().map(|it| it.2), Some(0));
-    assert!(!broken(&around, "bounded").is_empty());
+    assert_eq!(user_reads(&around).last().map(|it| it.2), Some(0));
+    assert!(!counterexample(&around, "bounded").is_empty());
 }
 
 #[test]
@@ -310,8 +315,8 @@ fn failed_misses_are_misses() {
     let s = world.stats();
     assert!(s.failed_reads > 1_000, "{}", s.failed_reads);
     let asked = world.requests.iter().filter(|it| it.ended.is_some()).count() as u64;
-    assert_eq!((world.through_cache(), s.failed_misses), (asked, s.failed_reads));
+    assert_eq!((world.cache_lookups(), s.failed_misses), (asked, s.failed_reads));
     assert!((readout(&world, "hits") - s.hits as f64 * 100.0 / asked as f64).abs() < 1e-9);
-    let samples = s.samples.iter().map(|it| u64::from(it.failed)).sum::<u64>();
+    let samples = s.samples.iter().map(|it| u64::from(it.failed_misses)).sum::<u64>();
     assert!(samples > 0 && samples <= s.failed_misses);
 }

@@ -19,11 +19,11 @@ fn is_pending(world: &World, key: &str) -> bool {
 
 #[test]
 fn a_stampede_has_all_reads_that_arrive_during_a_slow_query() {
-    let world = at(&format!("{SLOW_QUERY}&slots=1000"), 11 * SECOND);
-    assert!((260..340).contains(&world.stats().loads), "{}", world.stats().loads);
-    assert!(shows(&world, &format!("{} loads at once", world.stats().loads)));
+    let world = run_until(&format!("{SLOW_QUERY}&slots=1000"), 11 * SECOND);
+    assert!((260..340).contains(&world.stats().peak_loads), "{}", world.stats().peak_loads);
+    assert!(shows(&world, &format!("{} loads at once", world.stats().peak_loads)));
 
-    let shared = at(&format!("{SLOW_QUERY}&flight=single"), 2_900 * MS);
+    let shared = run_until(&format!("{SLOW_QUERY}&flight=single"), 2_900 * MS);
     let waiting = shared.requests.iter().filter(|it| it.phase != Phase::Cache).count();
     assert!(
         waiting > 250 && shows(&shared, &format!("{waiting} reads share 3 loads")),
@@ -42,7 +42,7 @@ fn the_queue_timeout_decides_whether_waiting_reads_fail() {
 #[test]
 fn a_run_waits_for_a_stale_entry_to_expire_and_its_check_is_pending() {
     let query = "rate=0&warm=0&write=around&ttl=60000&bound=90000&do=1ms:read(1,1);30ms:write(1,1)";
-    assert!(is_pending(&at(query, SECOND), "bounded"));
+    assert!(is_pending(&run_until(query, SECOND), "bounded"));
     let world = run(&query.replace("90000", "100"));
     assert!(world.entry(0).is_none() && readout(&world, "disagree") > 59_900.0);
     assert!(readout(&world, "load") > 30.0, "the wait must not dilute the load");
@@ -52,7 +52,7 @@ fn a_run_waits_for_a_stale_entry_to_expire_and_its_check_is_pending() {
 #[test]
 fn durability_is_pending_until_the_flush() {
     let query = "rate=0&write=back&flush=60000&do=1ms:write(1,1)";
-    assert!(is_pending(&at(query, 59 * SECOND), "durable"));
+    assert!(is_pending(&run_until(query, 59 * SECOND), "durable"));
     assert!(!is_pending(&run(query), "durable"));
 }
 
@@ -84,7 +84,7 @@ fn the_note_names_the_cause_of_a_stale_entry() {
 #[test]
 fn a_stampede_says_that_the_run_has_a_lower_rate_than_was_chosen() {
     for (rate, is_capped) in [(5_000, false), (10_000, true)] {
-        let world = at(
+        let world = run_until(
             &format!("rate={rate}&db=50&hot=100&writes=0&slots=1000&do=20ms:expire(1)"),
             60 * MS,
         );
@@ -106,8 +106,8 @@ fn a_hit_ratio_says_that_the_run_has_fewer_keys_than_were_chosen() {
 fn flushes_to_a_slow_database_are_not_retried_every_millisecond() {
     let world = run("db=120000&write=back&flush=1&batch=1&queue=1&slots=1&keys=4");
     assert!(
-        world.dirty() == 0 && (1..5_000).contains(&world.stats().turned_away),
+        world.dirty_count() == 0 && (1..5_000).contains(&world.stats().refused_operations),
         "{}",
-        world.stats().turned_away
+        world.stats().refused_operations
     );
 }

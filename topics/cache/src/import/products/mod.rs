@@ -150,19 +150,7 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
         POLICY if ["noeviction", "volatile-ttl"].contains(&value) => {
             unused("the topic “Inside Redis” has this policy")
         }
-        POLICY => {
-            let policy = statement.choose(&[
-                ("lru", Eviction::Lru),
-                ("lfu", Eviction::Lfu),
-                ("random", Eviction::Random),
-            ])?;
-            let why = if value.starts_with("volatile") {
-                "it can evict any key, and your Redis only those with a time to live"
-            } else {
-                "it does not sample keys as Redis does"
-            };
-            Conversion::Approximate(vec![Setting::Eviction.to(policy)], why.into())
-        }
+        POLICY => convert_eviction_policy(statement)?,
         "maximumSize" if statement.count()? > MAX_CAPACITY => Conversion::Approximate(
             local(Setting::Capacity.to(MAX_CAPACITY)),
             "it has room for no more".into(),
@@ -205,6 +193,21 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
         }))),
         _ => return None,
     })
+}
+
+/// Converts Redis's `maxmemory-policy` to the nearest policy of the simulator.
+fn convert_eviction_policy(statement: &Statement) -> Option<Conversion> {
+    let policy = statement.choose(&[
+        ("lru", Eviction::Lru),
+        ("lfu", Eviction::Lfu),
+        ("random", Eviction::Random),
+    ])?;
+    let why = if statement.value.starts_with("volatile") {
+        "it can evict any key, and your Redis only those with a time to live"
+    } else {
+        "it does not sample keys as Redis does"
+    };
+    Some(Conversion::Approximate(vec![Setting::Eviction.to(policy)], why.into()))
 }
 
 /// Whether the arguments of a `proxy_cache_valid` apply to status 200.

@@ -1,6 +1,7 @@
-//! Which cache holds a key: one shard of the shared cache, or the local cache of each client.
+//! Which cache holds a key: one shard of the shared cache, or the local cache of each client. A
+//! local cache is a node with the same id as its client.
 
-use crate::protocol::Protocol;
+use super::Protocol;
 use crate::settings::WriteStrategy;
 use crate::types::*;
 use sim::Micros;
@@ -12,7 +13,10 @@ impl Protocol {
         if self.settings().is_local() || self.nodes.is_empty() {
             return 0..self.nodes.len() as NodeId;
         }
-        self.setup.homes.get(key as usize).map_or(0..0, |home| *home..home + 1)
+        match self.setup.shard_by_key.get(key as usize) {
+            Some(&shard) => shard..shard + 1,
+            None => 0..0,
+        }
     }
 
     /// The node that a client asks for a key; `None` without a cache.
@@ -20,14 +24,15 @@ impl Protocol {
         if self.settings().is_local() { Some(client) } else { self.holders(key).next() }
     }
 
+    /// The node that a request asks; `None` without a cache.
     pub fn cache_for(&self, request: &Request) -> Option<NodeId> {
         self.cache_of(request.client, request.key)
     }
 
-    /// The node that stores a key. Among local caches, it is the one with the oldest copy.
+    /// The one node that represents a key: its shard, or the local cache with the oldest copy.
     pub fn home(&self, key: KeyId) -> Option<NodeId> {
-        self.holders(key)
-            .min_by_key(|id| self.entry_in(*id, key).map_or(Version::MAX, |entry| entry.version))
+        let version_in = |id| self.entry_in(id, key).map_or(Version::MAX, |entry| entry.version);
+        self.holders(key).min_by_key(|id| version_in(*id))
     }
 
     /// The key's entry in its [home](Protocol::home).
@@ -39,17 +44,17 @@ impl Protocol {
         self.node(id)?.entry(key)
     }
 
-    /// Sends a delete to each cache that may have a written key. `from` is the change log's
-    /// database, or a writer who broadcasts. A writer that has already dealt with its own cache
-    /// skips that.
+    /// Sends a delete to each cache that may have a written key. `from` is the database, for its
+    /// change log, or a client that broadcasts its write.
     pub(super) fn invalidate_copies(&mut self, at: Micros, from: Place, key: KeyId) {
-        let skips_own = self.settings().write != WriteStrategy::Around;
-        for id in self.holders(key).filter(|id| !skips_own || from != Place::Client(*id)) {
+        // Under every strategy but write-around, a writer has already dealt with its own cache.
+        let skips_writer = self.settings().write != WriteStrategy::Around;
+        for id in self.holders(key) {
+            if skips_writer && from == Place::Client(id) {
+                continue;
+            }
             if !self.loses_delete(at, key, None) {
-                self.send(
-                    at,
-                    Protocol::message_of(MessageKind::Invalidate, from, Place::Node(id), key),
-                );
+                self.send(at, Message::new(MessageKind::Invalidate, from, Place::Node(id), key));
             }
         }
     }

@@ -1,0 +1,303 @@
+//! The event log's lines about what a cache node does: storing, removing and flushing values,
+//! crashing and restarting.
+
+use super::LogLine;
+use crate::model::EvictionReason;
+use crate::protocol::Protocol;
+use crate::settings::WriteStrategy;
+use crate::subjects;
+use crate::types::*;
+use crate::wording::{and_more, run_time};
+use explainer::words::{count, number};
+use explainer::{Tone, impossible};
+use sim::Micros;
+
+/// The line about a flush lists at most this many values.
+const MAX_LISTED_VALUES: usize = 6;
+
+impl Protocol {
+    /// Reports that a value was stored, if the value is stale or the user's request has stored it.
+    pub(crate) fn report_stored(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        key: KeyId,
+        version: Version,
+        request: Option<RequestId>,
+    ) {
+        let line = if version < self.key_history(key).newest {
+            self.stale_store_line(id, key, version, request)
+        } else if self.is_user_request(request) {
+            self.fresh_store_line(at, id, key, version)
+        } else {
+            return;
+        };
+        self.log_for_request(at, request, line.about(subjects::key(key)));
+    }
+
+    fn stale_store_line(
+        &self,
+        id: NodeId,
+        key: KeyId,
+        version: Version,
+        request: Option<RequestId>,
+    ) -> LogLine {
+        let name = self.naming.key(key);
+        let value = self.naming.value(key, version);
+        let newest = self.naming.value(key, self.key_history(key).newest);
+        let head = match self.storing_client(request) {
+            Some(client) => {
+                format!(
+                    "{client} stores {value} for {name} in the cache, but {newest} is the newest"
+                )
+            }
+            None => {
+                let cache = self.naming.cache_capitalised(id);
+                format!("{cache} stores {value} for {name}, but {newest} is the newest")
+            }
+        };
+        let text = "Reads get the old value until the entry is deleted or expires.";
+        LogLine::new(head, text.into()).with_tone(Tone::Warn)
+    }
+
+    fn fresh_store_line(&self, at: Micros, id: NodeId, key: KeyId, version: Version) -> LogLine {
+        let cache = self.naming.cache_capitalised(id);
+        let name = self.naming.key(key);
+        let head = if self.is_absent(key) {
+            format!("{cache} remembers that {name} does not exist")
+        } else {
+            format!("{cache} has {} for {name}", self.naming.value(key, version))
+        };
+        let text = match self.entry_in(id, key).and_then(|entry| entry.expires) {
+            Some(expires) => {
+                format!("The entry expires in {}.", run_time(expires.saturating_sub(at)))
+            }
+            None => "The entry stays until it is deleted or evicted.".to_string(),
+        };
+        LogLine::new(head, text)
+    }
+
+    /// The name of the client that stores a request's value. `None` if the cache does that itself.
+    fn storing_client(&self, request: Option<RequestId>) -> Option<String> {
+        if self.settings().is_read_through() { None } else { self.client_name_of(request) }
+    }
+
+    /// A loaded value is not stored, because its lease is no longer valid.
+    pub(crate) fn report_set_refused(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        key: KeyId,
+        request: Option<RequestId>,
+    ) {
+        let cache = self.naming.cache_capitalised(id);
+        let name = self.naming.key(key);
+        let line = match self.storing_client(request) {
+            Some(client) => LogLine::new(
+                format!("{cache} refuses {client}’s value of {name}"),
+                "The key was written in the meantime, or the lease ran out, so the client’s value \
+                 may be stale."
+                    .into(),
+            ),
+            None => LogLine::new(
+                format!("{cache} does not store the loaded value of {name}"),
+                "The key was written during the load, so the loaded value may be stale.".into(),
+            ),
+        };
+        self.log_for_request(at, request, line);
+    }
+
+    /// The eviction policy has rejected a new value.
+    pub(crate) fn report_not_admitted(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        key: KeyId,
+        reason: EvictionReason,
+    ) {
+        if !self.is_workload_logged() {
+            return;
+        }
+        let cache = self.naming.cache_capitalised(id);
+        let head = format!("{cache} does not store {}", self.naming.key(key));
+        let text = format!("Reason: {}.", reason.words());
+        self.log_workload(at, LogLine::new(head, text).about(subjects::key(key)));
+    }
+
+    pub(crate) fn report_evicted(&mut self, at: Micros, id: NodeId, victim: &Victim) {
+        if !self.is_workload_logged() {
+            return;
+        }
+        let mut head = format!("{} is evicted", self.naming.key_capitalised(victim.key));
+        if self.nodes.len() > 1 {
+            head += &format!(" from {}", self.naming.cache(id));
+        }
+
+        let mut text = format!("Reason: {}.", victim.reason.words());
+        let was_used_in_this_run = victim.last_used > 0;
+        if was_used_in_this_run {
+            let idle_time = run_time(at.saturating_sub(victim.last_used));
+            text += &format!(" The last use was {idle_time} ago.");
+        }
+        if victim.dirty {
+            text += " The value is dirty, and waits in the flush buffer.";
+        }
+        self.log_workload(at, LogLine::new(head, text).about(subjects::key(victim.key)));
+    }
+
+    /// The clause that follows “The entry expired”.
+    pub(crate) fn after_expiry(&self, key: KeyId) -> &'static str {
+        let is_cached = self.entry(key).is_some();
+        if is_cached && self.settings().is_local() {
+            "but a server has a copy"
+        } else if is_cached {
+            "and is cached again"
+        } else if self.nodes.iter().any(|node| node.dirty(key).is_some()) {
+            "but reads still get its unsaved write"
+        } else {
+            "so its next read is a miss"
+        }
+    }
+
+    pub(crate) fn report_expired(&mut self, at: Micros, key: KeyId) {
+        if !self.is_workload_logged() {
+            return;
+        }
+        let head = format!("{} expires", self.naming.key_capitalised(key));
+        let text = format!("The entry’s time to live is over, {}.", self.after_expiry(key));
+        self.log_workload(at, LogLine::new(head, text).about(subjects::key(key)));
+    }
+
+    /// Refresh-ahead has begun a load in the background.
+    pub(crate) fn report_refresh(&mut self, at: Micros, id: NodeId, key: KeyId) {
+        if !self.is_workload_logged() {
+            return;
+        }
+        let cache = self.naming.cache_capitalised(id);
+        let head = format!("{cache} refreshes {}", self.naming.key(key));
+        let text = format!(
+            "Less than {}% of the entry’s time to live is left. The read gets the cached value, \
+             and the load runs in the background.",
+            self.settings().refresh_threshold.0
+        );
+        self.log_workload(at, LogLine::new(head, text).about(subjects::key(key)));
+    }
+
+    /// A `Delete` or an `Invalidate` has removed an entry.
+    pub(crate) fn report_deleted(&mut self, at: Micros, id: NodeId, delete: &Message) {
+        if !self.is_workload_logged() {
+            return;
+        }
+        let key = self.naming.key(delete.key);
+        let head = format!("{} deletes {key}", self.naming.cache_capitalised(id));
+        let text = if delete.from == Place::Db {
+            format!("The change log has reported a write of {key}.")
+        } else if delete.kind == MessageKind::Invalidate {
+            format!("A broadcast has reported a write of {key}.")
+        } else if self.settings().write_strategy() == WriteStrategy::DeleteFirst {
+            format!("A client is about to write {key} to the database.")
+        } else {
+            format!("A client has written {key}, so the next read of it is a miss.")
+        };
+        self.log_workload(at, LogLine::new(head, text).about(subjects::key(delete.key)));
+    }
+
+    /// A write-back cache has acknowledged a write.
+    pub(crate) fn report_accepted(&mut self, at: Micros, id: NodeId, request: RequestId) {
+        if !self.is_logged(Some(request)) {
+            return;
+        }
+        let Some(write) = self.known_request(request) else { return };
+        let Some(node) = self.node(id) else { return };
+        let cache = self.naming.cache_capitalised(id);
+        let head = format!("{cache} accepts {}", self.value_for_key(write.key, write.version));
+
+        let client = self.naming.client(write.client);
+        let dirty = match node.dirty.len() {
+            1 => "1 dirty value waits".to_string(),
+            values => format!("{values} dirty values wait"),
+        };
+        let text = format!(
+            "{client}’s write is acknowledged at once. The database does not have it yet: {dirty} \
+             for the next flush."
+        );
+        self.log_for_request(at, Some(request), LogLine::new(head, text));
+    }
+
+    pub(crate) fn report_flush(&mut self, at: Micros, id: NodeId, batch: &[(KeyId, Version)]) {
+        if !self.is_workload_logged() {
+            return;
+        }
+        let cache = self.naming.cache_capitalised(id);
+        let head = format!("{cache} flushes {}", count(batch.len(), "value"));
+
+        let listed: Vec<String> = batch
+            .iter()
+            .take(MAX_LISTED_VALUES)
+            .map(|&(key, version)| self.value_for_key(key, version))
+            .collect();
+        let values = and_more(&listed, batch.len());
+        let text = format!("One operation of the database will write {values}.");
+        self.log_workload(at, LogLine::new(head, text).about(subjects::node(id)));
+    }
+
+    /// “$9 for the mug”.
+    pub(super) fn value_for_key(&self, key: KeyId, version: Version) -> String {
+        format!("{} for {}", self.naming.value(key, version), self.naming.key(key))
+    }
+
+    pub(crate) fn report_flush_failed(&mut self, at: Micros, id: NodeId, error: &Message) {
+        let values = count(error.flushed_values().len(), "value");
+        let head = format!("{} cannot flush {values}", self.naming.cache_capitalised(id));
+        let text =
+            "The database has refused them. The values stay dirty, and the cache will try again.";
+        let line = LogLine::new(head, text.into()).with_tone(Tone::Warn).about(subjects::node(id));
+        self.log_workload(at, line);
+    }
+
+    /// A client's message has reached a node that is down.
+    pub(crate) fn report_connection_refused(&mut self, at: Micros, message: &Message) {
+        if !self.is_logged(message.request) {
+            return;
+        }
+        let (Place::Client(client), Place::Node(id)) = (message.from, message.to) else {
+            return impossible!("a cache node refuses only clients");
+        };
+        let cache = self.naming.cache_capitalised(id);
+        let client = self.naming.client(client);
+
+        let head = format!("{cache} refuses a request of {client}");
+        let text = match message.kind {
+            MessageKind::Get | MessageKind::Put => {
+                format!("{cache} is down, so {client} asks the database instead.")
+            }
+            _ => format!("{cache} is down, so it has no entry that could be stale."),
+        };
+        self.log_for_request(at, message.request, LogLine::new(head, text).with_tone(Tone::Warn));
+    }
+
+    /// Call this before the crash, while the node still has what it is about to lose.
+    pub(crate) fn report_crash(&mut self, at: Micros, id: NodeId) {
+        let Some(node) = self.node(id) else { return };
+        let mut text = match node.entry_count {
+            0 => "It had no entries.".to_string(),
+            1 => "It loses its entry.".to_string(),
+            entries => format!("It loses its {} entries.", number(entries)),
+        };
+        if !node.dirty.is_empty() {
+            let dirty = number(node.dirty.len());
+            text += &format!(" The database does not have {dirty} of the written values yet.");
+        }
+        text += &format!(" Until {} is back, clients ask the database.", self.naming.cache(id));
+
+        let head = format!("{} crashes", self.naming.cache_capitalised(id));
+        self.log(at, LogLine::new(head, text).with_tone(Tone::Bad).about(subjects::node(id)));
+    }
+
+    pub(crate) fn report_restart(&mut self, at: Micros, id: NodeId) {
+        let cache = self.naming.cache_capitalised(id);
+        let head = format!("{cache} is back");
+        let text = format!("{cache} has no entries yet, so the next read of each key is a miss.");
+        self.log(at, LogLine::new(head, text).with_tone(Tone::Warn).about(subjects::node(id)));
+    }
+}
