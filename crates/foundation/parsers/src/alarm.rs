@@ -1,7 +1,12 @@
-//! Tells from its form whether a line reports an error or a warning. It knows no particular
-//! message.
+//! Decides from its form alone whether a pasted line reports an error or a warning, such as
+//! `12:00:01 WARN the disk is slow` or `java.io.IOException: Broken pipe`.
+//!
+//! It knows no particular message. It lets the page point out errors that no parser has explained.
+//! Pastes also contain source code and settings, so `catch (error)` and `loglevel warning` must not
+//! count.
 
-const LEVELS: [&str; 12] = [
+/// The log levels of errors and warnings.
+const PROBLEM_LEVELS: [&str; 12] = [
     "error", "err", "warn", "warning", "wrn", "fatal", "severe", "critical", "crit", "emerg",
     "panic", "fail",
 ];
@@ -9,97 +14,107 @@ const FAILURE_WORDS: [&str; 12] = [
     "error", "err", "warn", "warning", "fatal", "emerg", "failed", "refused", "denied", "oom",
     "invalid", "unable",
 ];
-/// Values with which a field such as `err` reports nothing.
-const NOTHING: [&str; 9] = ["<nil>", "nil", "null", "none", "0", "0.0", "false", "[]", ""];
+/// How programs print a null value.
+const NULLS: [&str; 3] = ["<nil>", "nil", "null"];
+/// The other values with which a field such as `err` says that there was no error.
+const EMPTY_VALUES: [&str; 6] = ["none", "0", "0.0", "false", "[]", ""];
 /// The fields in which an API that answers in JSON reports an error.
 const ERROR_FIELDS: [&str; 6] =
     ["error", "errors", "error_code", "errorcode", "error_message", "errormessage"];
 /// How messages without a level begin: those of cqlsh, librdkafka, Elixir and redis-cli.
-const OPENINGS: [&str; 8] = ["Warnings :", "%0|", "%1|", "%2|", "%3|", "%4|", "** (", "(error) "];
+const MESSAGE_PREFIXES: [&str; 8] =
+    ["Warnings :", "%0|", "%1|", "%2|", "%3|", "%4|", "** (", "(error) "];
+/// librdkafka writes its level as a number, and this one is a warning.
+const LIBRDKAFKA_WARNING: &str = "%4|";
 /// Parts of the messages of Rust and Monolog.
-const FRAGMENTS: [&str; 3] = [" panicked at ", ".ERROR: ", ".WARNING: "];
-/// How lines of code begin.
-const KEYWORDS: &str = "catch except rescue raise throw if elif else case when import from use \
-                        using def func fn fun function class public private protected return let \
-                        var val const await go throws try } *";
+const MESSAGE_FRAGMENTS: [&str; 3] = [" panicked at ", ".ERROR: ", ".WARNING: "];
+/// The words with which lines of source code begin.
+const CODE_KEYWORDS: &str = "catch except rescue raise throw if elif else case when import from \
+                             use using def func fn fun function class public private protected \
+                             return let var val const await go throws try } *";
 
-/// How sure it is that a line is a program's report of a problem.
+/// How sure it is that a line is a program's report of a problem, from least to most sure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Certainty {
     /// A person's sentence with a word such as “failed”.
     Remark,
-    /// Another line with such a word.
+    /// Any other line with such a word.
     Likely,
-    /// It has a log level, an exception or an error field.
+    /// The line has a log level, an exception or an error field.
     Certain,
 }
 
+/// The verdict that a line reports a problem.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Alarm {
     pub certainty: Certainty,
-    /// “an error” or “a warning”.
-    pub what: &'static str,
+    /// “an error” or “a warning”, for use in a sentence.
+    pub description: &'static str,
 }
 
 impl Alarm {
-    /// A name such as `error_log`, a log level in a setting, a comment, code or `err: <nil>` is no
-    /// alarm.
-    pub fn of(line: &str) -> Option<Alarm> {
-        /// A message shows early what it is.
+    /// Returns `None` if the line reports no problem. A name such as `error_log`, a log level in a
+    /// setting, a comment, code and `err: <nil>` report none.
+    pub fn of(whole_line: &str) -> Option<Alarm> {
+        /// The start of a long line is enough to classify it.
         const MOST_BYTES: usize = 1_000;
-        let line = line.trim();
-        let start = &line[..line.floor_char_boundary(MOST_BYTES)];
-        if begins_like_code(start) || is_stack_frame(start) {
+        let whole_line = whole_line.trim();
+        let line = &whole_line[..whole_line.floor_char_boundary(MOST_BYTES)];
+        if begins_like_code(line) || is_stack_frame(line) {
             return None;
         }
-        let pieces = start.split([' ', '\t', ':', ',', '(', ')', '[', ']', '|']);
-        let words: Vec<&str> = pieces.filter(|word| !word.is_empty()).collect();
-        let alarm = |certainty, word: &str| {
-            let word = word.to_ascii_lowercase();
-            let is_warning = word.starts_with("warn")
-                || word.ends_with("warning")
-                || word == "wrn"
-                || word == "%4|";
-            Alarm { certainty, what: if is_warning { "a warning" } else { "an error" } }
-        };
 
-        let fixed_sign = || {
-            let opening = OPENINGS.into_iter().find(|sign| start.starts_with(sign));
-            opening
-                .or(FRAGMENTS.into_iter().find(|sign| start.contains(sign)))
-                .map(|it| it.trim_matches(['.', ':', ' ']))
-        };
-        let sign = log_level(start, &words)
-            .or_else(|| structured_sign(start))
-            .or_else(fixed_sign)
+        let pieces = line.split([' ', '\t', ':', ',', '(', ')', '[', ']', '|']);
+        let words: Vec<&str> = pieces.filter(|word| !word.is_empty()).collect();
+        let marker = log_level(line, &words)
+            .or_else(|| structured_marker(line))
+            .or_else(|| fixed_marker(line))
             .or_else(|| glog_level(&words));
-        if let Some(sign) = sign {
-            return Some(alarm(Certainty::Certain, sign));
+        if let Some(marker) = marker {
+            return Some(Alarm::new(Certainty::Certain, marker));
         }
-        if ends_like_code(line) {
+
+        // The weaker evidence below is common in source code, too.
+        if ends_like_code(whole_line) {
             return None;
         }
-        if let Some(name) = thrown_exception(start, &words) {
-            return Some(alarm(Certainty::Certain, name));
+        if let Some(exception) = thrown_exception(line, &words) {
+            return Some(Alarm::new(Certainty::Certain, exception));
         }
-        let word = failure_word(start, &words)?;
-        Some(alarm(
-            if is_remark(line, &words) { Certainty::Remark } else { Certainty::Likely },
-            word,
-        ))
+        let word = failure_word(line, &words)?;
+        let certainty =
+            if is_remark(whole_line, &words) { Certainty::Remark } else { Certainty::Likely };
+        Some(Alarm::new(certainty, word))
+    }
+
+    /// `evidence` is the word that shows the problem. It decides between error and warning.
+    fn new(certainty: Certainty, evidence: &str) -> Alarm {
+        let word = evidence.to_ascii_lowercase();
+        let is_warning = word.starts_with("warn")
+            || word.ends_with("warning")
+            || word == "wrn"
+            || word == LIBRDKAFKA_WARNING;
+        Alarm { certainty, description: if is_warning { "a warning" } else { "an error" } }
     }
 }
 
-fn is_among(words: &[&str], word: &str) -> bool {
-    words.iter().any(|it| word.eq_ignore_ascii_case(it))
+/// Whether a word is in a list, ignoring case.
+fn is_among(list: &[&str], word: &str) -> bool {
+    list.iter().any(|entry| word.eq_ignore_ascii_case(entry))
 }
 
+fn means_no_error(value: &str) -> bool {
+    is_among(&NULLS, value) || is_among(&EMPTY_VALUES, value)
+}
+
+/// Whether a line is part of a stack trace of Java, Scala, JavaScript or Python.
 pub fn is_stack_frame(line: &str) -> bool {
+    const SOURCE_FILES: [&str; 3] = [".java:", ".scala:", ".js:"];
     let line = line.trim();
-    let is_call = line
-        .strip_prefix("at ")
-        .is_some_and(|call| [".java:", ".scala:", ".js:"].iter().any(|it| call.contains(it)));
-    is_call || line.starts_with("File \"")
+    match line.strip_prefix("at ") {
+        Some(call) => SOURCE_FILES.iter().any(|extension| call.contains(extension)),
+        None => line.starts_with("File \""),
+    }
 }
 
 /// Whether a line belongs to the log message above it, as an exception and its stack trace do.
@@ -111,7 +126,7 @@ pub fn continues_message(line: &str) -> bool {
         || is_exception_name(first_word)
 }
 
-/// As `java.io.IOException` or `Rdkafka::RdkafkaError`, unlike `onError`.
+/// Holds for `java.io.IOException` and `Rdkafka::RdkafkaError`, but not for `onError`.
 fn is_exception_name(word: &str) -> bool {
     let class = word.rsplit(['.', '\\', '$']).next().unwrap_or_default();
     let has_ending = ["Exception", "Error", "Warning"].iter().any(|ending| class.ends_with(ending));
@@ -120,63 +135,79 @@ fn is_exception_name(word: &str) -> bool {
 
 fn begins_like_code(line: &str) -> bool {
     let mut words = line.split_whitespace();
-    let first = words.next().unwrap_or_default();
-    let is_comment = ["#", "//", "/*", "<!--", "-- "].iter().any(|sign| line.starts_with(sign));
+    let first_word = words.next().unwrap_or_default();
+    let second_word = words.next();
+
+    let is_comment = ["#", "//", "/*", "<!--", "-- "].iter().any(|start| line.starts_with(start));
     let is_assignment =
-        words.next() == Some("=") || line.contains(" := ") || line.contains(", err = ");
-    let is_call = first.split_once('(').is_some_and(|(callee, _)| {
-        let is_method = callee.contains(['.', '!', '>']) && !callee.contains(": ");
-        let is_function =
-            callee.starts_with(char::is_lowercase) && callee.chars().all(char::is_alphanumeric);
-        // `log.Error(…)` is a call, and `kafka.errors.KafkaError(…)` a printed exception.
-        let is_exception = is_exception_name(callee)
-            && !callee.ends_with(".Error")
-            && !callee.ends_with(".Warning");
-        (is_method || is_function)
-            && !is_exception
-            && !callee.contains(|sign: char| sign.is_ascii_digit())
-    });
+        second_word == Some("=") || line.contains(" := ") || line.contains(", err = ");
     let is_annotation_or_chain = line.starts_with(['@', '.']) && !line.starts_with("./");
     is_comment
         || is_assignment
-        || is_call
+        || is_call(first_word)
         || is_annotation_or_chain
-        || KEYWORDS.split(' ').any(|keyword| keyword == first)
+        || CODE_KEYWORDS.split(' ').any(|keyword| keyword == first_word)
+}
+
+/// Whether a word begins a call, as `print("it` and `log.Fatal(err)` do.
+fn is_call(word: &str) -> bool {
+    let Some((callee, _)) = word.split_once('(') else { return false };
+    let is_method = callee.contains(['.', '!', '>']) && !callee.contains(": ");
+    let is_function =
+        callee.starts_with(char::is_lowercase) && callee.chars().all(char::is_alphanumeric);
+    // `log.Error(…)` is a call, and `kafka.errors.KafkaError(…)` a printed exception.
+    let is_exception =
+        is_exception_name(callee) && !callee.ends_with(".Error") && !callee.ends_with(".Warning");
+    let has_digits = callee.contains(|letter: char| letter.is_ascii_digit());
+    (is_method || is_function) && !is_exception && !has_digits
 }
 
 fn ends_like_code(line: &str) -> bool {
     line.ends_with([';', '{']) || line.ends_with("err)")
 }
 
-/// A level that a message follows, as in `12:00 WARN …`, `[error] …` or `Error: …`.
+/// Finds a log level that is followed by a message, as in `12:00 WARN …`, `[error] …` or
+/// `Error: …`.
 fn log_level<'a>(line: &str, words: &[&'a str]) -> Option<&'a str> {
-    /// A time, a thread and a logger may come first.
+    /// A time, a thread and a logger may come before the level.
     const MOST_WORDS_BEFORE: usize = 16;
-    let is_level = |index: &usize| {
-        let word = words[*index];
-        let Some(next) = words.get(index + 1) else { return false };
-        if !is_among(&LEVELS, word) || is_among(&NOTHING[..3], next) {
-            return false;
-        }
-        let is_heading = *index == 0 && line.starts_with(&format!("{word}: "));
-        if is_heading {
-            // In YAML, `error: false` is a setting.
-            return words.len() > 2;
-        }
-        let is_capitals = !word.contains(char::is_lowercase);
-        // In `rootLogger: WARN, stdout`, the level is a value.
-        let has_message =
-            (*index == 0 || words.len() > index + 2) && !line.contains(&format!("{word},"));
-        (is_capitals && has_message) || line.contains(&format!("[{word}] "))
-    };
-    (0..words.len().min(MOST_WORDS_BEFORE)).find(is_level).map(|index| words[index])
+    let mut indexes = 0..words.len().min(MOST_WORDS_BEFORE);
+    let index = indexes.find(|index| is_level_of_message(line, words, *index))?;
+    Some(words[index])
+}
+
+/// Whether the word at `index` is the level of a log message, and not a value or a name.
+fn is_level_of_message(line: &str, words: &[&str], index: usize) -> bool {
+    let [word, next_word, ..] = words[index..] else { return false };
+    if !is_among(&PROBLEM_LEVELS, word) || is_among(&NULLS, next_word) {
+        return false;
+    }
+
+    let is_heading = index == 0 && line.starts_with(&format!("{word}: "));
+    if is_heading {
+        // A single word after it is a setting in YAML, as in `error: false`.
+        return words.len() > 2;
+    }
+
+    let is_in_capitals = !word.contains(char::is_lowercase);
+    let has_message = index == 0 || words.len() > index + 2;
+    // In `rootLogger: WARN, stdout`, the level is a value in a list.
+    let is_in_list = line.contains(&format!("{word},"));
+    (is_in_capitals && has_message && !is_in_list) || line.contains(&format!("[{word}] "))
+}
+
+/// Finds one of `MESSAGE_PREFIXES` or `MESSAGE_FRAGMENTS`, and returns it without its punctuation.
+fn fixed_marker(line: &str) -> Option<&'static str> {
+    let prefix = MESSAGE_PREFIXES.into_iter().find(|prefix| line.starts_with(prefix));
+    let fragment = MESSAGE_FRAGMENTS.into_iter().find(|fragment| line.contains(fragment));
+    Some(prefix.or(fragment)?.trim_matches(['.', ':', ' ']))
 }
 
 /// Google's logs begin with a letter for the level, and the date: `E0314 10:00:00`.
 fn glog_level(words: &[&str]) -> Option<&'static str> {
     let is_number = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit());
-    let [first, hour, ..] = words else { return None };
-    let (letter, date) = first.split_at_checked(1)?;
+    let [first_word, hour, ..] = words else { return None };
+    let (letter, date) = first_word.split_at_checked(1)?;
     if date.len() != 4 || !is_number(date) || !is_number(hour) {
         return None;
     }
@@ -187,85 +218,117 @@ fn glog_level(words: &[&str]) -> Option<&'static str> {
     }
 }
 
-/// The level of a message in JSON or logfmt, or a field of JSON that holds an error.
-fn structured_sign(line: &str) -> Option<&str> {
-    let is_quote = |sign: char| sign == '"' || sign == '\'';
+/// Finds the level of a message in JSON or logfmt (`level=warn msg=…`), or the name of a JSON field
+/// that holds an error.
+fn structured_marker(line: &str) -> Option<&str> {
     let mut level = None;
     let mut has_message = false;
-    for field in line.split([',', '{']).flat_map(|part| {
-        let is_logfmt = part.contains('=') && !part.trim_start().starts_with(is_quote);
-        part.splitn(if is_logfmt { usize::MAX } else { 1 }, ' ')
-    }) {
+    for field in structured_fields(line) {
         let Some((written_name, value)) = field.trim().split_once([':', '=']) else { continue };
         let name = written_name.trim().trim_matches(is_quote);
         let value = value.trim().trim_end_matches('}').trim_matches(is_quote);
-        if written_name.starts_with(is_quote) && is_among(&ERROR_FIELDS, name) {
-            // The split has cut off an object, which leaves nothing at all.
-            let is_object = field.trim_end().ends_with(':');
-            if is_object || !is_among(&NOTHING, value) {
-                return Some(name);
-            }
+
+        let is_error_field = written_name.starts_with(is_quote) && is_among(&ERROR_FIELDS, name);
+        // The line was split at `{`, so nothing is left of a value that is an object.
+        let holds_object = field.trim_end().ends_with(':');
+        if is_error_field && (holds_object || !means_no_error(value)) {
+            return Some(name);
         }
+
         has_message |= is_among(&["msg", "message"], name);
-        if is_among(&["level", "lvl", "severity", "log.level"], name) && is_among(&LEVELS, value) {
+        let is_level_field = is_among(&["level", "lvl", "severity", "log.level"], name);
+        if is_level_field && is_among(&PROBLEM_LEVELS, value) {
             level = Some(value);
         }
     }
     if has_message { level } else { None }
 }
 
-/// An exception that begins the line, or that its message follows.
-fn thrown_exception<'a>(line: &str, words: &[&'a str]) -> Option<&'a str> {
-    let mut names = words.iter().map(|word| word.split('{').next().unwrap_or_default()).enumerate();
-    let is_thrown = |(index, name): &(usize, &str)| {
-        let is_bare_word = ["Error", "Warning"].contains(name);
-        let has_message =
-            || line.contains(&format!("{name}: ")) || line.contains(&format!("{name}{{"));
-        is_exception_name(name)
-            && !is_bare_word
-            && (*index == 0 || line.starts_with("Caused by") || has_message())
-    };
-    names.find(is_thrown).map(|(_, name)| name)
+/// Splits a line roughly into fields: JSON at commas and opening braces, and logfmt at spaces too.
+fn structured_fields(line: &str) -> impl Iterator<Item = &str> {
+    line.split([',', '{']).flat_map(|piece| {
+        let is_logfmt = piece.contains('=') && !piece.trim_start().starts_with(is_quote);
+        piece.split(move |letter| is_logfmt && letter == ' ')
+    })
 }
 
+fn is_quote(letter: char) -> bool {
+    letter == '"' || letter == '\''
+}
+
+/// Finds the name of an exception that begins the line, or that is followed by its message.
+fn thrown_exception<'a>(line: &str, words: &[&'a str]) -> Option<&'a str> {
+    for (index, word) in words.iter().enumerate() {
+        // The details may follow in braces: `KafkaError{code=…}`.
+        let name = word.split('{').next().unwrap_or_default();
+        if !is_exception_name(name) || matches!(name, "Error" | "Warning") {
+            continue;
+        }
+
+        let begins_message = index == 0 || line.starts_with("Caused by");
+        let has_details =
+            line.contains(&format!("{name}: ")) || line.contains(&format!("{name}{{"));
+        if begins_message || has_details {
+            return Some(name);
+        }
+    }
+    None
+}
+
+/// Finds a word such as “failed”, unless the line is data, code or a setting.
 fn failure_word<'a>(line: &str, words: &[&'a str]) -> Option<&'a str> {
-    let is_data_or_code = line.starts_with(['"', '{'])
-        || ["err != nil", ") => ", ") -> "].iter().any(|it| line.contains(it));
-    // As in `loglevel warning`.
-    let sets_level = matches!(words, [_, level] | ["-", _, level] if is_among(&LEVELS, level));
-    if is_data_or_code || sets_level {
+    let is_data = line.starts_with(['"', '{']);
+    let is_code = ["err != nil", ") => ", ") -> "].iter().any(|code| line.contains(code));
+    // As in `loglevel warning`, which may be an item of a list in YAML.
+    let sets_level =
+        matches!(words, [_, level] | ["-", _, level] if is_among(&PROBLEM_LEVELS, level));
+    if is_data || is_code || sets_level {
         return None;
     }
-    let reports_failure = |index: &usize| {
-        let word = words[*index].trim_end_matches(['.', '!']);
-        // A level in capitals that `log_level` has left is a setting's value.
-        let is_value = is_among(&LEVELS, word)
+
+    for (index, written_word) in words.iter().enumerate() {
+        let word = written_word.trim_end_matches(['.', '!']);
+        let names_failure = is_exception_name(word) || is_among(&FAILURE_WORDS, word);
+        // As in `rootLogger: WARN, stdout`.
+        let is_level_in_list = is_among(&PROBLEM_LEVELS, word)
             && line.contains(&format!("{word},"))
             && !word.contains(char::is_lowercase);
-        let is_empty = words.get(index + 1).is_some_and(|next| is_among(&NOTHING, next));
-        (is_exception_name(word) || is_among(&FAILURE_WORDS, word)) && !is_value && !is_empty
-    };
-    (0..words.len()).find(reports_failure).map(|index| words[index])
+        // As in `err: <nil>`.
+        let is_empty_field = words.get(index + 1).is_some_and(|next| means_no_error(next));
+        if names_failure && !is_level_in_list && !is_empty_field {
+            return Some(written_word);
+        }
+    }
+    None
 }
 
-/// A person speaks in the first person, asks, announces what follows, or writes a plain sentence.
+/// Whether a person has written the line, and not a program.
 fn is_remark(line: &str, words: &[&str]) -> bool {
-    let is_personal =
+    let is_first_person =
         words.iter().any(|word| *word == "I" || is_among(&["we", "my", "our", "me"], word));
-    let is_sentence =
-        line.ends_with('.') && line.chars().all(|it| it.is_alphabetic() || " ,.'’".contains(it));
+    if is_first_person || line.ends_with('?') {
+        return true;
+    }
+
+    let is_prose = line.chars().all(|letter| letter.is_alphabetic() || " ,.'’".contains(letter));
+    let is_sentence = is_prose && line.ends_with('.');
+    let introduces_next_line = line.ends_with(':');
+    // Programs write sentences too, but tend to begin them like “Failed to connect.”
     let begins_with_failure = words.first().is_some_and(|word| is_among(&FAILURE_WORDS, word));
-    is_personal
-        || line.ends_with('?')
-        || ((is_sentence || line.ends_with(':')) && !begins_with_failure)
+    (is_sentence || introduces_next_line) && !begins_with_failure
 }
 
 #[cfg(test)]
 mod tests {
     use super::{Alarm, Certainty};
 
-    fn misjudged(lines: &'static str, expected: Option<Certainty>) -> Vec<&'static str> {
-        lines.lines().filter(|line| Alarm::of(line).map(|it| it.certainty) != expected).collect()
+    /// Asserts that each of the lines gets this verdict.
+    #[track_caller]
+    fn assert_certainty(lines: &str, expected: Option<Certainty>) {
+        let certainty_of = |line: &str| Alarm::of(line).map(|alarm| alarm.certainty);
+        let misjudged: Vec<_> =
+            lines.lines().filter(|line| certainty_of(line) != expected).collect();
+        assert!(misjudged.is_empty(), "{misjudged:#?}");
     }
 
     #[test]
@@ -288,19 +351,16 @@ mod tests {
             thread 'main' panicked at src/main.rs:4:5:
             panic: runtime error: index out of range
             warn: Shop.Worker[0] It is slow"#;
-        assert_eq!(misjudged(lines, Some(Certainty::Certain)), [""; 0]);
+        assert_certainty(lines, Some(Certainty::Certain));
     }
 
     #[test]
-    fn a_word_alone_is_less_certain() {
+    fn a_failure_word_without_a_level_is_less_certain() {
         let messages = "read: 16, err: EOF\n\
                         kafka: invalid configuration (it must be > 0)\n\
                         Failed to create a client";
-        assert_eq!(misjudged(messages, Some(Certainty::Likely)), [""; 0]);
-        assert_eq!(
-            misjudged("The error is:\nOur deploy failed.", Some(Certainty::Remark)),
-            [""; 0]
-        );
+        assert_certainty(messages, Some(Certainty::Likely));
+        assert_certainty("The error is:\nOur deploy failed.", Some(Certainty::Remark));
     }
 
     #[test]
@@ -328,6 +388,6 @@ mod tests {
             "errors.tolerance": "all",
             {"error": null, "errors": [], "level": "warn"}
             at shop.OrderError.raise(OrderError.java:4)"#;
-        assert_eq!(misjudged(lines, None), [""; 0]);
+        assert_certainty(lines, None);
     }
 }

@@ -1,7 +1,11 @@
-//! Splits a line of a table into cells. They are slices of the line, so each knows where it stood.
+//! Splits a line of a table, such as `a,"b,c"` or `│ a │ b │`, into its cells.
+//!
+//! The cells are slices of the line, so that a caller can find their positions and mark them.
 
+/// The vertical bars of ASCII and of box drawings.
 const BARS: [char; 4] = ['|', '│', '┃', '┆'];
 
+/// What separates the cells of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Separator {
     /// A tab, a comma or a semicolon, outside of quotation marks.
@@ -12,29 +16,34 @@ pub enum Separator {
     Gap,
     /// Spaces, except within quotation marks and dates.
     Words,
+    /// Any whitespace.
     Spaces,
     /// The table has one column.
     None,
 }
 
 impl Separator {
-    /// Those that can make a table without a header. The comma is the last, because numbers may
-    /// contain it, too.
+    /// The separators other than spaces, in the order in which they are tried. Only these can make
+    /// a table without a header. The comma is the last, because numbers may contain it, too.
     pub const SIGNS: [Separator; 4] =
         [Separator::Byte(b'\t'), Separator::Byte(b';'), Separator::Bar, Separator::Byte(b',')];
 
-    /// The first sign that parts a header into several known names, or else spaces.
+    /// The first of `SIGNS` that splits a header into at least two known names, or else `Spaces`.
     pub fn of_header(line: &str, is_name: impl Fn(&str) -> bool) -> Separator {
-        let has_names = |sign: &Separator| {
-            sign.split(line).into_iter().filter(|cell| is_name(cell)).count() > 1
-        };
-        Separator::SIGNS.into_iter().find(has_names).unwrap_or(Separator::Spaces)
+        for separator in Separator::SIGNS {
+            let names = separator.split(line).into_iter().filter(|cell| is_name(cell));
+            if names.count() > 1 {
+                return separator;
+            }
+        }
+        Separator::Spaces
     }
 
-    /// Those of `SIGNS` that a line has. Looking for them is much faster than splitting by each.
+    /// Those of `SIGNS` that occur in a line. Looking for them is much faster than splitting by
+    /// each.
     pub fn signs_in(line: &str) -> impl Iterator<Item = Separator> {
         Separator::SIGNS.into_iter().filter(|separator| match separator {
-            Separator::Byte(sign) => line.as_bytes().contains(sign),
+            Separator::Byte(byte) => line.as_bytes().contains(byte),
             _ => line.contains(BARS),
         })
     }
@@ -46,60 +55,76 @@ impl Separator {
         cells
     }
 
-    pub fn for_each_cell<'a>(self, line: &'a str, take: &mut dyn FnMut(&'a str)) {
-        let add = |cell: &'a str| take(cell.trim().trim_matches(['"', '`']));
+    /// Like `split`, but allocates nothing.
+    pub fn for_each_cell<'a>(self, line: &'a str, on_cell: &mut dyn FnMut(&'a str)) {
+        let emit = |cell: &'a str| on_cell(cell.trim().trim_matches(['"', '`']));
         match self {
-            Separator::Byte(sign) => {
-                let mut is_quoted = false;
-                let is_border = |letter: char| {
-                    is_quoted ^= letter == '"';
-                    letter == char::from(sign) && !is_quoted
+            Separator::Byte(byte) => {
+                let mut is_in_quotes = false;
+                let ends_cell = |letter: char| {
+                    if letter == '"' {
+                        is_in_quotes = !is_in_quotes;
+                    }
+                    letter == char::from(byte) && !is_in_quotes
                 };
-                line.split(is_border).for_each(add);
+                line.split(ends_cell).for_each(emit);
             }
             Separator::Bar => {
-                let framed =
-                    line.trim().strip_prefix(BARS).and_then(|line| line.strip_suffix(BARS));
-                framed.unwrap_or(line).split(BARS).for_each(add);
+                let inside_frame =
+                    line.trim().strip_prefix(BARS).and_then(|rest| rest.strip_suffix(BARS));
+                inside_frame.unwrap_or(line).split(BARS).for_each(emit);
             }
-            Separator::Gap => line.split("  ").filter(|cell| !cell.trim().is_empty()).for_each(add),
-            Separator::Words => crate::records::log::words(line).for_each(add),
-            Separator::Spaces => line.split_ascii_whitespace().for_each(add),
-            Separator::None => std::iter::once(line).for_each(add),
+            Separator::Gap => {
+                line.split("  ").filter(|cell| !cell.trim().is_empty()).for_each(emit);
+            }
+            Separator::Words => crate::records::log::words(line).for_each(emit),
+            Separator::Spaces => line.split_ascii_whitespace().for_each(emit),
+            Separator::None => std::iter::once(line).for_each(emit),
         }
     }
 }
 
-/// How many letters stand before a cell of a line. Tools that align columns count letters, not
-/// bytes.
+/// How many characters precede `cell`, which is a slice of `line`. Tools that align columns count
+/// characters, not bytes.
 pub fn column_of(line: &str, cell: &str) -> usize {
     explainer::own_data::offset_in(line, cell).map_or(0, |offset| line[..offset].chars().count())
 }
 
-/// What stands between the quotation marks that a text begins with, still escaped, and the text
-/// after them.
+/// Splits a text that begins with a quoted string into the string's content, which is still
+/// escaped, and the text after it.
 pub fn quoted(text: &str) -> Option<(&str, &str)> {
     let text = text.trim_ascii_start().strip_prefix('"')?;
     let mut is_escaped = false;
-    let end = text.bytes().position(|byte| {
-        let is_end = byte == b'"' && !is_escaped;
+    for (offset, byte) in text.bytes().enumerate() {
+        if byte == b'"' && !is_escaped {
+            return Some((&text[..offset], &text[offset + 1..]));
+        }
         is_escaped = byte == b'\\' && !is_escaped;
-        is_end
-    })?;
-    Some((&text[..end], &text[end + 1..]))
+    }
+    None
 }
 
-/// The key in a line of a list, without the quotation marks, numbers and bullets around it.
+/// The key in a line of a list, without the number, bullet and quotation marks around it:
+/// `1) "user:7"` gives `user:7`.
 pub fn bare_key(line: &str) -> &str {
-    let line = line.trim_ascii();
-    let digits = line.bytes().take_while(|byte| byte.is_ascii_digit()).count();
-    let numbered =
-        line.get(digits..).filter(|_| digits > 0).and_then(|rest| rest.strip_prefix(") "));
-    let listed = numbered.or_else(|| line.strip_prefix("- ")).or_else(|| line.strip_prefix("* "));
-    let key = listed.unwrap_or(line).trim_ascii();
-    let end = key.strip_suffix(",").unwrap_or(key);
-    let quoted = |sign: &str| end.strip_prefix(sign).and_then(|rest| rest.strip_suffix(sign));
-    quoted("\"").or_else(|| quoted("'")).or_else(|| quoted("`")).unwrap_or(key)
+    let item = without_list_marker(line.trim_ascii()).trim_ascii();
+
+    // A final comma belongs to the key, unless it follows a closing quotation mark.
+    let without_comma = item.strip_suffix(',').unwrap_or(item);
+    let between = |quote: char| without_comma.strip_prefix(quote)?.strip_suffix(quote);
+    ['"', '\'', '`'].into_iter().find_map(between).unwrap_or(item)
+}
+
+/// Removes a leading `12) `, `- ` or `* `.
+fn without_list_marker(line: &str) -> &str {
+    let after_digits = line.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    let is_numbered = after_digits.len() < line.len();
+    let item = if is_numbered {
+        after_digits.strip_prefix(") ")
+    } else {
+        line.strip_prefix("- ").or_else(|| line.strip_prefix("* "))
+    };
+    item.unwrap_or(line)
 }
 
 #[cfg(test)]
@@ -107,17 +132,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cells_lose_quotes_and_outer_bars_and_know_their_columns() {
+    fn cells_lose_their_quotes_and_outer_bars() {
         assert_eq!(Separator::Bar.split("│ a │ b c │"), ["a", "b c"]);
         assert_eq!(Separator::Byte(b',').split("a,\"b,c\", ,"), ["a", "b,c", "", ""]);
+    }
+
+    #[test]
+    fn the_column_of_a_cell_counts_characters() {
         let line = "  é ab é";
-        assert_eq!(
-            Separator::Spaces
-                .split(line)
-                .iter()
-                .map(|cell| column_of(line, cell))
-                .collect::<Vec<_>>(),
-            [2, 4, 7]
-        );
+        let cells = Separator::Spaces.split(line);
+        let columns: Vec<_> = cells.iter().map(|cell| column_of(line, cell)).collect();
+        assert_eq!(columns, [2, 4, 7]);
     }
 }

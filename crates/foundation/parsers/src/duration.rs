@@ -1,9 +1,13 @@
-//! Durations as people and tools write them: `12.5`, `264us`, `0.3 ms`, `1,200 ms`, `1m2.5s`.
+//! Reads durations as people and tools write them: `12.5`, `264us`, `0.3 ms`, `1,200 ms`, `1m2.5s`.
+//!
+//! Durations, and the sizes of units, are numbers of microseconds (µs).
 
 use quantity::{Notation, Number, Separators, Unit};
 use sim::MS;
-use sim::latency::MAX;
 
+/// The number of µs in a millisecond.
+pub const MILLISECOND: f64 = MS as f64;
+/// The usual names of units, and `m` or `M` for a minute.
 const NOTATION: Notation = Notation::printed(&[("m M", Unit::MINUTE)]);
 
 /// The size of a time unit in µs, such as 1,000 for `ms`.
@@ -13,7 +17,7 @@ pub fn unit(name: &str) -> Option<f64> {
 
 /// Units beyond an hour do not count: in a log, `day` names a date, and `3d` is an id.
 fn size_us(unit: Unit) -> Option<f64> {
-    unit.convert(1.0, Unit::MICROSECOND).filter(|_| unit.factor() <= Unit::HOUR.factor())
+    if unit.factor() <= Unit::HOUR.factor() { unit.convert(1.0, Unit::MICROSECOND) } else { None }
 }
 
 /// Reads a number with a decimal point or comma, and with or without thousands separators.
@@ -21,53 +25,83 @@ pub fn number(text: &str) -> Option<f64> {
     Some(Number::parse(text, Separators::Printed).ok()?.value)
 }
 
-/// Reads a duration. Returns it in µs, and whether its unit was given; if not, the unit is
-/// `default`.
-pub fn read(text: &str, default: f64) -> Option<(f64, bool)> {
-    readings(text, default, Separators::Printed).map(|(micros, has_unit)| (micros.value, has_unit))
+/// Reads a duration. Returns it in µs, and whether the text has a unit. A bare number is multiplied
+/// by `default_unit_us`.
+pub fn read(text: &str, default_unit_us: f64) -> Option<(f64, bool)> {
+    let (micros, has_unit) = readings(text, default_unit_us, Separators::Printed)?;
+    Some((micros.value, has_unit))
 }
 
-/// Like `read`, with both readings of a number such as `1,200`.
-pub(crate) fn readings(text: &str, default: f64, separators: Separators) -> Option<(Number, bool)> {
+/// Like `read`, but keeps both readings of a number such as `1,200`, whose comma may separate
+/// thousands or decimals.
+pub(crate) fn readings(
+    text: &str,
+    default_unit_us: f64,
+    separators: Separators,
+) -> Option<(Number, bool)> {
     let text = text.trim().trim_start_matches(['<', '~', '≈', '=']);
     let duration = NOTATION.with_separators(separators).parse(text).ok()?;
-    let unit_us = duration.unit.map_or(Some(default), size_us)?;
+    let unit_us = match duration.unit {
+        Some(unit) => size_us(unit)?,
+        None => default_unit_us,
+    };
     Some((duration.number.map(|value| value * unit_us), duration.unit.is_some()))
 }
 
-/// Rounds a duration to whole µs; `None` if it is negative or longer than an hour.
-pub fn micros(duration: f64) -> Option<u32> {
-    (0.0..=MAX as f64).contains(&duration).then_some((duration + 0.5) as u32)
+/// Reads a duration in µs, or a bare number as it is.
+pub(crate) fn value(text: &str) -> Option<f64> {
+    let (micros, _) = read(text, 1.0)?;
+    Some(micros)
 }
 
-/// Finds all durations with a unit in a text, such as `time=0.412 ms`.
+/// Whether a text is a duration or a bare number.
+pub(crate) fn is_number_or_duration(text: &str) -> bool {
+    value(text).is_some()
+}
+
+/// Whether a text is a duration with a unit.
+pub(crate) fn has_unit(text: &str) -> bool {
+    read(text, 1.0).is_some_and(|(_, has_unit)| has_unit)
+}
+
+/// Rounds a duration to whole µs. Returns `None` if it is negative or longer than an hour.
+pub fn micros(duration_us: f64) -> Option<u32> {
+    let is_in_range = (0.0..=sim::latency::MAX as f64).contains(&duration_us);
+    is_in_range.then_some((duration_us + 0.5) as u32)
+}
+
+/// Finds all durations with a unit in a text, such as `time=0.412 ms`, and returns them in µs.
 pub fn within(text: &str) -> Vec<f64> {
-    let cut = |c: char| c.is_whitespace() || "=<>()[]{}\"':;|".contains(c);
-    let words: Vec<&str> = text.split(cut).filter(|word| !word.is_empty()).collect();
-    let mut found = Vec::new();
-    for (i, word) in words.iter().enumerate() {
-        let word = word.trim_end_matches([',', '.']);
-        let next = words.get(i + 1).map_or("", |next| next.trim_end_matches([',', '.']));
-        match read(word, 0.0) {
-            Some((value, true)) => found.push(value),
-            Some((_, false)) if unit(next).is_some() => {
-                found.extend(read(&format!("{word} {next}"), 0.0).map(|found| found.0));
-            }
-            _ => {}
+    const PUNCTUATION: [char; 2] = [',', '.'];
+    let ends_word = |letter: char| letter.is_whitespace() || "=<>()[]{}\"':;|".contains(letter);
+    let words: Vec<&str> = text.split(ends_word).filter(|word| !word.is_empty()).collect();
+
+    let mut durations = Vec::new();
+    for (index, word) in words.iter().enumerate() {
+        let word = word.trim_end_matches(PUNCTUATION);
+        let Some((micros, has_unit)) = read(word, 0.0) else { continue };
+        if has_unit {
+            durations.push(micros);
+            continue;
+        }
+
+        // The unit of a bare number may be the next word.
+        let next_word = words.get(index + 1).map_or("", |next| next.trim_end_matches(PUNCTUATION));
+        if unit(next_word).is_some()
+            && let Some((micros, _)) = read(&format!("{word} {next_word}"), 0.0)
+        {
+            durations.push(micros);
         }
     }
-    found
+    durations
 }
-
-/// The number of µs in a millisecond.
-pub const MILLISECOND: f64 = MS as f64;
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn durations_as_tools_write_them() {
+    fn durations_are_read_as_tools_write_them() {
         for (text, micros) in [
             ("12.5", 12_500.0),
             ("264us", 264.0),
@@ -85,9 +119,13 @@ mod tests {
             ("3 Seconds", 3_000_000.0),
             ("-2", -2_000.0),
         ] {
-            let found = read(text, MILLISECOND).map(|found| found.0);
-            assert!(found.is_some_and(|found| (found - micros).abs() < 1e-6), "{text}: {found:?}");
+            let (found, _) = read(text, MILLISECOND).expect(text);
+            assert!((found - micros).abs() < 1e-6, "{text}: {found}");
         }
+    }
+
+    #[test]
+    fn other_texts_are_no_durations() {
         for text in [
             "",
             "fast",
@@ -103,6 +141,10 @@ mod tests {
         ] {
             assert_eq!(read(text, MILLISECOND), None, "{text}");
         }
+    }
+
+    #[test]
+    fn only_numbers_with_a_unit_of_time_are_found_within_a_line() {
         assert_eq!(within("64 bytes from 10.0.0.2: icmp_seq=1 ttl=64 time=0.412 ms"), [412.0]);
         assert_eq!(within("GET /a 200 3.2ms, 12 kB"), [3_200.0]);
         assert!(within("no 5 answer").is_empty());

@@ -2,7 +2,7 @@
 //! is cut off, and its tokens are slices of the input, so a caller can mark them in the paste. It
 //! has no state: callers limit the depth.
 
-/// A character, and the letter after the backslash that stands for it.
+/// Each character that has a short escape, with the letter after that escape's backslash.
 const ESCAPES: [(char, char); 7] = [
     ('"', '"'),
     ('\\', '\\'),
@@ -13,7 +13,7 @@ const ESCAPES: [(char, char); 7] = [
     ('\u{c}', 'f'),
 ];
 /// The number of hexadecimal digits after `\u`.
-const UNIT_DIGITS: usize = 4;
+const CODE_UNIT_DIGITS: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialect {
@@ -42,61 +42,81 @@ pub enum Token<'a> {
 /// The next token, and the text after it. `None` if only whitespace is left.
 pub fn token(text: &str, dialect: Dialect) -> Option<(Token<'_>, &str)> {
     let text = text.trim_ascii_start();
-    let one = |token| (token, &text[1..]);
-    Some(match (text.bytes().next()?, dialect) {
-        (b'{', _) => one(Token::OpenObject),
-        (b'}', _) => one(Token::CloseObject),
-        (b'[', _) | (b'(', Dialect::Relaxed) => one(Token::OpenArray),
-        (b']', _) | (b')', Dialect::Relaxed) => one(Token::CloseArray),
-        (b':', _) => one(Token::Colon),
-        (b',', _) => one(Token::Comma),
-        (quote @ b'"', _) | (quote @ (b'\'' | b'`'), Dialect::Relaxed) => string(&text[1..], quote),
-        (_, Dialect::Standard) => {
-            let (word, rest) = split_before(text, |byte| b",:{}[]".contains(&byte));
-            (Token::Bare(word.trim_end()), rest)
-        }
-        (_, Dialect::Relaxed) => {
-            let (word, rest) = split_before(text, |byte| {
-                b"(),:{}[]\"'".contains(&byte) || byte.is_ascii_whitespace()
-            });
-            rest.strip_prefix('(').map_or((Token::Bare(word), rest), argument)
-        }
-    })
+    let first_byte = text.bytes().next()?;
+    let is_relaxed = dialect == Dialect::Relaxed;
+
+    let punctuation = match first_byte {
+        b'{' => Token::OpenObject,
+        b'}' => Token::CloseObject,
+        b'[' => Token::OpenArray,
+        b']' => Token::CloseArray,
+        b'(' if is_relaxed => Token::OpenArray,
+        b')' if is_relaxed => Token::CloseArray,
+        b':' => Token::Colon,
+        b',' => Token::Comma,
+        b'"' => return Some(string(&text[1..], first_byte)),
+        b'\'' | b'`' if is_relaxed => return Some(string(&text[1..], first_byte)),
+        _ => return Some(bare_word(text, dialect)),
+    };
+    Some((punctuation, &text[1..]))
+}
+
+/// Reads a token without quotation marks, and returns it with the text after it.
+fn bare_word(text: &str, dialect: Dialect) -> (Token<'_>, &str) {
+    if dialect == Dialect::Standard {
+        let (word, rest) = split_before(text, |byte| b",:{}[]".contains(&byte));
+        return (Token::Bare(word.trim_end()), rest);
+    }
+
+    let ends_word = |byte: u8| b"(),:{}[]\"'".contains(&byte) || byte.is_ascii_whitespace();
+    let (word, rest) = split_before(text, ends_word);
+    match rest.strip_prefix('(') {
+        Some(arguments) => call_argument(arguments),
+        None => (Token::Bare(word), rest),
+    }
 }
 
 fn split_before(text: &str, is_end: impl Fn(u8) -> bool) -> (&str, &str) {
     text.split_at(text.bytes().position(is_end).unwrap_or(text.len()))
 }
 
-/// A string, from the text after its opening quotation mark.
+/// Reads a string from the text after its opening quotation mark.
 fn string(text: &str, quote: u8) -> (Token<'_>, &str) {
     let mut end = 0;
     while let Some(&byte) = text.as_bytes().get(end) {
         if byte == quote {
             return (Token::Text(&text[..end]), &text[end + 1..]);
         }
+        // The byte after a backslash cannot end the string.
         end += if byte == b'\\' { 2 } else { 1 };
     }
     (Token::UnclosedText(text), "")
 }
 
-/// The value in a call such as `ObjectId('…')` or `Long(7)`, from the text after its opening
-/// bracket.
-fn argument(text: &str) -> (Token<'_>, &str) {
+/// Reads the value in a call such as `ObjectId('…')` or `Long(7)`, from the text after its opening
+/// bracket. The value is the first quoted string, or else all that is between the brackets.
+fn call_argument(text: &str) -> (Token<'_>, &str) {
     let mut depth = 1;
-    let closes = |c| {
-        depth += i32::from(c == '(') - i32::from(c == ')');
+    let ends_call = |letter: char| {
+        match letter {
+            '(' => depth += 1,
+            ')' => depth -= 1,
+            _ => {}
+        }
         depth == 0
     };
-    let (inner, rest) = text.split_once(closes).unwrap_or((text, ""));
-    (Token::Text(inner.split(['"', '\'']).nth(1).unwrap_or(inner)), rest)
+    let (arguments, rest) = text.split_once(ends_call).unwrap_or((text, ""));
+    let first_string = arguments.split(['"', '\'']).nth(1);
+    (Token::Text(first_string.unwrap_or(arguments)), rest)
 }
 
+/// Reads the hexadecimal digits after `\u`, and returns their value with the text after them.
 fn utf16_unit(text: &str) -> Option<(u16, &str)> {
-    let (digits, rest) = text.split_at_checked(UNIT_DIGITS)?;
-    let unit = digits
-        .chars()
-        .try_fold(0, |unit: u16, digit| Some(unit << 4 | digit.to_digit(16)? as u16))?;
+    let (digits, rest) = text.split_at_checked(CODE_UNIT_DIGITS)?;
+    let mut unit: u16 = 0;
+    for digit in digits.chars() {
+        unit = unit * 16 + digit.to_digit(16)? as u16;
+    }
     Some((unit, rest))
 }
 
@@ -112,11 +132,15 @@ fn decode_escape(text: &str) -> Option<(char, &str)> {
             if let Some(decoded) = char::from_u32(first.into()) {
                 return Some((decoded, rest));
             }
+            // `first` is a surrogate, so the other half of its pair must follow.
             let (second, rest) = utf16_unit(rest.strip_prefix("\\u")?)?;
             Some((char::decode_utf16([first, second]).next()?.ok()?, rest))
         }
         '/' => Some(('/', rest)),
-        _ => ESCAPES.iter().find(|(_, escape)| *escape == letter).map(|(plain, _)| (*plain, rest)),
+        _ => {
+            let (decoded, _) = ESCAPES.iter().find(|(_, escape)| *escape == letter)?;
+            Some((*decoded, rest))
+        }
     }
 }
 
@@ -139,9 +163,11 @@ pub fn unescape_lossy(mut text: &str) -> String {
     while let Some((plain, escape)) = text.split_once('\\') {
         out.push_str(plain);
         text = escape;
-        if let Some((letter, rest)) =
-            decode_escape(escape).filter(|_| !escape.starts_with(['b', 'f']))
-        {
+        if escape.starts_with(['b', 'f']) {
+            continue;
+        }
+
+        if let Some((letter, rest)) = decode_escape(escape) {
             out.push(letter);
             text = rest;
         } else if escape.is_empty() || escape.starts_with('u') {
@@ -172,9 +198,13 @@ mod tests {
     use super::*;
 
     fn tokens(text: &str, dialect: Dialect) -> Vec<Token<'_>> {
-        std::iter::successors(token(text, dialect), |(_, rest)| token(rest, dialect))
-            .map(|(found, _)| found)
-            .collect()
+        let mut tokens = Vec::new();
+        let mut rest = text;
+        while let Some((next, after)) = token(rest, dialect) {
+            tokens.push(next);
+            rest = after;
+        }
+        tokens
     }
 
     #[test]

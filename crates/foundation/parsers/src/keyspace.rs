@@ -1,60 +1,79 @@
-//! Finds the replication maps of Cassandra's keyspaces: in CQL, in strings of a program, and in
-//! `system_schema`.
+//! Finds the replication maps of Cassandra's keyspaces, such as
+//! `{'class': 'NetworkTopologyStrategy', 'eu': 3, 'us': 2}`. A map may be in CQL, in a string of a
+//! program, or in a row of `system_schema`.
 
-/// How far a map's braces, or its keyspace's name, may be from its class.
-const MOST_BYTES: usize = 400;
-/// In place of a data centre's name. With NetworkTopologyStrategy, it stands for each data centre
-/// that is not named.
+/// How far a map's braces, or its keyspace's name, may be from the name of its strategy.
+const MOST_BYTES_AWAY: usize = 400;
+/// A key that takes the place of a data centre's name. With NetworkTopologyStrategy, it applies to
+/// each data centre that is not named.
 pub const ANY_CENTRE: &str = "replication_factor";
 
+/// The replication map of one keyspace.
 pub struct Replication<'a> {
     /// A slice of the text, with its braces.
     pub map: &'a str,
+    /// Whether the keyspace is one of Cassandra's own, such as `system_auth`.
     is_system: bool,
 }
 
 impl<'a> Replication<'a> {
-    /// Leaves out Cassandra's own keyspaces, unless there are no others.
+    /// All maps in a text. Leaves out Cassandra's own keyspaces, unless there are no others.
     pub fn all_in(text: &'a str) -> Vec<Replication<'a>> {
-        let is_class =
-            |at: &usize| text[..*at].ends_with("Simple") || text[..*at].ends_with("Topology");
-        let classes = text.match_indices("Strategy").map(|(at, _)| at).filter(is_class);
-        let mut all: Vec<_> = classes.filter_map(|at| Replication::around(text, at)).collect();
-        if all.iter().any(|it| !it.is_system) {
-            all.retain(|it| !it.is_system);
+        let mut maps = Vec::new();
+        for (offset, _) in text.match_indices("Strategy") {
+            let before = &text[..offset];
+            if before.ends_with("Simple") || before.ends_with("Topology") {
+                maps.extend(Replication::around(text, offset));
+            }
         }
-        all
+
+        if maps.iter().any(|map| !map.is_system) {
+            maps.retain(|map| !map.is_system);
+        }
+        maps
     }
 
-    fn around(text: &'a str, class_at: usize) -> Option<Replication<'a>> {
-        let from = text.ceil_char_boundary(class_at.saturating_sub(MOST_BYTES));
-        let to = text.floor_char_boundary(class_at + MOST_BYTES);
-        let start = from + text[from..class_at].rfind(['{', '}'])?;
-        let end = class_at + text[class_at..to].find('}')?;
-        let heading = text[from..start].trim_end().rsplit(['\n', ';']).next()?;
-        let map = Some(&text[start..=end]).filter(|map| map.starts_with('{'))?;
-        Some(Replication { map, is_system: heading.contains("system_") })
+    /// The map whose braces enclose the strategy's name at this offset.
+    fn around(text: &'a str, strategy_at: usize) -> Option<Replication<'a>> {
+        let search_start = text.ceil_char_boundary(strategy_at.saturating_sub(MOST_BYTES_AWAY));
+        let search_end = text.floor_char_boundary(strategy_at + MOST_BYTES_AWAY);
+        let map_start = search_start + text[search_start..strategy_at].rfind(['{', '}'])?;
+        let map_end = strategy_at + text[strategy_at..search_end].find('}')?;
+        let map = &text[map_start..=map_end];
+        if !map.starts_with('{') {
+            // The nearest brace closes something else, so the name is not inside a map.
+            return None;
+        }
+
+        // The keyspace's name comes before the map, in the same line and statement.
+        let before_map = text[search_start..map_start].trim_end().rsplit(['\n', ';']).next()?;
+        Some(Replication { map, is_system: before_map.contains("system_") })
     }
 
-    /// SimpleStrategy knows neither data centres nor racks.
+    /// Whether it uses SimpleStrategy, which knows neither data centres nor racks.
     pub fn is_simple(&self) -> bool {
         self.map.contains("SimpleStrategy")
     }
 
-    /// Each data centre that has replicas, with their number. `None` if one is a variable, or has
-    /// transient replicas.
+    /// Each data centre that has replicas, with their number. `None` if there is none, or if a
+    /// number is a variable or includes transient replicas.
     pub fn factors(&self) -> Option<Vec<(&'a str, u8)>> {
-        let bare = |cell: &'a str| {
-            cell.trim_matches(|it: char| it.is_whitespace() || "{}'\"\\+".contains(it))
-        };
-        let factor = |pair: &'a str| {
-            let (centre, factor) = pair.rsplit_once("=>").or(pair.rsplit_once(':'))?;
-            Some((bare(centre), bare(factor).parse().ok()?))
-        };
-        let pairs =
-            self.map.split(',').filter(|pair| !pair.contains("Strategy") && !bare(pair).is_empty());
-        let mut all: Vec<(&str, u8)> = pairs.map(factor).collect::<Option<_>>()?;
-        all.retain(|(_, factor)| *factor > 0);
-        Some(all).filter(|all| !all.is_empty())
+        let mut factors = Vec::new();
+        for entry in self.map.split(',') {
+            if entry.contains("Strategy") || without_punctuation(entry).is_empty() {
+                continue;
+            }
+            let (centre, factor) = entry.rsplit_once("=>").or(entry.rsplit_once(':'))?;
+            let factor: u8 = without_punctuation(factor).parse().ok()?;
+            if factor > 0 {
+                factors.push((without_punctuation(centre), factor));
+            }
+        }
+        if factors.is_empty() { None } else { Some(factors) }
     }
+}
+
+/// Trims braces and quotes, and the `\` and `+` with which a program escapes and joins strings.
+fn without_punctuation(text: &str) -> &str {
+    text.trim_matches(|letter: char| letter.is_whitespace() || "{}'\"\\+".contains(letter))
 }

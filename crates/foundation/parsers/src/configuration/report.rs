@@ -1,7 +1,8 @@
-//! Tells the user what was taken from a configuration, and what was not.
+//! Tells the user which settings the simulation has taken from a pasted configuration and which it
+//! has not, in findings and in a table with a row for each setting.
 
 use super::{
-    Configuration, Conversion, HANDLER, OVERRIDDEN, Statement, complaints, conflicts, spelling,
+    Configuration, Conversion, Converted, HANDLER, OVERRIDDEN, complaints, conflicts, spelling,
 };
 use explainer::own_data::{Finding, Imported, Totals};
 use explainer::words::count;
@@ -9,70 +10,76 @@ use explainer::{Assignment, SettingRules};
 use std::collections::BTreeSet;
 
 impl<S: SettingRules> Configuration<S> {
-    fn shown(assignments: &[Assignment]) -> String {
-        let shown = S::SCHEMA
-            .iter()
-            .filter_map(|it| Some(format!("{}: {}", it.label, it.show(it.value_in(assignments)?))));
-        shown.into_iter().collect::<Vec<_>>().join("; ")
-    }
-
-    /// A setting that is stated twice counts once.
+    /// How many pasted settings the simulation takes. One that is stated twice counts once.
     pub fn taken_count(&self) -> usize {
-        let taken = self.rows().filter(|(_, conversion)| !conversion.assignments().is_empty());
-        taken.map(|(statement, _)| statement.name).collect::<BTreeSet<_>>().len()
+        let taken = self.converted().filter(|(_, conversion)| !conversion.assignments().is_empty());
+        let names: BTreeSet<&str> = taken.map(|(statement, _)| statement.name).collect();
+        names.len()
     }
 
+    /// Adds the findings and the table to the result of an import.
     pub fn report_in(&self, imported: &mut Imported) {
-        let mut first = conflicts::findings(&self.conflicts);
-        first.extend(complaints::finding(&self.complaints));
-        imported.findings.splice(..0, first);
+        let mut leading_findings = conflicts::findings(&self.conflicts);
+        leading_findings.extend(complaints::finding(&self.complaints));
+        imported.findings.splice(..0, leading_findings);
         if !self.is_recognised(true) {
             return;
         }
 
-        let mut in_order: Vec<_> = self.rows().collect();
-        in_order.retain(|(statement, conversion)| {
+        let mut listed: Vec<Converted> = self.converted().collect();
+        listed.retain(|(statement, conversion)| {
             statement.name != HANDLER && !matches!(conversion, Conversion::Covered)
         });
-        in_order.sort_by_key(|(statement, _)| statement.at.line);
-        let mut listed = BTreeSet::new();
+        listed.sort_by_key(|(statement, _)| statement.at.line);
+
+        let mut seen_names = BTreeSet::new();
         let mut rows = Vec::new();
-        for (statement, _) in &in_order {
-            if listed.insert(statement.name) {
-                let namesakes: Vec<_> =
-                    in_order.iter().copied().filter(|(it, _)| it.name == statement.name).collect();
-                imported.findings.extend(
-                    namesakes.iter().rev().find_map(|(it, how)| Self::approximation(it, how)),
-                );
-                rows.push(Self::row(statement.name, &namesakes));
+        for (statement, _) in &listed {
+            if !seen_names.insert(statement.name) {
+                continue;
+            }
+            let same_name: Vec<Converted> =
+                listed.iter().copied().filter(|(other, _)| other.name == statement.name).collect();
+            let last_note = same_name.iter().copied().rev().find_map(Self::approximation_note);
+            imported.findings.extend(last_note);
+            rows.push(Self::table_row(statement.name, &same_name));
+        }
+
+        let headings = vec!["Setting", "Line", "In the simulator"];
+        imported.totals.push(Totals { headings, rows, omitted: 0 });
+        imported.findings.extend(self.unknown_names_finding());
+    }
+
+    /// Lists settings as the page shows them, each as “label: value”.
+    fn describe_assignments(assignments: &[Assignment]) -> String {
+        let mut descriptions = Vec::new();
+        for spec in S::SCHEMA {
+            if let Some(value) = spec.value_in(assignments) {
+                descriptions.push(format!("{}: {}", spec.label, spec.show(value)));
             }
         }
-        imported.totals.push(Totals {
-            headings: vec!["Setting", "Line", "In the simulator"],
-            rows,
-            omitted: 0,
-        });
-        imported.findings.extend(self.unknown_names());
+        descriptions.join("; ")
     }
 
-    fn approximation(statement: &Statement, conversion: &Conversion) -> Option<Finding> {
-        let (Conversion::Approximate(all, why) | Conversion::Clamped(all, why)) = conversion else {
+    /// A note, if the simulation does not use exactly the stated value.
+    fn approximation_note((statement, conversion): Converted) -> Option<Finding> {
+        let (Conversion::Approximate(assignments, why) | Conversion::Clamped(assignments, why)) =
+            conversion
+        else {
             return None;
         };
-        let finding =
-            Finding::note(format!("The simulation only approximates your {}.", statement.name));
-        Some(
-            finding
-                .because(format!("It uses “{}”, because {why}.", Self::shown(all)))
-                .on([statement.at]),
-        )
+        let head = format!("The simulation only approximates your {}.", statement.name);
+        let used = Self::describe_assignments(assignments);
+        let reason = format!("It uses “{used}”, because {why}.");
+        Some(Finding::note(head).because(reason).on([statement.at]))
     }
 
-    fn result(conversion: &Conversion) -> String {
+    /// The text for the column “In the simulator”.
+    fn describe_outcome(conversion: &Conversion) -> String {
         match conversion {
-            Conversion::Exact(all) => Self::shown(all),
-            Conversion::Approximate(all, _) | Conversion::Clamped(all, _) => {
-                format!("{} (approximation)", Self::shown(all))
+            Conversion::Exact(assignments) => Self::describe_assignments(assignments),
+            Conversion::Approximate(assignments, _) | Conversion::Clamped(assignments, _) => {
+                format!("{} (approximation)", Self::describe_assignments(assignments))
             }
             Conversion::Unused(why) | Conversion::Unmodelled(_, why) => format!("Not taken: {why}"),
             Conversion::Covered => String::new(),
@@ -80,43 +87,47 @@ impl<S: SettingRules> Configuration<S> {
         }
     }
 
-    /// One row for all statements of a name. If they fare differently, each result names its line.
-    fn row(name: &str, namesakes: &[(&Statement, &Conversion)]) -> Vec<String> {
-        let mut lines: Vec<String> =
-            namesakes.iter().map(|(it, _)| it.at.line.to_string()).collect();
-        lines.dedup();
-        let mut results: Vec<(String, u32)> = Vec::new();
-        for (statement, conversion) in namesakes {
-            let result = Self::result(conversion);
-            if results.iter().all(|(earlier, _)| *earlier != result) {
-                results.push((result, statement.at.line));
+    /// One row for all statements of a name. If their outcomes differ, each names its line.
+    fn table_row(name: &str, statements: &[Converted]) -> Vec<String> {
+        let mut line_numbers: Vec<String> =
+            statements.iter().map(|(statement, _)| statement.at.line.to_string()).collect();
+        line_numbers.dedup();
+
+        // Each distinct outcome, with the first line that has it.
+        let mut outcomes: Vec<(String, u32)> = Vec::new();
+        for (statement, conversion) in statements {
+            let outcome = Self::describe_outcome(conversion);
+            if outcomes.iter().all(|(earlier, _)| *earlier != outcome) {
+                outcomes.push((outcome, statement.at.line));
             }
         }
-        let cell = if let [(only, _)] = &results[..] {
+
+        let outcome_cell = if let [(only, _)] = &outcomes[..] {
             only.clone()
         } else {
-            // The finding on two values has the overridden ones.
-            results.retain(|(result, _)| !result.ends_with(OVERRIDDEN));
-            let results: Vec<String> =
-                results.iter().map(|(result, line)| format!("{result} (line {line})")).collect();
-            results.join(". ")
+            // The finding about conflicts already lists the overridden statements.
+            outcomes.retain(|(outcome, _)| !outcome.ends_with(OVERRIDDEN));
+            let with_lines: Vec<String> =
+                outcomes.iter().map(|(outcome, line)| format!("{outcome} (line {line})")).collect();
+            with_lines.join(". ")
         };
-        vec![name.into(), lines.join(", "), cell]
+        vec![name.into(), line_numbers.join(", "), outcome_cell]
     }
 
-    fn unknown_names(&self) -> Option<Finding> {
-        let entries = self.others.iter().map(|it| &it.entry).filter(|it| it.begins_line);
-        let mut names: Vec<&str> =
-            entries.map(|it| it.name.as_str()).collect::<BTreeSet<_>>().into_iter().collect();
-        let mut spellings = BTreeSet::new();
-        names.retain(|name| spellings.insert(spelling::joined(name)));
+    /// Lists the unknown settings in alphabetical order, with one spelling for each.
+    fn unknown_names_finding(&self) -> Option<Finding> {
+        let entries = self.unknown_settings.iter().map(|unknown| &unknown.entry);
+        let sorted_names: BTreeSet<&str> =
+            entries.filter(|entry| entry.begins_line).map(|entry| entry.name.as_str()).collect();
+        let mut seen = BTreeSet::new();
+        let mut names: Vec<&str> = sorted_names.into_iter().collect();
+        names.retain(|name| seen.insert(spelling::normalised(name)));
         if names.is_empty() {
             return None;
         }
-        let others = count(names.len(), "other name");
-        Some(Finding::limit(format!(
-            "Not taken, and not judged: {others} ({}).",
-            crate::proxy::listed(names)
-        )))
+
+        let how_many = count(names.len(), "other name");
+        let list = crate::proxy::listed(names);
+        Some(Finding::limit(format!("Not taken, and not judged: {how_many} ({list}).")))
     }
 }

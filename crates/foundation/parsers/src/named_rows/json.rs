@@ -1,34 +1,44 @@
-//! Each outermost JSON object is a row. A value at any depth is a cell, under the name that stands
-//! before it.
+//! Reads rows from JSON, line by line. Each outermost object is a row. A value at any depth is a
+//! cell, whose column is the nearest key before it: `{"id": 7, "lag": {"bytes": 0}}` has the
+//! columns `id` and `bytes`.
 
 use super::{Row, Table, mark_name};
 use crate::json::{Dialect, Token, token};
 use explainer::own_data::Line;
 
-pub fn begins(line: &str) -> bool {
-    let object = line.trim_start_matches(['[', ' ']).strip_prefix('{').map(str::trim_start);
-    line == "[" || object.is_some_and(|rest| rest.is_empty() || rest.starts_with('"'))
+/// Whether a trimmed line begins an object, or an array of objects.
+pub fn begins_document(line: &str) -> bool {
+    if line == "[" {
+        return true;
+    }
+    let Some(content) = line.trim_start_matches(['[', ' ']).strip_prefix('{') else { return false };
+    let content = content.trim_start();
+    content.is_empty() || content.starts_with('"')
 }
 
+/// The state of the parser between two lines.
 #[derive(Default)]
-pub struct Json {
+pub struct JsonReader {
     open_objects: usize,
     open_arrays: usize,
+    /// The column that the last key has named.
     column: String,
-    is_after_value: bool,
+    /// Whether the last token was a key or a value, so that punctuation must follow.
+    expects_punctuation: bool,
 }
 
-impl Json {
+impl JsonReader {
+    /// Whether a document has begun and not ended.
     pub fn is_open(&self) -> bool {
         self.open_objects + self.open_arrays > 0
     }
 
-    /// `None` if the line is damaged.
+    /// Adds the values in a line to the table. Returns `None` if the line is damaged.
     pub fn read(&mut self, line: Line, table: &mut Table) -> Option<()> {
         let mut rest = line.text.trim();
-        while let Some((found, after)) = token(rest, Dialect::Standard) {
+        while let Some((current, after)) = token(rest, Dialect::Standard) {
             rest = after.trim_start();
-            match found {
+            match current {
                 Token::OpenObject => {
                     if self.open_objects == 0 {
                         table.rows.push(Row::default());
@@ -40,19 +50,26 @@ impl Json {
                 Token::CloseArray => self.open_arrays = self.open_arrays.checked_sub(1)?,
                 Token::Comma | Token::Colon => {}
                 Token::UnclosedText(_) => return None,
-                _ if !self.is_open() => break,
-                _ if self.is_after_value => return None,
                 Token::Text(word) | Token::Bare(word) => {
+                    if !self.is_open() {
+                        // Text after the end of the document is ignored.
+                        break;
+                    }
+                    if self.expects_punctuation {
+                        return None;
+                    }
+
                     // A damaged string may have only its closing quotation mark.
                     let word = word.trim_end_matches('"');
-                    if rest.starts_with(':') {
+                    let is_key = rest.starts_with(':');
+                    if is_key {
                         self.column = mark_name(line, word);
                     } else {
                         table.rows.last_mut()?.push(line, &self.column, word);
                     }
                 }
             }
-            self.is_after_value = matches!(found, Token::Text(_) | Token::Bare(_));
+            self.expects_punctuation = matches!(current, Token::Text(_) | Token::Bare(_));
         }
         Some(())
     }

@@ -1,78 +1,92 @@
-//! Turns the bytes of a paste or file into text without a terminal's escape sequences, piece by
-//! piece.
+//! The first stage for a paste or file: converts UTF-16 to UTF-8, and removes a terminal's escape
+//! sequences. The input comes in chunks, which may end in the middle of a character.
 
-use super::terminal::Terminal;
+use super::terminal::EscapeFilter;
 use std::borrow::Cow;
+use std::ops::Range;
 
-/// The encoding of a text, which is recognised by the first two bytes.
-#[derive(Clone, Copy, Default, PartialEq)]
-enum Coding {
-    #[default]
-    Unknown,
-    /// UTF-8, or another encoding whose bytes can be read as they are.
+/// The UTF-16 code units that are the first half of a pair.
+const HIGH_SURROGATES: Range<u16> = 0xd800..0xdc00;
+
+#[derive(Clone, Copy)]
+enum Encoding {
+    /// UTF-8, or another encoding whose bytes can be passed on as they are.
     Bytes,
-    /// UTF-16, as written by PowerShell's `>` redirection. The flag is `true` for big-endian.
-    Wide(bool),
+    /// As written by PowerShell's `>` redirection.
+    Utf16(ByteOrder),
+}
+
+#[derive(Clone, Copy)]
+enum ByteOrder {
+    LittleEndian,
+    BigEndian,
 }
 
 #[derive(Default)]
 pub struct Decoder {
-    coding: Coding,
-    /// Undecoded bytes carried over to the next piece. `half` likewise holds a pending UTF-16 high
-    /// surrogate.
-    cut: Vec<u8>,
-    half: Option<u16>,
-    terminal: Terminal,
+    /// `None` until the first two bytes have arrived.
+    encoding: Option<Encoding>,
+    /// The end of the last chunk, if it could not be decoded yet.
+    pending_bytes: Vec<u8>,
+    /// The first half of a surrogate pair, if the last chunk ended with one.
+    pending_surrogate: Option<u16>,
+    escape_filter: EscapeFilter,
 }
 
 impl Decoder {
-    pub fn decode<'a>(&mut self, bytes: &'a [u8]) -> Cow<'a, [u8]> {
-        match self.coding {
-            Coding::Bytes => self.terminal.clean(bytes),
-            Coding::Wide(big) => {
-                let text = self.utf16_to_utf8(bytes, big);
-                self.terminal.clean(&text).into_owned().into()
-            }
-            Coding::Unknown => {
-                let head = [&std::mem::take(&mut self.cut), bytes].concat();
-                let (coding, text) = match head.as_slice() {
-                    [] | [_] => {
-                        self.cut = head;
-                        return Cow::default();
-                    }
-                    [0xff, 0xfe, text @ ..] => (Coding::Wide(false), text),
-                    [0xfe, 0xff, text @ ..] => (Coding::Wide(true), text),
-                    text => (Coding::Bytes, text),
-                };
-                self.coding = coding;
-                self.decode(text).into_owned().into()
+    /// Decodes the next chunk, as far as that is possible yet.
+    pub fn decode<'a>(&mut self, chunk: &'a [u8]) -> Cow<'a, [u8]> {
+        match self.encoding {
+            None => Cow::Owned(self.decode_start(chunk)),
+            Some(Encoding::Bytes) => self.escape_filter.clean(chunk),
+            Some(Encoding::Utf16(byte_order)) => {
+                let utf8 = self.utf16_to_utf8(chunk, byte_order);
+                Cow::Owned(self.escape_filter.clean(&utf8).into_owned())
             }
         }
     }
 
-    /// The bytes that were still held back at the end of the input.
+    /// Recognises the encoding by its byte order mark, and decodes what follows that.
+    fn decode_start(&mut self, chunk: &[u8]) -> Vec<u8> {
+        self.pending_bytes.extend_from_slice(chunk);
+        if self.pending_bytes.len() < 2 {
+            return Vec::new();
+        }
+
+        let start = std::mem::take(&mut self.pending_bytes);
+        let (encoding, content) = match start.as_slice() {
+            [0xff, 0xfe, content @ ..] => (Encoding::Utf16(ByteOrder::LittleEndian), content),
+            [0xfe, 0xff, content @ ..] => (Encoding::Utf16(ByteOrder::BigEndian), content),
+            content => (Encoding::Bytes, content),
+        };
+        self.encoding = Some(encoding);
+        self.decode(content).into_owned()
+    }
+
+    /// Ends the input, and returns the bytes that were still held back.
     pub fn finish(&mut self) -> Vec<u8> {
-        let only_byte = if self.coding == Coding::Unknown { self.cut.as_slice() } else { &[] };
-        let mut rest = self.terminal.clean(only_byte).into_owned();
-        rest.extend(self.terminal.finish());
+        let mut rest = Vec::new();
+        if self.encoding.is_none() {
+            // The whole input has at most one byte.
+            rest = self.escape_filter.clean(&self.pending_bytes).into_owned();
+        }
+        rest.extend(self.escape_filter.finish());
         rest
     }
 
-    /// Converts UTF-16 to UTF-8. An incomplete character at the end waits for the bytes that
-    /// follow.
-    fn utf16_to_utf8(&mut self, bytes: &[u8], big: bool) -> Vec<u8> {
-        self.cut.extend_from_slice(bytes);
-        let units = self.cut.chunks_exact(2);
-        let rest = units.remainder().to_vec();
-        let unit = |pair: &[u8]| {
-            let pair = [pair.first().copied().unwrap_or(0), pair.get(1).copied().unwrap_or(0)];
-            if big { u16::from_be_bytes(pair) } else { u16::from_le_bytes(pair) }
-        };
-        let mut units: Vec<u16> = self.half.take().into_iter().chain(units.map(unit)).collect();
-        if units.last().is_some_and(|unit| (0xd800..0xdc00).contains(unit)) {
-            self.half = units.pop();
-        }
-        self.cut = rest;
+    /// An incomplete character at the end of the chunk waits for the next one.
+    fn utf16_to_utf8(&mut self, chunk: &[u8], byte_order: ByteOrder) -> Vec<u8> {
+        self.pending_bytes.extend_from_slice(chunk);
+        let (pairs, odd_byte) = self.pending_bytes.as_chunks::<2>();
+
+        let mut units: Vec<u16> = self.pending_surrogate.take().into_iter().collect();
+        units.extend(pairs.iter().map(|pair| match byte_order {
+            ByteOrder::LittleEndian => u16::from_le_bytes(*pair),
+            ByteOrder::BigEndian => u16::from_be_bytes(*pair),
+        }));
+
+        self.pending_bytes = odd_byte.to_vec();
+        self.pending_surrogate = units.pop_if(|last| HIGH_SURROGATES.contains(last));
         String::from_utf16_lossy(&units).into_bytes()
     }
 }

@@ -1,5 +1,14 @@
-//! Imports pasted text and dropped files. Decodes the input, strips surrounding noise such as shell
-//! prompts, and detects the data format regardless of which import tab is open.
+//! The entry point for pasted text and dropped files.
+//!
+//! A topic has an [`Import`] for each format that it reads. A [`Paste`] takes the input in chunks,
+//! so that a large file does not block the page, and passes it through these stages:
+//!
+//! 1. `decoder` converts UTF-16, and removes a terminal's escape sequences.
+//! 2. The first bytes, the *head*, show the format, regardless of which import's tab is open. They
+//!    also show the `wrapping`: what was copied along with the data, such as shell prompts.
+//! 3. `feed` removes the wrapping from each line, and runs the import's parser.
+//!
+//! The result is an [`Answer`], which [`echo`] prepares for display.
 
 mod answer;
 mod decoder;
@@ -24,13 +33,14 @@ use wrapping::Wrapping;
 /// or Markdown fences.
 pub const HEAD: usize = 64 << 10;
 
-const EMPTY: &str = "There is no text here yet: paste it, or choose a file.";
-const BINARY: &str = "This is a binary or compressed file: unpack it, or export it as text.";
+const EMPTY_INPUT: &str = "There is no text here yet: paste it, or choose a file.";
+const BINARY_INPUT: &str = "This is a binary or compressed file: unpack it, or export it as text.";
 
+const UTF8_BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 /// How a JSON Web Token usually begins.
-const START_OF_TOKEN: &str = "eyJ";
+const START_OF_JWT: &str = "eyJ";
 
-fn with_newlines(text: &[u8]) -> Vec<u8> {
+fn carriage_returns_to_line_feeds(text: &[u8]) -> Vec<u8> {
     text.iter().map(|byte| if *byte == b'\r' { b'\n' } else { *byte }).collect()
 }
 
@@ -41,70 +51,87 @@ struct Head {
     /// The same without its wrapping.
     text: String,
     wrapping: Wrapping,
-    returns: bool,
+    /// Whether the input's lines end with a carriage return alone, as on old Macs.
+    has_mac_line_ends: bool,
 }
 
 impl Head {
     fn of(bytes: &[u8]) -> Head {
-        let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
-        let returns = bytes.contains(&b'\r') && !bytes.contains(&b'\n');
-        let bytes = if returns { with_newlines(bytes) } else { bytes.to_vec() };
+        let bytes = bytes.strip_prefix(UTF8_BYTE_ORDER_MARK).unwrap_or(bytes);
+        let has_mac_line_ends = bytes.contains(&b'\r') && !bytes.contains(&b'\n');
+        let bytes =
+            if has_mac_line_ends { carriage_returns_to_line_feeds(bytes) } else { bytes.to_vec() };
+
         let mut lines: Vec<&[u8]> = bytes.split(|byte| *byte == b'\n').collect();
         if bytes.len() >= HEAD && lines.len() > 1 {
             // The last line of the examined bytes may be incomplete, so it is left out.
             lines.pop();
         }
-        let wrapping = Wrapping::of(&lines);
-        let text = wrapping.clone().unwrap(&String::from_utf8_lossy(&bytes));
-        // A command without any output is pasted for the token in it.
-        if text.trim().is_empty() && String::from_utf8_lossy(&bytes).contains(START_OF_TOKEN) {
-            let text = String::from_utf8_lossy(&bytes).into_owned();
-            return Head { bytes, text, wrapping: Wrapping::default(), returns };
+        let mut wrapping = Wrapping::of(&lines);
+        let wrapped_text = String::from_utf8_lossy(&bytes);
+        let mut text = wrapping.clone().remove_from(&wrapped_text);
+
+        // If a command without any output has a token in it, the command itself is the data.
+        if text.trim().is_empty() && wrapped_text.contains(START_OF_JWT) {
+            text = wrapped_text.into_owned();
+            wrapping = Wrapping::default();
         }
-        Head { bytes, text, wrapping, returns }
+        Head { bytes, text, wrapping, has_mac_line_ends }
+    }
+
+    /// Why a paste that no import has recognised is not worth parsing.
+    fn refusal_of_unrecognised(&self) -> Option<String> {
+        if records::is_binary(&self.bytes) {
+            return Some(BINARY_INPUT.into());
+        }
+        let configuration = proxy::read(&self.text)?;
+        Some(configuration.refusal(", which cannot be used here"))
     }
 }
 
-/// What `Import::fit` is given for the start of an input.
+/// The start of an input, decoded and without its wrapping, as `Import::fit` gets it.
 pub fn bare_text(head: &[u8]) -> String {
     Head::of(&Decoder::default().decode(head)).text
 }
 
-/// Reads an input as one kind of data and no other.
+/// Reads a whole input with this import and no other.
 pub fn read(import: &'static Import, bytes: &[u8]) -> Answer {
     Paste::of(import).read(bytes)
 }
 
-/// Reads pasted text or a file with any kind of data that an explainer accepts.
+/// Reads pasted text or a file with whichever of a topic's imports fits it.
 pub struct Paste {
     imports: &'static [Import],
+    /// An index into `imports`.
     chosen: usize,
     choices: Vec<Choice>,
     decoder: Decoder,
-    /// The start of the text, until it has shown its format.
-    held: Vec<u8>,
+    /// Collects the start of the text, until that is long enough to show its format.
+    head: Vec<u8>,
+    /// `None` until the format is decided.
     feed: Option<Feed>,
     /// Whether lines end with a carriage return alone, as on old Macs.
-    returns: bool,
+    has_mac_line_ends: bool,
 }
 
 impl Paste {
-    /// `chosen` is the kind of data that the user has chosen, as an index into `imports`.
+    /// `chosen` is the import that the user has chosen, as an index into `imports`.
     pub fn new(imports: &'static [Import], chosen: usize) -> Paste {
-        let of_file = imports.get(chosen).filter(|import| import.input_mode == InputMode::File);
-        let feed = of_file.map(|import| Feed::new(import, Wrapping::default(), &[]));
+        // An import of exact bytes needs neither decoding nor the detection of a format.
+        let file_import = imports.get(chosen).filter(|import| import.input_mode == InputMode::File);
+        let feed = file_import.map(|import| Feed::new(import, Wrapping::default(), &[]));
         Paste {
             imports,
             chosen,
             choices: Vec::new(),
             decoder: Decoder::default(),
-            held: Vec::new(),
+            head: Vec::new(),
             feed,
-            returns: false,
+            has_mac_line_ends: false,
         }
     }
 
-    /// For one kind of data and no other.
+    /// For one import and no other.
     pub fn of(import: &'static Import) -> Paste {
         Paste::new(std::slice::from_ref(import), 0)
     }
@@ -114,49 +141,12 @@ impl Paste {
         Paste { choices: choices.to_vec(), ..self }
     }
 
-    fn push_decoded(&mut self, bytes: &[u8]) {
-        match &mut self.feed {
-            Some(feed) if self.returns => feed.push(&with_newlines(bytes)),
-            Some(feed) => feed.push(bytes),
-            None => {
-                self.held.extend_from_slice(bytes);
-                if self.held.len() >= HEAD {
-                    self.begin();
-                }
-            }
-        }
-    }
-
-    /// Decides the kind of data and its wrapping.
-    fn begin(&mut self) {
-        let Head { bytes, text, wrapping, returns } = Head::of(&std::mem::take(&mut self.held));
-        let is_certain = |index: &usize| {
-            self.imports.get(*index).is_some_and(|it| (it.fit)(&text) == Fit::Certain)
-        };
-        let others = (0..self.imports.len()).filter(|index| *index != self.chosen);
-        let certain = std::iter::once(self.chosen).chain(others).find(is_certain);
-        self.chosen = certain.unwrap_or(self.chosen);
-        self.returns = returns;
-        let Some(import) = self.imports.get(self.chosen) else { return };
-        let feed = self.feed.insert(Feed::new(import, wrapping, &self.choices));
-        if text.trim().is_empty() && bytes.len() < HEAD {
-            feed.refuse(EMPTY.into());
-        } else if certain.is_none() && records::is_binary(&bytes) {
-            feed.refuse(BINARY.into());
-        } else if certain.is_none()
-            && let Some(configuration) = proxy::read(&text)
-        {
-            feed.refuse(configuration.refusal(", which cannot be used here"));
-        }
-        feed.push(&bytes);
-    }
-
     /// Whether further bytes would change nothing, so that the rest of a file need not be read.
     pub fn has_stopped(&self) -> bool {
         self.feed.as_ref().is_some_and(Feed::has_stopped)
     }
 
-    /// Takes the next bytes of the text or file, in pieces of any size.
+    /// Takes the next bytes of the text or file, in chunks of any size.
     pub fn push(&mut self, bytes: &[u8]) {
         match &mut self.feed {
             Some(feed) if feed.has_stopped() => {}
@@ -168,21 +158,70 @@ impl Paste {
         }
     }
 
+    fn push_decoded(&mut self, bytes: &[u8]) {
+        let Some(feed) = &mut self.feed else {
+            self.head.extend_from_slice(bytes);
+            if self.head.len() >= HEAD {
+                self.start_feed();
+            }
+            return;
+        };
+
+        if self.has_mac_line_ends {
+            feed.push(&carriage_returns_to_line_feeds(bytes));
+        } else {
+            feed.push(bytes);
+        }
+    }
+
+    /// Decides the import and the wrapping from the bytes so far, and passes these bytes on.
+    fn start_feed(&mut self) {
+        let head = Head::of(&std::mem::take(&mut self.head));
+        self.has_mac_line_ends = head.has_mac_line_ends;
+        let recognised = self.import_that_recognises(&head.text);
+        self.chosen = recognised.unwrap_or(self.chosen);
+        let Some(import) = self.imports.get(self.chosen) else { return };
+
+        let mut feed = Feed::new(import, head.wrapping.clone(), &self.choices);
+        if head.text.trim().is_empty() && head.bytes.len() < HEAD {
+            feed.refuse(EMPTY_INPUT.into());
+        } else if recognised.is_none()
+            && let Some(why) = head.refusal_of_unrecognised()
+        {
+            feed.refuse(why);
+        }
+        feed.push(&head.bytes);
+        self.feed = Some(feed);
+    }
+
+    /// The index of the first import that is certain about a text. The chosen one is asked first.
+    fn import_that_recognises(&self, text: &str) -> Option<usize> {
+        let is_certain = |index: &usize| {
+            self.imports.get(*index).is_some_and(|import| (import.fit)(text) == Fit::Certain)
+        };
+        let others = (0..self.imports.len()).filter(|index| *index != self.chosen);
+        std::iter::once(self.chosen).chain(others).find(is_certain)
+    }
+
+    /// Ends the input.
     pub fn finish(mut self) -> Answer {
         let rest = self.decoder.finish();
         self.push_decoded(&rest);
         if self.feed.is_none() {
-            self.begin();
+            self.start_feed();
         }
-        self.feed.map_or_else(
-            || Answer::refusal("This explainer reads no data."),
-            |feed| feed.finish(self.chosen),
-        )
+
+        match self.feed {
+            Some(feed) => feed.finish(self.chosen),
+            None => Answer::refusal("This explainer reads no data."),
+        }
     }
 
     /// Reads a whole input at once.
     pub fn read(mut self, bytes: &[u8]) -> Answer {
-        bytes.chunks(HEAD).for_each(|piece| self.push(piece));
+        for chunk in bytes.chunks(HEAD) {
+            self.push(chunk);
+        }
         self.finish()
     }
 }

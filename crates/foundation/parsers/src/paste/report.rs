@@ -1,17 +1,22 @@
-//! The page's messages about pasted data, as plain text for the command line and for tests.
+//! Writes what the page would say about a paste as plain text, for `native read KIND FILE` and for
+//! tests.
 
 use super::echo::Echo;
 use super::{Answer, Paste};
 use explainer::{Choice, Entry, Interpretation, Player, Registration, Verdict};
 use link::Link;
 
-/// The names of the kinds of data that a topic reads. The text of a calculator is named after its
-/// topic.
+/// The names of the formats that a topic reads. If users can type a text into the topic, as into a
+/// calculator, that format is named after the topic.
 pub fn kinds(topic: &Registration) -> Vec<&'static str> {
+    let mut kinds: Vec<&str> = topic.imports.iter().map(|import| import.kind).collect();
     let slug = topic.entry.meta.slug;
     let (player, _) = (topic.entry.open)(&Link { slug: slug.into(), ..Link::default() });
-    let text = (!player.text_label().is_empty()).then_some(slug);
-    topic.imports.iter().map(|import| import.kind).chain(text).collect()
+    let has_text_editor = !player.text_label().is_empty();
+    if has_text_editor {
+        kinds.push(slug);
+    }
+    kinds
 }
 
 /// Imports `bytes` as one of the topic's `kinds`. Returns the message that the page would show, and
@@ -31,94 +36,121 @@ pub fn import_report_with(
         return typed_text_report(topic.entry, &String::from_utf8_lossy(bytes));
     };
     let answer = Paste::new(topic.imports, chosen).choosing(choices).read(bytes).analysed();
-    let mut words = answer.words();
-    if answer.result.is_ok() {
-        words.extend(unjudged_in_words(&answer));
+
+    let mut lines = vec![answer.words()];
+    if let Ok(imported) = &answer.result {
+        lines.extend(describe_unjudged_lines(&answer));
+        if let Some(run) = imported.run.clone() {
+            let meta = topic.entry.meta;
+            let run = Link { slug: meta.slug.into(), ..*run };
+            let run = explainer::revision::stamped(run, meta.corrections.len());
+            lines.push(format!("Simulation: {}", link::write(&run)));
+        }
     }
-    if let Some(run) = answer.result.as_ref().ok().and_then(|imported| imported.run.clone()) {
-        let meta = topic.entry.meta;
-        let run = explainer::revision::stamped(
-            Link { slug: meta.slug.into(), ..*run },
-            meta.corrections.len(),
-        );
-        words += &format!("\nSimulation: {}", link::write(&run));
+    if let Some(interpretation) = answer.interpretation() {
+        lines.extend(describe_interpretation(&interpretation));
     }
-    words.extend(answer.interpretation().as_ref().map(interpretation_in_words));
-    (words, answer.result.is_ok())
+    (lines.join("\n"), answer.result.is_ok())
 }
 
-fn unjudged_in_words(answer: &Answer) -> Option<String> {
+/// Such as “Lines not judged: 1–3, 7”.
+fn describe_unjudged_lines(answer: &Answer) -> Option<String> {
     const MOST_RANGES: usize = 12;
-    let lines: Vec<_> = Echo::new(answer, &[]).unjudged_lines().collect();
-    let mut ranges = lines.chunk_by(|one, next| one + 1 == *next).map(|range| match range {
+    let numbers: Vec<u32> = Echo::new(answer, &[]).unjudged_lines().collect();
+    if numbers.is_empty() {
+        return None;
+    }
+
+    let consecutive_runs = numbers.chunk_by(|number, next| number + 1 == *next);
+    let mut ranges = consecutive_runs.map(|run| match run {
         [first, .., last] => format!("{first}–{last}"),
-        one => one[0].to_string(),
+        single => single[0].to_string(),
     });
-    let listed = ranges.by_ref().take(MOST_RANGES).collect::<Vec<_>>().join(", ");
+    let first_ranges: Vec<String> = ranges.by_ref().take(MOST_RANGES).collect();
     let more = if ranges.next().is_some() { " and more" } else { "" };
-    (!lines.is_empty()).then(|| format!("\nLines not judged: {listed}{more}"))
+    Some(format!("Lines not judged: {}{more}", first_ranges.join(", ")))
 }
 
-/// What was taken for each role, the questions with their options, and the first rows. Each line
-/// follows a line break.
-fn interpretation_in_words(read: &Interpretation) -> String {
-    let taken: Vec<String> = read
-        .picks
-        .iter()
-        .map(|pick| format!("{}: {}", pick.role, pick.options[pick.chosen]))
-        .collect();
-    let format =
-        if read.format.is_empty() { String::new() } else { format!("Read as {}. ", read.format) };
-    let mut out = format!("\n{format}{}", taken.join(", "));
-    for pick in &read.picks {
-        out.extend(
-            pick.question.iter().map(|question| {
-                format!("\n? {question} {}: {}", pick.role, pick.options.join(" | "))
-            }),
-        );
+/// Lines that say which field was taken for each role, what the user would be asked, and what the
+/// first rows contain.
+fn describe_interpretation(interpretation: &Interpretation) -> Vec<String> {
+    let Interpretation { format, picks, columns } = interpretation;
+    let decisions: Vec<String> =
+        picks.iter().map(|pick| format!("{}: {}", pick.role, pick.options[pick.chosen])).collect();
+    let decisions = decisions.join(", ");
+    let summary =
+        if format.is_empty() { decisions } else { format!("Read as {format}. {decisions}") };
+    let mut lines = vec![summary];
+
+    for pick in picks {
+        if let Some(question) = &pick.question {
+            lines.push(format!("? {question} {}: {}", pick.role, pick.options.join(" | ")));
+        }
     }
-    for row in 0..read.columns.first().map_or(0, |column| column.1.len()) {
-        let cells: Vec<&str> = read.columns.iter().map(|column| column.1[row].as_str()).collect();
-        out += format!("\n    {}", cells.join(" | ")).trim_end();
+
+    let row_count = columns.first().map_or(0, |(_, values)| values.len());
+    for row in 0..row_count {
+        let cells: Vec<&str> = columns.iter().map(|(_, values)| values[row].as_str()).collect();
+        let line = format!("    {}", cells.join(" | "));
+        if !line.trim().is_empty() {
+            lines.push(line.trim_end().into());
+        }
     }
-    out
+    lines
 }
 
-/// Each line of a text that users type into an explainer, followed by its result or its error.
+/// Each line of a text that users type into a topic, followed by its result or its error. Also
+/// returns whether any line was understood.
 fn typed_text_report(entry: &Entry, text: &str) -> (String, bool) {
     if text.trim().is_empty() {
         return ("There is nothing to read: the text is empty.".into(), false);
     }
     let (mut player, _) = (entry.open)(&Link { slug: entry.meta.slug.into(), ..Link::default() });
     let opened_at = player.now();
-    // The page's editor turns every kind of line end into this one.
+    // The page's editor turns every kind of line end into a line feed.
     player.set_text(&text.replace("\r\n", "\n").replace('\r', "\n"));
-    let mut understood = false;
-    let mut out = Vec::new();
-    for (i, line) in player.annotated_text().text.lines().enumerate() {
-        let note = player.line_details(i).unwrap_or_default();
-        understood |= !note.result.is_empty() || (note.error.is_none() && !line.trim().is_empty());
-        let fault = note.error.map_or(String::new(), |fault| format!("  ✗ {}", fault.why));
-        let doubt = note.doubt.map_or(String::new(), |doubt| format!("  ? {doubt}"));
-        let result =
-            if note.result.is_empty() { String::new() } else { format!("  = {}", note.result) };
-        out.push(format!("{line}{result}{fault}{doubt}"));
+
+    let mut is_understood = false;
+    let mut report = Vec::new();
+    for (index, line) in player.annotated_text().text.lines().enumerate() {
+        let details = player.line_details(index).unwrap_or_default();
+        let has_result = !details.result.is_empty();
+        let is_accepted = details.error.is_none() && !line.trim().is_empty();
+        is_understood |= has_result || is_accepted;
+
+        let mut annotated = line.to_string();
+        if has_result {
+            annotated += &format!("  = {}", details.result);
+        }
+        if let Some(error) = details.error {
+            annotated += &format!("  ✗ {}", error.why);
+        }
+        if let Some(doubt) = details.doubt {
+            annotated += &format!("  ? {doubt}");
+        }
+        report.push(annotated);
     }
+
+    // Some topics run the text, and jump to the end of that run.
     if player.now() > opened_at {
-        out.extend(outcome_in_words(&*player));
+        report.push(String::new());
+        report.extend(describe_outcome(&*player));
     }
-    (out.join("\n"), understood)
+    (report.join("\n"), is_understood)
 }
 
-/// The first and the last caption and the checks, for a text whose run has jumped to its end.
-fn outcome_in_words(player: &dyn Player) -> Vec<String> {
-    let mut lines = vec![String::new()];
+/// The first and the last event of a run, and the verdicts of its checks.
+fn describe_outcome(player: &dyn Player) -> Vec<String> {
+    let mut lines = Vec::new();
     if let [first, .., last] = player.events() {
-        lines.extend([format!("{}.", first.head), format!("{}. {}", last.head, last.text)]);
+        lines.push(format!("{}.", first.head));
+        lines.push(format!("{}. {}", last.head, last.text));
     }
-    lines.extend(player.checks().into_iter().map(|check| match check.verdict {
-        Verdict::Holds => format!("Holds: {}.", check.claim),
-        Verdict::Broken(..) => format!("Broken: {}.", check.claim),
-    }));
+    for check in player.checks() {
+        lines.push(match check.verdict {
+            Verdict::Holds => format!("Holds: {}.", check.claim),
+            Verdict::Broken(..) => format!("Broken: {}.", check.claim),
+        });
+    }
     lines
 }

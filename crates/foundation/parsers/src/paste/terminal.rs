@@ -1,16 +1,18 @@
-//! Strips terminal escape sequences (colours, cursor movement, window titles) from text.
+//! Strips terminal escape sequences (colours, cursor movement, window titles) from text, so that
+//! `ESC[1;32mUp ESC[0m` becomes `Up `. It also turns non-breaking spaces into plain ones.
 
 use std::borrow::Cow;
 
 /// The byte that starts every escape sequence.
 const ESCAPE: u8 = 0x1b;
-/// The first byte of a non-breaking space in UTF-8. `SPACE_END` is the second one.
-const SPACE_START: u8 = 0xc2;
-const SPACE_END: u8 = 0xa0;
+const BELL: u8 = 0x07;
+/// The two bytes of a non-breaking space in UTF-8.
+const NBSP_FIRST: u8 = 0xc2;
+const NBSP_SECOND: u8 = 0xa0;
 
 /// The state of the escape sequence parser.
 #[derive(Clone, Copy, Default, PartialEq)]
-enum Place {
+enum State {
     #[default]
     Text,
     /// Just after an `ESC` byte.
@@ -22,25 +24,38 @@ enum Place {
     /// Before the last byte of a code such as `ESC ( B`, which selects a character set.
     CharacterSet,
     /// After the first byte of a character that may be a non-breaking space.
-    Space,
+    MaybeSpace,
+}
+
+impl State {
+    /// The byte that has led to this state, if it may still turn out to be ordinary text.
+    fn held_byte(self) -> Option<u8> {
+        match self {
+            State::Escape => Some(ESCAPE),
+            State::MaybeSpace => Some(NBSP_FIRST),
+            _ => None,
+        }
+    }
 }
 
 /// A streaming filter that strips escape sequences and turns non-breaking spaces into plain spaces.
 /// A sequence may span two chunks.
 #[derive(Default)]
-pub struct Terminal {
-    place: Place,
+pub struct EscapeFilter {
+    state: State,
 }
 
-impl Terminal {
-    pub fn clean<'a>(&mut self, text: &'a [u8]) -> Cow<'a, [u8]> {
-        let special = |byte: &u8| matches!(*byte, ESCAPE | SPACE_START);
-        if self.place == Place::Text && !text.iter().any(special) {
-            return Cow::Borrowed(text);
+impl EscapeFilter {
+    /// Filters the next chunk.
+    pub fn clean<'a>(&mut self, chunk: &'a [u8]) -> Cow<'a, [u8]> {
+        let is_special = |byte: &u8| matches!(*byte, ESCAPE | NBSP_FIRST);
+        if self.state == State::Text && !chunk.iter().any(is_special) {
+            return Cow::Borrowed(chunk);
         }
-        let mut out = Vec::with_capacity(text.len() + 1);
-        for &byte in text {
-            self.take(byte, &mut out);
+
+        let mut out = Vec::with_capacity(chunk.len() + 1);
+        for &byte in chunk {
+            self.state = next_state(self.state, byte, &mut out);
         }
         Cow::Owned(out)
     }
@@ -48,45 +63,39 @@ impl Terminal {
     /// Ends the input. Returns the byte held back as the possible start of an escape sequence or
     /// non-breaking space.
     pub fn finish(&mut self) -> Option<u8> {
-        match std::mem::take(&mut self.place) {
-            Place::Escape => Some(ESCAPE),
-            Place::Space => Some(SPACE_START),
-            _ => None,
-        }
+        std::mem::take(&mut self.state).held_byte()
     }
+}
 
-    fn take(&mut self, byte: u8, out: &mut Vec<u8>) {
-        // Escape sequences never span lines, so a line break terminates a malformed sequence.
-        let ends_line = matches!(byte, b'\n' | b'\r');
-        self.place = match (self.place, byte) {
-            (Place::Escape, b'[') => Place::Control,
-            (Place::Escape, b']') => Place::Title,
-            (Place::Escape, b'(' | b')') => Place::CharacterSet,
-            // The sequence `ESC \` ends a title.
-            (Place::Escape, b'\\') => Place::Text,
-            (Place::Space, SPACE_END) => {
-                out.push(b' ');
-                Place::Text
-            }
-            (Place::Control, b'@'..=b'~') | (Place::Title, 7) => Place::Text,
-            (Place::CharacterSet, _) if !ends_line => Place::Text,
-            (Place::Control | Place::Title, _) if !ends_line && byte != ESCAPE => self.place,
-            (place, _) => {
-                match place {
-                    Place::Escape => out.push(ESCAPE),
-                    Place::Space => out.push(SPACE_START),
-                    _ => {}
-                }
-                match byte {
-                    ESCAPE => Place::Escape,
-                    SPACE_START => Place::Space,
-                    _ => {
-                        out.push(byte);
-                        Place::Text
-                    }
+/// Consumes one byte, and appends what has turned out to be text to `out`.
+fn next_state(state: State, byte: u8, out: &mut Vec<u8>) -> State {
+    // Escape sequences never span lines, so a line break terminates a malformed sequence.
+    let ends_line = matches!(byte, b'\n' | b'\r');
+    match (state, byte) {
+        (State::Escape, b'[') => State::Control,
+        (State::Escape, b']') => State::Title,
+        (State::Escape, b'(' | b')') => State::CharacterSet,
+        // The sequence `ESC \` ends a title.
+        (State::Escape, b'\\') => State::Text,
+        (State::MaybeSpace, NBSP_SECOND) => {
+            out.push(b' ');
+            State::Text
+        }
+        (State::Control, b'@'..=b'~') | (State::Title, BELL) => State::Text,
+        (State::CharacterSet, _) if !ends_line => State::Text,
+        (State::Control | State::Title, _) if !ends_line && byte != ESCAPE => state,
+        _ => {
+            // No sequence goes on, so a byte that was held back is text after all.
+            out.extend(state.held_byte());
+            match byte {
+                ESCAPE => State::Escape,
+                NBSP_FIRST => State::MaybeSpace,
+                _ => {
+                    out.push(byte);
+                    State::Text
                 }
             }
-        };
+        }
     }
 }
 
@@ -94,29 +103,32 @@ impl Terminal {
 /// spaces stay.
 pub fn without_escape_sequences(text: &str) -> String {
     const NON_BREAKING_SPACE: &str = "\u{a0}";
-    let stripped = |piece: &str| {
-        let mut terminal = Terminal::default();
-        let mut bytes = terminal.clean(piece.as_bytes()).into_owned();
-        bytes.extend(terminal.finish());
+    let strip = |piece: &str| {
+        let mut filter = EscapeFilter::default();
+        let mut bytes = filter.clean(piece.as_bytes()).into_owned();
+        bytes.extend(filter.finish());
         String::from_utf8_lossy(&bytes).into_owned()
     };
-    text.split(NON_BREAKING_SPACE).map(stripped).collect::<Vec<_>>().join(NON_BREAKING_SPACE)
+    let pieces: Vec<String> = text.split(NON_BREAKING_SPACE).map(strip).collect();
+    pieces.join(NON_BREAKING_SPACE)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn cleaned(text: &[u8], length: usize) -> Vec<u8> {
-        let mut terminal = Terminal::default();
-        let mut out: Vec<u8> =
-            text.chunks(length).flat_map(|piece| terminal.clean(piece).into_owned()).collect();
-        out.extend(terminal.finish());
+    fn cleaned(text: &[u8], chunk_length: usize) -> Vec<u8> {
+        let mut filter = EscapeFilter::default();
+        let mut out = Vec::new();
+        for chunk in text.chunks(chunk_length) {
+            out.extend_from_slice(&filter.clean(chunk));
+        }
+        out.extend(filter.finish());
         out
     }
 
     #[test]
-    fn codes_and_non_breaking_spaces_go_wherever_the_text_is_cut() {
+    fn the_result_is_the_same_wherever_the_text_is_cut_into_chunks() {
         for (text, plain) in [
             ("\u{1b}[1;32mUp\u{1b}[0m\u{a0}Normal\u{1b}[K", "Up Normal"),
             ("\u{1b}]0;ann@host\u{7}a\u{1b}]0;b\u{1b}\\c", "ac"),

@@ -1,5 +1,8 @@
 //! Reads configurations of nginx and HAProxy, whole or in part: their groups of servers, and
-//! nginx's limits.
+//! nginx's limits on rates and connections.
+//!
+//! [`read`] recognises the product and returns a [`Configuration`], which has the same form for
+//! both. A line that cannot be used does not fail the whole text. It is listed as a mistake.
 
 mod haproxy;
 mod marks;
@@ -13,11 +16,13 @@ use explainer::own_data::{Span, Text};
 use link::shorten;
 use quantity::{Notation, Separators, Unit};
 
+/// The size limit for imports of such configurations.
 pub const MOST_BYTES: usize = 4 << 20;
-/// At most this many names in a sentence are listed.
-const SHOWN: usize = 8;
-/// In a configuration, at least one line in this many looks like it.
-const MOST_LINES_PER_SIGN: usize = 4;
+/// In a configuration, at least one line in this many is typical of the product.
+const MOST_LINES_PER_TYPICAL_LINE: usize = 4;
+
+/// The number of a line, and what is wrong with it.
+type Mistake = (u64, String);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Product {
@@ -30,17 +35,18 @@ pub enum Product {
 pub struct Directive {
     pub line: u64,
     pub words: Vec<String>,
-    /// Where it stands in its first line.
+    /// Its position, as far as it is in its first line.
     pub at: Span,
-    /// Where each word stands.
+    /// The position of each word.
     pub spans: Vec<Span>,
+    /// Only for nginx.
     pub lacks_semicolon: bool,
 }
 
 /// A `server` line. What it does not say has the product's default.
 #[derive(Clone, Debug, Default)]
 pub struct Server {
-    /// nginx knows a server by its address.
+    /// In nginx, this is the address.
     pub name: String,
     pub address: String,
     pub at: Span,
@@ -61,15 +67,10 @@ pub struct Server {
 pub enum Check {
     #[default]
     None,
-    Passive {
-        max_fails: u32,
-        fail_timeout_ms: u32,
-    },
-    Active {
-        interval_ms: u32,
-        fall: u32,
-        rise: u32,
-    },
+    /// nginx: after `max_fails` failed requests, the server is left out for the timeout.
+    Passive { max_fails: u32, fail_timeout_ms: u32 },
+    /// HAProxy: the server is down after `fall` failed probes, and up after `rise` good ones.
+    Active { interval_ms: u32, fall: u32, rise: u32 },
 }
 
 /// An `upstream` of nginx, or a `backend` or `listen` of HAProxy.
@@ -77,7 +78,7 @@ pub enum Check {
 pub struct Group {
     /// Empty if `server` lines were pasted without their heading.
     pub name: String,
-    /// Where the heading of an upstream stands.
+    /// The position of an upstream's heading.
     pub at: Span,
     /// Whether the text passes requests on, but never to this upstream.
     pub is_bypassed: bool,
@@ -96,10 +97,11 @@ pub struct Limit {
     /// The variables by which requests are counted together, such as `$binary_remote_addr`.
     pub key: String,
     pub kind: LimitKind,
+    /// The position of the directive that applies it, or else that of the zone.
     pub at: Span,
     pub zone_at: Span,
     pub rate_at: Span,
-    /// A `return` in the same block.
+    /// The position of a `return` in the same block.
     pub returns_at: Option<Span>,
     /// `false` if the text only defines the zone.
     pub is_applied: bool,
@@ -127,22 +129,29 @@ pub struct Configuration {
     /// The groups that have servers.
     pub groups: Vec<Group>,
     pub limits: Vec<Limit>,
-    /// The directives that were left out, as `(line, what is wrong)`.
-    pub mistakes: Vec<(u64, String)>,
+    /// The directives that were left out.
+    pub mistakes: Vec<Mistake>,
 }
 
 impl Product {
-    /// The product whose configuration a text unmistakably is. A log or a table with such a line is
-    /// none.
+    /// The product of which a text is unmistakably a configuration. One such line in a log or a
+    /// table is not enough.
     pub fn of(text: &str) -> Option<Product> {
-        let code = text
-            .lines()
-            .map(|line| line.split('#').next().unwrap_or_default().trim().trim_matches('`'));
-        let lines: Vec<_> = code.filter(|line| !line.is_empty()).collect();
+        let mut lines = Vec::new();
+        for line in text.lines() {
+            let before_comment = line.split('#').next().unwrap_or_default();
+            let code = before_comment.trim().trim_matches('`');
+            if !code.is_empty() {
+                lines.push(code);
+            }
+        }
+
         if nginx::is_configuration(&lines) {
             Some(Product::Nginx)
+        } else if haproxy::is_configuration(&lines) {
+            Some(Product::Haproxy)
         } else {
-            haproxy::is_configuration(&lines).then_some(Product::Haproxy)
+            None
         }
     }
 
@@ -163,44 +172,51 @@ impl Product {
 }
 
 impl Configuration {
-    /// Reads a paste whose table is `FIELDS`, and marks it.
+    /// Reads a paste and marks its directives. The paste's import must have the fields `FIELDS`.
     pub fn marked(text: &Text) -> Result<Configuration, String> {
-        let configuration = read(text.as_str()).ok_or_else(|| match logged_error(text) {
+        if let Some(configuration) = read(text.as_str()) {
+            mark(text, configuration.product);
+            return Ok(configuration);
+        }
+
+        Err(match logged_error(text) {
             Some(error) => {
                 format!("This is a log, not a configuration of nginx or HAProxy. {}", error.words())
             }
             None => "This text is not a configuration of nginx or HAProxy. Compare it with the \
                      example."
                 .into(),
-        })?;
-        mark(text, configuration.product);
-        Ok(configuration)
+        })
     }
 
+    /// Shows the lines with mistakes as rejected in the paste.
     pub fn reject_mistakes(&self, text: &Text) {
-        self.mistakes.iter().for_each(|(line, why)| text.reject(*line as u32, why));
+        for (line, why) in &self.mistakes {
+            text.reject(*line as u32, why);
+        }
     }
 
-    /// The answer where this configuration is of no use: what it is, that it is `not_wanted`, and
-    /// where it belongs.
-    pub fn refusal(&self, not_wanted: &str) -> String {
-        let mut words = format!("This is an {} configuration{not_wanted}.", self.product.name());
+    /// The message of a topic that has no use for this configuration: what it is, and which topics
+    /// can run it. `why_not` ends the first sentence, as “, which cannot be used here” does.
+    pub fn refusal(&self, why_not: &str) -> String {
+        let mut message = format!("This is an {} configuration{why_not}.", self.product.name());
         if !self.groups.is_empty() {
-            words +=
-                &format!(" To run its {}, paste it in Load balancing.", self.product.group_noun());
+            let group = self.product.group_noun();
+            message += &format!(" To run its {group}, paste it in Load balancing.");
         }
         if !self.limits.is_empty() {
-            words += " To run its limit, paste it in Rate limiting.";
+            message += " To run its limit, paste it in Rate limiting.";
         }
         if let Some((line, why)) = self.mistakes.first() {
-            words += &format!(" Line {line}: {why}.");
+            message += &format!(" Line {line}: {why}.");
         }
-        words
+        message
     }
 }
 
 impl Group {
-    /// The words after `keyword` in the last directive that begins with it.
+    /// The words after `keyword` in the last directive that begins with it. The keyword may have
+    /// several words, such as `["timeout", "connect"]`.
     pub fn setting(&self, keyword: &[&str]) -> Option<&[String]> {
         self.directives.iter().rev().find_map(|directive| directive.after(keyword))
     }
@@ -232,13 +248,17 @@ impl Directive {
 
 /// Lists names without repeating any: “a, b, c and 2 more”.
 pub fn listed<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+    const MOST_SHOWN: usize = 8;
     let mut seen = std::collections::BTreeSet::new();
-    let names: Vec<_> = names.into_iter().filter(|name| seen.insert(*name)).collect();
-    let shown = names.iter().take(SHOWN).map(|name| shorten(name)).collect::<Vec<_>>().join(", ");
-    if names.len() > SHOWN { format!("{shown} and {} more", names.len() - SHOWN) } else { shown }
+    let distinct: Vec<&str> = names.into_iter().filter(|name| seen.insert(*name)).collect();
+
+    let shown: Vec<String> = distinct.iter().take(MOST_SHOWN).map(|name| shorten(name)).collect();
+    let list = shown.join(", ");
+    let more = distinct.len() - shown.len();
+    if more > 0 { format!("{list} and {more} more") } else { list }
 }
 
-/// `None` if the text is no configuration.
+/// Reads a configuration of either product. Returns `None` if the text is neither.
 pub fn read(text: &str) -> Option<Configuration> {
     Product::of(text).map(|product| match product {
         Product::Nginx => nginx::read(text),
@@ -246,6 +266,7 @@ pub fn read(text: &str) -> Option<Configuration> {
     })
 }
 
+/// Reads the value of an option, whose name is for the error message.
 fn number(option: &str, text: &str) -> Result<u32, String> {
     text.parse().map_err(|_| format!("{option} must be a whole number, not “{}”", shorten(text)))
 }
@@ -261,12 +282,13 @@ fn duration_ms(option: &str, text: &str, bare_unit: Unit) -> Result<u32, String>
         ("h", Unit::HOUR),
         ("d", Unit::DAY),
     ];
-    let ms = Notation::strict(&units)
-        .with_separators(Separators::DigitsOnly)
-        .value(text, Unit::MILLISECOND);
-    ms.map(|ms| ms as u32).ok_or_else(|| {
-        format!("{option} must be a time such as 10s or 500ms, not “{}”", shorten(text))
-    })
+    let notation = Notation::strict(&units).with_separators(Separators::DigitsOnly);
+    match notation.value(text, Unit::MILLISECOND) {
+        Some(ms) => Ok(ms as u32),
+        None => {
+            Err(format!("{option} must be a time such as 10s or 500ms, not “{}”", shorten(text)))
+        }
+    }
 }
 
 /// Reads a time of HAProxy, in ms.
@@ -293,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn a_few_lines_are_enough() {
+    fn a_few_lines_are_enough_to_recognise_the_product() {
         for (text, product) in [
             ("server 192.0.2.1;", Product::Nginx),
             ("server a weight=2\nserver b", Product::Nginx),

@@ -1,14 +1,20 @@
-//! Splits a configuration of nginx into blocks and statements, and passes over the prose and markup
-//! around it.
+//! Splits a configuration of nginx, such as `upstream app { server a; }`, into blocks and
+//! directives.
+//!
+//! It is more lenient than nginx, because people paste excerpts from chats and templates. It skips
+//! prose and Markdown, keeps a template's `{{ tag }}` within a word, and tolerates missing
+//! semicolons and braces.
 
 use super::Directive;
 use explainer::own_data::Span;
 
+/// The index of the block that is the whole text.
+pub const ROOT: usize = 0;
 /// Blocks below this depth count as part of the block around them.
-const DEEPEST: usize = 32;
-/// A line that begins with one of these words begins a statement, even if the line before lacks its
+const MOST_DEPTH: usize = 32;
+/// A line that begins with one of these words begins a directive, even if the line before lacks its
 /// semicolon.
-const ALWAYS_FIRST: [&str; 7] = [
+const ALWAYS_FIRST_WORDS: [&str; 7] = [
     "server",
     "upstream",
     "location",
@@ -17,71 +23,155 @@ const ALWAYS_FIRST: [&str; 7] = [
     "limit_conn",
     "limit_conn_zone",
 ];
-/// The usual directives whose names have no underscore.
+/// The usual directives whose names have no underscore, and so could also begin a sentence.
 const PLAIN_NAMES: &str = "http stream events server upstream location listen root alias index \
                            rewrite return if set include allow deny internal expires resolver map \
                            hash random keepalive zone";
+/// A longer line that begins with one of `PLAIN_NAMES`, and lacks a semicolon, is a sentence.
+const MOST_WORDS_WITH_PLAIN_NAME: usize = 7;
+/// How the tags of template languages open and close.
 pub const TEMPLATE_TAGS: [(&str, &str); 3] = [("{{", "}}"), ("{%", "%}"), ("<%", "%>")];
-/// How far ahead the end of a template's tag or of a sentence is looked for, in bytes.
-const REACH: usize = 200;
-const MOST_WORDS_WITHOUT_END: usize = 7;
+/// How far ahead the end of a template's tag or of a sentence is looked for.
+const LOOKAHEAD_BYTES: usize = 200;
 
 /// A pair of braces. Words have lost their quotes, and keep their backslashes.
 #[derive(Default)]
 pub struct Block {
-    /// What stands before the brace. It may have no words.
+    /// What precedes the opening brace. It may have no words.
     pub opening: Directive,
+    /// The index of the block around it.
     pub parent: usize,
     pub directives: Vec<Directive>,
     pub is_closed: bool,
 }
 
+/// The blocks in the order of the text, and the line of a quote that is never closed. Block 0 is
+/// the whole text.
+pub fn blocks(mut text: &str) -> (Vec<Block>, Option<u64>) {
+    let mut scanner = Scanner {
+        blocks: vec![Block::default()],
+        line: 1,
+        line_ends_like_code: ends_like_code(first_line(text)),
+        ..Scanner::default()
+    };
+    while let Some(first) = text.chars().next() {
+        let rest = scanner.read_token(text, first);
+        scanner.advance(&text[..text.len() - rest.len()], rest);
+        text = rest;
+    }
+    scanner.end_directive(Ending::WithoutSemicolon);
+    (scanner.blocks, scanner.line_of_open_quote)
+}
+
+#[derive(PartialEq)]
+enum Ending {
+    Semicolon,
+    WithoutSemicolon,
+}
+
 #[derive(Default)]
 struct Scanner {
     blocks: Vec<Block>,
-    open: Vec<usize>,
-    statement: Directive,
+    /// The indexes of the open blocks, the innermost last.
+    open_blocks: Vec<usize>,
+    /// The words since the last semicolon or brace.
+    directive: Directive,
+    line: u32,
+    /// In bytes.
+    column: usize,
+    line_ends_like_code: bool,
+    line_of_open_quote: Option<u64>,
 }
 
 impl Scanner {
-    fn current(&self) -> usize {
-        self.open.last().copied().unwrap_or(0)
+    /// Reads what `text` begins with, and returns the rest. `first` is its first character.
+    fn read_token<'a>(&mut self, text: &'a str, first: char) -> &'a str {
+        let after_first = &text[first.len_utf8()..];
+        let skip_line = || &text[first_line(text).len()..];
+        if first.is_whitespace() {
+            return after_first;
+        }
+
+        let begins_directive = self.directive.words.is_empty();
+        match first {
+            '#' => return skip_line(),
+            ';' => self.end_directive(Ending::Semicolon),
+            '{' if tag_length(text).is_none() => self.begin_block(),
+            '}' => self.end_block(),
+            // Markdown's code, bullets and quotations.
+            '`' | '*' | '>' if begins_directive => {}
+            _ => {
+                let is_prose =
+                    begins_directive && !self.line_ends_like_code && !begins_like_code(text);
+                return if is_prose { skip_line() } else { self.read_word(text) };
+            }
+        }
+        after_first
     }
 
-    fn end_statement(&mut self, lacks_semicolon: bool) {
-        let statement = std::mem::take(&mut self.statement);
-        let block = self.current();
-        if !statement.words.is_empty() {
-            self.blocks[block].directives.push(Directive { lacks_semicolon, ..statement });
+    /// Adds the first word of `text` to the directive, and returns the rest.
+    fn read_word<'a>(&mut self, text: &'a str) -> &'a str {
+        let (word, rest) = split_word(text);
+        let lacks_closing_quote = text.starts_with(['"', '\'']) && word.len() + 1 == text.len();
+        if lacks_closing_quote {
+            self.line_of_open_quote = Some(u64::from(self.line));
+        }
+
+        let is_first_in_line = self.directive.spans.last().is_some_and(|at| at.line < self.line);
+        if is_first_in_line && ALWAYS_FIRST_WORDS.contains(&word) {
+            self.end_directive(Ending::WithoutSemicolon);
+        }
+
+        // People shorten an excerpt with dots.
+        if !matches!(word, "..." | "…") {
+            let as_written = &text[..text.len() - rest.len()];
+            let end = self.column + first_line(as_written).len();
+            let at = Span { line: self.line, from: self.column as u32, to: end as u32 };
+            self.directive.push(word.into(), at);
+        }
+        rest
+    }
+
+    /// Moves the position past `consumed`, which is followed by `rest`.
+    fn advance(&mut self, consumed: &str, rest: &str) {
+        match consumed.rsplit_once('\n') {
+            None => self.column += consumed.len(),
+            Some((_, start_of_line)) => {
+                self.line += consumed.matches('\n').count() as u32;
+                self.column = start_of_line.len();
+                self.line_ends_like_code = ends_like_code(first_line(rest));
+            }
+        }
+    }
+
+    fn current_block(&self) -> usize {
+        self.open_blocks.last().copied().unwrap_or(ROOT)
+    }
+
+    fn end_directive(&mut self, ending: Ending) {
+        let mut directive = std::mem::take(&mut self.directive);
+        if !directive.words.is_empty() {
+            directive.lacks_semicolon = ending == Ending::WithoutSemicolon;
+            let block = self.current_block();
+            self.blocks[block].directives.push(directive);
         }
     }
 
     fn begin_block(&mut self) {
-        let opening = std::mem::take(&mut self.statement);
-        let parent = self.current();
-        if self.open.len() >= DEEPEST {
-            return self.open.push(parent);
+        let opening = std::mem::take(&mut self.directive);
+        let parent = self.current_block();
+        if self.open_blocks.len() >= MOST_DEPTH {
+            self.open_blocks.push(parent);
+        } else {
+            self.open_blocks.push(self.blocks.len());
+            self.blocks.push(Block { opening, parent, ..Block::default() });
         }
-        self.open.push(self.blocks.len());
-        self.blocks.push(Block { opening, parent, ..Block::default() });
     }
 
     fn end_block(&mut self) {
-        self.end_statement(true);
-        if let Some(block) = self.open.pop() {
+        self.end_directive(Ending::WithoutSemicolon);
+        if let Some(block) = self.open_blocks.pop() {
             self.blocks[block].is_closed = true;
-        }
-    }
-
-    fn add_word(&mut self, word: &str, at: Span) {
-        if self.statement.spans.last().is_some_and(|last| last.line < at.line)
-            && ALWAYS_FIRST.contains(&word)
-        {
-            self.end_statement(true);
-        }
-        // People shorten an excerpt with dots.
-        if !matches!(word, "..." | "…") {
-            self.statement.push(word.into(), at);
         }
     }
 }
@@ -90,120 +180,99 @@ fn first_line(text: &str) -> &str {
     text.split('\n').next().unwrap_or_default()
 }
 
-fn nearby(text: &str) -> &str {
-    first_line(&text[..text.floor_char_boundary(REACH)])
+/// The start of a text's first line.
+fn lookahead(text: &str) -> &str {
+    first_line(&text[..text.floor_char_boundary(LOOKAHEAD_BYTES)])
 }
 
 /// The length of the template's tag with which a text begins.
 fn tag_length(text: &str) -> Option<usize> {
-    let (_, closes) = TEMPLATE_TAGS.iter().find(|(opens, _)| text.starts_with(opens))?;
-    Some(nearby(text).find(closes)? + closes.len())
+    let (_, closer) = TEMPLATE_TAGS.iter().find(|(opener, _)| text.starts_with(opener))?;
+    Some(lookahead(text).find(closer)? + closer.len())
 }
 
+/// Whether a line ends with a semicolon or a brace, apart from Markdown or a comment.
 fn ends_like_code(line: &str) -> bool {
-    let ends = |code: &str| code.trim_end().trim_end_matches(['`', '*']).ends_with([';', '{', '}']);
-    ends(line) || line.split('#').next().is_some_and(ends)
+    let has_terminator =
+        |code: &str| code.trim_end().trim_end_matches(['`', '*']).ends_with([';', '{', '}']);
+    has_terminator(line) || line.split('#').next().is_some_and(has_terminator)
 }
 
 /// Whether a text begins with a directive, and not with a sentence, a message or a line of YAML.
 fn begins_like_code(text: &str) -> bool {
-    let head = nearby(text).split([';', '{', '#']).next().unwrap_or_default().trim_end();
-    let name = head.split_whitespace().next().unwrap_or_default();
-    let is_name =
+    if tag_length(text).is_some() {
+        return true;
+    }
+    let statement = lookahead(text).split([';', '{', '#']).next().unwrap_or_default().trim_end();
+    let name = statement.split_whitespace().next().unwrap_or_default();
+
+    let is_snake_case =
         name.contains('_') && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
-    let is_short = head.split_whitespace().count() <= MOST_WORDS_WITHOUT_END;
-    let is_plain = is_short && PLAIN_NAMES.split(' ').any(|known| known == name);
-    tag_length(text).is_some() || ((is_name || is_plain) && !head.ends_with([':', '.']))
+    let is_plain_name = PLAIN_NAMES.split(' ').any(|plain| plain == name);
+    let is_short = statement.split_whitespace().count() <= MOST_WORDS_WITH_PLAIN_NAME;
+    let ends_like_prose = statement.ends_with([':', '.']);
+    (is_snake_case || (is_plain_name && is_short)) && !ends_like_prose
 }
 
 /// Splits off the first word, and returns it without its quotes.
 fn split_word(text: &str) -> (&str, &str) {
-    let quote = text.chars().next().filter(|first| matches!(first, '"' | '\''));
-    let text = &text[usize::from(quote.is_some())..];
-    let mut before = ' ';
-    let mut is_in_variable = false;
-    let mut end_of_tag = 0;
-    for (at, letter) in text.char_indices() {
-        if quote.is_none()
-            && let Some(length) = tag_length(&text[at..])
-        {
-            end_of_tag = at + length;
+    match text.chars().next() {
+        Some(quote @ ('"' | '\'')) => split_at_closing_quote(&text[1..], quote),
+        _ => split_bare_word(text),
+    }
+}
+
+fn split_at_closing_quote(text: &str, quote: char) -> (&str, &str) {
+    let mut is_escaped = false;
+    for (offset, letter) in text.char_indices() {
+        if letter == quote && !is_escaped {
+            return (&text[..offset], &text[offset + 1..]);
         }
-        match letter {
-            _ if before == '\\' || at < end_of_tag => {
-                before = ' ';
-                continue;
-            }
-            _ if quote == Some(letter) => return (&text[..at], &text[at + 1..]),
-            _ if quote.is_some() => {}
-            '{' if before == '$' => is_in_variable = true,
-            '}' if is_in_variable => is_in_variable = false,
-            _ if letter.is_whitespace() || matches!(letter, ';' | '{' | '}') => {
-                return text.split_at(at);
-            }
-            _ => {}
-        }
-        before = letter;
+        is_escaped = letter == '\\' && !is_escaped;
     }
     (text, "")
 }
 
-/// The blocks in the order of the text, and the line of a quote that is never closed. Block 0 is
-/// the whole text.
-pub fn blocks(mut text: &str) -> (Vec<Block>, Option<u64>) {
-    let mut scanner = Scanner { blocks: vec![Block::default()], ..Scanner::default() };
-    let mut line = 1;
-    let mut column = 0;
-    let mut open_quote = None;
-    let mut is_code = ends_like_code(first_line(text));
-    while let Some(first) = text.chars().next() {
-        let mut rest = &text[first.len_utf8()..];
-        let is_first = scanner.statement.words.is_empty();
-        match first {
-            '#' => rest = &text[first_line(text).len()..],
-            ';' => scanner.end_statement(false),
-            '{' if tag_length(text).is_none() => scanner.begin_block(),
-            '}' => scanner.end_block(),
-            '`' | '*' | '>' if is_first => {}
-            _ if first.is_whitespace() => {}
-            _ if is_first && !is_code && !begins_like_code(text) => {
-                rest = &text[first_line(text).len()..]
-            }
-            _ => {
-                let word;
-                (word, rest) = split_word(text);
-                if matches!(first, '"' | '\'') && word.len() + 1 == text.len() {
-                    open_quote = Some(u64::from(line));
-                }
-                let length = first_line(&text[..text.len() - rest.len()]).len();
-                scanner.add_word(
-                    word,
-                    Span { line, from: column as u32, to: (column + length) as u32 },
-                );
-            }
+/// A word ends at a space, a semicolon or a brace, except within `${variable}` or a template's tag.
+fn split_bare_word(text: &str) -> (&str, &str) {
+    // The previous character, unless that was escaped or in a tag.
+    let mut previous = None;
+    let mut is_in_variable = false;
+    let mut end_of_tag = 0;
+    for (offset, letter) in text.char_indices() {
+        if let Some(length) = tag_length(&text[offset..]) {
+            end_of_tag = offset + length;
         }
-        let passed = &text[..text.len() - rest.len()];
-        column += passed.len();
-        if let Some((_, last)) = passed.rsplit_once('\n') {
-            line += passed.matches('\n').count() as u32;
-            column = last.len();
-            is_code = ends_like_code(first_line(rest));
+        if previous == Some('\\') || offset < end_of_tag {
+            previous = None;
+            continue;
         }
-        text = rest;
+
+        if letter == '{' && previous == Some('$') {
+            is_in_variable = true;
+        } else if letter == '}' && is_in_variable {
+            is_in_variable = false;
+        } else if letter.is_whitespace() || matches!(letter, ';' | '{' | '}') {
+            return text.split_at(offset);
+        }
+        previous = Some(letter);
     }
-    scanner.end_statement(true);
-    (scanner.blocks, open_quote)
+    (text, "")
 }
 
 #[cfg(test)]
 mod tests {
     #[test]
-    fn a_quoted_heading_keeps_its_braces_and_escapes() {
-        let (blocks, open_quote) =
-            super::blocks(concat!("server {\n", r#"location ~ "^/\d{2};#'\"$" { deny all; }"#));
+    fn a_quoted_word_keeps_its_braces_and_escapes() {
+        let text = concat!("server {\n", r#"location ~ "^/\d{2};#'\"$" { deny all; }"#);
+
+        let (blocks, line_of_open_quote) = super::blocks(text);
+
         let [_, server, location] = blocks.as_slice() else { panic!("{} blocks", blocks.len()) };
         assert_eq!(location.opening.words, ["location", "~", r#"^/\d{2};#'\"$"#]);
-        assert_eq!((location.opening.line, location.parent, open_quote), (2, 1, None));
+        assert_eq!(location.opening.line, 2);
+        assert_eq!(location.parent, 1);
+        assert_eq!(line_of_open_quote, None);
         assert!(location.is_closed && !server.is_closed);
     }
 }

@@ -1,5 +1,9 @@
-//! Finds the records of a JSON text, which a reply may wrap in an envelope:
-//! `{"took": 2, "hits": {"hits": […]}}`.
+//! Finds the records in a JSON text. A reply often wraps them in an *envelope*: in
+//! `{"took": 2, "hits": {"hits": […]}}`, they are at the path `.hits.hits[]`.
+//!
+//! The whole documents, and each array in them, are a [`Candidate`]. Candidates that are only
+//! envelopes around others are dropped, and the most record-like of the rest wins. `json` explains
+//! the notation of paths.
 
 use super::json::{COLUMNS, ELEMENT, Json, MEMBER, Members};
 use super::{moment, names};
@@ -8,194 +12,282 @@ use super::{moment, names};
 const EXAMINED_RECORDS: usize = 20;
 const EXAMINED_MEMBERS: usize = 200;
 /// Words in the names of arrays that hold what was asked for.
-const LISTS: &str = "hits docs documents data items results result records rows elements edges \
-                     nodes features value values entries events requests spans datapoints points \
-                     content objects matches batch list logs";
-/// Words in the names of arrays that stand beside it.
-const ASIDES: &str =
+const RESULT_WORDS: &str = "hits docs documents data items results result records rows elements \
+                            edges nodes features value values entries events requests spans \
+                            datapoints points content objects matches batch list logs";
+/// Words in the names of other arrays of a reply.
+const METADATA_WORDS: &str =
     "errors warnings columns fields meta links included facet facets cause failures headers";
 /// Words in the names of an envelope's own members.
-const ABOUT_THE_REPLY: &str = "took timed shards total count page pages pagination next previous \
-                               cursor offset limit more status success ok max scroll meta links \
-                               hits query params index processing exhaustive header found start \
-                               kind object token";
+const ENVELOPE_WORDS: &str = "took timed shards total count page pages pagination next previous \
+                              cursor offset limit more status success ok max scroll meta links \
+                              hits query params index processing exhaustive header found start \
+                              kind object token";
 
-/// The whole documents, or the elements of one array.
+/// How the documents are distributed over the lines.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Documents {
+    OnePerLine,
+    AcrossLines,
+}
+
+/// What is found if the records are assumed to be at one path.
 #[derive(Default)]
 struct Candidate {
+    /// Empty for the whole documents.
     path: String,
-    count: usize,
-    names: Vec<String>,
+    record_count: usize,
+    /// The paths of the members of the first records, each once.
+    member_names: Vec<String>,
     /// Whether the records have a time, a key or a delay.
-    is_promising: bool,
+    has_useful_field: bool,
+    /// The paths of the arrays in the examined text.
     arrays: Vec<String>,
 }
 
 impl Candidate {
-    fn of(path: &str, lines: &[&str], is_line_a_document: bool) -> Candidate {
+    fn examine(path: &str, lines: &[&str], documents: Documents) -> Candidate {
         let mut json = Json::new(path);
-        let mut found = Candidate { path: path.into(), ..Candidate::default() };
+        let mut candidate = Candidate { path: path.into(), ..Candidate::default() };
         for line in lines {
-            if is_line_a_document {
+            if documents == Documents::OnePerLine {
                 json.reset();
             }
-            json.read(line, &mut |members| found.add(members));
-            if !path.is_empty() && found.count > EXAMINED_RECORDS {
+            json.read(line, &mut |record| candidate.add(record));
+            // The whole documents are read to the end, so that all their arrays are found.
+            if !path.is_empty() && candidate.record_count > EXAMINED_RECORDS {
                 break;
             }
         }
-        json.finish(&mut |members| found.add(members));
-        Candidate { arrays: json.arrays, ..found }
+        json.finish(&mut |record| candidate.add(record));
+        Candidate { arrays: json.arrays, ..candidate }
     }
 
-    fn add(&mut self, members: &Members) {
-        self.count += 1;
-        for (name, value) in members.paths.iter().zip(members.values.iter()).take(EXAMINED_MEMBERS)
-        {
-            if self.count <= EXAMINED_RECORDS && !self.names.iter().any(|known| known == name) {
-                self.names.push(name.into());
-                self.is_promising |=
-                    [names::TIME, names::KEY, names::DELAY].iter().any(|it| it.fits_well(name))
-                        || moment::read(value).is_some()
-                        || sim::decimal::parse(value).and_then(moment::unix_us).is_some();
+    fn add(&mut self, record: &Members) {
+        self.record_count += 1;
+        if self.record_count > EXAMINED_RECORDS {
+            return;
+        }
+        for (name, value) in record.iter().take(EXAMINED_MEMBERS) {
+            if !self.member_names.iter().any(|seen| seen == name) {
+                self.member_names.push(name.into());
+                self.has_useful_field |= is_useful_field(name, value);
             }
         }
     }
 
+    fn is_whole_documents(&self) -> bool {
+        self.path.is_empty()
+    }
+
+    /// Whether the last key of the path has one of these words.
     fn is_named(&self, words: &str) -> bool {
         names::has_word(self.path.rsplit('.').next().unwrap_or_default(), words)
     }
 
-    /// Scalars are named after their array.
+    /// Whether the elements are numbers or strings. The parser names those after their array.
     fn has_scalars(&self) -> bool {
-        matches!(&self.names[..], [name] if self.path.trim_end_matches(ELEMENT).trim_start_matches('.') == name)
+        let array_name = self.path.trim_end_matches(ELEMENT).trim_start_matches('.');
+        self.member_names == [array_name]
     }
 
-    /// The path of the records, if nearly all of one document is an object that holds them by their
-    /// ids.
-    fn by_ids(&self) -> Option<String> {
-        const FEWEST: usize = 3;
-        const DEEPEST: usize = 3;
-        let middle = self.names.get(self.names.len() / 2).filter(|_| self.count == 1)?;
-        let outers =
-            std::iter::once("").chain(middle.match_indices('.').map(|(at, _)| &middle[..=at]));
-        let outer = outers.take(DEEPEST).find(|outer| {
-            let inner: Vec<_> = self
-                .names
-                .iter()
-                .filter_map(|name| name.strip_prefix(outer)?.split_once('.'))
-                .collect();
-            let records: Vec<_> =
-                inner.chunk_by(|one, next| one.0 == next.0).map(|members| members[0]).collect();
-            let is_alike = |(_, first): &(&str, &str)| {
-                *first == records[0].1 && first.contains(char::is_alphabetic)
-            };
-            records.len() >= FEWEST
-                && inner.len() * 3 > self.names.len() * 2
-                && records.iter().all(is_alike)
-        })?;
-        Some(format!(".{outer}").trim_end_matches('.').to_string() + MEMBER)
+    /// If nearly all of a single document is an object that holds records by their ids, as in
+    /// `{"visits": {"a1": {"user": …}, "b2": {"user": …}}}`, returns their path.
+    fn path_of_records_by_id(&self) -> Option<String> {
+        const MOST_DEPTH: usize = 3;
+        if self.record_count != 1 {
+            return None;
+        }
+
+        // Such an object would enclose the member in the middle, so try the objects around that.
+        let middle = self.member_names.get(self.member_names.len() / 2)?;
+        let nested_prefixes = middle.match_indices('.').map(|(dot, _)| &middle[..=dot]);
+        let mut prefixes = std::iter::once("").chain(nested_prefixes).take(MOST_DEPTH);
+        let prefix = prefixes.find(|prefix| self.has_records_by_id_after(prefix))?;
+
+        let object_path = format!(".{prefix}");
+        Some(format!("{}{MEMBER}", object_path.trim_end_matches('.')))
     }
 
-    /// The path of the rows, if this is an object with an array for each column, or one of its
-    /// arrays.
-    fn as_columns(&self, examine: impl Fn(&str) -> Candidate) -> Option<String> {
-        /// Beside other members, shorter arrays may be equally long by chance, such as tags and
-        /// authors.
-        const FEWEST_ROWS: usize = 5;
-        let is_list = self.is_named(LISTS) && self.count > 1 && !self.has_scalars();
-        let outer = self.path.rsplit_once('.').map(|it| it.0).filter(|_| !is_list);
-        outer.into_iter().chain([self.path.as_str()]).find_map(|path| {
-            let rows =
-                Some(examine(&format!("{path}{COLUMNS}"))).filter(|rows| rows.names.len() > 1)?;
-            let objects = examine(path);
-            let has_column = |words| rows.names.iter().any(|name| names::has_word(name, words));
-            let is_array =
-                |name: &String| objects.arrays.contains(&format!("{path}.{name}{ELEMENT}"));
-            let is_table = objects.count <= 1
-                && (rows.count >= FEWEST_ROWS || objects.names.iter().all(is_array));
-            let are_rows =
-                rows.count > objects.count.max(1) && !has_column("columns fields headers");
-            (are_rows && (is_table || has_column("timestamps"))).then_some(rows.path)
-        })
+    /// Whether most member names are `prefix`, an id, a dot and a field, and each id has the same
+    /// first field.
+    fn has_records_by_id_after(&self, prefix: &str) -> bool {
+        const FEWEST_RECORDS: usize = 3;
+        let ids_and_fields: Vec<(&str, &str)> = self
+            .member_names
+            .iter()
+            .filter_map(|name| name.strip_prefix(prefix)?.split_once('.'))
+            .collect();
+        let are_over_two_thirds = ids_and_fields.len() * 3 > self.member_names.len() * 2;
+
+        let mut records = ids_and_fields;
+        records.dedup_by_key(|(id, _)| *id);
+        let Some(&(_, first_field)) = records.first() else { return false };
+        are_over_two_thirds
+            && records.len() >= FEWEST_RECORDS
+            && first_field.contains(char::is_alphabetic)
+            && records.iter().all(|(_, field)| *field == first_field)
     }
 
-    fn contains(&self, inner: &Candidate) -> bool {
+    /// If this is an object with an array for each column, or one of those arrays, returns the path
+    /// of the rows.
+    fn path_of_columns(&self, examine: impl Fn(&str) -> Candidate) -> Option<String> {
+        let is_list_of_records =
+            self.is_named(RESULT_WORDS) && self.record_count > 1 && !self.has_scalars();
+        if !is_list_of_records
+            && let Some((parent, _)) = self.path.rsplit_once('.')
+            && let Some(path) = path_of_columns_in(parent, &examine)
+        {
+            return Some(path);
+        }
+        path_of_columns_in(&self.path, &examine)
+    }
+
+    fn encloses(&self, inner: &Candidate) -> bool {
         inner.path.len() > self.path.len() && inner.path.starts_with(&self.path)
     }
 
     /// Whether these are no records, but envelopes around those of `inner`.
-    fn wraps(&self, inner: &Candidate) -> bool {
-        if !self.contains(inner) || inner.path.contains("._source.") {
+    fn is_envelope_of(&self, inner: &Candidate) -> bool {
+        // Elasticsearch's `_source` is the content of a record.
+        if !self.encloses(inner) || inner.path.contains("._source.") {
             return false;
         }
-        let is_list = inner.is_named(LISTS) && !inner.path.ends_with("[][]");
-        let are_many = inner.count > 1 && !inner.has_scalars();
-        let is_reply = || {
-            let known =
-                self.names.iter().filter(|name| names::has_word(name, ABOUT_THE_REPLY)).count();
-            known * 4 >= self.names.len() * 3
-        };
-        match (self.path.is_empty(), self.count) {
-            (_, 0) => inner.count > 0,
-            (true, _) if inner.path == ELEMENT => true,
-            (true, 1) => is_list || are_many,
-            (false, 1) => is_list && are_many,
-            _ => is_list && are_many && (is_reply() || (inner.is_promising && !self.is_promising)),
+        if self.record_count == 0 {
+            return inner.record_count > 0;
+        }
+        if self.is_whole_documents() && inner.path == ELEMENT {
+            return true;
+        }
+
+        let is_named_as_result = inner.is_named(RESULT_WORDS) && !inner.path.ends_with("[][]");
+        let has_several_records = inner.record_count > 1 && !inner.has_scalars();
+        match self.record_count {
+            1 if self.is_whole_documents() => is_named_as_result || has_several_records,
+            1 => is_named_as_result && has_several_records,
+            // These may be pages of a reply, or records that have a list each.
+            _ => {
+                let is_inner_more_useful = inner.has_useful_field && !self.has_useful_field;
+                is_named_as_result
+                    && has_several_records
+                    && (is_inner_more_useful || self.has_mostly_envelope_members())
+            }
         }
     }
+
+    /// Whether at least three quarters of the members have names such as `page` or `total`.
+    fn has_mostly_envelope_members(&self) -> bool {
+        let typical = self.member_names.iter().filter(|name| names::has_word(name, ENVELOPE_WORDS));
+        typical.count() * 4 >= self.member_names.len() * 3
+    }
+}
+
+/// Whether a member is a time, a key or a delay.
+fn is_useful_field(name: &str, value: &str) -> bool {
+    [names::TIME, names::KEY, names::DELAY].iter().any(|meaning| meaning.fits_well(name))
+        || moment::read(value).is_some()
+        || sim::decimal::parse(value).and_then(moment::unix_us).is_some()
+}
+
+/// The path of the rows, if the arrays of the object at `path` are the columns of a table.
+fn path_of_columns_in(path: &str, examine: impl Fn(&str) -> Candidate) -> Option<String> {
+    /// Beside other members, shorter arrays may be equally long by chance, such as tags and
+    /// authors.
+    const FEWEST_ROWS: usize = 5;
+    let rows = examine(&format!("{path}{COLUMNS}"));
+    if rows.member_names.len() <= 1 {
+        return None;
+    }
+    let has_column = |words| rows.member_names.iter().any(|name| names::has_word(name, words));
+
+    let objects = examine(path);
+    let is_array = |name: &String| objects.arrays.contains(&format!("{path}.{name}{ELEMENT}"));
+    let is_table = objects.record_count <= 1
+        && (rows.record_count >= FEWEST_ROWS || objects.member_names.iter().all(is_array));
+    let is_time_series = has_column("timestamps");
+    // In `{"columns": […], "types": […]}`, the arrays describe a table that is elsewhere.
+    let is_schema = has_column("columns fields headers");
+    let has_more_rows_than_objects = rows.record_count > objects.record_count.max(1);
+
+    let are_columns = has_more_rows_than_objects && !is_schema && (is_table || is_time_series);
+    are_columns.then_some(rows.path)
 }
 
 /// Says why a text has no records, if it is one JSON document that reports an error or lists whole
 /// columns.
 pub fn refusal(lines: &[&str]) -> Option<&'static str> {
-    const ERROR: &str = "This reply reports an error, and has no data: paste the reply to a \
-                         request that succeeded.";
+    const ONLY_AN_ERROR: &str = "This reply reports an error, and has no data: paste the reply to \
+                                 a request that succeeded.";
     const BY_COLUMN: &str = "This JSON lists columns, not rows: in pandas, export it with \
                              to_csv() or orient=\"records\".";
-    const ABOUT_AN_ERROR: &str = "error errors status code message header success ok";
-    lines.first().filter(|line| line.starts_with('{'))?;
-    let Candidate { count: 0..=1, names, arrays, .. } = Candidate::of("", lines, false) else {
+    const ERROR_REPLY_WORDS: &str = "error errors status code message header success ok";
+    if !lines.first()?.starts_with('{') {
         return None;
-    };
-    let paths = || names.iter().chain(&arrays);
-    if paths().any(|it| names::has_word(it, "error errors"))
-        && paths().all(|it| names::has_word(it, ABOUT_AN_ERROR))
-    {
-        return Some(ERROR);
     }
-    let is_cell =
-        |name: &String| name.split_once('.').is_some_and(|it| it.1.parse::<u64>().is_ok());
-    (names.len() > 1 && arrays.is_empty() && names.iter().all(is_cell)).then_some(BY_COLUMN)
+    let Candidate { record_count, member_names, arrays, .. } =
+        Candidate::examine("", lines, Documents::AcrossLines);
+    if record_count > 1 {
+        return None;
+    }
+
+    let paths = || member_names.iter().chain(&arrays);
+    let has_error = paths().any(|path| names::has_word(path, "error errors"));
+    if has_error && paths().all(|path| names::has_word(path, ERROR_REPLY_WORDS)) {
+        return Some(ONLY_AN_ERROR);
+    }
+
+    // By default, pandas writes `{"user": {"0": "a", "1": "b"}}`.
+    let is_numbered_cell =
+        |name: &String| name.split_once('.').is_some_and(|(_, row)| row.parse::<u64>().is_ok());
+    let is_by_column =
+        member_names.len() > 1 && arrays.is_empty() && member_names.iter().all(is_numbered_cell);
+    is_by_column.then_some(BY_COLUMN)
 }
 
-/// The path of the records. They are neither envelopes nor parts of other records. Among such
-/// arrays the name decides, then whether the elements have a time, a key or a delay, and then how
-/// many members they have.
-pub fn records_in(lines: &[&str], is_line_a_document: bool) -> String {
-    let examine = |path: &str| Candidate::of(path, lines, is_line_a_document);
-    let documents = examine("");
-    let arrays: Vec<_> = documents.arrays.iter().map(|path| examine(path)).collect();
-    let has_list = arrays.iter().any(|it| it.is_named(LISTS) && it.count > 1);
-    if let Some(path) = documents.by_ids().filter(|_| !has_list) {
+/// How much a candidate looks like the records. Earlier fields outweigh later ones.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Score {
+    is_outside_other_records: bool,
+    is_not_metadata: bool,
+    has_records: bool,
+    is_named_as_result: bool,
+    has_useful_field: bool,
+    is_array: bool,
+    member_count: usize,
+}
+
+impl Score {
+    fn of(candidate: &Candidate, all: &[&Candidate]) -> Score {
+        let is_within_records =
+            all.iter().any(|outer| outer.record_count > 1 && outer.encloses(candidate));
+        Score {
+            is_outside_other_records: !is_within_records,
+            is_not_metadata: !candidate.is_named(METADATA_WORDS),
+            has_records: candidate.record_count > 0,
+            is_named_as_result: candidate.is_named(RESULT_WORDS) && !candidate.has_scalars(),
+            has_useful_field: candidate.has_useful_field,
+            is_array: !candidate.is_whole_documents(),
+            member_count: candidate.member_names.len(),
+        }
+    }
+}
+
+/// The path of the records in the first lines of a JSON text.
+pub fn records_path(lines: &[&str], documents: Documents) -> String {
+    let examine = |path: &str| Candidate::examine(path, lines, documents);
+    let whole = examine("");
+    let arrays: Vec<Candidate> = whole.arrays.iter().map(|path| examine(path)).collect();
+
+    let has_result_array =
+        arrays.iter().any(|array| array.is_named(RESULT_WORDS) && array.record_count > 1);
+    if !has_result_array && let Some(path) = whole.path_of_records_by_id() {
         return path;
     }
-    let is_bare = |outer: &&Candidate| !arrays.iter().any(|inner| outer.wraps(inner));
-    let bare: Vec<_> = [&documents].into_iter().chain(&arrays).filter(is_bare).collect();
-    let score = |it: &&&Candidate| {
-        let is_part = bare.iter().any(|outer| outer.count > 1 && outer.contains(it));
-        let is_list = it.is_named(LISTS) && !it.has_scalars();
-        let is_array = !it.path.is_empty();
-        (
-            !is_part,
-            !it.is_named(ASIDES),
-            it.count > 0,
-            is_list,
-            it.is_promising,
-            is_array,
-            it.names.len(),
-        )
-    };
-    let Some(best) = bare.iter().rev().max_by_key(score) else { return String::new() };
-    best.as_columns(examine).unwrap_or_else(|| best.path.clone())
+
+    let mut candidates: Vec<&Candidate> = std::iter::once(&whole).chain(&arrays).collect();
+    candidates.retain(|outer| !arrays.iter().any(|inner| outer.is_envelope_of(inner)));
+    // The order is reversed, so that the first of equal candidates wins.
+    let best = candidates.iter().rev().max_by_key(|candidate| Score::of(candidate, &candidates));
+    let Some(best) = best else { return String::new() };
+    best.path_of_columns(examine).unwrap_or_else(|| best.path.clone())
 }

@@ -1,5 +1,8 @@
-//! Finds where the values of the first records stand in a paste, and marks them. Parsers unquote
-//! and join values, so each is looked for after the one before it.
+//! Finds where the values of the first records are in a paste, and marks them for the user.
+//!
+//! The parsers unquote, unescape and join values, so a record holds copies that do not know their
+//! positions. The locator searches the paste for each value again, starting after the previous one.
+//! All offsets here are bytes from the start of the whole paste.
 
 use super::layout::{Format, Layout};
 use super::log::Part;
@@ -7,146 +10,196 @@ use super::row::{Place, Row};
 use explainer::own_data::{Line, Span, Text, find_word, offset_in};
 use std::ops::Range;
 
+/// Later records are not marked.
 const MOST_RECORDS: usize = 200;
-/// How far from the value before a value is looked for, in bytes.
-const REACH: usize = 16 << 10;
-/// A search that fails has gone through all of `REACH`, so only this many may.
-const MOST_MISSES: usize = 2_000;
-/// How many bytes may stand between a name and its value.
+/// How far after the previous value a value is looked for.
+const SEARCH_BYTES: usize = 16 << 10;
+/// A search that fails has gone through all of `SEARCH_BYTES`, so only this many may.
+const MOST_FAILED_SEARCHES: usize = 2_000;
+/// How many bytes may be between a name and its value.
 const MOST_GAP: usize = 40;
 
+/// A value of a record that is to be located.
+struct Wanted<'a> {
+    place: Place,
+    /// The name that precedes it in the text. Empty if there is none.
+    name: String,
+    value: &'a str,
+}
+
+/// The offsets of a value and of the name before it. `name` is empty if there is none.
+struct Position {
+    name: Range<usize>,
+    value: Range<usize>,
+}
+
 pub struct Locator {
-    /// Each field that is read, with its name in the reader's table of fields.
+    /// Each field that is read, with its name in `Import::fields`.
     roles: Vec<(&'static str, Place)>,
+    /// See `Layout::message`.
     message: Option<Place>,
     header: Vec<String>,
     has_seen_header: bool,
-    is_one_record_a_line: bool,
-    /// The offset in the paste after the last value.
+    has_one_record_per_line: bool,
+    /// The offset after the last value that was found.
     cursor: usize,
-    /// The offset after each value of the last record. Some JSON has an array for each column.
-    ends: Vec<usize>,
-    records: usize,
-    misses: usize,
+    /// The offset after each value of the previous record. If JSON has an array for each column, a
+    /// value follows the one of its own column, and may be before `cursor`.
+    previous_ends: Vec<usize>,
+    record_count: usize,
+    failed_searches: usize,
 }
 
 impl Locator {
-    pub fn new(Layout { format, message }: &Layout, roles: Vec<(&'static str, Place)>) -> Locator {
+    pub fn new(layout: &Layout, roles: Vec<(&'static str, Place)>) -> Locator {
+        let Layout { format, message } = layout;
+        let has_one_record_per_line =
+            matches!(format, Format::Log | Format::Table(_)) && !format.is_printed();
         Locator {
             roles,
             message: message.clone(),
             header: format.header().to_vec(),
             has_seen_header: false,
-            is_one_record_a_line: matches!(format, Format::Log | Format::Table(_))
-                && !format.is_printed(),
+            has_one_record_per_line,
             cursor: 0,
-            ends: Vec::new(),
-            records: 0,
-            misses: 0,
+            previous_ends: Vec::new(),
+            record_count: 0,
+            failed_searches: 0,
         }
     }
 
-    /// Marks the headings, if a line without a record is the header.
+    /// Marks the headings, if a line without a record has all column names in their order.
     pub fn mark_header(&mut self, line: Line) {
-        let Some((_, end)) = bounds(line).filter(|_| !self.header.is_empty()) else { return };
+        if self.header.is_empty() {
+            return;
+        }
+        let Some(line_range) = markable_range(line) else { return };
+
         let mut rest = line.text;
         let mut headings = Vec::new();
         for name in &self.header {
-            let Some(at) = find_word(rest, name) else { return };
-            headings.push(line.span(&rest[at..at + name.len()]));
-            rest = &rest[at + name.len()..];
+            let Some(start) = find_word(rest, name) else { return };
+            let end = start + name.len();
+            headings.push(line.span(&rest[start..end]));
+            rest = &rest[end..];
         }
+
         for (column, at) in headings.into_iter().enumerate() {
             for role in self.roles_of(&Place::Column(column)) {
                 line.paste.mark_heading(at, role);
             }
         }
-        self.cursor = end;
+        self.cursor = line_range.end;
         self.has_seen_header = true;
     }
 
-    /// Marks the record that ends in this line, and returns where its fields stand.
+    /// Marks the record that ends in this line. Returns the spans of its values, and then those of
+    /// their names.
     pub fn mark_record(&mut self, line: Line, row: &Row) -> Vec<(Place, Span)> {
-        let (paste, Some((start, end))) = (line.paste, bounds(line)) else { return Vec::new() };
-        let is_multiline =
-            row.cells.is_some_and(|cells| cells.iter().any(|it| !line.text.contains(verbatim(it))));
-        let floor = if self.is_one_record_a_line && !is_multiline { start } else { 0 };
-        self.cursor = self.cursor.max(floor);
-        self.records += 1;
-        if self.records > MOST_RECORDS || self.misses > MOST_MISSES {
+        let Some(line_range) = markable_range(line) else { return Vec::new() };
+        let paste = line.paste;
+        let is_within_line = self.has_one_record_per_line && !has_cell_in_earlier_line(row, line);
+        let earliest = if is_within_line { line_range.start } else { 0 };
+        self.cursor = self.cursor.max(earliest);
+
+        self.record_count += 1;
+        if self.record_count > MOST_RECORDS || self.failed_searches > MOST_FAILED_SEARCHES {
             paste.end_marks(span(paste, self.cursor..self.cursor));
             return Vec::new();
         }
-        let mut spans = Vec::new();
-        let mut names = Vec::new();
-        let mut message_start = start;
-        let values = self.values(row);
-        self.ends.resize(values.len(), self.cursor);
-        for (index, (place, name, value)) in values.into_iter().enumerate() {
-            let last_end = self.ends[index].max(floor);
-            let found = self.find_named(paste, &name, value, self.cursor.max(last_end)..end);
-            let Some([name, value]) =
-                found.or_else(|| self.find_named(paste, &name, value, last_end..end))
-            else {
-                continue;
-            };
-            (self.cursor, self.ends[index]) = (value.end, value.end);
-            if self.message.as_ref() == Some(&place) {
-                message_start = value.start;
-            }
-            names.push((place.clone(), span(paste, name)));
-            spans.push((place, span(paste, value)));
-        }
+
+        let mut positions = self.locate_values(paste, row, earliest..line_range.end);
+        let message = positions.iter().rfind(|(place, _)| self.message.as_ref() == Some(place));
+        let text_start = message.map_or(line_range.start, |(_, position)| position.value.start);
         for (_, place) in self.roles.clone() {
-            if let Some([name, value]) = self.find_part(paste, row, &place, message_start..end) {
-                names.push((place.clone(), span(paste, name)));
-                spans.push((place, span(paste, value)));
+            let within = text_start..line_range.end;
+            if let Some(position) = self.locate_in_text(paste, row, &place, within) {
+                positions.push((place, position));
             }
         }
-        spans.append(&mut names);
+
+        let mut spans = Vec::new();
+        let mut name_spans = Vec::new();
+        for (place, Position { name, value }) in positions {
+            spans.push((place.clone(), span(paste, value)));
+            name_spans.push((place, span(paste, name)));
+        }
+        spans.append(&mut name_spans);
         for (place, at) in &spans {
-            self.roles_of(place).for_each(|role| _ = paste.mark_at(*at, role));
+            for role in self.roles_of(place) {
+                paste.mark_at(*at, role);
+            }
         }
         spans
     }
 
-    fn roles_of(&self, place: &Place) -> impl Iterator<Item = &'static str> {
-        self.roles.iter().filter(move |(_, read)| read == place).map(|(role, _)| *role)
+    fn roles_of(&self, wanted: &Place) -> impl Iterator<Item = &'static str> {
+        self.roles.iter().filter(move |(_, place)| place == wanted).map(|(role, _)| *role)
     }
 
-    /// In the order of the text, each with the name that stands before it, if any.
-    fn values<'a>(&self, row: &Row<'a>) -> Vec<(Place, String, &'a str)> {
-        let names =
-            if self.has_seen_header || self.is_one_record_a_line { &[] } else { &self.header[..] };
-        let cells = row.cells.into_iter().flat_map(|cells| cells.iter().enumerate());
-        let cells = cells.map(|(at, value)| {
-            (Place::Column(at), names.get(at).cloned().unwrap_or_default(), value)
-        });
-        let mut earlier = "";
-        let members =
-            row.members.into_iter().flat_map(|it| it.paths.iter().zip(it.values.iter())).map(
-                |(path, value)| {
-                    let name = path.rsplit('.').next().unwrap_or(path);
-                    let is_in_array = std::mem::replace(&mut earlier, path) == path
-                        || !name.contains(char::is_alphabetic);
-                    (
-                        Place::Member(path.into()),
-                        if is_in_array { String::new() } else { name.into() },
-                        value,
-                    )
-                },
-            );
-        cells.chain(members).collect()
+    /// Locates all cells and members of a record. Even those that are not read move the cursor, so
+    /// that an equal value further on is not mistaken for them.
+    fn locate_values(
+        &mut self,
+        paste: &Text,
+        row: &Row,
+        within: Range<usize>,
+    ) -> Vec<(Place, Position)> {
+        let wanted = self.wanted_values(row);
+        self.previous_ends.resize(wanted.len(), self.cursor);
+
+        let mut positions = Vec::new();
+        for (index, Wanted { place, name, value }) in wanted.into_iter().enumerate() {
+            let after_previous_record = self.previous_ends[index].max(within.start);
+            let after_cursor = self.cursor.max(after_previous_record);
+            let position =
+                self.find_named(paste, &name, value, after_cursor..within.end).or_else(|| {
+                    self.find_named(paste, &name, value, after_previous_record..within.end)
+                });
+            if let Some(position) = position {
+                self.cursor = position.value.end;
+                self.previous_ends[index] = position.value.end;
+                positions.push((place, position));
+            }
+        }
+        positions
     }
 
-    /// Finds the name and the value of a field within a record's text.
-    fn find_part(
+    /// The cells and members of a record, in the order of the text.
+    fn wanted_values<'a>(&self, row: &Row<'a>) -> Vec<Wanted<'a>> {
+        let mut wanted = Vec::new();
+        if let Some(cells) = row.cells {
+            // If the names were in no header line, each may precede its value, as in psql's `\x`.
+            let are_names_inline = !self.has_seen_header && !self.has_one_record_per_line;
+            let names = if are_names_inline { &self.header[..] } else { &[] };
+            for (column, value) in cells.iter().enumerate() {
+                let name = names.get(column).cloned().unwrap_or_default();
+                wanted.push(Wanted { place: Place::Column(column), name, value });
+            }
+        }
+
+        if let Some(members) = row.members {
+            let mut previous_path = "";
+            for (path, value) in members.iter() {
+                // Of an array, only the first element follows the key.
+                let key = path.rsplit('.').next().unwrap_or(path);
+                let follows_key = path != previous_path && key.contains(char::is_alphabetic);
+                let name = if follows_key { key.into() } else { String::new() };
+                wanted.push(Wanted { place: Place::Member(path.into()), name, value });
+                previous_path = path;
+            }
+        }
+        wanted
+    }
+
+    /// Locates a field that is a part of the record's text, or of the JSON in its message.
+    fn locate_in_text(
         &mut self,
         paste: &Text,
         row: &Row,
         place: &Place,
         within: Range<usize>,
-    ) -> Option<[Range<usize>; 2]> {
+    ) -> Option<Position> {
         let name = match place {
             Place::Column(_) | Place::Member(_) => return None,
             Place::Inner(path) => path.rsplit('.').next()?,
@@ -154,61 +207,79 @@ impl Locator {
             _ => "",
         };
         let value = row.find(place)?;
-        let Some(at) = offset_in(paste.as_str(), value) else {
+        let Some(value_start) = offset_in(paste.as_str(), value) else {
             return self.find_named(paste, name, value, within);
         };
-        let name_end = paste.as_str()[..at].trim_end_matches(['=', ':', '"', ' ']).len();
-        let name_start = paste.as_str()[..name_end].strip_suffix(name).map_or(name_end, str::len);
-        Some([name_start..name_end, at..at + value.len()])
+
+        // The value is a slice of the paste, so no search is needed.
+        let up_to_name_end = paste.as_str()[..value_start].trim_end_matches(['=', ':', '"', ' ']);
+        let before_name = up_to_name_end.strip_suffix(name).unwrap_or(up_to_name_end);
+        Some(Position {
+            name: before_name.len()..up_to_name_end.len(),
+            value: value_start..value_start + value.len(),
+        })
     }
 
-    /// Finds a value, and its name if that stands just before it. A query's reply may list the
-    /// names elsewhere.
+    /// Finds a value, and its name if that is just before it. A query's reply may list the names
+    /// elsewhere.
     fn find_named(
         &mut self,
         paste: &Text,
         name: &str,
         value: &str,
         within: Range<usize>,
-    ) -> Option<[Range<usize>; 2]> {
+    ) -> Option<Position> {
         if let Some(name) = self.find(paste, name, within.clone())
             && let Some(value) = self.find(paste, value, name.end..within.end)
             && value.start - name.end <= MOST_GAP
         {
-            return Some([name, value]);
+            return Some(Position { name, value });
         }
-        Some([0..0, self.find(paste, value, within)?])
+        Some(Position { name: 0..0, value: self.find(paste, value, within)? })
     }
 
-    /// Of a value that was escaped or joined, only the start is found.
+    /// Searches the paste for a value. Of one that was escaped or joined, only the start is found.
     fn find(&mut self, paste: &Text, value: &str, within: Range<usize>) -> Option<Range<usize>> {
-        if value.is_empty() || self.misses > MOST_MISSES {
+        if value.is_empty() || self.failed_searches > MOST_FAILED_SEARCHES {
             return None;
         }
         let rest = paste.as_str().get(within.clone())?;
-        let near = &rest[..rest.floor_char_boundary(REACH + value.len())];
-        let mut forms = [value, verbatim(value)].into_iter().filter(|form| !form.is_empty());
-        let found =
-            forms.find_map(|form| Some((within.start + find_word(near, form)?, form.len())));
-        self.misses += usize::from(found.is_none());
-        found.map(|(at, length)| at..at + length)
+        let searched = &rest[..rest.floor_char_boundary(SEARCH_BYTES + value.len())];
+
+        for needle in [value, unchanged_start(value)] {
+            if !needle.is_empty()
+                && let Some(offset) = find_word(searched, needle)
+            {
+                let start = within.start + offset;
+                return Some(start..start + needle.len());
+            }
+        }
+        self.failed_searches += 1;
+        None
     }
 }
 
-/// The start of a value, up to the first sign that a parser may have changed.
-fn verbatim(value: &str) -> &str {
+/// Whether a row of CSV began before the line in which it ends.
+fn has_cell_in_earlier_line(row: &Row, line: Line) -> bool {
+    let Some(cells) = row.cells else { return false };
+    cells.iter().any(|cell| !line.text.contains(unchanged_start(cell)))
+}
+
+/// The start of a value, up to the first character that a parser may have changed.
+fn unchanged_start(value: &str) -> &str {
     value.split([' ', '"', '\'', '\\', '\n']).next().unwrap_or_default()
 }
 
-fn span(paste: &Text, bytes: Range<usize>) -> Span {
-    paste.span(paste.as_str().get(bytes).unwrap_or_default())
+fn span(paste: &Text, offsets: Range<usize>) -> Span {
+    paste.span(paste.as_str().get(offsets).unwrap_or_default())
 }
 
-/// The offsets of a line's start and end in its paste. `None` if the paste takes no more marks.
-fn bounds(line: Line) -> Option<(usize, usize)> {
+/// The offsets of a line. `None` if the paste has not kept it, or takes no more marks.
+fn markable_range(line: Line) -> Option<Range<usize>> {
     if line.paste.end_of_marks().is_some() {
         return None;
     }
     let kept = line.paste.line(line.number)?.text;
-    offset_in(line.paste.as_str(), kept).map(|start| (start, start + kept.len()))
+    let start = offset_in(line.paste.as_str(), kept)?;
+    Some(start..start + kept.len())
 }

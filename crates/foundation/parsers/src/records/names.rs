@@ -1,11 +1,15 @@
-//! What the name of a field says about its content. Names are compared in lower case and without
-//! punctuation.
+//! Infers what a field contains from its name: `remote_addr` is a client, and `latency_ms` a delay.
+//!
+//! Each [`Meaning`] lists the names that tools use for it, in lower case and without punctuation. A
+//! name's *rank* says how sure its meaning is, so that the best of several fields can be chosen.
+//! The lowest rank is the surest.
 
 use crate::duration;
 
 /// The names that fields with one meaning have. Each list is separated by spaces, the most reliable
 /// name first.
 pub struct Meaning {
+    /// Whole names that reliably have this meaning.
     names: &'static str,
     /// Words that give a longer name this meaning if they end it, as `key` does in `sessionKey`.
     last_words: &'static str,
@@ -13,11 +17,13 @@ pub struct Meaning {
     weak: &'static str,
 }
 
-/// Ranks below this number are those of whole, reliable names.
+/// The first rank of names that are recognised only by their last word. Lower ranks are those of
+/// whole, reliable names.
 pub const BY_LAST_WORD: usize = 100;
 /// Ranks from this number on are those of names that often mean something else.
 pub const WEAK: usize = 200;
 
+/// When something happened.
 pub const TIME: Meaning = Meaning {
     names: "arrival arrivaltime arrivedat starttime startedat starteddatetime startutc start \
             edgestarttimestamp requestedat timestamp ts time datetime timeiso8601 timelocal msec \
@@ -33,6 +39,7 @@ pub const GAP: Meaning = Meaning {
     last_words: "gap gaps delta interval",
     weak: "",
 };
+/// Who has sent a request.
 pub const CLIENT: Meaning = Meaning {
     names: "clientip cip remoteaddr remoteip remoteaddress clientaddr clientaddress \
             clientipaddress clienthost realip xrealip cfconnectingip trueclientip xforwardedfor \
@@ -44,6 +51,7 @@ pub const CLIENT: Meaning = Meaning {
     last_words: "user client",
     weak: "threadname thread vu session sessionid who",
 };
+/// What a request asks for.
 pub const KEY: Meaning = Meaning {
     names: "key cachekey keyname objectkey anonymizedkey hashedkey keys objid objectid object obj \
             url uri requesturi requesturl csuristem uristem path requestpath urlpath \
@@ -53,7 +61,7 @@ pub const KEY: Meaning = Meaning {
            item itemid productid sku documentid docid file filename filepath asset assetid \
            contentid videoid query sql statement target hash keyid id name",
 };
-/// The key of a table's own rows. `KEY` is what a request asks for.
+/// The primary key of a table's own rows.
 pub const ROW_KEY: Meaning = Meaning {
     names: "key rowkey partitionkey primarykey pk id uuid guid ulid rowid keys ids",
     last_words: "key",
@@ -70,20 +78,21 @@ pub const OPERATION: Meaning = Meaning {
     last_words: "method",
     weak: "action type event",
 };
+/// How long a request took.
 pub const DELAY: Meaning = Meaning {
     names: "timetotal requesttime upstreamresponsetime rt urt ttime responsetime latency \
             latencies duration durations delay delays rtt elapsed took timetaken service",
     last_words: "latency duration delay rtt elapsed took",
     weak: "metricvalue millis ms time",
 };
-/// The number of requests that a row stands for.
+/// The number of requests that a row represents.
 pub const COUNT: Meaning = Meaning {
     names: "opcount count requests requestcount numrequests countofrecords doccount hits views \
             visits calls anzahl n cnt",
     last_words: "",
     weak: "total sum",
 };
-/// Fields that are neither a key nor a client.
+/// Further usual fields that are neither a key nor a client.
 const OTHER: Meaning = Meaning {
     names: "code statuscode responsecode",
     last_words: "status taken ms seconds ttl ip addr address host port agent referer referrer \
@@ -94,64 +103,86 @@ const OTHER: Meaning = Meaning {
 
 /// The words of a name such as `cache_key`, `cacheKey` or `cs(Host)`, in lower case.
 pub fn words(name: &str) -> Vec<String> {
-    let mut words = vec![String::new()];
-    let mut after_lower = false;
-    for c in name.chars().take(200) {
-        if !c.is_alphanumeric() || (c.is_uppercase() && after_lower) {
-            words.push(String::new());
+    const MOST_LETTERS: usize = 200;
+    let mut words = Vec::new();
+    let mut word = String::new();
+    let mut is_after_lowercase = false;
+    for letter in name.chars().take(MOST_LETTERS) {
+        let ends_word = !letter.is_alphanumeric() || (letter.is_uppercase() && is_after_lowercase);
+        if ends_word && !word.is_empty() {
+            words.push(std::mem::take(&mut word));
         }
-        after_lower = c.is_lowercase();
-        if let Some(word) = words.last_mut().filter(|_| c.is_alphanumeric()) {
-            word.push(c.to_ascii_lowercase());
+        if letter.is_alphanumeric() {
+            word.push(letter.to_ascii_lowercase());
         }
+        is_after_lowercase = letter.is_lowercase();
     }
-    words.retain(|word| !word.is_empty());
+
+    if !word.is_empty() {
+        words.push(word);
+    }
     words
 }
 
-/// Whether one of the words of `name` is in `list`.
+/// Whether one of the words of `name` is in `list`, which is separated by spaces.
 pub fn has_word(name: &str, list: &str) -> bool {
-    words(name).iter().any(|word| position(list, word).is_some())
+    words(name).iter().any(|word| position_in(list, word).is_some())
 }
 
-fn position(list: &str, name: &str) -> Option<usize> {
-    list.split_ascii_whitespace().position(|known| known == name)
+fn position_in(list: &str, word: &str) -> Option<usize> {
+    list.split_ascii_whitespace().position(|entry| entry == word)
 }
 
-/// The unit of time that a name such as `time_ms` or `Latency (s)` has, in µs.
+/// The last unit of time in a name such as `time_ms` or `Latency (s)`, in µs.
 pub fn unit(name: &str) -> Option<f64> {
-    // These abbreviations mean too many other things.
-    words(name)
-        .iter()
-        .rev()
-        .filter(|word| !["m", "h", "hr", "min"].contains(&word.as_str()))
-        .find_map(|it| duration::unit(it))
+    /// These abbreviations mean too many other things.
+    const AMBIGUOUS_UNITS: [&str; 4] = ["m", "h", "hr", "min"];
+    let words = words(name);
+    let unambiguous = words.iter().filter(|word| !AMBIGUOUS_UNITS.contains(&word.as_str()));
+    unambiguous.rev().find_map(|word| duration::unit(word))
 }
 
 impl Meaning {
-    /// How strongly a name has this meaning; 0 is strongest. A nested name such as
+    /// How surely a name has this meaning; 0 is the surest. A nested name such as
     /// `request.remote_ip` counts with and without its outer parts, and a unit at the end is
     /// ignored.
     pub fn rank(&self, name: &str) -> Option<usize> {
-        let tails =
-            std::iter::once(name).chain(name.match_indices('.').map(|(at, _)| &name[at + 1..]));
-        tails.filter_map(|tail| self.rank_of_words(&words(tail))).min()
+        let inner_names = name.match_indices('.').map(|(dot, _)| &name[dot + 1..]);
+        let variants = std::iter::once(name).chain(inner_names);
+        variants.filter_map(|variant| self.rank_of_words(&words(variant))).min()
     }
 
     fn rank_of_words(&self, words: &[String]) -> Option<usize> {
-        let (last, before) = words.split_last()?;
-        let has_suffix = duration::unit(last).is_some() || ["utc", "in"].contains(&last.as_str());
-        let whole = words.concat();
-        position(self.names, &whole)
-            .or_else(|| self.rank_of_words(before).filter(|_| has_suffix))
-            .or_else(|| Some(BY_LAST_WORD + position(self.last_words, last)?))
-            .or_else(|| Some(WEAK + position(self.weak, &whole)?))
+        let (last_word, other_words) = words.split_last()?;
+        let whole_name = words.concat();
+        if let Some(rank) = position_in(self.names, &whole_name) {
+            return Some(rank);
+        }
+
+        // `time in s` ranks like `time`.
+        let is_suffix =
+            duration::unit(last_word).is_some() || matches!(last_word.as_str(), "utc" | "in");
+        if is_suffix && let Some(rank) = self.rank_of_words(other_words) {
+            return Some(rank);
+        }
+
+        if let Some(position) = position_in(self.last_words, last_word) {
+            return Some(BY_LAST_WORD + position);
+        }
+        position_in(self.weak, &whole_name).map(|position| WEAK + position)
     }
 
+    /// Whether a name can have this meaning.
     pub fn fits(&self, name: &str) -> bool {
         self.rank(name).is_some()
     }
 
+    /// Whether a name is one of the whole, reliable names for this meaning.
+    pub(super) fn is_exact_name(&self, name: &str) -> bool {
+        self.rank(name).is_some_and(|rank| rank < BY_LAST_WORD)
+    }
+
+    /// Whether a name has this meaning, and rarely another.
     pub fn fits_well(&self, name: &str) -> bool {
         self.rank(name).is_some_and(|rank| rank < WEAK)
     }
@@ -165,9 +196,8 @@ pub fn is_other(name: &str) -> bool {
 
 /// Whether a text is a usual name of a field.
 pub fn is_known(name: &str) -> bool {
-    name.len() < 40
-        && !name.contains([':', '='])
-        && (is_other(name) || KEY.fits(name) || CLIENT.fits(name))
+    let has_form_of_name = name.len() < 40 && !name.contains([':', '=']);
+    has_form_of_name && (is_other(name) || KEY.fits(name) || CLIENT.fits(name))
 }
 
 #[cfg(test)]
@@ -175,7 +205,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_tell_what_a_field_is() {
+    fn a_clearer_name_has_a_lower_rank() {
         for (better, worse) in [
             ("key", "id"),
             ("obj_id", "id"),
@@ -185,20 +215,29 @@ mod tests {
         ] {
             assert!(KEY.fits(better) && KEY.rank(better) < KEY.rank(worse), "{better} {worse}");
         }
-        for other in ["key size", "status", "client_ip", "ttl", "user_id", "latency"] {
-            assert_eq!(KEY.rank(other), None, "{other}");
+    }
+
+    #[test]
+    fn case_punctuation_units_and_outer_names_are_ignored() {
+        for name in ["value size", "sc-bytes", "responseSize"] {
+            assert!(SIZE.fits(name), "{name}");
         }
-        assert!(["value size", "sc-bytes", "responseSize"].iter().all(|name| SIZE.fits(name)));
-        assert!(
-            ["@timestamp", "startedDateTime", "Time (ms)", "time in s"]
-                .iter()
-                .all(|name| TIME.fits_well(name))
-        );
-        assert!(["ttl", "request_time", "time-taken"].iter().all(|name| !TIME.fits(name)));
-        assert!(
-            CLIENT.fits("httpRequest.remoteIp")
-                && !CLIENT.fits("user_agent")
-                && !CLIENT.fits("s-ip")
-        );
+        for name in ["@timestamp", "startedDateTime", "Time (ms)", "time in s"] {
+            assert!(TIME.fits_well(name), "{name}");
+        }
+        assert!(CLIENT.fits("httpRequest.remoteIp"));
+    }
+
+    #[test]
+    fn similar_names_of_other_fields_do_not_fit() {
+        for name in ["key size", "status", "client_ip", "ttl", "user_id", "latency"] {
+            assert_eq!(KEY.rank(name), None, "{name}");
+        }
+        for name in ["ttl", "request_time", "time-taken"] {
+            assert!(!TIME.fits(name), "{name}");
+        }
+        for name in ["user_agent", "s-ip"] {
+            assert!(!CLIENT.fits(name), "{name}");
+        }
     }
 }

@@ -1,8 +1,13 @@
-//! Decides once for a whole field whether a comma in a number is a decimal comma.
+//! Decides once for a whole field whether its numbers have a decimal point or a decimal comma.
+//!
+//! `1,200` alone can be read both ways. Other values of the field may settle that, as `0,5` does.
+//! If none does, the user is asked.
 
+use super::names;
 use super::picker::{Guess, Picker};
 use super::sample::{Field, Sample};
 use crate::duration;
+use link::shorten;
 use quantity::{Number, Separators};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -14,55 +19,58 @@ pub enum Notation {
 }
 
 impl Notation {
+    /// Decides the notation of a field.
     pub fn settle(sample: &Sample, field: &Field, picker: &mut Picker) -> Notation {
-        let numbers = || field.filled().filter(|value| duration::read(value, 1.0).is_some());
+        let numbers = || field.filled().filter(|value| duration::is_number_or_duration(value));
         let with_comma = || numbers().filter(|value| value.contains(','));
-        let is_decimal = |value: &str| {
+        let Some(example) = with_comma().next() else {
+            return Notation::settle_without_commas(sample, field, picker);
+        };
+
+        // A comma that separates thousands can be removed without changing the number.
+        let has_decimal_comma = |value: &str| {
             duration::read(value, 1.0) != duration::read(&value.replace(',', ""), 1.0)
         };
-        if with_comma().any(is_decimal) {
+        if with_comma().any(has_decimal_comma) {
             return Notation::DecimalComma;
         }
-        let Some(example) = with_comma().next() else {
-            return Notation::of_points(sample, field, picker);
-        };
         if numbers().any(|value| value.contains('.') || value.matches(',').count() > 1) {
             return Notation::DecimalPoint;
         }
+
         // Where people write decimal commas, spreadsheets separate columns with semicolons.
-        let guess = usize::from(sample.layout.format.has_separator(b';'));
-        let question = format!(
-            "Does the comma in “{}” separate thousands or decimals?",
-            link::shorten(example)
-        );
-        let options = vec!["thousands".into(), "decimals".into()];
-        [Notation::DecimalPoint, Notation::DecimalComma]
-            [picker.option("comma", options, Guess::asking_if(true, guess, &question))]
+        let has_semicolons = sample.layout.format.has_separator(b';');
+        let guess = if has_semicolons { Notation::DecimalComma } else { Notation::DecimalPoint };
+        let question =
+            format!("Does the comma in “{}” separate thousands or decimals?", shorten(example));
+        let options = [("thousands", Notation::DecimalPoint), ("decimals", Notation::DecimalComma)];
+        picker.choose("comma", &options, Guess::doubtful(guess, &question))
     }
 
-    /// Beside `950` in a table with semicolons, `12.400` may be twelve thousand.
-    fn of_points(sample: &Sample, field: &Field, picker: &mut Picker) -> Notation {
+    /// Beside `950` in a table with semicolons, `12.400` may be twelve thousand four hundred.
+    fn settle_without_commas(sample: &Sample, field: &Field, picker: &mut Picker) -> Notation {
         let with_point = || field.filled().filter(|value| value.contains('.'));
-        let may_group = sample.layout.format.has_separator(b';')
-            && with_point()
-                .all(|value| Notation::whole(value).is_some_and(|number| number >= 1_000));
-        let Some(example) = with_point().next().filter(|_| may_group) else {
+        let Some(example) = with_point().next() else { return Notation::DecimalPoint };
+        let may_be_thousands =
+            |value: &str| Notation::whole(value).is_some_and(|number| number >= 1_000);
+        if !sample.layout.format.has_separator(b';') || !with_point().all(may_be_thousands) {
             return Notation::DecimalPoint;
+        }
+
+        let has_values_without_point = with_point().count() < field.filled().count();
+        let guess = if has_values_without_point || names::COUNT.fits(&field.name) {
+            Notation::DecimalComma
+        } else {
+            Notation::DecimalPoint
         };
-        let guess = usize::from(
-            with_point().count() < field.filled().count() || super::names::COUNT.fits(&field.name),
-        );
-        let question = format!(
-            "Does the point in “{}” separate decimals or thousands?",
-            link::shorten(example)
-        );
-        let options = vec!["decimals".into(), "thousands".into()];
-        [Notation::DecimalPoint, Notation::DecimalComma]
-            [picker.option("point", options, Guess::asking_if(true, guess, &question))]
+        let question =
+            format!("Does the point in “{}” separate decimals or thousands?", shorten(example));
+        let options = [("decimals", Notation::DecimalPoint), ("thousands", Notation::DecimalComma)];
+        picker.choose("point", &options, Guess::doubtful(guess, &question))
     }
 
-    /// Within one cell, a space separates thousands, and so does a point in a field with decimal
-    /// commas.
+    /// The rules for the separators in one cell. With `Typed`, a space or a point may separate
+    /// thousands.
     fn separators(self, text: &str) -> Separators {
         if self == Notation::DecimalComma || text.contains(' ') {
             Separators::Typed
@@ -71,7 +79,8 @@ impl Notation {
         }
     }
 
-    fn choose(self, number: Number) -> f64 {
+    /// Chooses between the two readings of an ambiguous number.
+    fn reading_of(self, number: Number) -> f64 {
         match self {
             Notation::DecimalPoint => number.value,
             Notation::DecimalComma => number.with_decimal_comma(),
@@ -80,25 +89,28 @@ impl Notation {
 
     /// Reads a count. It has no decimals, so `12.400`, `12,400` and `12 400` are the same.
     pub fn whole(text: &str) -> Option<u64> {
-        let text = [".0", ".00", ",0", ",00"]
-            .iter()
-            .find_map(|zeros| text.strip_suffix(zeros))
-            .unwrap_or(text);
+        const ZERO_DECIMALS: [&str; 4] = [".0", ".00", ",0", ",00"];
+        let text = ZERO_DECIMALS.iter().find_map(|zeros| text.strip_suffix(zeros)).unwrap_or(text);
         text.parse().ok().or_else(|| quantity::integer(text, Separators::Typed)?.try_into().ok())
     }
 
     pub fn number(self, text: &str) -> Option<f64> {
-        Some(self.choose(Number::parse(text, self.separators(text)).ok()?))
+        let number = Number::parse(text, self.separators(text)).ok()?;
+        Some(self.reading_of(number))
     }
 
-    /// Reads a duration in µs. A bare number has the unit `default_us`. If nginx has tried several
-    /// servers, their times add up: `0.500, 0.010`.
-    pub fn duration(self, text: &str, default_us: f64) -> Option<f64> {
-        let read = |text: &str| {
-            Some(self.choose(duration::readings(text, default_us, self.separators(text))?.0))
+    /// Reads a duration in µs. A bare number has the unit `default_unit_us`. If nginx has tried
+    /// several servers, their times add up: `0.500, 0.010 : 0.020`.
+    pub fn duration(self, text: &str, default_unit_us: f64) -> Option<f64> {
+        let read_one = |text: &str| {
+            let (micros, _) = duration::readings(text, default_unit_us, self.separators(text))?;
+            Some(self.reading_of(micros))
         };
-        let attempts = || text.split(", ").flat_map(|group| group.split(" : "));
-        read(text)
-            .or_else(|| attempts().map(|time| read(time).filter(|_| time.contains('.'))).sum())
+        if let Some(micros) = read_one(text) {
+            return Some(micros);
+        }
+
+        let attempts = text.split(", ").flat_map(|group| group.split(" : "));
+        attempts.map(|time| if time.contains('.') { read_one(time) } else { None }).sum()
     }
 }

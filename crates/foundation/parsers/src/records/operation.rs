@@ -1,4 +1,5 @@
-//! What a request does with its key.
+//! Classifies the name of a command or an HTTP method, such as `get`, `HSET` or `PURGE`, by what it
+//! does with its key.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Operation {
@@ -7,7 +8,8 @@ pub enum Operation {
     Delete,
 }
 
-const WORDS: [(Operation, &str); 3] = [
+/// The names of each operation, separated by spaces.
+const NAMES: [(Operation, &str); 3] = [
     (
         Operation::Read,
         "get gets gat gats mget read r rd hget head load lookup fetch request hit miss select",
@@ -21,17 +23,20 @@ const WORDS: [(Operation, &str); 3] = [
 ];
 
 impl Operation {
-    /// The operation with exactly this name.
+    /// The operation with exactly this name, in any case.
     pub fn named(word: &str) -> Option<Operation> {
-        let is_among =
-            |all: &str| all.split_ascii_whitespace().any(|known| known.eq_ignore_ascii_case(word));
-        WORDS.into_iter().find(|(_, all)| is_among(all)).map(|(operation, _)| operation)
+        let (operation, _) = NAMES.into_iter().find(|(_, names)| {
+            names.split_ascii_whitespace().any(|name| name.eq_ignore_ascii_case(word))
+        })?;
+        Some(operation)
     }
 
-    /// Also reads a compound name, such as `cache_get`, in which the first known word decides.
+    /// Like `named`, but also reads a compound name, such as `cache_get`, in which the first known
+    /// word decides.
     pub fn within(text: &str) -> Option<Operation> {
-        let mut words =
-            text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| word.len() > 1);
-        Operation::named(text).or_else(|| words.find_map(Operation::named))
+        let words = text.split(|letter: char| !letter.is_ascii_alphanumeric());
+        // `r` and `w` count only as whole names.
+        let mut longer_words = words.filter(|word| word.len() > 1);
+        Operation::named(text).or_else(|| longer_words.find_map(Operation::named))
     }
 }

@@ -1,7 +1,10 @@
-//! Settles what each role is read from: the user's choice if there is one, or else the guess. Keeps
-//! the record of these decisions that the user is shown.
+//! Makes the final decisions about how an input is read: by the user's choice if there is one, or
+//! else by a guess. It records each decision, so that the page can show it as a list of options.
+//!
+//! A decision is named by its *role*, such as `time` for the field with the time, or `unit`.
 
 use super::filter::Filter;
+use super::log::Part;
 use super::row::Place;
 use super::sample::{Field, Sample};
 use explainer::own_data::{Choice, Interpretation, Pick, Text};
@@ -9,9 +12,13 @@ use link::shorten;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// How many records are shown.
-const SHOWN_ROWS: usize = 3;
-const NONE: &str = "none";
+/// How many values of each chosen field are shown.
+const PREVIEW_ROWS: usize = 3;
+const PREVIEW_LETTERS: usize = 40;
+/// How much of a word is shown in its option.
+const EXAMPLE_LETTERS: usize = 24;
+/// The option for reading no field.
+const NO_FIELD: &str = "none";
 
 /// A guess, and what to ask the user if it is doubtful.
 pub struct Guess<T> {
@@ -24,32 +31,38 @@ impl<T> Guess<T> {
         Guess { value, question: None }
     }
 
+    pub(super) fn doubtful(value: T, question: &str) -> Guess<T> {
+        Guess { value, question: Some(question.into()) }
+    }
+
     pub fn asking_if(is_doubtful: bool, value: T, question: &str) -> Guess<T> {
-        Guess { value, question: is_doubtful.then(|| question.into()) }
+        if is_doubtful { Guess::doubtful(value, question) } else { Guess::sure(value) }
     }
 }
 
 pub struct Picker {
+    /// What the user has chosen.
     choices: Vec<Choice>,
-    shown: Rc<RefCell<Interpretation>>,
+    /// The record of the decisions, which is shared with the paste.
+    interpretation: Rc<RefCell<Interpretation>>,
+    /// The fields that have been chosen.
     roles: Vec<(&'static str, Place)>,
 }
 
 impl Picker {
-    /// The user is shown the decisions of the last picker of a text, even if the text is then
-    /// refused.
+    /// Begins a new record of decisions. The user is shown that of the last picker of a text, even
+    /// if the text is then refused.
     pub fn new(sample: &Sample, text: &Text) -> Picker {
-        let shown =
-            Interpretation { format: sample.format_in_words(), ..Interpretation::default() };
-        text.interpretation.replace(shown);
+        let format = sample.format_in_words();
+        text.interpretation.replace(Interpretation { format, ..Interpretation::default() });
         Picker {
             choices: text.choices.clone(),
-            shown: text.interpretation.clone(),
+            interpretation: text.interpretation.clone(),
             roles: Vec::new(),
         }
     }
 
-    /// Settles which of some options a role has, and returns its index.
+    /// Decides among some options, and returns the index of the chosen one.
     pub fn option(
         &mut self,
         role: &'static str,
@@ -58,31 +71,36 @@ impl Picker {
     ) -> usize {
         let mut pick = Pick { role, options, chosen: guess.value, question: guess.question };
         if let Some(choice) = self.choices.iter().rfind(|choice| choice.role == role) {
-            // From a shell, “2” and “timestamp” are enough to choose “column 2 (timestamp)”.
-            let is_meant = |option: &String| {
-                let (place, name) = option
-                    .strip_suffix(')')
-                    .and_then(|it| it.split_once(" ("))
-                    .unwrap_or((option, option));
-                [place, name, place.trim_start_matches("column ")].contains(&choice.option.as_str())
-            };
-            let exact = pick.options.iter().position(|option| *option == choice.option);
-            match exact.or_else(|| pick.options.iter().position(is_meant)) {
-                Some(chosen) => (pick.chosen, pick.question) = (chosen, None),
-                None => {
-                    pick.question = Some(format!(
-                        "There is no “{}” here. What did you mean?",
-                        shorten(&choice.option)
-                    ))
-                }
+            if let Some(index) = find_option(&pick.options, &choice.option) {
+                pick.chosen = index;
+                pick.question = None;
+            } else {
+                let unknown = shorten(&choice.option);
+                pick.question = Some(format!("There is no “{unknown}” here. What did you mean?"));
             }
         }
+
         let chosen = pick.chosen;
-        self.shown.borrow_mut().picks.push(pick);
+        self.interpretation.borrow_mut().picks.push(pick);
         chosen
     }
 
-    /// Settles the field of a role.
+    /// Like `option`, for labels that each have a value. A guess that is not among the values falls
+    /// back on the first.
+    pub(super) fn choose<T: Copy + PartialEq>(
+        &mut self,
+        role: &'static str,
+        options: &[(&str, T)],
+        guess: Guess<T>,
+    ) -> T {
+        let labels = options.iter().map(|(label, _)| label.to_string()).collect();
+        let guessed = options.iter().position(|(_, value)| *value == guess.value).unwrap_or(0);
+        let chosen = self.option(role, labels, Guess { value: guessed, question: guess.question });
+        let (_, value) = options[chosen];
+        value
+    }
+
+    /// Decides which field has a role, if any.
     pub fn field<'s>(
         &mut self,
         role: &'static str,
@@ -90,57 +108,80 @@ impl Picker {
         guess: Guess<Option<&Field>>,
     ) -> Option<&'s Field> {
         let is_guess = |field: &Field| guess.value.is_some_and(|guess| guess.place == field.place);
-        let offered: Vec<&Field> = sample
-            .fields
-            .iter()
-            .filter(|it| is_guess(it) || it.filled().next().is_some())
-            .collect();
-        let label = |field: &&Field| match (&field.place, field.filled().next()) {
-            (Place::Part(super::Part::Word(_)), Some(example)) => {
-                format!("{} ({})", field.label, brief(example, 24))
-            }
-            _ => field.label.clone(),
-        };
-        let options = offered.iter().map(label).chain([NONE.into()]).collect();
-        let guessed = offered.iter().position(|field| is_guess(field)).unwrap_or(offered.len());
-        let field = *offered.get(self.option(
-            role,
-            options,
-            Guess { value: guessed, question: guess.question },
-        ))?;
+        let is_offered = |field: &&Field| is_guess(field) || field.filled().next().is_some();
+        let offered: Vec<&Field> = sample.fields.iter().filter(is_offered).collect();
+
+        let mut options: Vec<String> = offered.iter().map(|field| option_label(field)).collect();
+        let index_of_no_field = options.len();
+        options.push(NO_FIELD.into());
+        let guessed = offered.iter().position(|field| is_guess(field)).unwrap_or(index_of_no_field);
+        let chosen = self.option(role, options, Guess { value: guessed, question: guess.question });
+        let field = *offered.get(chosen)?;
+
         self.roles.push((role, field.place.clone()));
-        self.shown.borrow_mut().columns.push((
-            role,
-            field.values.iter().take(SHOWN_ROWS).map(|value| brief(value, 40)).collect(),
-        ));
+        let first_values = field.values.iter().take(PREVIEW_ROWS);
+        let preview = first_values.map(|value| excerpt(value, PREVIEW_LETTERS)).collect();
+        self.interpretation.borrow_mut().columns.push((role, preview));
         Some(field)
     }
 
-    /// Settles whether a filter is used. The user is told of it only if it leaves out some of the
-    /// first records.
+    /// Decides whether a filter is used, and returns the sample and the filter that result. The
+    /// user is told of the filter only if it leaves out some of the first records.
     pub fn filter<'a>(&mut self, sample: &Sample<'a>, filter: Filter) -> (Sample<'a>, Filter) {
-        let kept = sample.filtered(&filter);
-        let is_same = kept.texts == sample.texts
-            && kept
-                .fields
-                .iter()
-                .map(|it| &it.values)
-                .eq(sample.fields.iter().map(|it| &it.values));
-        if is_same
-            || self.option("rows", vec![filter.label(), Filter::All.label()], Guess::sure(0)) == 0
-        {
-            return (kept, filter);
+        let filtered = sample.filtered(&filter);
+        if have_same_records(&filtered, sample) {
+            return (filtered, filter);
         }
-        (sample.filtered(&Filter::All), Filter::All)
+
+        let options = vec![filter.label(), Filter::All.label()];
+        let is_filter_used = self.option("rows", options, Guess::sure(0)) == 0;
+        if is_filter_used {
+            (filtered, filter)
+        } else {
+            (sample.filtered(&Filter::All), Filter::All)
+        }
     }
 
-    /// The fields that are settled so far, for `Records::new`.
+    /// The fields that have been chosen so far, for `Records::new`.
     pub fn roles(&self) -> Vec<(&'static str, Place)> {
         self.roles.clone()
     }
 }
 
-fn brief(text: &str, most: usize) -> String {
-    let shown = text.chars().take(most).map(|c| if c.is_control() { ' ' } else { c });
-    shown.chain(text.chars().nth(most).map(|_| '…')).collect()
+/// The index of the option that the user means. On the command line, “2”, “column 2” and
+/// “timestamp” are each enough to choose “column 2 (timestamp)”.
+fn find_option(options: &[String], wanted: &str) -> Option<usize> {
+    let matches_in_part = |option: &String| {
+        let parts = option.strip_suffix(')').and_then(|rest| rest.split_once(" ("));
+        let (place, name) = parts.unwrap_or((option, option));
+        wanted == place || wanted == name || wanted == place.trim_start_matches("column ")
+    };
+    let exact = options.iter().position(|option| option == wanted);
+    exact.or_else(|| options.iter().position(matches_in_part))
+}
+
+/// A label such as “word 3” says little, so it gets an example.
+fn option_label(field: &Field) -> String {
+    match (&field.place, field.filled().next()) {
+        (Place::Part(Part::Word(_)), Some(example)) => {
+            format!("{} ({})", field.label, excerpt(example, EXAMPLE_LETTERS))
+        }
+        _ => field.label.clone(),
+    }
+}
+
+fn have_same_records(left: &Sample, right: &Sample) -> bool {
+    let left_values = left.fields.iter().map(|field| &field.values);
+    let right_values = right.fields.iter().map(|field| &field.values);
+    left.texts == right.texts && left_values.eq(right_values)
+}
+
+/// The first letters of a text, without control characters, and “…” if there are more.
+fn excerpt(text: &str, most_letters: usize) -> String {
+    let printable = |letter: char| if letter.is_control() { ' ' } else { letter };
+    let mut excerpt: String = text.chars().take(most_letters).map(printable).collect();
+    if text.chars().nth(most_letters).is_some() {
+        excerpt.push('…');
+    }
+    excerpt
 }

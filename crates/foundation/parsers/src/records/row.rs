@@ -1,4 +1,5 @@
-//! A record of any format, and the places of its fields.
+//! Gives the records of all formats one interface. A [`Row`] is a row of a table, a JSON object or
+//! a line of a log, and a [`Place`] says where in such a record a field is.
 
 use super::json::Members;
 use super::log::Part;
@@ -8,15 +9,22 @@ use explainer::own_data::{Line, Span};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Texts {
     text: String,
+    /// The offset in `text` at which each entry ends.
     ends: Vec<usize>,
 }
 
 impl Texts {
+    pub fn of(texts: &[&str]) -> Texts {
+        texts.iter().copied().collect()
+    }
+
+    /// Adds an entry.
     pub fn push(&mut self, text: &str) {
         self.text.push_str(text);
         self.ends.push(self.text.len());
     }
 
+    /// Appends to the last entry.
     pub fn extend_last(&mut self, text: &str) {
         self.ends.pop();
         self.push(text);
@@ -37,7 +45,8 @@ impl Texts {
 
     pub fn get(&self, index: usize) -> Option<&str> {
         let end = *self.ends.get(index)?;
-        self.text.get(index.checked_sub(1).map_or(0, |before| self.ends[before])..end)
+        let start = if index == 0 { 0 } else { self.ends[index - 1] };
+        self.text.get(start..end)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &str> {
@@ -46,9 +55,11 @@ impl Texts {
 }
 
 impl<'a> FromIterator<&'a str> for Texts {
-    fn from_iter<I: IntoIterator<Item = &'a str>>(all: I) -> Texts {
+    fn from_iter<I: IntoIterator<Item = &'a str>>(entries: I) -> Texts {
         let mut texts = Texts::default();
-        all.into_iter().for_each(|text| texts.push(text));
+        for entry in entries {
+            texts.push(entry);
+        }
         texts
     }
 }
@@ -60,7 +71,7 @@ pub enum Place {
     Column(usize),
     /// The path of a member of a JSON object.
     Member(String),
-    /// The path of a member of the JSON object that a record's text is.
+    /// The path of a member of a nested log's JSON object. See `Layout::message`.
     Inner(String),
     /// A part of a record's text.
     Part(Part),
@@ -71,20 +82,31 @@ pub enum Place {
 /// One record: a row of a table, a JSON object, or a line of a log.
 #[derive(Clone, Copy, Default)]
 pub struct Row<'a> {
+    /// Only in a table.
     pub(super) cells: Option<&'a Texts>,
+    /// Only in JSON.
     pub(super) members: Option<&'a Members>,
+    /// Only if a field holds a line of another log, and that line is a JSON object.
     pub(super) inner: Option<&'a Members>,
     /// The line of a log. In a table or in JSON, this is the field that holds such a line, if there
     /// is one.
     pub(super) text: &'a str,
-    /// The line in which the record ends.
+    /// The line of the paste in which the record ends. `None` in a `Sample`.
     pub(super) line: Option<Line<'a>>,
-    /// Where the values stand, and then their names.
+    /// The positions of the values, and then of their names. Only the first records have them.
     pub(super) spans: &'a [(Place, Span)],
 }
 
 impl<'a> Row<'a> {
-    /// The value of a field. `None`: this record does not have the field.
+    pub(super) fn of_cells(cells: &'a Texts) -> Row<'a> {
+        Row { cells: Some(cells), ..Row::default() }
+    }
+
+    pub(super) fn of_members(members: &'a Members) -> Row<'a> {
+        Row { members: Some(members), ..Row::default() }
+    }
+
+    /// The value of a field, or `None` if this record does not have the field.
     pub fn find(&self, place: &Place) -> Option<&'a str> {
         match place {
             Place::Column(index) => self.cells?.get(*index),
@@ -95,52 +117,60 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Where a field stands. Past the first records, it is found only within a line of ordinary
-    /// length.
-    pub fn span(&self, place: &Place) -> Span {
+    /// The position of a field's value in the paste. Past the first records, it is found only
+    /// within a line of ordinary length.
+    pub fn span(&self, wanted: &Place) -> Span {
         const MOST_LINE_BYTES: usize = 4 << 10;
-        let known = self.spans.iter().find(|(known, _)| known == place).map(|(_, at)| *at);
-        let line = self.line.filter(|line| line.text.len() <= MOST_LINE_BYTES);
-        known.or_else(|| Some(line?.span(self.find(place)?))).unwrap_or_default()
+        if let Some((_, at)) = self.spans.iter().find(|(place, _)| place == wanted) {
+            return *at;
+        }
+        if let Some(line) = self.line
+            && line.text.len() <= MOST_LINE_BYTES
+            && let Some(value) = self.find(wanted)
+        {
+            return line.span(value);
+        }
+        Span::default()
     }
 
-    /// Shows the record as not judged, with what it is: “a row of totals”.
-    pub fn skip(&self, what: &'static str) {
-        if let Some(line) = self.line {
-            self.spans.iter().for_each(|(_, at)| line.paste.skip(*at, what));
+    /// Shows the record to the user as not judged, with a description such as “a row of totals”.
+    pub fn skip(&self, description: &'static str) {
+        let Some(line) = self.line else { return };
+        for (_, at) in self.spans {
+            line.paste.skip(*at, description);
         }
     }
 
-    /// The value of an optional field, or an empty text if it has none.
+    /// The value of an optional field. It is empty if the record has none, or one such as `NULL`.
     pub fn get(&self, place: Option<&Place>) -> &'a str {
-        place
-            .and_then(|place| self.find(place))
-            .filter(|value| !is_missing(value))
-            .unwrap_or_default()
+        let value = place.and_then(|place| self.find(place));
+        value.filter(|value| !is_missing(value)).unwrap_or_default()
     }
 
     /// The values after the first one, if the field is a JSON array.
     pub fn further(&self, place: &Place) -> impl Iterator<Item = &'a str> {
-        let all = match (place, self.members) {
-            (Place::Member(path), Some(members)) => Some(members.all(path).skip(1)),
+        let values = match (place, self.members) {
+            (Place::Member(path), Some(members)) => Some(members.all(path)),
             _ => None,
         };
-        all.into_iter().flatten()
+        values.into_iter().flatten().skip(1)
     }
 
-    /// Whether this is a row of sums below a table. The field `unless` may hold any word.
+    /// Whether this is a row of sums below a table, whose first value is a word such as “Total”.
+    /// That word does not count in the field `unless`, where it may be ordinary data.
     pub fn is_total(&self, unless: Option<&Place>) -> bool {
-        const WORDS: [&str; 7] =
+        const LABELS: [&str; 7] =
             ["total", "totals", "grand total", "sum", "average", "summe", "gesamt"];
-        let first =
-            self.cells.and_then(|cells| cells.iter().enumerate().find(|cell| !cell.1.is_empty()));
-        first.is_some_and(|(index, cell)| {
-            WORDS.iter().any(|word| cell.trim_end_matches(':').eq_ignore_ascii_case(word))
-                && unless != Some(&Place::Column(index))
-        })
+        let Some(cells) = self.cells else { return false };
+        let first_filled = cells.iter().enumerate().find(|(_, cell)| !cell.is_empty());
+        let Some((column, cell)) = first_filled else { return false };
+
+        let word = cell.trim_end_matches(':');
+        LABELS.iter().any(|label| word.eq_ignore_ascii_case(label))
+            && unless != Some(&Place::Column(column))
     }
 
-    /// Rejects a row of sums.
+    /// Fails for a row of sums.
     pub fn unless_total(&self) -> Result<(), String> {
         if self.is_total(None) {
             Err("this seems to be a row of sums, and is left out".into())
@@ -149,22 +179,30 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Whether the record has no digits, as a title or a row of units has none.
+    /// Whether the record may be a title or a row of units, because it has no digits.
     pub fn is_heading(&self) -> bool {
-        let mut texts = self.cells.into_iter().flat_map(Texts::iter).chain([self.text]);
-        self.members.is_none() && !texts.any(|text| text.contains(|c: char| c.is_ascii_digit()))
+        let has_digit = |text: &str| text.contains(|letter: char| letter.is_ascii_digit());
+        let has_digit_in_cell = self.cells.is_some_and(|cells| cells.iter().any(has_digit));
+        self.members.is_none() && !has_digit_in_cell && !has_digit(self.text)
     }
 
+    /// The places of all fields that this record has.
     pub(super) fn places(&self) -> Vec<Place> {
-        let paths = |members: Option<&'a Members>| {
-            members.into_iter().flat_map(|it| it.paths.iter()).take(200)
-        };
-        let mut all: Vec<Place> =
-            (0..self.cells.map_or(0, Texts::len).min(200)).map(Place::Column).collect();
-        all.extend(paths(self.members).map(|path| Place::Member(path.into())));
-        all.extend(paths(self.inner).map(|path| Place::Inner(path.into())));
-        all.extend(Part::all_in(self.text).into_iter().map(Place::Part));
-        all
+        const MOST_OF_A_KIND: usize = 200;
+        let mut places = Vec::new();
+        if let Some(cells) = self.cells {
+            places.extend((0..cells.len().min(MOST_OF_A_KIND)).map(Place::Column));
+        }
+        if let Some(members) = self.members {
+            let paths = members.paths.iter().take(MOST_OF_A_KIND);
+            places.extend(paths.map(|path| Place::Member(path.into())));
+        }
+        if let Some(inner) = self.inner {
+            let paths = inner.paths.iter().take(MOST_OF_A_KIND);
+            places.extend(paths.map(|path| Place::Inner(path.into())));
+        }
+        places.extend(Part::all_in(self.text).into_iter().map(Place::Part));
+        places
     }
 }
 

@@ -1,99 +1,127 @@
-//! Finds the time of a request, and the number of requests that a row stands for.
+//! Guesses which field of a log or table says when each request arrived.
+//!
+//! It prefers a timestamp, such as `2026-03-14 10:00:00` or a Unix time. Without one, it takes
+//! plain numbers with a name such as “time”, and finally numbers that are merely in order.
 
-use crate::duration;
+use crate::duration::{self, is_number_or_duration};
 use crate::records::moment::{self, Day, Precision};
-use crate::records::names::{self, COUNT, TIME};
+use crate::records::names::{self, TIME};
 use crate::records::{Field, Format, Guess, Part, Place, Sample};
 use std::cmp::Reverse;
 
-/// Words in the names of times at which something else happened than the arrival of the request.
-const LATER: &str = "end ended finish finished completed updated modified expires expiry \
-                     ingestion ingested index indextime receive observed response";
-/// Words in the names of numbers that may look like Unix times.
-const NUMBERS: &str = "id bytes size length duration latency phone seq monotonic";
+const SECOND_US: i64 = 1_000_000;
+const DAY_US: i64 = 86_400 * SECOND_US;
+/// Words in the names of times at which something happened after the arrival of the request.
+const LATER_EVENTS: &str = "end ended finish finished completed updated modified expires expiry \
+                            ingestion ingested index indextime receive observed response";
+/// Words in the names of numbers that may look like Unix times, but are none.
+const OTHER_NUMBERS: &str = "id bytes size length duration latency phone seq monotonic";
 
-/// The precision of a date with a time, of a time of day, or of a Unix time.
-fn precision(value: &str) -> Option<Precision> {
-    if let Some(found) = moment::read(value) {
-        return Some(found.precision).filter(|precision| *precision > Precision::Day);
-    }
-    let us = moment::unix_us(duration::number(value)?)?;
-    Some(if us % 1e6 == 0.0 { Precision::Second } else { Precision::Fraction })
-}
-
-fn is_number(value: &str) -> bool {
-    duration::read(value, 1.0).is_some()
-}
-
+/// Finds the field with the time of each request.
 pub fn time<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
     timestamp(sample).or_else(|| named_number(sample)).unwrap_or_else(|| unnamed_number(sample))
 }
 
-/// Finds a field of dates, times of day or Unix times.
+/// The precision of a date with a time, of a time of day, or of a Unix time. `None` for anything
+/// else, including a date alone.
+fn precision(value: &str) -> Option<Precision> {
+    if let Some(moment) = moment::read(value) {
+        return (moment.precision > Precision::Day).then_some(moment.precision);
+    }
+    let unix_us = moment::unix_us(duration::number(value)?)?;
+    let is_whole_second = unix_us % 1e6 == 0.0;
+    Some(if is_whole_second { Precision::Second } else { Precision::Fraction })
+}
+
+fn is_timestamp(value: &str) -> bool {
+    precision(value).is_some()
+}
+
+fn has_timestamps(field: &Field) -> bool {
+    /// A timestamp that is in fewer of a log's lines belongs to their messages.
+    const MIN_SHARE_OF_LINES: f64 = 0.3;
+    let is_other_number = names::has_word(&field.name, OTHER_NUMBERS) && field.is_numeric();
+    if is_other_number || !field.is_mostly(is_timestamp) {
+        return false;
+    }
+    match field.place {
+        // `Part::Time` finds the timestamps of a line wherever they are, so words are not needed.
+        Place::Part(Part::Word(_)) => false,
+        Place::Part(Part::Time(_)) => field.share(is_timestamp) >= MIN_SHARE_OF_LINES,
+        _ => true,
+    }
+}
+
+/// How well a field of timestamps suits as the arrival. Earlier fields outweigh later ones.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Score {
+    is_in_most_records: bool,
+    varies: bool,
+    may_be_arrival: bool,
+    has_date: bool,
+    finest_precision: Option<Precision>,
+}
+
+impl Score {
+    fn of(sample: &Sample, field: &Field) -> Score {
+        let includes_date = field.is_mostly(|value| !is_time_of_day(value));
+        Score {
+            is_in_most_records: field.share(is_timestamp) >= 0.5,
+            varies: field.distinct() > 1,
+            may_be_arrival: !names::has_word(&field.name, LATER_EVENTS),
+            has_date: includes_date || date(sample, field).is_some(),
+            finest_precision: field.filled().filter_map(precision).max(),
+        }
+    }
+}
+
+fn is_time_of_day(value: &str) -> bool {
+    moment::read(value).is_some_and(|moment| moment.day == Day::Missing)
+}
+
+/// Finds a field of dates with times, times of day or Unix times.
 fn timestamp<'s>(sample: &'s Sample) -> Option<Guess<Option<&'s Field>>> {
-    let share = |field: &Field| field.share(|value| precision(value).is_some());
-    let is_candidate = |field: &&Field| {
-        let is_other_number = names::has_word(&field.name, NUMBERS) && field.is_numeric();
-        // The timestamps of a line are found wherever they are, so its words are not needed.
-        !matches!(field.place, Place::Part(Part::Word(_)))
-            && !is_other_number
-            && field.is_mostly(|value| precision(value).is_some())
-            && (share(field) >= 0.3 || !matches!(field.place, Place::Part(Part::Time(_))))
-    };
-    let has_columns = sample
-        .fields
-        .iter()
-        .any(|field| matches!(field.place, Place::Column(_)) && is_candidate(&field));
-    let merit = |field: &Field| {
-        let finest = field.filled().filter_map(precision).max();
-        let has_day = field
-            .is_mostly(|value| moment::read(value).is_none_or(|found| found.day != Day::Missing));
-        let is_later = names::has_word(&field.name, LATER);
-        (
-            share(field) >= 0.5,
-            field.distinct() > 1,
-            !is_later,
-            has_day || date(sample, field).is_some(),
-            finest,
-        )
-    };
+    let mut candidates: Vec<&Field> =
+        sample.fields.iter().filter(|field| has_timestamps(field)).collect();
     // The columns of a table without a header are surer than what is found in its lines.
-    let is_needed = |field: &&Field| {
-        !(has_columns && sample.layout.message.is_none() && matches!(field.place, Place::Part(_)))
-    };
-    let mut all: Vec<&Field> =
-        sample.fields.iter().filter(is_candidate).filter(is_needed).collect();
-    let rank = |field: &Field| TIME.rank(&field.name).unwrap_or(usize::MAX);
-    let best = *all.iter().min_by_key(|field| (Reverse(merit(field)), rank(field)))?;
-    all.retain(|other| {
-        merit(other) == merit(best) && other.values != best.values && !other.name.is_empty()
-    });
-    let is_doubtful = rank(best) >= names::BY_LAST_WORD && !all.is_empty();
+    let has_column = candidates.iter().any(|field| matches!(field.place, Place::Column(_)));
+    if has_column && sample.layout.message.is_none() {
+        candidates.retain(|field| !matches!(field.place, Place::Part(_)));
+    }
+
+    let score = |field: &Field| Score::of(sample, field);
+    let name_rank = |field: &Field| TIME.rank(&field.name).unwrap_or(usize::MAX);
+    let best = *candidates.iter().min_by_key(|field| (Reverse(score(field)), name_rank(field)))?;
+
+    // A line such as `10:00:00,120` may be one time, or two columns.
     if best.place == Place::Text && sample.field(&Place::Column(0)).is_some_and(is_evenly_spaced) {
         let question = "Is the number after the comma milliseconds, or a count of requests? If it \
                         is a count, choose column 1 as the time.";
-        return Some(Guess::asking_if(true, Some(best), question));
+        return Some(Guess::doubtful(Some(best), question));
     }
-    Some(Guess::asking_if(
-        is_doubtful,
-        Some(best),
-        "Several fields are times. Which one is the request’s arrival?",
-    ))
+
+    let best_score = score(best);
+    let has_equal_alternative = candidates.iter().any(|other| {
+        !other.name.is_empty() && other.values != best.values && score(other) == best_score
+    });
+    let has_reliable_name = name_rank(best) < names::BY_LAST_WORD;
+    let question = "Several fields are times. Which one is the request’s arrival?";
+    Some(Guess::asking_if(has_equal_alternative && !has_reliable_name, Some(best), question))
 }
 
-/// Finds numbers with a name such as “time”. They may be how long each request took, which has no
-/// order.
+/// Finds numbers with a name such as “time”, or else the gaps between requests.
 fn named_number<'s>(sample: &'s Sample) -> Option<Guess<Option<&'s Field>>> {
+    // “time” may also be how long each request took, but such numbers have no order.
     let is_log = sample.layout.format == Format::Log;
-    let suits = |field: &Field| {
-        field.is_mostly(is_number)
-            && (field.is_ordered() || (!is_log && TIME.fits_well(&field.name)))
+    let is_plausible = |field: &Field| {
+        let may_be_unordered = !is_log && TIME.fits_well(&field.name);
+        field.is_mostly(is_number_or_duration) && (may_be_unordered || field.is_ordered())
     };
-    let Some(field) = sample.best(&TIME, suits) else {
-        return sample
-            .best(&names::GAP, |field| field.is_mostly(is_number))
-            .map(|gaps| Guess::sure(Some(gaps)));
+    let Some(field) = sample.best(&TIME, is_plausible) else {
+        let gaps = sample.best(&names::GAP, |field| field.is_mostly(is_number_or_duration))?;
+        return Some(Guess::sure(Some(gaps)));
     };
+
     let is_doubtful = sample.len() > 2 && sample.fields.len() > 2 && !field.is_ordered();
     let question = "These times are not in order. Do they say when each request arrived, and not \
                     how long it took?";
@@ -102,70 +130,82 @@ fn named_number<'s>(sample: &'s Sample) -> Option<Guess<Option<&'s Field>>> {
 
 /// Finds numbers by their order and position.
 fn unnamed_number<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
-    let positional = sample.positional();
-    let is_unknown = |field: &&Field| {
-        matches!(field.place, Place::Column(_) | Place::Member(_))
-            && !field.name.is_empty()
-            && !names::is_known(&field.name)
-    };
-    let mut all: Vec<&Field> = match sample.layout.format {
-        // In a log, a number after the first word is a status, a size or a duration.
-        Format::Log if positional.len() == 2 => positional.clone(),
-        Format::Log => sample.part(Part::Word(0)).into_iter().collect(),
-        _ => positional.iter().copied().chain(sample.fields.iter().filter(is_unknown)).collect(),
-    };
-    let is_short = matches!(positional.len(), 1 | 2) || sample.fields.len() == 1;
-    let is_ragged_list = sample.texts.iter().all(|text| text.split_whitespace().count() <= 2)
-        && sample.layout.format == Format::Log;
-    all.retain(|field| {
-        field.share(is_number) >= 0.5
-            && !field.is_status()
-            && (is_short || is_ragged_list || field.is_ordered())
-    });
-    if let Some(line) =
-        sample.field(&Place::Text).filter(|line| line.share(is_number) > 0.9 && line.is_ordered())
+    // A line such as `1,5` may be one number, or two columns.
+    if let Some(whole_line) = sample.field(&Place::Text)
+        && whole_line.share(is_number_or_duration) > 0.9
+        && whole_line.is_ordered()
     {
         let question = "Is the comma a decimal comma? If it separates time and client, choose \
                         column 1 as the time.";
-        return Guess::asking_if(true, Some(line), question);
+        return Guess::doubtful(Some(whole_line), question);
     }
-    let has_fractions = |field: &Field| field.numbers().iter().any(|number| number.fract() != 0.0);
-    let merit = |field: &Field| (field.is_ordered(), !field.is_counter(), has_fractions(field));
-    let Some(best) = all.iter().copied().min_by_key(|field| Reverse(merit(field))) else {
-        return Guess::sure(None);
-    };
-    let has_rival = all
+
+    let candidates = numbers_that_may_be_times(sample);
+    let best = candidates.iter().copied().min_by_key(|field| {
+        Reverse((field.is_ordered(), !field.is_counter(), field.has_fractions()))
+    });
+    let Some(best) = best else { return Guess::sure(None) };
+
+    let has_alternative = candidates
         .iter()
         .any(|other| other.place != best.place && (other.is_ordered() || !best.is_ordered()));
-    let is_doubtful = has_rival || (!best.name.is_empty() && sample.fields.len() > 1);
-    Guess::asking_if(
-        is_doubtful,
-        Some(best),
-        "Nothing says which number is the time. Is it this one?",
-    )
+    let has_unknown_name = !best.name.is_empty() && sample.fields.len() > 1;
+    let question = "Nothing says which number is the time. Is it this one?";
+    Guess::asking_if(has_alternative || has_unknown_name, Some(best), question)
+}
+
+/// The numeric fields without a known name. Unless the records are very short, they must be in
+/// order.
+fn numbers_that_may_be_times<'s>(sample: &'s Sample) -> Vec<&'s Field> {
+    let is_log = sample.layout.format == Format::Log;
+    let mut fields = sample.positional();
+    let has_short_lines =
+        is_log && sample.texts.iter().all(|text| text.split_whitespace().count() <= 2);
+    let are_records_short =
+        has_short_lines || matches!(fields.len(), 1 | 2) || sample.fields.len() == 1;
+
+    if !is_log {
+        let has_unknown_name =
+            |field: &&Field| !field.name.is_empty() && !names::is_known(&field.name);
+        fields.extend(sample.columns_and_members().filter(has_unknown_name));
+    } else if fields.len() != 2 {
+        // In a longer line, a number after the first word is a status, a size or a duration.
+        fields = sample.part(Part::Word(0)).into_iter().collect();
+    }
+
+    fields.retain(|field| {
+        field.share(is_number_or_duration) >= 0.5
+            && !field.is_status()
+            && (are_records_short || field.is_ordered())
+    });
+    fields
 }
 
 /// Says in a sentence why `time` has found nothing.
 pub fn why_no_time(sample: &Sample) -> String {
-    let example = |field: &Field| link::shorten(field.filled().next().unwrap_or_default());
-    let is_date = |field: &&Field| field.is_mostly(|value| moment::read(value).is_some());
     if sample.is_empty() {
-        "This text has no rows.".into()
-    } else if let Some(dates) = sample.fields.iter().find(is_date) {
-        format!("These are dates without a time of day, such as “{}”.", example(dates))
-    } else if let Some(named) =
-        sample.best(&TIME, |field| TIME.fits_well(&field.name) && !field.is_mostly(is_number))
-    {
-        format!(
-            "The field {} has “{}”, which is not a time in a known form.",
-            named.label,
-            example(named)
-        )
-    } else if sample.part(Part::Path).is_some() {
+        return "This text has no rows.".into();
+    }
+    let example_of = |field: &Field| link::shorten(field.filled().next().unwrap_or_default());
+
+    let has_dates = |field: &&Field| field.is_mostly(|value| moment::read(value).is_some());
+    if let Some(dates) = sample.fields.iter().find(has_dates) {
+        return format!("These are dates without a time of day, such as “{}”.", example_of(dates));
+    }
+
+    let is_unreadable_time =
+        |field: &Field| TIME.fits_well(&field.name) && !field.is_mostly(is_number_or_duration);
+    if let Some(field) = sample.best(&TIME, is_unreadable_time) {
+        let label = &field.label;
+        let example = example_of(field);
+        return format!("The field {label} has “{example}”, which is not a time in a known form.");
+    }
+
+    let has_delays = sample.fields.iter().any(|field| names::DELAY.fits(&field.name))
+        || sample.part(Part::Duration(0)).is_some();
+    if sample.part(Part::Path).is_some() {
         "This log has requests, but not the times at which they arrived.".into()
-    } else if sample.best(&names::DELAY, |_| true).is_some()
-        || sample.part(Part::Duration(0)).is_some()
-    {
+    } else if has_delays {
         "This text says how long something took, but not when each request arrived.".into()
     } else {
         "No field of this text is a time.".into()
@@ -174,100 +214,50 @@ pub fn why_no_time(sample: &Sample) -> String {
 
 /// Finds the field with the dates, if the field `time` has only times of day.
 pub fn date<'s>(sample: &'s Sample, time: &Field) -> Option<&'s Field> {
-    let is_clock =
-        time.is_mostly(|value| moment::read(value).is_some_and(|found| found.day == Day::Missing));
-    let suits =
-        |field: &Field| is_clock && field.share(|value| moment::day(value).is_some()) >= 0.5;
-    // Numbers are dates only if their name says so.
-    let is_named = |field: &Field| names::has_word(&field.name, "date day datum tag");
-    sample
-        .fields
-        .iter()
-        .filter(|it| suits(it) && (is_named(it) || !it.is_numeric()))
-        .min_by_key(|it| !is_named(it))
+    if !time.is_mostly(is_time_of_day) {
+        return None;
+    }
+    let is_named_as_date = |field: &Field| names::has_word(&field.name, "date day datum tag");
+    let has_dates = |field: &&Field| {
+        // Numbers are dates only if their name says so.
+        field.share(|value| moment::day(value).is_some()) >= 0.5
+            && (is_named_as_date(field) || !field.is_numeric())
+    };
+    sample.fields.iter().filter(has_dates).min_by_key(|field| !is_named_as_date(field))
 }
 
 /// Whether a spreadsheet has rounded Unix times to a few digits: `1.77348E+12`.
 pub fn has_rounded_times(time: &Field) -> bool {
+    /// The length of a Unix time in milliseconds.
+    const FULL_LENGTH: usize = 13;
     time.is_mostly(|value| {
-        value.len() < 13 && value.contains(['E', 'e']) && precision(value).is_some()
+        value.len() < FULL_LENGTH && value.contains(['E', 'e']) && is_timestamp(value)
     })
 }
 
 /// Whether most times follow the one before them after the same whole number of seconds, as in a
-/// chart's data.
-fn is_evenly_spaced(time: &Field) -> bool {
-    let us = |value: &str| {
-        let number = || {
-            duration::number(value)
-                .map(|number| moment::unix_us(number).unwrap_or(number * 1e6) as i64)
-        };
-        moment::read(value).map(|found| found.clock_us).or_else(number)
-    };
-    let times: Vec<i64> = time.filled().filter_map(us).collect();
-    let steps: Vec<i64> = times
-        .windows(2)
-        .map(|pair| pair[1].wrapping_sub(pair[0]).rem_euclid(86_400_000_000))
-        .collect();
-    let Some(least) = steps.iter().min().filter(|least| **least > 0 && **least % 1_000_000 == 0)
-    else {
+/// chart's data. Longer steps must be multiples of that.
+pub(super) fn is_evenly_spaced(time: &Field) -> bool {
+    let times: Vec<i64> = time.filled().filter_map(rough_time_us).collect();
+    // Dates are ignored, so a step across midnight wraps around.
+    let steps: Vec<i64> =
+        times.windows(2).map(|pair| pair[1].wrapping_sub(pair[0]).rem_euclid(DAY_US)).collect();
+    let Some(&shortest) = steps.iter().min() else { return false };
+    if shortest == 0 || shortest % SECOND_US != 0 {
         return false;
-    };
-    let regular = steps.iter().filter(|step| *step == least).count();
-    steps.len() > 1 && regular * 2 >= steps.len() && steps.iter().all(|step| step % least == 0)
-}
-
-/// Whether a field's name says that it holds requests per second.
-pub fn is_rate(field: &Field) -> bool {
-    let words = names::words(&field.name);
-    names::has_word(&field.name, "rps qps tps rate irate throughput")
-        || (names::has_word(&field.name, "requests req reqs hits")
-            && words.last().is_some_and(|last| duration::unit(last) == Some(1e6)))
-}
-
-/// Finds the field that says how many requests each row stands for.
-pub fn count<'s>(sample: &'s Sample, time: &Field) -> Guess<Option<&'s Field>> {
-    let is_number = |field: &&Field| {
-        field.place != time.place && field.is_numeric() && field.share(|_| true) >= 0.5
-    };
-    let own = || {
-        sample.fields.iter().filter(|it| matches!(it.place, Place::Column(_) | Place::Member(_)))
-    };
-    let is_series = is_evenly_spaced(time);
-    // A record with many fields describes one request, whatever else it counts.
-    let is_narrow = own().count() <= 6
-        && sample.part(Part::Word(4)).is_none()
-        && sample.part(Part::Path).is_none();
-    let is_named = |field: &&Field| match is_rate(field) {
-        true => {
-            is_narrow
-                || is_series
-                || (time.distinct() == sample.len() && names::has_word(&field.name, "requests"))
-        }
-        false => is_narrow && COUNT.fits(&field.name) && (is_series || !field.is_counter()),
-    };
-    if let Some(field) = sample.fields.iter().filter(is_number).find(is_named) {
-        return Guess::sure(Some(field));
     }
-    let is_unknown = |field: &&Field| {
-        let is_value =
-            field.is_positional() || (!field.name.is_empty() && !names::is_known(&field.name));
-        is_value
-            && (!field.is_counter()
-                || sample.len() < 4
-                || names::has_word(&field.name, "value values"))
-            && field.values != time.values
-            && field.place != Place::Text
-            && !field.is_status()
-    };
-    let is_counted = |field: &&Field| names::has_word(&field.name, "count requests hits");
-    let numbers = || sample.fields.iter().filter(is_number);
-    let field = numbers().find(is_counted).or_else(|| numbers().find(is_unknown));
-    let has_client =
-        super::client(sample, &[time]).value.is_some_and(|client| !client.is_numeric());
-    let field =
-        field.filter(|_| is_series && is_narrow && !has_client && time.place != Place::Text);
-    let question =
-        "The times are evenly spaced. Does each row count the requests until the next row?";
-    Guess::asking_if(field.is_some(), field, question)
+
+    let shortest_count = steps.iter().filter(|step| **step == shortest).count();
+    steps.len() > 1
+        && shortest_count * 2 >= steps.len()
+        && steps.iter().all(|step| step % shortest == 0)
+}
+
+/// The time of day of a timestamp, a Unix time, or else a number of seconds, in µs.
+fn rough_time_us(value: &str) -> Option<i64> {
+    if let Some(moment) = moment::read(value) {
+        return Some(moment.clock_us);
+    }
+    let number = duration::number(value)?;
+    Some(moment::unix_us(number).unwrap_or(number * 1e6) as i64)
 }

@@ -1,95 +1,59 @@
-//! Values between the numbers and brackets of redis-cli, R and NumPy.
+//! Reads the lists that redis-cli, R and NumPy print, and drops the numbering and the brackets
+//! around their values.
 
 use super::margin::is_remark;
 use crate::records::row::Texts;
-use crate::records::table::is_figure;
+use crate::records::table::is_number_or_time;
+use std::str::SplitAsciiWhitespace;
+
+const OUTSIDE_LIST: &str = "this line is outside the list, and is left out";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Listing {
-    /// Replies to `SCAN`: a cursor, and then the keys.
+    /// Replies to Redis's `SCAN`: a cursor such as `1) "17"`, and then keys such as `2) 1) "a"`.
     Scan,
     /// Replies to `GEOPOS` or `WITHCOORD`, in which a latitude is in the line below its longitude.
-    Positions { longitude: Option<String> },
+    Positions { pending_longitude: Option<String> },
     /// `GEOADD key longitude latitude member …`
     GeoAdd,
-    /// `[1] 2.5 3.1`, where each line begins with the position of its first value.
+    /// R's `[1] 2.5 3.1`, where each line begins with the position of its first value.
     Vector,
-    /// `array([2.5, 3.1])`
+    /// NumPy's `array([2.5, 3.1])`.
     Array,
 }
 
-/// A line of redis-cli: how many numbers such as `2)` begin it, and the value after them.
-fn element(line: &str) -> (usize, &str) {
-    let mut depth = 0;
-    let mut rest = line.trim();
-    while let Some((_, after)) = rest.split_once(") ").filter(|it| it.0.parse::<u32>().is_ok()) {
-        depth += 1;
-        rest = after.trim_start();
-    }
-    (depth, rest.strip_prefix('"').and_then(|it| it.strip_suffix('"')).unwrap_or(rest))
-}
-
-fn is_cursor(line: &str) -> bool {
-    line.starts_with("1) \"") && element(line).1.parse::<u64>().is_ok()
-}
-
-fn is_degrees(value: &str) -> bool {
-    value.contains('.') && sim::decimal::parse(value).is_some_and(|degrees| degrees.abs() <= 180.0)
-}
-
-fn is_longitude(line: &str) -> bool {
-    matches!(element(line), (2.., value) if is_degrees(value))
-}
-
-/// What follows the key in a `GEOADD`.
-fn added(line: &str) -> Option<&str> {
-    let (_, arguments) =
-        line.trim().split_once(' ').filter(|it| it.0.eq_ignore_ascii_case("geoadd"))?;
-    Some(arguments.trim_start().split_once(' ')?.1)
-}
-
-/// The position that begins a line of R, and the values after it.
-fn vector(line: &str) -> Option<(usize, std::str::SplitAsciiWhitespace<'_>)> {
-    let (position, values) = line.trim_start().strip_prefix('[')?.split_once("] ")?;
-    Some((position.parse().ok()?, values.split_ascii_whitespace()))
-}
-
-fn is_vector(lines: &[&str]) -> bool {
-    let follow = |next: usize, line: &&str| {
-        let (position, values) = vector(line)?;
-        let are_numbers =
-            values.clone().all(|value| value == "NA" || sim::decimal::parse(value).is_some());
-        (are_numbers && [1, next].contains(&position)).then(|| position + values.count())
-    };
-    lines.iter().try_fold(1, follow).is_some()
-}
-
-fn array(line: &str) -> impl Iterator<Item = &str> {
-    let inner = line.trim().trim_start_matches("array([").split(']').next().unwrap_or_default();
-    inner.split(',').map(str::trim).filter(|value| !value.is_empty() && !value.contains('='))
-}
-
 impl Listing {
+    /// Recognises a list by its first lines.
     pub fn of(lines: &[&str]) -> Option<Listing> {
-        let lines: Vec<_> = lines.iter().copied().filter(|line| !is_remark(line)).collect();
-        let is_reply = lines.iter().all(|line| element(line).0 > 0);
-        let is_position = |pair: &[&str]| is_longitude(pair[0]) && is_degrees(element(pair[1]).1);
-        match lines[..] {
-            [] => None,
-            [first, ..] if added(first).is_some() => Some(Listing::GeoAdd),
-            [first, second, ..] if is_reply && is_cursor(first) && element(second).0 == 2 => {
-                Some(Listing::Scan)
-            }
-            _ if is_reply && lines.windows(2).any(is_position) => {
-                Some(Listing::Positions { longitude: None })
-            }
-            [first, ..] if first.starts_with("array([") && !first.contains("[[") => array(first)
-                .any(|value| is_figure(value.trim_end_matches('.')))
-                .then_some(Listing::Array),
-            _ => is_vector(&lines).then_some(Listing::Vector),
+        let lines: Vec<&str> = lines.iter().copied().filter(|line| !is_remark(line)).collect();
+        let first = *lines.first()?;
+        if geoadd_arguments(first).is_some() {
+            return Some(Listing::GeoAdd);
         }
+
+        let is_redis_reply = lines.iter().all(|line| ReplyLine::of(line).depth > 0);
+        if is_redis_reply {
+            let is_second_nested = lines.get(1).is_some_and(|line| ReplyLine::of(line).depth == 2);
+            if is_cursor(first) && is_second_nested {
+                return Some(Listing::Scan);
+            }
+            let is_position =
+                |pair: &[&str]| is_longitude(pair[0]) && is_degrees(ReplyLine::of(pair[1]).value);
+            if lines.windows(2).any(is_position) {
+                return Some(Listing::Positions { pending_longitude: None });
+            }
+        }
+
+        let is_flat_array = first.starts_with("array([") && !first.contains("[[");
+        if is_flat_array {
+            let has_numbers =
+                array_values(first).any(|value| is_number_or_time(value.trim_end_matches('.')));
+            return has_numbers.then_some(Listing::Array);
+        }
+        is_vector(&lines).then_some(Listing::Vector)
     }
 
+    /// The names of the columns.
     pub fn names(&self) -> &'static [&'static str] {
         match self {
             Listing::Scan => &["key"],
@@ -98,44 +62,142 @@ impl Listing {
         }
     }
 
-    pub fn line(&mut self, line: &str, take: &mut dyn FnMut(&Texts)) -> Result<(), String> {
-        const OUTSIDE: &str = "this line is outside the list, and is left out";
-        let mut row = |cells: &[&str]| take(&cells.iter().copied().collect());
-        let (depth, value) = element(line);
+    /// Calls `on_row` for each row that ends in this line.
+    pub fn line(&mut self, line: &str, on_row: &mut dyn FnMut(&Texts)) -> Result<(), String> {
+        if is_remark(line) || line.starts_with("(integer) ") {
+            return Ok(());
+        }
+
+        let mut emit = |cells: &[&str]| on_row(&Texts::of(cells));
         match self {
-            _ if is_remark(line) || line.starts_with("(integer) ") => {}
-            Listing::Vector => vector(line).ok_or(OUTSIDE)?.1.for_each(|value| row(&[value])),
+            Listing::Vector => {
+                let (_, values) = vector_line(line).ok_or(OUTSIDE_LIST)?;
+                for value in values {
+                    emit(&[value]);
+                }
+            }
             Listing::Array => {
-                array(line)
-                    .filter(|value| *value != "...")
-                    .for_each(|value| row(&[value.trim_end_matches('.')]));
+                // NumPy writes 2.0 as `2.`.
+                for value in array_values(line).filter(|value| *value != "...") {
+                    emit(&[value.trim_end_matches('.')]);
+                }
                 if line.contains("...") {
-                    return Err(
-                        "NumPy has left out values here; print them all with tolist()".into()
-                    );
+                    let why = "NumPy has left out values here; print them all with tolist()";
+                    return Err(why.into());
                 }
             }
-            Listing::GeoAdd => {
-                let words: Vec<_> = added(line).ok_or(OUTSIDE)?.split_ascii_whitespace().collect();
-                let mut rest = &words[..];
-                while let [longitude, latitude, _, after @ ..] = rest {
-                    let is_place = is_figure(longitude) && is_figure(latitude);
-                    if is_place {
-                        row(&[longitude, latitude]);
-                    }
-                    // Options and the further words of a quoted member are skipped.
-                    rest = if is_place { after } else { &rest[1..] };
+            Listing::GeoAdd => emit_places(geoadd_arguments(line).ok_or(OUTSIDE_LIST)?, emit),
+            Listing::Scan => {
+                let key = value_in_reply(line)?;
+                if !is_cursor(line) && !key.starts_with("(empty ") {
+                    emit(&[key]);
                 }
             }
-            _ if depth == 0 => return Err(OUTSIDE.into()),
-            Listing::Scan if is_cursor(line) || value.starts_with("(empty ") => {}
-            Listing::Scan => row(&[value]),
-            Listing::Positions { .. } if value == "(nil)" => row(&["", ""]),
-            Listing::Positions { longitude } => match longitude.take() {
-                Some(longitude) => row(&[&longitude, value]),
-                None => *longitude = is_longitude(line).then(|| value.into()),
-            },
+            Listing::Positions { pending_longitude } => {
+                let value = value_in_reply(line)?;
+                if value == "(nil)" {
+                    emit(&["", ""]);
+                } else if let Some(longitude) = pending_longitude.take() {
+                    emit(&[&longitude, value]);
+                } else if is_longitude(line) {
+                    *pending_longitude = Some(value.into());
+                }
+            }
         }
         Ok(())
     }
+}
+
+/// A line of a reply in redis-cli, such as `2) 1) "a"`.
+struct ReplyLine<'a> {
+    /// How many numbers such as `2)` begin it.
+    depth: usize,
+    /// The text after them, without its quotation marks.
+    value: &'a str,
+}
+
+impl ReplyLine<'_> {
+    fn of(line: &str) -> ReplyLine<'_> {
+        let mut depth = 0;
+        let mut rest = line.trim();
+        while let Some((number, after)) = rest.split_once(") ")
+            && number.parse::<u32>().is_ok()
+        {
+            depth += 1;
+            rest = after.trim_start();
+        }
+        let unquoted = rest.strip_prefix('"').and_then(|content| content.strip_suffix('"'));
+        ReplyLine { depth, value: unquoted.unwrap_or(rest) }
+    }
+}
+
+fn value_in_reply(line: &str) -> Result<&str, &'static str> {
+    let ReplyLine { depth, value } = ReplyLine::of(line);
+    if depth == 0 { Err(OUTSIDE_LIST) } else { Ok(value) }
+}
+
+fn is_cursor(line: &str) -> bool {
+    line.starts_with("1) \"") && ReplyLine::of(line).value.parse::<u64>().is_ok()
+}
+
+fn is_degrees(value: &str) -> bool {
+    value.contains('.') && sim::decimal::parse(value).is_some_and(|degrees| degrees.abs() <= 180.0)
+}
+
+/// A longitude begins a nested pair, so its line has at least two numbers.
+fn is_longitude(line: &str) -> bool {
+    let ReplyLine { depth, value } = ReplyLine::of(line);
+    depth >= 2 && is_degrees(value)
+}
+
+/// What follows the key in a `GEOADD`.
+fn geoadd_arguments(line: &str) -> Option<&str> {
+    let (command, rest) = line.trim().split_once(' ')?;
+    if !command.eq_ignore_ascii_case("geoadd") {
+        return None;
+    }
+    let (_key, arguments) = rest.trim_start().split_once(' ')?;
+    Some(arguments)
+}
+
+/// Emits the longitude and the latitude of each member in the arguments of a `GEOADD`.
+fn emit_places(arguments: &str, mut emit: impl FnMut(&[&str])) {
+    let words: Vec<&str> = arguments.split_ascii_whitespace().collect();
+    let mut rest = &words[..];
+    while let [longitude, latitude, _member, after @ ..] = rest {
+        if is_number_or_time(longitude) && is_number_or_time(latitude) {
+            emit(&[longitude, latitude]);
+            rest = after;
+        } else {
+            // Skip an option, or a further word of a quoted member.
+            rest = &rest[1..];
+        }
+    }
+}
+
+/// The position that begins a line of R, and the values after it.
+fn vector_line(line: &str) -> Option<(usize, SplitAsciiWhitespace<'_>)> {
+    let (position, values) = line.trim_start().strip_prefix('[')?.split_once("] ")?;
+    Some((position.parse().ok()?, values.split_ascii_whitespace()))
+}
+
+/// Whether each line has numbers, and either begins a vector or continues the line before.
+fn is_vector(lines: &[&str]) -> bool {
+    let is_number = |value: &str| value == "NA" || sim::decimal::parse(value).is_some();
+    let mut next_position = 1;
+    for line in lines {
+        let Some((position, values)) = vector_line(line) else { return false };
+        let is_in_sequence = position == 1 || position == next_position;
+        if !is_in_sequence || !values.clone().all(is_number) {
+            return false;
+        }
+        next_position = position + values.count();
+    }
+    true
+}
+
+/// The values in a line of a NumPy array, without an argument such as `dtype=float32`.
+fn array_values(line: &str) -> impl Iterator<Item = &str> {
+    let content = line.trim().trim_start_matches("array([").split(']').next().unwrap_or_default();
+    content.split(',').map(str::trim).filter(|value| !value.is_empty() && !value.contains('='))
 }

@@ -1,37 +1,52 @@
-//! RocksDB's `ldb dump_wal`, which prints a batch on each line: `7,2,30,210,DELETE(0) : 0x6B31
-//! PUT(0) : 0x6B34 : 0x76`.
+//! Reads a write-ahead log of RocksDB as `ldb dump_wal` prints it, as rows with the columns
+//! `NAMES`. Each line is a batch: four numbers, and then its operations with their keys and values.
+//!
+//! ```text
+//! 7,2,30,210,DELETE(0) : 0x6B31 PUT(0) : 0x6B34 : 0x76
+//! ```
 
 use crate::records::row::Texts;
 
 pub const NAMES: [&str; 2] = ["operation", "key"];
 
-/// The operations of a batch, each with its key.
-fn batch(line: &str) -> Vec<[&str; 2]> {
-    let words: Vec<_> =
-        line.splitn(5, ',').nth(4).unwrap_or_default().split_ascii_whitespace().collect();
-    let operations = words
-        .windows(3)
-        .filter(|it| !it[0].starts_with("0x") && it[1] == ":" && it[2].starts_with("0x"));
-    operations.map(|it| [it[0].split('(').next().unwrap_or_default(), it[2]]).collect()
+/// The operations of a batch, each as its name and its key.
+fn operations_in(line: &str) -> Vec<(&str, &str)> {
+    let after_numbers = line.splitn(5, ',').nth(4).unwrap_or_default();
+    let words: Vec<&str> = after_numbers.split_ascii_whitespace().collect();
+
+    let mut operations = Vec::new();
+    for window in words.windows(3) {
+        // If the word before the colon is hexadecimal, it is a key, and a value follows.
+        if let [operation, ":", key] = *window
+            && !operation.starts_with("0x")
+            && key.starts_with("0x")
+        {
+            let name = operation.split('(').next().unwrap_or_default();
+            operations.push((name, key));
+        }
+    }
+    operations
 }
 
 pub fn is_dump(lines: &[&str]) -> bool {
-    lines.iter().any(|line| batch(line).iter().any(|[name, _]| *name == "PUT"))
+    lines.iter().any(|line| operations_in(line).iter().any(|(name, _)| *name == "PUT"))
 }
 
-pub fn line(line: &str, take: &mut dyn FnMut(&Texts)) -> Result<(), String> {
-    let batch = batch(line);
-    let mut is_whole = !batch.is_empty() || !line.starts_with(|c: char| c.is_ascii_digit());
-    for [name, key] in batch {
+/// Calls `on_row` for each write and delete in a line.
+pub fn line(line: &str, on_row: &mut dyn FnMut(&Texts)) -> Result<(), String> {
+    let operations = operations_in(line);
+    let is_batch = line.starts_with(|first: char| first.is_ascii_digit());
+    let mut has_unread_operation = is_batch && operations.is_empty();
+    for (name, key) in operations {
         match name {
-            "PUT" | "PUT_ENTITY" | "MERGE" => take(&Texts::from_iter(["put", key])),
-            "DELETE" | "SINGLE_DELETE" => take(&Texts::from_iter(["delete", key])),
-            _ => is_whole = false,
+            "PUT" | "PUT_ENTITY" | "MERGE" => on_row(&Texts::of(&["put", key])),
+            "DELETE" | "SINGLE_DELETE" => on_row(&Texts::of(&["delete", key])),
+            _ => has_unread_operation = true,
         }
     }
-    if is_whole {
-        Ok(())
-    } else {
-        Err("only writes and deletes of single keys are read from this batch".into())
+
+    if has_unread_operation {
+        return Err("only writes and deletes of single keys are read from this batch".into());
     }
+    Ok(())
 }
