@@ -1,51 +1,59 @@
-//! The names and colours of things, which picture and captions share.
+//! The names and colours of servers, values and messages, which the picture and the event log
+//! share.
+//!
+//! Acceptors are A, B, C, …, and proposers P1, P2 and P3. Their inputs are X, Y and Z, or X1, X2, …
+//! in a log. In a plain vote, the proposers are the buyers Xena, Yuri and Zoe.
 
-use crate::model::plain::named_buyer;
-use crate::model::{Ballot, Body, Config, Group, Message, Slots, Value, filled};
-use draw::scene::{Subject, Token};
+use crate::model::plain::{BuyerId, named_buyer};
+use crate::model::{
+    AcceptorId, AcceptorSet, Ballot, Body, Config, Message, ProposerId, Slots, Value, filled,
+};
+use crate::world::World;
+use draw::scene::Token;
 use explainer::words::listed;
 
-pub fn acceptor(index: u8) -> String {
-    char::from(b'A' + index).to_string()
+pub fn acceptor(id: AcceptorId) -> String {
+    char::from(b'A' + id).to_string()
 }
 
-pub fn proposer(index: u8) -> String {
-    format!("P{}", index + 1)
+/// “A, B and C”.
+pub fn acceptors(set: AcceptorSet) -> String {
+    let names: Vec<String> = set.iter().map(acceptor).collect();
+    listed(&names)
 }
 
-/// A buyer's initial is the value of the proposer with the same index.
-pub fn buyer(index: u8) -> &'static str {
-    match index {
+pub fn proposer(id: ProposerId) -> String {
+    format!("P{}", id + 1)
+}
+
+/// A buyer's initial is the input of the proposer with the same id.
+pub fn buyer(id: BuyerId) -> &'static str {
+    match id {
         0 => "Xena",
         1 => "Yuri",
         _ => "Zoe",
     }
 }
 
-/// “A, B and C”.
-pub fn group(group: Group) -> String {
-    listed(&group.members().map(acceptor).collect::<Vec<_>>())
-}
-
 pub fn value(value: Value) -> String {
-    match value {
-        Value::NoOp => "no-op".into(),
-        Value::Wish { proposer, number: 0 } => char::from(b'X' + proposer).to_string(),
-        Value::Wish { proposer, number } => format!("{}{number}", char::from(b'X' + proposer)),
-    }
+    let Value::Input { proposer, number } = value else { return "no-op".into() };
+    let letter = char::from(b'X' + proposer);
+    if number == 0 { letter.to_string() } else { format!("{letter}{number}") }
 }
 
 /// “X1, no-op, X3”.
 pub fn values(slots: &Slots<Value>) -> String {
-    filled(slots).map(|(_, it)| value(it)).collect::<Vec<_>>().join(", ")
+    let names: Vec<String> = slots.iter().flatten().copied().map(value).collect();
+    names.join(", ")
 }
 
-/// The words on a message.
-pub fn message(Message { ballot, body, .. }: &Message, is_plain: bool) -> String {
-    if is_plain {
-        return plain_message(body);
-    }
-    let content = |slots: &Slots<Value>| match filled(slots).count() {
+/// The label on a message, such as “accept 2: X”.
+pub(crate) fn message(world: &World, message: &Message) -> String {
+    if world.is_plain_vote() { plain_vote_message(&message.body) } else { paxos_message(message) }
+}
+
+fn paxos_message(Message { ballot, body, .. }: &Message) -> String {
+    let summary = |slots: &Slots<Value>| match filled(slots).count() {
         1 => values(slots),
         several => format!("{several} slots"),
     };
@@ -53,15 +61,16 @@ pub fn message(Message { ballot, body, .. }: &Message, is_plain: bool) -> String
         Body::Prepare => format!("prepare {ballot}"),
         Body::Promise(votes) if filled(votes).count() == 0 => format!("promise {ballot}"),
         Body::Promise(votes) => {
-            format!("promise {ballot}: {}", content(&votes.map(|vote| Some(vote?.value))))
+            let reported_values = votes.map(|vote| Some(vote?.value));
+            format!("promise {ballot}: {}", summary(&reported_values))
         }
-        Body::Accept(slots) => format!("accept {ballot}: {}", content(slots)),
+        Body::Accept(slots) => format!("accept {ballot}: {}", summary(slots)),
         Body::Accepted(_) => format!("accepted {ballot}"),
         Body::Refused(_) => format!("refused {ballot}"),
     }
 }
 
-fn plain_message(body: &Body) -> String {
+fn plain_vote_message(body: &Body) -> String {
     match (body, named_buyer(body).map(buyer)) {
         (Body::Prepare, _) => "voted yet?".into(),
         (Body::Promise(_), None) => "not yet".into(),
@@ -72,53 +81,37 @@ fn plain_message(body: &Body) -> String {
     }
 }
 
-/// “prepare 1 to A”.
-pub fn addressed(it: &Message, is_plain: bool) -> String {
-    format!(
-        "“{}” {} {}",
-        message(it, is_plain),
-        if it.is_request() { "to" } else { "from" },
-        acceptor(it.acceptor)
-    )
+/// The quoted label, and where the message goes or comes from: “prepare 1” to A.
+pub(crate) fn message_with_acceptor(world: &World, sent: &Message) -> String {
+    let label = message(world, sent);
+    let direction = if sent.is_request() { "to" } else { "from" };
+    format!("“{label}” {direction} {}", acceptor(sent.acceptor))
 }
 
-/// What a quorum is called. It is no majority if that rule is off, or in Flexible Paxos.
+/// Whether it takes a majority to choose a value. That is not so in Flexible Paxos, or if the rule
+/// is switched off.
+pub fn is_quorum_a_majority(config: &Config) -> bool {
+    2 * config.vote_quorum() > config.acceptors.into()
+}
+
+/// The word for a set of voters that is large enough.
 pub fn quorum(config: &Config) -> &'static str {
-    if 2 * config.quorum() > config.acceptors.into() { "majority" } else { "quorum" }
+    if is_quorum_a_majority(config) { "majority" } else { "quorum" }
 }
 
-pub fn proposer_colour(index: u8) -> Token {
-    sketch::hue(index.into())
+pub fn proposer_colour(id: ProposerId) -> Token {
+    sketch::hue(id.into())
 }
 
-/// A value has the colour of the proposer that wanted it first.
+/// A ballot has the colour of the proposer that owns it.
+pub fn ballot_colour(config: &Config, ballot: Ballot) -> Token {
+    proposer_colour(config.owner(ballot))
+}
+
+/// A value has the colour of the proposer whose input it is, whoever proposes it.
 pub fn value_colour(value: Value) -> Token {
     match value {
         Value::NoOp => Token::Soft,
-        Value::Wish { proposer, .. } => proposer_colour(proposer),
+        Value::Input { proposer, .. } => proposer_colour(proposer),
     }
-}
-
-pub fn acceptor_subject(index: u8) -> Subject {
-    Subject { kind: "acceptor", id: u32::from(index) + 1 }
-}
-
-pub fn proposer_subject(index: u8) -> Subject {
-    Subject { kind: "proposer", id: u32::from(index) + 1 }
-}
-
-pub fn ballot_subject(ballot: Ballot) -> Subject {
-    Subject { kind: "ballot", id: ballot.into() }
-}
-
-pub fn votes_subject(buyer: u8) -> Subject {
-    Subject { kind: "votes", id: u32::from(buyer) + 1 }
-}
-
-pub fn slot_subject(slot: usize) -> Subject {
-    Subject { kind: "slot", id: slot as u32 + 1 }
-}
-
-pub fn message_subject(id: u32) -> Subject {
-    Subject { kind: "message", id }
 }

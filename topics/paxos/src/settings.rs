@@ -1,4 +1,7 @@
-//! What the reader can set and do.
+//! The settings and actions that the user can choose, and that links spell out.
+//!
+//! In `choice!`, each variant has its spelling in links and its label on the page. In `settings!`,
+//! the doc comments are the help texts that the page shows.
 
 use crate::model::plain::Voting;
 use crate::model::{Config, Rule};
@@ -106,16 +109,21 @@ impl SettingRules for Settings {
         vec![Setting::Without.to(Without::Adopt)]
     }
 
+    // The page offers the picture's optional parts, such as the buttons on messages, and the seed
+    // only while the user delivers the messages.
     fn has_use_for(&self, _name: &str) -> bool {
         self.network == Network::Hand
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let is_masked =
-            self.acceptors == 4 && matches!(self.config().without, Some(Rule::Raise | Rule::Disk));
-        let words = "Two majorities of four share two acceptors, so one faulty acceptor does no \
-                     harm. Try three or five.";
-        if is_masked { vec![(Setting::Acceptors, words.into())] } else { Vec::new() }
+        let can_lose_one_vote =
+            matches!(self.config().without, Some(Rule::VoteIsPromise | Rule::RetireAfterDiskLoss));
+        if self.acceptors == 4 && can_lose_one_vote {
+            let caveat = "Two majorities of four share two acceptors, so one faulty acceptor does \
+                          no harm. Try three or five.";
+            return vec![(Setting::Acceptors, caveat.into())];
+        }
+        Vec::new()
     }
 
     fn matters(&self, setting: Setting) -> bool {
@@ -131,7 +139,7 @@ impl SettingRules for Settings {
 }
 
 impl Settings {
-    /// `None` for Paxos.
+    /// The rules of the plain vote, or `None` if the method is Paxos.
     pub fn voting(&self) -> Option<Voting> {
         match self.method {
             Method::Paxos => None,
@@ -141,22 +149,23 @@ impl Settings {
         }
     }
 
+    /// The model's configuration. It ignores the settings that do not apply to the method.
     pub fn config(&self) -> Config {
         let without = match self.without {
             Without::Nothing => None,
-            Without::Majority => Some(Rule::Majority),
-            Without::Promise => Some(Rule::Promise),
-            Without::Adopt => Some(Rule::Adopt),
-            Without::Highest => Some(Rule::Highest),
-            Without::Raise => Some(Rule::Raise),
-            Without::Disk => Some(Rule::Disk),
+            Without::Majority => Some(Rule::MajorityQuorums),
+            Without::Promise => Some(Rule::KeepPromises),
+            Without::Adopt => Some(Rule::AdoptReportedValue),
+            Without::Highest => Some(Rule::PreferHighestBallot),
+            Without::Raise => Some(Rule::VoteIsPromise),
+            Without::Disk => Some(Rule::RetireAfterDiskLoss),
         };
         let is_paxos = self.method == Method::Paxos;
         Config {
             acceptors: if self.method == Method::OneServer { 1 } else { self.acceptors as u8 },
             proposers: self.proposers as u8,
             is_log: is_paxos && self.goal == Goal::Log,
-            without: without.filter(|_| is_paxos),
+            without: if is_paxos { without } else { None },
             is_flexible: self.quorums == Quorums::Flexible && self.matters(Setting::Quorums),
         }
     }

@@ -1,7 +1,8 @@
-//! The things that the reader can follow, and the picture in words.
+//! The objects in the picture that the user can point at and follow ("subjects"), with their names
+//! and states for tooltips and screen readers.
 
-use crate::model::plain::Sale;
-use crate::model::{Ballot, Phase, SLOTS, Value};
+use crate::model::plain::{BuyerId, Outcome, Sale};
+use crate::model::{AcceptorId, Ballot, NO_BALLOT, Phase, ProposerId, SLOTS, Value};
 use crate::names;
 use crate::world::World;
 use draw::scene::{Subject, Token};
@@ -9,147 +10,203 @@ use explainer::Subjects;
 use explainer::words::count;
 use sim::Micros;
 
+explainer::subject_kinds! {
+    pub enum SubjectKind {
+        /// In a plain vote, a server.
+        Acceptor = "acceptor",
+        /// In a plain vote, a buyer.
+        Proposer = "proposer",
+        Ballot = "ballot",
+        Slot = "slot",
+        Message = "message",
+        /// The votes for one buyer in a plain vote.
+        Votes = "votes",
+    }
+}
+
+// Subjects are numbered from 1, and the model's ids from 0.
+
+pub fn acceptor_subject(id: AcceptorId) -> Subject {
+    SubjectKind::Acceptor.subject(u32::from(id) + 1)
+}
+
+pub fn proposer_subject(id: ProposerId) -> Subject {
+    SubjectKind::Proposer.subject(u32::from(id) + 1)
+}
+
+pub fn votes_subject(buyer: BuyerId) -> Subject {
+    SubjectKind::Votes.subject(u32::from(buyer) + 1)
+}
+
+pub fn slot_subject(slot: usize) -> Subject {
+    SubjectKind::Slot.subject(slot as u32 + 1)
+}
+
+pub fn ballot_subject(ballot: Ballot) -> Subject {
+    SubjectKind::Ballot.subject(ballot.into())
+}
+
+/// The model's id for a subject, if it is one of the `count` that exist.
+fn id_of(subject: Subject, count: u8) -> Option<u8> {
+    let id = u8::try_from(subject.id).ok()?.checked_sub(1)?;
+    if id < count { Some(id) } else { None }
+}
+
 impl Subjects for World {
-    const KINDS: &'static [&'static str] =
-        &["acceptor", "proposer", "ballot", "slot", "message", "votes"];
+    const KINDS: &'static [&'static str] = SubjectKind::KEYS;
 
     fn followable(&self) -> Vec<Subject> {
         let config = self.config();
-        let mut things: Vec<_> = (0..config.proposers).map(names::proposer_subject).collect();
-        things.extend((0..config.acceptors).map(names::acceptor_subject));
-        match config.is_log {
-            _ if self.is_plain() => things.extend((0..config.proposers).map(names::votes_subject)),
-            true => things.push(names::slot_subject(0)),
-            false => {
-                things.extend(self.rounds.last().map(|round| names::ballot_subject(round.ballot)))
-            }
+        let mut subjects: Vec<_> = (0..config.proposers).map(proposer_subject).collect();
+        subjects.extend((0..config.acceptors).map(acceptor_subject));
+
+        if self.is_plain_vote() {
+            subjects.extend((0..config.proposers).map(votes_subject));
+        } else if config.is_log {
+            subjects.push(slot_subject(0));
+        } else if let Some(highest) = self.ballots.last() {
+            subjects.push(ballot_subject(highest.ballot));
         }
-        things.extend(
-            self.flights
-                .iter()
-                .filter(|it| it.lost.is_none())
-                .map(|it| names::message_subject(it.id)),
-        );
-        things
+
+        for flight in self.flights.iter().filter(|flight| flight.lost_at.is_none()) {
+            subjects.push(SubjectKind::Message.subject(flight.id));
+        }
+        subjects
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
-        describe(self, subject).map(|(name, _)| name)
+        name_and_state(self, subject).map(|(name, _)| name)
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
-        describe(self, subject).map(|(_, state)| state)
+        name_and_state(self, subject).map(|(_, state)| state)
     }
 
     fn describe(&self, _at: Micros) -> String {
-        let mut said = format!("It takes {} to win.", count(self.config().quorum(), "vote"));
-        for subject in self.followable().into_iter().filter(|subject| subject.kind != "message") {
-            if let Some((name, state)) = describe(self, subject) {
-                said += &format!(" {name}: {state}.");
+        let votes = count(self.config().vote_quorum(), "vote");
+        let mut description = format!("It takes {votes} to win.");
+        for subject in self.followable() {
+            if !SubjectKind::Message.includes(subject)
+                && let Some((name, state)) = name_and_state(self, subject)
+            {
+                description += &format!(" {name}: {state}.");
             }
         }
-        said
+        description
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {
-        let owner = match subject.kind {
-            "proposer" | "votes" => subject.id.saturating_sub(1) as u8,
-            "ballot" => self.config().owner(subject.id as Ballot),
-            _ => return None,
-        };
-        Some(names::proposer_colour(owner))
+        match SubjectKind::of(subject)? {
+            SubjectKind::Proposer | SubjectKind::Votes => {
+                Some(names::proposer_colour(subject.id.saturating_sub(1) as ProposerId))
+            }
+            SubjectKind::Ballot => Some(names::ballot_colour(&self.config(), subject.id as Ballot)),
+            SubjectKind::Acceptor | SubjectKind::Slot | SubjectKind::Message => None,
+        }
     }
 }
 
-/// The name and the state of a thing.
-pub fn describe(world: &World, Subject { kind, id }: Subject) -> Option<(String, String)> {
+/// `None` if the subject does not exist in this world.
+fn name_and_state(world: &World, subject: Subject) -> Option<(String, String)> {
     let config = world.config();
-    let index = |of: u8| u8::try_from(id).ok()?.checked_sub(1).filter(|index| *index < of);
-    let verdict = |value: Option<Value>| {
-        value.map_or("nothing is chosen".into(), |it| names::value(it) + " is chosen")
-    };
-    Some(match kind {
-        "acceptor" => {
-            let index = index(config.acceptors)?;
-            (acceptor_title(world, index), acceptor_state(world, index))
+    match SubjectKind::of(subject)? {
+        SubjectKind::Acceptor => {
+            let id = id_of(subject, config.acceptors)?;
+            Some((acceptor_title(world, id), acceptor_state(world, id)))
         }
-        "proposer" => {
-            let index = index(config.proposers)?;
-            match &world.sale {
-                Some(sale) => (names::buyer(index).into(), buyer_state(sale, index).into()),
-                None => {
-                    (format!("Proposer {}", names::proposer(index)), proposer_state(world, index))
-                }
+        SubjectKind::Proposer => {
+            let id = id_of(subject, config.proposers)?;
+            if let Some(sale) = &world.sale {
+                return Some((names::buyer(id).into(), buyer_state(sale, id).into()));
             }
+            Some((format!("Proposer {}", names::proposer(id)), proposer_state(world, id)))
         }
-        "votes" => {
-            let index = index(config.proposers)?;
-            let votes = world.sale.as_ref()?.buyer(index).voters.size();
-            (format!("Votes for {}", names::buyer(index)), count(votes, "vote"))
+        SubjectKind::Votes => {
+            let buyer = id_of(subject, config.proposers)?;
+            let votes = world.sale.as_ref()?.buyer(buyer).voters.len();
+            Some((format!("Votes for {}", names::buyer(buyer)), count(votes, "vote")))
         }
-        "ballot" => {
-            let round = world.round(Ballot::try_from(id).ok()?)?;
-            let won = world.system.poll(0, round.ballot).filter(|poll| world.system.is_won(poll));
-            let state = format!(
-                "{}, {}",
-                count(round.promised.size(), "promise"),
-                verdict(won.map(|it| it.vote.value))
-            );
-            (format!("Ballot {id}"), state)
+        SubjectKind::Ballot => {
+            let ballot = Ballot::try_from(subject.id).ok()?;
+            let promises = count(world.history_of(ballot)?.promised.len(), "promise");
+            let tally = world.system.tally(0, ballot);
+            let successful = tally.filter(|tally| world.system.has_quorum(tally));
+            let chosen = what_is_chosen(successful.map(|tally| tally.vote.value));
+            Some((format!("Ballot {}", subject.id), format!("{promises}, {chosen}")))
         }
-        "slot" if config.is_log => {
-            (format!("Slot {id}"), verdict(world.chosen(index(SLOTS as u8)?.into())))
+        SubjectKind::Slot if config.is_log => {
+            let slot = id_of(subject, SLOTS as u8)?.into();
+            Some((format!("Slot {}", subject.id), what_is_chosen(world.chosen_value(slot))))
         }
-        "message" => {
-            let flight = world.flight(id)?;
+        SubjectKind::Slot => None,
+        SubjectKind::Message => {
+            let flight = world.flight(subject.id)?;
+            let name = format!("Message {}", names::message_with_acceptor(world, &flight.message));
             let state = if flight.is_waiting() { "waiting" } else { "sent" };
-            (
-                format!("Message {}", names::addressed(&flight.message, world.is_plain())),
-                state.into(),
-            )
+            Some((name, state.into()))
         }
-        _ => return None,
-    })
+    }
 }
 
-pub fn buyer_state(sale: &Sale, index: u8) -> &'static str {
-    match sale.outcome(index) {
-        Some(true) => "has won",
-        Some(false) => "has lost",
-        None if sale.buyer(index).has_asked => "waits",
+fn what_is_chosen(value: Option<Value>) -> String {
+    match value {
+        Some(value) => format!("{} is chosen", names::value(value)),
+        None => "nothing is chosen".into(),
+    }
+}
+
+fn buyer_state(sale: &Sale, id: BuyerId) -> &'static str {
+    match sale.outcome(id) {
+        Some(Outcome::Won) => "has won",
+        Some(Outcome::Lost) => "has lost",
+        None if sale.buyer(id).has_asked => "waits",
         None => "has not asked",
     }
 }
 
-pub fn acceptor_title(world: &World, index: u8) -> String {
-    format!("{} {}", if world.is_plain() { "Server" } else { "Acceptor" }, names::acceptor(index))
+pub fn acceptor_title(world: &World, id: AcceptorId) -> String {
+    let role = if world.is_plain_vote() { "Server" } else { "Acceptor" };
+    format!("{role} {}", names::acceptor(id))
 }
 
-pub fn acceptor_state(world: &World, index: u8) -> String {
-    if let Some(sale) = world.sale.as_ref().filter(|_| !world.is_silent(index)) {
-        return sale
-            .vote_of(index)
-            .map_or("no vote".into(), |buyer| format!("for {}", names::buyer(buyer)));
+pub fn acceptor_state(world: &World, id: AcceptorId) -> String {
+    if world.system.retired.contains(id) {
+        return "stays out".into();
     }
-    match world.system.acceptors[usize::from(index)].promised {
-        _ if world.system.retired.has(index) => "stays out".into(),
-        _ if world.is_silent(index) => "crashed".into(),
-        0 => "no promise".into(),
+    if world.is_acceptor_down(id) {
+        return "crashed".into();
+    }
+    if let Some(sale) = &world.sale {
+        return match sale.vote_of(id) {
+            Some(buyer) => format!("for {}", names::buyer(buyer)),
+            None => "no vote".into(),
+        };
+    }
+    match world.system.acceptors[usize::from(id)].promised {
+        NO_BALLOT => "no promise".into(),
         ballot => format!("promised {ballot}"),
     }
 }
 
-pub fn proposer_state(world: &World, index: u8) -> String {
-    let proposer = world.proposer(index);
-    let is_log = world.config().is_log;
-    match (proposer.phase, proposer.learned[0]) {
-        _ if world.hosts[usize::from(index)].is_down => "crashed".into(),
-        (Phase::Idle, _) if proposer.rival > 0 && (is_log || proposer.learned[0].is_none()) => {
-            "refused".into()
+fn proposer_state(world: &World, id: ProposerId) -> String {
+    if world.is_proposer_down(id) {
+        return "crashed".into();
+    }
+    let proposer = world.proposer(id);
+    let is_idle = proposer.phase == Phase::Idle;
+    let is_refused = is_idle && proposer.preempted_by != NO_BALLOT;
+
+    if !world.config().is_log {
+        match proposer.learned[0] {
+            Some(value) => format!("knows {}", names::value(value)),
+            None if is_refused => "refused".into(),
+            None => format!("wants {}", names::value(Value::input_of(id))),
         }
-        (Phase::Idle, _) if is_log => "stands by".into(),
-        _ if is_log => format!("ballot {}", proposer.ballot),
-        (_, Some(value)) => format!("knows {}", names::value(value)),
-        _ => format!("wants {}", names::value(Value::Wish { proposer: index, number: 0 })),
+    } else if is_refused {
+        "refused".into()
+    } else if is_idle {
+        "stands by".into()
+    } else {
+        format!("ballot {}", proposer.ballot)
     }
 }

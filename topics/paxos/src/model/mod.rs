@@ -1,29 +1,95 @@
-//! Paxos, for one value or for a log of slots. It knows no clock and no picture.
+//! Paxos: how servers choose one value, although they crash and their messages get lost.
+//!
+//! # The algorithm
+//!
+//! *Proposers* compete to get a value chosen, and *acceptors* vote. Each attempt is a *ballot*,
+//! which has a unique number and two phases. They are numbered as in Lamport's "Paxos Made Simple":
+//!
+//! | Phase | Message | Sent by | Meaning |
+//! | --- | --- | --- | --- |
+//! | 1a | `Prepare` | [`System::begin_ballot`] | "Promise to refuse all lower ballots." |
+//! | 1b | `Promise` | [`Acceptor::on_prepare`] | "I promise, and this is my latest vote." |
+//! | 2a | `Accept` | [`Proposer::on_promise`] | "Vote for this value." |
+//! | 2b | `Accepted` | [`Acceptor::on_accept`] | "I have voted for it." |
+//!
+//! A proposer begins phase 2 when a quorum has promised. It must then propose the value of the
+//! highest-numbered vote that the promises report, and may use its own only if they report none.
+//! A value is *chosen* as soon as a quorum has voted for it in one ballot.
+//!
+//! # Why it works
+//!
+//! Suppose that ballot `b` chooses `v`. The promises for any higher ballot include one from an
+//! acceptor that votes in `b`, because the two quorums overlap. That acceptor voted before it
+//! promised, or it would have refused `b`. So the highest reported vote is from `b` or from a
+//! ballot in between, which by the same argument proposed `v`. Every higher ballot therefore
+//! proposes `v` again.
+//!
+//! The invariant is that a slot never has two different chosen values ([`System::conflict`]). Each
+//! [`Rule`] that this argument needs can be switched off, and [`search`] then looks for a run that
+//! breaks the invariant. [`plain`] has simpler ways to vote, which fail. Paxos does not guarantee
+//! progress: two proposers can keep cancelling each other's ballots.
+//!
+//! Multi-Paxos chooses a value for each *slot* of a log. One phase 1 covers all slots, so a
+//! proposer that has completed it (the *leader*) needs only phase 2 for each further command.
+//!
+//! # Simplifications
+//!
+//! - Proposers and acceptors are separate servers, and the proposers are the only learners.
+//! - The log has [`SLOTS`] slots. A new leader proposes all reported slots again, and a command
+//!   that is proposed again can land in two slots.
+//! - The set of acceptors never changes, and there are no leases.
+//! - There is no clock and no network. The caller delivers the messages, and decides when a
+//!   proposer tries again.
 
 mod acceptor;
+mod acceptor_set;
 pub mod plain;
 mod proposer;
 pub mod search;
 mod system;
 
 pub use acceptor::Acceptor;
+pub use acceptor_set::AcceptorSet;
 pub use proposer::{Phase, Proposer};
-pub use system::{Poll, System};
+pub use system::{System, Tally};
 
-/// The length of the log. Paxos for one value uses only the first slot.
+/// The length of the log. Paxos for one value uses only slot 0.
 pub const SLOTS: usize = 8;
+/// The most acceptors that the search and the simulation have room for.
+pub const MAX_ACCEPTORS: usize = 5;
 
-/// Ballots are counted from 1, and the proposers own them in turn. 0 stands for no ballot.
+/// The index of an acceptor, from 0.
+pub type AcceptorId = u8;
+/// The index of a proposer, from 0.
+pub type ProposerId = u8;
+
+/// The number of a ballot, from 1. The proposers own the numbers in turn, so no two use the same.
 pub type Ballot = u16;
-/// Something for each slot.
+/// Lower than every real ballot.
+pub const NO_BALLOT: Ballot = 0;
+
+/// An optional `T` for each slot of the log.
 pub type Slots<T> = [Option<T>; SLOTS];
+
+/// The slots that are not empty, each with its index.
+pub fn filled<T: Copy>(slots: &Slots<T>) -> impl Iterator<Item = (usize, T)> {
+    slots.iter().enumerate().filter_map(|(slot, content)| content.map(|content| (slot, content)))
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Value {
     /// Fills a gap in the log.
     NoOp,
-    /// What a proposer wants. A log's commands are counted from 1; a single value has the number 0.
-    Wish { proposer: u8, number: u8 },
+    /// A value that `proposer` was given to get chosen. Its commands for a log are numbered from 1.
+    /// In Paxos for one value, the number is 0.
+    Input { proposer: ProposerId, number: u8 },
+}
+
+impl Value {
+    /// The value that a proposer starts with in Paxos for one value.
+    pub fn input_of(proposer: ProposerId) -> Value {
+        Value::Input { proposer, number: 0 }
+    }
 }
 
 /// A value that an acceptor has accepted, and in which ballot.
@@ -33,56 +99,35 @@ pub struct Vote {
     pub value: Value,
 }
 
-/// A set of acceptors, by their indexes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Group(u8);
-
-impl Group {
-    pub fn add(&mut self, acceptor: u8) {
-        self.0 |= 1 << acceptor;
-    }
-
-    pub fn has(self, acceptor: u8) -> bool {
-        self.0 >> acceptor & 1 == 1
-    }
-
-    pub fn size(self) -> usize {
-        self.0.count_ones() as usize
-    }
-
-    pub fn members(self) -> impl Iterator<Item = u8> {
-        (0..8).filter(move |acceptor| self.has(*acceptor))
-    }
-}
-
-/// The rules that can be switched off. Each is needed.
+/// The rules that can be switched off, to show that each is needed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Rule {
-    /// A quorum is more than half of the acceptors. Without it, one acceptor fewer is enough.
-    Majority,
+    /// A quorum is more than half of the acceptors. Without this rule, one fewer is enough.
+    MajorityQuorums,
     /// An acceptor accepts nothing below the ballot that it has promised.
-    Promise,
-    /// A proposer takes over a value that the promises report.
-    Adopt,
-    /// Of several reported values, that of the highest ballot counts. Without it, the first one
-    /// does.
-    Highest,
-    /// Accepting a ballot is also a promise to it.
-    Raise,
+    KeepPromises,
+    /// A proposer proposes a value that the promises report, instead of its own.
+    AdoptReportedValue,
+    /// Of several reported votes, that of the highest ballot counts. Without this rule, the first
+    /// one does.
+    PreferHighestBallot,
+    /// An acceptor that votes in a ballot also promises that ballot.
+    VoteIsPromise,
     /// An acceptor that has lost its disk never answers again.
-    Disk,
+    RetireAfterDiskLoss,
 }
 
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Config {
-    /// At most 8.
+    /// At most [`AcceptorSet::CAPACITY`].
     pub acceptors: u8,
     pub proposers: u8,
-    /// Multi-Paxos: a ballot covers all slots.
+    /// Whether this is Multi-Paxos, in which a ballot covers all slots of a log.
     pub is_log: bool,
+    /// The rule that is switched off, if any.
     pub without: Option<Rule>,
-    /// Flexible Paxos: a value needs one vote fewer than a majority, and a ballot enough promises
-    /// to make up for that.
+    /// Whether this is Flexible Paxos: a value needs one vote fewer than a majority, and a ballot
+    /// needs more promises to make up for that.
     pub is_flexible: bool,
 }
 
@@ -91,57 +136,60 @@ impl Config {
         self.without != Some(rule)
     }
 
-    /// How many votes choose a value.
-    pub fn quorum(&self) -> usize {
-        usize::from(self.acceptors / 2)
-            + usize::from(self.obeys(Rule::Majority) && !self.is_flexible)
+    /// How many votes in one ballot choose a value: the quorum of phase 2.
+    pub fn vote_quorum(&self) -> usize {
+        let majority = usize::from(self.acceptors) / 2 + 1;
+        if self.is_flexible || !self.obeys(Rule::MajorityQuorums) { majority - 1 } else { majority }
     }
 
-    /// How many promises let a proposer ask for votes.
+    /// How many promises let a proposer ask for votes: the quorum of phase 1.
     pub fn promise_quorum(&self) -> usize {
         if self.is_flexible {
-            usize::from(self.acceptors) + 1 - self.quorum()
+            // The fewest acceptors that overlap with every quorum of voters.
+            usize::from(self.acceptors) + 1 - self.vote_quorum()
         } else {
-            self.quorum()
+            self.vote_quorum()
         }
     }
 
-    pub fn owner(&self, ballot: Ballot) -> u8 {
-        (ballot.saturating_sub(1) % Ballot::from(self.proposers.max(1))) as u8
+    /// The only proposer that may use this ballot.
+    pub fn owner(&self, ballot: Ballot) -> ProposerId {
+        let proposers = Ballot::from(self.proposers.max(1));
+        (ballot.saturating_sub(1) % proposers) as ProposerId
     }
 
-    fn to_all(self, ballot: Ballot, body: Body) -> Vec<Message> {
+    /// A copy of a request for each acceptor.
+    fn to_all_acceptors(self, ballot: Ballot, body: Body) -> Vec<Message> {
         (0..self.acceptors).map(|acceptor| Message { ballot, acceptor, body }).collect()
     }
 }
 
+/// What a message says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Body {
+    /// Phase 1a: asks for a promise to refuse all lower ballots.
     Prepare,
-    /// Reports the acceptor's latest vote in each slot.
+    /// Phase 1b: gives the promise, and reports the acceptor's latest vote in each slot.
     Promise(Slots<Vote>),
+    /// Phase 2a: asks for votes for these values.
     Accept(Slots<Value>),
+    /// Phase 2b: confirms the votes for these values.
     Accepted(Slots<Value>),
-    /// Names the ballot that the acceptor has promised.
+    /// Rejects a `Prepare` or an `Accept`, and names the ballot that the acceptor has promised.
     Refused(Ballot),
 }
 
-/// A message between the owner of a ballot and an acceptor.
+/// A message between the owner of a ballot and an acceptor, in either direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
     pub ballot: Ballot,
-    pub acceptor: u8,
+    pub acceptor: AcceptorId,
     pub body: Body,
 }
 
 impl Message {
-    /// Whether it goes to the acceptor.
+    /// Whether it goes to the acceptor. Otherwise it is the acceptor's answer.
     pub fn is_request(&self) -> bool {
         matches!(self.body, Body::Prepare | Body::Accept(_))
     }
-}
-
-/// The slots that have something, with their indexes.
-pub fn filled<T: Copy>(slots: &Slots<T>) -> impl Iterator<Item = (usize, T)> {
-    slots.iter().enumerate().filter_map(|(slot, content)| Some((slot, (*content)?)))
 }

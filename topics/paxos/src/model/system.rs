@@ -1,135 +1,163 @@
-//! All proposers and acceptors, and a record of every vote. The caller is the network.
+//! All proposers and acceptors of one Paxos system, and a record of every vote ever cast.
+//!
+//! The caller plays the network: each method returns the messages that are sent, and the caller
+//! decides whether and when to [`System::deliver`] them.
 
 use super::{
-    Acceptor, Ballot, Body, Config, Group, Message, Phase, Proposer, Rule, Value, Vote, filled,
+    Acceptor, AcceptorId, AcceptorSet, Ballot, Body, Config, Message, Phase, Proposer, ProposerId,
+    Rule, Value, Vote, filled,
 };
 
-/// The acceptors that have ever voted in one ballot for one slot. No participant has this view.
+/// The acceptors that have ever voted in one ballot for one slot. Only an outside observer knows
+/// this: an acceptor remembers just its latest vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Poll {
+pub struct Tally {
     pub slot: u8,
     pub vote: Vote,
-    pub voters: Group,
+    pub voters: AcceptorSet,
 }
 
-/// Its methods take the index of an existing proposer or acceptor, and ignore any other.
+/// Its methods do nothing for the id of a proposer or an acceptor that does not exist.
 #[derive(Clone, Debug, Hash)]
 pub struct System {
     pub config: Config,
     pub acceptors: Vec<Acceptor>,
     pub proposers: Vec<Proposer>,
-    /// The acceptors that have lost their disk, and therefore answer no more.
-    pub retired: Group,
-    pub polls: Vec<Poll>,
+    /// The acceptors that have lost their disk, and therefore no longer answer.
+    pub retired: AcceptorSet,
+    /// In the order of their first votes.
+    pub tallies: Vec<Tally>,
 }
 
 impl System {
     pub fn new(config: Config) -> System {
-        let proposer = |proposer| {
-            let wishes: Vec<_> = (!config.is_log)
-                .then_some(Value::Wish { proposer, number: 0 })
-                .into_iter()
-                .collect();
-            Proposer { wishes, ..Proposer::default() }
+        let new_proposer = |id| {
+            // The commands for a log arrive later, through `submit`.
+            let inputs = if config.is_log { Vec::new() } else { vec![Value::input_of(id)] };
+            Proposer { inputs, ..Proposer::default() }
         };
         System {
             config,
             acceptors: vec![Acceptor::default(); config.acceptors.into()],
-            proposers: (0..config.proposers).map(proposer).collect(),
-            retired: Group::default(),
-            polls: Vec::new(),
+            proposers: (0..config.proposers).map(new_proposer).collect(),
+            retired: AcceptorSet::default(),
+            tallies: Vec::new(),
         }
     }
 
-    /// Begins a proposer's next ballot. Returns the messages that it sends.
-    pub fn begin(&mut self, index: u8) -> Vec<Message> {
-        let Some(proposer) = self.proposers.get_mut(usize::from(index)) else { return Vec::new() };
-        let ballot = proposer.next_ballot(&self.config, index);
-        proposer.begin(ballot);
-        self.config.to_all(ballot, Body::Prepare)
+    /// Phase 1a: begins a proposer's next ballot, and returns its `Prepare` messages.
+    pub fn begin_ballot(&mut self, id: ProposerId) -> Vec<Message> {
+        let Some(proposer) = self.proposers.get_mut(usize::from(id)) else { return Vec::new() };
+        let ballot = proposer.next_ballot(&self.config, id);
+        proposer.begin_ballot(ballot);
+        self.config.to_all_acceptors(ballot, Body::Prepare)
     }
 
-    /// Gives a proposer a command for the log. A leader needs no new ballot for it.
-    pub fn submit(&mut self, index: u8, command: Value) -> Vec<Message> {
-        let Some(proposer) = self.proposers.get_mut(usize::from(index)) else { return Vec::new() };
-        proposer.wishes.push(command);
+    /// Gives a proposer a command for the log, and returns the messages that it sends.
+    pub fn submit(&mut self, id: ProposerId, command: Value) -> Vec<Message> {
+        let Some(proposer) = self.proposers.get_mut(usize::from(id)) else { return Vec::new() };
+        proposer.inputs.push(command);
         match proposer.phase {
-            Phase::Idle => self.begin(index),
+            Phase::Idle => self.begin_ballot(id),
+            // The command gets its slot when phase 1 ends.
             Phase::Preparing => Vec::new(),
+            // A leader's promises cover all slots, so it skips phase 1.
             Phase::Leading => {
-                let ballot = proposer.ballot;
-                let placed = proposer.place_wishes(&self.config);
-                if filled(&placed).count() == 0 {
-                    Vec::new()
-                } else {
-                    self.config.to_all(ballot, Body::Accept(placed))
+                let proposals = proposer.assign_slots_to_inputs(&self.config);
+                if proposals.iter().all(Option::is_none) {
+                    return Vec::new();
                 }
+                self.config.to_all_acceptors(proposer.ballot, Body::Accept(proposals))
             }
         }
     }
 
-    /// Hands a message to its receiver. Returns the messages that the receiver sends.
+    /// Hands a message to its receiver, and returns the messages that the receiver sends.
     pub fn deliver(&mut self, message: &Message) -> Vec<Message> {
-        if !message.is_request() {
-            let proposer = self.proposers.get_mut(usize::from(self.config.owner(message.ballot)));
-            let request = proposer.and_then(|proposer| proposer.receive(&self.config, message));
-            return request
-                .map_or(Vec::new(), |request| self.config.to_all(message.ballot, request));
+        if message.is_request() {
+            self.deliver_to_acceptor(message)
+        } else {
+            self.deliver_to_proposer(message)
         }
-        let acceptor = self.acceptors.get_mut(usize::from(message.acceptor));
-        let Some(acceptor) = acceptor.filter(|_| !self.retired.has(message.acceptor)) else {
+    }
+
+    fn deliver_to_acceptor(&mut self, request: &Message) -> Vec<Message> {
+        let Message { ballot, acceptor: id, .. } = *request;
+        let Some(acceptor) = self.acceptors.get_mut(usize::from(id)) else { return Vec::new() };
+        if self.retired.contains(id) {
             return Vec::new();
-        };
-        let body = acceptor.answer(&self.config, message.ballot, &message.body);
+        }
+
+        let body = acceptor.answer(&self.config, ballot, &request.body);
         if let Body::Accepted(values) = &body {
             for (slot, value) in filled(values) {
-                self.record(slot as u8, Vote { ballot: message.ballot, value }, message.acceptor);
+                self.record_vote(slot as u8, Vote { ballot, value }, id);
             }
         }
-        vec![Message { body, ..*message }]
+        vec![Message { body, ..*request }]
     }
 
-    pub fn lose_disk(&mut self, index: u8) {
-        let Some(acceptor) = self.acceptors.get_mut(usize::from(index)) else { return };
-        *acceptor = Acceptor::default();
-        if self.config.obeys(Rule::Disk) {
-            self.retired.add(index);
+    fn deliver_to_proposer(&mut self, answer: &Message) -> Vec<Message> {
+        let id = self.config.owner(answer.ballot);
+        let Some(proposer) = self.proposers.get_mut(usize::from(id)) else { return Vec::new() };
+        match proposer.receive(&self.config, answer) {
+            Some(request) => self.config.to_all_acceptors(answer.ballot, request),
+            None => Vec::new(),
         }
     }
 
-    /// The polls of a slot in which a quorum has voted. A value is chosen from that moment, whoever
-    /// knows of it.
-    pub fn chosen(&self, slot: usize) -> impl Iterator<Item = &Poll> {
-        self.polls.iter().filter(move |poll| usize::from(poll.slot) == slot && self.is_won(poll))
+    fn record_vote(&mut self, slot: u8, vote: Vote, voter: AcceptorId) {
+        match self.tallies.iter_mut().find(|tally| tally.slot == slot && tally.vote == vote) {
+            Some(tally) => tally.voters.insert(voter),
+            None => {
+                let mut voters = AcceptorSet::default();
+                voters.insert(voter);
+                self.tallies.push(Tally { slot, vote, voters });
+            }
+        }
     }
 
-    pub fn is_won(&self, poll: &Poll) -> bool {
-        poll.voters.size() >= self.config.quorum()
+    /// Makes an acceptor forget its promise and its votes.
+    pub fn lose_disk(&mut self, id: AcceptorId) {
+        let Some(acceptor) = self.acceptors.get_mut(usize::from(id)) else { return };
+        *acceptor = Acceptor::default();
+        if self.config.obeys(Rule::RetireAfterDiskLoss) {
+            self.retired.insert(id);
+        }
     }
 
-    /// Two polls that have chosen different values for one slot.
-    pub fn conflict(&self) -> Option<(Poll, Poll)> {
-        self.polls.iter().filter(|poll| self.is_won(poll)).find_map(|first| {
-            let second = self
-                .chosen(first.slot.into())
-                .find(|other| other.vote.value != first.vote.value)?;
-            Some((*first, *second))
-        })
-    }
-
-    pub fn poll(&self, slot: usize, ballot: Ballot) -> Option<&Poll> {
-        self.polls.iter().find(|poll| usize::from(poll.slot) == slot && poll.vote.ballot == ballot)
-    }
-
-    fn record(&mut self, slot: u8, vote: Vote, voter: u8) {
-        let place = self
-            .polls
+    /// The votes of one ballot for one slot, or `None` if nobody has voted.
+    pub fn tally(&self, slot: usize, ballot: Ballot) -> Option<&Tally> {
+        self.tallies
             .iter()
-            .position(|poll| (poll.slot, poll.vote) == (slot, vote))
-            .unwrap_or_else(|| {
-                self.polls.push(Poll { slot, vote, voters: Group::default() });
-                self.polls.len() - 1
-            });
-        self.polls[place].voters.add(voter);
+            .find(|tally| usize::from(tally.slot) == slot && tally.vote.ballot == ballot)
+    }
+
+    /// The acceptors that have ever voted in this ballot for this slot.
+    pub fn voters(&self, slot: usize, ballot: Ballot) -> AcceptorSet {
+        self.tally(slot, ballot).map(|tally| tally.voters).unwrap_or_default()
+    }
+
+    pub fn has_quorum(&self, tally: &Tally) -> bool {
+        tally.voters.len() >= self.config.vote_quorum()
+    }
+
+    /// The tallies of a slot in which a quorum has voted. A value is chosen from that moment, even
+    /// if no proposer knows it yet.
+    pub fn chosen(&self, slot: usize) -> impl Iterator<Item = &Tally> {
+        self.tallies
+            .iter()
+            .filter(move |tally| usize::from(tally.slot) == slot && self.has_quorum(tally))
+    }
+
+    /// Two tallies that have chosen different values for one slot. With all rules, there are none.
+    pub fn conflict(&self) -> Option<(Tally, Tally)> {
+        for first in self.tallies.iter().filter(|tally| self.has_quorum(tally)) {
+            let mut same_slot = self.chosen(first.slot.into());
+            if let Some(second) = same_slot.find(|tally| tally.vote.value != first.vote.value) {
+                return Some((*first, *second));
+            }
+        }
+        None
     }
 }

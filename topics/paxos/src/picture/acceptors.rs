@@ -1,196 +1,216 @@
-//! Each acceptor's disk with its vote and its promise, and an outline round each proposer's
-//! majority.
+//! Draws the acceptors. Each is a disk that holds a tile for its vote and a disc for its promise.
+//!
+//! An outline in a proposer's colour surrounds the acceptors of its quorum, and an acceptor in two
+//! quorums has a green background. Beside a table, the acceptors are only small icons.
 
-use super::layout::{Flow, Layout, RIM};
-use super::proposers::Bid;
-use crate::model::plain::wish_of;
-use crate::model::{Group, Value, Vote};
+use super::attempt::Attempt;
+use super::layout::{Arrangement, DISK_MARGIN, Layout, OPPOSITE_PROPOSER};
+use super::shapes::{draw_disc, draw_value_tile, tile_corner_radius};
+use crate::model::plain::vote_for;
+use crate::model::{AcceptorId, AcceptorSet, NO_BALLOT, ProposerId};
+use crate::names;
+use crate::subjects::{acceptor_state, acceptor_subject, acceptor_title};
 use crate::world::World;
-use crate::{names, subjects};
 use draw::scene::Token;
 use sketch::sizes::{LINE_HEIGHT, MEDIUM, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, tint};
 
-/// Captions move this share of the way to the middle, away from the walls.
+/// In a narrow disk, a caption moves this share of the way to the middle, away from the wall.
 const CAPTION_PULL: f32 = 0.3;
 const WIDTH_FOR_TWO_CAPTIONS: Em = Em(10.0);
+/// The height of the ellipse on top of a disk.
+const LID_HEIGHT: Em = Em(1.6);
 const LID_MARGINS: Em = Em(2.0);
-const LID: Em = Em(1.6);
-const SMALLEST_SIGN: Em = Em(2.0);
-const LARGEST_SIGN: Em = Em(4.2);
+const MIN_SYMBOL_SIZE: Em = Em(2.0);
+const MAX_SYMBOL_SIZE: Em = Em(4.2);
 
 pub fn draw(sketch: &mut Sketch, world: &World, layout: &Layout) {
     let config = world.config();
-    let has_table = layout.flow == Flow::BesideTable;
-    for proposer in (0..config.proposers).filter(|_| !has_table) {
-        draw_majority(sketch, world, layout, proposer);
+    let has_table = layout.arrangement == Arrangement::BesideTable;
+    if !has_table {
+        for proposer in 0..config.proposers {
+            draw_quorum(sketch, world, layout, proposer);
+        }
     }
-    for index in 0..config.acceptors {
-        let disk = layout.disk(index);
-        sketch.hit_area(
-            disk,
-            names::acceptor_subject(index),
-            &subjects::acceptor_title(world, index),
-        );
+
+    for id in 0..config.acceptors {
+        let disk = layout.disk(id);
+        sketch.hit_area(disk, acceptor_subject(id), &acceptor_title(world, id));
         if has_table {
-            let look = if world.is_silent(index) { Look::Down } else { Look::Plain };
-            sketch.database(
-                disk.left_part(disk.w - sketch.space.medium).flattened_to(disk.w + sketch.em),
-                look,
-                &names::acceptor(index),
-            );
-        } else {
-            if (0..config.proposers)
-                .filter(|it| majority(world, &Bid::of(world, *it)).has(index))
-                .count()
-                > 1
-            {
-                sketch.rect(
-                    disk.grown(RIM * sketch.em - sketch.space.tiny),
-                    sketch.em,
-                    Style::filled(tint(Token::Green)),
-                );
-            }
-            let inside = draw_disk(sketch, world, disk, index);
-            draw_contents(sketch, world, inside, index);
+            draw_icon(sketch, world, disk, id);
+            continue;
         }
+        if is_in_two_quorums(world, id) {
+            let background = disk.grown(DISK_MARGIN * sketch.em - sketch.space.tiny);
+            sketch.rect(background, sketch.em, Style::filled(tint(Token::Green)));
+        }
+        let inside = draw_disk(sketch, world, disk, id);
+        draw_contents(sketch, world, inside, id);
     }
 }
 
-/// The voters that have made a proposer win, or else its quorum of promises.
-fn majority(world: &World, bid: &Bid) -> Group {
-    match bid.promised.size() >= world.config().promise_quorum() {
-        _ if bid.is_won => bid.voters,
-        true if world.rounds.last().is_none_or(|latest| latest.ballot == bid.ballot) => {
-            bid.promised
-        }
-        _ => Group::default(),
+/// The acceptors to outline for an attempt: its voters if it has won, or else its quorum of
+/// promises until a higher ballot begins.
+fn outlined_quorum(world: &World, attempt: &Attempt) -> AcceptorSet {
+    if attempt.has_won {
+        return attempt.voters;
     }
+    let has_promises = attempt.promised.len() >= world.config().promise_quorum();
+    let is_highest = world.ballots.last().is_none_or(|highest| highest.ballot == attempt.ballot);
+    if has_promises && is_highest { attempt.promised } else { AcceptorSet::default() }
 }
 
-fn draw_majority(sketch: &mut Sketch, world: &World, layout: &Layout, proposer: u8) {
-    let bid = Bid::of(world, proposer);
-    let group = majority(world, &bid);
-    let Some(last) = group.members().last() else { return };
+fn is_in_two_quorums(world: &World, acceptor: AcceptorId) -> bool {
+    let quorums = (0..world.config().proposers)
+        .map(|proposer| outlined_quorum(world, &Attempt::of(world, proposer)));
+    quorums.filter(|quorum| quorum.contains(acceptor)).count() > 1
+}
+
+fn draw_quorum(sketch: &mut Sketch, world: &World, layout: &Layout, proposer: ProposerId) {
+    let config = world.config();
+    let attempt = Attempt::of(world, proposer);
+    let quorum = outlined_quorum(world, &attempt);
+    let Some(last) = quorum.iter().last() else { return };
     let colour = names::proposer_colour(proposer);
-    let rim = RIM * sketch.em;
-    // Each outline leans towards its proposer, so that two never coincide.
-    let lean = if proposer == 1 { sketch.space.small } else { -sketch.space.small };
-    for start in group.members().filter(|member| *member == 0 || !group.has(member - 1)) {
-        let end = (start..last).find(|member| !group.has(member + 1)).unwrap_or(last);
-        let set = layout.disk(start).union(layout.disk(end)).grown(rim);
-        let set = if layout.flow == Flow::Down {
-            set.moved(0.0, lean)
+    let margin = DISK_MARGIN * sketch.em;
+    let is_opposite = proposer == OPPOSITE_PROPOSER;
+
+    // Each run of neighbouring members gets one outline. It is shifted towards its proposer, so
+    // that the outlines of two proposers do not coincide.
+    let shift = if is_opposite { sketch.space.small } else { -sketch.space.small };
+    let run_starts = quorum.iter().filter(|member| *member == 0 || !quorum.contains(member - 1));
+    for start in run_starts {
+        let end = (start..last).find(|member| !quorum.contains(member + 1)).unwrap_or(last);
+        let run = layout.disk(start).union(layout.disk(end)).grown(margin);
+        let outline = if layout.arrangement == Arrangement::Vertical {
+            run.moved(0.0, shift)
         } else {
-            set.union(set.moved(2.0 * lean, 0.0))
+            run.union(run.moved(2.0 * shift, 0.0))
         };
-        sketch.rect(set, 2.0 * rim, Style::filled(tint(colour)).outlined(colour, MEDIUM));
+        sketch.rect(outline, 2.0 * margin, Style::filled(tint(colour)).outlined(colour, MEDIUM));
     }
-    let is_beside_words = group.has(if proposer == 1 { world.config().acceptors - 1 } else { 0 });
-    if is_beside_words && layout.flow == Flow::Across && world.config().proposers == 2 {
-        let deed = match bid.value.filter(|_| bid.is_won) {
-            Some(value) => format!("chose {}", names::value(value)),
-            None if world.is_plain() => "was asked".into(),
-            None => "has promised".into(),
+
+    // The caption has a fixed place, beside the first or the last acceptor. It makes sense only if
+    // that acceptor is inside the outline.
+    let beside_caption = if is_opposite { config.acceptors - 1 } else { 0 };
+    let has_room = layout.arrangement == Arrangement::Horizontal && config.proposers == 2;
+    if has_room && quorum.contains(beside_caption) {
+        let place = if is_opposite {
+            Place::left_in(layout.footer.inset(margin))
+        } else {
+            Place::right_in(layout.header.inset(sketch.em))
         };
-        let words = Text::name(&format!("this {} {deed}", names::quorum(&world.config())))
-            .ink(colour)
-            .optional();
-        sketch.label(
-            words,
-            if proposer == 1 {
-                Place::left_in(layout.verdicts.inset(rim))
-            } else {
-                Place::right_in(layout.titles.inset(sketch.em))
-            },
-        );
+        sketch.label(Text::name(&quorum_caption(world, &attempt)).ink(colour).optional(), place);
     }
 }
 
-/// Returns the room inside the disk.
-fn draw_disk(sketch: &mut Sketch, world: &World, disk: Area, index: u8) -> Area {
-    let (lid, body) = disk.split_top((LID * sketch.em).min(disk.h / 2.0));
+fn quorum_caption(world: &World, attempt: &Attempt) -> String {
+    let quorum = names::quorum(&world.config());
+    if attempt.has_won
+        && let Some(value) = attempt.value
+    {
+        format!("this {quorum} chose {}", names::value(value))
+    } else if world.is_plain_vote() {
+        format!("this {quorum} was asked")
+    } else {
+        format!("this {quorum} has promised")
+    }
+}
+
+/// The small form of an acceptor, at the start of its row in a table.
+fn draw_icon(sketch: &mut Sketch, world: &World, disk: Area, id: AcceptorId) {
+    let icon = disk.left_part(disk.w - sketch.space.medium).flattened_to(disk.w + sketch.em);
+    let look = if world.is_acceptor_down(id) { Look::Down } else { Look::Plain };
+    sketch.database(icon, look, &names::acceptor(id));
+}
+
+/// Draws a cylinder with the acceptor's name on its lid, and returns the room inside it.
+fn draw_disk(sketch: &mut Sketch, world: &World, disk: Area, id: AcceptorId) -> Area {
     let mut style = Style::filled(Token::Card).outlined(Token::Soft, THIN);
-    let mut name = Text::name(&names::acceptor(index));
-    if world.is_silent(index) {
+    let mut name = Text::name(&names::acceptor(id));
+    if world.is_acceptor_down(id) {
         style = Style::filled(Token::Wash).outlined(Token::Red, THIN).dashed();
         name = name.ink(Token::Red);
     }
-    sketch.path(
-        &Path::default().arc(lid, -0.25, 0.25).arc(disk.bottom_part(lid.h), 0.25, 0.75).close(),
-        style,
-    );
-    sketch.path(
-        &Path::default().arc(lid, 0.0, 1.0),
-        Style { stroke: style.stroke, ..Style::filled(Token::Wash) },
-    );
+
+    // Angles are in turns, clockwise from the top.
+    let (lid, body) = disk.split_top((LID_HEIGHT * sketch.em).min(disk.h / 2.0));
+    let base = disk.bottom_part(lid.h);
+    let silhouette = Path::default().arc(lid, -0.25, 0.25).arc(base, 0.25, 0.75).close();
+    sketch.path(&silhouette, style);
+    let lid_style = Style { stroke: style.stroke, ..Style::filled(Token::Wash) };
+    sketch.path(&Path::default().arc(lid, 0.0, 1.0), lid_style);
     sketch.label(name.small(), Place::at(lid.middle()).within(lid.w - LID_MARGINS * sketch.em));
-    body.split_bottom(sketch.space.small).0.inset(sketch.space.small)
+
+    let (above_base, _) = body.split_bottom(sketch.space.small);
+    above_base.inset(sketch.space.small)
 }
 
-fn draw_contents(sketch: &mut Sketch, world: &World, inside: Area, index: u8) {
-    let Some(acceptor) = world.system.acceptors.get(usize::from(index)) else { return };
-    let (vote, signs) = match &world.sale {
-        Some(sale) => {
-            (sale.vote_of(index).map(|buyer| Vote { ballot: 0, value: wish_of(buyer) }), 1)
-        }
-        None => (acceptor.votes[0], 2),
+/// Draws an acceptor's vote and promise inside its disk. In a plain vote, there is no promise.
+fn draw_contents(sketch: &mut Sketch, world: &World, inside: Area, id: AcceptorId) {
+    let Some(acceptor) = world.system.acceptors.get(usize::from(id)) else { return };
+    let vote = match &world.sale {
+        Some(sale) => sale.vote_of(id).map(vote_for),
+        None => acceptor.votes[0],
     };
-    if world.is_silent(index) && vote.is_none() {
-        return sketch.label(
-            Text::name(&subjects::acceptor_state(world, index))
-                .or("down")
-                .ink(Token::Red)
-                .shrinking()
-                .optional(),
-            Place::inside(inside),
-        );
+    if world.is_acceptor_down(id) && vote.is_none() {
+        let state = Text::name(&acceptor_state(world, id)).or("down");
+        sketch.label(state.ink(Token::Red).shrinking().optional(), Place::inside(inside));
+        return;
     }
-    let cells = inside.packed(signs, 1.0, 0.0);
-    let is_wide = inside.w > WIDTH_FOR_TWO_CAPTIONS * sketch.em;
-    let rank = (0..index).filter(|it| !world.is_silent(*it)).count();
-    let mut place = |number: usize, words: &str| {
-        let cell = cells.cell(number);
-        let side = (LARGEST_SIGN * sketch.em).min(cell.w - 2.0 * sketch.space.small);
-        let sign = Track::rest().at_least((SMALLEST_SIGN * sketch.em).min(cell.h)).at_most(side);
-        let [sign, caption] =
-            cell.rows(0.0, [sign, Track::fixed(LINE_HEIGHT * sketch.em).optional()]);
-        if rank == (if is_wide { 0 } else { signs - 1 - number }) && !caption.is_empty() {
-            sketch.label(
-                Text::soft(words).optional(),
-                Place::at(caption.middle().along(
-                    Point { x: inside.middle().x, ..caption.middle() },
-                    if is_wide { 0.0 } else { CAPTION_PULL },
-                )),
-            );
+
+    // Each caption appears only once in the picture, normally on the first running acceptor. If
+    // both do not fit there, "vote" moves to the second.
+    let has_promise = !world.is_plain_vote();
+    let running_before = (0..id).filter(|earlier| !world.is_acceptor_down(*earlier)).count();
+    let vote_caption_at = if has_promise && !fits_two_captions(sketch, inside) { 1 } else { 0 };
+
+    let cells = inside.packed(if has_promise { 2 } else { 1 }, 1.0, 0.0);
+    let (vote_tile, caption) = symbol_and_caption(sketch, cells.cell(0));
+    if running_before == vote_caption_at {
+        draw_caption(sketch, "vote", caption, inside);
+    }
+
+    if has_promise {
+        let (disc, caption) = symbol_and_caption(sketch, cells.cell(1));
+        if running_before == 0 {
+            draw_caption(sketch, "promise", caption, inside);
         }
-        sign.fitted(1.0).scaled(0.9)
-    };
-    let tile = place(0, "vote");
-    if signs == 2 {
-        let seal = place(1, "promise");
-        let colour = names::proposer_colour(world.config().owner(acceptor.promised));
-        match acceptor.promised {
-            0 => sketch.card(seal, seal.w / 2.0, Look::Ghost(Token::Soft)),
-            ballot => {
-                draw_sign(sketch, seal, seal.w / 2.0, Look::Solid(colour), &ballot.to_string())
-            }
+        if acceptor.promised == NO_BALLOT {
+            draw_disc(sketch, disc, Look::Ghost(Token::Soft), None);
+        } else {
+            let colour = names::ballot_colour(&world.config(), acceptor.promised);
+            draw_disc(sketch, disc, Look::Solid(colour), Some(&acceptor.promised.to_string()));
         }
     }
+
     match vote {
-        Some(vote) => draw_tile(sketch, tile, Look::Solid, vote.value),
-        None => sketch.card(tile, tile.w / 5.0, Look::Ghost(Token::Soft)),
+        Some(vote) => draw_value_tile(sketch, vote_tile, Look::Solid, vote.value),
+        None => sketch.card(vote_tile, tile_corner_radius(vote_tile), Look::Ghost(Token::Soft)),
     }
 }
 
-pub fn draw_tile(sketch: &mut Sketch, tile: Area, look: fn(Token) -> Look, value: Value) {
-    draw_sign(sketch, tile, tile.w / 5.0, look(names::value_colour(value)), &names::value(value));
+fn fits_two_captions(sketch: &Sketch, inside: Area) -> bool {
+    inside.w > WIDTH_FOR_TWO_CAPTIONS * sketch.em
 }
 
-pub fn draw_sign(sketch: &mut Sketch, area: Area, corner: f32, look: Look, words: &str) {
-    sketch.card(area, corner, look);
-    sketch.label(
-        Text::name(words).scaled(area.w / 2.0 / sketch.em).ink(look.text()),
-        Place::at(area.middle()),
-    );
+/// Divides a cell into a square for a tile or a disc, and a line below. The line is empty if the
+/// cell is too low for both.
+fn symbol_and_caption(sketch: &Sketch, cell: Area) -> (Area, Area) {
+    let min_size = (MIN_SYMBOL_SIZE * sketch.em).min(cell.h);
+    let max_size = (MAX_SYMBOL_SIZE * sketch.em).min(cell.w - 2.0 * sketch.space.small);
+    let symbol_track = Track::rest().at_least(min_size).at_most(max_size);
+    let caption_track = Track::fixed(LINE_HEIGHT * sketch.em).optional();
+    let [symbol, caption] = cell.rows(0.0, [symbol_track, caption_track]);
+    (symbol.fitted(1.0).scaled(0.9), caption)
+}
+
+fn draw_caption(sketch: &mut Sketch, caption: &str, line: Area, inside: Area) {
+    if line.is_empty() {
+        return;
+    }
+    let middle_of_disk = Point { x: inside.middle().x, ..line.middle() };
+    let pull = if fits_two_captions(sketch, inside) { 0.0 } else { CAPTION_PULL };
+    let position = line.middle().along(middle_of_disk, pull);
+    sketch.label(Text::soft(caption).optional(), Place::at(position));
 }

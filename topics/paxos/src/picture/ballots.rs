@@ -1,116 +1,141 @@
-//! The history: ballots against acceptors. In each cell, a dot is a promise and a tile is a vote.
+//! Draws the table of ballots: a column for each of the latest ballots, and a row for each
+//! acceptor.
+//!
+//! In a cell, a disc is a promise, with the value that it reported, and a tile is a vote. Both are
+//! only outlines if the acceptor has since lost its disk. A broken promise is marked in red.
 
-use super::acceptors::{draw_sign, draw_tile};
-use super::{Layout, Note, draw_ground, notes};
-use crate::model::{Ballot, Rule};
+use super::shapes::{draw_cell_background, draw_disc, draw_value_tile};
+use super::{Layout, TableNote, notes};
+use crate::model::{AcceptorId, Ballot, Rule};
 use crate::names;
-use crate::world::{Round, World};
+use crate::subjects::ballot_subject;
+use crate::world::{BallotHistory, World};
 use draw::scene::Token;
 use sketch::sizes::{CARD_CORNER, THICK};
 use sketch::{Area, Look, Place, Sketch, Style, Text};
 
-const MOST_COLUMNS: usize = 4;
+const MIN_COLUMNS: usize = 2;
+const MAX_COLUMNS: usize = 4;
 
-/// A broken promise: an acceptor has voted in a ballot below one that it had promised.
-pub struct Breach {
-    pub acceptor: u8,
+/// An acceptor has voted in a ballot below one that it had promised.
+pub struct BrokenPromise {
+    pub acceptor: AcceptorId,
     pub promised: Ballot,
     pub voted: Ballot,
 }
 
-impl Breach {
-    pub fn first(world: &World) -> Option<Breach> {
-        if world.config().obeys(Rule::Promise) {
+impl BrokenPromise {
+    /// The one with the vote in the lowest ballot, if there is any.
+    pub fn first(world: &World) -> Option<BrokenPromise> {
+        if world.config().obeys(Rule::KeepPromises) {
             return None;
         }
-        world.rounds.iter().find_map(|round| {
-            let acceptor = round.late.members().next()?;
-            let higher = world
-                .rounds
-                .iter()
-                .find(|it| it.ballot > round.ballot && it.promised.has(acceptor))?;
-            Some(Breach { acceptor, promised: higher.ballot, voted: round.ballot })
+        world.ballots.iter().find_map(|voted| {
+            let acceptor = voted.late_voters.first()?;
+            let promised = world.ballots.iter().find(|higher| {
+                higher.ballot > voted.ballot && higher.promised.contains(acceptor)
+            })?;
+            Some(BrokenPromise { acceptor, promised: promised.ballot, voted: voted.ballot })
         })
     }
 }
 
-pub fn draw(sketch: &mut Sketch, world: &World, layout: &Layout) -> Option<Note> {
-    let rounds = world.rounds.get(world.rounds.len().saturating_sub(MOST_COLUMNS)..)?;
-    let mut title = Area::default();
-    let columns = layout.table.grid(rounds.len().max(2), 1, 0.0);
-    for (round, column) in rounds.iter().zip(columns.cells()) {
-        let name = format!("ballot {}", round.ballot);
-        let colour = names::proposer_colour(world.config().owner(round.ballot));
-        title = column.in_row(layout.titles).inset(sketch.space.tiny);
-        sketch.hit_area(
-            column.inset(sketch.space.small),
-            names::ballot_subject(round.ballot),
-            &name,
-        );
-        sketch.pill(title, Look::Tinted(colour), Text::new(&name).or(&round.ballot.to_string()));
-        for acceptor in 0..world.config().acceptors {
-            draw_cell(sketch, world, layout.cell(column, acceptor), round, acceptor);
-        }
-        if world.system.chosen(0).any(|poll| poll.vote.ballot == round.ballot) {
-            let colour = if world.system.conflict().is_some() { Token::Red } else { Token::Ink };
-            sketch.pill(
-                title.in_row(layout.verdicts),
-                Look::Solid(colour),
-                Text::new("chosen").or("✓"),
-            );
-        }
+pub fn draw(sketch: &mut Sketch, world: &World, layout: &Layout) -> Option<TableNote> {
+    let first_shown = world.ballots.len().saturating_sub(MAX_COLUMNS);
+    let shown = world.ballots.get(first_shown..)?;
+    let columns = layout.table.grid(shown.len().max(MIN_COLUMNS), 1, 0.0);
+    let mut last_title = Area::default();
+    for (history, column) in shown.iter().zip(columns.cells()) {
+        last_title = draw_column(sketch, world, layout, column, history);
     }
-    let column_of =
-        |ballot| Some(columns.cell(rounds.iter().position(|round| round.ballot == ballot)?));
-    if let Some(breach) = Breach::first(world)
-        && let Some(promised) = column_of(breach.promised)
-        && let Some(voted) = column_of(breach.voted)
+
+    let column_of = |ballot| {
+        let index = shown.iter().position(|history| history.ballot == ballot)?;
+        Some(columns.cell(index))
+    };
+    if let Some(broken) = BrokenPromise::first(world)
+        && let Some(promise_column) = column_of(broken.promised)
+        && let Some(vote_column) = column_of(broken.voted)
     {
-        let (promise, _) = dot_and_tile(sketch, layout.cell(promised, breach.acceptor));
-        let (_, vote) = dot_and_tile(sketch, layout.cell(voted, breach.acceptor));
-        draw_breach(sketch, promise, vote);
+        let (promise, _) = disc_and_tile(sketch, layout.cell(promise_column, broken.acceptor));
+        let (_, vote) = disc_and_tile(sketch, layout.cell(vote_column, broken.acceptor));
+        mark_broken_promise(sketch, promise, vote);
     }
-    Some((notes::about(world)?.0, title.top_middle()))
+
+    Some(TableNote { text: notes::remark(world)?.text, target: last_title.top_middle() })
 }
 
-/// Rings a promise and the vote that broke it, with an arrow in the order in which they were made.
-fn draw_breach(sketch: &mut Sketch, promise: Area, vote: Area) {
+/// Returns the area of the column's title.
+fn draw_column(
+    sketch: &mut Sketch,
+    world: &World,
+    layout: &Layout,
+    column: Area,
+    history: &BallotHistory,
+) -> Area {
+    let ballot = history.ballot;
+    let name = format!("ballot {ballot}");
+    let colour = names::ballot_colour(&world.config(), ballot);
+    let title = column.in_row(layout.header).inset(sketch.space.tiny);
+    sketch.hit_area(column.inset(sketch.space.small), ballot_subject(ballot), &name);
+    sketch.pill(title, Look::Tinted(colour), Text::new(&name).or(&ballot.to_string()));
+
+    for acceptor in 0..world.config().acceptors {
+        draw_cell(sketch, world, layout.cell(column, acceptor), history, acceptor);
+    }
+
+    if world.has_ballot_chosen(ballot) {
+        let colour = if world.system.conflict().is_some() { Token::Red } else { Token::Ink };
+        sketch.pill(title.in_row(layout.footer), Look::Solid(colour), Text::new("chosen").or("✓"));
+    }
+    title
+}
+
+fn draw_cell(
+    sketch: &mut Sketch,
+    world: &World,
+    cell: Area,
+    history: &BallotHistory,
+    acceptor: AcceptorId,
+) {
+    draw_cell_background(sketch, cell);
+    let (disc, tile) = disc_and_tile(sketch, cell);
+
+    if history.promised.contains(acceptor) {
+        let colour = names::ballot_colour(&world.config(), history.ballot);
+        let is_forgotten = history.forgotten_by.contains(acceptor);
+        let look = if is_forgotten { Look::Ghost(colour) } else { Look::Tinted(colour) };
+        let reported_vote = history.reported_votes.get(usize::from(acceptor)).copied().flatten();
+        let reported_value = reported_vote.map(|vote| names::value(vote.value));
+        draw_disc(sketch, disc, look, reported_value.as_deref());
+    }
+
+    let has_refused =
+        history.refused_accept.contains(acceptor) || history.refused_prepare.contains(acceptor);
+    if let Some(tally) = world.system.tally(0, history.ballot)
+        && tally.voters.contains(acceptor)
+    {
+        let look = if history.lost_votes.contains(acceptor) { Look::Ghost } else { Look::Solid };
+        draw_value_tile(sketch, tile, look, tally.vote.value);
+    } else if has_refused {
+        sketch.label(Text::soft("no"), Place::at(tile.middle()));
+    }
+}
+
+/// The squares in a cell for the promise's disc and the vote's tile.
+fn disc_and_tile(sketch: &Sketch, cell: Area) -> (Area, Area) {
+    let halves = cell.inset(sketch.space.small).packed(2, 1.0, 0.0);
+    let disc = halves.cell(0).fitted(1.0).scaled(0.7);
+    let tile = halves.cell(1).fitted(1.0).scaled(0.85);
+    (disc, tile)
+}
+
+/// Outlines a promise and the later vote that broke it, with an arrow from one to the other.
+fn mark_broken_promise(sketch: &mut Sketch, promise: Area, vote: Area) {
     let style = Style::line(Token::Red, THICK);
     let promise = promise.grown(THICK);
     let vote = vote.grown(THICK);
     sketch.circle(promise.middle(), promise.w / 2.0, style);
     sketch.rect(vote, CARD_CORNER * sketch.em, style);
     sketch.arrow(promise.left_middle(), vote.right_middle(), style);
-}
-
-fn dot_and_tile(sketch: &Sketch, cell: Area) -> (Area, Area) {
-    let halves = cell.inset(sketch.space.small).packed(2, 1.0, 0.0);
-    (halves.cell(0).fitted(1.0).scaled(0.7), halves.cell(1).fitted(1.0).scaled(0.85))
-}
-
-fn draw_cell(sketch: &mut Sketch, world: &World, cell: Area, round: &Round, acceptor: u8) {
-    draw_ground(sketch, cell);
-    let (dot, tile) = dot_and_tile(sketch, cell);
-    if round.promised.has(acceptor) {
-        let colour = names::proposer_colour(world.config().owner(round.ballot));
-        let look =
-            if round.forgotten.has(acceptor) { Look::Ghost(colour) } else { Look::Tinted(colour) };
-        match round.reports.get(usize::from(acceptor)) {
-            Some(Some(vote)) => {
-                draw_sign(sketch, dot, dot.w / 2.0, look, &names::value(vote.value))
-            }
-            _ => sketch.card(dot, dot.w / 2.0, look),
-        }
-    }
-    if let Some(poll) = world.system.poll(0, round.ballot).filter(|poll| poll.voters.has(acceptor))
-    {
-        draw_tile(
-            sketch,
-            tile,
-            if round.lost_votes.has(acceptor) { Look::Ghost } else { Look::Solid },
-            poll.vote.value,
-        );
-    } else if round.refused_accept.has(acceptor) || round.refused_prepare.has(acceptor) {
-        sketch.label(Text::soft("no"), Place::at(tile.middle()));
-    }
 }

@@ -1,112 +1,74 @@
-//! The model in simulated time: the network, the proposers' timers, and the history that the
-//! picture shows.
+//! Runs the Paxos model in simulated time.
+//!
+//! The model only says which messages are sent. The `World` adds a network with delays and losses
+//! (`network`), the proposers' retry timers (`proposers`), and a history of ballots and events for
+//! the picture (`history`). It can also run a plain vote instead of Paxos (`sale`), or replay a
+//! counterexample that the search has found (`replay`).
 
+mod history;
 mod network;
+mod proposers;
+mod replay;
 mod sale;
-mod telling;
 
-pub use network::{DOCKING, Flight};
+pub use history::BallotHistory;
+pub use network::{Flight, TIME_TO_QUEUE};
+pub use proposers::ProposerHost;
 
 use crate::model::plain::Sale;
-use crate::model::search::{Finding, Step};
+use crate::model::search::{SearchResult, Step};
 use crate::model::{
-    Ballot, Body, Config, Group, Message, Phase, Proposer, SLOTS, System, Value, Vote,
+    AcceptorId, Ballot, Body, Config, MAX_ACCEPTORS, Phase, Proposer, ProposerId, SLOTS, System,
+    Value,
 };
-use crate::names;
-use crate::settings::{Action, Network, Retry, Settings};
-use explainer::report::{Claim, Violations};
+use crate::readouts::Invariant;
+use crate::settings::{Action, Settings};
+use draw::scene::Subject;
+use explainer::report::Violations;
 use explainer::words::count;
 use explainer::{Event, Simulation, Tone};
+use sim::Micros;
 use sim::random::{Stream, stream};
-use sim::{MS, Micros, SECOND};
 use std::collections::VecDeque;
 
-pub const ONE_VALUE: Claim =
-    Claim::new("one-value", "Safety: a chosen value never changes", "A chosen value changed");
-pub const PROGRESS: Claim = Claim::new(
-    "progress",
-    "Liveness: no five ballots in a row fail",
-    "Five ballots in a row failed",
-);
-const MOST_FAILED_BALLOTS: u32 = 5;
-
-/// How long a proposer waits for its requests to succeed.
-const TIMEOUT: Micros = 7 * SECOND;
-const LONGEST_BACKOFF_MS: u32 = 8_000;
-/// Proposers stop trying again after this many ballots, so that every run ends.
-const MOST_RETRIED_BALLOTS: usize = 24;
-
-/// What has happened in one ballot. The votes are in `System::polls`.
-#[derive(Clone, Default, Hash)]
-pub struct Round {
-    pub ballot: Ballot,
-    pub promised: Group,
-    /// The promises that have reached the proposer in time.
-    pub counted: Group,
-    /// The vote in the first slot that each acceptor's promise has reported.
-    pub reports: [Option<Vote>; 5],
-    pub proposal: Option<Value>,
-    /// The reported vote whose value it proposes.
-    pub adopted: Option<Vote>,
-    pub refused_prepare: Group,
-    pub refused_accept: Group,
-    /// The acceptors that have voted in it after taking part in a higher ballot.
-    pub late: Group,
-    /// The acceptors that have lost their disk since they took part.
-    pub forgotten: Group,
-    /// Those of them that had voted by then.
-    pub lost_votes: Group,
-}
-
-#[derive(Clone, Copy, Hash)]
-pub struct Timer {
-    pub set: Micros,
-    pub fires: Micros,
-}
-
-/// What the world knows about a proposer beyond the model.
-#[derive(Clone, Default, Hash)]
-pub struct Host {
-    pub is_down: bool,
-    pub timer: Option<Timer>,
-    pub commands: u8,
-    /// The round trips that it has begun since it last had nothing to do.
-    pub trips: u32,
-}
-
+/// The whole state of the simulation at one point in time.
 #[derive(Clone, Hash)]
 pub struct World {
     pub settings: Settings,
     pub system: System,
     /// A plain vote, which runs in place of `system`.
     pub sale: Option<Sale>,
-    pub hosts: Vec<Host>,
-    pub crashed: [bool; 5],
+    /// One for each proposer.
+    pub hosts: Vec<ProposerHost>,
+    pub is_acceptor_crashed: [bool; MAX_ACCEPTORS],
+    /// The messages that are in the network.
     pub flights: Vec<Flight>,
-    /// In the order of their ballots.
-    pub rounds: Vec<Round>,
-    pub finding: Option<Finding>,
+    /// All ballots that were begun, in ascending order.
+    pub ballots: Vec<BallotHistory>,
+    pub search_result: Option<SearchResult>,
+    /// Whether the user's latest action was a search.
     pub has_just_searched: bool,
-    /// The steps of the found run that are still to play, with their times.
-    pub script: VecDeque<(Micros, Step)>,
-    /// Messages are numbered through all restarts by a search.
-    pub last_message: u32,
-    pub sent: u32,
+    /// The steps of a counterexample that are still to be replayed, with their times.
+    pub replay: VecDeque<(Micros, Step)>,
+    /// Keeps counting when a replay restarts the world, so that no id is used twice.
+    pub last_message_id: u32,
+    pub messages_sent: u32,
     /// The latest answer of any acceptor.
     pub last_answer: Option<Body>,
-    /// The round trips that the latest successful proposer has needed.
-    pub trips: Option<u32>,
+    /// How many round trips the latest successful proposer has needed.
+    pub last_round_trips: Option<u32>,
     pub ballots_since_success: u32,
     pub random: Stream,
     pub events: Vec<Event>,
-    pub violations: Violations,
+    pub violations: Violations<Invariant>,
 }
 
-/// What happens next.
-enum Due {
-    Flight(usize),
-    Timer(u8),
-    Script,
+/// Something that will happen at a known time.
+enum Scheduled {
+    /// The message with this index in `flights` arrives, or disappears after being lost.
+    FlightEnds(usize),
+    TimerFires(ProposerId),
+    ReplayStep,
 }
 
 impl Simulation for World {
@@ -116,40 +78,40 @@ impl Simulation for World {
 
     fn new(settings: &Settings, seed: u64, _data: &()) -> World {
         let mut world = World::empty(settings, stream(seed, "network"));
-        let quorum = world.config().quorum();
-        let text = match world.is_plain() {
-            true => format!("A buyer needs {} to get the ticket.", count(quorum, "vote")),
-            false => format!(
-                "A value needs the votes of {quorum} of the {} acceptors.",
-                settings.acceptors
-            ),
+        let quorum = world.config().vote_quorum();
+        let acceptors = settings.acceptors;
+        let text = if world.is_plain_vote() {
+            format!("A buyer needs {} to get the ticket.", count(quorum, "vote"))
+        } else {
+            format!("A value needs the votes of {quorum} of the {acceptors} acceptors.")
         };
-        world.report(0, Tone::Plain, "Nothing is chosen yet".into(), text, None);
+        world.log_event(0, Tone::Plain, "Nothing is chosen yet".into(), text, None);
         world
     }
 
     fn advance(&mut self, to: Micros) {
-        while let Some((at, due)) =
-            self.agenda().min_by_key(|(at, _)| *at).filter(|(at, _)| *at <= to)
+        while let Some((at, next)) = self.schedule().min_by_key(|(at, _)| *at)
+            && at <= to
         {
-            match due {
-                Due::Flight(place) => {
-                    let flight = self.flights.remove(place);
-                    if flight.lost.is_none() {
-                        self.arrive(at, &flight);
+            match next {
+                Scheduled::FlightEnds(index) => {
+                    let flight = self.flights.remove(index);
+                    if flight.lost_at.is_none() {
+                        self.on_arrival(at, &flight);
                     }
                 }
-                Due::Timer(proposer) => self.retry(at, proposer),
-                Due::Script => self.play_step(at),
+                Scheduled::TimerFires(proposer) => self.on_retry_timer(at, proposer),
+                Scheduled::ReplayStep => self.replay_next_step(at),
             }
         }
     }
 
     fn settled(&self) -> Micros {
-        let docked = self.flights.iter().map(|flight| flight.sent + DOCKING);
-        let told = self.events.last().map(|event| event.at);
-        let scripted = self.script.back().map(|(at, _)| *at);
-        self.agenda().map(|(at, _)| at).chain(docked).chain(told).chain(scripted).max().unwrap_or(0)
+        let scheduled = self.schedule().map(|(at, _)| at);
+        let queued = self.flights.iter().map(|flight| flight.sent_at + TIME_TO_QUEUE);
+        let last_event = self.events.last().map(|event| event.at);
+        let end_of_replay = self.replay.back().map(|(at, _)| *at);
+        scheduled.chain(queued).chain(last_event).chain(end_of_replay).max().unwrap_or(0)
     }
 
     fn events(&self) -> &[Event] {
@@ -158,22 +120,23 @@ impl Simulation for World {
 }
 
 impl World {
-    pub fn empty(settings: &Settings, random: Stream) -> World {
+    /// A world in which nothing has happened, not even the opening event.
+    fn empty(settings: &Settings, random: Stream) -> World {
         World {
             settings: settings.clone(),
             system: System::new(settings.config()),
             sale: settings.voting().map(|voting| Sale::new(settings.config(), voting)),
-            hosts: vec![Host::default(); settings.proposers],
-            crashed: [false; 5],
+            hosts: vec![ProposerHost::default(); settings.proposers],
+            is_acceptor_crashed: [false; MAX_ACCEPTORS],
             flights: Vec::new(),
-            rounds: Vec::new(),
-            finding: None,
+            ballots: Vec::new(),
+            search_result: None,
             has_just_searched: false,
-            script: VecDeque::new(),
-            last_message: 0,
-            sent: 0,
+            replay: VecDeque::new(),
+            last_message_id: 0,
+            messages_sent: 0,
             last_answer: None,
-            trips: None,
+            last_round_trips: None,
             ballots_since_success: 0,
             random,
             events: Vec::new(),
@@ -185,181 +148,109 @@ impl World {
         self.system.config
     }
 
-    pub fn is_plain(&self) -> bool {
+    /// Whether buyers vote on a ticket, instead of running Paxos.
+    pub fn is_plain_vote(&self) -> bool {
         self.sale.is_some()
     }
 
-    pub fn proposer(&self, index: u8) -> &Proposer {
-        &self.system.proposers[usize::from(index)]
+    pub fn proposer(&self, id: ProposerId) -> &Proposer {
+        &self.system.proposers[usize::from(id)]
     }
 
-    pub fn is_silent(&self, acceptor: u8) -> bool {
-        self.crashed[usize::from(acceptor)] || self.system.retired.has(acceptor)
+    pub fn is_proposer_down(&self, id: ProposerId) -> bool {
+        self.hosts[usize::from(id)].is_down
     }
 
-    pub fn round(&self, ballot: Ballot) -> Option<&Round> {
-        self.rounds.iter().find(|round| round.ballot == ballot)
+    /// Whether an acceptor has crashed, or has retired after losing its disk.
+    pub fn is_acceptor_down(&self, id: AcceptorId) -> bool {
+        self.is_acceptor_crashed[usize::from(id)] || self.system.retired.contains(id)
+    }
+
+    pub fn history_of(&self, ballot: Ballot) -> Option<&BallotHistory> {
+        self.ballots.iter().find(|history| history.ballot == ballot)
     }
 
     /// The value that was chosen first for a slot.
-    pub fn chosen(&self, slot: usize) -> Option<Value> {
-        self.system.chosen(slot).next().map(|poll| poll.vote.value)
+    pub fn chosen_value(&self, slot: usize) -> Option<Value> {
+        self.system.chosen(slot).next().map(|tally| tally.vote.value)
     }
 
-    /// The number of chosen slots before the first open one.
+    /// Whether this ballot has chosen a value for slot 0.
+    pub fn has_ballot_chosen(&self, ballot: Ballot) -> bool {
+        self.system.chosen(0).any(|tally| tally.vote.ballot == ballot)
+    }
+
+    /// How many commands can be applied: the number of chosen slots before the first open one.
     pub fn ready_slots(&self) -> usize {
-        (0..SLOTS).take_while(|slot| self.chosen(*slot).is_some()).count()
+        (0..SLOTS).take_while(|slot| self.chosen_value(*slot).is_some()).count()
     }
 
     /// The running proposer with the highest ballot among those that have a quorum of promises.
-    pub fn leader(&self) -> Option<u8> {
-        let leads = |index: &u8| {
-            self.proposer(*index).phase == Phase::Leading
-                && !self.hosts[usize::from(*index)].is_down
-        };
-        (0..self.config().proposers).filter(leads).max_by_key(|index| self.proposer(*index).ballot)
+    pub fn leader(&self) -> Option<ProposerId> {
+        (0..self.config().proposers)
+            .filter(|id| self.proposer(*id).phase == Phase::Leading && !self.is_proposer_down(*id))
+            .max_by_key(|id| self.proposer(*id).ballot)
     }
 
-    /// The search's result, if it has found no bad run and the user has done nothing since.
-    pub fn fresh_safe_finding(&self) -> Option<&Finding> {
-        self.finding.as_ref().filter(|finding| self.has_just_searched && finding.run.is_none())
+    pub fn log_event(
+        &mut self,
+        at: Micros,
+        tone: Tone,
+        head: String,
+        text: String,
+        subject: Option<Subject>,
+    ) {
+        self.events.push(Event { at, head, text, tone, subject });
     }
 
-    fn holds_messages(&self) -> bool {
-        self.settings.network == Network::Hand || !self.script.is_empty()
-    }
-
-    fn agenda(&self) -> impl Iterator<Item = (Micros, Due)> {
-        let flights = self
-            .flights
-            .iter()
-            .enumerate()
-            .filter_map(|(place, it)| Some((it.ends()?, Due::Flight(place))));
+    /// What is going to happen, and when. Things at the same time happen in this order.
+    fn schedule(&self) -> impl Iterator<Item = (Micros, Scheduled)> {
+        let flights =
+            self.flights.iter().enumerate().filter_map(|(index, flight)| {
+                Some((flight.ends_at()?, Scheduled::FlightEnds(index)))
+            });
         let timers = (0..)
             .zip(&self.hosts)
-            .filter_map(|(index, host)| Some((host.timer?.fires, Due::Timer(index))));
-        flights.chain(timers).chain(self.script.front().map(|(at, _)| (*at, Due::Script)))
+            .filter_map(|(id, host)| Some((host.timer?.fires_at, Scheduled::TimerFires(id))));
+        let replay_step = self.replay.front().map(|(at, _)| (*at, Scheduled::ReplayStep));
+        flights.chain(timers).chain(replay_step)
     }
 
-    pub fn begin(&mut self, at: Micros, proposer: u8) {
-        if self.is_plain() {
-            return self.ask_for_ticket(at, proposer);
+    fn on_arrival(&mut self, at: Micros, flight: &Flight) {
+        let message = &flight.message;
+        match (self.is_plain_vote(), message.is_request()) {
+            (true, true) => self.deliver_to_server(at, message),
+            (true, false) => self.deliver_to_buyer(at, message),
+            (false, true) => self.deliver_to_acceptor(at, flight),
+            (false, false) => self.deliver_to_proposer(at, message),
         }
-        let prepares = self.system.begin(proposer);
-        self.open_round(at, proposer);
-        self.broadcast(at, proposer, prepares);
     }
 
-    pub fn open_round(&mut self, at: Micros, proposer: u8) {
-        let ballot = self.proposer(proposer).ballot;
-        let place = self.rounds.partition_point(|round| round.ballot < ballot);
-        self.rounds.insert(place, Round { ballot, ..Round::default() });
-        let is_decided = !self.config().is_log && self.chosen(0).is_some();
-        self.ballots_since_success += u32::from(!is_decided);
-        if self.ballots_since_success > MOST_FAILED_BALLOTS {
-            self.violations.add(
-                PROGRESS,
-                at,
-                format!("Ballot {ballot} begins after five that have chosen nothing."),
-            );
-        }
-        let head = format!("{} begins ballot {ballot}", names::proposer(proposer));
-        let text = "It asks every acceptor for a promise to refuse all lower ballots.";
-        self.report(at, Tone::Plain, head, text.into(), Some(names::proposer_subject(proposer)));
-    }
-
-    pub fn broadcast(&mut self, at: Micros, proposer: u8, requests: Vec<Message>) {
-        if requests.is_empty() {
+    fn deliver_to_acceptor(&mut self, at: Micros, flight: &Flight) {
+        let request = &flight.message;
+        if self.is_acceptor_down(request.acceptor) {
             return;
         }
-        self.hosts[usize::from(proposer)].trips += 1;
-        self.set_timer(at, proposer, TIMEOUT);
-        for request in requests {
-            self.send(at, request, self.holds_messages());
+        let quorums_before = self.count_vote_quorums();
+        let Some(answer) = self.system.deliver(request).pop() else { return };
+        let completes_quorum = self.count_vote_quorums() > quorums_before;
+
+        self.last_answer = Some(answer.body);
+        self.record_answer(at, request, &answer, completes_quorum);
+        if completes_quorum {
+            self.ballots_since_success = 0;
+            self.check_for_two_values(at);
         }
-    }
 
-    fn set_timer(&mut self, at: Micros, proposer: u8, wait: Micros) {
-        let retries = self.settings.retry != Retry::Never && !self.holds_messages();
-        let wait = wait + self.backoff();
-        self.hosts[usize::from(proposer)].timer =
-            retries.then_some(Timer { set: at, fires: at + wait });
-    }
-
-    fn backoff(&mut self) -> Micros {
-        if self.settings.retry == Retry::Random {
-            Micros::from(self.random.below(LONGEST_BACKOFF_MS)) * MS
+        if flight.is_answered_at_once {
+            self.send_without_holding(at, answer);
         } else {
-            0
+            self.send(at, answer);
         }
     }
 
-    fn retry(&mut self, at: Micros, proposer: u8) {
-        self.hosts[usize::from(proposer)].timer = None;
-        if self.rounds.len() < MOST_RETRIED_BALLOTS {
-            return self.begin(at, proposer);
-        }
-        let text = format!(
-            "This simulation stops retries after {MOST_RETRIED_BALLOTS} ballots. A real proposer \
-             goes on."
-        );
-        self.report(
-            at,
-            Tone::Plain,
-            format!("{} stops trying", names::proposer(proposer)),
-            text,
-            None,
-        );
-    }
-
-    fn arrive(&mut self, at: Micros, flight: &Flight) {
-        let message = &flight.message;
-        let owner = self.config().owner(message.ballot);
-        if self.is_plain() {
-            match message.is_request() {
-                true => self.reach_server(at, message),
-                false => self.reach_buyer(at, owner, message),
-            }
-        } else if message.is_request() {
-            let won_before = self.won_polls();
-            let answer = if self.is_silent(message.acceptor) {
-                None
-            } else {
-                self.system.deliver(message).pop()
-            };
-            let Some(answer) = answer else { return };
-            let has_chosen = self.won_polls() > won_before;
-            if has_chosen {
-                self.ballots_since_success = 0;
-            }
-            self.last_answer = Some(answer.body);
-            self.tell_answer(at, message, &answer, has_chosen);
-            self.send(at, answer, self.holds_messages() && !flight.is_answered_at_once);
-        } else if !self.hosts[usize::from(owner)].is_down {
-            self.take_answer(at, owner, message);
-        }
-    }
-
-    fn take_answer(&mut self, at: Micros, owner: u8, answer: &Message) {
-        let before = self.proposer(owner).clone();
-        let requests = self.system.deliver(answer);
-        self.tell_reaction(at, owner, answer, &before);
-        self.broadcast(at, owner, requests);
-        let config = self.config();
-        let proposer = self.proposer(owner);
-        let is_refused = proposer.phase == Phase::Idle && before.phase != Phase::Idle;
-        if !proposer.has_work(&config) {
-            let host = &mut self.hosts[usize::from(owner)];
-            host.timer = None;
-            if before.has_work(&config) {
-                self.trips = Some(std::mem::take(&mut host.trips));
-            }
-        } else if is_refused {
-            self.set_timer(at, owner, 0);
-        }
-    }
-
-    fn won_polls(&self) -> usize {
-        self.system.polls.iter().filter(|poll| self.system.is_won(poll)).count()
+    /// How often a ballot has chosen a value for a slot.
+    fn count_vote_quorums(&self) -> usize {
+        self.system.tallies.iter().filter(|tally| self.system.has_quorum(tally)).count()
     }
 }
