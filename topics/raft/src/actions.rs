@@ -1,117 +1,83 @@
-//! Raft-specific user actions. Generic faults, such as crashes and partitions, are in the `cluster`
-//! crate.
+//! The user's actions that are specific to Raft, and their buttons. Generic faults, such as crashes
+//! and partitions, are handled by the `cluster` crate.
+//!
+//! Actions name servers and clients by numbers from 1. An action that is not possible returns a
+//! message that says why.
 
-use crate::model::{Outbox, Role, has};
+use crate::model::{Outbox, Role, Server, ServerId, ServerSet};
 use crate::record::leader;
 use crate::regions::region_of;
-use crate::server::{Timer, server_of, step};
+use crate::server::{Timer, node_of, number_of, server_of, step};
 use crate::settings::{Action, ReadMode, Setting};
 use crate::subjects::current_members;
-use crate::{Rules, World, clients, lock, trail};
+use crate::{Rules, World, clients, lock, recent};
 use cluster::side::side_of;
 use cluster::{Actions, MOST_LETTERED, NodeId, Nodes, client_of, id_of, letter, node};
 use explainer::words::within;
 use explainer::{ActionButton, Assignment, Tone};
 
+/// A cluster can grow until it runs out of letters for its servers.
+const MAX_SERVERS: usize = MOST_LETTERED;
+const MAX_CLIENT_PAUSE_MS: u32 = 60_000;
+/// The speed to which the "Slow clock" button sets a clock.
+const SLOW_CLOCK_PERCENT: u32 = 20;
+
+#[derive(Clone, Copy, PartialEq)]
+enum MemberChange {
+    Add,
+    Remove,
+}
+
 impl Actions for Rules {
     fn act(world: &mut World, action: &Action) -> Result<(), String> {
         match *action {
             Action::TryWrite | Action::TryRead if leader(world).is_none() => {
-                clients::find_no_leader(world)
+                clients::find_no_leader(world);
             }
             Action::Write | Action::TryWrite => clients::write(world, leader_id(world)?),
             Action::WriteTo(number) => clients::write(world, require_leader(world, number)?),
             Action::Read | Action::TryRead => clients::read(world, leader_id(world)?),
             Action::ReadFrom(number) => clients::read(world, require_leader(world, number)?),
             Action::HandOver(number) => hand_over(world, id_of(number, world.count())?)?,
-            Action::Elect(number) => {
-                let id = world.running_id(number)?;
-                if leads(world, id) {
-                    return Err(format!(
-                        "{} is a leader, so it has no election timer; choose a follower",
-                        letter(id)
-                    ));
-                }
-                world.run(id, |context| Rules::timer(context, Timer::Election));
-            }
+            Action::Elect(number) => fire_election_timer(world, world.running_id(number)?)?,
             Action::Add(number) => {
-                let next = (world.count() + 1).min(MOST_LETTERED) as u32;
-                let number = within(number, 1..=next, "the id of the server to add")?;
-                change_members(world, number as NodeId - 1, true)?;
+                // This is a new server with the next number, or one that was removed earlier.
+                let highest = (world.count() + 1).min(MAX_SERVERS) as u32;
+                let number = within(number, 1..=highest, "the id of the server to add")?;
+                change_members(world, number as NodeId - 1, MemberChange::Add)?;
             }
-            Action::Remove(number) => change_members(world, id_of(number, world.count())?, false)?,
-            Action::Outage(region) => {
-                within(region, 1..=world.settings.regions as u32, "the number of a region")?;
-                for id in 0..world.count() as NodeId {
-                    if region_of(&world.settings, id) == region && world.is_up(id) {
-                        world.act(&Action::Crash(u32::from(id) + 1))?;
-                    }
-                }
-                world.log_event(
-                    Tone::Bad,
-                    None,
-                    &format!("Region {region} fails."),
-                    "All of its servers are down.",
-                );
+            Action::Remove(number) => {
+                change_members(world, id_of(number, world.count())?, MemberChange::Remove)?;
             }
+            Action::Outage(region) => crash_region(world, region)?,
             Action::Lock(number) => lock::request(world, client_of(number)?)?,
             Action::Stall(number, ms) => {
-                lock::stall(world, client_of(number)?, within(ms, 1..=60_000, "a stall in ms")?)
+                let client = client_of(number)?;
+                let ms = within(ms, 1..=MAX_CLIENT_PAUSE_MS, "a stall in ms")?;
+                lock::pause_client(world, client, ms);
             }
-            Action::Store(number) => lock::store(world, client_of(number)?)?,
+            Action::Store(number) => lock::write_to_storage(world, client_of(number)?)?,
+            // The generic faults never get here.
             _ => {}
         }
         Ok(())
     }
 
+    /// After changes of the members, the number of servers differs from its setting.
     fn present_values(world: &World) -> Vec<Assignment> {
-        vec![Setting::Servers.to(current_members(world).count_ones() as usize)]
+        vec![Setting::Servers.to(current_members(world).size() as usize)]
     }
 
     fn action_buttons(world: &World) -> Vec<ActionButton<Action>> {
-        let mut out = standing_offers(world);
-        if let Some((from, leader)) = leader(world) {
-            let members = leader.members();
-            let can_change = leader.can_change_members();
-            if can_change
-                && let Some(free) = (1..=MOST_LETTERED as u8).find(|server| !has(members, *server))
-            {
-                out.push(
-                    ActionButton::new("Add a server", Action::Add(free.into()), 'a')
-                        .about(node(from)),
-                );
-            }
-            for (id, server) in world.nodes().filter(|(_, server)| has(members, server.id)) {
-                let number = u32::from(id) + 1;
-                if can_change && members.count_ones() > 1 {
-                    out.push(world.node_offer(id, "Remove @", Action::Remove(number), 'm'));
-                }
-                if id != from
-                    && world.is_up(id)
-                    && leader.clone().transfer_leadership(server.id, &mut Outbox::new())
-                {
-                    out.push(world.node_offer(id, "Hand over to @", Action::HandOver(number), 'o'));
-                }
-            }
-            out.extend(lock::action_buttons(world));
+        let mut buttons = main_buttons(world);
+        if let Some((_, leader)) = leader(world) {
+            add_member_buttons(&mut buttons, world, leader);
+            buttons.extend(lock::action_buttons(world));
         }
         for (id, server) in world.running() {
-            let number = u32::from(id) + 1;
-            let mut offer = |label, act, key| out.push(world.node_offer(id, label, act, key));
-            if server.role == Role::Leader {
-                offer("Write to @", Action::WriteTo(number), 'g');
-                offer("Read from @", Action::ReadFrom(number), 'o');
-            } else {
-                offer("Fire @’s timer", Action::Elect(number), 't');
-            }
-            if world.settings.read_mode == ReadMode::Lease {
-                offer("Slow @’s clock", Action::Drift(number, 20), 'z');
-            }
-            if world.settings.regions > 1 {
-                offer("Crash @’s region", Action::Outage(region_of(&world.settings, id)), 'f');
-            }
+            add_server_buttons(&mut buttons, world, id, server);
         }
-        out
+        buttons
     }
 }
 
@@ -120,7 +86,7 @@ pub fn leader_id(world: &World) -> Result<NodeId, String> {
     Ok(id)
 }
 
-fn leads(world: &World, id: NodeId) -> bool {
+fn believes_it_leads(world: &World, id: NodeId) -> bool {
     world.node(id).is_some_and(|server| server.role == Role::Leader)
 }
 
@@ -128,99 +94,175 @@ fn leads(world: &World, id: NodeId) -> bool {
 /// itself the leader.
 fn require_leader(world: &World, number: u32) -> Result<NodeId, String> {
     let id = world.running_id(number)?;
-    if !leads(world, id) {
+    if !believes_it_leads(world, id) {
         return Err(format!("{} is not a leader; send reads and writes to a leader", letter(id)));
     }
     Ok(id)
 }
 
-fn hand_over(world: &mut World, to: NodeId) -> Result<(), String> {
-    let from = leader_id(world)?;
-    if from == to {
-        return Err(format!("{} is the leader already", letter(to)));
+fn fire_election_timer(world: &mut World, id: NodeId) -> Result<(), String> {
+    if believes_it_leads(world, id) {
+        let name = letter(id);
+        return Err(format!("{name} is a leader, so it has no election timer; choose a follower"));
     }
+    world.run(id, |context| Rules::timer(context, Timer::Election));
+    Ok(())
+}
+
+fn crash_region(world: &mut World, region: u32) -> Result<(), String> {
+    within(region, 1..=world.settings.regions as u32, "the number of a region")?;
+    for id in 0..world.count() as NodeId {
+        if region_of(&world.settings, id) == region && world.is_up(id) {
+            world.act(&Action::Crash(number_of(id)))?;
+        }
+    }
+    let head = format!("Region {region} fails.");
+    world.log_event(Tone::Bad, None, &head, "All of its servers are down.");
+    Ok(())
+}
+
+fn hand_over(world: &mut World, successor: NodeId) -> Result<(), String> {
+    let leader = leader_id(world)?;
+    let name = letter(successor);
+    if successor == leader {
+        return Err(format!("{name} is the leader already"));
+    }
+
     let mut has_started = false;
-    world.run(from, |context| {
-        step(context, |server, out| has_started = server.transfer_leadership(server_of(to), out))
+    world.run(leader, |context| {
+        step(context, |server, out| {
+            has_started = server.transfer_leadership(server_of(successor), out);
+        });
     });
     if !has_started {
-        return Err(format!(
-            "{} lacks entries of the leader, so it cannot take over yet",
-            letter(to)
-        ));
+        return Err(format!("{name} lacks entries of the leader, so it cannot take over yet"));
     }
+
     let text = "It starts an election at once, and the others do not ignore it.";
-    world.log_node_event(Tone::Plain, from, &format!("asks {} to take over", letter(to)), text);
+    world.log_node_event(Tone::Plain, leader, &format!("asks {name} to take over"), text);
     Ok(())
 }
 
-fn change_members(world: &mut World, id: NodeId, is_added: bool) -> Result<(), String> {
-    let from = leader_id(world)?;
-    let Some(leader) = world.node(from).filter(|leader| leader.can_change_members()) else {
-        return Err("the leader has not committed its last change or its first entry yet; wait \
-                    for that"
-            .into());
+fn change_members(world: &mut World, id: NodeId, change: MemberChange) -> Result<(), String> {
+    let leader_id = leader_id(world)?;
+    let Some(leader) = world.node(leader_id).filter(|leader| leader.can_change_members()) else {
+        let why = "the leader has not committed its last change or its first entry yet; wait for \
+                   that";
+        return Err(why.into());
     };
-    let members = leader.members();
-    let changed = members ^ (1 << server_of(id));
-    match (has(members, server_of(id)), is_added) {
-        (true, true) => return Err(format!("{} is a member already", letter(id))),
-        (false, false) => {
-            return Err(format!("{} is not a member, so it cannot be removed", letter(id)));
+
+    let mut members = leader.members();
+    let name = letter(id);
+    let is_member = members.contains(server_of(id));
+    match change {
+        MemberChange::Add if is_member => return Err(format!("{name} is a member already")),
+        MemberChange::Add => members.insert(server_of(id)),
+        MemberChange::Remove if is_member => members.remove(server_of(id)),
+        MemberChange::Remove => {
+            return Err(format!("{name} is not a member, so it cannot be removed"));
         }
-        _ if changed == 0 => {
-            return Err("the last server cannot be removed; add another one first".into());
-        }
-        _ => {}
     }
-    if usize::from(id) == world.count() {
+    if members.is_empty() {
+        return Err("the last server cannot be removed; add another one first".into());
+    }
+
+    let is_new_server = usize::from(id) == world.count();
+    if is_new_server {
         world.add_node();
     }
-    let count = changed.count_ones();
-    let does = if is_added { "is added" } else { "is removed" };
+
+    let size = members.size();
+    let majority = size / 2 + 1;
+    let does = if change == MemberChange::Add { "is added" } else { "is removed" };
     let text = format!(
-        "The leader writes the new members into its log. A majority is now {} of {count}.",
-        count / 2 + 1
+        "The leader writes the new members into its log. A majority is now {majority} of {size}."
     );
     world.log_node_event(Tone::Plain, id, does, &text);
-    trail::move_on(world);
-    world.run(from, |context| step(context, |server, out| server.change_members(changed, out)));
+    recent::clear_highlight(world);
+    world
+        .run(leader_id, |context| step(context, |server, out| server.change_members(members, out)));
     Ok(())
 }
 
-/// The buttons that are always there, so that they keep their places during an election.
-fn standing_offers(world: &World) -> Vec<ActionButton<Action>> {
+/// The buttons that need no selected server. The first ones exist with and without a leader, so
+/// that they keep their places during an election.
+fn main_buttons(world: &World) -> Vec<ActionButton<Action>> {
     let leader = leader(world).map(|(id, _)| id);
-    let (write, read) = if leader.is_some() {
-        (Action::Write, Action::Read)
-    } else {
-        (Action::TryWrite, Action::TryRead)
-    };
-    let mut out = vec![ActionButton::new("Write a value", write, 'w')];
-    if let Some(id) = leader.or_else(|| world.running().next().map(|(id, _)| id)) {
-        let label = if leader.is_some() { "Crash the leader" } else { "Crash a server" };
-        out.push(ActionButton::new(label, Action::Crash(u32::from(id) + 1), 'k'));
+    let servers = world.count();
+    let can_partition = world.network.is_whole() && servers > 1;
+
+    let write = if leader.is_some() { Action::Write } else { Action::TryWrite };
+    let mut buttons = vec![ActionButton::new("Write a value", write, 'w')];
+
+    if let Some(id) = leader {
+        buttons.push(ActionButton::new("Crash the leader", Action::Crash(number_of(id)), 'k'));
+    } else if let Some((id, _)) = world.running().next() {
+        buttons.push(ActionButton::new("Crash a server", Action::Crash(number_of(id)), 'k'));
     }
+
     if !world.network.is_whole() {
-        out.push(ActionButton::new("Heal the network", Action::Heal, 'h'));
-    } else if world.count() > 1 {
-        let half: Vec<_> = (0..world.count() as NodeId / 2).collect();
-        out.push(ActionButton::new(
-            "Partition the network",
-            Action::Cut(side_of(&half, world.count())),
-            'd',
-        ));
+        buttons.push(ActionButton::new("Heal the network", Action::Heal, 'h'));
+    } else if can_partition {
+        let first_half: Vec<_> = (0..servers as NodeId / 2).collect();
+        let cut = Action::Cut(side_of(&first_half, servers));
+        buttons.push(ActionButton::new("Partition the network", cut, 'd'));
     }
-    out.push(ActionButton::new("Read the value", read, 'r'));
-    let can_cut = world.network.is_whole() && world.count() > 1;
-    if can_cut && let Some(id) = leader {
-        let act = Action::Cut(side_of(&[id], world.count()));
-        out.push(ActionButton {
-            label: "Cut off the leader".into(),
-            act,
-            subject: None,
-            key: None,
-        });
+
+    let read = if leader.is_some() { Action::Read } else { Action::TryRead };
+    buttons.push(ActionButton::new("Read the value", read, 'r'));
+
+    if can_partition && let Some(id) = leader {
+        let label = "Cut off the leader".into();
+        let act = Action::Cut(side_of(&[id], servers));
+        buttons.push(ActionButton { label, act, subject: None, key: None });
     }
-    out
+    buttons
+}
+
+// `node_offer` makes a button that appears while its server is selected. It replaces the `@` in the
+// label with the server's name.
+
+/// The buttons that add a member, remove one, or make one the leader.
+fn add_member_buttons(buttons: &mut Vec<ActionButton<Action>>, world: &World, leader: &Server) {
+    let members = leader.members();
+    let can_change = leader.can_change_members();
+    let first_free_id = (1..=MAX_SERVERS as ServerId).find(|id| !members.contains(*id));
+    if can_change && let Some(free) = first_free_id {
+        let button = ActionButton::new("Add a server", Action::Add(free.into()), 'a');
+        buttons.push(button.about(node(node_of(leader.id))));
+    }
+
+    // A trial on a copy of the leader shows whether a transfer would start.
+    let can_take_over = |id| leader.clone().transfer_leadership(id, &mut Outbox::new());
+    for (id, member) in world.nodes().filter(|(_, server)| members.contains(server.id)) {
+        let number = number_of(id);
+        if can_change && members.size() > 1 {
+            buttons.push(world.node_offer(id, "Remove @", Action::Remove(number), 'm'));
+        }
+        if member.id != leader.id && world.is_up(id) && can_take_over(member.id) {
+            buttons.push(world.node_offer(id, "Hand over to @", Action::HandOver(number), 'o'));
+        }
+    }
+}
+
+fn add_server_buttons(
+    buttons: &mut Vec<ActionButton<Action>>,
+    world: &World,
+    id: NodeId,
+    server: &Server,
+) {
+    let number = number_of(id);
+    let mut add = |label, action, key| buttons.push(world.node_offer(id, label, action, key));
+    if server.role == Role::Leader {
+        add("Write to @", Action::WriteTo(number), 'g');
+        add("Read from @", Action::ReadFrom(number), 'o');
+    } else {
+        add("Fire @’s timer", Action::Elect(number), 't');
+    }
+    if world.settings.read_mode == ReadMode::Lease {
+        add("Slow @’s clock", Action::Drift(number, SLOW_CLOCK_PERCENT), 'z');
+    }
+    if world.settings.regions > 1 {
+        add("Crash @’s region", Action::Outage(region_of(&world.settings, id)), 'f');
+    }
 }

@@ -1,4 +1,14 @@
-//! The Raft explainer: a message-level simulation built on `cluster`.
+//! An interactive explainer of the Raft consensus algorithm, simulated message by message.
+//!
+//! Start with [`model`], which has the algorithm and explains it. The `cluster` crate supplies the
+//! network, the clocks and the faults, and the other modules connect the two:
+//!
+//! - `server` runs the model's timers and sends its messages. `regions` delays some of them.
+//! - `clients` write and read values, and `lock` builds a lock service on the log.
+//! - `record` observes the whole cluster and checks Raft's guarantees. `recent` keeps the part of
+//!   the past that [`picture`] draws.
+//! - `faults` plans a search for runs that break a guarantee.
+//! - [`import`] judges the status of a real etcd cluster, which the user pastes.
 
 mod actions;
 mod clients;
@@ -9,12 +19,12 @@ mod lock;
 pub mod model;
 pub mod picture;
 mod readouts;
+mod recent;
 mod record;
 mod regions;
 mod server;
 mod settings;
 mod subjects;
-mod trail;
 
 use cluster::Protocol;
 use explainer::{Correction, Import, Meta, Related, Source};
@@ -25,6 +35,7 @@ explainer::register!(World, listing::LISTING, faults: Some(faults::plan));
 type World = cluster::World<Rules>;
 type Context<'a> = cluster::Context<'a, Rules>;
 
+/// The type that implements the traits of the `cluster` crate for Raft. All state is in `World`.
 #[derive(Clone, Debug, Hash)]
 pub struct Rules;
 

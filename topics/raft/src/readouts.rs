@@ -1,51 +1,61 @@
-//! The safety checks and statistics of a Raft simulation.
+//! The safety checks and the metrics ("readouts") of a Raft run, which the page shows beside the
+//! picture.
+//!
+//! A readout has a key, by which lessons and comparisons refer to it, and a label. One with an
+//! empty label exists only for them. A readout that shows a word also has a number to compare.
 
-use crate::clients::value_name;
-use crate::model::{Command, Role};
+use crate::clients::{Read, Write, value_name};
+use crate::model::{Command, Entry, NO_SERVER, Role};
 use crate::record::{Record, leader};
 use crate::settings::Duplicates;
 use crate::{Rules, World, lock};
 use cluster::{CLIENTS, Readouts};
-use explainer::report::Claim;
 use explainer::{Check, Ranked, Readout};
 use histories::zones::Watch;
 use sim::Micros;
 use sim::order::by_time;
 
-pub const ONE_LEADER: Claim =
-    Claim::new("one-leader", "Each term has at most one leader", "A term had two leaders");
-pub const LOG_MATCHING: Claim = Claim::new(
-    "log-matching",
-    "Logs with the same entry are equal up to it",
-    "Two logs share an entry, but differ before it",
-);
-pub const COMPLETE: Claim = Claim::new(
-    "complete",
-    "Every leader has all entries committed before its term",
-    "A leader lacked a committed entry",
-);
-pub const SAME_ORDER: Claim = Claim::new(
-    "same-order",
-    "No two servers commit different entries at one place",
-    "Two servers committed different entries at one place",
-);
-pub const FRESH_READS: Claim = Claim::new(
-    "fresh-reads",
-    "Every read returns the latest committed value",
-    "A read missed the latest committed value",
-);
-pub const ONCE: Claim =
-    Claim::new("once", "Each value takes effect once", "A value took effect twice");
-const LINEARIZABLE: Claim = Claim::new(
-    "linearizable",
-    "The clients’ history is linearizable",
-    "The clients’ history is not linearizable",
-);
-pub const FENCED: Claim = Claim::new(
-    "fenced",
-    "No former holder of the lock overwrites a later one",
-    "A former holder of the lock overwrote a later one",
-);
+explainer::checks! {
+    /// The first four are the safety properties of the Raft paper. The others are what clients see.
+    pub enum Invariant {
+        ElectionSafety = (
+            "one-leader",
+            "Each term has at most one leader",
+            "A term had two leaders",
+        ),
+        LogMatching = (
+            "log-matching",
+            "Logs with the same entry are equal up to it",
+            "Two logs share an entry, but differ before it",
+        ),
+        LeaderCompleteness = (
+            "complete",
+            "Every leader has all entries committed before its term",
+            "A leader lacked a committed entry",
+        ),
+        StateMachineSafety = (
+            "same-order",
+            "No two servers commit different entries at one place",
+            "Two servers committed different entries at one place",
+        ),
+        FreshReads = (
+            "fresh-reads",
+            "Every read returns the latest committed value",
+            "A read missed the latest committed value",
+        ),
+        AppliedOnce = ("once", "Each value takes effect once", "A value took effect twice"),
+        Linearizable = (
+            "linearizable",
+            "The clients’ history is linearizable",
+            "The clients’ history is not linearizable",
+        ),
+        Fenced = (
+            "fenced",
+            "No former holder of the lock overwrites a later one",
+            "A former holder of the lock overwrote a later one",
+        ),
+    }
+}
 
 impl Readouts for Rules {
     const RANKING: &'static [Ranked] = &[
@@ -63,176 +73,188 @@ impl Readouts for Rules {
     ];
 
     fn readouts(world: &World) -> Vec<Readout> {
-        let record = &world.record;
-        let lead = leader(world);
-        let term = world.running().map(|(_, server)| server.term).max().unwrap_or(0);
-        let done = record.writes.iter().filter(|write| write.committed.is_some()).count();
-        let took = record.writes.iter().rev().find_map(|write| Some(write.committed? - write.sent));
-        let values = || record.committed.iter().filter(|entry| entry.value().is_some());
-        let lost = lead
-            .map(|(_, leader)| values().filter(|entry| !leader.log.contains(entry)).count() as f64);
-        let stranded = values()
-            .filter(|entry| world.running().all(|(_, server)| !server.log.contains(entry)))
-            .count();
-        let copies =
-            values().filter(|entry| entry.value() == Some(record.writes.len() as u32)).count();
-        let effects = match world.settings.duplicates {
-            Duplicates::Ignored => copies.min(1),
-            Duplicates::Applied => copies,
-        };
-        let answered = || record.reads.iter().filter(|read| read.answered.is_some());
-        let got = answered()
-            .next_back()
-            .map(|read| (f64::from(read.value.unwrap_or(0)), value_name(read.value)));
-        let read_took = answered().next_back().and_then(|read| Some(read.answered? - read.sent));
-        let holder = lock::queue(&record.committed).first().map(|request| request.client);
-        let holder = holder.map(|client| (client as f64 + 1.0, world.name(CLIENTS[client])));
-        let ended_sessions = record
-            .committed
-            .iter()
-            .filter(|entry| matches!(entry.command, Command::EndSession(_)))
-            .count();
-        let mut readouts = vec![
-            Readout::word(
-                "leader",
-                lead.map(|(id, _)| (f64::from(id) + 1.0, world.name(id))),
-                "is the leader",
-            ),
-            Readout::count("term", term as usize, "is the highest term"),
-            Readout::count("committed", done, "values are committed"),
-            Readout::count("written", record.writes.len(), "values were written"),
-            Readout::count("effects", effects, "times the last value took effect"),
-            Readout::ms("took", took, "until the last value was committed"),
-            Readout::ms("gap", record.gap, "without a leader, the last time"),
-            Readout::number("lost", lost, 0, "", "committed values are lost"),
-            Readout::count("elections", record.elections, "elections were started"),
-            Readout::word("got", got, "is what the last read returned"),
-            Readout::ms("read-took", read_took, "until the last read was answered"),
-            Readout::count("answered", answered().count(), "reads were answered"),
-            Readout::count("old-reads", answered().filter(|read| read.is_old).count(), ""),
-            Readout::count("votes", record.votes, ""),
-            Readout::count(
-                "voters",
-                world.running().filter(|(_, it)| it.term == term && it.vote != 0).count(),
-                "",
-            ),
-            Readout::count(
-                "leaders",
-                world.running().filter(|(_, server)| server.role == Role::Leader).count(),
-                "",
-            ),
-            Readout::number(
-                "majority",
-                lead.map(|(_, leader)| f64::from(leader.majority())),
-                0,
-                "",
-                "",
-            ),
-            Readout::count("stranded", stranded, ""),
-            Readout::count("snapshots", record.snapshots, ""),
-            Readout::count("ended", ended_sessions, ""),
-            Readout::word("holder", holder, ""),
-            Readout::count(
-                "believers",
-                record.lock.sessions.iter().filter(|it| it.token.is_some()).count(),
-                "",
-            ),
-            Readout::count("stale-writes", record.lock.stale_writes, ""),
-        ];
+        let mut readouts = main_readouts(world);
+        readouts.extend(read_readouts(&world.record));
+        readouts.extend(cluster_readouts(world));
+        readouts.extend(lock_readouts(world));
         readouts.extend(totals(world));
         readouts
     }
 
     fn checks(world: &World) -> Vec<Check> {
+        // All other checks are made while the run goes on.
         let mut violations = world.violations.clone();
-        if let Some((at, why)) = history_violation(&world.record) {
-            violations.add(LINEARIZABLE, at, why);
+        if let Some((at, why)) = linearizability_violation(&world.record) {
+            violations.add(Invariant::Linearizable, at, why);
         }
-        violations.checks(&[
-            ONE_LEADER,
-            LOG_MATCHING,
-            COMPLETE,
-            SAME_ORDER,
-            FRESH_READS,
-            ONCE,
-            LINEARIZABLE,
-            FENCED,
-        ])
+        violations.checks(Invariant::CLAIMS)
     }
 }
 
-/// Results of the whole run, for the ranking.
+/// The committed entries that write a value.
+fn committed_writes(record: &Record) -> impl Iterator<Item = &Entry> {
+    record.committed.iter().filter(|entry| entry.value().is_some())
+}
+
+fn highest_term(world: &World) -> u32 {
+    world.running().map(|(_, server)| server.term).max().unwrap_or(0)
+}
+
+/// The leader, its elections, and the fate of the writes.
+fn main_readouts(world: &World) -> Vec<Readout> {
+    let record = &world.record;
+    let leader = leader(world);
+    let leader_name = leader.map(|(id, _)| (f64::from(id) + 1.0, world.name(id)));
+    let committed = record.writes.iter().filter(|write| write.committed.is_some()).count();
+    let last_latency = record.writes.iter().rev().find_map(Write::commit_latency);
+    let lost = leader.map(|(_, leader)| {
+        committed_writes(record).filter(|entry| !leader.log.contains(entry)).count() as f64
+    });
+
+    let last_value = record.writes.len() as u32;
+    let copies = committed_writes(record).filter(|entry| entry.value() == Some(last_value)).count();
+    let effects = match world.settings.duplicates {
+        Duplicates::Ignored => copies.min(1),
+        Duplicates::Applied => copies,
+    };
+
+    vec![
+        Readout::word("leader", leader_name, "is the leader"),
+        Readout::count("term", highest_term(world) as usize, "is the highest term"),
+        Readout::count("committed", committed, "values are committed"),
+        Readout::count("written", record.writes.len(), "values were written"),
+        Readout::count("effects", effects, "times the last value took effect"),
+        Readout::ms("took", last_latency, "until the last value was committed"),
+        Readout::ms("gap", record.last_leaderless, "without a leader, the last time"),
+        Readout::number("lost", lost, 0, "", "committed values are lost"),
+        Readout::count("elections", record.elections, "elections were started"),
+    ]
+}
+
+fn read_readouts(record: &Record) -> [Readout; 4] {
+    let answered = || record.reads.iter().filter(|read| read.answered.is_some());
+    let last = answered().next_back();
+    // As a number, "nothing" is 0.
+    let last_value = last.map(|read| (f64::from(read.value.unwrap_or(0)), value_name(read.value)));
+    let last_latency = last.and_then(|read| Some(read.answered? - read.sent));
+    [
+        Readout::word("got", last_value, "is what the last read returned"),
+        Readout::ms("read-took", last_latency, "until the last read was answered"),
+        Readout::count("answered", answered().count(), "reads were answered"),
+        Readout::count("old-reads", answered().filter(|read| read.is_stale).count(), ""),
+    ]
+}
+
+fn cluster_readouts(world: &World) -> [Readout; 6] {
+    let record = &world.record;
+    let running = || world.running().map(|(_, server)| server);
+    let term = highest_term(world);
+    let voters = running().filter(|server| server.term == term && server.vote != NO_SERVER).count();
+    let leaders = running().filter(|server| server.role == Role::Leader).count();
+    let majority = leader(world).map(|(_, leader)| f64::from(leader.majority()));
+    let on_no_running_server = committed_writes(record)
+        .filter(|entry| running().all(|server| !server.log.contains(entry)))
+        .count();
+    [
+        Readout::count("votes", record.winning_votes, ""),
+        Readout::count("voters", voters, ""),
+        Readout::count("leaders", leaders, ""),
+        Readout::number("majority", majority, 0, "", ""),
+        Readout::count("stranded", on_no_running_server, ""),
+        Readout::count("snapshots", record.snapshots, ""),
+    ]
+}
+
+fn lock_readouts(world: &World) -> [Readout; 4] {
+    let Record { committed, lock, .. } = &world.record;
+    let ended_sessions =
+        committed.iter().filter(|entry| matches!(entry.command, Command::EndSession(_))).count();
+    let holder = lock::holder(committed)
+        .map(|holder| (holder.client as f64 + 1.0, world.name(CLIENTS[holder.client])));
+    let believed_holders = lock.sessions.iter().filter(|session| session.token.is_some()).count();
+    [
+        Readout::count("ended", ended_sessions, ""),
+        Readout::word("holder", holder, ""),
+        Readout::count("believers", believed_holders, ""),
+        Readout::count("stale-writes", lock.stale_writes, ""),
+    ]
+}
+
+/// Results of the whole run, by which several runs are ranked.
 fn totals(world: &World) -> [Readout; 6] {
     let record = &world.record;
-    let latencies: Vec<_> =
-        record.writes.iter().filter_map(|write| Some(write.committed? - write.sent)).collect();
-    let leaderless = record.all_gaps + record.without_leader.map_or(0, |since| world.now - since);
-    let answers = record
-        .writes
-        .iter()
-        .map(|write| write.answered)
-        .chain(record.reads.iter().map(|read| read.answered));
-    let values = || record.committed.iter().filter_map(|entry| entry.value());
-    let repeated = match world.settings.duplicates {
+    let latencies: Vec<Micros> = record.writes.iter().filter_map(Write::commit_latency).collect();
+    let mean_latency = latencies.iter().sum::<Micros>().checked_div(latencies.len() as Micros);
+
+    let leaderless_now = record.leaderless_since.map_or(0, |since| world.now - since);
+    let leaderless = record.total_leaderless + leaderless_now;
+
+    let applied_again = match world.settings.duplicates {
         Duplicates::Ignored => 0,
-        Duplicates::Applied => values()
-            .enumerate()
-            .filter(|(place, value)| values().take(*place).any(|it| it == *value))
-            .count(),
+        Duplicates::Applied => count_duplicates(record),
     };
+
+    let unanswered_writes = record.writes.iter().filter(|write| write.answered.is_none()).count();
+    let unanswered_reads = record.reads.iter().filter(|read| read.answered.is_none()).count();
+    let unanswered = unanswered_writes + unanswered_reads + record.requests_without_leader;
+
     [
-        Readout::ms(
-            "latency",
-            latencies.iter().sum::<Micros>().checked_div(latencies.len() as Micros),
-            "",
-        ),
+        Readout::ms("latency", mean_latency, ""),
         Readout::ms("leaderless", Some(leaderless), ""),
         Readout::count("lost-commits", record.lost_commits, ""),
-        Readout::count("repeated", repeated, ""),
-        Readout::count(
-            "unanswered",
-            answers.filter(Option::is_none).count() + record.requests_without_leader,
-            "",
-        ),
+        Readout::count("repeated", applied_again, ""),
+        Readout::count("unanswered", unanswered, ""),
         Readout::count("running", world.running().count(), ""),
     ]
 }
 
-/// The time and explanation of the first linearizability violation in the history that the clients
-/// observed.
-fn history_violation(record: &Record) -> Option<(Micros, String)> {
-    // Operation ids: writes are numbered `1..=writes`, like their values, and reads start at
-    // `writes + 1`.
-    let mut watch = Watch::default();
-    let mut ends = Vec::new();
-    let writes = record.writes.len() as u32;
-    for (write, number) in record.writes.iter().zip(1..) {
-        watch.begin(number, write.sent);
+/// How many committed entries repeat the value of an earlier one.
+fn count_duplicates(record: &Record) -> usize {
+    let values = || record.committed.iter().filter_map(Entry::value);
+    let is_duplicate = |position, value| values().take(position).any(|earlier| earlier == value);
+    values().enumerate().filter(|(position, value)| is_duplicate(*position, *value)).count()
+}
+
+/// An operation whose answer has reached its client.
+enum Completed<'a> {
+    Write { value: u32 },
+    Read { id: u32, read: &'a Read },
+}
+
+/// The time and the explanation of the first violation of linearizability in the history that the
+/// clients observed.
+fn linearizability_violation(record: &Record) -> Option<(Micros, String)> {
+    // The checker wants one id for each operation. A write's id is its value, and the reads follow.
+    let write_count = record.writes.len() as u32;
+    let mut checker = Watch::default();
+    let mut completions = Vec::new();
+    for (write, value) in record.writes.iter().zip(1..) {
+        checker.begin(value, write.sent);
         if let Some(at) = write.answered {
-            ends.push((at, (number, None)));
+            completions.push((at, Completed::Write { value }));
         }
     }
-    for (read, number) in record.reads.iter().zip(writes + 1..) {
+    for (read, id) in record.reads.iter().zip(write_count + 1..) {
         if let Some(at) = read.answered {
-            ends.push((at, (number, Some(read))));
+            completions.push((at, Completed::Read { id, read }));
         }
     }
-    for (at, (number, read)) in by_time(ends) {
-        match read {
-            Some(read) => watch.read(number, read.sent, read.value, at),
-            None => watch.acknowledge(number, at),
+
+    for (at, operation) in by_time(completions) {
+        match operation {
+            Completed::Write { value } => checker.acknowledge(value, at),
+            Completed::Read { id, read } => checker.read(id, read.sent, read.value, at),
         }
     }
-    let name = |number| {
-        if number > writes {
-            format!("read {}", number - writes)
+
+    let violation = checker.clash()?;
+    let operation_name = |id| {
+        if id > write_count {
+            format!("read {}", id - write_count)
         } else {
-            format!("the write of v{number}")
+            format!("the write of v{id}")
         }
     };
-    let clash = watch.clash()?;
-    Some((
-        clash.at,
-        format!("The clients’ {}", clash.words(&name, &|value| value_name(Some(value)))),
-    ))
+    let explanation = violation.words(&operation_name, &|value| value_name(Some(value)));
+    Some((violation.at, format!("The clients’ {explanation}")))
 }

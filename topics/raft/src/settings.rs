@@ -1,4 +1,8 @@
-//! The settings and actions of the Raft explainer.
+//! The settings and actions of the Raft explainer, which the user chooses and links spell out.
+//!
+//! In `choice!`, each variant has its spelling in links and its label on the page. In `settings!`,
+//! the doc comments are the help texts that the page shows. The `cluster` macros add the settings
+//! of the network, where `delay(10)` is the default delay in ms, and the faults as actions.
 
 use explainer::{Assignment, Kind, Millis, SettingRules};
 

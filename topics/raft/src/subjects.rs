@@ -1,11 +1,12 @@
-//! The words and colours of Raft's servers, entries and messages.
+//! The names, descriptions and colours of Raft's servers, entries and messages, for the picture,
+//! tooltips and screen readers.
 
-use crate::model::{Command, Message, Role, Server, Servers, has};
+use crate::model::{Command, Message, NO_SERVER, Role, Server, ServerSet, Servers};
 use crate::record::leader;
 use crate::regions::region_of;
 use crate::server::node_of;
 use crate::{Rules, World};
-use cluster::{Label, NodeId, Status, Subjects, letter, members};
+use cluster::{Label, NodeId, Status, Subjects, letter};
 use draw::scene::Token;
 
 const PRE_VOTE: &str = "could I win?";
@@ -13,8 +14,8 @@ const VOTE: &str = "vote?";
 const YES: &str = "yes";
 const NO: &str = "no";
 const OLD_LOG: &str = "no, old log";
-/// The words of the messages of an election.
-pub const ABOUT_VOTES: [&str; 5] = [PRE_VOTE, VOTE, YES, NO, OLD_LOG];
+/// The labels of the messages that belong to an election.
+pub const ELECTION_LABELS: [&str; 5] = [PRE_VOTE, VOTE, YES, NO, OLD_LOG];
 
 impl Subjects for Rules {
     const NODE: &'static str = "server";
@@ -28,7 +29,9 @@ impl Subjects for Rules {
 
     fn status(world: &World, _id: NodeId, server: &Server) -> Status {
         match server.role {
-            Role::Follower if !has(current_members(world), server.id) => Status::plain("removed"),
+            Role::Follower if !current_members(world).contains(server.id) => {
+                Status::plain("removed")
+            }
             Role::Follower => Status::plain("follower"),
             Role::PreCandidate => Status::marked("asking", term_colour(server.term)),
             Role::Candidate => Status::marked("candidate", term_colour(server.term)),
@@ -42,36 +45,37 @@ impl Subjects for Rules {
         if world.settings.regions > 1 {
             facts.push(format!("region {}", region_of(&world.settings, id)));
         }
-        if server.leader == 0 && server.vote != 0 {
+        if server.leader == NO_SERVER && server.vote != NO_SERVER {
             facts.push(format!("voted for {}", letter(node_of(server.vote))));
         }
+
         if let Some(last) = server.log.last() {
-            let state =
-                if server.commit as usize == server.log.len() { "committed" } else { "stored" };
-            facts.push(format!(
-                "entry {} is {} ({state})",
-                server.log.len(),
-                command_text(last.command)
-            ));
+            let index = server.last_index();
+            let state = if server.commit == index { "committed" } else { "stored" };
+            facts.push(format!("entry {index} is {} ({state})", command_text(last.command)));
         }
         if server.compacted > 0 {
             facts.push(format!("a snapshot up to entry {}", server.compacted));
         }
-        match why_unelectable(world, server) {
-            _ if !world.is_up(id) => {}
-            Some(why) => facts.push(why.into()),
-            None if leader(world).is_none() => facts.push("could win".into()),
-            None => {}
+
+        if world.is_up(id) {
+            if let Some(why) = why_unelectable(world, server) {
+                facts.push(why.into());
+            } else if leader(world).is_none() {
+                facts.push("could win".into());
+            }
         }
         facts
     }
 
     fn client(world: &World, client: usize) -> Option<String> {
-        world.record.clients[client].clone()
+        world.record.client_status[client].clone()
     }
 
+    /// In a label, `of` supplies the number that replaces the `#`.
     fn label(message: &Message) -> Label {
-        // Grey marks a message as routine, which only heartbeats and their answers are.
+        // Grey (`Token::Soft`) marks heartbeats and their answers as routine. Term 0 is grey too,
+        // so its messages take the colour of term 1.
         let colour = term_colour(message.term().max(1));
         match message {
             Message::RequestVote { pre: true, .. } => Label::request(PRE_VOTE, colour),
@@ -79,9 +83,9 @@ impl Subjects for Rules {
             Message::Vote { granted: true, .. } => Label::reply(YES, colour),
             Message::Vote { has_newer_log: true, .. } => Label::reply(OLD_LOG, Token::Red),
             Message::Vote { .. } => Label::reply(NO, Token::Red),
-            Message::Append { entries, previous: (_, previous), .. } => match entries.len() {
+            Message::Append { entries, previous: (_, previous_index), .. } => match entries.len() {
                 0 => Label::request("heartbeat", Token::Soft),
-                1 => Label::request("entry #", colour).of(previous + 1),
+                1 => Label::request("entry #", colour).of(previous_index + 1),
                 many => Label::request("# entries", colour).of(many as u32),
             },
             Message::Snapshot { .. } => Label::request("snapshot", colour),
@@ -97,48 +101,57 @@ impl Subjects for Rules {
 
 /// The colour of a term's leader, its followers, its messages and its entries.
 pub fn term_colour(term: u32) -> Token {
-    term.checked_sub(1).map_or(Token::Soft, |index| sketch::hue(index as usize))
+    if term == 0 { Token::Soft } else { sketch::hue(term as usize - 1) }
 }
 
 /// The members of the cluster according to the newest log. A removed server's own log may not show
 /// its removal.
 pub fn current_members(world: &World) -> Servers {
-    world.nodes().max_by_key(|(_, server)| server.last()).map_or(0, |(_, newest)| newest.members())
+    let newest = world.nodes().map(|(_, server)| server).max_by_key(|server| server.last());
+    newest.map_or(Servers::EMPTY, Server::members)
+}
+
+/// Whether messages get through between two servers, in both directions.
+pub fn are_connected(world: &World, first: NodeId, second: NodeId) -> bool {
+    let network = &world.network;
+    first == second || (!network.is_cut(first, second) && !network.is_cut(second, first))
 }
 
 /// The reason why a server cannot win an election now, if any.
-fn why_unelectable(world: &World, server: &Server) -> Option<&'static str> {
-    let id = node_of(server.id);
-    let mut reached: Servers = 0;
-    let mut voters: Servers = 0;
-    for (other, voter) in world.running() {
-        let is_cut_off = world.network.is_cut(id, other) || world.network.is_cut(other, id);
-        if other == id || !is_cut_off {
-            reached |= 1 << voter.id;
-            if voter.last() <= server.last() {
-                voters |= 1 << voter.id;
+fn why_unelectable(world: &World, candidate: &Server) -> Option<&'static str> {
+    let mut reachable = Servers::EMPTY;
+    let mut would_vote = Servers::EMPTY;
+    for (id, voter) in world.running() {
+        if are_connected(world, node_of(candidate.id), id) {
+            reachable.insert(voter.id);
+            if candidate.last() >= voter.last() {
+                would_vote.insert(voter.id);
             }
         }
     }
-    if !server.may_lead() {
+
+    if !candidate.may_lead() {
         Some("is not a member")
-    } else if !server.is_majority(reached) {
+    } else if !candidate.is_majority(reachable) {
         Some("reaches no majority")
-    } else if !server.is_majority(voters) {
+    } else if !candidate.is_majority(would_vote) {
         Some("log too old to win")
     } else {
         None
     }
 }
 
-pub const EMPTY: &str = "empty";
+/// The names of the servers in a set, such as “ABD”.
+pub fn letters_of(servers: Servers) -> String {
+    servers.iter().map(node_of).map(letter).collect()
+}
 
 /// What an entry says, in a word or two.
 pub fn command_text(command: Command) -> String {
     match command {
-        Command::Empty => EMPTY.into(),
+        Command::Empty => "empty".into(),
         Command::Value(value) => format!("v{value}"),
-        Command::Members(servers) => members(servers >> 1).map(letter).collect(),
+        Command::Members(servers) => letters_of(servers),
         Command::Lock(client) => format!("lock {}", client + 1),
         Command::EndSession(client) => format!("end {}", client + 1),
     }

@@ -1,4 +1,5 @@
-//! The laws, and this topic's own tests.
+//! The test program of the Raft topic. `testkit::suite!` adds the tests that every topic has, and
+//! the module `runs`, which plays a link such as `raft?servers=5&do=1s:crash(2)`.
 #![cfg(test)]
 
 mod import;
@@ -21,8 +22,8 @@ fn the_search_finds_the_known_answers() {
     testkit::failures::the_search_finds_the_known_answers(&raft::REGISTRATION);
 }
 
-/// Raft's guarantees hold as long as no disk is wiped and no leader commits entries from earlier
-/// terms by counting replicas.
+/// Whether a check has to hold in a random test with these settings and actions. Raft's guarantees
+/// do, unless a disk is wiped or leaders commit entries of earlier terms by counting replicas.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let keeps_rules = !facts.did(&["wipe"]) && facts.is("commit", &["own-term"]);
     // A lease relies on timers that neither run slowly nor fire early.
@@ -39,11 +40,11 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 
 #[test]
 fn a_long_election_timeout_still_ends_in_an_election() {
+    let crashes = "5s:crash(1);5s:crash(2);5s:crash(3);5.1s:restart(1);5.1s:restart(2)";
+    // The restart, plus the shortest election timeout.
+    let earliest_election = (5_100 + 1_600) * sim::MS;
     for seed in 1..=5 {
-        let run = runs::run(&format!(
-            "raft?timeout=1600&seed={seed}&do=5s:crash(1);5s:crash(2);5s:crash(3);5.1s:restart(1);\
-             5.1s:restart(2)"
-        ));
-        assert!(run.all_events().iter().any(|event| event.at > 6_700_000), "seed {seed}");
+        let run = runs::run(&format!("raft?timeout=1600&seed={seed}&do={crashes}"));
+        assert!(run.all_events().iter().any(|event| event.at > earliest_election), "seed {seed}");
     }
 }

@@ -1,18 +1,22 @@
-//! What the picture shows.
+//! Tests the Raft picture, mostly by the texts in it: that it shows what the lessons claim, and
+//! that it stays legible at any size.
 
 use super::runs::run;
 use draw::scene::{Scene, Shape};
 use explainer::{Parts, View, handout};
 use raft::picture::Extra;
 
+/// The width and height of the picture on typical screens, in pixels.
 const DESK: (f32, f32) = (802.0, 586.0);
 const SMALL_PHONE: (f32, f32) = (390.0, 282.0);
 
+/// All texts of a scene, with ordinary spaces in place of non-breaking ones.
 fn texts(scene: &Scene) -> Vec<String> {
-    let text = |shape: &Shape| {
-        if let Shape::Text { text, .. } = shape { Some(text.replace('\u{a0}', " ")) } else { None }
+    let text_of = |shape: &Shape| match shape {
+        Shape::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
+        _ => None,
     };
-    scene.shapes().filter_map(text).collect()
+    scene.shapes().filter_map(text_of).collect()
 }
 
 /// The texts in the last frame of a lesson's step, such as `elect.1`.
@@ -26,7 +30,8 @@ fn last_frame(name: &str, (width, height): (f32, f32)) -> Vec<String> {
     texts(&player.scene(&view))
 }
 
-fn explored(query: &str) -> Vec<String> {
+/// The texts that a user sees who opens a link with this query on a desktop.
+fn texts_of_link(query: &str) -> Vec<String> {
     let mut player = run(&format!("raft?{query}"));
     let view = View { parts: player.first_parts(), ..View::sized(DESK.0, DESK.1) };
     texts(&player.scene(&view))
@@ -37,8 +42,8 @@ fn count(texts: &[String], wanted: &str) -> usize {
 }
 
 #[test]
-fn last_frames_prove_their_words_on_a_desk_and_a_phone() {
-    let proofs: [(&str, &[&str]); 20] = [
+fn the_last_frame_of_a_step_shows_what_the_lesson_claims() {
+    let phrases_by_step: [(&str, &[&str]); 20] = [
         ("order.1", &["every server that has it is down", "v1: ack"]),
         ("elect.2", &["Server B has 3 of 5 votes"]),
         ("elect.3", &["no leader: 288 ms"]),
@@ -67,7 +72,7 @@ fn last_frames_prove_their_words_on_a_desk_and_a_phone() {
         ("lock.6", &["takes the write of client 1", "token ≥ 2", "client 1’s data"]),
         ("lock.7", &["Client 1 does not know"]),
     ];
-    for (step, phrases) in proofs {
+    for (step, phrases) in phrases_by_step {
         for room in [DESK, SMALL_PHONE] {
             let said = last_frame(step, room).join(" ");
             for phrase in phrases {
@@ -86,21 +91,21 @@ fn the_first_election_ends_with_heartbeats_on_their_way() {
 
 #[test]
 fn every_frame_of_every_step_has_room_for_its_note() {
+    const FONT_SIZE: f32 = 14.0;
+    // The note is the only text in a serif face.
     let is_note =
         |shape: &Shape| matches!(shape, Shape::Text { face: draw::scene::Face::Serif, .. });
-    for at in testkit::steps::steps(&raft::REGISTRATION) {
-        let mut player = at.begun();
+
+    for step in testkit::steps::steps(&raft::REGISTRATION) {
+        let mut player = step.begun();
         let from = player.now();
-        let to = at.step.end();
+        let to = step.step.end();
         for moment in (0..=12).map(|twelfth| from + (to - from) * twelfth / 12) {
             player.seek(moment);
             for (width, height) in [DESK, SMALL_PHONE, (360.0, 282.0)] {
-                let view = at.view(&*player, (width, height, 14.0));
-                assert!(
-                    player.scene(&view).shapes().any(is_note),
-                    "{} at {moment} µs, {width} px",
-                    at.place
-                );
+                let view = step.view(&*player, (width, height, FONT_SIZE));
+                let has_note = player.scene(&view).shapes().any(is_note);
+                assert!(has_note, "{} at {moment} µs, {width} px", step.place);
             }
         }
     }
@@ -108,10 +113,10 @@ fn every_frame_of_every_step_has_room_for_its_note() {
 
 #[test]
 fn a_value_has_a_cell_in_each_log_that_it_has_reached() {
-    for (crashes, copies) in
-        [("", 5), ("390ms:crash(1);", 4), ("390ms:crash(1);390ms:crash(3);390ms:crash(4);", 2)]
-    {
-        let texts = explored(&format!("servers=5&do={crashes}400ms:write&t=470ms"));
+    let copies_after_crashes =
+        [("", 5), ("390ms:crash(1);", 4), ("390ms:crash(1);390ms:crash(3);390ms:crash(4);", 2)];
+    for (crashes, copies) in copies_after_crashes {
+        let texts = texts_of_link(&format!("servers=5&do={crashes}400ms:write&t=470ms"));
         assert_eq!(count(&texts, "v1"), copies);
         assert!(texts.contains(&format!("{copies}/5")));
     }
@@ -120,8 +125,9 @@ fn a_value_has_a_cell_in_each_log_that_it_has_reached() {
 #[test]
 fn the_first_view_has_a_leader_a_log_and_a_write_to_press() {
     let query = raft::ENTRY.meta.first.replace("&play=1", "");
-    let texts = explored(&query);
-    assert_eq!((count(&texts, "leader"), count(&texts, "v3")), (1, 5));
+    let texts = texts_of_link(&query);
+    assert_eq!(count(&texts, "leader"), 1);
+    assert_eq!(count(&texts, "v3"), 5);
     assert_eq!(run(&format!("raft?{query}")).action_buttons()[0].act, "write");
 }
 
@@ -130,11 +136,12 @@ fn the_first_view_has_the_same_values_with_pre_vote() {
     let query = raft::ENTRY.meta.first.replace("&play=1", "&pre-vote=on");
     let (_, complaints) = testkit::steps::open(&raft::REGISTRATION, &query);
     assert!(complaints.is_empty(), "{complaints:?}");
-    assert_eq!(count(&explored(&query), "v3"), 5);
+    assert_eq!(count(&texts_of_link(&query), "v3"), 5);
 }
 
 #[test]
 fn a_write_can_be_pressed_during_an_election() {
+    // Server 2 is the leader until it crashes.
     let mut player = run("raft?do=400ms:crash(2)&t=500ms");
     let write = player.action_buttons().remove(0);
     assert_eq!(write.label, "Write a value");
@@ -143,7 +150,7 @@ fn a_write_can_be_pressed_during_an_election() {
 }
 
 #[test]
-fn no_room_is_too_small_to_draw_in() {
+fn drawing_at_a_tiny_size_does_not_panic() {
     for query in [
         "servers=9&regions=3&do=400ms:lock(1);420ms:cut(135)&t=700ms",
         "servers=1&do=400ms:write&t=410ms",
@@ -168,16 +175,19 @@ fn extreme_runs_stay_legible_with_every_part() {
         "servers=5&fencing=on&snapshot=2&do=400ms:lock(1);410ms:lock(2);500ms:store(1);510ms:\
          stall(1,900);520ms:add(6)",
     ];
+    let sizes = [DESK, SMALL_PHONE, (838.0, 384.0), (320.0, 640.0), (600.0, 420.0)];
+
     for query in queries {
         let mut player = run(&format!("raft?{query}"));
-        let first = player.first_parts();
+        let default_parts = player.first_parts();
+        let without_logs = default_parts.with(Extra::Table, false);
         for at in (0..1_000).step_by(37).map(|ms| ms * sim::MS) {
             player.seek(at);
-            for (width, height) in
-                [DESK, SMALL_PHONE, (838.0, 384.0), (320.0, 640.0), (600.0, 420.0)]
-            {
-                for parts in [Parts::NONE, first, first.with(Extra::Table, false), Parts::ALL] {
+            for (width, height) in sizes {
+                for parts in [Parts::NONE, default_parts, without_logs, Parts::ALL] {
                     let scene = player.scene(&View { parts, ..View::sized(width, height) });
+                    let context = format!("{query} at {at} µs, {width} px, {parts:?}");
+                    testkit::steps::assert_legible(&scene, &context);
                     testkit::steps::assert_legible(
                         &scene,
                         &format!("{query} at {at} µs, {width} px, {parts:?}"),
@@ -194,18 +204,20 @@ fn the_first_lesson_and_redlock_leave_out_what_they_do_not_explain() {
         assert_eq!(count(&last_frame("order.2", size), "v2"), 3);
         assert!(last_frame("lock.7", size).concat().contains("Five Redis servers"));
         for step in ["order.1", "order.2", "lock.7", "lock.8"] {
-            let all = last_frame(step, size).join(" ");
-            assert!(
-                !["term", "entry", "token", "commit index"].iter().any(|word| all.contains(word)),
-                "{step}: {all}"
-            );
+            let shown = last_frame(step, size).join(" ");
+            for jargon in ["term", "entry", "token", "commit index"] {
+                assert!(!shown.contains(jargon), "{step}: {shown}");
+            }
         }
     }
 }
 
 #[test]
 fn an_election_can_be_shown_without_entries() {
-    assert!(count(&explored("servers=5&t=190ms"), "entry 1") > 0);
+    // Normally, the new leader's first entry is a labelled message. This lesson shows only votes.
+    assert!(count(&texts_of_link("servers=5&t=190ms"), "entry 1") > 0);
+
     let texts = last_frame("elect.2", DESK);
-    assert_eq!((count(&texts, "entry 1"), count(&texts, "yes")), (0, 4));
+    assert_eq!(count(&texts, "entry 1"), 0);
+    assert_eq!(count(&texts, "yes"), 4);
 }

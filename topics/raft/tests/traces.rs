@@ -1,64 +1,102 @@
-//! Compares the Raft model with a real implementation. `recorder/src/cluster.rs` says what each
-//! event means. After each event, all messages are delivered, first in first out, and the state of
-//! every server is compared.
+//! Compares the Raft model with a real implementation, the crate `raft`.
+//!
+//! The files in `truth/` hold *schedules*: lists of steps that were run on that crate. A step has
+//! an event, and the new state of each server that it has changed:
+//!
+//! ```text
+//! {"do": ["campaign", 1], "after": {"1": {"role": "leader", "term": 1, …}, "2": …}}
+//! ```
+//!
+//! `recorder/src/cluster.rs` says what each event means. Here, the same events are applied to the
+//! model. After each, all messages are delivered in the order in which they were sent, and the
+//! state of every server is compared.
 
 use super::runs::{agrees, vectors};
-use raft::model::{Command, Entry, Message, Options, Outbox, Role, Server, ServerId};
+use raft::model::{Command, Entry, Message, Options, Outbox, Role, Server, ServerId, Servers};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fs;
 use std::path::Path;
 use testkit::Json;
 
+const MAX_HEARTBEAT_ROUNDS: usize = 50;
+const MAX_REPORTED_DIFFERENCES: usize = 12;
+
+struct Envelope {
+    from: ServerId,
+    to: ServerId,
+    message: Message,
+}
+
+/// The model's servers, connected in memory and without a clock.
+#[derive(Default)]
 struct Cluster {
     servers: BTreeMap<ServerId, Server>,
     down: BTreeSet<ServerId>,
     /// The links that lose every message, as pairs of sender and receiver.
     blocked: BTreeSet<(ServerId, ServerId)>,
-    /// Messages in transit have their log entries truncated at the first entry of this term.
+    in_transit: VecDeque<Envelope>,
+    /// The leaders that have sent an `Append` since the current event began.
+    active_leaders: BTreeSet<ServerId>,
+    /// An `Append` loses its entries from the first one of this term on. No entry has term 0.
     held_term: u32,
 }
 
-/// Whether any of the messages is an `Append`, which only leaders send.
-fn leads<'a>(mut messages: impl Iterator<Item = &'a Message>) -> bool {
-    messages.any(|message| matches!(message, Message::Append { .. }))
-}
-
 impl Cluster {
-    fn new(vector: &Value) -> Cluster {
-        let count = vector.field::<ServerId>("nodes");
-        let members = (1..=count).fold(0, |set, id| set | 1 << id);
-        let option = |name: &str| vector["options"].bool(name);
+    fn new(schedule: &Value) -> Cluster {
+        let ids = 1..=schedule.field::<ServerId>("nodes");
+        let members: Servers = ids.clone().fold(0, |mask, id| mask | (1 << id));
         let options = Options {
-            pre_vote: option("pre_vote"),
-            check_quorum: option("check_quorum"),
+            pre_vote: schedule["options"].bool("pre_vote"),
+            check_quorum: schedule["options"].bool("check_quorum"),
             ..Options::default()
         };
-        let server = |id: ServerId| {
+
+        let mut cluster = Cluster::default();
+        for id in ids {
             let mut server = Server::new(id, members, options);
-            if let Some(stored) = vector["init"].get(id.to_string()) {
-                server.term = stored.u32("term");
-                server.vote = stored.field::<ServerId>("vote");
-                let entries = stored.list("log").iter();
-                let value = |entry: &Value| {
-                    entry[1].as_u64().map_or(Command::Empty, |value| Command::Value(value as u32))
-                };
-                server.log = entries
-                    .map(|entry| Entry { term: entry.u32(0), command: value(entry) })
-                    .collect();
+            if let Some(disk) = schedule["init"].get(id.to_string()) {
+                server.term = disk.u32("term");
+                server.vote = disk.field::<ServerId>("vote");
+                server.log = disk.list("log").iter().map(read_entry).collect();
             }
-            (id, server)
-        };
-        let servers = (1..=count).map(server).collect();
-        Cluster { servers, down: BTreeSet::new(), blocked: BTreeSet::new(), held_term: 0 }
+            cluster.servers.insert(id, server);
+        }
+        cluster
     }
 
-    fn deliver(&mut self, from: ServerId, out: Outbox, senders: &mut BTreeSet<ServerId>) {
-        let mut queue: VecDeque<(ServerId, ServerId, Message)> =
-            out.into_iter().map(|(to, message)| (from, to, message)).collect();
-        senders.extend(leads(queue.iter().map(|(_, _, message)| message)).then_some(from));
-        while let Some((from, to, mut message)) = queue.pop_front() {
-            if self.blocked.contains(&(from, to)) || self.down.contains(&to) {
+    fn server(&mut self, id: ServerId) -> &mut Server {
+        self.servers.get_mut(&id).expect("a server")
+    }
+
+    fn is_up(&self, id: ServerId) -> bool {
+        !self.down.contains(&id)
+    }
+
+    fn leads(&self, id: ServerId) -> bool {
+        self.is_up(id) && self.servers.get(&id).is_some_and(|server| server.role == Role::Leader)
+    }
+
+    fn running(&self) -> Vec<ServerId> {
+        self.servers.keys().copied().filter(|id| self.is_up(*id)).collect()
+    }
+
+    /// Runs a handler on a server, and puts the messages that it sends in transit.
+    fn step(&mut self, from: ServerId, handler: impl FnOnce(&mut Server, &mut Outbox)) {
+        let mut out = Outbox::new();
+        handler(self.server(from), &mut out);
+        for (to, message) in out {
+            if matches!(message, Message::Append { .. }) {
+                self.active_leaders.insert(from);
+            }
+            self.in_transit.push_back(Envelope { from, to, message });
+        }
+    }
+
+    /// Delivers messages, including the answers to them, until none is left.
+    fn deliver_all(&mut self) {
+        while let Some(Envelope { from, to, mut message }) = self.in_transit.pop_front() {
+            if self.blocked.contains(&(from, to)) || !self.is_up(to) {
                 continue;
             }
             if let Message::Append { entries, .. } = &mut message
@@ -66,240 +104,189 @@ impl Cluster {
             {
                 entries.truncate(held);
             }
-            let mut out = Outbox::new();
-            self.servers.get_mut(&to).expect("a server").receive(from, message, &mut out);
-            senders.extend(leads(out.iter().map(|(_, message)| message)).then_some(to));
-            queue.extend(out.into_iter().map(|(next, message)| (to, next, message)));
+            self.step(to, |server, out| server.receive(from, message, out));
         }
     }
 
-    /// Delivers heartbeats from the leaders in `senders` until no server's state changes.
-    fn settle(&mut self, senders: &mut BTreeSet<ServerId>) {
-        for _ in 0..50 {
-            let before = self.servers.clone();
-            for id in senders.clone() {
-                let mut out = Outbox::new();
-                self.servers.get_mut(&id).expect("a server").send_heartbeats(&mut out);
-                self.deliver(id, out, senders);
+    /// Delivers all messages, and then heartbeats of the active leaders until no state changes.
+    fn settle(&mut self) {
+        self.deliver_all();
+        for _ in 0..MAX_HEARTBEAT_ROUNDS {
+            let before = self.states();
+            for leader in self.active_leaders.clone() {
+                self.step(leader, Server::send_heartbeats);
+                self.deliver_all();
             }
-            let shown = |servers: &BTreeMap<ServerId, Server>| {
-                servers.values().map(state).collect::<Vec<_>>()
-            };
-            if shown(&before) == shown(&self.servers) {
+            if self.states() == before {
                 return;
             }
         }
         panic!("the servers never come to rest");
     }
 
-    /// Applies a recorded event. Returns whether the target server accepted it.
-    fn act(&mut self, event: &Value) -> bool {
-        let who: Vec<ServerId> = match &event[1] {
-            Value::Array(all) => all.iter().map(|id| id.to()).collect(),
+    /// Applies an event such as `["propose", 2, 7]` or `["cut", [1, 2]]`. Returns whether it was
+    /// possible.
+    fn apply(&mut self, event: &Value) -> bool {
+        let targets: Vec<ServerId> = match &event[1] {
+            Value::Array(ids) => ids.iter().map(|id| id.to()).collect(),
             Value::Number(_) => vec![event.field::<ServerId>(1)],
             _ => Vec::new(),
         };
-        let id = who.first().copied().unwrap_or(0);
-        let up = !self.down.contains(&id);
-        let leads = up && self.servers.get(&id).is_some_and(|server| server.role == Role::Leader);
-        let others = |side: &[ServerId]| -> Vec<ServerId> {
-            self.servers.keys().copied().filter(|other| !side.contains(other)).collect()
-        };
-        let mut senders = BTreeSet::new();
-        let mut outs = Vec::new();
+        let id = targets.first().copied().unwrap_or(0);
+        let everyone: Vec<ServerId> = self.servers.keys().copied().collect();
+
+        self.active_leaders.clear();
         match event.text(0) {
             "campaign" | "campaign_together" => {
-                if who.len() == 1 && (leads || !up) {
+                if targets.len() == 1 && (self.leads(id) || !self.is_up(id)) {
                     return false;
                 }
-                for id in who {
-                    if self.down.contains(&id) {
-                        continue;
+                for candidate in targets {
+                    if self.is_up(candidate) {
+                        self.step(candidate, Server::time_out);
                     }
-                    let mut out = Outbox::new();
-                    self.servers.get_mut(&id).expect("a server").time_out(&mut out);
-                    outs.push((id, out));
                 }
             }
-            "propose" | "heartbeat" if !leads => return false,
-            "propose" => {
-                let mut out = Outbox::new();
-                self.servers
-                    .get_mut(&id)
-                    .expect("a server")
-                    .propose(Command::Value(event.u32(2)), &mut out);
-                outs.push((id, out));
-            }
-            "heartbeat" => {
-                let mut out = Outbox::new();
-                self.servers.get_mut(&id).expect("a server").send_heartbeats(&mut out);
-                outs.push((id, out));
-            }
+            "propose" | "heartbeat" if !self.leads(id) => return false,
+            "propose" => self.step(id, |leader, out| {
+                leader.propose(Command::Value(event.u32(2)), out);
+            }),
+            "heartbeat" => self.step(id, Server::send_heartbeats),
             "cut" => {
-                for (a, b) in
-                    who.iter().flat_map(|a| others(&who).into_iter().map(move |b| (*a, b)))
-                {
-                    self.blocked.extend([(a, b), (b, a)]);
-                }
+                let mut others = everyone;
+                others.retain(|other| !targets.contains(other));
+                self.block(&targets, &others);
+                self.block(&others, &targets);
             }
-            "mute" => {
-                let all: Vec<ServerId> = self.servers.keys().copied().collect();
-                self.blocked.extend(who.iter().flat_map(|a| all.iter().map(move |b| (*a, *b))));
-            }
-            "deaf" => {
-                let all: Vec<ServerId> = self.servers.keys().copied().collect();
-                self.blocked.extend(who.iter().flat_map(|a| all.iter().map(move |b| (*b, *a))));
-            }
+            "mute" => self.block(&targets, &everyone),
+            "deaf" => self.block(&everyone, &targets),
             "heal" => self.blocked.clear(),
             "crash" => return self.down.insert(id),
             "restart" => {
-                if !self.down.remove(&id) {
+                let was_down = self.down.remove(&id);
+                if !was_down {
                     return false;
                 }
-                let server = self.servers.get_mut(&id).expect("a server");
+                let server = self.server(id);
                 *server = server.restarted();
             }
             "hold" => self.held_term = event.u32(1),
-            "pass" => {
-                let up: Vec<ServerId> =
-                    self.servers.keys().copied().filter(|id| !self.down.contains(id)).collect();
-                for id in &up {
-                    let server = self.servers.get_mut(id).expect("a server");
-                    server.heard = false;
-                }
-                for id in up {
-                    let mut out = Outbox::new();
-                    self.servers.get_mut(&id).expect("a server").send_heartbeats(&mut out);
-                    outs.push((id, out));
-                }
-            }
-            other => panic!("unknown event {other}"),
+            "pass" => self.pass_election_timeout(),
+            unknown => panic!("unknown event {unknown}"),
         }
-        // Messages of several senders are delivered in the order in which they were sent.
-        let mut queue: Vec<(ServerId, Outbox)> = outs;
-        if queue.len() > 1 {
-            self.deliver_together(queue, &mut senders);
-        } else if let Some((id, out)) = queue.pop() {
-            self.deliver(id, out, &mut senders);
-        }
-        self.settle(&mut senders);
-        if event[0] == "pass" {
-            // Leaders send heartbeats before and after they check for a majority.
-            for id in self
-                .servers
-                .keys()
-                .copied()
-                .filter(|id| !self.down.contains(id))
-                .collect::<Vec<_>>()
-            {
-                let server = self.servers.get_mut(&id).expect("a server");
-                let mut out = Outbox::new();
-                server.check_quorum();
-                server.send_heartbeats(&mut out);
-                self.deliver(id, out, &mut senders);
-            }
-            self.settle(&mut senders);
-        }
+        self.settle();
         true
     }
 
-    fn deliver_together(
-        &mut self,
-        outs: Vec<(ServerId, Outbox)>,
-        senders: &mut BTreeSet<ServerId>,
-    ) {
-        let mut waiting: VecDeque<(ServerId, Outbox)> = VecDeque::new();
-        for (id, out) in outs {
-            senders.extend(leads(out.iter().map(|(_, message)| message)).then_some(id));
-            waiting.extend(out.into_iter().map(|message| (id, vec![message])));
-        }
-        while let Some((from, out)) = waiting.pop_front() {
-            for (to, message) in out {
-                if self.blocked.contains(&(from, to)) || self.down.contains(&to) {
-                    continue;
-                }
-                let mut answers = Outbox::new();
-                self.servers.get_mut(&to).expect("a server").receive(from, message, &mut answers);
-                senders.extend(leads(answers.iter().map(|(_, message)| message)).then_some(to));
-                waiting.extend(answers.into_iter().map(|answer| (to, vec![answer])));
-            }
+    fn block(&mut self, senders: &[ServerId], receivers: &[ServerId]) {
+        for &from in senders {
+            self.blocked.extend(receivers.iter().map(|&to| (from, to)));
         }
     }
 
-    fn shown(&self, id: ServerId) -> Value {
-        let mut shown = state(&self.servers[&id]);
-        if self.down.contains(&id) {
-            let stored = shown.as_object_mut().expect("an object");
-            stored.retain(|key, _| ["term", "vote", "log"].contains(&key.as_str()));
-            stored.insert("role".into(), json!("down"));
+    /// One election timeout passes, but no election timer fires. Leaders send heartbeats before and
+    /// after they check for a majority.
+    fn pass_election_timeout(&mut self) {
+        for id in self.running() {
+            self.server(id).heard = false;
+            self.step(id, Server::send_heartbeats);
         }
-        shown
+        self.settle();
+
+        for id in self.running() {
+            self.server(id).check_quorum();
+            self.step(id, Server::send_heartbeats);
+            self.deliver_all();
+        }
+    }
+
+    /// The state of every server by its id, in the form in which it is recorded.
+    fn states(&self) -> BTreeMap<String, Value> {
+        let state_of = |server: &Server| {
+            if self.is_up(server.id) { running_state(server) } else { crashed_state(server) }
+        };
+        self.servers.iter().map(|(id, server)| (id.to_string(), state_of(server))).collect()
     }
 }
 
-fn state(server: &Server) -> Value {
-    let role = match server.role {
+/// A recorded entry is `[term, value]`, and a no-op has the value `null`.
+fn read_entry(entry: &Value) -> Entry {
+    let command = entry[1].as_u64().map_or(Command::Empty, |value| Command::Value(value as u32));
+    Entry { term: entry.u32(0), command }
+}
+
+/// What a server has on its disk.
+fn crashed_state(server: &Server) -> Value {
+    let log: Vec<Value> =
+        server.log.iter().map(|entry| json!([entry.term, entry.value()])).collect();
+    json!({ "role": "down", "term": server.term, "vote": server.vote, "log": log })
+}
+
+fn running_state(server: &Server) -> Value {
+    let mut state = crashed_state(server);
+    state["role"] = json!(match server.role {
         Role::Follower => "follower",
         Role::PreCandidate => "precandidate",
         Role::Candidate => "candidate",
         Role::Leader => "leader",
-    };
-    let log: Vec<Value> =
-        server.log.iter().map(|entry| json!([entry.term, entry.value()])).collect();
-    let mut shown = json!({ "role": role, "term": server.term, "vote": server.vote, "log": log,
-        "leader": server.leader, "commit": server.commit });
+    });
+    state["leader"] = json!(server.leader);
+    state["commit"] = json!(server.commit);
     if server.options.check_quorum {
-        shown["lease"] = json!(server.has_lease());
+        state["lease"] = json!(server.has_lease());
     }
-    shown
+    state
 }
 
-/// Replays a schedule. Returns the first step after which the servers differ from the recorded
-/// ones, in words.
-fn first_difference(vector: &Value) -> Option<String> {
-    let mut cluster = Cluster::new(vector);
-    let states = |cluster: &Cluster| -> BTreeMap<String, Value> {
-        cluster.servers.keys().map(|id| (id.to_string(), cluster.shown(*id))).collect()
-    };
-    let mut expected = states(&cluster);
-    let comparable = vector["order_matters_from"].as_u64().unwrap_or(u64::MAX);
-    for (step, nth) in vector.list("steps").iter().zip(0..comparable) {
-        let taken = cluster.act(&step["do"]);
+/// Replays a schedule. Describes the first step after which the model differs from the recording.
+fn first_difference(schedule: &Value) -> Option<String> {
+    let mut cluster = Cluster::new(schedule);
+    let mut expected = cluster.states();
+    // From this step on, the recorded result depends on the order in which messages arrive.
+    let comparable_steps = schedule["order_matters_from"].as_u64().unwrap_or(u64::MAX);
+
+    for (step, number) in schedule.list("steps").iter().zip(0..comparable_steps) {
+        let event = &step["do"];
+        let is_possible = cluster.apply(event);
+        let was_possible = step["refused"] != json!(true);
         expected.extend(step.object("after").clone());
-        let now = states(&cluster);
-        if now != expected || taken == (step["refused"] == json!(true)) {
-            let differ = now.iter().find(|(id, shown)| expected[*id] != **shown);
-            let states =
-                differ.map(|(id, shown)| format!("server {id} is {shown}, not {}", expected[id]));
-            return Some(format!(
-                "{} step {nth} {}: {}",
-                vector["id"],
-                step["do"],
-                states.unwrap_or_default()
-            ));
+        let actual = cluster.states();
+
+        if actual != expected || is_possible != was_possible {
+            let detail = match actual.iter().find(|(id, state)| expected[*id] != **state) {
+                Some((id, state)) => format!("server {id} is {state}, not {}", expected[id]),
+                None => String::new(),
+            };
+            return Some(format!("{} step {number} {event}: {detail}", schedule["id"]));
         }
     }
     None
 }
 
 fn assert_same_states(schedules: &[Value]) {
-    let wrong: Vec<String> = schedules.iter().filter_map(first_difference).collect();
-    let first = wrong[..wrong.len().min(12)].join("\n");
-    assert!(wrong.is_empty(), "{} of {} schedules differ:\n{first}", wrong.len(), schedules.len());
+    let differences: Vec<String> = schedules.iter().filter_map(first_difference).collect();
+    let reported = differences[..differences.len().min(MAX_REPORTED_DIFFERENCES)].join("\n");
+    assert!(
+        differences.is_empty(),
+        "{} of {} schedules differ:\n{reported}",
+        differences.len(),
+        schedules.len()
+    );
 }
 
 #[test]
 fn servers_answer_as_a_real_raft() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/truth/raft");
+    // `as_shipped` marks the schedules in which the crate was not set to follow the paper.
+    let follows_paper = |schedule: &&Value| schedule["options"]["as_shipped"] != json!(true);
     let mut schedules = Vec::new();
     for file in testkit::files::list(folder) {
         let text = fs::read_to_string(file).expect("a file");
         let recorded: Value = serde_json::from_str(&text).expect("JSON");
-        let all = recorded.list("vectors").iter();
-        schedules
-            .extend(all.filter(|vector| vector["options"]["as_shipped"] != json!(true)).cloned());
+        schedules.extend(recorded.list("vectors").iter().filter(follows_paper).cloned());
     }
     assert!(schedules.len() > 100, "only {} schedules", schedules.len());
+
     assert_same_states(&schedules);
     agrees(
         "schedules of elections, writes and faults: the crate raft 0.7.0, set to follow the \

@@ -1,4 +1,9 @@
-//! Reads what `etcdctl endpoint status` prints, and sets up a cluster of that size.
+//! Judges the output of `etcdctl endpoint status` that a user pastes, and sets up a simulated
+//! cluster of the same size.
+//!
+//! `member` reads one row of the output, `status` collects the rows and other messages into facts
+//! about the cluster, and `rules` turns the facts into findings. `fields.tsv` explains each column
+//! to the user.
 
 mod member;
 mod rules;
@@ -24,45 +29,46 @@ pub const IMPORTS: &[Import] = &[Import {
     fit,
     fields: include_str!("fields.tsv"),
     input_mode: InputMode::Whole,
-    most_bytes: 256 << 10,
+    most_bytes: 256 * 1024,
     read,
 }];
 
+/// How sure it is that a paste is meant for this importer, and not for that of another topic.
 fn fit(text: &str) -> Fit {
-    let is_own = |line: &str| {
-        let cells: Vec<_> =
-            line.trim().trim_matches('|').split([',', '|']).map(str::trim).collect();
-        (line.contains("ENDPOINT") && line.contains("DB SIZE"))
-            || member::status_header(&cells).is_some()
-    };
-    let has_any = |words: [&str; 4]| words.iter().any(|word| text.contains(word));
-    let is_status = has_any(["RAFT TERM", NO_ANSWER, "\"raftTerm\"", "\"RaftTerm\" :"])
-        || text.lines().any(is_own);
+    let contains_any = |markers: [&str; 4]| markers.iter().any(|marker| text.contains(marker));
+    let is_status = contains_any(["RAFT TERM", NO_ANSWER, "\"raftTerm\"", "\"RaftTerm\" :"])
+        || text.lines().any(is_status_line);
+    // For `member list` and `endpoint health`, the importer can at least say what to paste instead.
     let is_other_command =
-        has_any(["PEER ADDRS", "\"peerURLs\"", "committed proposal", "commit proposal"]);
+        contains_any(["PEER ADDRS", "\"peerURLs\"", "committed proposal", "commit proposal"]);
     Fit::Certain.only_if(is_status).max(Fit::Likely.only_if(is_other_command))
+}
+
+/// Whether a line is the header of a status table, or the status of a member.
+fn is_status_line(line: &str) -> bool {
+    let is_header = line.contains("ENDPOINT") && line.contains("DB SIZE");
+    let cells: Vec<_> = line.trim().trim_matches('|').split([',', '|']).map(str::trim).collect();
+    is_header || member::status_header(&cells).is_some()
 }
 
 fn read(text: &Text) -> Result<Reading, String> {
     let status = Status::read(text)?;
-    let imported = Imported::new(
-        "Your etcd cluster",
-        count(status.voters(), "server"),
-        judge(&status, rules::RULES),
-    )
-    .checked_for(["a missing leader", "errors and alarms, if the paste shows them"])
-    .checked_for(
-        ["members that lag or do not answer", "separate clusters"]
-            .into_iter()
-            .filter(|_| status.voters() > 1),
-    );
-    let settings = vec![
-        (Setting::Servers.key(), status.voters().min(MOST_LETTERED).to_string()),
-        (Setting::CheckQuorum.key(), "on".into()),
-    ];
-    Ok(Reading::Done(if status.lacks_members() {
-        imported
-    } else {
-        imported.playing((), settings)
-    }))
+    let voters = status.voters();
+
+    let findings = judge(&status, rules::RULES);
+    let mut imported = Imported::new("Your etcd cluster", count(voters, "server"), findings)
+        .checked_for(["a missing leader", "errors and alarms, if the paste shows them"]);
+    if voters > 1 {
+        imported = imported.checked_for(["members that lag or do not answer", "separate clusters"]);
+    }
+
+    // The simulation can copy the cluster only if its size is known.
+    if !status.lacks_members() {
+        let settings = vec![
+            (Setting::Servers.key(), voters.min(MOST_LETTERED).to_string()),
+            (Setting::CheckQuorum.key(), "on".into()),
+        ];
+        imported = imported.playing((), settings);
+    }
+    Ok(Reading::Done(imported))
 }

@@ -1,213 +1,238 @@
-//! The few lines next to a server: its term, role, votes and fault.
+//! Draws a server's *badge*: the few lines beside it with its term, fault, role and votes.
+//!
+//! If the servers form a ring, a badge is above or below its server, on the outside. If they are in
+//! rows, it is to the right. Where not all lines fit, the least important are left out.
 
-use super::layout::{Arrangement, BADGE_WIDTH, CROWN_HEIGHT};
-use super::servers::{draw_crown, has_leases, has_term_inside, leads};
-use super::{Frame, Messages};
-use crate::clients::{Proof, confirmers, lease_left};
-use crate::model::{Role, Server, Servers, has};
+use super::Frame;
+use super::layout::{BADGE_WIDTH, CROWN_HEIGHT};
+use super::servers::{draw_crown, has_term_inside};
+use crate::clients::{LeadershipProof, lease_left};
+use crate::model::{NO_SERVER, Role, Server, ServerSet, Servers};
 use crate::regions::region_of;
 use crate::server::{Timer, node_of};
-use crate::subjects::term_colour;
-use cluster::{Condition, NodeId, letter, members};
+use crate::subjects::{letters_of, term_colour};
+use cluster::{Condition, NodeId, letter};
 use draw::scene::Token;
 use explainer::words::milliseconds;
 use sketch::{Area, Em, Place, Point, Sketch, Tally, Text, Track};
 
-/// In a larger cluster, followers go without that word.
-const MOST_WITH_ROLES: usize = 6;
-const LINE: Em = Em(1.2);
-const LOWEST_LINE: Em = Em(1.1);
-/// The tally of a server in the ring is larger than a line, so that its seats have room for the
-/// voters' letters.
-const TALLY_LINE: Em = Em(1.55);
+/// In a larger cluster, there is no room for the word "follower".
+const MAX_SERVERS_WITH_ALL_ROLES: usize = 6;
+const LINE_HEIGHT: Em = Em(1.2);
+const MIN_LINE_HEIGHT: Em = Em(1.1);
+/// In the ring, the tally of votes is higher than a line, so that the voters' letters fit in.
+const TALLY_HEIGHT: Em = Em(1.55);
 const TALLY_WIDTH: Em = Em(7.6);
 
-/// Where a badge has too little room, its lines stay in this order.
+/// How important a line is. The first variant is the last to be left out.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Rank {
+enum Priority {
     Fault,
     Term,
     State,
-    /// Something that the picture shows in another way too, or that a reader can do without.
+    /// Something that the picture shows in another way too, or that the user can do without.
     Remark,
     Role,
 }
 
 enum Content {
+    /// In rows, a leader's crown follows this line.
     Term(Text),
-    Words(Text),
+    Text(Text),
     /// Who has said yes or no to a server: with a vote, or by confirming that it still leads.
-    Votes {
+    Tally {
         yes: Servers,
         no: Servers,
     },
 }
 
 struct Line {
-    rank: Rank,
+    priority: Priority,
     content: Content,
 }
 
 impl Line {
-    fn words(rank: Rank, text: Text) -> Line {
-        Line { rank, content: Content::Words(text) }
+    fn text(priority: Priority, text: Text) -> Line {
+        Line { priority, content: Content::Text(text) }
     }
 
-    fn soft(rank: Rank, words: &str) -> Line {
-        Line::words(rank, Text::soft(words))
+    fn soft(priority: Priority, text: &str) -> Line {
+        Line::text(priority, Text::soft(text))
     }
 
     fn role(name: &str) -> Line {
-        Line::words(Rank::Role, Text::name(name).small())
+        Line::text(Priority::Role, Text::name(name).small())
     }
 
-    fn votes(yes: Servers, no: Servers) -> Line {
-        Line { rank: Rank::State, content: Content::Votes { yes, no } }
+    fn tally(yes: Servers, no: Servers) -> Line {
+        Line { priority: Priority::State, content: Content::Tally { yes, no } }
     }
 }
 
-/// Writes a server's badge. Returns the top of the server with its crown and its badge.
+/// Draws a server's badge. Returns the point just above the server, its crown and its badge.
 pub fn draw(sketch: &mut Sketch, frame: &Frame, id: NodeId, server: &Server) -> Point {
     let layout = &frame.layout;
     let em = sketch.em;
-    let is_in_row = layout.arrangement == Arrangement::Rows;
-    let crown = if leads(frame, server) { CROWN_HEIGHT * layout.radius } else { 0.0 };
-    let top = layout.centre(id).up(layout.radius + crown + sketch.space.tiny);
-    let bottom = layout.centre(id).down(layout.radius + sketch.space.tiny);
-    // In the ring, it stands on the side of its server that faces outwards.
-    let column =
-        Area::around(top, TALLY_WIDTH * em, 0.0).in_row(layout.network.grown(sketch.space.small));
-    let (room, y_share) = match layout.arrangement {
-        Arrangement::Rows => (layout.row(id).right_part(BADGE_WIDTH * em), 0.5),
-        Arrangement::Ring if layout.is_upper(id) => (column.top_part(top.y - column.y), 1.0),
-        Arrangement::Ring => (column.bottom_part(column.bottom() - bottom.y), 0.0),
-    };
+    let is_leader = frame.is_running_leader(server);
+    let crown_height = if is_leader { CROWN_HEIGHT * layout.radius } else { 0.0 };
+    let top = layout.centre(id).up(layout.radius + crown_height + sketch.space.tiny);
 
     let lines = lines(sketch, frame, id, server);
-    let most = ((room.h / (LOWEST_LINE * em)) as usize).max(1);
-    let mut tracks = Vec::new();
-    let mut height = 0.0;
-    for (nth, line) in lines.iter().enumerate() {
-        let before = lines
-            .iter()
-            .enumerate()
-            .filter(|(other, it)| (it.rank, *other) < (line.rank, nth))
-            .count();
-        let h = if matches!(line.content, Content::Votes { .. }) && !is_in_row {
-            TALLY_LINE
-        } else {
-            LINE
-        } * em;
-        tracks.push(Track::fixed(h).only_if(before < most));
-        height += if before < most { h } else { 0.0 };
-    }
-    // A cut may run along the edge of a row.
-    let height = room.padded(0.0, if is_in_row { sketch.space.tiny } else { 0.0 }).h.min(height);
-    let block = Area { y: room.y + (room.h - height) * y_share, h: height, ..room };
+    let (block, areas) = lay_out(sketch, frame, id, top, &lines);
 
+    // In rows, the crown is on top of the server only if the badge shows no term.
     let mut crown = layout.centre(id).up(layout.radius);
-    for (line, area) in lines.into_iter().zip(block.rows_of(0.0, tracks)) {
+    for (line, area) in lines.into_iter().zip(areas) {
         match line.content {
-            Content::Votes { yes, no } => draw_tally(sketch, area, is_in_row, server, yes, no),
-            Content::Term(ref text) | Content::Words(ref text) => {
-                let width = sketch.width_of(text);
-                if matches!(line.content, Content::Term(_)) && !area.is_empty() {
-                    crown = area.left_middle().right(width + em);
+            Content::Tally { yes, no } => draw_tally(sketch, frame, area, server, yes, no),
+            Content::Text(text) => draw_text(sketch, frame, area, text, line.priority),
+            Content::Term(text) => {
+                if !area.is_empty() {
+                    crown = area.left_middle().right(sketch.width_of(&text) + em);
                 }
-                if !is_in_row && !area.is_empty() {
-                    sketch.keep_clear(area.narrowed_to(width).inset(1.0));
-                }
-                let place = if is_in_row { Place::left_in(area) } else { Place::inside(area) };
-                sketch.label(text.clone().optional_if(line.rank >= Rank::Remark), place);
+                draw_text(sketch, frame, area, text, line.priority);
             }
         }
     }
-    if is_in_row && leads(frame, server) {
-        draw_crown(sketch, Area::around(crown, LINE * em, LINE * em), server);
+    if is_leader && !frame.is_ring() {
+        draw_crown(sketch, Area::around(crown, LINE_HEIGHT * em, LINE_HEIGHT * em), server);
     }
     Point { y: top.y.min(block.y - sketch.space.tiny), ..top }
+}
+
+/// Returns the area of the whole badge, and that of each line. A line that is left out gets an
+/// empty area. `top` is the point just above the server and its crown.
+fn lay_out(
+    sketch: &Sketch,
+    frame: &Frame,
+    id: NodeId,
+    top: Point,
+    lines: &[Line],
+) -> (Area, Vec<Area>) {
+    let layout = &frame.layout;
+    let em = sketch.em;
+    let column =
+        Area::around(top, TALLY_WIDTH * em, 0.0).in_row(layout.network.grown(sketch.space.small));
+    // The alignment is 0 for the top of the room, and 1 for its bottom.
+    let (room, alignment) = if !frame.is_ring() {
+        (layout.row(id).right_part(BADGE_WIDTH * em), 0.5)
+    } else if layout.is_upper(id) {
+        (column.top_part(top.y - column.y), 1.0)
+    } else {
+        let bottom = layout.centre(id).down(layout.radius + sketch.space.tiny);
+        (column.bottom_part(column.bottom() - bottom.y), 0.0)
+    };
+
+    let max_lines = ((room.h / (MIN_LINE_HEIGHT * em)) as usize).max(1);
+    let mut tracks = Vec::new();
+    let mut wanted_height = 0.0;
+    for (position, line) in lines.iter().enumerate() {
+        let is_high = frame.is_ring() && matches!(line.content, Content::Tally { .. });
+        let height = if is_high { TALLY_HEIGHT * em } else { LINE_HEIGHT * em };
+        let more_important_lines = lines
+            .iter()
+            .enumerate()
+            .filter(|(nth, other)| (other.priority, *nth) < (line.priority, position))
+            .count();
+        let fits = more_important_lines < max_lines;
+        tracks.push(Track::fixed(height).only_if(fits));
+        if fits {
+            wanted_height += height;
+        }
+    }
+
+    // The line of a partition may run along the edge of a row.
+    let margin = if frame.is_ring() { 0.0 } else { sketch.space.tiny };
+    let height = room.padded(0.0, margin).h.min(wanted_height);
+    let block = Area { y: room.y + (room.h - height) * alignment, h: height, ..room };
+    (block, block.rows_of(0.0, tracks))
 }
 
 /// The lines of a badge, from the top.
 fn lines(sketch: &Sketch, frame: &Frame, id: NodeId, server: &Server) -> Vec<Line> {
     let world = frame.world;
-    let is_in_ring = frame.layout.arrangement == Arrangement::Ring;
     let fault = world.condition(id);
+    let has_regions = world.settings.regions > 1;
     let mut lines = Vec::new();
+
     // Where only votes are drawn, the messages say who voted, and the note names the term.
-    let only_votes = is_in_ring && matches!(frame.shown.messages, Messages::AboutVotes);
+    let only_votes = frame.is_ring() && frame.shows_only_votes();
     if only_votes && server.role == Role::Follower && fault.is_none() {
         return lines;
     }
-    // A small ring over its clients has room for a region or a lease only in place of the term.
-    let is_full =
-        is_in_ring && frame.shown.clients && (world.settings.regions > 1 || has_leases(frame));
+
+    // A small ring above its clients has room for a region or a lease only in place of the term.
+    let is_full = frame.is_ring() && frame.shown.clients && (has_regions || frame.uses_leases());
     if !has_term_inside(sketch, frame) && !is_full && !only_votes {
-        // The server's colour shows the term too, so it gives way to a fault and a state.
-        let rank = if fault.is_some() { Rank::Remark } else { Rank::Term };
-        lines.push(Line {
-            rank,
-            content: Content::Term(Text::new(&format!("term {}", server.term)).small()),
-        });
+        // The server's colour shows the term too, so a fault and a state matter more.
+        let priority = if fault.is_some() { Priority::Remark } else { Priority::Term };
+        let term = Text::new(&format!("term {}", server.term)).small();
+        lines.push(Line { priority, content: Content::Term(term) });
     }
     if let Some(fault) = fault {
-        lines.push(Line::words(Rank::Fault, fault_text(fault)));
+        lines.push(Line::text(Priority::Fault, fault_text(fault)));
     }
-    match server.role {
-        Role::Follower if !has(frame.members, server.id) => {
-            lines.push(Line::soft(Rank::State, "removed"))
-        }
-        _ if !world.is_up(id) => {}
-        Role::Leader => {
-            lines.push(Line::role("leader"));
-            if let Some(confirmers) = read_confirmers(frame, server) {
-                lines.push(Line::votes(confirmers, 0));
-                lines.push(Line::words(Rank::Role, Text::soft("confirmations").or("confirmed")));
-            } else if has_leases(frame) {
-                let lease =
-                    lease_left(world, server).map(|left| format!("lease {}", milliseconds(left)));
-                lines.push(Line::soft(Rank::State, lease.as_deref().unwrap_or("no lease")));
-            } else if frame.shown.votes {
-                lines.push(Line::votes(server.votes, 0));
-            }
-        }
-        Role::Candidate | Role::PreCandidate => {
-            lines.push(Line::role(if server.role == Role::Candidate {
-                "candidate"
-            } else {
-                "pre-vote"
-            }));
-            lines.push(Line::votes(server.votes, server.refusals));
-        }
-        Role::Follower => {
-            let is_crowded =
-                world.count() > MOST_WITH_ROLES || (is_in_ring && !has_term_inside(sketch, frame));
-            if frame.shown.votes && !is_crowded {
-                lines.push(Line::soft(Rank::Role, "follower"));
-            }
-            if server.leader == 0 && server.vote != 0 && server.vote != server.id {
-                lines.push(Line::soft(
-                    Rank::Remark,
-                    &format!("voted for {}", letter(node_of(server.vote))),
-                ));
-            } else if has_leases(frame) && world.timers(id).any(|(timer, ..)| timer == Timer::Lease)
-            {
-                lines.push(Line::soft(Rank::Remark, "won’t vote"));
+
+    if server.role == Role::Follower && !frame.is_member(server) {
+        lines.push(Line::soft(Priority::State, "removed"));
+    } else if world.is_up(id) {
+        match server.role {
+            Role::Leader => add_leader_lines(&mut lines, frame, server),
+            Role::Follower => add_follower_lines(&mut lines, sketch, frame, server),
+            Role::Candidate | Role::PreCandidate => {
+                let role = if server.role == Role::Candidate { "candidate" } else { "pre-vote" };
+                lines.push(Line::role(role));
+                lines.push(Line::tally(server.votes, server.refusals));
             }
         }
     }
-    if world.settings.regions > 1 && is_in_ring {
-        // The ground shows the region too, so its name gives way to “down”.
-        let rank = if world.is_up(id) { Rank::State } else { Rank::Remark };
-        lines.push(Line::soft(rank, &format!("region {}", region_of(&world.settings, id))));
+
+    if has_regions && frame.is_ring() {
+        // The background shows the region too, so “down” matters more.
+        let priority = if world.is_up(id) { Priority::State } else { Priority::Remark };
+        lines.push(Line::soft(priority, &format!("region {}", region_of(&world.settings, id))));
     }
     lines
+}
+
+fn add_leader_lines(lines: &mut Vec<Line>, frame: &Frame, leader: &Server) {
+    lines.push(Line::role("leader"));
+    if let Some(confirmers) = read_confirmers(frame, leader) {
+        lines.push(Line::tally(confirmers, Servers::EMPTY));
+        lines.push(Line::text(Priority::Role, Text::soft("confirmations").or("confirmed")));
+    } else if frame.uses_leases() {
+        let lease = match lease_left(frame.world, leader) {
+            Some(left) => &format!("lease {}", milliseconds(left)),
+            None => "no lease",
+        };
+        lines.push(Line::soft(Priority::State, lease));
+    } else if frame.shown.votes {
+        lines.push(Line::tally(leader.votes, Servers::EMPTY));
+    }
+}
+
+fn add_follower_lines(lines: &mut Vec<Line>, sketch: &Sketch, frame: &Frame, follower: &Server) {
+    let world = frame.world;
+    let is_small_ring = frame.is_ring() && !has_term_inside(sketch, frame);
+    let is_crowded = is_small_ring || world.count() > MAX_SERVERS_WITH_ALL_ROLES;
+    if frame.shown.votes && !is_crowded {
+        lines.push(Line::soft(Priority::Role, "follower"));
+    }
+
+    let has_voted_for_another = follower.vote != NO_SERVER && follower.vote != follower.id;
+    let mut timers = world.timers(node_of(follower.id));
+    if has_voted_for_another && follower.leader == NO_SERVER {
+        let candidate = letter(node_of(follower.vote));
+        lines.push(Line::soft(Priority::Remark, &format!("voted for {candidate}")));
+    } else if frame.uses_leases() && timers.any(|(timer, ..)| timer == Timer::Lease) {
+        lines.push(Line::soft(Priority::Remark, "won’t vote"));
+    }
 }
 
 pub fn fault_text(fault: Condition) -> Text {
     let label = fault.label();
     let text = match fault {
-        // In bold, the words for a clock would be wider than a badge.
+        // In bold, the label for a clock would be wider than a badge.
         Condition::ClockSpeed { .. } | Condition::ClockAhead(_) => {
             Text::new(&label).or("bad clock")
         }
@@ -217,17 +242,27 @@ pub fn fault_text(fault: Condition) -> Text {
     text.small().ink(Token::Red)
 }
 
-/// The servers that have confirmed a leader for a read that is waiting.
+/// The servers that have confirmed a leader for its latest waiting read, if that needs them to.
 fn read_confirmers(frame: &Frame, leader: &Server) -> Option<Servers> {
-    let read = frame.world.record.reads.get(leader.reads.last()?.number as usize - 1)?;
-    let Proof::Round(round) = read.proof else { return None };
-    Some(confirmers(leader, round))
+    let read = frame.world.record.read(leader.reads.last()?.number)?;
+    let LeadershipProof::Round(round) = read.proof else { return None };
+    Some(leader.confirmers_of(round))
 }
 
+fn draw_text(sketch: &mut Sketch, frame: &Frame, line: Area, text: Text, priority: Priority) {
+    if frame.is_ring() && !line.is_empty() {
+        // The labels of passing messages must not cover it.
+        sketch.keep_clear(line.narrowed_to(sketch.width_of(&text)).inset(1.0));
+    }
+    let place = if frame.is_ring() { Place::inside(line) } else { Place::left_in(line) };
+    sketch.label(text.optional_if(priority >= Priority::Remark), place);
+}
+
+/// A row with one seat for each member, filled by those that have said yes or no.
 fn draw_tally(
     sketch: &mut Sketch,
+    frame: &Frame,
     line: Area,
-    is_in_row: bool,
     server: &Server,
     yes: Servers,
     no: Servers,
@@ -235,13 +270,20 @@ fn draw_tally(
     if line.is_empty() {
         return;
     }
-    let voters = server.members();
-    let letters: String = members((yes & voters) >> 1).map(letter).collect();
-    let [seats, yes, no] = [voters, yes & voters, no & voters].map(|set| set.count_ones() as usize);
-    let area = match is_in_row {
-        true => sketch.tally_area(line.left_middle(), seats).left_part(line.w - sketch.space.small),
-        false => line.padded(0.0, 1.0),
+    let members = server.members();
+    let seats = members.size() as usize;
+    let area = if frame.is_ring() {
+        line.padded(0.0, 1.0)
+    } else {
+        sketch.tally_area(line.left_middle(), seats).left_part(line.w - sketch.space.small)
     };
-    let colour = term_colour(server.term);
-    sketch.tally(area, Tally { seats, needed: seats / 2 + 1, yes, no, letters: &letters, colour });
+    let tally = Tally {
+        seats,
+        needed: seats / 2 + 1,
+        yes: yes.intersection(members).size() as usize,
+        no: no.intersection(members).size() as usize,
+        letters: &letters_of(yes.intersection(members)),
+        colour: term_colour(server.term),
+    };
+    sketch.tally(area, tally);
 }

@@ -1,10 +1,15 @@
-//! The lock, the two clients that want it, and the storage that it protects, from left to right.
+//! Draws the lock service. From left to right: a padlock, the two clients that want it, and the
+//! storage that it protects.
+//!
+//! A line from the padlock to a client is that client's *claim*: it holds the lock, waits for it,
+//! or wrongly believes that it holds it. An arrow to the storage is its last write. With fencing, a
+//! wall in front of the storage stops writes with old tokens.
 
 use super::network::CLEARANCE_PX;
 use super::note::Target;
 use super::{Form, Frame, clients, redlock};
 use crate::World;
-use crate::lock::{Outcome, Request, SESSION_TIMEOUT, queue};
+use crate::lock::{Request, SESSION_TIMEOUT, WriteOutcome, queue};
 use crate::record::leader;
 use cluster::CLIENTS;
 use draw::scene::Token;
@@ -13,12 +18,12 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIR
 
 /// The colours of the clients differ from those of the first terms.
 pub const CLIENT_COLOURS: [Token; 2] = [sketch::hue(2), sketch::hue(3)];
-/// In less height, a client's name and belief share one line.
-const LOWEST_WITH_TWO_LINES: Em = Em(13.0);
-const LARGEST_CLIENT_RADIUS: Em = Em(2.6);
-/// The width of the wall that checks tokens.
+/// In less height, a client's name and state share one line.
+const MIN_HEIGHT_FOR_TWO_LINES: Em = Em(13.0);
+const MAX_CLIENT_RADIUS: Em = Em(2.6);
 const FENCE_WIDTH: Em = Em(0.3);
 
+/// What a note about the lock service can point at.
 #[derive(Clone, Copy)]
 pub enum LockPart {
     Lock,
@@ -26,92 +31,101 @@ pub enum LockPart {
     Storage,
 }
 
-struct Places {
+struct LockLayout {
     lock: Area,
+    /// The centres of the clients, one above the other.
     clients: [Point; 2],
     client_radius: f32,
     storage: Area,
-    /// How many lines the words of a client take.
+    /// How many lines the caption of a client takes.
     caption_lines: usize,
 }
 
-impl Places {
-    fn new(sketch: &Sketch, area: Area) -> Places {
-        /// The height of the lock and the storage is at most these shares of the area's height and
+impl LockLayout {
+    fn new(sketch: &Sketch, area: Area) -> LockLayout {
+        /// The padlock and the storage are at most as high as these shares of the area's height and
         /// width.
-        const SIGN_OF_HEIGHT: f32 = 0.42;
-        const SIGN_OF_WIDTH: f32 = 0.13;
+        const ICON_SHARE_OF_HEIGHT: f32 = 0.42;
+        const ICON_SHARE_OF_WIDTH: f32 = 0.13;
         const LOCK_ASPECT: f32 = 0.85;
         const STORAGE_ASPECT: f32 = 0.95;
         let [lock, _claims, clients, _writes, storage] =
             area.columns(0.0, [18.0, 23.0, 10.0, 27.0, 22.0].map(Track::share));
-        let caption_lines = if area.h >= LOWEST_WITH_TWO_LINES * sketch.em { 2 } else { 1 };
+
+        let caption_lines = if area.h >= MIN_HEIGHT_FOR_TWO_LINES * sketch.em { 2 } else { 1 };
         let caption = sketch.lines(caption_lines);
-        let client =
-            Track::share(2.0).at_most(clients.w.min(2.0 * (LARGEST_CLIENT_RADIUS * sketch.em)));
-        let between = Track::share(0.7).at_most(clients.w);
-        let [_, first, _, second, _] =
-            clients.rows(0.0, [caption, client, between, client, caption]);
-        let size = (area.h * SIGN_OF_HEIGHT).min(area.w * SIGN_OF_WIDTH);
-        let sign = |column: Area, aspect: f32| {
-            Area::around(column.middle().up(sketch.space.medium), aspect * size, size)
+        let max_diameter = clients.w.min(2.0 * (MAX_CLIENT_RADIUS * sketch.em));
+        let client = Track::share(2.0).at_most(max_diameter);
+        let gap = Track::share(0.7).at_most(clients.w);
+        let [_, first, _, second, _] = clients.rows(0.0, [caption, client, gap, client, caption]);
+
+        let icon_height = (area.h * ICON_SHARE_OF_HEIGHT).min(area.w * ICON_SHARE_OF_WIDTH);
+        let icon_in = |column: Area, aspect: f32| {
+            Area::around(column.middle().up(sketch.space.medium), aspect * icon_height, icon_height)
         };
-        Places {
-            lock: sign(lock, LOCK_ASPECT),
+        LockLayout {
+            lock: icon_in(lock, LOCK_ASPECT),
             clients: [first.middle(), second.middle()],
             client_radius: first.h / 2.0,
-            storage: sign(storage, STORAGE_ASPECT),
+            storage: icon_in(storage, STORAGE_ASPECT),
             caption_lines,
         }
     }
 
-    /// The point at which a line from elsewhere meets a client.
-    fn edge_of(&self, client: usize, elsewhere: Point) -> Point {
+    /// The point at which a line from `elsewhere` meets a client.
+    fn edge_of_client(&self, client: usize, elsewhere: Point) -> Point {
         self.clients[client].towards(elsewhere, self.client_radius + CLEARANCE_PX)
     }
 }
 
-/// Draws the lock with its clients. Returns the point at which the note's line ends, if the note is
-/// about them.
+/// Draws the lock service, if it is shown. Returns the point at which the note's line ends, if the
+/// note is about it.
 pub fn draw(sketch: &mut Sketch, frame: &Frame, target: Target) -> Option<Point> {
     let world = frame.world;
-    let places = Places::new(sketch, frame.layout.lock?);
+    let layout = LockLayout::new(sketch, frame.layout.lock?);
     let queue = queue(&world.record.committed);
-    draw_lock(sketch, places.lock, queue.first());
-    draw_storage(sketch, frame, places.storage);
-    let mut captions = [Point::default(); 2];
-    for (client, caption) in captions.iter_mut().enumerate() {
-        *caption = draw_client(sketch, world, &places, client);
-        draw_claim(sketch, frame, &places, client, &queue);
-        draw_write(sketch, frame, &places, client);
+    draw_padlock(sketch, layout.lock, queue.first());
+    draw_storage(sketch, frame, layout.storage);
+
+    let mut caption_starts = [Point::default(); 2];
+    for (client, caption_start) in caption_starts.iter_mut().enumerate() {
+        draw_client(sketch, world, &layout, client);
+        *caption_start = draw_client_caption(sketch, world, &layout, client);
+        draw_claim(sketch, frame, &layout, client, &queue);
+        draw_write(sketch, frame, &layout, client);
     }
+
     let Target::Lock(part) = target else { return None };
     Some(match part {
-        LockPart::Lock => places.lock.top_middle().up(CLEARANCE_PX),
-        LockPart::Client(client) => captions[client].left(sketch.space.medium),
-        LockPart::Storage => places.storage.top_middle().up(CLEARANCE_PX),
+        LockPart::Lock => layout.lock.top_middle().up(CLEARANCE_PX),
+        LockPart::Client(client) => caption_starts[client].left(sketch.space.medium),
+        LockPart::Storage => layout.storage.top_middle().up(CLEARANCE_PX),
     })
 }
 
-/// What a client has to show for its request.
-fn receipt(frame: &Frame, noun: &str, number: u32) -> String {
-    match frame.shown.form {
-        Form::Redlock => format!("value {}", redlock::random_value(number)),
-        _ => format!("{noun} {number}"),
+/// What identifies the request with this log index: “token 3” or “entry 3”, depending on `noun`.
+/// Redlock has a random value instead.
+fn request_label(frame: &Frame, noun: &str, index: u32) -> String {
+    if frame.shown.form == Form::Redlock {
+        format!("value {}", redlock::random_value(index))
+    } else {
+        format!("{noun} {index}")
     }
 }
 
-/// A padlock, which is open while nobody holds it.
-fn draw_lock(sketch: &mut Sketch, area: Area, holder: Option<&Request>) {
-    let look = holder.map_or(Look::Plain, |holder| Look::Solid(CLIENT_COLOURS[holder.client]));
+/// A padlock in the colour of its holder. It is open while nobody holds it.
+fn draw_padlock(sketch: &mut Sketch, area: Area, holder: Option<&Request>) {
+    // The proportions are shares of the padlock's height and width.
     let body = area.bottom_part(0.58 * area.h);
-    let radius = 0.29 * area.w;
-    let bow = Area::of_disc(area.top_middle().down(radius + 2.0), radius);
-    let right_end = if holder.is_some() { body.y } else { bow.middle().y - 1.0 };
+    let bow_radius = 0.29 * area.w;
+    let bow = Area::of_disc(area.top_middle().down(bow_radius + 2.0), bow_radius);
+    let right_end_y = if holder.is_some() { body.y } else { bow.middle().y - 1.0 };
     let shackle = Path::at(Point::new(bow.x, body.y))
         .arc(bow, -0.25, 0.25)
-        .line_to(Point::new(bow.right(), right_end));
+        .line_to(Point::new(bow.right(), right_end_y));
     sketch.path(&shackle, Style::line(Token::Soft, 0.1 * area.w));
+
+    let look = holder.map_or(Look::Plain, |holder| Look::Solid(CLIENT_COLOURS[holder.client]));
     sketch.rect(body, 0.14 * area.w, look.style());
     let keyhole = body.point(0.5, 0.42);
     sketch.circle(keyhole, 0.09 * area.w, Style::filled(look.text()));
@@ -124,156 +138,180 @@ fn draw_lock(sketch: &mut Sketch, area: Area, holder: Option<&Request>) {
         }
         None => Text::soft("free"),
     };
-    write_caption(sketch, area, "Lock", state);
+    draw_caption(sketch, area, "Lock", state);
 }
 
-/// A name and a state, which stay centred under their thing.
-fn write_caption(sketch: &mut Sketch, thing: Area, name: &str, state: Text) {
-    let to_edge = thing.middle().x.min(sketch.frame().w - thing.middle().x);
-    sketch.label(
-        Text::name(name).small().over(state),
-        Place::below(thing).within(2.0 * to_edge + sketch.em),
-    );
+/// A name and a state under an icon. The width is limited, so that they stay centred even near the
+/// edge of the picture.
+fn draw_caption(sketch: &mut Sketch, icon: Area, name: &str, state: Text) {
+    let to_nearer_edge = icon.middle().x.min(sketch.frame().w - icon.middle().x);
+    let place = Place::below(icon).within(2.0 * to_nearer_edge + sketch.em);
+    sketch.label(Text::name(name).small().over(state), place);
 }
 
+/// A disk in the colour of the client whose data it holds.
 fn draw_storage(sketch: &mut Sketch, frame: &Frame, area: Area) {
-    let world = frame.world;
-    let lock = &world.record.lock;
-    let look =
-        lock.stored.map_or(Look::Plain, |stored| Look::Tinted(CLIENT_COLOURS[stored.client]));
-    sketch.database(area, look, "");
-    if let Some(stored) = lock.stored {
-        sketch.person(area.point(0.5, 0.62), area.h * 0.42, CLIENT_COLOURS[stored.client]);
+    if let Some(Request { client, .. }) = frame.world.record.lock.stored {
+        let colour = CLIENT_COLOURS[client];
+        sketch.database(area, Look::Tinted(colour), "");
+        sketch.person(area.point(0.5, 0.62), area.h * 0.42, colour);
+        draw_caption(sketch, area, "Storage", Text::soft(&format!("client {}’s data", client + 1)));
+    } else {
+        sketch.database(area, Look::Plain, "");
+        draw_caption(sketch, area, "Storage", Text::soft("empty"));
     }
-    let data =
-        lock.stored.map_or("empty".into(), |stored| format!("client {}’s data", stored.client + 1));
-    write_caption(sketch, area, "Storage", Text::soft(&data));
-    if !world.settings.fencing {
+    if frame.world.settings.fencing {
+        draw_fence(sketch, frame, area);
+    }
+}
+
+/// A wall left of the storage, and above it the tokens that may pass.
+fn draw_fence(sketch: &mut Sketch, frame: &Frame, storage: Area) {
+    let width = FENCE_WIDTH * sketch.em;
+    let top = storage.top_left().left(width + CLEARANCE_PX);
+    sketch.line(top, top.down(storage.h), Style::line(Token::Ink, width));
+
+    let highest_token = frame.world.record.lock.highest_token;
+    if highest_token == 0 {
         return;
     }
-    let width = FENCE_WIDTH * sketch.em;
-    let fence = area.top_left().left(width + CLEARANCE_PX);
-    sketch.line(fence, fence.down(area.h), Style::line(Token::Ink, width));
-    if lock.highest_token > 0 {
-        // It ends before the middle, where a note's line comes down.
-        let end = area.top_middle().up(LINE_HEIGHT * sketch.em / 2.0 + sketch.space.tiny);
-        let rule = match frame.shown.form {
-            Form::Redlock => format!("only {}", redlock::random_value(lock.highest_token)),
-            _ => format!("token ≥ {}", lock.highest_token),
-        };
-        sketch.label(Text::name(&rule).small(), Place::left_of(end));
-    }
+    let rule = if frame.shown.form == Form::Redlock {
+        format!("only {}", redlock::random_value(highest_token))
+    } else {
+        format!("token ≥ {highest_token}")
+    };
+    // The text ends before the middle, where a note's line comes down.
+    let end = storage.top_middle().up(LINE_HEIGHT * sketch.em / 2.0 + sketch.space.tiny);
+    sketch.label(Text::name(&rule).small(), Place::left_of(end));
 }
 
-/// Returns the left end of the client's words.
-fn draw_client(sketch: &mut Sketch, world: &World, places: &Places, client: usize) -> Point {
+fn is_paused(world: &World, client: usize) -> bool {
+    world.record.lock.sessions[client].paused_until > world.now
+}
+
+/// A person. While it has a session, a ring round it shows the time until that expires.
+fn draw_client(sketch: &mut Sketch, world: &World, layout: &LockLayout, client: usize) {
     /// The height of a person, in radii of its session's ring.
     const PERSON_IN_RING: f32 = 1.1;
     const PERSON_ALONE: f32 = 1.6;
     let lock = &world.record.lock;
     let session = &lock.sessions[client];
-    let centre = places.clients[client];
-    let radius = places.client_radius;
+    let centre = layout.clients[client];
+    let radius = layout.client_radius;
     let colour = CLIENT_COLOURS[client];
     let area = Area::of_disc(centre, radius);
-    let name = world.name(CLIENTS[client]);
-    sketch.hit_area(area, cluster::node(CLIENTS[client]), &name);
+    sketch.hit_area(area, cluster::node(CLIENTS[client]), &world.name(CLIENTS[client]));
+
     if session.is_open {
         // Only a leader counts a session's time, and a new leader begins afresh.
-        let is_counted = leader(world).is_some_and(|(_, leader)| leader.term == lock.term);
-        let silent = if is_counted { world.now.saturating_sub(session.renewed) } else { 0 };
-        sketch.timer_ring(centre, radius, 1.0 - silent as f32 / SESSION_TIMEOUT as f32, colour);
+        let is_timed = leader(world).is_some_and(|(_, leader)| leader.term == lock.leader_term);
+        let silent_for = if is_timed { world.now.saturating_sub(session.renewed_at) } else { 0 };
+        let share_left = 1.0 - silent_for as f32 / SESSION_TIMEOUT as f32;
+        sketch.timer_ring(centre, radius, share_left, colour);
+        sketch.person(centre, radius * PERSON_IN_RING, colour);
+    } else {
+        sketch.person(centre, radius * PERSON_ALONE, colour);
     }
-    sketch.person(
-        centre,
-        radius * if session.is_open { PERSON_IN_RING } else { PERSON_ALONE },
-        colour,
-    );
-    let is_paused = session.stalled_until > world.now;
-    if is_paused {
+    if is_paused(world, client) {
         sketch.pause_badge(area.point(0.9, 0.22), BADGE_RADIUS * sketch.em);
     }
+}
 
-    let belief = match session.token {
-        Some(_) => "“I hold the lock”".into(),
-        None if session.is_open => "waits".into(),
-        None => clients::requests(world, client)
-            .into_iter()
-            .next()
-            .map(|it| it.summary)
-            .unwrap_or_default(),
+/// Writes a client's name and what it believes. Returns the left end of that caption.
+fn draw_client_caption(
+    sketch: &mut Sketch,
+    world: &World,
+    layout: &LockLayout,
+    client: usize,
+) -> Point {
+    let session = &world.record.lock.sessions[client];
+    let belief = if session.token.is_some() {
+        "“I hold the lock”".into()
+    } else if session.is_open {
+        "waits".into()
+    } else {
+        clients::latest_request(world, client).map(|request| request.summary).unwrap_or_default()
     };
-    let title = Text::name(&[name.as_str(), if is_paused { ", paused" } else { "" }].concat())
-        .or(&name)
-        .small();
     let belief = Text::new(&belief).small();
-    let caption = if places.caption_lines > 1 { title.over(belief) } else { title.then(belief) };
-    // The first client has its words above it, and the second below.
-    let distance = radius + LINE_HEIGHT * sketch.em * places.caption_lines as f32 / 2.0;
+
+    let name = world.name(CLIENTS[client]);
+    let paused = if is_paused(world, client) { ", paused" } else { "" };
+    let title = Text::name(&format!("{name}{paused}")).or(&name).small();
+    let caption = if layout.caption_lines > 1 { title.over(belief) } else { title.then(belief) };
+
+    // The first client has its caption above it, and the second below.
+    let centre = layout.clients[client];
+    let half_height = LINE_HEIGHT * sketch.em * layout.caption_lines as f32 / 2.0;
+    let distance = layout.client_radius + half_height;
     let middle = if client == 0 { centre.up(distance) } else { centre.down(distance) };
     let left_end = middle.left(sketch.width_of(&caption) / 2.0);
     sketch.label(caption, Place::at(middle));
     left_end
 }
 
-/// The line between the lock and a client: solid for the holder, dashed for one that waits, and
-/// broken for one that only believes that it holds the lock.
+/// The line between the padlock and a client: solid for the holder, dashed for one that waits, and
+/// cut by a cross for one that only believes that it holds the lock.
 fn draw_claim(
     sketch: &mut Sketch,
     frame: &Frame,
-    places: &Places,
+    layout: &LockLayout,
     client: usize,
     queue: &[Request],
 ) {
     let colour = CLIENT_COLOURS[client];
-    let from = places.lock.point(1.0, if client == 0 { 0.58 } else { 0.84 }).right(CLEARANCE_PX);
-    let to = places.edge_of(client, from);
-    let place = queue.iter().position(|request| request.client == client);
-    let (noun, number, look) = match (place, frame.world.record.lock.sessions[client].token) {
-        (Some(0), _) => {
+    let height_on_lock = if client == 0 { 0.58 } else { 0.84 };
+    let from = layout.lock.point(1.0, height_on_lock).right(CLEARANCE_PX);
+    let to = layout.edge_of_client(client, from);
+
+    let queued = queue.iter().enumerate().find(|(_, request)| request.client == client);
+    let believed_token = frame.world.record.lock.sessions[client].token;
+    let tag = match (queued, believed_token) {
+        (Some((0, holder)), _) => {
             sketch.line(from, to, Style::line(colour, THICK));
-            ("token", queue[0].token, Look::Solid(colour))
+            Text::tag(&request_label(frame, "token", holder.token), Look::Solid(colour))
         }
-        (Some(place), _) => {
+        (Some((_, waiting)), _) => {
             sketch.line(from, to, Style::line(colour, THIN).dashed());
-            ("entry", queue[place].token, Look::Ghost(colour))
+            Text::tag(&request_label(frame, "entry", waiting.token), Look::Ghost(colour))
         }
-        (None, Some(token)) => {
+        (None, Some(expired)) => {
             sketch.line(from.along(to, 0.14), to, Style::line(WIRE, THIN).dashed());
             sketch.cross(from.along(to, 0.1), MARK_ARM * sketch.em);
-            ("token", token, Look::Tinted(colour))
+            Text::tag(&request_label(frame, "token", expired), Look::Tinted(colour))
         }
         (None, None) => return,
     };
-    sketch.label(Text::tag(&receipt(frame, noun, number), look), Place::at(from.along(to, 0.58)));
+    sketch.label(tag, Place::at(from.along(to, 0.58)));
 }
 
-/// A client's last write to the storage, and whether it got in.
-fn draw_write(sketch: &mut Sketch, frame: &Frame, places: &Places, client: usize) {
-    /// The middle and the greatest width of the write's words, as shares of its way.
-    const WORDS_AT: f32 = 0.38;
-    const WORDS_WIDTH: f32 = 0.76;
+/// A client's last write to the storage, and whether it got in. Without one, a faint wire.
+fn draw_write(sketch: &mut Sketch, frame: &Frame, layout: &LockLayout, client: usize) {
+    /// The middle and the greatest width of the write's label, as shares of its arrow.
+    const LABEL_AT: f32 = 0.38;
+    const LABEL_WIDTH: f32 = 0.76;
     let colour = CLIENT_COLOURS[client];
-    let door = places.storage.point(0.0, if client == 0 { 0.36 } else { 0.76 }).left(CLEARANCE_PX);
-    let from = places.edge_of(client, door);
-    let before_fence = door.towards(from, sketch.em);
+    let height_on_storage = if client == 0 { 0.36 } else { 0.76 };
+    let to = layout.storage.point(0.0, height_on_storage).left(CLEARANCE_PX);
+    let from = layout.edge_of_client(client, to);
+    let before_fence = to.towards(from, sketch.em);
+
     let Some(write) = frame.world.record.lock.writes[client] else {
-        return sketch.line(from, before_fence, Style::line(Token::Line, THIN));
+        sketch.line(from, before_fence, Style::line(Token::Line, THIN));
+        return;
     };
     match write.outcome {
-        Outcome::Taken => sketch.arrow(from, door, Style::line(colour, MEDIUM)),
-        Outcome::Overwrites => sketch.arrow(from, door, Style::line(Token::Red, THICK)),
-        Outcome::Refused => {
+        WriteOutcome::Taken => sketch.arrow(from, to, Style::line(colour, MEDIUM)),
+        WriteOutcome::Overwrites => sketch.arrow(from, to, Style::line(Token::Red, THICK)),
+        WriteOutcome::Refused => {
             let arm = MARK_ARM * sketch.em;
             sketch.line(from, before_fence.towards(from, 2.0 * arm), Style::line(colour, MEDIUM));
             sketch.cross(before_fence, arm);
         }
     }
-    let token = receipt(frame, "token", write.token);
-    let short = if frame.shown.form == Form::Redlock { "write" } else { &token };
-    let tag = Text::tag(&format!("write, {token}"), Look::Solid(colour)).or(short);
-    sketch.label(
-        tag,
-        Place::at(from.along(door, WORDS_AT)).within(WORDS_WIDTH * from.distance_to(door)),
-    );
+
+    let token = request_label(frame, "token", write.token);
+    let shorter = if frame.shown.form == Form::Redlock { "write" } else { &token };
+    let tag = Text::tag(&format!("write, {token}"), Look::Solid(colour)).or(shorter);
+    let max_width = LABEL_WIDTH * from.distance_to(to);
+    sketch.label(tag, Place::at(from.along(to, LABEL_AT)).within(max_width));
 }

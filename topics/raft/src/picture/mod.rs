@@ -1,12 +1,18 @@
-//! Draws a Raft cluster: the servers and their messages, the logs, the clients, a time line, and
-//! the lock service.
+//! Draws a Raft cluster.
+//!
+//! The usual picture has the servers (`servers`), each with a few lines of text (`badge`), and the
+//! links and messages between them (`network`, `messages`). Optional parts add the clients
+//! (`clients`), a table of the logs (`logs`), a time line (`timeline`) and the lock service
+//! (`lock`). One sentence says what is happening (`note`), and `layout` places everything.
+//!
+//! Some lessons use a simpler picture instead: see `Form`.
 
 mod badge;
 mod clients;
-mod flights;
 mod layout;
 mod lock;
 mod logs;
+mod messages;
 mod network;
 mod note;
 mod redlock;
@@ -14,40 +20,60 @@ mod servers;
 mod timeline;
 mod values;
 
-use crate::model::Servers;
+use crate::model::{Role, Server, ServerSet, Servers};
+use crate::server::node_of;
+use crate::settings::ReadMode;
 use crate::subjects::current_members;
 use crate::{Rules, World};
 use cluster::{Drawing, NodeId};
 use draw::scene::Scene;
 use explainer::{Part, View};
-use layout::Layout;
+use layout::{Arrangement, Layout};
 use sketch::{Sketch, Text};
+
+explainer::parts! {
+    /// The optional parts of the picture, which the user or a lesson switches on.
+    pub enum Extra {
+        Table = Part::button("table", "Logs").shown_first(),
+        Votes = Part::button("votes", "Roles and votes").shown_first(),
+        Clients = Part::button("clients", "Clients").shown_first(),
+        Timeline = Part::button("timeline", "Time line").shown_first(),
+        Lock = Part::button("lock", "Lock"),
+        Sequence = cluster::SEQUENCE,
+        Values = Part::button("values", "Values, if logs are off"),
+        Redlock = Part::button("redlock", "Redlock, if logs are off"),
+        OnlyVotes = Part::button("only-votes", "Only messages about votes"),
+        NoHeartbeats = Part::button("no-heartbeats", "Hide heartbeats"),
+        Timers = Part::for_steps("timers"),
+    }
+}
 
 /// How the servers are drawn.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
+    /// The usual picture.
     Raft,
-    /// As disks with their values, but without terms, timers or votes.
+    /// As disks with their values, but without terms, timers or votes (`values`).
     Values,
-    /// At the heads of their time lines, without messages.
+    /// At the heads of their time lines, without messages (`timeline`).
     Timers,
-    /// As the Redis servers that would grant the same lock.
+    /// As the Redis servers that would grant the same lock (`redlock`).
     Redlock,
 }
 
 /// Which messages between servers are drawn.
-#[derive(Clone, Copy)]
-enum Messages {
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum MessageFilter {
     All,
     WithoutHeartbeats,
-    AboutVotes,
+    OnlyVotes,
 }
 
-/// The optional parts that a picture has.
+/// What the picture shows, once conflicts between the optional parts are resolved.
 #[derive(Clone, Copy)]
 struct Shown {
     form: Form,
-    messages: Messages,
+    messages: MessageFilter,
     logs: bool,
     votes: bool,
     clients: bool,
@@ -57,51 +83,46 @@ struct Shown {
 
 impl Shown {
     fn of(world: &World, view: &View) -> Shown {
-        let [logs, votes, clients, timeline, lock, values, redlock] = [
-            Extra::Table,
-            Extra::Votes,
-            Extra::Clients,
-            Extra::Timeline,
-            Extra::Lock,
-            Extra::Values,
-            Extra::Redlock,
-        ]
-        .map(|part| view.parts.has(part));
+        let has = |part| view.parts.has(part);
+        let logs = has(Extra::Table);
+        let lock = has(Extra::Lock) || has(Extra::Redlock) || world.record.lock.is_in_use;
         // The picture of the lock has the clients in it, and needs the room of the time line.
-        let lock = lock || redlock || world.record.lock.is_alarm_set;
-        let form = match logs {
-            false if redlock => Form::Redlock,
-            false if values && !lock => Form::Values,
-            false if timeline && !lock && view.parts.has(Extra::Timers) => Form::Timers,
-            _ => Form::Raft,
+        let clients = has(Extra::Clients) && !lock;
+        let timeline = has(Extra::Timeline) && !lock;
+
+        let form = if logs {
+            Form::Raft
+        } else if has(Extra::Redlock) {
+            Form::Redlock
+        } else if has(Extra::Values) && !lock {
+            Form::Values
+        } else if has(Extra::Timers) && timeline {
+            Form::Timers
+        } else {
+            Form::Raft
         };
-        let messages =
-            match [Extra::OnlyVotes, Extra::NoHeartbeats].map(|part| view.parts.has(part)) {
-                [true, _] => Messages::AboutVotes,
-                [_, true] => Messages::WithoutHeartbeats,
-                _ => Messages::All,
-            };
-        Shown {
-            form,
-            messages,
-            logs,
-            votes,
-            clients: clients && !lock,
-            timeline: timeline && !lock,
-            lock,
-        }
+        let messages = if has(Extra::OnlyVotes) {
+            MessageFilter::OnlyVotes
+        } else if has(Extra::NoHeartbeats) {
+            MessageFilter::WithoutHeartbeats
+        } else {
+            MessageFilter::All
+        };
+        Shown { form, messages, logs, votes: has(Extra::Votes), clients, timeline, lock }
     }
 
+    /// Whether there is a part with one row for each server.
     fn has_tables(self) -> bool {
         self.logs || self.timeline
     }
 }
 
-/// What every part of one frame is drawn from.
+/// All that is needed to draw one frame of the animation.
 struct Frame<'a> {
     world: &'a World,
     shown: Shown,
     layout: Layout,
+    /// The current members. Servers that were removed are still drawn.
     members: Servers,
 }
 
@@ -115,39 +136,26 @@ impl<'a> Frame<'a> {
     fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         0..self.world.count() as NodeId
     }
-}
 
-fn draw_cluster(sketch: &mut Sketch, frame: &Frame) {
-    let note = note::choose(frame.world, frame.members);
-    // Lines come first, so that they pass behind the things that they join.
-    network::draw(sketch, frame);
-    clients::draw_requests(sketch, frame);
-    flights::draw(sketch, frame);
-    let server = servers::draw(sketch, frame, note.target.server());
-    clients::draw(sketch, frame);
-    let entry = logs::draw(sketch, frame, note.target);
-    timeline::draw(sketch, frame);
-    let part_of_lock = lock::draw(sketch, frame, note.target);
-    sketch.note(
-        frame.layout.note,
-        Text::note(&note.words),
-        part_of_lock.or(entry).unwrap_or(server),
-    );
-}
+    fn is_ring(&self) -> bool {
+        self.layout.arrangement == Arrangement::Ring
+    }
 
-explainer::parts! {
-    pub enum Extra {
-        Table = Part::button("table", "Logs").shown_first(),
-        Votes = Part::button("votes", "Roles and votes").shown_first(),
-        Clients = Part::button("clients", "Clients").shown_first(),
-        Timeline = Part::button("timeline", "Time line").shown_first(),
-        Lock = Part::button("lock", "Lock"),
-        Sequence = cluster::SEQUENCE,
-        Values = Part::button("values", "Values, if logs are off"),
-        Redlock = Part::button("redlock", "Redlock, if logs are off"),
-        OnlyVotes = Part::button("only-votes", "Only messages about votes"),
-        NoHeartbeats = Part::button("no-heartbeats", "Hide heartbeats"),
-        Timers = Part::for_steps("timers"),
+    fn shows_only_votes(&self) -> bool {
+        self.shown.messages == MessageFilter::OnlyVotes
+    }
+
+    fn is_member(&self, server: &Server) -> bool {
+        self.members.contains(server.id)
+    }
+
+    /// Whether a server is running and believes that it leads.
+    fn is_running_leader(&self, server: &Server) -> bool {
+        server.role == Role::Leader && self.world.is_up(node_of(server.id))
+    }
+
+    fn uses_leases(&self) -> bool {
+        self.world.settings.read_mode == ReadMode::Lease
     }
 }
 
@@ -166,12 +174,32 @@ impl Drawing for Rules {
         sketch.finish()
     }
 
+    /// Where each server is drawn, so that the user can draw a partition between them.
     fn places(world: &World, view: &View) -> Vec<Option<(f32, f32)>> {
         let Frame { layout, shown, .. } = Frame::new(world, view);
-        layout
-            .centres
-            .into_iter()
-            .map(|centre| matches!(shown.form, Form::Raft | Form::Timers).then(|| centre.into()))
-            .collect()
+        let place = |centre: sketch::Point| match shown.form {
+            Form::Raft | Form::Timers => Some(centre.into()),
+            Form::Values | Form::Redlock => None,
+        };
+        layout.centres.into_iter().map(place).collect()
     }
+}
+
+fn draw_cluster(sketch: &mut Sketch, frame: &Frame) {
+    let note = note::choose(frame.world, frame.members);
+
+    // Lines come first, so that they pass behind the things that they join.
+    network::draw(sketch, frame);
+    clients::draw_requests(sketch, frame);
+    messages::draw(sketch, frame);
+
+    // A part that shows the note's target returns the point at which the note's line could end.
+    let at_server = servers::draw(sketch, frame, note.target.server());
+    clients::draw(sketch, frame);
+    let at_entry = logs::draw(sketch, frame, note.target);
+    timeline::draw(sketch, frame);
+    let at_lock = lock::draw(sketch, frame, note.target);
+
+    let end_of_line = at_lock.or(at_entry).unwrap_or(at_server);
+    sketch.note(frame.layout.note, Text::note(&note.text), end_of_line);
 }

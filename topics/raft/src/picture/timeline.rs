@@ -1,10 +1,14 @@
-//! A lane for each server, in which time runs from left to right. A follower's timer falls and is
-//! restarted, like the teeth of a saw. Where it reaches the bottom, the server asks for votes.
+//! Draws the time line: a lane for each server, in which time runs from left to right.
+//!
+//! While a server follows, its lane shows the time left on its election timer. That falls and is
+//! restarted by each heartbeat, like the teeth of a saw. Where it reaches the bottom, the server
+//! asks for votes. A candidate or a leader is a labelled bar, and a zigzag under a lane means that
+//! the server is cut off. The latest period without a leader is shaded.
 
 use super::{Frame, note, servers};
 use crate::model::Role;
+use crate::recent::{Phase, history_length};
 use crate::subjects::term_colour;
-use crate::trail::{Phase, remembered_time};
 use draw::motion::between;
 use draw::scene::Token;
 use explainer::words::milliseconds;
@@ -14,14 +18,14 @@ use sketch::{
     Area, Em, FAULT_SHADE, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, tint,
 };
 
-/// A narrower time line shows half as much time, so that its bars still have room for words.
+/// A narrower time line shows half as much time, so that its bars still have room for their labels.
 const WIDE_TIME_LINE: Em = Em(16.0);
 /// The room above and below a lane, as a share of its row.
 const LANE_MARGIN: f32 = 0.12;
 /// A bar is low, so that it is not mistaken for a full timer.
-const HIGHEST_BAR: Em = Em(2.2);
-const SHORTEST_CUT_PX: f32 = 6.0;
-const CUT_BELOW_LANE_PX: f32 = 3.5;
+const MAX_BAR_HEIGHT: Em = Em(2.2);
+const MIN_ZIGZAG_WIDTH_PX: f32 = 6.0;
+const ZIGZAG_BELOW_LANE_PX: f32 = 3.5;
 
 /// One server's lane.
 struct Lane {
@@ -30,162 +34,189 @@ struct Lane {
     longest_timeout: Micros,
 }
 
+/// A phase of a server, and when it ended. The current phase ends now.
+struct Span<'a> {
+    phase: &'a Phase,
+    end: Micros,
+}
+
+/// The picture that has only the servers and their time line.
 pub fn draw_alone(sketch: &mut Sketch, frame: &Frame) {
     servers::draw(sketch, frame, 0);
-    let band = frame.layout.note;
-    match draw(sketch, frame) {
-        Some(gap) => sketch.note(
-            band,
-            Text::note(
-                "Without heartbeats, the timers fall. The first at zero starts an election.",
-            ),
-            gap,
-        ),
-        None => sketch.label(
-            Text::note(&note::choose(frame.world, frame.members).words),
-            Place::inside(band),
-        ),
+    let note_area = frame.layout.note;
+    if let Some(leaderless_period) = draw(sketch, frame) {
+        let text = "Without heartbeats, the timers fall. The first at zero starts an election.";
+        sketch.note(note_area, Text::note(text), leaderless_period);
+    } else {
+        let note = note::choose(frame.world, frame.members);
+        sketch.label(Text::note(&note.text), Place::inside(note_area));
     }
 }
 
-/// Returns the top of the time without a leader, if one is shaded.
+/// Draws the time line, if it is shown. Returns the point above the period without a leader, if one
+/// is shaded.
 pub fn draw(sketch: &mut Sketch, frame: &Frame) -> Option<Point> {
     let table = frame.layout.timeline?;
     let world = frame.world;
     let longest_timeout = 2 * world.settings.election_timeout.micros();
-    let length =
-        remembered_time(world) / if table.rows.w < WIDE_TIME_LINE * sketch.em { 2 } else { 1 };
-    let plot = table.rows.split_right(sketch.space.tiny).0;
+    let is_narrow = table.rows.w < WIDE_TIME_LINE * sketch.em;
+    let shown_time = if is_narrow { history_length(world) / 2 } else { history_length(world) };
+    let (all_lanes, _) = table.rows.split_right(sketch.space.tiny);
     let scale = TimeScale {
-        plot,
-        from: world.now.saturating_sub(length),
+        plot: all_lanes,
+        from: world.now.saturating_sub(shown_time),
         to: world.now.max(longest_timeout),
     };
-    let gap = draw_gap(sketch, frame, scale, table.head);
-    for (id, phases) in frame.ids().zip(&world.record.trail.phases) {
-        let row = plot.row(id.into(), world.count());
+
+    let leaderless_period = draw_leaderless_period(sketch, frame, scale, table.head);
+    for (id, phases) in frame.ids().zip(&world.record.recent.phases) {
+        let row = all_lanes.row(id.into(), world.count());
         let plot = row.padded(0.0, row.h * LANE_MARGIN);
         if !table.names.is_empty() {
-            sketch.label(Text::name(&world.name(id)).small(), Place::left_of(bar_of(sketch, plot)));
+            let name = Text::name(&world.name(id)).small();
+            sketch.label(name, Place::left_of(room_for_bars(sketch, plot)));
         }
         sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(Token::Line, HAIRLINE));
-        draw_lane(
-            sketch,
-            &Lane { scale: TimeScale { plot, ..scale }, longest_timeout },
-            phases,
-            world.now,
-        );
+        let lane = Lane { scale: TimeScale { plot, ..scale }, longest_timeout };
+        lane.draw(sketch, phases, world.now);
     }
-    // The length of a gap shares the title's line, and matters more.
+
+    // The label of the period without a leader shares the title's line, and matters more.
     let title = Text::soft("time left on the election timers").or("election timers").or("timers");
-    sketch.label(title.optional_if(gap.is_some()), Place::left_in(table.head));
+    sketch.label(title.optional_if(leaderless_period.is_some()), Place::left_in(table.head));
     sketch.time_axis(scale);
-    gap
+    leaderless_period
 }
 
-/// Shades the latest time without a leader, unless that is the start of the run, or too short to be
-/// noticed. Returns the top of its label.
-fn draw_gap(sketch: &mut Sketch, frame: &Frame, all: TimeScale, head: Area) -> Option<Point> {
-    let record = &frame.world.record;
-    let ended = record.trail.gap_ended;
-    let (from, to) = match (record.without_leader, record.gap) {
-        (Some(since), _) => (since, frame.world.now),
-        (None, Some(gap)) if gap >= frame.world.settings.heartbeat_interval.micros() => {
-            (ended.saturating_sub(gap), ended)
-        }
-        (None, _) => return None,
+/// Shades the latest period without a leader, unless that is the start of the run, or too short to
+/// be noticed. Returns the top of its label.
+fn draw_leaderless_period(
+    sketch: &mut Sketch,
+    frame: &Frame,
+    scale: TimeScale,
+    head: Area,
+) -> Option<Point> {
+    let world = frame.world;
+    let record = &world.record;
+    let (from, to) = if let Some(since) = record.leaderless_since {
+        (since, world.now)
+    } else {
+        let noticeable = world.settings.heartbeat_interval.micros();
+        let duration = record.last_leaderless.filter(|duration| *duration >= noticeable)?;
+        let end = record.recent.leaderless_until;
+        (end.saturating_sub(duration), end)
     };
-    if from == 0 || to <= all.from {
+    if from == 0 || to <= scale.from {
         return None;
     }
-    let band = all.during(from, to, all.plot);
+
+    let band = scale.during(from, to, scale.plot);
     sketch.rect(band, 0.0, Style::filled(FAULT_SHADE));
-    let so_far = if record.without_leader.is_some() { " so far" } else { "" };
-    let words = format!("no leader: {}{so_far}", milliseconds(to - from));
-    let text = Text::name(&words).small().ink(Token::Red);
-    let room = Area::around(band.middle(), sketch.width_of(&text), head.h).moved_into(head);
-    sketch.label(text, Place::at(room.middle()));
-    Some(room.top_middle().up(sketch.space.tiny))
+
+    let so_far = if record.leaderless_since.is_some() { " so far" } else { "" };
+    let label = format!("no leader: {}{so_far}", milliseconds(to - from));
+    let text = Text::name(&label).small().ink(Token::Red);
+    let label_area = Area::around(band.middle(), sketch.width_of(&text), head.h).moved_into(head);
+    sketch.label(text, Place::at(label_area.middle()));
+    Some(label_area.top_middle().up(sketch.space.tiny))
 }
 
-fn draw_lane(sketch: &mut Sketch, lane: &Lane, phases: &[Phase], now: Micros) {
-    let ends = phases.iter().skip(1).map(|next| next.since).chain([now]);
-    let spans: Vec<_> = phases.iter().zip(ends).filter(|(_, end)| *end > lane.scale.from).collect();
-    for stretch in spans.chunk_by(|a, b| (a.0.role, a.0.term) == (b.0.role, b.0.term)) {
-        let (Some((first, _)), Some((last, end))) = (stretch.first(), stretch.last()) else {
-            continue;
-        };
-        let bar = lane.scale.during(first.since, *end, bar_of(sketch, lane.scale.plot));
-        let term = last.term;
-        let colour = term_colour(term);
-        let short = format!("t{term}");
-        let long = format!("term {term}");
-        let (look, text) = match last.role {
-            None => {
-                draw_downtime(sketch, bar);
-                continue;
-            }
-            Some(Role::Follower) => {
-                draw_timer(sketch, lane, stretch, colour);
-                continue;
-            }
-            Some(Role::Leader) => {
-                (Look::Solid(colour), Text::new(&format!("leads {long}")).or(&long))
-            }
-            Some(Role::PreCandidate) => (
-                Look::Ghost(colour),
-                Text::new(&format!("pre-vote, still in {long}")).or("pre-vote"),
-            ),
-            Some(Role::Candidate) => {
-                let votes = format!(": {}/{}", last.votes, last.members);
-                let text =
-                    Text::new(&format!("{long}{votes} votes")).or(&[&*short, &votes].concat());
-                (Look::Ghost(colour), text)
-            }
-        };
-        // A bar begins with no width at all.
-        sketch.labelled_bar(bar, look, text.optional());
+impl Lane {
+    fn draw(&self, sketch: &mut Sketch, phases: &[Phase], now: Micros) {
+        let ends = phases.iter().skip(1).map(|next| next.since).chain([now]);
+        let spans: Vec<Span> = phases
+            .iter()
+            .zip(ends)
+            .map(|(phase, end)| Span { phase, end })
+            .filter(|span| span.end > self.scale.from)
+            .collect();
+
+        let has_same_role =
+            |a: &Span, b: &Span| a.phase.role == b.phase.role && a.phase.term == b.phase.term;
+        for stretch in spans.chunk_by(has_same_role) {
+            self.draw_role(sketch, stretch);
+        }
+        for stretch in spans.chunk_by(|a, b| a.phase.is_cut_off == b.phase.is_cut_off) {
+            self.underline_if_cut_off(sketch, stretch);
+        }
     }
-    for stretch in spans.chunk_by(|a, b| a.0.is_cut_off == b.0.is_cut_off) {
-        if let (Some((first, _)), Some((last, end))) = (stretch.first(), stretch.last())
-            && last.is_cut_off
-        {
-            let area = lane.scale.during(first.since, *end, lane.scale.plot);
-            if area.w > SHORTEST_CUT_PX {
-                let start = area.bottom_left().down((LANE_MARGIN * area.h).min(CUT_BELOW_LANE_PX));
-                sketch.zigzag(start, start.right(area.w));
+
+    /// Draws consecutive spans with one role in one term.
+    fn draw_role(&self, sketch: &mut Sketch, stretch: &[Span]) {
+        let (Some(first), Some(last)) = (stretch.first(), stretch.last()) else { return };
+        let Phase { role, term, votes, members, .. } = *last.phase;
+        let colour = term_colour(term);
+        let bar =
+            self.scale.during(first.phase.since, last.end, room_for_bars(sketch, self.scale.plot));
+
+        // A label is optional, because a new bar has no width yet.
+        let mut draw_bar = |look, label: &str, shorter: &str| {
+            sketch.labelled_bar(bar, look, Text::new(label).or(shorter).optional());
+        };
+        match role {
+            Some(Role::Leader) => {
+                draw_bar(
+                    Look::Solid(colour),
+                    &format!("leads term {term}"),
+                    &format!("term {term}"),
+                );
             }
+            Some(Role::PreCandidate) => {
+                draw_bar(
+                    Look::Ghost(colour),
+                    &format!("pre-vote, still in term {term}"),
+                    "pre-vote",
+                );
+            }
+            Some(Role::Candidate) => {
+                let tally = format!("{term}: {votes}/{members}");
+                draw_bar(Look::Ghost(colour), &format!("term {tally} votes"), &format!("t{tally}"));
+            }
+            Some(Role::Follower) => self.draw_timer(sketch, stretch, colour),
+            None => draw_downtime(sketch, bar),
+        }
+    }
+
+    /// The saw-tooth curve of a follower's election timer, with a tinted area under it.
+    fn draw_timer(&self, sketch: &mut Sketch, stretch: &[Span], colour: Token) {
+        let plot = self.scale.plot;
+        let mut corners = Vec::new();
+        for Span { phase, end } in stretch {
+            let Some(deadline) = phase.deadline else { continue };
+            for at in [phase.since.max(self.scale.from), *end] {
+                let share_left = between(deadline.saturating_sub(at), 0, self.longest_timeout);
+                corners.push(Point::new(self.scale.x(at), plot.bottom() - plot.h * share_left));
+            }
+        }
+
+        let (Some(&first), Some(&last)) = (corners.first(), corners.last()) else { return };
+        let curve = Path::through(corners);
+        let y = plot.bottom();
+        let area_under = curve.clone().line_to(Point { y, ..last }).line_to(Point { y, ..first });
+        sketch.path(&area_under.close(), Style::filled(tint(colour)));
+        sketch.path(&curve, Style::line(colour, THIN));
+    }
+
+    /// The spans are either all cut off, or none is.
+    fn underline_if_cut_off(&self, sketch: &mut Sketch, stretch: &[Span]) {
+        let (Some(first), Some(last)) = (stretch.first(), stretch.last()) else { return };
+        let area = self.scale.during(first.phase.since, last.end, self.scale.plot);
+        if last.phase.is_cut_off && area.w > MIN_ZIGZAG_WIDTH_PX {
+            let start = area.bottom_left().down((LANE_MARGIN * area.h).min(ZIGZAG_BELOW_LANE_PX));
+            sketch.zigzag(start, start.right(area.w));
         }
     }
 }
 
-fn draw_timer(sketch: &mut Sketch, lane: &Lane, stretch: &[(&Phase, Micros)], colour: Token) {
-    let mut corners = Vec::new();
-    for (phase, end) in stretch {
-        let Some(deadline) = phase.deadline else { continue };
-        corners.extend([phase.since.max(lane.scale.from), *end].map(|at| {
-            let left = between(deadline.saturating_sub(at), 0, lane.longest_timeout);
-            Point::new(lane.scale.x(at), lane.scale.plot.bottom() - lane.scale.plot.h * left)
-        }));
-    }
-    let (Some(first), Some(last)) = (corners.first().copied(), corners.last().copied()) else {
-        return;
-    };
-    let line = Path::through(corners);
-    let y = lane.scale.plot.bottom();
-    let under = line.clone().line_to(Point { y, ..last }).line_to(Point { y, ..first });
-    sketch.path(&under.close(), Style::filled(tint(colour)));
-    sketch.path(&line, Style::line(colour, THIN));
+fn room_for_bars(sketch: &Sketch, lane: Area) -> Area {
+    lane.bottom_part(MAX_BAR_HEIGHT * sketch.em)
 }
 
-/// The part of a lane that a bar takes.
-fn bar_of(sketch: &Sketch, lane: Area) -> Area {
-    lane.bottom_part(HIGHEST_BAR * sketch.em)
-}
-
+/// A cross and the word "down", at the start of the time for which a server is down.
 fn draw_downtime(sketch: &mut Sketch, bar: Area) {
     let arm = (MARK_ARM * sketch.em).min(bar.h / 2.0);
-    let half_sign = arm + sketch.space.small;
-    sketch.cross(sketch.disc_inside(bar.left_middle().right(half_sign), arm), arm);
-    sketch.label(Text::soft("down").optional(), Place::left_in(bar.split_left(2.0 * half_sign).1));
+    let padded_arm = arm + sketch.space.small;
+    sketch.cross(sketch.disc_inside(bar.left_middle().right(padded_arm), arm), arm);
+    let (_, after_cross) = bar.split_left(2.0 * padded_arm);
+    sketch.label(Text::soft("down").optional(), Place::left_in(after_cross));
 }

@@ -1,18 +1,21 @@
-//! Chooses the one sentence that says what happens now, and the thing that it is about.
+//! Chooses the picture's *note*: the one sentence that says what is happening now, with a line to
+//! the thing that it is about. It explains a notable event for a while (`highlights`), and
+//! otherwise the most important lasting state (`states`).
 
-mod moments;
+mod highlights;
 mod states;
 
 use super::lock::LockPart;
 use crate::World;
-use crate::model::Servers;
+use crate::model::{ServerSet, Servers};
 use cluster::NodeId;
 
 pub struct Note {
-    pub words: String,
+    pub text: String,
     pub target: Target,
 }
 
+/// What a note is about.
 #[derive(Clone, Copy)]
 pub enum Target {
     Server(NodeId),
@@ -39,45 +42,55 @@ impl Target {
             Target::Lock(_) => 0,
         }
     }
+
+    /// The log index, if the target is in a log.
+    pub fn index(self) -> Option<u32> {
+        match self {
+            Target::Entry { index, .. } | Target::Tail { index, .. } => Some(index),
+            Target::Server(_) | Target::Lock(_) => None,
+        }
+    }
 }
 
-fn about(id: NodeId, words: String) -> Option<Note> {
-    Some(Note { words, target: Target::Server(id) })
+impl Note {
+    pub fn about_server(id: NodeId, text: String) -> Note {
+        Note { text, target: Target::Server(id) }
+    }
+
+    fn about_entry(server: NodeId, index: u32, text: String) -> Note {
+        Note { text, target: Target::Entry { server, index } }
+    }
+
+    fn about_tail(server: NodeId, index: u32, text: String) -> Note {
+        Note { text, target: Target::Tail { server, index } }
+    }
+
+    fn about_lock(part: LockPart, text: String) -> Note {
+        Note { text, target: Target::Lock(part) }
+    }
 }
 
-fn about_entry(server: NodeId, index: u32, words: String) -> Option<Note> {
-    Some(Note { words, target: Target::Entry { server, index } })
-}
-
-fn about_tail(server: NodeId, index: u32, words: String) -> Option<Note> {
-    Some(Note { words, target: Target::Tail { server, index } })
-}
-
-fn about_lock(part: LockPart, words: String) -> Option<Note> {
-    Some(Note { words, target: Target::Lock(part) })
-}
-
-/// The note on the latest moment, or else on the most important lasting state.
 pub fn choose(world: &World, members: Servers) -> Note {
     let cluster = Cluster { world, members };
-    let recent =
-        world.record.trail.recent(world.now).and_then(|(moment, age)| cluster.moment(moment, age));
-    let lasting = [
+    if let Some((highlight, age)) = world.record.recent.highlight(world.now)
+        && let Some(note) = cluster.explain_highlight(highlight, age)
+    {
+        return note;
+    }
+
+    let most_important_first = [
         Cluster::storage_write,
-        Cluster::lock,
-        Cluster::stranded_value,
+        Cluster::lock_holder,
+        Cluster::unavailable_value,
         Cluster::waiting_read,
         Cluster::election,
         Cluster::uncommitted_value,
         Cluster::two_leaders,
         Cluster::no_leader,
-        Cluster::heartbeats,
+        Cluster::steady_leader,
     ];
-    let note = recent.or_else(|| lasting.iter().find_map(|describe| describe(&cluster)));
-    note.unwrap_or(Note {
-        words: "No member of the cluster is running.".into(),
-        target: Target::Server(0),
-    })
+    let note = most_important_first.iter().find_map(|describe| describe(&cluster));
+    note.unwrap_or_else(|| Note::about_server(0, "No member of the cluster is running.".into()))
 }
 
 /// The cluster that a note describes.
@@ -88,11 +101,16 @@ struct Cluster<'a> {
 
 impl Cluster<'_> {
     /// “3 of 5”
-    fn share(&self, count: u32) -> String {
-        format!("{count} of {}", self.members.count_ones())
+    fn out_of_all(&self, count: u32) -> String {
+        format!("{count} of {}", self.members.size())
     }
 
     fn majority(&self) -> u32 {
-        self.members.count_ones() / 2 + 1
+        self.members.size() / 2 + 1
+    }
+
+    /// How many of these servers are members.
+    fn count_members(&self, servers: Servers) -> u32 {
+        servers.intersection(self.members).size()
     }
 }

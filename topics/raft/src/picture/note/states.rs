@@ -1,327 +1,356 @@
-//! Notes on a state that lasts. Each is `None` unless the cluster is in that state.
+//! The picture's one-sentence note for each lasting state of the cluster, such as an election or a
+//! write that is not yet committed. Each function returns `None` unless the cluster is in its
+//! state.
 
-use super::{Cluster, Note, about, about_entry, about_lock};
-use crate::clients::{Proof, confirmers};
-use crate::lock::{Outcome, queue};
-use crate::model::{Command, Entry, Role, Server, has};
+use super::{Cluster, Note};
+use crate::clients::LeadershipProof;
+use crate::lock::{self, WriteOutcome};
+use crate::model::{Command, Entry, Role, Server, ServerSet};
 use crate::picture::lock::LockPart;
-use crate::picture::logs::{copies, entry_at};
+use crate::picture::logs::copies;
+use crate::recent::{election_deadline, is_fresh};
 use crate::record::leader;
 use crate::regions::waits_for_other_region;
-use crate::subjects::command_text;
-use crate::trail::{DWELL, Refusal, election_deadline};
+use crate::subjects::{are_connected, command_text};
 use cluster::{NodeId, letter};
 use explainer::words::milliseconds;
 
 /// How many of the latest writes, or of the entries at the end of a log, are searched.
-const SEARCHED: usize = 16;
+const SEARCH_DEPTH: usize = 16;
+
+/// A write that is not committed, in the log of the server that took it.
+pub(super) struct PendingWrite {
+    pub server: NodeId,
+    pub index: u32,
+    pub entry: Entry,
+}
 
 impl Cluster<'_> {
+    /// A client has just written to the storage that the lock protects.
     pub(super) fn storage_write(&self) -> Option<Note> {
         let lock = &self.world.record.lock;
-        let writes =
-            lock.writes.iter().zip(1..).filter_map(|(write, number)| Some(((*write)?, number)));
-        let (write, number) = writes.max_by_key(|(write, _)| write.at)?;
+        let (client, write) = lock.latest_write()?;
+        if !is_fresh(write.at, self.world.now) {
+            return None;
+        }
+
+        let number = client + 1;
         let token = write.token;
         let highest = lock.highest_token;
-        let words = match write.outcome {
-            Outcome::Taken => {
+        let text = match write.outcome {
+            WriteOutcome::Taken => {
                 format!("The storage takes the write of client {number}, with token {token}.")
             }
-            Outcome::Refused => format!(
+            WriteOutcome::Refused => format!(
                 "The storage has seen token {highest}, so it refuses client {number}’s write with \
                  token {token}."
             ),
-            Outcome::Overwrites => {
-                format!(
-                    "Client {number} has lost the lock, but its late write replaces the new \
-                     holder’s data."
-                )
-            }
+            WriteOutcome::Overwrites => format!(
+                "Client {number} has lost the lock, but its late write replaces the new holder’s \
+                 data."
+            ),
         };
-        about_lock(LockPart::Storage, words).filter(|_| write.at + DWELL >= self.world.now)
+        Some(Note::about_lock(LockPart::Storage, text))
     }
 
-    pub(super) fn lock(&self) -> Option<Note> {
+    /// A client holds the lock.
+    pub(super) fn lock_holder(&self) -> Option<Note> {
         let world = self.world;
-        let lock = &self.world.record.lock;
-        let holder = *queue(&world.record.committed).first().filter(|_| lock.is_alarm_set)?;
+        let sessions = &world.record.lock.sessions;
+        let holder = lock::holder(&world.record.committed)?;
         let number = holder.client + 1;
-        let other = 1 - holder.client;
-        if lock.sessions[other].token.is_some() {
-            let former = other + 1;
-            let words = format!(
+
+        let other_client = 1 - holder.client;
+        if sessions[other_client].token.is_some() {
+            let former = other_client + 1;
+            let text = format!(
                 "Client {former}’s lease has ended, and client {number} has the lock. Client \
                  {former} does not know."
             );
-            return about_lock(LockPart::Lock, words);
+            return Some(Note::about_lock(LockPart::Lock, text));
         }
-        let (id, leader) = leader(world)?;
-        if lock.sessions[holder.client].stalled_until > world.now {
-            let words =
+
+        let (leader_id, leader) = leader(world)?;
+        if sessions[holder.client].paused_until > world.now {
+            let text =
                 format!("Client {number} is paused and does not renew its lease, which runs out.");
-            return about_lock(LockPart::Client(holder.client), words);
+            return Some(Note::about_lock(LockPart::Client(holder.client), text));
         }
+
         let index = holder.token;
-        let words = match leader.term_at(index) < leader.term {
-            true => format!(
-                "The new leader {} has entry {index}, too, so client {number} still holds the \
-                 lock.",
-                letter(id)
-            ),
-            false => {
-                format!(
-                    "Entry {index} is the oldest open request in the log, so client {number} \
-                     holds the lock."
-                )
-            }
-        };
-        about_lock(LockPart::Lock, words)
-    }
-
-    pub(super) fn stranded_value(&self) -> Option<Note> {
-        let world = self.world;
-        let mut recent = world.record.committed.iter().enumerate().rev().take(SEARCHED);
-        let (place, entry) = recent.find(|(_, entry)| entry.value().is_some())?;
-        let holders = || {
-            world
-                .nodes()
-                .filter(|(_, server)| server.log.get(place) == Some(entry))
-                .map(|(id, _)| id)
-        };
-        let id = holders().next().filter(|_| holders().all(|id| !world.is_up(id)))?;
-        let words = format!(
-            "The value {} is committed, but every server that has it is down.",
-            command_text(entry.command)
-        );
-        about_entry(id, place as u32 + 1, words)
-    }
-
-    pub(super) fn waiting_read(&self) -> Option<Note> {
-        let (id, server) = self.world.running().find(|(_, server)| !server.reads.is_empty())?;
-        let read = self.world.record.reads.get(server.reads.last()?.number as usize - 1)?;
-        match read.proof {
-            Proof::Round(round) if server.is_majority(confirmers(server, round)) => about(
-                id,
-                format!(
-                    "The read waits until {} has committed an entry of its own term.",
-                    letter(id)
-                ),
-            ),
-            Proof::Round(round) => {
-                let so_far = self.share((confirmers(server, round) & self.members).count_ones());
-                let words = format!(
-                    "Only {so_far} servers have confirmed that {} still leads. The read waits for \
-                     {}.",
-                    letter(id),
-                    self.majority()
-                );
-                about(id, words)
-            }
-            Proof::Entry { index, .. } => {
-                let words = format!(
-                    "The read is entry {index} of the log, and waits until that is committed."
-                );
-                about_entry(id, index, words)
-            }
-            Proof::None | Proof::Lease => None,
-        }
-    }
-
-    /// How many members a server can exchange messages with, itself included.
-    fn reach(&self, id: NodeId) -> u32 {
-        let network = &self.world.network;
-        let is_reached = |other: NodeId| {
-            other == id || !(network.is_cut(id, other) || network.is_cut(other, id))
-        };
-        self.world
-            .running()
-            .filter(|(other, server)| has(self.members, server.id) && is_reached(*other))
-            .count() as u32
-    }
-
-    pub(super) fn election(&self) -> Option<Note> {
-        let world = self.world;
-        let candidates = || {
-            world
-                .running()
-                .filter(|(_, it)| matches!(it.role, Role::Candidate | Role::PreCandidate))
-        };
-        let (id, server) = candidates().max_by_key(|(_, server)| server.term)?;
-        let name = letter(id);
-        let term = server.term;
-        let needed = self.majority();
-        let votes = |server: &Server| (server.votes & self.members).count_ones();
-        let rival = candidates()
-            .find(|(other, it)| *other != id && it.term == term && it.role == Role::Candidate);
-        let reach = self.share(self.reach(id));
-        let has = self.share(votes(server));
-        let words = match (server.role, rival, world.record.trail.refusal) {
-            (Role::PreCandidate, ..) => format!(
-                "Server {name} only asks whether it could win. Until {needed} say yes, it stays \
-                 in term {term}."
-            ),
-            _ if self.reach(id) < needed && self.members.count_ones() == 2 => {
-                format!(
-                    "Server {name} cannot tell a crash from a partition. It needs both votes, and \
-                     has only its own."
-                )
-            }
-            _ if self.reach(id) == 1 && needed > 1 => {
-                format!(
-                    "Candidate {name} asks for votes in term {term}. It needs {needed}, but \
-                     reaches no other server."
-                )
-            }
-            _ if self.reach(id) < needed => format!(
-                "Candidate {name} asks for votes in term {term}. It needs {needed}, but reaches \
-                 only {reach} servers."
-            ),
-            (_, _, Some(Refusal { voter, candidate }))
-                if candidate == id && server.refusals != 0 =>
-            {
-                format!(
-                    "Server {} refuses to vote for {name}, whose log is older than its own.",
-                    letter(voter)
-                )
-            }
-            (_, Some((other, rival)), _) => {
-                format!(
-                    "Two candidates split the votes: {} has {}, {name} has {}. A leader needs \
-                     {needed}.",
-                    letter(other),
-                    votes(rival),
-                    votes(server)
-                )
-            }
-            _ => format!(
-                "Candidate {name} asks for votes in term {term}. It has {has}, and needs {needed}."
-            ),
-        };
-        about(id, words)
-    }
-
-    /// The latest write that is not committed: the server that took it, and its index and entry in
-    /// that server's log.
-    pub(super) fn waiting_value(&self) -> Option<(NodeId, u32, Entry)> {
-        let mut recent = self.world.record.writes.iter().enumerate().rev().take(SEARCHED);
-        let (place, write) = recent.find(|(_, write)| write.committed.is_none())?;
-        let server = self.world.node(write.leader)?;
-        let mut indexes = (1..=server.log.len() as u32).rev().take(SEARCHED);
-        indexes.find_map(|index| {
-            let entry = entry_at(server, index)
-                .filter(|entry| entry.command == Command::Value(place as u32 + 1))?;
-            Some((write.leader, index, entry))
-        })
-    }
-
-    pub(super) fn uncommitted_value(&self) -> Option<Note> {
-        let (id, index, entry) = self.waiting_value()?;
-        let still_leads = self.world.is_up(id) && self.world.node(id)?.role == Role::Leader;
-        if !still_leads && leader(self.world).is_some() {
-            return None;
-        }
-        let count = copies(self.world, self.members, index, entry);
-        let what = command_text(entry.command);
-        let stored = self.share(count);
-        let needed = self.majority();
-        // While the copies are on their way, the words stay the same, so that they can be read.
-        let is_spreading = still_leads && (count >= needed || self.reach(id) >= needed);
-        // A leader that has been replaced will not commit anything.
-        if is_spreading && leader(self.world).is_some_and(|(newest, _)| newest != id) {
-            return None;
-        }
-        let words = if is_spreading
-            && waits_for_other_region(&self.world.settings, self.world.node(id)?)
-        {
+        let is_from_earlier_term = leader.term_at(index) < leader.term;
+        let text = if is_from_earlier_term {
+            let name = letter(leader_id);
             format!(
-                "Leader {} has no majority in its own region, so {what} waits for another region.",
-                letter(id)
+                "The new leader {name} has entry {index}, too, so client {number} still holds the \
+                 lock."
             )
-        } else if is_spreading {
-            format!(
-                "Leader {} sends {what} to the others. It commits it once {} servers have it.",
-                letter(id),
-                self.share(needed)
-            )
-        } else if count >= needed {
-            format!("The value {what} is on {stored} servers, but there is no leader to commit it.")
         } else {
             format!(
-                "The value {what} is on only {stored} servers. It is not committed until {needed} \
-                 have it."
+                "Entry {index} is the oldest open request in the log, so client {number} holds \
+                 the lock."
             )
         };
-        about_entry(id, index, words)
+        Some(Note::about_lock(LockPart::Lock, text))
     }
 
-    pub(super) fn two_leaders(&self) -> Option<Note> {
-        let (id, newest) = leader(self.world)?;
-        let (other, old) = self
-            .world
-            .running()
-            .find(|(other, server)| *other != id && server.role == Role::Leader)?;
-        let words = format!(
-            "Server {} leads term {}. {} has not heard of that, and still leads term {}.",
-            letter(id),
-            newest.term,
-            letter(other),
-            old.term
-        );
-        about(other, words)
+    /// The latest committed value is only on servers that are down.
+    pub(super) fn unavailable_value(&self) -> Option<Note> {
+        let world = self.world;
+        let mut newest_first = world.record.committed.iter().enumerate().rev().take(SEARCH_DEPTH);
+        let (position, entry) = newest_first.find(|(_, entry)| entry.value().is_some())?;
+        let has_entry = |server: &Server| server.log.get(position) == Some(entry);
+        if world.running().any(|(_, server)| has_entry(server)) {
+            return None;
+        }
+
+        let (holder, _) = world.nodes().find(|(_, server)| has_entry(server))?;
+        let value = command_text(entry.command);
+        let text = format!("The value {value} is committed, but every server that has it is down.");
+        Some(Note::about_entry(holder, position as u32 + 1, text))
     }
 
-    /// The member whose election timer will run out first.
-    fn first_to_time_out(&self) -> Option<NodeId> {
-        let members = self.world.running().filter(|(_, server)| has(self.members, server.id));
-        members
-            .filter_map(|(id, _)| Some((election_deadline(self.world, id)?, id)))
-            .min()
-            .map(|(_, id)| id)
+    /// A leader cannot answer a read yet.
+    pub(super) fn waiting_read(&self) -> Option<Note> {
+        let (id, leader) = self.world.running().find(|(_, server)| !server.reads.is_empty())?;
+        let read = self.world.record.read(leader.reads.last()?.number)?;
+        let name = letter(id);
+        match read.proof {
+            LeadershipProof::Round(round) if leader.is_round_confirmed(round) => {
+                let text =
+                    format!("The read waits until {name} has committed an entry of its own term.");
+                Some(Note::about_server(id, text))
+            }
+            LeadershipProof::Round(round) => {
+                let confirmed = self.out_of_all(self.count_members(leader.confirmers_of(round)));
+                let needed = self.majority();
+                let text = format!(
+                    "Only {confirmed} servers have confirmed that {name} still leads. The read \
+                     waits for {needed}."
+                );
+                Some(Note::about_server(id, text))
+            }
+            LeadershipProof::Entry { index, .. } => {
+                let text = format!(
+                    "The read is entry {index} of the log, and waits until that is committed."
+                );
+                Some(Note::about_entry(id, index, text))
+            }
+            LeadershipProof::None | LeadershipProof::Lease => None,
+        }
     }
 
-    pub(super) fn no_leader(&self) -> Option<Note> {
-        let id = self.first_to_time_out().filter(|_| leader(self.world).is_none())?;
-        about(
-            id,
-            "No server leads. The first one whose election timer runs out will ask for votes."
-                .into(),
+    fn running_members(&self) -> impl Iterator<Item = NodeId> {
+        let members = self.world.running().filter(|(_, server)| self.members.contains(server.id));
+        members.map(|(id, _)| id)
+    }
+
+    /// How many running members a server can exchange messages with, itself included.
+    fn reachable_from(&self, id: NodeId) -> u32 {
+        self.running_members().filter(|other| are_connected(self.world, id, *other)).count() as u32
+    }
+
+    /// A server asks for votes. If several do, the note is about the one with the highest term.
+    pub(super) fn election(&self) -> Option<Note> {
+        let campaigning = self.world.running().filter(|(_, server)| server.role.is_campaigning());
+        let (id, candidate) = campaigning.max_by_key(|(_, server)| server.term)?;
+        let name = letter(id);
+        let term = candidate.term;
+        let needed = self.majority();
+
+        let text = if candidate.role == Role::PreCandidate {
+            format!(
+                "Server {name} only asks whether it could win. Until {needed} say yes, it stays \
+                 in term {term}."
+            )
+        } else if self.reachable_from(id) < needed {
+            self.hopeless_election(id, term)
+        } else {
+            self.open_election(id, candidate)
+        };
+        Some(Note::about_server(id, text))
+    }
+
+    /// The text for a candidate that reaches no majority.
+    fn hopeless_election(&self, id: NodeId, term: u32) -> String {
+        let name = letter(id);
+        if self.members.size() == 2 {
+            return format!(
+                "Server {name} cannot tell a crash from a partition. It needs both votes, and has \
+                 only its own."
+            );
+        }
+        let needed = self.majority();
+        let reached = match self.reachable_from(id) {
+            1 => "no other server",
+            several => &format!("only {} servers", self.out_of_all(several)),
+        };
+        format!(
+            "Candidate {name} asks for votes in term {term}. It needs {needed}, but reaches \
+             {reached}."
         )
     }
 
-    pub(super) fn heartbeats(&self) -> Option<Note> {
+    /// The text for a candidate that reaches enough servers.
+    fn open_election(&self, id: NodeId, candidate: &Server) -> String {
+        let name = letter(id);
+        if let Some(refusal) = self.world.record.recent.refusal
+            && refusal.candidate == id
+            && !candidate.refusals.is_empty()
+        {
+            let voter = letter(refusal.voter);
+            return format!(
+                "Server {voter} refuses to vote for {name}, whose log is older than its own."
+            );
+        }
+
+        let term = candidate.term;
+        let needed = self.majority();
+        let votes = self.count_members(candidate.votes);
+        let competitor = self.world.running().find(|(other_id, other)| {
+            *other_id != id && other.role == Role::Candidate && other.term == term
+        });
+        if let Some((other_id, other)) = competitor {
+            let other_name = letter(other_id);
+            let other_votes = self.count_members(other.votes);
+            return format!(
+                "Two candidates split the votes: {other_name} has {other_votes}, {name} has \
+                 {votes}. A leader needs {needed}."
+            );
+        }
+
+        let votes = self.out_of_all(votes);
+        format!(
+            "Candidate {name} asks for votes in term {term}. It has {votes}, and needs {needed}."
+        )
+    }
+
+    /// The latest write that is not committed, if its server still has it.
+    pub(super) fn pending_write(&self) -> Option<PendingWrite> {
+        let mut newest_first = self.world.record.writes.iter().enumerate().rev().take(SEARCH_DEPTH);
+        let (position, write) = newest_first.find(|(_, write)| write.committed.is_none())?;
+        let command = Command::Value(position as u32 + 1);
+
+        let server = self.world.node(write.leader)?;
+        (1..=server.last_index()).rev().take(SEARCH_DEPTH).find_map(|index| {
+            let entry = server.entry_at(index).filter(|entry| entry.command == command)?;
+            Some(PendingWrite { server: write.leader, index, entry })
+        })
+    }
+
+    /// A value is in a log, but not committed.
+    pub(super) fn uncommitted_value(&self) -> Option<Note> {
+        let world = self.world;
+        let PendingWrite { server: id, index, entry } = self.pending_write()?;
+        let server = world.node(id)?;
+        let copies = copies(world, self.members, index, entry);
+        let needed = self.majority();
+
+        let still_leads = world.is_up(id) && server.role == Role::Leader;
+        // While the copies are on their way, the text stays the same, so that it can be read.
+        let is_spreading = still_leads && (copies >= needed || self.reachable_from(id) >= needed);
+        // A leader that has been replaced will not commit anything. Its value is worth a note only
+        // while it is cut off and still tries.
+        let is_replaced = leader(world).is_some_and(|(newest, _)| newest != id);
+        if is_replaced && (!still_leads || is_spreading) {
+            return None;
+        }
+
+        let name = letter(id);
+        let value = command_text(entry.command);
+        let stored = self.out_of_all(copies);
+        let text = if is_spreading && waits_for_other_region(&world.settings, server) {
+            format!(
+                "Leader {name} has no majority in its own region, so {value} waits for another \
+                 region."
+            )
+        } else if is_spreading {
+            let majority = self.out_of_all(needed);
+            format!(
+                "Leader {name} sends {value} to the others. It commits it once {majority} servers \
+                 have it."
+            )
+        } else if copies >= needed {
+            format!(
+                "The value {value} is on {stored} servers, but there is no leader to commit it."
+            )
+        } else {
+            format!(
+                "The value {value} is on only {stored} servers. It is not committed until \
+                 {needed} have it."
+            )
+        };
+        Some(Note::about_entry(id, index, text))
+    }
+
+    /// The leader of an earlier term does not know that it has been replaced.
+    pub(super) fn two_leaders(&self) -> Option<Note> {
+        let (new_id, new) = leader(self.world)?;
+        let mut running = self.world.running();
+        let (old_id, old) =
+            running.find(|(id, server)| *id != new_id && server.role == Role::Leader)?;
+
+        let new_name = letter(new_id);
+        let old_name = letter(old_id);
+        let text = format!(
+            "Server {new_name} leads term {}. {old_name} has not heard of that, and still leads \
+             term {}.",
+            new.term, old.term
+        );
+        Some(Note::about_server(old_id, text))
+    }
+
+    /// Nobody leads. The note points at the member whose election timer will run out first.
+    pub(super) fn no_leader(&self) -> Option<Note> {
+        if leader(self.world).is_some() {
+            return None;
+        }
+        let deadlines =
+            self.running_members().filter_map(|id| Some((election_deadline(self.world, id)?, id)));
+        let (_, first_to_time_out) = deadlines.min()?;
+        let text =
+            "No server leads. The first one whose election timer runs out will ask for votes.";
+        Some(Note::about_server(first_to_time_out, text.into()))
+    }
+
+    /// There is a leader, and nothing more important is going on.
+    pub(super) fn steady_leader(&self) -> Option<Note> {
         let world = self.world;
         let (id, _) = leader(world)?;
         let name = letter(id);
-        let every = milliseconds(world.settings.heartbeat_interval.micros());
-        let is_silent =
-            |other: NodeId| world.network.is_cut(id, other) || world.paused_until(id).is_some();
-        let followers = || {
-            world.running().filter(|(other, server)| *other != id && has(self.members, server.id))
-        };
-        if let Some((other, _)) = followers().find(|(other, _)| is_silent(*other)) {
-            let other_name = letter(other);
-            let words = format!(
-                "Server {other_name} gets no heartbeats from leader {name}, so nothing restarts \
-                 its timer."
+        let followers = || self.running_members().filter(|member| *member != id);
+
+        let is_paused = world.paused_until(id).is_some();
+        let misses_heartbeats =
+            |follower: &NodeId| is_paused || world.network.is_cut(id, *follower);
+        if let Some(follower) = followers().find(misses_heartbeats) {
+            let follower_name = letter(follower);
+            let text = format!(
+                "Server {follower_name} gets no heartbeats from leader {name}, so nothing \
+                 restarts its timer."
             );
-            return about(other, words);
+            return Some(Note::about_server(follower, text));
         }
-        if let Some(event) =
-            world.fresh_action().filter(|event| world.events().last() == Some(event))
+
+        // The user's latest action has had no consequences so far, so the note just names it.
+        if let Some(action) = world.fresh_action()
+            && world.events().last() == Some(action)
         {
-            return about(world.node_in(event).unwrap_or(id), event.head.clone());
+            let subject = world.node_in(action).unwrap_or(id);
+            return Some(Note::about_server(subject, action.head.clone()));
         }
-        let words = match followers().next() {
-            Some(_) => format!(
-                "Leader {name} sends a heartbeat every {every}, which restarts each follower’s \
+
+        let text = if followers().next().is_some() {
+            let interval = milliseconds(world.settings.heartbeat_interval.micros());
+            format!(
+                "Leader {name} sends a heartbeat every {interval}, which restarts each follower’s \
                  timer."
-            ),
-            None if self.majority() == 1 => {
-                format!("Server {name} is the only member, so it is a majority by itself.")
-            }
-            None => format!("Server {name} still leads, but no other member is running."),
+            )
+        } else if self.majority() == 1 {
+            format!("Server {name} is the only member, so it is a majority by itself.")
+        } else {
+            format!("Server {name} still leads, but no other member is running.")
         };
-        about(id, words)
+        Some(Note::about_server(id, text))
     }
 }

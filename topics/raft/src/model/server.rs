@@ -1,0 +1,209 @@
+//! The state of one Raft server, and the rules that apply in every role: how a message reaches its
+//! handler, and that a newer term turns any server into a follower.
+
+use super::{
+    Entry, LastLogPosition, Message, NO_SERVER, Options, Outbox, PendingRead, Role, ServerId,
+    ServerSet, Servers,
+};
+
+/// One Raft server. The names in parentheses are those of the paper's figure 2.
+///
+/// `term`, `vote`, `log` and `compacted` are on disk before the server replies to anything, and
+/// survive a crash.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Server {
+    pub id: ServerId,
+    /// The members with which the cluster began.
+    pub founders: Servers,
+    pub options: Options,
+    /// The latest term that the server has seen (`currentTerm`).
+    pub term: u32,
+    /// The candidate that has its vote in this term, or 0 (`votedFor`).
+    pub vote: ServerId,
+    /// The entry with index 1 is `log[0]`.
+    pub log: Vec<Entry>,
+    /// How many entries at the start of `log` are only in the snapshot. They are never sent as
+    /// entries.
+    pub compacted: u32,
+    pub role: Role,
+    /// The leader of this term, or 0 if the server knows none.
+    pub leader: ServerId,
+    /// The index of the last entry that is known to be committed (`commitIndex`).
+    pub commit: u32,
+    /// Whether this candidate started its election because the leader had asked it to.
+    pub is_successor: bool,
+    /// Whether this leader has started a leadership transfer, which ends its read lease.
+    pub is_handing_over: bool,
+    /// The servers that voted for this candidate.
+    pub votes: Servers,
+    /// The servers that refused to vote for this candidate.
+    pub refusals: Servers,
+    /// For a leader: each server's replication progress, indexed by server id.
+    pub progress: Vec<Progress>,
+    /// For a leader: the servers that have answered since it last checked for a majority.
+    pub active: Servers,
+    /// Whether the server has heard from its leader within the last election timeout. The caller
+    /// clears this when that time has passed.
+    pub heard: bool,
+    /// Whether a read lease granted before this server restarted may still be valid. If so, the
+    /// server ignores candidates. The caller sets this for one election timeout.
+    pub may_have_promised: bool,
+    /// For a leader: the client reads that are waiting for an answer.
+    pub reads: Vec<PendingRead>,
+    /// For a leader: the number of the latest heartbeat round, which confirms its leadership for
+    /// reads.
+    pub round: u64,
+}
+
+/// What a leader knows of another server's log.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Progress {
+    /// The index of the next entry to send (`nextIndex`).
+    pub next: u32,
+    /// The index up to which the log is known to match the leader's (`matchIndex`).
+    pub matched: u32,
+    /// The latest heartbeat round that the follower has acknowledged.
+    pub round: u64,
+}
+
+impl Server {
+    /// A follower with an empty log.
+    pub fn new(id: ServerId, founders: Servers, options: Options) -> Server {
+        Server {
+            id,
+            founders,
+            options,
+            term: 0,
+            vote: NO_SERVER,
+            log: Vec::new(),
+            compacted: 0,
+            role: Role::Follower,
+            leader: NO_SERVER,
+            commit: 0,
+            is_successor: false,
+            is_handing_over: false,
+            votes: Servers::EMPTY,
+            refusals: Servers::EMPTY,
+            progress: Vec::new(),
+            active: Servers::EMPTY,
+            heard: false,
+            may_have_promised: false,
+            reads: Vec::new(),
+            round: 0,
+        }
+    }
+
+    /// The server after a crash: only what is on its disk is left.
+    pub fn restarted(&self) -> Server {
+        Server {
+            term: self.term,
+            vote: self.vote,
+            log: self.log.clone(),
+            compacted: self.compacted,
+            // The commit index is not stored, but a snapshot has only committed entries.
+            commit: self.compacted,
+            ..Server::new(self.id, self.founders, self.options)
+        }
+    }
+
+    /// Handles a message from another server, and adds all messages that result to `out`.
+    pub fn receive(&mut self, from: ServerId, message: Message, out: &mut Outbox) {
+        if message.term() > self.term {
+            let is_unsolicited_candidate =
+                matches!(message, Message::RequestVote { handed_over: false, .. });
+            if is_unsolicited_candidate && self.has_lease() {
+                return;
+            }
+            if !message.has_hypothetical_term() {
+                self.become_follower(message.term(), NO_SERVER);
+            }
+        }
+
+        match message {
+            Message::RequestVote { term, last, pre: false, .. } => {
+                out.push((from, self.on_request_vote(from, term, last)));
+            }
+            Message::RequestVote { term, last, pre: true, .. } => {
+                out.push((from, self.on_pre_vote(from, term, last)));
+            }
+            Message::Vote { term, granted, pre: false, .. } => {
+                self.on_request_vote_reply(from, term, granted, out);
+            }
+            Message::Vote { term, granted, pre: true, .. } => {
+                self.on_pre_vote_reply(from, term, granted, out);
+            }
+            Message::Append { term, previous, entries, commit, round } => {
+                let reply = self.on_append_entries(from, term, previous, &entries, commit, round);
+                out.push((from, reply));
+            }
+            Message::Snapshot { term, applied, round } => {
+                out.push((from, self.on_install_snapshot(from, term, &applied, round)));
+            }
+            Message::Appended { term, accepted, matched, round, .. } => {
+                self.on_append_entries_reply(from, term, accepted, matched, round, out);
+            }
+            Message::TakeOver { term } => self.on_timeout_now(term, out),
+        }
+    }
+
+    /// Becomes a follower of `leader`, which may be `NO_SERVER`. A new term brings a new vote.
+    pub(super) fn become_follower(&mut self, term: u32, leader: ServerId) {
+        if term > self.term {
+            self.term = term;
+            self.vote = NO_SERVER;
+        }
+        self.role = Role::Follower;
+        self.leader = leader;
+        self.heard = leader != NO_SERVER;
+
+        // Only candidates and leaders use the rest.
+        self.votes = Servers::EMPTY;
+        self.refusals = Servers::EMPTY;
+        self.active = Servers::EMPTY;
+        self.progress = Vec::new();
+        self.reads = Vec::new();
+        self.is_handing_over = false;
+    }
+
+    /// The term and the index of the log's last entry.
+    pub fn last(&self) -> LastLogPosition {
+        let index = self.last_index();
+        (self.term_at(index), index)
+    }
+
+    pub(crate) fn last_index(&self) -> u32 {
+        self.log.len() as u32
+    }
+
+    /// The entry at the 1-based `index`.
+    pub(crate) fn entry_at(&self, index: u32) -> Option<Entry> {
+        self.log.get(index.checked_sub(1)? as usize).copied()
+    }
+
+    /// The term of the entry at the 1-based `index`, or 0 if there is no such entry.
+    pub fn term_at(&self, index: u32) -> u32 {
+        self.entry_at(index).map_or(0, |entry| entry.term)
+    }
+
+    /// The part of the log that the server knows to be committed.
+    pub(crate) fn committed_entries(&self) -> &[Entry] {
+        // The log can be shorter than the commit index only if safety has been broken on purpose.
+        self.log.get(..self.commit as usize).unwrap_or_default()
+    }
+
+    /// Until this is true, a new leader does not know how much of its log is committed.
+    pub(crate) fn has_committed_in_own_term(&self) -> bool {
+        self.term_at(self.commit) == self.term
+    }
+
+    /// For a leader: itself, and the servers whose `Progress` passes `test`.
+    pub(super) fn self_and_followers_where(&self, test: impl Fn(&Progress) -> bool) -> Servers {
+        let mut servers = Servers::only(self.id);
+        for (id, progress) in self.progress.iter().enumerate() {
+            if test(progress) {
+                servers.insert(id as ServerId);
+            }
+        }
+        servers
+    }
+}
