@@ -10,12 +10,11 @@ fn main() -> io::Result<()> {
     if env::var("CARGO_PKG_NAME").is_ok_and(|name| name == "headline") {
         println!("cargo::rustc-cfg=headline_only");
     }
+    // Finds lines such as `hash-ring = { path = "topics/hash-ring" }`.
     let mut topics = String::new();
     for line in fs::read_to_string("Cargo.toml")?.lines().filter(|line| !line.starts_with('#')) {
-        if let Some((name, _)) = line
-            .split_once('=')
-            .filter(|(_, source)| source.contains("topics/") && source.contains("path ="))
-        {
+        let Some((name, source)) = line.split_once('=') else { continue };
+        if source.contains("topics/") && source.contains("path =") {
             let name = name.trim().replace('-', "_");
             topics += &format!("{name} + {name}_extras, ");
         }

@@ -16,10 +16,16 @@ macro_rules! registry {
 
         /// What each explainer reads. Unlike `TOPICS`, this links in no simulation.
         pub static READING: &[Reading] = &[$({
-            type It = $topic::Registered;
-            type Data = <It as Simulation>::Data;
-            let Meta { slug, title, .. } = <It as Explainer>::META;
-            Reading { slug, title, imports: <Data as OwnData>::IMPORTS, typed: <Data as OwnData>::TYPED, has_faults: $topic::REGISTRATION.faults.is_some() }
+            type Topic = $topic::Registered;
+            type Data = <Topic as Simulation>::Data;
+            let Meta { slug, title, .. } = <Topic as Explainer>::META;
+            Reading {
+                slug,
+                title,
+                imports: <Data as OwnData>::IMPORTS,
+                typed: <Data as OwnData>::TYPED,
+                has_faults: $topic::REGISTRATION.faults.is_some(),
+            }
         }),*];
     };
 }

@@ -1,5 +1,10 @@
 //! Moving Parts: distributed systems explained by running the real algorithms in the reader's
 //! browser.
+//!
+//! This crate is the app around the topics, which are crates of their own in `topics/`. `web` is
+//! the Leptos page, and the only module that knows the DOM. `state` has the page's logic.
+//! `article`, `front` and `markup` write HTML at build time. `models`, `sim`, `link` and `draw` are
+//! the stable API for other programs.
 
 // `every_topic!(each)` passes the crate of each topic to the macro `each`, with a name for the
 // module with its extras.

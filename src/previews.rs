@@ -20,10 +20,11 @@ const THUMBNAIL_ASPECT: f32 = 1.5;
 /// The width of each thumbnail in the README’s picture.
 const README_TILE: f32 = 420.0;
 const SITE: &str = "moving-parts";
+const MASKABLE: &str = "maskable";
 const DIGESTS: &str = "tests/pictures.txt";
 
 pub struct Picture {
-    /// The path of the picture's file in the clone.
+    /// The path of the picture's file in the repository.
     pub file: String,
     /// The file with the digest of the SVG from which the picture was made.
     pub digests: String,
@@ -35,39 +36,38 @@ pub struct Picture {
 /// All previews of links, the icons of the app, and the README’s picture. `icon` is the content of
 /// `assets/icon.svg`.
 pub fn pictures(icon: &str) -> Vec<Picture> {
-    let cards = cards().into_iter().map(|(name, svg)| Picture {
-        file: if name == SITE {
-            format!("assets/cards/{SITE}.png")
-        } else {
-            format!("topics/{name}/card.png")
-        },
-        digests: if name == SITE { DIGESTS.into() } else { format!("topics/{name}/{DIGESTS}") },
-        size: (SIZE.0 as u32, SIZE.1 as u32),
-        svg,
+    let cards = cards().into_iter().map(|(name, svg)| {
+        let (file, digests) = match name {
+            SITE => (format!("assets/cards/{SITE}.png"), DIGESTS.into()),
+            topic => (format!("topics/{topic}/card.png"), format!("topics/{topic}/{DIGESTS}")),
+        };
+        Picture { file, digests, size: (SIZE.0 as u32, SIZE.1 as u32), svg }
     });
-    let icons = [("192", 192, false), ("512", 512, false), ("maskable", 512, true)].map(
-        |(name, side, masked)| {
-            // The home screen of a phone may cut a maskable icon down to a circle of four fifths of
-            // its width, so the logo is smaller in this icon.
-            let (paper, scale) = match masked {
-                true => ("<rect width=\"32\" height=\"32\" fill=\"#fbfaf7\"/>", 0.66),
-                false => ("", 1.0),
-            };
-            let shift = 16.0 * (1.0 - scale);
-            let start = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 32 32\"";
-            Picture {
-                file: format!("assets/icons/{name}.png"),
-                digests: DIGESTS.into(),
-                size: (side, side),
-                svg: format!(
-                    "{start} width=\"{side}\" height=\"{side}\">{paper}<g \
-                     transform=\"translate({shift:.2} {shift:.2}) scale({scale})\">{}</g></svg>",
-                    icon.trim()
-                ),
-            }
-        },
-    );
+    let icons =
+        [app_icon(icon, "192", 192), app_icon(icon, "512", 512), app_icon(icon, MASKABLE, 512)];
     cards.chain(icons).chain([for_readme()]).collect()
+}
+
+fn app_icon(logo: &str, name: &str, side: u32) -> Picture {
+    // The home screen of a phone may cut a maskable icon down to a circle of four fifths of its
+    // width, so the logo is smaller in this icon.
+    let (background, scale) = match name {
+        MASKABLE => ("<rect width=\"32\" height=\"32\" fill=\"#fbfaf7\"/>", 0.66),
+        _ => ("", 1.0),
+    };
+    let shift = 16.0 * (1.0 - scale);
+    let svg = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 32 32\" \
+         width=\"{side}\" height=\"{side}\">{background}\
+         <g transform=\"translate({shift:.2} {shift:.2}) scale({scale})\">{}</g></svg>",
+        logo.trim()
+    );
+    Picture {
+        file: format!("assets/icons/{name}.png"),
+        digests: DIGESTS.into(),
+        size: (side, side),
+        svg,
+    }
 }
 
 /// The file stem and SVG source of each link preview.
@@ -90,9 +90,9 @@ fn cards() -> Vec<(&'static str, String)> {
 
 /// The thumbnails of the six headline topics in a grid, each with this width.
 fn headlines(columns: usize, (left, top): (f32, f32), width: f32) -> String {
-    let topics = HEADLINES
-        .iter()
-        .filter_map(|it| TOPICS.iter().find(|topic| topic.entry.meta.slug == it.figure.topic));
+    let topics = HEADLINES.iter().filter_map(|headline| {
+        TOPICS.iter().find(|topic| topic.entry.meta.slug == headline.figure.topic)
+    });
     let corner = |i: usize| {
         (left + (i % columns) as f32 * width, top + (i / columns) as f32 * width / THUMBNAIL_ASPECT)
     };
@@ -120,10 +120,14 @@ fn for_readme() -> Picture {
     }
 }
 
+/// A link preview: the logo, a small title and a large question on the left, and `picture`, which
+/// is SVG markup, on the right.
 fn card(title: &str, question: &str, picture: &str) -> String {
+    const QUESTION_WEIGHT: u16 = 500;
+    const LINE_HEIGHT: f32 = 1.24;
     let mut layer = Layer::default();
     let mut write = |y: f32, size: f32, weight: u16, token: Token, x: f32, text: &str| {
-        let face = if weight == 500 { Face::Serif } else { Face::Sans };
+        let face = if weight == QUESTION_WEIGHT { Face::Serif } else { Face::Sans };
         let anchor = Anchor::Start;
         layer.add(Shape::Text {
             x,
@@ -137,19 +141,23 @@ fn card(title: &str, question: &str, picture: &str) -> String {
         });
     };
     write(EDGE + 28.0, 27.0, 650, Token::Ink, EDGE + 50.0, "Moving Parts");
+    // The question gets the largest size at which it fits.
     let room = MIDDLE - EDGE - 44.0;
     let size = [50.0, 46.0, 42.0, 38.0, 35.0, 32.0, 29.0].into_iter().find(|size| {
-        let lines = wrap(question, room, *size, 500);
-        lines.len() as f32 * size * 1.24 <= 330.0
-            && lines.iter().all(|line| measure_text(line, *size, 500) <= room)
+        let lines = wrap(question, room, *size, QUESTION_WEIGHT);
+        lines.len() as f32 * size * LINE_HEIGHT <= 330.0
+            && lines.iter().all(|line| measure_text(line, *size, QUESTION_WEIGHT) <= room)
     });
     let size = size.unwrap_or(27.0);
-    let lines = wrap(question, room, size, 500);
-    let first = (SIZE.1 - lines.len() as f32 * size * 1.24) / 2.0 + size + 20.0;
-    write(first - size - 22.0, 25.0, 400, Token::Soft, EDGE, title);
+    let lines = wrap(question, room, size, QUESTION_WEIGHT);
+
+    let first_baseline = (SIZE.1 - lines.len() as f32 * size * LINE_HEIGHT) / 2.0 + size + 20.0;
+    write(first_baseline - size - 22.0, 25.0, 400, Token::Soft, EDGE, title);
     for (i, line) in lines.iter().enumerate() {
-        write(first + i as f32 * size * 1.24, size, 500, Token::Ink, EDGE, line);
+        let baseline = first_baseline + i as f32 * size * LINE_HEIGHT;
+        write(baseline, size, QUESTION_WEIGHT, Token::Ink, EDGE, line);
     }
+
     mark(&mut layer, (EDGE + 18.0, EDGE + 18.0));
     let scene = Scene { width: SIZE.0, height: SIZE.1, base: Rc::new(layer), ..Scene::default() };
     svg_with_overlay(&scene, Theme::Light, question, picture)
@@ -164,7 +172,9 @@ fn svg_with_overlay(scene: &Scene, theme: Theme, title: &str, more: &str) -> Str
 /// Creates a player for the run and timestamp shown on the explainer's poster.
 pub fn opening(entry: &Entry) -> Box<dyn Player> {
     let meta = entry.meta;
-    (entry.open)(&link::parse(&format!("#/{}?{}", meta.slug, meta.opening)).0).0
+    let (link, _) = link::parse(&format!("#/{}?{}", meta.slug, meta.opening));
+    let (player, _) = (entry.open)(&link);
+    player
 }
 
 /// An explainer's poster, which an embed shows while it loads, in a given size.

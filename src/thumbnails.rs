@@ -1,4 +1,4 @@
-//! Small pictures without words, cropped from real ones. They stand for a topic or a step.
+//! Small pictures without words, cropped from real ones. They represent a topic or a step.
 
 use crate::previews;
 use draw::scene::{Layer, Scene, Shape};
@@ -29,8 +29,8 @@ pub fn of_topic(
     (wordless(player.scene(&view), edges), [unread, refused].concat())
 }
 
-/// The shapes that lie mostly within these edges, which are in per cent, as large as a thumbnail
-/// has room for.
+/// Crops a scene, and scales it to fill a thumbnail. `edges` are left, top, right and bottom, in
+/// per cent of the scene. Texts are dropped, and so are shapes that lie mostly outside the edges.
 pub fn wordless(scene: Scene, edges: [u8; 4]) -> Sheet {
     let mut scene = previews::with_fewer_dots(scene);
     let share = edges.map(|edge| f32::from(edge) / 100.0);
@@ -45,30 +45,37 @@ pub fn wordless(scene: Scene, edges: [u8; 4]) -> Sheet {
         (x1 - x0 + 1.0).max(0.0) * (y1 - y0 + 1.0).max(0.0)
     };
     sketch::remove_words(&mut scene);
+    let is_mostly_inside =
+        |shape: &Shape| 2.0 * area(clipped(shape.bounds())) > area(shape.bounds());
     for layer in layers(&mut scene) {
-        layer.items.retain(|it| {
-            is_visible(&it.shape)
-                && 2.0 * area(clipped(it.shape.bounds())) > area(it.shape.bounds())
-        });
+        layer.items.retain(|item| is_visible(&item.shape) && is_mostly_inside(&item.shape));
     }
+
+    // Zoom in on the box around what is left.
     let all = scene.shapes().map(|shape| clipped(shape.bounds()));
     let around = all.reduce(|a, b| (a.0.min(b.0), a.1.min(b.1), a.2.max(b.2), a.3.max(b.3)));
     let (x0, y0, x1, y1) = around.unwrap_or((left, top, right, bottom));
     let (width, height) = SIZE;
     let fit = |room: u32, length: f32| (room as f32 - 2.0 * PADDING) / length.max(1.0);
     let scale = fit(width, x1 - x0).min(fit(height, y1 - y0));
-    for item in layers(&mut scene).into_iter().flat_map(|layer| &mut layer.items) {
+    widen_strokes(&mut scene, THINNEST_STROKE / scale);
+
+    let x = (width as f32 / scale - x0 - x1) / 2.0;
+    let y = (height as f32 / scale - y0 - y1) / 2.0;
+    Sheet { width, height, scale, parts: vec![Placed { x, y, scene }] }
+}
+
+/// Keeps thin lines visible when the picture is scaled down.
+fn widen_strokes(scene: &mut Scene, least_width: f32) {
+    for item in layers(scene).into_iter().flat_map(|layer| &mut layer.items) {
         if let Shape::Line { stroke, .. }
         | Shape::Circle { stroke: Some(stroke), .. }
         | Shape::Rect { stroke: Some(stroke), .. }
         | Shape::Path { stroke: Some(stroke), .. } = &mut item.shape
         {
-            stroke.width = stroke.width.max(THINNEST_STROKE / scale);
+            stroke.width = stroke.width.max(least_width);
         }
     }
-    let x = (width as f32 / scale - x0 - x1) / 2.0;
-    let y = (height as f32 / scale - y0 - y1) / 2.0;
-    Sheet { width, height, scale, parts: vec![Placed { x, y, scene }] }
 }
 
 fn layers(scene: &mut Scene) -> [&mut Layer; 2] {

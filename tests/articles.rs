@@ -17,8 +17,8 @@ fn every_term_has_a_definition_and_a_step_that_teaches_it() {
         let lessons = (find(&link.slug).expect(&term.name).lessons)();
         let step = lessons
             .iter()
-            .find(|it| it.slug == slug)
-            .and_then(|it| it.steps.get(number - 1))
+            .find(|lesson| lesson.slug == slug)
+            .and_then(|lesson| lesson.steps.get(number - 1))
             .expect(&term.name);
         assert!(
             step.is_told() || number > 1,
@@ -34,7 +34,7 @@ fn every_term_has_a_definition_and_a_step_that_teaches_it() {
 }
 
 #[test]
-fn every_step_s_address_has_its_figure_or_leads_on_to_the_step() {
+fn every_step_has_its_figure_or_a_forwarding_link_on_the_main_page() {
     for topic in TOPICS.iter().filter(|topic| ["paxos", "latency"].contains(&topic.entry.meta.slug))
     {
         let slug = topic.entry.meta.slug;
@@ -48,6 +48,7 @@ fn every_step_s_address_has_its_figure_or_leads_on_to_the_step() {
                 for html in [&pages[0].html, &page.html] {
                     assert_eq!(html.matches(&format!(" id=\"{id}\"")).count(), 1, "{id}");
                 }
+                // The first page is the main one.
                 let leads_to = |to: String| {
                     pages[0].html.contains(&format!("\"{to}\" class=\"forward\" id=\"{id}\""))
                 };
@@ -59,6 +60,7 @@ fn every_step_s_address_has_its_figure_or_leads_on_to_the_step() {
                     continue;
                 }
                 assert!(page.name == slug || leads_to(format!("{}.html#{id}", page.name)), "{id}");
+                // Each still is valid SVG with a dark theme.
                 for file in [format!("stills{id}.svg"), format!("stills{id}-phone.svg")] {
                     let (_, still) =
                         pictures.files.iter().find(|(name, _)| *name == file).expect(&file);
@@ -84,10 +86,28 @@ fn every_topic_has_its_answer_in_short() {
     }
 }
 
-const WITH_GUESS: &str = "# A\n\n- Format: 2\n\n## B\n\n- Run: `#/quorum?w=1&r=1&do=1ms:write(1,x)`\n- Until: 60ms\n\
-     - Control: `n=2|3` Two | Three\n- Article: no question\n- Guess: `n=2` How many\n  copies?\n\
-     - Guess from: `copies` none `0` | 2 | 3\n- Guess reply: Now {copies}.\n- Not yet: `copies > 2` Too many.\n\
-     - Not yet: Try again.\n\nRead:\n\n- Article: the paper\n- Guess: what it says";
+/// A step with every property for articles. The last two lines look like properties, but are text.
+const WITH_GUESS: &str = "# A
+
+- Format: 2
+
+## B
+
+- Run: `#/quorum?w=1&r=1&do=1ms:write(1,x)`
+- Until: 60ms
+- Control: `n=2|3` Two | Three
+- Article: no question
+- Guess: `n=2` How many
+  copies?
+- Guess from: `copies` none `0` | 2 | 3
+- Guess reply: Now {copies}.
+- Not yet: `copies > 2` Too many.
+- Not yet: Try again.
+
+Read:
+
+- Article: the paper
+- Guess: what it says";
 
 #[test]
 fn the_lines_for_an_article_are_written_back_and_are_text_elsewhere() {
@@ -119,7 +139,8 @@ fn a_guess_or_a_toggle_that_cannot_work_is_named() {
 
 #[test]
 fn an_author_s_text_stays_text() {
-    let text = "<i> *<i>* `<i>` [<i>](\"><i>) [a](term:\"><i>) [a](https://a/\"><i>) [a](javascript:b)\n\n\
+    let text = "<i> *<i>* `<i>` [<i>](\"><i>) [a](term:\"><i>) \
+                [a](https://a/\"><i>) [a](javascript:b)\n\n\
                 - <i>\n\n\
                 | <i> |\n\
                 ```rule\n\
@@ -133,7 +154,8 @@ fn an_author_s_text_stays_text() {
 #[test]
 fn the_values_of_a_choice_can_have_labels() {
     const LESSON: &str = "# Rules\n\n- Format: 2\n\n## Promises\n\n- Run: `#/paxos?t=1`\n\
-                          - Control: `without=none:On, promise: Off: unsafe,adopt,raise:` Keep promises\n\nTry it.";
+                          - Control: `without=none:On, promise: Off: unsafe,adopt,raise:` \
+                          Keep promises\n\nTry it.";
     let lesson = parse(&write(&parse(LESSON, "").unwrap()), "").unwrap();
     let step = &lesson.steps[0];
     let run = StepRun::new(&paxos::ENTRY, step);
@@ -192,7 +214,7 @@ fn a_control_or_a_task_that_cannot_work_is_named() {
 }
 
 #[test]
-fn a_step_that_ends_before_its_solution_works_is_told_a_later_end() {
+fn a_step_that_ends_before_its_solution_works_gets_a_later_end_suggested() {
     const LESSON: &str = include_str!("samples/lesson-ends-early.md");
     let faults = |text: &str| {
         let step = parse(text, "").unwrap().steps.remove(0);
@@ -202,6 +224,7 @@ fn a_step_that_ends_before_its_solution_works_is_told_a_later_end() {
     assert!(said.contains("before the solution meets the task’s goal"), "{said}");
     let without_earlier_read = faults(&LESSON.replace("50ms:read(2,x);", ""));
     assert!(without_earlier_read.contains("set Until to"), "{without_earlier_read}");
+    // Following the suggestion mends the step.
     let (_, later) = said.split_once("set Until to ").expect(&said);
     let followed =
         LESSON.replace("136ms", later).replace("`overlap`", "`overlap`, `strong`, `linearizable`");
@@ -216,7 +239,7 @@ fn a_step_that_ends_before_its_solution_works_is_told_a_later_end() {
 fn a_label_that_has_the_answer_is_not_shown_beside_the_question() {
     use explainer::fact::{Evidence, evidence};
     let entry = find("quorum").unwrap();
-    let step = &(entry.lessons)().iter().find(|it| it.slug == "repair").unwrap().steps[1];
+    let step = &(entry.lessons)().iter().find(|lesson| lesson.slug == "repair").unwrap().steps[1];
     let figure = evidence(&*explainer::handout::run(entry, step), step, &[]).unwrap();
     assert_eq!(figure.clone().hidden(step, "3"), None);
     let Some(Evidence::Readout(shown)) = figure.hidden(step, "2") else {
@@ -232,7 +255,7 @@ fn deeper_lessons_come_after_the_main_way() {
         let Outline { main, deeper, .. } = Outline::of((topic.entry.lessons)());
         assert!(
             !main.is_empty()
-                && deeper.iter().all(|it| it.depth == explainer::lesson::Depth::Deeper),
+                && deeper.iter().all(|lesson| lesson.depth == explainer::lesson::Depth::Deeper),
             "{slug}"
         );
     }
@@ -253,6 +276,7 @@ fn a_slider_over_an_action_begins_at_the_run_s_value_and_adds_one_action() {
     };
     let faults =
         |values| StepRun::new(&capacity::ENTRY, &step(values)).faults(&step(values)).concat();
+    // The star marks the value that the run has without the slider.
     assert_eq!(faults("1,*2:two,3"), "");
     assert!(faults("1,2,*3").contains("changes the run") && faults("1,2,3").contains("with *"));
 

@@ -1,4 +1,5 @@
 //! What Explore relies on when it replays a first view's script and offers the real defaults.
+//! A *first view* is the demonstration with which a topic opens, and its *script* is its actions.
 
 use explainer::snapshots::first_view;
 use explainer::{Imported, Player};
@@ -22,11 +23,10 @@ fn real_defaults_and_comparisons_stay_within_the_ranges_of_settings() {
             [comparison.second_run, comparison.both_runs, player.real_defaults().values].concat();
         // The defaults may depend on a choice, such as the product. The settings change before any
         // work is done.
-        for (index, spec) in schema
-            .iter()
-            .enumerate()
-            .filter(|(_, it)| matches!(it.kind, explainer::Kind::Choice(_)))
-        {
+        for (index, spec) in schema.iter().enumerate() {
+            if !matches!(spec.kind, explainer::Kind::Choice(_)) {
+                continue;
+            }
             for option in (0..=spec.range().1).chain([spec.default]) {
                 player.begin(explainer::player::Change::Setting(index, option)).unwrap();
                 all.extend(player.real_defaults().values);
@@ -83,6 +83,7 @@ fn a_paste_gets_real_defaults_for_what_nobody_has_stated() {
     assert_eq!(player.use_imported_data(paste), []);
     let values = ["partitions", "rate", "session", "batch"]
         .map(|key| player.setting_value(index_of(&*player, key)));
+    // The paste's value, the reader's choice, and two of Kafka's defaults.
     assert_eq!(values, [2, 3, 45, 500]);
 }
 

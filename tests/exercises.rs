@@ -25,9 +25,12 @@ fn every_topic_ends_in_practice() {
     }
 }
 
+/// The mistakes in an exercise about quorums, as lines such as `7: an exercise has no line …`.
 fn messages(text: &str) -> String {
-    let found = practice::read(text)
-        .map_or_else(|fault| vec![fault], |it| faults(&it, find("quorum").unwrap(), SEEDS));
+    let found = practice::read(text).map_or_else(
+        |fault| vec![fault],
+        |exercise| faults(&exercise, find("quorum").unwrap(), SEEDS),
+    );
     found.iter().map(|(line, why)| format!("{line}: {why}\n")).collect()
 }
 
@@ -35,6 +38,7 @@ fn messages(text: &str) -> String {
 fn each_fault_of_an_exercise_is_named() {
     assert!(include_str!("../docs/exercises.md").contains(SAMPLE));
     assert_eq!(messages(SAMPLE), "");
+    // Each case replaces a piece of the sample, and expects a part of the message.
     for (good, bad, message) in [
         ("Exercise: 1", "Exercise: 2", "3: this exercise was written for a newer"),
         ("- Until", "- Untill", "7: an exercise has no line “Untill”"),
@@ -59,9 +63,14 @@ fn each_fault_of_an_exercise_is_named() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(200))]
     #[test]
-    fn no_damaged_exercise_panics(at in 0..SAMPLE.len(), cut in 0..6usize, put in "[{}`|/.()0-9e é\n>-]{0,4}") {
+    fn no_damaged_exercise_panics(
+        at in 0..SAMPLE.len(),
+        cut in 0..6usize,
+        put in "[{}`|/.()0-9e é\n>-]{0,4}",
+    ) {
         let text = [&SAMPLE[..at], &put, SAMPLE.get(at + cut..).unwrap_or_default()].concat();
-        match practice::read(&text).and_then(|it| it.variant(find("quorum").unwrap(), 1)) {
+        let exercise = practice::read(&text);
+        match exercise.and_then(|exercise| exercise.variant(find("quorum").unwrap(), 1)) {
             Ok(variant) => prop_assert!(variant.accepts(variant.right.answer)),
             Err((line, _)) => prop_assert!((1..=text.lines().count() + 1).contains(&line)),
         }
@@ -87,6 +96,7 @@ fn a_round_alternates_and_a_missed_question_returns_once() {
             .windows(2)
             .all(|pair| pair[0].exercise.is_quick() != pair[1].exercise.is_quick())
     );
+    // Miss the second exercise every time, and store the round after each kind of answer.
     let missed = round.turns[1].exercise.clone();
     while let Some(turn) = round.current() {
         let answer = [None, Some(Answer::Number(-2.5)), Some(Answer::Option(1))][round.place % 3];
@@ -94,10 +104,9 @@ fn a_round_alternates_and_a_missed_question_returns_once() {
         assert_eq!(Round::read(&round.write(), &ours()).as_ref(), Some(&round));
         round.place += 1;
     }
-    assert_eq!(
-        round.turns[QUESTIONS..].iter().map(|it| (&it.exercise, it.seed)).collect::<Vec<_>>(),
-        [(&missed, 99)]
-    );
+    let added: Vec<_> =
+        round.turns[QUESTIONS..].iter().map(|turn| (&turn.exercise, turn.seed)).collect();
+    assert_eq!(added, [(&missed, 99)]);
     assert_eq!(round.first_tries().iter().filter(|(_, is_right)| *is_right).count(), QUESTIONS - 1);
 }
 

@@ -1,4 +1,5 @@
-//! An author's own figure, in every topic.
+//! A figure that an author makes for their own page: a run with the controls and readouts that they
+//! have chosen, all stored in its link.
 
 use explainer::figure::readouts::{self, Reading};
 use explainer::figure::{self, ControlKind, Figure, Opens, choice};
@@ -53,10 +54,10 @@ fn a_figure_rests_at_the_authors_moment_or_after_all_actions() {
 
 #[test]
 fn a_control_that_does_not_fit_is_named_and_left_out() {
-    let run = run("#/hash-ring?servers=4&figure.control=fly&figure.control=servers=5..9&figure.\
-                   control=vnodes");
+    let run = run("#/hash-ring?servers=4&figure.control=fly&figure.control=servers=5..9&\
+                   figure.control=vnodes");
     let figure = Figure::of(&run.link()).unwrap();
-    let named: Vec<_> = figure.mistakes(&*run).into_iter().map(|it| it.part).collect();
+    let named: Vec<_> = figure.mistakes(&*run).into_iter().map(|mistake| mistake.part).collect();
     assert_eq!(named, ["figure.control=fly", "figure.control=servers=5..9"]);
     assert_eq!(
         figure.step(&*run).controls,
@@ -80,6 +81,7 @@ fn a_slider_on_a_sheet_keeps_its_unit() {
         let mut own = run(&format!("{start}{}&t=5", link::encode(text)));
         assert_eq!(SheetNumber::names(&*own).join(", "), names);
         assert_eq!(figure::offered(&*own)[0].kind, ControlKind::SheetInput);
+        // Move each number's slider to both ends.
         let step = Figure::default().step(&*own);
         for name in names.split(", ") {
             let number = SheetNumber::find(&*own, name).unwrap();
@@ -119,7 +121,7 @@ fn a_readout_compares_the_readers_run_with_the_authors_at_their_moment() {
     let small = run("#/cache?capacity=4&t=0.3");
     let large = run("#/cache?capacity=20&t=0.3");
     let ratio = |run: &dyn Player| {
-        run.readouts().into_iter().find(|it| it.key == "hits-overall").unwrap().text
+        run.readouts().into_iter().find(|readout| readout.key == "hits-overall").unwrap().text
     };
     let authors = readouts::find(&*small, "hits-overall").unwrap();
     let reading = Reading::of(&authors, &large.key_results());
@@ -131,10 +133,11 @@ fn a_readout_compares_the_readers_run_with_the_authors_at_their_moment() {
 #[test]
 fn one_press_narrows_a_choice_to_two_options() {
     let run = run("#/cache?rule=lru");
+    // The control's target after the author has pressed an option's button.
     let pressed = |target: &str, label: &str| {
         let buttons =
             choice::buttons(&Control { target: target.into(), label: String::new() }, &*run);
-        buttons.into_iter().find(|it| it.label.starts_with(label)).unwrap().target
+        buttons.into_iter().find(|button| button.label.starts_with(label)).unwrap().target
     };
     assert_eq!(pressed("rule", "LFU").unwrap(), "rule=lru,lfu");
     assert_eq!(pressed("rule=lru:Ours,lfu", "FIFO").unwrap(), "rule=lru:Ours,lfu,fifo");

@@ -1,4 +1,4 @@
-//! The options of the frame, which stand before the `#` in an address.
+//! The options of the frame, which come before the `#` in an address.
 
 use link::frame;
 

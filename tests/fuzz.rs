@@ -117,31 +117,51 @@ fn with_random_changes(random: &mut Stream, seeds: &[Vec<u8>]) -> Vec<u8> {
         let to = a.max(b).min(a.min(b) + 200);
         let part = text[from..to].to_vec();
         match random.below(8) {
+            // Delete a range, repeat it, or cut the text off after it.
             0 => drop(text.drain(from..to)),
             1 => drop(text.splice(to..to, part)),
             2 => text.truncate(to),
+            // Replace it with random bytes, or with a piece of another valid input.
             3 => drop(text.splice(from..to, bytes(random, 6))),
             4 => {
                 let other = any(random);
                 let at = place(random, &other);
-                drop(text.splice(from..to, other[at..].iter().copied().take(120)));
+                text.splice(from..to, other[at..].iter().copied().take(120));
             }
+            // Flip a bit.
             5 if to > from => {
                 let at = from + random.below((to - from) as u32) as usize;
                 text[at] ^= 1 << random.below(8);
             }
+            // Insert one of `PIECES`, before the range or in its place.
             _ => {
                 let piece = PIECES[random.below(PIECES.len() as u32) as usize];
-                drop(
-                    text.splice(from..if random.below(2) == 0 { from } else { to }, piece.bytes()),
-                );
+                let end = if random.below(2) == 0 { from } else { to };
+                text.splice(from..end, piece.bytes());
             }
         }
     }
     text
 }
 
-fn run_target(target: &Target, cases: u64) {
+/// Of eight cases, one is pure noise, one a changed seed in UTF-16, and six are changed seeds.
+fn random_input(random: &mut Stream, seeds: &[Vec<u8>], case: u64) -> Vec<u8> {
+    match case % 8 {
+        0 => bytes(random, 40),
+        1 => {
+            // Little-endian with a byte order mark, as PowerShell writes it.
+            let text = with_random_changes(random, seeds);
+            let text = format!("\u{feff}{}", String::from_utf8_lossy(&text));
+            text.encode_utf16().flat_map(u16::to_le_bytes).collect()
+        }
+        _ => with_random_changes(random, seeds),
+    }
+}
+
+fn run_target(name: &str) {
+    let target: &Target = TARGETS.iter().find(|target| target.name == name).expect("a target");
+    let chosen_cases = std::env::var("FUZZ_CASES").ok().and_then(|text| text.parse().ok());
+    let cases: u64 = chosen_cases.unwrap_or(tier::count(60).into());
     let seeds = (target.seeds)();
     assert!(!seeds.is_empty());
     if let Ok(corpus) = std::env::var("FUZZ_CORPUS") {
@@ -152,21 +172,8 @@ fn run_target(target: &Target, cases: u64) {
         }
     }
     let mut random = random::stream(1, target.name);
-    let tried = tier::sample(seeds.iter().cloned()).map(Ok).chain((0..cases).map(Err));
-    for one in tried {
-        let input = one.unwrap_or_else(|i| match i % 8 {
-            0 => bytes(&mut random, 40),
-            // Text in UTF-16, as PowerShell writes it.
-            1 => {
-                let text = with_random_changes(&mut random, &seeds);
-                let wide = String::from_utf8_lossy(&text)
-                    .encode_utf16()
-                    .flat_map(u16::to_le_bytes)
-                    .collect::<Vec<_>>();
-                [&[0xff, 0xfe][..], &wide].concat()
-            }
-            _ => with_random_changes(&mut random, &seeds),
-        });
+    let random_inputs = (0..cases).map(|case| random_input(&mut random, &seeds, case));
+    for input in tier::sample(seeds.iter().cloned()).chain(random_inputs) {
         let ran = std::panic::catch_unwind(|| (target.run)(&input));
         if let Err(why) = ran {
             eprintln!("{}: after {:?}", target.name, String::from_utf8_lossy(&input));
@@ -175,18 +182,23 @@ fn run_target(target: &Target, cases: u64) {
     }
 }
 
-macro_rules! each {
+/// Defines a test for each of these targets.
+macro_rules! test_each_target {
     ($($name:ident)*) => {
         $(#[test]
         fn $name() {
-            let cases = std::env::var("FUZZ_CASES").ok().and_then(|text| text.parse().ok()).unwrap_or(tier::count(60).into());
-            run_target(TARGETS.iter().find(|target| target.name == stringify!($name)).expect("a target"), cases);
+            run_target(stringify!($name));
         })*
         const TESTED_HERE: &[&str] = &[$(stringify!($name)),*];
     };
 }
 
-each! { link query action guess sheet path keys servers nodetool redis delays fit history group trace times replicas etcd upstream limit_req operations list sql prepared rows chrony ntpq ids dig headers stream texts queries places design log sample table record timings jwt locations redis_info redis_slowlog histogram robots file_versions ladder config }
+test_each_target! {
+    link query action guess sheet path keys servers nodetool redis delays fit history group
+    trace times replicas etcd upstream limit_req operations list sql prepared rows chrony ntpq
+    ids dig headers stream texts queries places design log sample table record timings jwt
+    locations redis_info redis_slowlog histogram robots file_versions ladder config
+}
 
 /// Every fuzz target has a test in this file and a program for `cargo fuzz`, and every import has a
 /// target.

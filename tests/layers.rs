@@ -1,4 +1,5 @@
-//! The page's code stands in layers, and its imports make no circle.
+//! The code in `src/web` has layers, and its imports make no circle. The imports are found by
+//! searching the source text for paths.
 
 use super::tidy::{files, root};
 use std::collections::BTreeSet;
@@ -11,7 +12,7 @@ const LAYERS: [&str; 9] =
 /// A layer, and a file or folder in it.
 type Unit = (String, String);
 
-/// The names with which a path goes on: one, or those between braces.
+/// The first name of a path such as `dom::keys`, or all names in a list such as `{dom, paint};`.
 fn names(path: &str) -> Vec<&str> {
     let is_gap = |letter: char| !letter.is_alphanumeric() && letter != '_';
     match path.strip_prefix('{') {
@@ -22,6 +23,7 @@ fn names(path: &str) -> Vec<&str> {
     }
 }
 
+/// Each pair of a unit and a unit that it uses.
 fn imports() -> BTreeSet<(Unit, Unit)> {
     let mut all = BTreeSet::new();
     for layer in LAYERS {
@@ -36,6 +38,7 @@ fn imports() -> BTreeSet<(Unit, Unit)> {
                 .filter(|name| *name != "mod")
                 .collect();
             let from = (layer.to_string(), module.first().copied().unwrap_or_default().to_string());
+            // Make the paths that leave this unit absolute.
             let mut text = fs::read_to_string(&path)
                 .unwrap()
                 .replace(&"super::".repeat(module.len() + 1), "crate::web::");
@@ -62,18 +65,18 @@ fn imports() -> BTreeSet<(Unit, Unit)> {
 fn no_layer_knows_a_higher_one_and_no_screen_another() {
     let height = |(layer, _): &Unit| LAYERS.iter().position(|known| known == layer).expect(layer);
     for (from, to) in imports() {
-        assert!(
-            height(&to) <= height(&from) && (&*from.0, &*to.0) != ("screens", "screens"),
-            "{from:?} uses {to:?}"
-        );
+        let are_screens = from.0 == "screens" && to.0 == "screens";
+        assert!(height(&to) <= height(&from) && !are_screens, "{from:?} uses {to:?}");
     }
 }
 
-/// The files of `state` are one type's methods, and those of `dom` wrap one browser.
+/// Two layers are exempt: the files of `state` are one type's methods, and those of `dom` wrap one
+/// browser.
 #[test]
 fn no_imports_make_a_circle() {
     let mut left = imports();
     left.retain(|((layer, _), _)| layer != "state" && layer != "dom");
+    // Keep removing the imports of units that import nothing. Only a circle stops that.
     while !left.is_empty() {
         let importers: BTreeSet<_> = left.iter().map(|(from, _)| from.clone()).collect();
         let before = left.len();

@@ -40,7 +40,8 @@ fn a_stored_lesson_opens_whole_and_its_answer_is_computed() {
     let step = &lesson.steps[0];
     let readouts = explainer::handout::run(find(step.topic).unwrap(), step).readouts();
     assert_eq!(step.ask.as_ref().unwrap().correct_answer(&readouts).unwrap().right, Some(0));
-    let mut link = link::parse(&link::write(&lesson.link(1))).0;
+    // The lesson's whole text travels in its links, also within a course.
+    let (mut link, _) = link::parse(&link::write(&lesson.link(1)));
     assert_eq!(
         (link::packed::unpack(&own::take_text(&mut link).unwrap()).as_deref(), &*link.slug),
         (Ok(LESSON), "quorum")
@@ -58,18 +59,21 @@ fn a_stored_lesson_opens_whole_and_its_answer_is_computed() {
 #[test]
 fn a_lesson_past_a_limit_is_refused() {
     let step = "## A\n- Run: `#/raft`\n\nWords.\n";
-    let refusal = |text: &str| own::read(text, "", &slugs()).unwrap_err();
-    assert!(own::read(&format!("# A\n{}", step.repeat(own::MOST_STEPS)), "", &slugs()).is_ok());
-    assert_eq!(
-        refusal(&format!("# A\n{}", step.repeat(own::MOST_STEPS + 1))).0,
-        2 + 4 * own::MOST_STEPS
-    );
-    assert!(
-        refusal(&format!("# A\n{step}{}", "a".repeat(own::MOST_BYTES))).1.contains("160,000 bytes")
-    );
-    assert!(refusal(&LESSON.replace("#/quorum", "#/quorom")).1.contains("no explainer “quorom”"));
-    assert!(refusal(&LESSON.replace("#/quorum?", "")).1.contains("names no explainer"));
-    assert!(refusal(&LESSON.replace("Format: 1", "Format: 3")).1.contains("newer version"));
+    let with_steps = |count| format!("# A\n{}", step.repeat(count));
+    assert!(own::read(&with_steps(own::MOST_STEPS), "", &slugs()).is_ok());
+    // The refusal names the first line of the extra step, and each step has four.
+    let (line, _) = own::read(&with_steps(own::MOST_STEPS + 1), "", &slugs()).unwrap_err();
+    assert_eq!(line, 2 + 4 * own::MOST_STEPS);
+
+    for (text, says) in [
+        (format!("# A\n{step}{}", "a".repeat(own::MOST_BYTES)), "160,000 bytes"),
+        (LESSON.replace("#/quorum", "#/quorom"), "no explainer “quorom”"),
+        (LESSON.replace("#/quorum?", ""), "names no explainer"),
+        (LESSON.replace("Format: 1", "Format: 3"), "newer version"),
+    ] {
+        let (_, why) = own::read(&text, "", &slugs()).unwrap_err();
+        assert!(why.contains(says), "{why}");
+    }
 }
 
 #[test]
@@ -85,30 +89,25 @@ fn each_of_our_lessons_can_be_the_start_of_an_own_one() {
             let copy = own::publish(own::read(&text, "", &slugs()).expect(&text), &text, &|_| None);
             assert_eq!(copy.steps.len(), ours.reading_order().len());
             for (copy, (_, step)) in copy.steps.iter().zip(ours.reading_order()) {
-                let shown = |it: &explainer::Step| {
-                    let ask = it.ask.as_ref().map(|ask| (ask.question, ask.options, ask.readout));
-                    (
-                        it.title,
-                        it.text,
-                        it.until,
-                        ask,
-                        it.fact,
-                        it.picture,
-                        [it.parts, it.charts, it.breaks],
-                    )
-                };
-                assert_eq!(shown(copy), shown(step));
-                assert_eq!(
-                    (copy.lead, &copy.controls, &copy.task),
-                    (step.lead, &step.controls, &step.task)
-                );
-                let (link, line) = explainer::revision::opened(entry.meta, &copy.link());
-                let at_start =
-                    |link: link::Link| link::Link { at: link.at.filter(|at| *at > 0), ..link };
-                assert_eq!((link, line), (at_start(step.link()), None));
+                assert_same_step(entry, copy, step);
             }
         }
     }
+}
+
+fn assert_same_step(entry: &explainer::Entry, copy: &explainer::Step, ours: &explainer::Step) {
+    let shown = |step: &explainer::Step| {
+        let ask = step.ask.as_ref().map(|ask| (ask.question, ask.options, ask.readout));
+        let lists = [step.parts, step.charts, step.breaks];
+        (step.title, step.text, step.until, ask, step.fact, step.picture, lists)
+    };
+    assert_eq!(shown(copy), shown(ours));
+    assert_eq!((copy.lead, &copy.controls, &copy.task), (ours.lead, &ours.controls, &ours.task));
+
+    // The copy's link opens without a note about an earlier model. It leaves out `t=0`.
+    let (link, earlier_model) = explainer::revision::opened(entry.meta, &copy.link());
+    let expected = link::Link { at: ours.link().at.filter(|at| *at > 0), ..ours.link() };
+    assert_eq!((link, earlier_model), (expected, None));
 }
 
 #[test]
@@ -138,11 +137,12 @@ fn a_stored_draft_opens_unfinished_and_can_be_edited_and_undone() {
     writing.add_steps(vec![lesson::parse(LESSON, "").unwrap().steps.remove(1)]).unwrap();
     writing.move_step(0);
     let titles = |writing: &Writing| {
-        writing.draft().unwrap().steps.iter().map(|it| it.title.clone()).collect::<Vec<_>>()
+        writing.draft().unwrap().steps.iter().map(|step| step.title.clone()).collect::<Vec<_>>()
     };
     assert_eq!(titles(&writing), ["Three replicas", "A sixth"]);
     writing.remove_step();
     assert_eq!(titles(&writing), ["A sixth"]);
+    // Typing the title was one edit, followed by adding, moving and removing.
     (0..4).for_each(|_| writing.undo());
     assert_eq!((writing.text(), writing.can_undo()), (text, false));
     writing.redo();
@@ -208,6 +208,7 @@ fn a_stored_course_opens_with_the_files_of_its_lessons() {
         vec![("lesson-format-1.md".into(), LESSON.into()), ("course.md".into(), COURSE.into())];
     let Ok(Opened::Course(text)) = files::recognise(files) else { panic!("no course") };
     let course = course::read(&text, &listed).unwrap();
+    // A word processor may have turned its spaces into no-break spaces.
     let copied = course::read(&text.replace(' ', "\u{a0}"), &listed).unwrap();
     assert_eq!((&copied.title, copied.items().count()), (&course.title, course.items().count()));
     assert_eq!(
@@ -215,7 +216,7 @@ fn a_stored_course_opens_with_the_files_of_its_lessons() {
         ("The teacher", "Take these before the exercise.")
     );
     assert_eq!(course.sections[1].about, "Bring your results.");
-    let ring = listed.iter().find(|it| it.slug == "ring").unwrap().minutes;
+    let ring = listed.iter().find(|lesson| lesson.slug == "ring").unwrap().minutes;
     let items: Vec<_> = course.items().map(|item| (item.lesson.clone(), item.minutes)).collect();
     assert_eq!(
         items,
@@ -250,13 +251,11 @@ fn stored_progress_opens_whole() {
         "#/raft?v=1&lesson=elect.3"
     );
     assert_eq!(progress.missed().map(|(_, missed)| missed.step).collect::<Vec<_>>(), [1]);
-    assert!(
-        Progress::read(&PROGRESS.replace("format 1", "format 3"))
-            .1
-            .unwrap()
-            .1
-            .contains("newer version")
-    );
+    let (_, refusal) = Progress::read(&PROGRESS.replace("format 1", "format 3"));
+    let (_, why) = refusal.unwrap();
+    assert!(why.contains("newer version"));
+
+    // Only the damaged second line is lost.
     let (rest, damage) = Progress::read(&PROGRESS.replace("#/courses", "javascript:x"));
     assert_eq!((rest.course, rest.lessons.len(), damage.unwrap().0), (None, 3, 2));
 }
@@ -264,6 +263,7 @@ fn stored_progress_opens_whole() {
 #[test]
 fn a_missed_prediction_is_settled_only_by_a_right_answer_some_days_later() {
     let mut progress = Progress::default();
+    // Answers on a day, and returns the days on which questions are then due.
     let mut answer = |is_right, day: u32| {
         progress.visit(ours("raft", "elect"), "", 1, day * DAY).answered(
             "How long?",
@@ -301,12 +301,21 @@ fn files_are_read_however_they_were_saved() {
 
 proptest! {
     #[test]
-    fn no_damaged_file_panics(which in 0..4usize, at in 0..900usize, length in 0..30usize, new in "[-#>`*:.0-9a-zé \n\t()\\[\\]%]{0,8}") {
+    fn no_damaged_file_panics(
+        which in 0..4usize,
+        at in 0..900usize,
+        length in 0..30usize,
+        new in "[-#>`*:.0-9a-zé \n\t()\\[\\]%]{0,8}",
+    ) {
         let text = [LESSON, COURSE, PROGRESS, include_str!("samples/progress-format-2.txt")][which];
         let at = at % text.len();
         let text = [&text[..at], &new, &text[(at + length).min(text.len())..]].concat();
+
         let lines = 1..=text.split('\n').count();
-        for fault in [own::read(&text, "", &slugs()).err(), course::read(&text, &[]).err(), Progress::read(&text).1] {
+        let as_lesson = own::read(&text, "", &slugs()).err();
+        let as_course = course::read(&text, &[]).err();
+        let (_, as_progress) = Progress::read(&text);
+        for fault in [as_lesson, as_course, as_progress] {
             prop_assert!(fault.is_none_or(|(line, _)| lines.contains(&line)));
         }
     }

@@ -10,21 +10,21 @@ fn read(file: &str) -> String {
 }
 
 #[test]
-fn the_readme_lists_every_topic_on_its_shelf() {
+fn the_readme_lists_every_topic_in_its_category() {
     const HEAD: &str = "| category | topics |\n| --- | --- |\n";
     let readme = read("README.md");
     let (before, rest) = readme.split_once(HEAD).expect("the table of topics");
     let (_, after) = rest.split_once("\n\n").expect("text after the table");
-    let rows = moving_parts::front::page::categories().into_iter().map(|(category, topics)| {
-        let links =
-            topics.iter().map(|meta| format!("[{}](topics/{}/README.md)", meta.title, meta.slug));
-        format!(
-            "| {} | {} |\n",
-            category.title(),
-            links.into_iter().collect::<Vec<_>>().join(" · ")
-        )
-    });
-    let current = format!("{before}{HEAD}{}\n{after}", rows.into_iter().collect::<String>());
+    let mut rows = String::new();
+    for (category, topics) in moving_parts::front::page::categories() {
+        let links: Vec<_> = topics
+            .iter()
+            .map(|meta| format!("[{}](topics/{}/README.md)", meta.title, meta.slug))
+            .collect();
+        rows += &format!("| {} | {} |\n", category.title(), links.join(" · "));
+    }
+
+    let current = format!("{before}{HEAD}{rows}\n{after}");
     if testkit::files::is_updating() {
         return fs::write(root().join("README.md"), current).expect("the README");
     }
@@ -86,7 +86,7 @@ fn every_link_in_the_manual_leads_to_a_file() {
     files(&root().join("topics"), "README.md", &mut pages);
     for page in pages {
         let text = fs::read_to_string(&page).expect("a page");
-        // Code stands between three backticks, two, or one.
+        // Drop all code, which is enclosed in three backticks, two, or one.
         let outside = |text: String, sign: &str| text.split(sign).step_by(2).collect::<String>();
         let outside_code = ["```", "``", "`"].into_iter().fold(text, outside);
         for target in

@@ -20,5 +20,6 @@ mod retired;
 #[allow(dead_code)]
 #[path = "../src/native/main.rs"]
 mod native;
+mod search;
 mod settings;
 mod tidy;

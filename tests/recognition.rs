@@ -6,6 +6,7 @@ use moving_parts::learning::files::is_for_learning;
 use moving_parts::recognition::{self, is_misplaced};
 use std::fs;
 
+/// The topics that are offered for an input, the best first.
 fn offered(bytes: &[u8]) -> Vec<&'static str> {
     recognition::of(bytes).iter().map(|offer| offer.topic.slug).collect()
 }
@@ -28,7 +29,9 @@ fn every_example_is_offered_to_its_explainer_however_it_was_copied() {
                 .iter()
                 .map(|form| offered(form))
                 .find(|offered| !offered.contains(&topic.slug));
-            missed.extend(wrong.map(|offered| format!("{} goes to {offered:?}", import.kind)));
+            if let Some(offered) = wrong {
+                missed.push(format!("{} goes to {offered:?}", import.kind));
+            }
         }
     }
     assert_eq!(missed, [""; 0]);
@@ -46,9 +49,11 @@ fn no_explainer_sends_away_a_paste_that_it_understands() {
             count += files.len();
             for file in testkit::tier::sample(files) {
                 let bytes = fs::read(&file).unwrap();
-                if is_misplaced(&recognition::of(&bytes), slug)
-                    && paste::import_report(topic, import.kind, &bytes).1
-                {
+                if !is_misplaced(&recognition::of(&bytes), slug) {
+                    continue;
+                }
+                let (_, is_understood) = paste::import_report(topic, import.kind, &bytes);
+                if is_understood {
                     sent_away.push(format!("{} goes to {:?}", file.display(), offered(&bytes)));
                 }
             }
@@ -85,6 +90,7 @@ fn the_output_of_a_tool_goes_only_to_its_explainer() {
                 && !is_for_learning("", text),
             "{text}"
         );
+        // This topic takes any file.
         assert!(!is_misplaced(&recognition::of(text.as_bytes()), "file-sync"), "{text}");
     }
 }
@@ -149,6 +155,7 @@ fn nothing_is_offered_for_what_is_no_text() {
 
 #[test]
 fn every_field_leads_to_a_step_that_exists() {
+    // An address looks like `quorum/majority.2`.
     let step_at = |address: &str| {
         let (topic, step) = address.split_once('/')?;
         let (slug, number) = step.split_once('.')?;

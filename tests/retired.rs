@@ -1,4 +1,5 @@
-//! Retired chapters and steps: nothing of ours leads to them, and their pages lead on.
+//! A retired chapter or step has been replaced, and stays only so that old links work. Nothing of
+//! ours may link to it, and its page names its successors.
 
 use explainer::lesson::{Outline, glossary};
 use explainer::{Lesson, Registration};
@@ -11,7 +12,8 @@ fn retired(topic: &Registration) -> Vec<&'static Lesson> {
     (topic.entry.lessons)().iter().filter(|lesson| lesson.is_retired()).collect()
 }
 
-/// The address of a first step is also that of its chapter.
+/// Whether a link leads to something that is not retired. The address of a first step is also that
+/// of its chapter.
 fn is_offered(fragment: &str) -> bool {
     let link = link::parse(fragment).0;
     let entry = find(&link.slug).expect(fragment);
@@ -28,30 +30,21 @@ fn is_offered(fragment: &str) -> bool {
 fn no_successor_term_course_or_search_leads_to_something_retired() {
     let lessons = TOPICS.iter().flat_map(|topic| retired(topic));
     let mut links: Vec<_> = lessons.flat_map(|lesson| lesson.successors).cloned().collect();
-    links.extend(
-        glossary::read(&glossary::file().unwrap())
-            .unwrap()
-            .iter()
-            .map(|term| term.taught.1.clone()),
-    );
+    for term in glossary::read(&glossary::file().unwrap()).unwrap() {
+        let (_, taught_at) = term.taught;
+        links.push(taught_at);
+    }
     let courses = courses::write().unwrap();
     for ours in courses::read(&courses).unwrap().ours {
-        links.extend(
-            ours.course
-                .sections
-                .iter()
-                .flat_map(|it| &it.items)
-                .map(|item| item.lesson.fragment(0)),
-        );
+        links.extend(ours.course.items().map(|item| item.lesson.fragment(0)));
     }
     let index = index::write().unwrap();
-    let pages = search::read(&index).unwrap().pages;
-    links.extend(
-        pages
-            .iter()
-            .filter(|page| page.link.contains("?lesson="))
-            .map(|page| page.link.to_string()),
-    );
+    for page in search::read(&index).unwrap().pages {
+        if page.link.contains("?lesson=") {
+            links.push(page.link.to_string());
+        }
+    }
+
     links.retain(|link| !is_offered(link));
     assert!(links.is_empty(), "{links:#?}");
 }

@@ -5,6 +5,7 @@ use moving_parts::explainers::TOPICS;
 
 #[test]
 fn a_link_and_a_field_take_a_unit_or_give_a_message() {
+    // The expected value is in the setting's own unit. `None` means that the text is refused.
     for (slug, key, text, expected) in [
         ("kafka", "poll", "120s", Some(120)),
         ("kafka", "rate", "30/s", Some(30)),

@@ -12,6 +12,7 @@ pub fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))
 }
 
+/// Adds every file below a folder whose name has this ending.
 pub fn files(under: &Path, ending: &str, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(under).into_iter().flatten().flatten() {
         let path = entry.path();
@@ -187,10 +188,10 @@ fn has_bare_length(line: &str) -> bool {
         line.split([' ', '(', ',', ';', '[']).filter(|word| !word.is_empty()).collect();
     let is_em = |word: &str| word.trim_end_matches([')', ']']).rsplit('.').next() == Some("em");
     let is_number = |word: &str| word.contains('.') && word.parse::<f32>().is_ok();
-    words.windows(3).any(|it| {
-        it[1] == "*"
-            && ((is_number(it[0]) && is_em(it[2]))
-                || (is_em(it[0]) && is_number(it[2].trim_end_matches(')'))))
+    words.array_windows().any(|&[left, operator, right]| {
+        let number_first = is_number(left) && is_em(right);
+        let em_first = is_em(left) && is_number(right.trim_end_matches(')'));
+        operator == "*" && (number_first || em_first)
     })
 }
 

@@ -246,17 +246,18 @@ fn texts(all: &[&str]) -> Vec<Vec<u8>> {
     all.iter().map(|text| text.as_bytes().to_vec()).collect()
 }
 
-fn example(slug: &str, key: &str) -> &'static Import {
+/// The importer of pasted data that a topic has under this key.
+fn importer(slug: &str, key: &str) -> &'static Import {
     imports(slug).iter().find(|import| import.key == key).expect("an import of this name")
 }
 
 fn examples(slug: &str, key: &str) -> Vec<Vec<u8>> {
-    texts(&[example(slug, key).example])
+    texts(&[importer(slug, key).example])
 }
 
 /// The states of all lessons, as links.
 fn links() -> Vec<Vec<u8>> {
-    let of = |entry: &'static Entry| {
+    let links_of_steps = |entry: &'static Entry| {
         let steps = (entry.lessons)().iter().flat_map(|lesson| lesson.steps);
         steps.map(move |step| format!("#/{}?{}", entry.meta.slug, step.state).into_bytes())
     };
@@ -271,7 +272,7 @@ fn links() -> Vec<Vec<u8>> {
         "#/kafka?own-group=billing,:range,2,Stable!*a,,,,0~b,,,,0!invoices,48231.21.0/1.2,2.0.1*2&\
          do=2s:join",
     ];
-    REGISTRY.iter().flat_map(of).chain(texts(&written_by_hand)).collect()
+    REGISTRY.iter().flat_map(links_of_steps).chain(texts(&written_by_hand)).collect()
 }
 
 fn queries() -> Vec<Vec<u8>> {
@@ -285,14 +286,15 @@ fn queries() -> Vec<Vec<u8>> {
 }
 
 fn actions() -> Vec<Vec<u8>> {
-    let opened = REGISTRY.iter().flat_map(|entry| open(entry, "").0.action_buttons());
-    opened.map(|offer| offer.act.into_bytes()).collect::<BTreeSet<_>>().into_iter().collect()
+    let buttons = REGISTRY.iter().flat_map(|entry| open(entry, "").action_buttons());
+    let distinct: BTreeSet<_> = buttons.map(|button| button.act.into_bytes()).collect();
+    distinct.into_iter().collect()
 }
 
 /// The example texts that a calculator offers.
 fn presets(slug: &str) -> Vec<Vec<u8>> {
     let entry = find(slug).expect("a calculator");
-    let mut player = open(entry, "").0;
+    let mut player = open(entry, "");
     let at = player
         .schema()
         .iter()
@@ -308,7 +310,7 @@ fn presets(slug: &str) -> Vec<Vec<u8>> {
 
 fn designs() -> Vec<Vec<u8>> {
     let written = |example| {
-        open(find("design").expect("the explainer"), example).0.annotated_text().text.into_bytes()
+        open(find("design").expect("the explainer"), example).annotated_text().text.into_bytes()
     };
     let arranged = "design=u:clients->a%0Aa:service%0Aplace a at 5%25 90%25%0Anote at 50%25 \
                     50%25: Busy on Fridays";
@@ -351,8 +353,16 @@ fn traces() -> Vec<Vec<u8>> {
     [examples("cache", "trace"), texts(&tables)].concat()
 }
 
-fn open(entry: &Entry, query: &str) -> (Box<dyn Player>, Vec<link::Complaint>) {
-    (entry.open)(&link::parse(&format!("#/{}?{query}", entry.meta.slug)).0)
+fn open(entry: &Entry, query: &str) -> Box<dyn Player> {
+    let (link, _) = link::parse(&format!("#/{}?{query}", entry.meta.slug));
+    let (player, _) = (entry.open)(&link);
+    player
+}
+
+fn assert_complaints_are_explained(complaints: &[link::Complaint]) {
+    for complaint in complaints {
+        assert!(!complaint.part.is_empty() && !complaint.why.is_empty(), "{complaints:?}");
+    }
 }
 
 fn assert_inside_frame(scene: &Scene) {
@@ -368,15 +378,20 @@ fn assert_inside_frame(scene: &Scene) {
 /// an error message.
 fn link(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
-    let (parsed, bad) = link::parse(&text);
-    assert!(bad.iter().all(|bad| !bad.part.is_empty() && !bad.why.is_empty()), "{bad:?}");
+    let (parsed, complaints) = link::parse(&text);
+    assert_complaints_are_explained(&complaints);
+
     let written = link::write(&parsed);
-    let (again, bad) = link::parse(&written);
-    assert!(bad.is_empty(), "{written}: {bad:?}");
+    let (again, complaints) = link::parse(&written);
+    assert!(complaints.is_empty(), "{written}: {complaints:?}");
     assert_eq!(again, parsed, "{written}");
-    let Some(entry) = find(&parsed.slug).filter(|_| is_quick(&parsed)) else { return };
-    let (mut player, bad) = (entry.open)(&parsed);
-    assert!(bad.iter().all(|bad| !bad.part.is_empty() && !bad.why.is_empty()), "{bad:?}");
+
+    let Some(entry) = find(&parsed.slug) else { return };
+    if !is_quick(&parsed) {
+        return;
+    }
+    let (mut player, complaints) = (entry.open)(&parsed);
+    assert_complaints_are_explained(&complaints);
     assert_inside_frame(&player.scene(&View::sized(360.0, 640.0)));
     assert!(!player.events().is_empty());
     assert_link_opens_same_run(entry, &*player);
@@ -408,8 +423,8 @@ fn assert_link_opens_same_run(entry: &Entry, player: &dyn Player) {
 /// Checks that any query string survives a parse/write round trip, and that each ignored part gets
 /// an error message.
 fn query(bytes: &[u8]) {
-    let (read, bad) = frame::read(&String::from_utf8_lossy(bytes));
-    assert!(bad.iter().all(|bad| !bad.part.is_empty() && !bad.why.is_empty()), "{bad:?}");
+    let (read, complaints) = frame::read(&String::from_utf8_lossy(bytes));
+    assert_complaints_are_explained(&complaints);
     let written = frame::write(&read);
     assert_eq!(frame::read(&written), (read, vec![]), "{written}");
     assert!(
@@ -425,7 +440,7 @@ fn action(bytes: &[u8]) {
         /// A default run of each explainer, with its digest. Opening one is slow, and a refused
         /// action leaves it unchanged.
         static PLAYERS: RefCell<Vec<(u64, Box<dyn Player>)>> = {
-            let players = REGISTRY.iter().map(|entry| open(entry, "").0);
+            let players = REGISTRY.iter().map(|entry| open(entry, ""));
             RefCell::new(players.map(|player| (player.digest(), player)).collect())
         };
     }
@@ -433,10 +448,11 @@ fn action(bytes: &[u8]) {
     PLAYERS.with_borrow_mut(|players| {
         for (entry, (digest, player)) in REGISTRY.iter().zip(players) {
             match player.act(&text) {
-                Ok(()) => assert_link_opens_same_run(
-                    entry,
-                    &*std::mem::replace(player, open(entry, "").0),
-                ),
+                Ok(()) => {
+                    // The next input needs a fresh run again.
+                    let changed = std::mem::replace(player, open(entry, ""));
+                    assert_link_opens_same_run(entry, &*changed);
+                }
                 Err(why) => assert!(!why.is_empty() && player.digest() == *digest, "{text}: {why}"),
             }
         }
@@ -473,7 +489,7 @@ fn path(bytes: &[u8]) {
 /// line, and that the scene stays within its frame.
 fn calculator(slug: &str, bytes: &[u8]) {
     let entry = find(slug).expect("a calculator");
-    let mut player = open(entry, "").0;
+    let mut player = open(entry, "");
     let text = String::from_utf8_lossy(bytes).into_owned();
     player.set_text(&text);
     for _ in 0..3 {
@@ -492,6 +508,7 @@ fn calculator(slug: &str, bytes: &[u8]) {
     let view = View { focus: player.followable().last().copied(), ..View::sized(360.0, 640.0) };
     assert_inside_frame(&player.scene(&view));
     player.diagram(&view).iter().for_each(assert_inside_frame);
+    // Nothing else that the page shows may panic.
     let _ =
         (player.table(), player.checks(), player.readouts(), player.charts(), player.describe());
     for study in &mut player.studies() {
@@ -510,7 +527,7 @@ fn import_pieces(import: &'static Import, pieces: &mut dyn Iterator<Item = &[u8]
 /// Checks an importer on arbitrary input: chunk boundaries must not affect the result, errors must
 /// refer to existing lines, and the explainer must accept the imported data.
 fn paste(slug: &str, key: &str, bytes: &[u8]) {
-    let import = example(slug, key);
+    let import = importer(slug, key);
     let entry = find(slug).expect("in the registry");
     let whole = import_pieces(import, &mut std::iter::once(bytes));
     // The first input byte selects the chunk size.
@@ -528,16 +545,20 @@ fn paste(slug: &str, key: &str, bytes: &[u8]) {
     assert!(!whole.words().is_empty());
     let (Ok(mut whole), Ok(pieced)) = (whole.result, pieced.result) else { return };
     assert_eq!(pieced.set, whole.set);
-    let (mut player, _) = open(entry, "");
+
+    // An inquiry is a long analysis of the data, which the page does in steps.
     if let Some(inquiry) = &mut whole.inquiry {
+        const MOST_STEPS: u32 = 40;
         let mut steps = 0;
-        while steps < 40 && inquiry.step() {
+        while steps < MOST_STEPS && inquiry.step() {
             assert!((0.0..=1.0).contains(&inquiry.progress()));
             steps += 1;
         }
         assert_inside_frame(&inquiry.scene(360.0));
-        assert!(steps == 40 || !inquiry.findings().is_empty());
+        assert!(steps == MOST_STEPS || !inquiry.findings().is_empty());
     }
+
+    let mut player = open(entry, "");
     assert_eq!(player.use_imported_data(whole), []);
     assert!(!player.events().is_empty());
     assert_inside_frame(&player.scene(&View::sized(360.0, 640.0)));

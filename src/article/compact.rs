@@ -1,6 +1,6 @@
 //! Makes the site's pictures small. It rewrites what `draw::svg` has written, which has an element
-//! on each line: invisible shapes go, each way of painting becomes a class, and a shape that stands
-//! several times is defined once.
+//! on each line: invisible shapes are dropped, each distinct style becomes a CSS class, and a shape
+//! that occurs several times is defined once and placed with `<use>`.
 
 use draw::scene::Token;
 use draw::sheet::Sheet;
@@ -23,12 +23,15 @@ struct Form {
     commands: String,
     /// The points of a path, counted from its first one; or the lengths of another shape.
     numbers: Vec<Tenths>,
-    /// How often it stands in the picture.
+    /// How often it occurs in the picture.
     count: usize,
 }
 
+/// An element of the picture.
 enum Line {
+    /// A shape at a point. `form` is an index into `Picture::forms`.
     Placed { form: usize, at: [Tenths; 2] },
+    /// Markup that is written as it is.
     Other(String),
 }
 
@@ -65,62 +68,71 @@ pub fn svg_in_both_themes(sheet: &Sheet) -> String {
 }
 
 impl Picture {
-    /// `None` for a shape that paints nothing.
+    /// Reads a line such as `<circle cx="5" cy="6" r="2" fill="#0072b2"/>`, and remembers its class
+    /// and form. `None` for a shape that paints nothing.
     fn read(&mut self, line: &str) -> Option<Line> {
         let (start, rest) = line.split_once('>')?;
         let Some((tag, attributes)) = start[1..].split_once(' ').filter(|(tag, _)| *tag != "svg")
         else {
             return Some(Line::Other(line.into()));
         };
+        // Splitting at the quotes gives names and values in turn.
         let words: Vec<_> = attributes.split('"').collect();
         let attributes =
             words.chunks_exact(2).map(|pair| (pair[0].trim_matches([' ', '=']), pair[1]));
         let (geometry, paint): (Vec<_>, Vec<_>) =
             attributes.partition(|(name, _)| GEOMETRY.contains(name));
-        if paint.contains(&("fill-opacity", "0%"))
-            && paint.iter().all(|(name, _)| *name != "stroke")
-        {
+
+        let has_stroke = paint.iter().any(|(name, _)| *name == "stroke");
+        if paint.contains(&("fill-opacity", "0%")) && !has_stroke {
             return None;
         }
-        let declarations = paint.into_iter().map(declaration).collect::<Vec<_>>().join(";");
-        let class =
-            self.classes.iter().position(|known| *known == declarations).unwrap_or_else(|| {
-                self.classes.push(declarations);
-                self.classes.len() - 1
-            });
-        let Some((at, form)) = Form::read(tag, class, &geometry) else {
-            let geometry: String =
-                geometry.iter().map(|(name, value)| format!(" {name}=\"{value}\"")).collect();
-            let end = if start.ends_with('/') { "/>" } else { ">" };
-            return Some(Line::Other(format!(
-                "<{tag}{geometry} class=\"{}\"{end}{rest}",
-                name(class)
-            )));
-        };
+        let declarations: Vec<_> = paint.into_iter().map(declaration).collect();
+        let class = self.class_with(declarations.join(";"));
+
+        if let Some((at, form)) = Form::read(tag, class, &geometry) {
+            return Some(Line::Placed { form: self.count_form(form), at });
+        }
+        let geometry: String =
+            geometry.iter().map(|(name, value)| format!(" {name}=\"{value}\"")).collect();
+        let end = if start.ends_with('/') { "/>" } else { ">" };
+        let class = name(class);
+        Some(Line::Other(format!("<{tag}{geometry} class=\"{class}\"{end}{rest}")))
+    }
+
+    /// The index of the class with these declarations, which is added if it is new.
+    fn class_with(&mut self, declarations: String) -> usize {
+        self.classes.iter().position(|known| *known == declarations).unwrap_or_else(|| {
+            self.classes.push(declarations);
+            self.classes.len() - 1
+        })
+    }
+
+    /// Counts one more occurrence of a form, and returns its index.
+    fn count_form(&mut self, form: Form) -> usize {
         let index =
             self.forms.iter().position(|known| known.looks_like(&form)).unwrap_or_else(|| {
                 self.forms.push(form);
                 self.forms.len() - 1
             });
         self.forms[index].count += 1;
-        Some(Line::Placed { form: index, at })
+        index
     }
 
+    /// The style sheet: each theme's values of the colour variables in use, and then the classes.
     fn style(&self) -> String {
-        let rules: String = self
-            .classes
-            .iter()
-            .enumerate()
-            .map(|(i, it)| format!(".{}{{{it}}}", name(i)))
-            .collect();
-        let used = Token::ALL
-            .into_iter()
-            .filter(|token| rules.contains(&format!("({})", variable(*token))));
-        let [light, dark] = [Theme::Light, Theme::Dark].map(|theme| {
-            used.clone()
-                .map(|token| format!("{}:{};", variable(token), theme.css(token.into())))
-                .collect::<String>()
-        });
+        let mut rules = String::new();
+        for (index, declarations) in self.classes.iter().enumerate() {
+            rules += &format!(".{}{{{declarations}}}", name(index));
+        }
+
+        let is_used = |token: &Token| rules.contains(&format!("({})", variable(*token)));
+        let variables = |theme: Theme| -> String {
+            let used = Token::ALL.into_iter().filter(is_used);
+            used.map(|token| format!("{}:{};", variable(token), theme.css(token.into()))).collect()
+        };
+        let light = variables(Theme::Light);
+        let dark = variables(Theme::Dark);
         format!(":root{{{light}}}@media(prefers-color-scheme:dark){{:root{{{dark}}}}}{rules}")
     }
 }
@@ -130,15 +142,16 @@ impl Form {
     fn read(tag: &str, class: usize, geometry: &[(&str, &str)]) -> Option<([Tenths; 2], Form)> {
         let text = geometry.iter().map(|(_, value)| *value).collect::<Vec<_>>().join(" ");
         let commands: String = text.chars().filter(char::is_ascii_alphabetic).collect();
-        if tag == "text"
-            || commands.contains(|letter| !"MLCz".contains(letter))
-            || geometry.first()?.0 == "width"
-        {
+        let has_other_commands = commands.contains(|letter| !"MLCz".contains(letter));
+        // The background begins with its width: it has no position.
+        let (first_attribute, _) = geometry.first()?;
+        if tag == "text" || has_other_commands || *first_attribute == "width" {
             return None;
         }
+
         let words = text.split(|letter: char| letter == ' ' || letter.is_ascii_alphabetic());
         let numbers: Vec<_> = words
-            .filter_map(|it| Some((it.parse::<f64>().ok()? * 10.0).round() as Tenths))
+            .filter_map(|word| Some((word.parse::<f64>().ok()? * 10.0).round() as Tenths))
             .collect();
         let (at, lengths) = numbers.split_first_chunk::<2>()?;
         let numbers = match tag {
@@ -152,11 +165,14 @@ impl Form {
 
     /// Rounding moves the points of the same path by a tenth of a pixel from place to place.
     fn looks_like(&self, other: &Form) -> bool {
-        (self.class, self.numbers.len(), &self.tag, &self.commands)
-            == (other.class, other.numbers.len(), &other.tag, &other.commands)
+        self.class == other.class
+            && self.tag == other.tag
+            && self.commands == other.commands
+            && self.numbers.len() == other.numbers.len()
             && self.numbers.iter().zip(&other.numbers).all(|(a, b)| (a - b).abs() <= 1)
     }
 
+    /// The SVG element at a point. `id` is a whole attribute, or empty.
     fn written(&self, id: &str, at: [Tenths; 2]) -> String {
         let attributes = |names: &[&str]| {
             let given =
@@ -171,10 +187,10 @@ impl Form {
         format!("<{}{id}{geometry} class=\"{}\"/>", self.tag, name(self.class))
     }
 
-    /// With relative commands, whose numbers are short.
+    /// The path's `d` attribute, with relative commands, whose numbers are short.
     fn path(&self, [x, y]: [Tenths; 2]) -> String {
         let mut out = String::new();
-        let mut points = self.numbers.chunks_exact(2).map(|it| [it[0] + x, it[1] + y]);
+        let mut points = self.numbers.chunks_exact(2).map(|point| [point[0] + x, point[1] + y]);
         let mut pen = [0, 0];
         let mut start = [0, 0];
         for command in self.commands.chars() {
@@ -187,6 +203,7 @@ impl Form {
             };
             for point in points.by_ref().take(count) {
                 for step in [point[0] - from[0], point[1] - from[1]] {
+                    // A minus sign or a command's letter already separates two numbers.
                     let space =
                         if step < 0 || out.ends_with(char::is_alphabetic) { "" } else { " " };
                     let _ = write!(out, "{space}{}", number(step));
@@ -206,18 +223,20 @@ impl Form {
 /// An attribute as CSS. A colour that follows the theme becomes a variable.
 fn declaration((property, value): (&str, &str)) -> String {
     let mut themed = Token::ALL.into_iter().filter(|token| *token != Token::Night);
-    match themed.find(|token| value.starts_with('#') && Theme::Light.css((*token).into()) == value)
-    {
-        Some(token) => format!("{property}:var({})", variable(token)),
-        None => format!("{property}:{value}{}", if property == "font-size" { "px" } else { "" }),
+    let has_this_colour =
+        |token: &Token| value.starts_with('#') && Theme::Light.css((*token).into()) == value;
+    if let Some(token) = themed.find(has_this_colour) {
+        return format!("{property}:var({})", variable(token));
     }
+    let unit = if property == "font-size" { "px" } else { "" };
+    format!("{property}:{value}{unit}")
 }
 
 fn variable(token: Token) -> String {
     format!("--{}", name(token as usize))
 }
 
-/// a, b, … z, ba, bb, …
+/// A short name for a class, id or variable: a, b, … z, ba, bb, …
 fn name(index: usize) -> String {
     let first = if index < 26 { String::new() } else { name(index / 26) };
     format!("{first}{}", char::from(b'a' + (index % 26) as u8))
@@ -264,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn colours_follow_the_theme_and_invisible_shapes_go() {
+    fn colours_follow_the_theme_and_invisible_shapes_are_dropped() {
         let disc = |fill| Shape::Circle { x: 5.0, y: 6.0, r: 2.0, fill: Some(fill), stroke: None };
         let svg = svg_of([
             disc(Token::Blue.into()),

@@ -1,4 +1,4 @@
-//! The chapters of the main way, with their minutes.
+//! The table of contents of an article's main page, with each chapter's reading time.
 
 use super::{ENDING, outline, step_id};
 use crate::markup::top_bar::CHEVRON;
@@ -7,7 +7,8 @@ use explainer::lesson::{RECAP, timing};
 use explainer::words::count;
 use explainer::{Entry, Lesson};
 
-/// The list stands twice: a wide window has it in the margin, and a narrow one folded in the text.
+/// The list is written twice: a wide window shows it in the margin, and a narrow one folded in the
+/// text.
 pub fn of_main_way(entry: &Entry) -> Html {
     let meta = entry.meta;
     let outline = outline(entry);
@@ -16,9 +17,9 @@ pub fn of_main_way(entry: &Entry) -> Html {
             .child(tag("span").text(title))
             .child(tag("small").text(&format!(" {minutes} min")))
     };
-    let of_lesson = |it: &Lesson| {
-        line(step_id(entry, it, 0), it.title, timing::minutes(it, meta.pace))
-            .attr("data-leads-to", it.slug)
+    let of_lesson = |lesson: &Lesson| {
+        line(step_id(entry, lesson, 0), lesson.title, timing::minutes(lesson, meta.pace))
+            .attr("data-leads-to", lesson.slug)
     };
     let recap = line(address::id(meta.slug, ENDING), RECAP, timing::recap_minutes(outline));
     let lines = outline.main.iter().map(of_lesson).chain([recap]);

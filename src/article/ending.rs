@@ -1,5 +1,6 @@
 //! The end of an article: what to remember, deeper chapters, what real systems do, terms, sources,
-//! and the ways on.
+//! and links to the simulator, the slides and the embed code. A *band* is a coloured section across
+//! the page.
 
 use super::pictures::emblem;
 use super::{DEEPER, ENDING, all_topics, listed, outline};
@@ -13,7 +14,7 @@ use explainer::{AGREES_WITH, Entry, Lesson, Registration};
 use practice::url::{PRACTICE, with_topics};
 use std::collections::BTreeSet;
 
-/// The band that closes the main way: its recap, and the deeper chapters.
+/// The band that closes an article's main page: its recap, and the deeper chapters.
 pub fn of_main_way(topic: &Registration) -> Html {
     let entry = topic.entry;
     let slug = topic.entry.meta.slug;
@@ -36,7 +37,7 @@ pub fn of_main_way(topic: &Registration) -> Html {
         .children(cards(entry, outline.offered()))
 }
 
-/// The way to a topic's exercises, if it has any.
+/// The link to a topic's exercises, if it has any.
 pub fn test_yourself(topic: &str) -> Option<Html> {
     let has_exercises = practice::library::of(topic).is_ok_and(|all| !all.is_empty());
     has_exercises.then(|| link(&with_topics(PRACTICE, &[topic])).text("Test yourself"))
@@ -61,18 +62,21 @@ fn emblem_of(topic: &str, lesson: &Lesson) -> Html {
 }
 
 fn recap(topic: &str, lessons: &[Lesson]) -> Option<Html> {
-    let line = |it: &Lesson| {
+    let line = |lesson: &Lesson| {
         tag("li")
-            .child(emblem_of(topic, it))
-            .child(div("prose").child(Words::default().blocks(it.recap)))
+            .child(emblem_of(topic, lesson))
+            .child(div("prose").child(Words::default().blocks(lesson.recap)))
     };
     let lines: Vec<_> =
         lessons.iter().filter(|lesson| !lesson.recap.is_empty()).map(line).collect();
-    (!lines.is_empty()).then(|| {
-        fragment().child(tag("h2").text(RECAP)).child(tag("ul").class("bare recap").children(lines))
-    })
+    if lines.is_empty() {
+        return None;
+    }
+    let list = tag("ul").class("bare recap").children(lines);
+    Some(fragment().child(tag("h2").text(RECAP)).child(list))
 }
 
+/// A linked card for each of these deeper chapters. `None` if there are none.
 fn cards(entry: &Entry, lessons: impl Iterator<Item = &'static Lesson>) -> Option<Html> {
     let meta = entry.meta;
     let card = |lesson: &Lesson| {
@@ -86,21 +90,23 @@ fn cards(entry: &Entry, lessons: impl Iterator<Item = &'static Lesson>) -> Optio
         ]))
     };
     let cards: Vec<_> = lessons.map(card).collect();
-    let nav =
-        tag("nav").class("deeper").label(DEEPER).child(tag("h2").class("kicker").text(DEEPER));
-    (!cards.is_empty()).then(|| nav.child(tag("ul").class("bare").children(cards)))
+    if cards.is_empty() {
+        return None;
+    }
+    let heading = tag("h2").class("kicker").text(DEEPER);
+    let list = tag("ul").class("bare").children(cards);
+    Some(tag("nav").class("deeper").label(DEEPER).child(heading).child(list))
 }
 
 /// What a reader may look up after the page with these lessons.
 pub fn appendix(entry: &Entry, page: &str, lessons: &[Lesson]) -> Html {
     let meta = entry.meta;
-    let sources = meta
-        .sources
-        .iter()
-        .map(|it| tag("li").child(link(it.url).attr("rel", "noreferrer").text(it.what)));
+    let sources = meta.sources.iter().map(|source| {
+        tag("li").child(link(source.url).attr("rel", "noreferrer").text(source.what))
+    });
     let list = |title, lines: Vec<String>| {
         let items = tag("ul").children(lines.iter().map(|line| tag("li").text(line)));
-        (!lines.is_empty()).then(|| fold(title, items))
+        if lines.is_empty() { None } else { Some(fold(title, items)) }
     };
     tag("section")
         .class("column appendix")
@@ -109,7 +115,7 @@ pub fn appendix(entry: &Entry, page: &str, lessons: &[Lesson]) -> Html {
         .children(terms(lessons))
         .children(list(
             "Where this model is simpler than real systems",
-            meta.simplified.iter().map(|it| it.to_string()).collect(),
+            meta.simplified.iter().map(|line| line.to_string()).collect(),
         ))
         .children(list(AGREES_WITH, meta.agreements()))
         .children([
@@ -118,6 +124,7 @@ pub fn appendix(entry: &Entry, page: &str, lessons: &[Lesson]) -> Html {
         ])
 }
 
+/// What the lessons say about real systems. Consecutive tables with the same header become one.
 fn in_practice(lessons: &[Lesson]) -> Option<Html> {
     let mut all = Vec::new();
     for block in lessons.iter().flat_map(|lesson| blocks(lesson.in_practice)) {
@@ -128,9 +135,12 @@ fn in_practice(lessons: &[Lesson]) -> Option<Html> {
             (_, block) => all.push(block),
         }
     }
+    if all.is_empty() {
+        return None;
+    }
     let text =
         div("prose practice").children(all.iter().map(|block| Words::default().block(block)));
-    (!all.is_empty()).then(|| fragment().child(tag("h2").text(IN_PRACTICE)).child(text))
+    Some(fragment().child(tag("h2").text(IN_PRACTICE)).child(text))
 }
 
 fn fold(title: &str, content: Html) -> Html {
@@ -141,26 +151,33 @@ fn fold(title: &str, content: Html) -> Html {
 fn terms(lessons: &[Lesson]) -> Option<Html> {
     let of_steps = lessons
         .iter()
-        .flat_map(|it| it.steps)
+        .flat_map(|lesson| lesson.steps)
         .flat_map(|step| [step.lead, step.prompt(), step.text]);
-    let texts =
-        lessons.iter().flat_map(|it| [it.opening, it.recap, it.in_practice]).chain(of_steps);
+    let texts = lessons
+        .iter()
+        .flat_map(|lesson| [lesson.opening, lesson.recap, lesson.in_practice])
+        .chain(of_steps);
     let name = |piece| if let Piece::Term(_, name) = piece { Some(name) } else { None };
     let names: BTreeSet<_> = texts.flat_map(pieces).filter_map(name).collect();
+    if names.is_empty() {
+        return None;
+    }
+
     let lines = |term: &glossary::Term| {
         [tag("dt").text(&term.title), tag("dd").child(Words::default().line(&term.definition))]
     };
     let list =
         tag("dl").children(names.iter().filter_map(|name| glossary::find(name)).flat_map(lines));
-    (!names.is_empty()).then(|| fold("The terms of this article", list))
+    Some(fold("The terms of this article", list))
 }
 
+/// The links to Explore, Present and Embed. The constants are the SVG paths of their icons.
 fn ways_on(entry: &Entry, lessons: &[Lesson]) -> Html {
     const SLIDERS: &str = "M3 7h3m4 0h11M3 17h11m4 0h3M6 7a2 2 0 1 0 0-.1M14 17a2 2 0 1 0 0-.1";
     const SCREEN: &str = "M4 4h16v12H4zM12 16v4M8 20h8";
     const BRACKETS: &str = "M8 6l-6 6 6 6M16 6l6 6-6 6";
-    let way = |frame: Html, sign, name, about| {
-        frame.child(tag("b").child(icon(sign)).text(name)).child(tag("span").text(about))
+    let way = |element: Html, icon_path, name, about| {
+        element.child(tag("b").child(icon(icon_path)).text(name)).child(tag("span").text(about))
     };
     let first = lessons
         .first()

@@ -1,5 +1,9 @@
-//! Writes a topic's article from its lessons: a page for the main way, and one for each deeper
-//! chapter. Only the build runs this; `web::screens::article` brings it to life.
+//! Writes a topic's article from its lessons: one page for the *main way*, which is the chapters
+//! that every reader goes through, and one page for each optional *deeper* chapter. A chapter is a
+//! lesson.
+//!
+//! Only the build runs this. In the browser, `web::screens::article` then replaces the still
+//! pictures with running figures.
 
 mod compact;
 mod contents;
@@ -67,11 +71,11 @@ fn main_way(topic: &Registration, pictures: &mut Pictures) -> Page {
         let title = tag("h2").child(tag("span").text(&format!("{number} "))).text(lesson.title);
         chapters = chapters.child(chapter(entry, lesson, title, pictures));
     }
-    let elsewhere = outline
+    let links_to_deeper_steps = outline
         .deeper
         .iter()
-        .flat_map(|it| (0..it.steps.len()).map(|index| forward(entry, it, index)));
-    let article = tag("article").children(elsewhere).children([
+        .flat_map(|lesson| (0..lesson.steps.len()).map(|index| forward(entry, lesson, index)));
+    let article = tag("article").children(links_to_deeper_steps).children([
         opening::first_screen(topic, pictures),
         chapters,
         ending::of_main_way(topic),
@@ -101,12 +105,10 @@ fn deeper_chapter(topic: &Registration, lesson: &'static Lesson, pictures: &mut 
         ending::of_chapter(entry, lesson),
         ending::appendix(entry, &name, std::slice::from_ref(lesson)),
     ]);
+    let first_paragraph = lesson.opening.split("\n\n").next().unwrap_or_default();
     Page {
         title: format!("{} · {}", lesson.title, meta.title),
-        description: prose::blocks::plain(
-            lesson.opening.split("\n\n").next().unwrap_or_default(),
-            &[],
-        ),
+        description: prose::blocks::plain(first_paragraph, &[]),
         minutes,
         html: under_top_bar(topic, &name, article),
         name,
@@ -120,21 +122,19 @@ fn where_it_belongs(entry: &Entry, lesson: &Lesson) -> Html {
         let article = link(&address::article(entry.meta.slug)).text(entry.meta.title);
         return line.text("This builds on ").child(article).text(".");
     }
-    for (index, way) in lesson.successors.iter().filter_map(|fragment| way_to(fragment)).enumerate()
-    {
-        line = line
-            .text(if index == 0 {
-                "This is an older chapter. Its subject is now taught in "
-            } else {
-                " and "
-            })
-            .child(way);
+    let successors = lesson.successors.iter().filter_map(|fragment| way_to(fragment));
+    for (index, successor) in successors.enumerate() {
+        let before = match index {
+            0 => "This is an older chapter. Its subject is now taught in ",
+            _ => " and ",
+        };
+        line = line.text(before).child(successor);
     }
     line.text(".")
 }
 
-/// A link to where an article has what a fragment opens, under the title of that chapter or
-/// article.
+/// A link to the article or chapter that corresponds to an app address such as
+/// `#/quorum?lesson=majority.2`. Its text is that article's or chapter's title.
 fn way_to(fragment: &str) -> Option<Html> {
     let target = link::parse(fragment).0;
     let entry = find(&target.slug)?;
@@ -142,10 +142,8 @@ fn way_to(fragment: &str) -> Option<Html> {
         return Some(link(&address::article(&target.slug)).text(entry.meta.title));
     };
     let lesson = outline(entry).chapters().find(|lesson| lesson.slug == slug)?;
-    Some(
-        link(&address::near_step(&target.slug, lesson, number.saturating_sub(1)))
-            .text(lesson.title),
-    )
+    let step = number.saturating_sub(1);
+    Some(link(&address::near_step(&target.slug, lesson, step)).text(lesson.title))
 }
 
 fn under_top_bar(topic: &Registration, page: &str, article: Html) -> String {
@@ -164,16 +162,17 @@ fn step_id(entry: &Entry, lesson: &Lesson, index: usize) -> String {
     address::id(entry.meta.slug, &address::step_name(lesson.slug, index))
 }
 
-/// Stands at the address of a step that is not on this page, and shows only if that address is
-/// asked for. The program goes on by itself; this is for readers without it.
+/// A link that forwards to a step that is not on this page. It has the step's id, and is visible
+/// only when the URL names that id. With WebAssembly the app forwards by itself; this is for
+/// readers without it.
 fn forward(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
     let step = &lesson.steps[index];
-    let way = match index {
-        0 => link(&address::near_step(step.topic, lesson, 0)).text(lesson.title),
-        _ if step.is_told() => {
-            link(&address::near_step(step.topic, lesson, index)).text(step.title)
-        }
-        _ => link(&link::write(&lesson.link(index))).text(step.title),
+    let way = if index == 0 {
+        link(&address::near_step(step.topic, lesson, 0)).text(lesson.title)
+    } else if step.is_told() {
+        link(&address::near_step(step.topic, lesson, index)).text(step.title)
+    } else {
+        link(&link::write(&lesson.link(index))).text(step.title)
     };
     way.class("forward").attr("id", &step_id(entry, lesson, index))
 }
@@ -187,6 +186,7 @@ fn chapter(entry: &Entry, lesson: &'static Lesson, head: Html, pictures: &mut Pi
         link(&format!("?handout{steps}")).text("Handout"),
         button("add-chapter needs-program").text("Add all to my lecture"),
     ]);
+    // Some steps are only in the step-by-step lesson, and not in the article.
     let skipped = (1..lesson.steps.len()).filter(|index| !lesson.steps[*index].is_told());
     tag("section")
         .class("part")

@@ -20,22 +20,17 @@ pub fn first_screen(topic: &Registration, pictures: &mut Pictures) -> Html {
         tag("h1").attr("tabindex", "-1").text(meta.title),
         tag("p").class("standfirst").text(meta.question),
     ]));
-    let Some((lesson, index)) =
-        outline(entry).in_short.map(|lesson| (lesson, 0)).or_else(|| stand_in(topic))
-    else {
-        return screen;
-    };
+    let in_short = outline(entry).in_short.map(|lesson| (lesson, 0));
+    let Some((lesson, index)) = in_short.or_else(|| stand_in(topic)) else { return screen };
     let step = &lesson.steps[index];
     let mut run = handout::run(entry, step);
     let still = pictures.add_still(&mut *run, step, "opening", Screen::OPENING);
     let words = Words { readouts: &run.readouts(), run: Some(&*run) };
-    let (screen, answer, caption) = match lesson.is_in_short() {
-        true => (
-            screen.attr("id", &step_id(entry, lesson, index)),
-            words.blocks(step.lead),
-            words.line(step.text),
-        ),
-        false => (screen, tag("p").text(meta.claim), fragment().text(step.title)),
+    let (screen, answer, caption) = if lesson.is_in_short() {
+        let screen = screen.attr("id", &step_id(entry, lesson, index));
+        (screen, words.blocks(step.lead), words.line(step.text))
+    } else {
+        (screen, tag("p").text(meta.claim), fragment().text(step.title))
     };
     let bar = div("figure-bar")
         .child(div("controls").children(step.controls.first().map(|first| control(first, &*run))))
@@ -52,14 +47,16 @@ pub fn first_screen(topic: &Registration, pictures: &mut Pictures) -> Html {
 /// The step for a topic without a lesson “In short”: one with a control, and with a picture that
 /// its author has singled out.
 fn stand_in(topic: &Registration) -> Option<(&'static Lesson, usize)> {
-    let listed = link::parse(&format!("#/?{}", topic.listing.thumbnail.run)).0;
+    let (thumbnails_run, _) = link::parse(&format!("#/?{}", topic.listing.thumbnail.run));
+    // Reversed for `min_by_key`, which takes the first of equally good steps.
     let merits = |(lesson, index): &(&Lesson, usize)| {
         let step = &lesson.steps[*index];
-        let run = lesson.steps[*index].link();
+        let run = step.link();
         let has_control = step.task.is_none()
-            && step.controls.first().is_some_and(|it| it.target != Control::HANDLES);
-        let is_listed = run.parts == listed.parts && run.actions == listed.actions;
-        std::cmp::Reverse((has_control, is_listed, step.metadata.thumbnail.is_some()))
+            && step.controls.first().is_some_and(|control| control.target != Control::HANDLES);
+        let is_topics_thumbnail =
+            run.parts == thumbnails_run.parts && run.actions == thumbnails_run.actions;
+        std::cmp::Reverse((has_control, is_topics_thumbnail, step.metadata.thumbnail.is_some()))
     };
     let of_lesson = |lesson: &'static Lesson| {
         lesson.told_steps().into_iter().map(move |(index, _)| (lesson, index))
@@ -67,6 +64,7 @@ fn stand_in(topic: &Registration) -> Option<(&'static Lesson, usize)> {
     outline(topic.entry).main.iter().flat_map(of_lesson).min_by_key(merits)
 }
 
+/// “Start reading”, with the article's length and a link to its exercises.
 fn way_in(entry: &Entry) -> Option<Html> {
     let outline = outline(entry);
     let start = link(&format!("#{}", step_id(entry, outline.main.first()?, 0)))

@@ -4,10 +4,9 @@
 use super::svg_in_both_themes;
 use crate::markup::{Html, address, fragment, tag};
 use crate::{previews, thumbnails};
+use draw::chart;
 use draw::scene::Scene;
 use draw::sheet::{Placed, Sheet};
-
-use draw::chart;
 use explainer::handout::{self, Plots};
 use explainer::lesson::Depth;
 use explainer::listing::WHOLE;
@@ -16,6 +15,7 @@ use explainer::{Entry, Lesson, Player, Step, description};
 
 /// The windows in which the style sheets give a figure the size of a phone's.
 const PHONES: &str = "screen and (max-width: 560px)";
+/// For a desktop and for a phone.
 const CHART_WIDTHS: [f32; 2] = [640.0, 350.0];
 
 #[derive(Clone, Copy, PartialEq)]
@@ -31,7 +31,7 @@ pub struct Pictures {
     pub files: Vec<(String, String)>,
 }
 
-/// The step whose picture stands for a lesson: beside its recap, and on its card.
+/// The index of the step whose picture represents a lesson: beside its recap, and on its card.
 pub fn emblem(lesson: &Lesson) -> usize {
     let mut steps = lesson.steps.iter().enumerate().filter(|(_, step)| !step.metadata.is_retired);
     let chosen = steps.clone().find(|(_, step)| step.metadata.thumbnail.is_some());
@@ -43,22 +43,18 @@ impl Pictures {
     pub fn add_thumbnails(&mut self, entry: &Entry) {
         for lesson in (entry.lessons)() {
             let has_emblem = !lesson.recap.is_empty() || lesson.depth == Depth::Deeper;
-            for (index, step) in lesson.steps.iter().enumerate() {
-                if has_emblem && emblem(lesson) == index {
-                    let scene =
-                        snapshots::of_step(&mut *handout::run(entry, step), step, Screen::ARTICLE);
-                    let picture =
-                        thumbnails::wordless(scene, step.metadata.thumbnail.unwrap_or(WHOLE));
-                    self.files.push((
-                        address::step_thumbnail(step.topic, lesson.slug, index),
-                        svg_in_both_themes(&picture),
-                    ));
-                }
+            let index = emblem(lesson);
+            if has_emblem && let Some(step) = lesson.steps.get(index) {
+                let mut run = handout::run(entry, step);
+                let scene = snapshots::of_step(&mut *run, step, Screen::ARTICLE);
+                let picture = thumbnails::wordless(scene, step.metadata.thumbnail.unwrap_or(WHOLE));
+                let path = address::step_thumbnail(step.topic, lesson.slug, index);
+                self.files.push((path, svg_in_both_themes(&picture)));
             }
         }
     }
 
-    /// Draws the last frame of a step for a desk and a phone, and returns its element.
+    /// Draws the last frame of a step for a desktop and a phone, and returns its element.
     pub fn add_still(
         &mut self,
         run: &mut dyn Player,
@@ -75,6 +71,7 @@ impl Pictures {
         self.add(&format!("stills/{}/{name}", step.topic), scenes, &description)
     }
 
+    /// Computes and draws the charts of a step, and returns their elements.
     pub fn add_charts(&mut self, mut plots: Plots, topic: &str, step: &str) -> Vec<Html> {
         while plots.work() {}
         let figure = |chart: &chart::Chart| {
@@ -92,33 +89,33 @@ impl Pictures {
         plots.charts().iter().map(figure).collect()
     }
 
-    /// Adds a picture for desks and one for phones, and returns their element.
-    pub fn add(&mut self, stem: &str, [desk, phone]: [Scene; 2], description: &str) -> Html {
-        let mut named = |element: Html, attribute, file: String, scene: Scene| {
-            let [width, height] = [scene.width, scene.height].map(|length| length.round() as u32);
-            let parts = vec![Placed { x: 0.0, y: 0.0, scene: previews::with_fewer_dots(scene) }];
-            self.files.push((
-                file.clone(),
-                svg_in_both_themes(&Sheet { width, height, scale: 1.0, parts }),
-            ));
-            element
-                .attr(attribute, &file)
-                .attr("width", &width.to_string())
-                .attr("height", &height.to_string())
-        };
+    /// Adds a picture for desktops and one for phones, and returns their element.
+    pub fn add(&mut self, stem: &str, [desktop, phone]: [Scene; 2], description: &str) -> Html {
+        let source = tag("source").attr("media", PHONES);
+        let image = tag("img").attr("loading", "lazy").attr("alt", description);
         tag("picture").children([
-            named(
-                tag("source").attr("media", PHONES),
-                "srcset",
-                format!("{stem}-phone.svg"),
-                phone,
-            ),
-            named(
-                tag("img").attr("loading", "lazy").attr("alt", description),
-                "src",
-                format!("{stem}.svg"),
-                desk,
-            ),
+            self.add_file(source, "srcset", &format!("{stem}-phone.svg"), phone),
+            self.add_file(image, "src", &format!("{stem}.svg"), desktop),
         ])
+    }
+
+    /// Adds a scene as a file, and gives `element` its size, and its path in `attribute`.
+    fn add_file(
+        &mut self,
+        element: Html,
+        attribute: &'static str,
+        path: &str,
+        scene: Scene,
+    ) -> Html {
+        let width = scene.width.round() as u32;
+        let height = scene.height.round() as u32;
+        let parts = vec![Placed { x: 0.0, y: 0.0, scene: previews::with_fewer_dots(scene) }];
+        let svg = svg_in_both_themes(&Sheet { width, height, scale: 1.0, parts });
+        self.files.push((path.into(), svg));
+
+        element
+            .attr(attribute, path)
+            .attr("width", &width.to_string())
+            .attr("height", &height.to_string())
     }
 }

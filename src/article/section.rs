@@ -1,5 +1,5 @@
-//! One step in an article: its words, its figure, and a guess or a task. Everything has its final
-//! size, so that nothing moves when the program arrives.
+//! One step in an article: its text, its figure, and a guess or a task. Everything has its final
+//! size, so that nothing moves when the WebAssembly has loaded.
 
 use super::Pictures;
 use crate::markup::controls::controls;
@@ -10,6 +10,7 @@ use explainer::player::Timeline;
 use explainer::snapshots::Screen;
 use explainer::{Entry, Lesson, Readout, Step, revision};
 
+/// The SVG path of the play icon.
 const PLAY: &str = "M7 5l12 7-12 7z";
 
 pub fn section(
@@ -26,12 +27,10 @@ pub fn section(
     } else {
         run.readouts()
     };
-    let picture = frame(pictures.add_still(
-        &mut *run,
-        step,
-        &name,
-        [Screen::in_article(step), Screen::ARTICLE_PHONE],
-    ));
+    let screens = [Screen::in_article(step), Screen::ARTICLE_PHONE];
+    let picture = frame(pictures.add_still(&mut *run, step, &name, screens));
+
+    // The text before and after the figure.
     let words = Words { readouts: &readouts, run: Some(&*run) };
     let (before, after) = step.texts();
     let mut before = div("prose").child(words.blocks(before));
@@ -43,6 +42,7 @@ pub fn section(
         .child(div("prose").children(answer(step, &readouts)).child(words.blocks(after)));
 
     let section = tag("section").class("passage").attr("data-step", &name);
+    // The first step's id is on its chapter.
     let section =
         if index == 0 { section } else { section.attr("id", &address::id(step.topic, &name)) };
     let heading = tag(if lesson.depth == Depth::Main { "h3" } else { "h2" }).text(step.title);
@@ -70,17 +70,21 @@ pub fn frame(still: Html) -> Html {
 /// `None` if nothing moves in the step.
 pub fn play_button(step: &Step, run: &dyn Timeline, label: &str) -> Option<Html> {
     let has_motion = run.is_playable() && step.end() > step.link().at.unwrap_or(0);
-    has_motion.then(|| match label {
+    if !has_motion {
+        return None;
+    }
+    Some(match label {
         "" => button("replay").label("Play").child(icon(PLAY)),
         label => button("replay pill").child(icon(PLAY)).text(label),
     })
 }
 
+/// The line of links under a figure.
 fn foot(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
     let run = link::Link { back: lesson.link(index).lesson, ..lesson.steps[index].link() };
     let explore =
         link(&link::write(&revision::stamped(run, entry.meta.corrections.len()))).class("to-run");
-    // A task has that button beside its verdict.
+    // A task has its Reset button beside its verdict.
     let reset = lesson.steps[index].task.is_none().then(prompts::reset_button);
     let ways = [
         button("add-step needs-program").text("Add to my lecture"),
@@ -92,30 +96,25 @@ fn foot(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
 /// The answer to a question in the prose, unless the explanation has that number.
 fn answer(step: &Step, readouts: &[Readout]) -> Option<Html> {
     let ask = step.ask.as_ref()?;
-    if step.metadata.article_mode != ArticleMode::Whole
-        || step.text.contains(&format!("{{{}}}", ask.readout))
-    {
+    let placeholder = format!("{{{}}}", ask.readout);
+    if step.metadata.article_mode != ArticleMode::Whole || step.text.contains(&placeholder) {
         return None;
     }
+
     let truth = ask.correct_answer(readouts)?;
-    let right = truth
-        .right
-        .and_then(|right| ask.options.get(right))
-        .map_or(&*truth.shown, |(label, _)| label);
-    Some(
-        tag("p")
-            .text("The answer: ")
-            .child(tag("b").class("figure").text(right.trim_end_matches('.')))
-            .text("."),
-    )
+    let right_option = truth.right.and_then(|index| ask.options.get(index));
+    let right = right_option.map_or(&*truth.shown, |(label, _)| label);
+    let in_bold = tag("b").class("figure").text(right.trim_end_matches('.'));
+    Some(tag("p").text("The answer: ").child(in_bold).text("."))
 }
 
-/// A light offer. It follows the explanation, which would otherwise read as its answer. The reply
-/// is hidden until the reader chooses.
+/// An optional multiple-choice guess about a variation of the step. It follows the explanation,
+/// which would otherwise read as its answer. The reply is hidden until the reader chooses.
 fn guess(entry: &Entry, step: &Step, words: Words) -> Option<Html> {
     let guess = Variation::read(&step.metadata).ok()??;
     let attempt = step.with_moves(entry, &guess.moves)?;
-    let readouts = (entry.open)(&attempt.link_at(attempt.until)).0.readouts();
+    let (varied_run, _) = (entry.open)(&attempt.link_at(attempt.until));
+    let readouts = varied_run.readouts();
     let right = guess.right(&readouts)?;
     let options = guess
         .options

@@ -11,6 +11,7 @@ use kafka::model as kafka;
 use quorum::model::pbs::{Fitted, Trials};
 use std::rc::Rc;
 
+/// Each way of placing keys on `n` servers, with its name in the results.
 fn methods(n: u32) -> Vec<(&'static str, Method)> {
     let hash = HashFn::XxHash64;
     let mut all = vec![
@@ -36,14 +37,15 @@ fn methods(n: u32) -> Vec<(&'static str, Method)> {
 }
 
 fn servers(n: u32) -> Vec<Server> {
-    let one = |i| {
+    let server = |i| {
         let name = format!("cache-{i}");
         let tokens = cassandra_tokens_for(&name, 100, 7);
         Server { name, weight: 100, tokens }
     };
-    (1..=n).map(one).collect()
+    (1..=n).map(server).collect()
 }
 
+/// How many keys per second each placement method finds the server of.
 pub fn lookups(runner: &mut BenchRunner) {
     let keys: Vec<String> = (0..100_000).map(|i| format!("user:{}", i * 37 % 900_007)).collect();
     for n in [10u32, 1_000] {
@@ -79,6 +81,7 @@ pub fn lookups(runner: &mut BenchRunner) {
     }
 }
 
+/// The speed of the Monte Carlo trials that estimate how stale a quorum's reads are.
 pub fn staleness(runner: &mut BenchRunner) {
     const TRIALS: u32 = 100_000;
     for fitted in [Fitted::LnkdSsd, Fitted::Ymmr, Fitted::Wan] {
@@ -149,6 +152,7 @@ pub fn misses(policy: Policy, trace: &[u32]) -> usize {
     trace.iter().filter(|key| !cache.request(**key)).count()
 }
 
+/// How many requests per second a cache serves under each eviction policy.
 pub fn evictions(runner: &mut BenchRunner) {
     let (trace, _) = zipf(REQUESTS, KEYS, 1.0, 7);
     // An untimed warm-up run, so that the browser's JIT compiler has optimised the code.
@@ -160,6 +164,7 @@ pub fn evictions(runner: &mut BenchRunner) {
         let value = speed(runner.median(|| misses(policy, &trace)));
         runner.row(format!("cache of {CAPACITY}, {}", policy.name()), value, "requests/s");
     }
+    // Bélády's optimum evicts the key that is needed furthest in the future.
     let best = || {
         let mut cache = Optimal::new(trace.len(), CAPACITY);
         next_uses(&trace)

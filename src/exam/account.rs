@@ -4,7 +4,7 @@
 use super::name::Name;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Stands before an ID in Moodle's grading worksheet, and replaces the name in an anonymous
+/// Precedes an ID in Moodle's grading worksheet, and replaces the name in an anonymous
 /// submission's path.
 pub const MOODLE_PARTICIPANT: &str = "Participant";
 
@@ -51,8 +51,8 @@ pub struct Account {
 
 /// The account of each path that names one.
 pub fn by_path<'a>(paths: &[&'a str]) -> BTreeMap<&'a str, Account> {
-    // Canvas gives each upload its own ID. `week_3_2027_a.txt` and `week_3_2027_b.txt` only look
-    // like its names.
+    // Canvas gives each upload its own ID. So if two different files seem to have the same one, as
+    // `week_3_2027_a.txt` and `week_3_2027_b.txt` do, their names are not from Canvas.
     let mut names_by_upload: BTreeMap<u64, BTreeSet<String>> = BTreeMap::new();
     for (_, file) in paths.iter().map(|path| split_path(path)) {
         if let Some((_, Some(upload))) = canvas(file) {
@@ -99,6 +99,7 @@ fn canvas(file: &str) -> Option<(Account, Option<u64>)> {
             (Account { id: AccountId::CanvasAnonymous(code.to_string()), name: None }, rest)
         }
         _ => {
+            // The name may have underscores itself, so it ends at the first ID.
             let (at, id) = fields
                 .iter()
                 .enumerate()
@@ -106,18 +107,13 @@ fn canvas(file: &str) -> Option<(Account, Option<u64>)> {
                 .find_map(|(at, field)| Some((at, database_id(field)?)))?;
             let prefix = fields[..at].join("_");
             let name = prefix.strip_suffix("_LATE").unwrap_or(&prefix);
-            if name.contains(|letter: char| {
-                letter.is_ascii_uppercase() || [' ', '.'].contains(&letter)
-            }) {
+            let is_foreign_to_canvas =
+                |letter: char| letter.is_ascii_uppercase() || letter == ' ' || letter == '.';
+            if name.contains(is_foreign_to_canvas) {
                 return None;
             }
-            (
-                Account {
-                    id: AccountId::Number(Platform::Canvas, id),
-                    name: Name::read(name).ok(),
-                },
-                &fields[at + 1..],
-            )
+            let id = AccountId::Number(Platform::Canvas, id);
+            (Account { id, name: Name::read(name).ok() }, &fields[at + 1..])
         }
     };
     match rest {

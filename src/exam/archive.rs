@@ -78,10 +78,11 @@ fn checked_entries<'a>(
     Ok(files)
 }
 
-/// The packed size counts as well, because many entries may point at the same long data.
+/// `None` if the entry is too large to be a hand-in. The packed size counts as well, because many
+/// entries may point at the same long data.
 fn size_to_unpack(entry: &ZipFileHeaderRecord) -> Option<u64> {
-    Some(entry.uncompressed_size_hint().max(entry.compressed_size_hint()))
-        .filter(|size| *size <= received::MOST_BYTES)
+    let size = entry.uncompressed_size_hint().max(entry.compressed_size_hint());
+    (size <= received::MOST_BYTES).then_some(size)
 }
 
 /// Stops at the size that the entry declares, so a false size cannot get around the limits.

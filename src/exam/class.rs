@@ -1,4 +1,5 @@
-//! Decides whose each submitted file is, and which files count.
+//! Decides which student each submitted file belongs to, and which of a student's files is marked.
+//! A student is known by their account on a learning platform, or else by the name that they typed.
 
 use super::account::{self, Account, AccountId};
 use super::hand_in::HandIn;
@@ -17,7 +18,8 @@ const MOST_NAMED: usize = 3;
 pub fn homeworks(files: &[Received]) -> Vec<Link> {
     let mut counts = BTreeMap::new();
     for link in files.iter().filter_map(|file| Some(&file.content.as_ref().ok()?.homework)) {
-        counts.entry(code_of(link)).or_insert((0, link)).0 += 1;
+        let (count, _) = counts.entry(code_of(link)).or_insert((0, link));
+        *count += 1;
     }
     let mut counted: Vec<_> = counts.into_values().collect();
     counted.sort_by_key(|(count, _)| *count);
@@ -80,8 +82,8 @@ impl Submission {
         }
     }
 
-    /// The homework page asks namesakes to add their student number, so that does not make another
-    /// name.
+    /// Whether the typed name differs from the account's. An added student number is no difference,
+    /// because the homework page asks namesakes to add it.
     fn has_other_name(&self) -> bool {
         let typed = &self.hand_in.name;
         !typed.has_words_of(self.name()) && !typed.without_numbers().has_words_of(self.name())
@@ -100,8 +102,8 @@ pub struct Class {
 impl Class {
     pub fn of(exam: &Exam, files: &[Received]) -> Class {
         let files: Vec<_> = files.iter().filter(|file| !file.is_system_file()).collect();
-        let accounts =
-            account::by_path(&files.iter().map(|it| it.file.as_str()).collect::<Vec<_>>());
+        let paths: Vec<_> = files.iter().map(|received| received.file.as_str()).collect();
+        let accounts = account::by_path(&paths);
         let code = exam.code();
         let mut readable = Vec::new();
         let mut refused = Vec::new();
@@ -144,7 +146,7 @@ fn match_accounts_by_name<'a>(
 ) {
     let named: Vec<_> =
         accounts.filter_map(|account| Some((account.name.as_ref()?.letters(), account))).collect();
-    for submission in submissions.iter_mut().filter(|it| it.account.is_none()) {
+    for submission in submissions.iter_mut().filter(|submission| submission.account.is_none()) {
         let rotations = submission.hand_in.name.rotations();
         let mut matching =
             named.iter().filter(|(name, _)| rotations.contains(name)).map(|(_, account)| *account);
@@ -162,21 +164,19 @@ fn match_accounts_by_name<'a>(
     }
 }
 
-/// Prefers a file with the account's own name, and then the latest.
+/// Picks the file that counts for each student, and says why each other one does not. Prefers a
+/// file with the account's own name, and then the latest.
 fn one_for_each_student(readable: &[Submission]) -> (Vec<Submission>, Vec<Problem>) {
+    // Put each student's files next to each other, the preferred one first.
     let mut counted = readable.to_vec();
-    let mut replaced = Vec::new();
-    counted.sort_by_cached_key(|it| {
-        let latest_first = Reverse((it.hand_in.saved_s, it.hand_in.answered()));
-        (
-            it.key(),
-            it.has_other_name(),
-            latest_first,
-            it.warnings.len(),
-            it.file.len(),
-            it.file.clone(),
-        )
+    counted.sort_by_cached_key(|submission| {
+        let Submission { hand_in, warnings, file, .. } = submission;
+        let latest_first = Reverse((hand_in.saved_s, hand_in.answered()));
+        let tie_breakers = (warnings.len(), file.len(), file.clone());
+        (submission.key(), submission.has_other_name(), latest_first, tie_breakers)
     });
+
+    let mut replaced = Vec::new();
     counted.dedup_by(|other, kept| {
         if other.key() != kept.key() {
             return false;
@@ -197,11 +197,12 @@ fn one_for_each_student(readable: &[Submission]) -> (Vec<Submission>, Vec<Proble
         replaced.push(Problem { account: other.account.clone(), ..Problem::new(&other.file, why) });
         true
     });
-    counted.sort_by_cached_key(|it| it.name().order());
+    counted.sort_by_cached_key(|submission| submission.name().order());
     (counted, replaced)
 }
 
-/// Nothing in two equal files proves which is the original, so both get the warning.
+/// Warns of students who have typed the same name as another, or handed in the same file. Nothing
+/// in two equal files proves which is the original, so both get the warning.
 fn warn_of_copies(counted: &mut [Submission], readable: &[Submission]) {
     let mut by_typed_name: BTreeMap<String, Vec<(StudentKey, &Submission)>> = BTreeMap::new();
     for submission in readable {
@@ -234,14 +235,16 @@ fn warn_of_copies(counted: &mut [Submission], readable: &[Submission]) {
 }
 
 fn students(submissions: &BTreeMap<&StudentKey, &Submission>) -> String {
-    let mut names: Vec<_> = submissions.values().take(MOST_NAMED).map(|it| it.student()).collect();
+    let mut names: Vec<_> =
+        submissions.values().take(MOST_NAMED).map(|other| other.student()).collect();
     if submissions.len() > MOST_NAMED {
         names.push(count(submissions.len() - MOST_NAMED, "other"));
     }
     listed(&names)
 }
 
-/// They share one line, because macOS adds one to an archive for each student's file.
+/// One problem for all system files together, because macOS adds one to an archive for each
+/// student's file.
 pub fn system_files(files: &[Received]) -> Option<Problem> {
     let all: Vec<_> = files.iter().filter(|file| file.is_system_file()).collect();
     let why = format!("added by macOS or Windows, such as {}", all.first()?.file);

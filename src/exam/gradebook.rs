@@ -76,6 +76,7 @@ pub fn csv(platform: Platform, title: &str, points: usize, rows: &[Row], now_s: 
     for row in rows {
         let Some(id) = id_of(row, platform) else { continue };
         let (right, marked) = score(&row.marks);
+        // Adding half the divisor rounds to the nearest hundredth.
         let hundredths = (100 * points * right + marked / 2) / marked;
         let grade = formatting::exact(hundredths as f64 / 100.0);
         let name = row.submission.name().as_str();
@@ -103,8 +104,8 @@ pub fn cautions(platform: Platform, rows: &[Row]) -> Vec<String> {
         ));
     }
     if !left_out.is_empty() {
-        let students =
-            listed(&left_out.iter().map(|row| row.submission.student()).collect::<Vec<_>>());
+        let students: Vec<_> = left_out.iter().map(|row| row.submission.student()).collect();
+        let students = listed(&students);
         sentences.push(format!(
             "Left out, without a {} ID or a marked question: {students}.",
             platform.name()

@@ -1,4 +1,13 @@
-//! The file that a student hands in. The browser keeps unfinished homework in the same format.
+//! The file that a student hands in. The browser keeps unfinished homework in the same format:
+//!
+//! ```text
+//! Moving Parts homework, format 1
+//! Name: <the student's name>
+//! Homework: <the homework's link>
+//! Saved: <seconds since 1970>
+//! Answer 1: option 2 (question <id>)
+//! Check: <a digest of the lines above>
+//! ```
 
 use super::name::Name;
 use super::{MOST_EXERCISES, code_of, short_digest};
@@ -51,25 +60,28 @@ impl HandIn {
             format!("Homework: {}", link::write(&self.homework)),
             format!("Saved: {}", self.saved_s),
         ];
-        lines.extend(
-            self.replies
-                .iter()
-                .zip(1..)
-                .map(|(reply, number)| format!("Answer {number}: {}", reply.write())),
-        );
+
+        for (reply, number) in self.replies.iter().zip(1..) {
+            lines.push(format!("Answer {number}: {}", reply.write()));
+        }
+
         let text = lines.join("\n");
         format!("{text}\n{CHECK}{}\n", short_digest(&text))
     }
 
     pub fn read(text: &str) -> Result<HandIn, LineError> {
         let lines = checked_lines(text)?;
-        let reply =
-            |index: usize| field(&lines, index, &format!("Answer {}", index - 3), Reply::read);
+        // The format, the name, the homework and the time come before the answers.
+        const FIRST_ANSWER: usize = 4;
+        let reply = |index: usize| {
+            let number = index - FIRST_ANSWER + 1;
+            field(&lines, index, &format!("Answer {number}"), Reply::read)
+        };
         Ok(HandIn {
             name: field(&lines, 1, "Name", |name| Name::read(name).ok())?,
             homework: field(&lines, 2, "Homework", read_link)?,
             saved_s: field(&lines, 3, "Saved", |seconds| seconds.parse().ok())?,
-            replies: (4..lines.len()).map(reply).collect::<Result<_, _>>()?,
+            replies: (FIRST_ANSWER..lines.len()).map(reply).collect::<Result<_, _>>()?,
         })
     }
 }
@@ -97,14 +109,14 @@ fn checked_lines(text: &str) -> Result<Vec<Line>, LineError> {
     let check = end
         .strip_prefix(CHECK)
         .ok_or((last, "the file is cut off, or has text after its end".into()))?;
-    if check
-        != short_digest(&lines.iter().map(|(_, line)| line.as_str()).collect::<Vec<_>>().join("\n"))
-    {
+    let covered: Vec<_> = lines.iter().map(|(_, line)| line.as_str()).collect();
+    if check != short_digest(&covered.join("\n")) {
         return Err((last, "the file was changed or damaged after it was saved".into()));
     }
     Ok(lines)
 }
 
+/// Reads the value of the line `key: value` at an index.
 fn field<T>(
     lines: &[Line],
     index: usize,

@@ -1,4 +1,5 @@
-//! Marks a student's answers again from the seeds.
+//! Marks a student's homework. The file has only the answers, so each question is generated again
+//! from the exam's seed and the student's name.
 
 use super::class::{Problem, Submission};
 use super::hand_in::Reply;
@@ -88,8 +89,8 @@ impl Mark {
     }
 }
 
-/// A file has only the value of an answer, and may come from a page that read `1.700` as 1.7
-/// without asking.
+/// Whether a wrong number may be the right one with a misread separator. A file has only the value
+/// of an answer, and may come from a page that read `1.700` as 1.7 without asking.
 fn doubt_about(value: f64, variant: &Variant) -> Option<String> {
     let spellings = [decimal::fixed(value, 3), decimal::grouped(value as i64)];
     spellings.iter().find_map(|typed| {

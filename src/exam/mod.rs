@@ -1,5 +1,6 @@
 //! Exams for a class: printed sheets, homework with its marks, and quizzes for Moodle and Canvas.
-//! See `docs/exams.md`.
+//! Each student gets a *variant* of each exercise, with numbers drawn from a seed. An exam is
+//! stored only in its link. See `docs/exams.md`.
 
 pub mod account;
 pub mod archive;
@@ -37,6 +38,7 @@ const STUDENT_TIME_FACTOR: u64 = 3;
 /// For a question and a picture that the student has never seen.
 const READING_SECONDS: u64 = 30;
 
+// The keys of an exam's link.
 const TITLE: &str = "title";
 const STUDENTS: &str = "students";
 pub const SECRET: &str = "secret";
@@ -80,13 +82,15 @@ impl Page {
     /// The fragment of this page for the link of an exam or of its homework.
     pub fn fragment(self, mut link: Link) -> String {
         link.parts.retain(|(key, _)| key != SHOW);
-        let named = Page::NAMED.iter().find(|(page, _)| *page == self);
-        link.parts.extend(named.map(|(_, name)| (SHOW.into(), name.to_string())));
+        if let Some((_, name)) = Page::NAMED.iter().find(|(page, _)| *page == self) {
+            link.parts.push((SHOW.into(), name.to_string()));
+        }
         link::write(&Link { slug: EXAM.into(), ..link })
     }
 }
 
 impl Exam {
+    /// Reads an exam from its link. `ours` is the library of exercises that the link may name.
     pub fn read(link: &Link, ours: &[Exercise]) -> Result<Exam, String> {
         let seed = link
             .seed
@@ -104,6 +108,7 @@ impl Exam {
                         .into());
                 }
                 SECRET => exam.secret = Some(Secret::read(value)?),
+                // These are read elsewhere.
                 SHOW if Page::named(value).is_some() => {}
                 OURS | OWN | url::TOPICS => {}
                 _ => {
@@ -142,14 +147,18 @@ impl Exam {
     pub fn homework(&self) -> Link {
         let mut link =
             Link { seed: Some(self.seed), ..url::with_exercises(HOMEWORK, &self.exercises) };
-        link.parts.extend((!self.title.is_empty()).then(|| (TITLE.into(), self.title.clone())));
+        if !self.title.is_empty() {
+            link.parts.push((TITLE.into(), self.title.clone()));
+        }
         link
     }
 
     pub fn fragment(&self, page: Page) -> String {
         let mut link = self.homework();
         link.parts.push((STUDENTS.into(), self.students.to_string()));
-        link.parts.extend(self.secret.map(|secret| (SECRET.into(), secret.to_string())));
+        if let Some(secret) = self.secret {
+            link.parts.push((SECRET.into(), secret.to_string()));
+        }
         page.fragment(link)
     }
 

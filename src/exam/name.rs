@@ -5,9 +5,14 @@ const MOST_LETTERS: usize = 80;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Name(String);
 
-/// Characters that come along when a name is pasted, or that would turn the text around it.
+/// Characters that come along when a name is pasted, or that would reverse the direction of the
+/// text around it.
 fn is_invisible(letter: char) -> bool {
-    let is_direction = matches!(letter, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let is_direction = matches!(
+        letter,
+        '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'
+    );
+    // A soft hyphen, a zero-width space, a word joiner, or a byte order mark.
     is_direction || matches!(letter, '\u{ad}' | '\u{200b}' | '\u{2060}' | '\u{feff}')
 }
 
@@ -33,6 +38,7 @@ impl Name {
     /// The same for all ways to type this name. The detour through capitals makes “ß” and “SS”
     /// equal.
     pub fn key(&self) -> String {
+        // The Turkish “İ” becomes an “i” with a combining dot in lower case.
         self.0.to_uppercase().to_lowercase().replace("i\u{307}", "i").replace('’', "'")
     }
 
@@ -54,13 +60,9 @@ impl Name {
     }
 
     pub fn without_numbers(&self) -> Name {
-        Name(
-            self.0
-                .split(' ')
-                .filter(|word| !word.contains(char::is_numeric))
-                .collect::<Vec<_>>()
-                .join(" "),
-        )
+        let words: Vec<_> =
+            self.0.split(' ').filter(|word| !word.contains(char::is_numeric)).collect();
+        Name(words.join(" "))
     }
 
     /// Sorts “Student 9” before “Student 10”.

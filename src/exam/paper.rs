@@ -1,4 +1,4 @@
-//! The students' sheets and the teacher's key.
+//! An exam on paper, as HTML: a sheet of questions for each student, and the teacher's answer key.
 
 use super::still::Still;
 use super::table::to_variant;
@@ -36,7 +36,7 @@ fn blank() -> Html {
     tag("span").class("exam-blank")
 }
 
-/// A question's words. It names its sheet, since pages get separated.
+/// A question's text, with space for the answer. It names its sheet, since pages get separated.
 pub fn question(sheet: usize, number: usize, variant: &Variant, still: Option<&Still>) -> Html {
     let words = Words { readouts: &[], run: still.map(|still| &*still.run) };
     let option = |candidate: &Candidate| tag("li").child(words.line(&candidate.words));
@@ -63,14 +63,18 @@ pub fn question(sheet: usize, number: usize, variant: &Variant, still: Option<&S
         .children(hint.map(|hint| tag("small").text(&hint)))
 }
 
-/// Stands in for a slider, whose answer is the best of its values and not of all numbers.
+/// For a slider question, a sentence that lists the slider's values: its answer is the best of
+/// these, and not of all numbers.
 pub fn slider_values(variant: &Variant) -> Option<String> {
+    if variant.question_kind != QuestionKind::Slider {
+        return None;
+    }
     let values = variant.candidates.iter().filter_map(|candidate| match candidate.answer {
         Answer::Number(value) => Some(formatting::exact(value)),
         Answer::Option(_) => None,
     });
-    (variant.question_kind == QuestionKind::Slider)
-        .then(|| format!("Choose from {}.", values.into_iter().collect::<Vec<_>>().join(", ")))
+    let values: Vec<_> = values.collect();
+    Some(format!("Choose from {}.", values.join(", ")))
 }
 
 /// The right answer as the key has it: an option's letter, or a number with the range that counts.
@@ -84,14 +88,13 @@ pub fn key_answer(exercise: &Exercise, seed: u64, variant: &Variant) -> Html {
                 .iter()
                 .zip('a'..)
                 .find(|(candidate, _)| candidate.answer == right);
-            (letter.map(|(_, letter)| letter).into_iter().collect::<String>(), words)
+            (letter.map(|(_, letter)| letter.to_string()).unwrap_or_default(), words)
         }
-        Answer::Number(value) if variant.tolerance > 0.0 => (
-            words,
-            [value - variant.tolerance, value + variant.tolerance]
-                .map(formatting::shown)
-                .join(" to "),
-        ),
+        Answer::Number(value) if variant.tolerance > 0.0 => {
+            let lowest = formatting::shown(value - variant.tolerance);
+            let highest = formatting::shown(value + variant.tolerance);
+            (words, format!("{lowest} to {highest}"))
+        }
         Answer::Number(_) => (words, String::new()),
     };
     tag("li")

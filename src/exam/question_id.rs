@@ -1,5 +1,5 @@
 //! How a hand-in names the question that the student saw, so that marking notices a changed
-//! exercise or model.
+//! exercise or model. The id is a digest of the links of the question's runs.
 
 use super::short_digest;
 use explainer::Meta;
@@ -43,19 +43,20 @@ pub fn correction_since(
     }
     let revision: usize =
         id.split_once(REVISION).and_then(|(_, number)| number.parse().ok()).unwrap_or(1);
+    // Revision 1 is the model without any correction.
     let since = meta.corrections.get(revision.saturating_sub(1)..)?;
     since
         .iter()
         .rfind(|correction| runs(variant).any(|run| correction.affects(&run)))
-        .map(|it| it.what)
+        .map(|correction| correction.what)
 }
 
 /// The runs of all candidates, so that their digest does not tell the right one.
 fn runs(variant: &Variant) -> impl Iterator<Item = Link> {
-    variant.candidates.iter().map(|it| Link {
+    variant.candidates.iter().map(|candidate| Link {
         at: None,
         follow: None,
-        ..it.run.attempt.link.clone()
+        ..candidate.run.attempt.link.clone()
     })
 }
 

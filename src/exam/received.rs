@@ -49,16 +49,21 @@ pub fn too_many_files() -> String {
     format!("a table holds at most {MOST_FILES} files; mark the class in parts")
 }
 
+/// The text to store: each file's path, and then its hand-in or the reason why it has none.
 pub fn write(files: &[Received]) -> String {
-    let fields = |it: &Received| {
-        [it.file.clone(), it.content.as_ref().map_or_else(String::clone, HandIn::write)]
-    };
-    files.iter().flat_map(fields).collect::<Vec<_>>().join(SEPARATOR)
+    let mut fields = Vec::new();
+    for Received { file, content } in files {
+        fields.push(file.clone());
+        fields.push(content.as_ref().map_or_else(String::clone, HandIn::write));
+    }
+    fields.join(SEPARATOR)
 }
 
 pub fn read(stored: &str) -> Vec<Received> {
     let restore = |[path, text]: &[&str; 2]| {
         Received::new(path, if text.starts_with(HEAD) { Ok(text.as_bytes()) } else { Err(text) })
     };
-    stored.split(SEPARATOR).collect::<Vec<_>>().as_chunks().0.iter().map(restore).collect()
+    let fields: Vec<_> = stored.split(SEPARATOR).collect();
+    let (pairs, _) = fields.as_chunks();
+    pairs.iter().map(restore).collect()
 }

@@ -12,16 +12,19 @@ pub struct Secret(pub u128);
 impl Secret {
     pub fn read(text: &str) -> Result<Secret, String> {
         let is_whole = text.len() == DIGITS && text.bytes().all(|digit| digit.is_ascii_hexdigit());
-        let bits = u128::from_str_radix(text, 16).ok().filter(|_| is_whole);
-        bits.map(Secret).ok_or_else(|| {
-            format!("the secret must have {DIGITS} hexadecimal digits; copy the whole address")
-        })
+        match u128::from_str_radix(text, 16) {
+            Ok(bits) if is_whole => Ok(Secret(bits)),
+            _ => Err(format!(
+                "the secret must have {DIGITS} hexadecimal digits; copy the whole address"
+            )),
+        }
     }
 
-    /// A number that reveals neither the secret nor the number for another `purpose`. `sim::digest`
-    /// can be reversed.
+    /// A number that reveals neither the secret nor the number for another `purpose`. This takes
+    /// SHA-256, because `sim::digest` can be reversed.
     pub fn derive(self, purpose: &str) -> u64 {
         let hash = Sha256::digest(format!("{self} {purpose}"));
+        // The first eight bytes, big-endian.
         hash.iter().take(size_of::<u64>()).fold(0, |number, byte| number << 8 | u64::from(*byte))
     }
 }

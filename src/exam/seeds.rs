@@ -6,7 +6,7 @@ use super::name::Name;
 use practice::Exercise;
 use std::collections::BTreeSet;
 
-/// Keeps the links to variants short.
+/// Seeds are below this number, which keeps the links to variants short.
 const SEEDS: u64 = 1_000_000_000;
 /// After this many draws without new numbers, an exercise counts as used up.
 const MOST_DRAWS: usize = 60;
@@ -15,6 +15,7 @@ fn identity(exercise: &Exercise) -> &str {
     exercise.id().unwrap_or(&exercise.title)
 }
 
+/// A seed that anybody with the homework's link can compute.
 fn public_seed(exam_seed: u64, exercise: &Exercise, owner: &str) -> u64 {
     sim::digest(&(exam_seed, identity(exercise), owner)) % SEEDS
 }
@@ -36,6 +37,7 @@ pub struct Deck<'a> {
     medium: Medium,
     exercise: &'a Exercise,
     draws: u64,
+    /// The digests of the numbers in the variants that have been dealt.
     dealt: BTreeSet<Option<u64>>,
 }
 
@@ -60,12 +62,17 @@ impl<'a> Deck<'a> {
 
     /// `None` if the exercise is used up.
     pub fn deal_new(&mut self) -> Option<u64> {
-        (0..MOST_DRAWS).find_map(|_| {
+        for _ in 0..MOST_DRAWS {
             let seed = self.draw();
-            self.dealt.insert(self.exercise.digest_of_draw(seed)).then_some(seed)
-        })
+            let has_new_numbers = self.dealt.insert(self.exercise.digest_of_draw(seed));
+            if has_new_numbers {
+                return Some(seed);
+            }
+        }
+        None
     }
 
+    /// The next seed. Once the exercise is used up, its numbers may come again.
     pub fn deal(&mut self) -> u64 {
         loop {
             match self.deal_new() {

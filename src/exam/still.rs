@@ -1,4 +1,4 @@
-//! The picture beside a question that leaves the page.
+//! The still picture beside a question that is printed or exported to a learning platform.
 
 use super::Runnable;
 use draw::scene::Scene;
@@ -12,6 +12,7 @@ pub struct Still {
 }
 
 impl Still {
+    /// The run as it is before the question's answer shows. `None` if the question has no picture.
     pub fn of(
         runnable: &Runnable,
         variant: &Variant,

@@ -90,6 +90,7 @@ pub fn by_question(exam: &Exam, rows: &[Row]) -> Html {
     tag("ol").class("exam-shares bare").children(exam.exercises.iter().enumerate().map(line))
 }
 
+/// A row for each student, and then one for each file that does not count.
 pub fn csv(exam: &Exam, rows: &[Row], uncounted: &[Problem], dialect: Dialect) -> String {
     let titles = exam.exercises.iter().map(|exercise| exercise.title.replace(SEPARATORS, ""));
     let titles = titles.zip(1..).map(|(title, number)| Cell::Name(format!("Q{number} {title}")));
@@ -111,8 +112,10 @@ pub fn csv(exam: &Exam, rows: &[Row], uncounted: &[Problem], dialect: Dialect) -
     }
     for problem in uncounted {
         let name = problem.account.as_ref().and_then(|account| account.name.as_ref());
-        let mut cells: Vec<_> =
-            name.map(|name| Cell::Name(name.as_str().into())).into_iter().collect();
+        let mut cells = Vec::new();
+        if let Some(name) = name {
+            cells.push(Cell::Name(name.as_str().into()));
+        }
         cells.resize_with(file_column, || Cell::Text(String::new()));
         cells.extend([
             untrusted_cell(&problem.file),
@@ -137,16 +140,16 @@ fn remark(row: &Row) -> String {
 /// Students choose their files' names, so this drops each separator after which a formula could
 /// begin.
 pub(super) fn untrusted_cell(text: &str) -> Cell {
-    let is_safe = |rest: &str| {
-        rest.strip_prefix(SEPARATORS)
-            .is_none_or(|after| after.trim_start().starts_with(char::is_alphanumeric))
-    };
-    Cell::Text(
-        text.char_indices()
-            .filter(|(at, _)| is_safe(&text[*at..]))
-            .map(|(_, letter)| letter)
-            .collect(),
-    )
+    let mut safe = String::new();
+    for (at, letter) in text.char_indices() {
+        let after = &text[at + letter.len_utf8()..];
+        let may_begin_formula =
+            SEPARATORS.contains(&letter) && !after.trim_start().starts_with(char::is_alphanumeric);
+        if !may_begin_formula {
+            safe.push(letter);
+        }
+    }
+    Cell::Text(safe)
 }
 
 fn points(verdict: &Verdict) -> &'static str {

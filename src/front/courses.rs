@@ -1,4 +1,10 @@
-//! The file `courses.txt`: our courses, and the minutes that each of our lessons takes.
+//! The file `courses.txt`: our courses, and the minutes that each of our lessons takes. The build
+//! writes it, and the page reads it. Its tab-separated records are:
+//!
+//! ```text
+//! lesson  TOPIC  SLUG  MINUTES  SECONDS_OF_PRACTICE
+//! course  NAME  PERCENT_ENCODED_TEXT
+//! ```
 
 use super::records;
 use crate::learning::course::{self, Course, Listed, NAME_KEY, TEXT_KEY};
@@ -21,10 +27,12 @@ impl Courses<'_> {
     pub fn in_link(&self, link: &Link) -> Option<Result<Course, String>> {
         let (key, value) =
             link.parts.iter().rfind(|(key, _)| key == NAME_KEY || key == TEXT_KEY)?;
-        let text = match self.ours.iter().find(|ours| ours.name == value) {
-            _ if key == TEXT_KEY => link::packed::unpack(value).map_err(String::from),
-            Some(ours) => Ok(ours.text.clone()),
-            None => Err(format!("there is no course “{}”", link::shorten(value))),
+        let text = if key == TEXT_KEY {
+            link::packed::unpack(value).map_err(String::from)
+        } else if let Some(ours) = self.ours.iter().find(|ours| ours.name == value) {
+            Ok(ours.text.clone())
+        } else {
+            Err(format!("there is no course “{}”", link::shorten(value)))
         };
         Some(text.and_then(|text| {
             course::read(&text, &self.lessons).map_err(|(line, why)| format!("line {line}: {why}"))
@@ -71,41 +79,43 @@ mod build {
     /// A reader who meets an exercise for the first time also watches its run, and reads why.
     const EXPLANATION_SECONDS: u32 = 20;
 
-    /// Reads the folder `courses/` of the clone. Fails with the file and line of a course's
-    /// mistake.
-    pub fn write() -> io::Result<String> {
+    /// All our lessons, with the time that reading and practising each takes.
+    fn list_lessons() -> io::Result<Vec<Listed<'static>>> {
         let mut listed = Vec::new();
         for entry in TOPICS.iter().map(|topic| topic.entry) {
             let exercises = practice::library::of(entry.meta.slug)?;
             for lesson in (entry.lessons)() {
-                let minutes = minutes(lesson, entry.meta.pace);
-                let taught = exercises.iter().filter(|it| {
-                    it.taught_in.as_ref().is_some_and(|(slug, _)| slug == lesson.slug)
+                let taught_here = exercises.iter().filter(|exercise| {
+                    exercise.taught_in.as_ref().is_some_and(|(slug, _)| slug == lesson.slug)
                 });
                 let practice_seconds =
-                    taught.map(|exercise| exercise.seconds + EXPLANATION_SECONDS).sum();
+                    taught_here.map(|exercise| exercise.seconds + EXPLANATION_SECONDS).sum();
                 listed.push(Listed {
                     topic: entry.meta.slug,
                     slug: lesson.slug,
-                    minutes,
+                    minutes: minutes(lesson, entry.meta.pace),
                     practice_seconds,
                 });
             }
         }
-        let lesson = |it: &Listed| {
-            record(&[
-                "lesson",
-                it.topic,
-                it.slug,
-                &it.minutes.to_string(),
-                &it.practice_seconds.to_string(),
-            ])
-        };
-        let mut file: String = listed.iter().map(lesson).collect();
+        Ok(listed)
+    }
+
+    /// The file's text, from the repository's folder `courses/`. Fails with the file and line of a
+    /// course's mistake.
+    pub fn write() -> io::Result<String> {
+        let listed = list_lessons()?;
+        let mut file = String::new();
+        for Listed { topic, slug, minutes, practice_seconds } in &listed {
+            let minutes = minutes.to_string();
+            file += &record(&["lesson", topic, slug, &minutes, &practice_seconds.to_string()]);
+        }
+
+        // A course's file is called `NUMBER-NAME.md`, and the number gives the order.
         let folder = explainer::clone_folder().join("courses");
         let mut names: Vec<_> = fs::read_dir(&folder)?
             .flatten()
-            .filter_map(|it| it.file_name().into_string().ok())
+            .filter_map(|file| file.file_name().into_string().ok())
             .collect();
         names.sort();
         for name in &names {

@@ -15,6 +15,7 @@ const SMALLEST_TEXT: f32 = 13.0;
 pub struct Form {
     pub width: f32,
     pub height: f32,
+    /// The keys of the picture's optional layers that are shown.
     pub parts: &'static [&'static str],
 }
 
@@ -43,6 +44,7 @@ impl Figure {
     }
 }
 
+/// One of the six figures of the first screen.
 pub struct Headline {
     /// The words under its tile.
     pub name: &'static str,
@@ -61,9 +63,9 @@ pub static HEADLINES: [Headline; 6] = [
         name: "The hash ring",
         figure: Figure {
             topic: "hash-ring",
-            run: "names=shop&servers=3&vnodes=1&keys=24&do=0s:lookup(mug:9151);3.3s:add;8s:\
-                  lookup(hat:224);14s:lookup(lamp:231);20s:lookup(umbrella:1513);26s:lookup(mug:\
-                  9151)&t=4.15",
+            run: "names=shop&servers=3&vnodes=1&keys=24&do=0s:lookup(mug:9151);3.3s:add;\
+                  8s:lookup(hat:224);14s:lookup(lamp:231);20s:lookup(umbrella:1513);\
+                  26s:lookup(mug:9151)&t=4.15",
             desk: Form { parts: &["mod-n"], ..DESK },
             phone: PHONE,
         },

@@ -1,6 +1,6 @@
 //! Writes the file `search.txt`: a record for each page that can be found, followed by one for each
 //! of its passages with the stems of its words. A term of the glossary counts for the step that
-//! teaches it.
+//! teaches it. `search` reads the file in the browser, and describes its fields.
 
 use super::figures::HEADLINES;
 use super::search::words::{is_word, stems};
@@ -29,18 +29,20 @@ pub fn write() -> io::Result<String> {
         let entry = topic.entry;
         let (player, _) = (entry.open)(&Link { slug: entry.meta.slug.into(), ..Link::default() });
         file += &topic_records(topic, &*player);
-        let lessons =
-            Outline::of((entry.lessons)()).chapters().filter(|lesson| !lesson.is_retired());
-        file.extend(lessons.map(|lesson| lesson_records(entry.meta, lesson)));
-        file.extend(
-            questions::of(entry).iter().map(|question| question_records(entry.meta, question)),
-        );
+        for lesson in Outline::of((entry.lessons)()).chapters() {
+            if !lesson.is_retired() {
+                file += &lesson_records(entry.meta, lesson);
+            }
+        }
+        for question in questions::of(entry) {
+            file += &question_records(entry.meta, question);
+        }
         file += &setting_records(&*player);
         file += &error_records(topic)?;
     }
-    file.extend(
-        courses::read(&courses::write()?).iter().flat_map(|all| &all.ours).map(course_records),
-    );
+    if let Some(courses) = courses::read(&courses::write()?) {
+        file.extend(courses.ours.iter().map(course_records));
+    }
     Ok(file + &practice_records()?)
 }
 
@@ -52,6 +54,7 @@ fn page_record(kind: Kind, link: &str, title: &str, about: &str, topic: &str) ->
 #[derive(Default)]
 struct Passage<'a> {
     title: &'a str,
+    /// The name of the article page that has the passage, if one does.
     written: &'a str,
     /// The title comes first, if it is one of them.
     names: &'a [&'a str],
@@ -94,7 +97,7 @@ fn topic_records(topic: &Registration, player: &dyn Player) -> String {
     for spec in player.schema() {
         texts.push(spec.label);
         if let explainer::Kind::Choice(options) = spec.kind {
-            texts.extend(options.iter().map(|option| option.1));
+            texts.extend(options.iter().map(|(_, label, ..)| *label));
         }
     }
     let names = &[&names(meta.title, topic.listing.terms)[..], &[meta.slug]].concat();
@@ -102,7 +105,9 @@ fn topic_records(topic: &Registration, player: &dyn Player) -> String {
     records +=
         &Passage { title: "", written: meta.slug, names, heading: meta.question, texts: &texts }
             .record(Place::Names);
-    if topic.listing.category == Category::Planning && !player.text_label().is_empty() {
+    let is_calculator =
+        topic.listing.category == Category::Planning && !player.text_label().is_empty();
+    if is_calculator {
         let title = format!("{} calculator", capitalised(meta.slug));
         records += &page_record(Kind::Other, &link, &title, "Type your own numbers", meta.slug);
         records +=
@@ -143,6 +148,7 @@ fn lesson_records(meta: &Meta, lesson: &Lesson) -> String {
 fn step_record(lesson: &Lesson, index: usize) -> String {
     let step = &lesson.steps[index];
     let link = link::write(&lesson.link(index));
+    // The terms of the glossary that this step teaches.
     let terms: Vec<_> =
         glossary::terms().unwrap_or_default().iter().filter(|term| term.taught.1 == link).collect();
     let names = &terms.iter().flat_map(|term| term.title.split([':', ','])).collect::<Vec<_>>();
@@ -159,21 +165,18 @@ fn question_records(meta: &Meta, question: &Question) -> String {
     let link = format!("#/{}?{}={}", meta.slug, link::QUESTION_KEY, question.name);
     let mut texts: Vec<_> = question.metrics.iter().map(|metric| metric.label).collect();
     texts.extend(question.settings.iter().flat_map(|setting| [setting.label, &setting.sentence]));
-    page_record(
-        Kind::Question,
-        &link,
-        question.title,
-        &format!("Explore {}", meta.title),
-        meta.slug,
-    ) + &Passage { names: &[question.title], texts: &texts, ..Passage::default() }
-        .record(Place::Question)
+    let about = format!("Explore {}", meta.title);
+    let passage = Passage { names: &[question.title], texts: &texts, ..Passage::default() };
+    page_record(Kind::Question, &link, question.title, &about, meta.slug)
+        + &passage.record(Place::Question)
 }
 
 /// A record for each known error. It leads to the same run as a paste of the error does, or else to
 /// its lesson.
 fn error_records(topic: &Registration) -> io::Result<String> {
     let mut records = String::new();
-    let Some(import) = topic.imports.iter().find(|it| it.key == diagnosis::IMPORT.key) else {
+    let Some(import) = topic.imports.iter().find(|import| import.key == diagnosis::IMPORT.key)
+    else {
         return Ok(records);
     };
     let meta = topic.entry.meta;
@@ -181,11 +184,8 @@ fn error_records(topic: &Registration) -> io::Result<String> {
         std::fs::read_to_string(explainer::topic_folder(meta.slug).join("src/import/errors.tsv"))?;
     for error in KnownError::all_in(table.leak()) {
         let name = error.samples().next().unwrap_or_default();
-        let (link, about) = match paste::read(import, name.as_bytes())
-            .result
-            .ok()
-            .and_then(|imported| imported.run)
-        {
+        let pasted = paste::read(import, name.as_bytes()).result;
+        let (link, about) = match pasted.ok().and_then(|imported| imported.run) {
             Some(run) => {
                 let run = revision::stamped(
                     Link { slug: meta.slug.into(), ..*run },
@@ -208,7 +208,7 @@ fn error_records(topic: &Registration) -> io::Result<String> {
     Ok(records)
 }
 
-/// A record for each real name of a setting.
+/// A record for each name that a setting has in a real system, such as `session.timeout.ms`.
 fn setting_records(player: &dyn Player) -> String {
     let meta = player.meta();
     let mut records = String::new();
@@ -225,6 +225,7 @@ fn setting_records(player: &dyn Player) -> String {
 /// The pages of practice, revision and exams, and the round of each topic that has exercises.
 fn practice_records() -> io::Result<String> {
     const QUIZ: &str = "quiz, practice, practise, exercises, test yourself, questions";
+    // Each page's slug, title, description and search terms.
     const PAGES: [(&str, &str, &str, &str); 3] = [
         (PRACTICE, "Practice", "Questions with new numbers each time", QUIZ),
         (
@@ -241,6 +242,7 @@ fn practice_records() -> io::Result<String> {
         ),
     ];
     let mut records = String::new();
+    // These pages have no thumbnail, so each borrows that of a topic.
     for ((page, title, about, terms), pictured) in PAGES.into_iter().zip(TOPICS) {
         records +=
             &page_record(Kind::Other, &format!("#/{page}"), title, about, pictured.entry.meta.slug);

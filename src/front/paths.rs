@@ -1,5 +1,5 @@
-//! Our courses as paths with stops, which show how far the reader is. The build writes them for a
-//! newcomer.
+//! Our courses as paths with stops, which show how far the reader is. The build writes them without
+//! any progress, and the page writes them again with the reader's.
 
 use super::courses::OurCourse;
 use crate::learning::LessonRef;
@@ -33,28 +33,30 @@ fn head(OurCourse { name, course, .. }: &OurCourse, progress: &Progress) -> Html
         .child(tag("p").text(&course.summary(progress.finished_in(course))))
 }
 
-/// A stop stands for some lessons, and opens the first of them that is not finished.
+/// One stop of a path. It covers some lessons, and opens the first of them that is not finished.
 fn stop(ours: &OurCourse, items: &[Item], progress: &Progress, content: [Html; 2]) -> Option<Html> {
     let open = items.iter().find(|item| !progress.has_finished(&item.lesson));
-    let (class, state) = match open {
-        None => ("finished", ", finished"),
-        Some(_) if items.iter().any(|item| progress.of(&item.lesson).is_some()) => {
-            ("begun", ", begun")
-        }
-        Some(_) => ("", ""),
+    let state = if open.is_none() {
+        "finished"
+    } else if items.iter().any(|item| progress.of(&item.lesson).is_some()) {
+        "begun"
+    } else {
+        ""
     };
-    let way = lesson_link(ours, open.or(items.first())?).children(content);
-    let is_next = open.is_some() && open == progress.next_in(&ours.course);
-    let way = if is_next { way.attr("aria-current", "step") } else { way };
-    Some(
-        tag("li").class(class).child(
-            way.children((!state.is_empty()).then(|| tag("span").class("heard").text(state))),
-        ),
-    )
+
+    let mut anchor = lesson_link(ours, open.or(items.first())?).children(content);
+    if open.is_some() && open == progress.next_in(&ours.course) {
+        anchor = anchor.attr("aria-current", "step");
+    }
+    if !state.is_empty() {
+        // Only screen readers get this text.
+        anchor = anchor.child(tag("span").class("heard").text(&format!(", {state}")));
+    }
+    Some(tag("li").class(state).child(anchor))
 }
 
 fn with_pictures(ours: &OurCourse, progress: &Progress, picture: fn(&str) -> Html) -> Html {
-    let one = |item: &Item| {
+    let stop_of = |item: &Item| {
         let LessonRef::Ours { topic, .. } = &item.lesson else { return None };
         let content = [picture(&address::topic_thumbnail(topic)), tag("span").text(&item.title)];
         stop(ours, std::slice::from_ref(item), progress, content)
@@ -64,15 +66,15 @@ fn with_pictures(ours: &OurCourse, progress: &Progress, picture: fn(&str) -> Htm
     div("first-path card")
         .child(head(ours, progress).child(tag("p").text(&ours.course.about)))
         .children(progress.next_in(&ours.course).map(go_on))
-        .child(tag("ol").class("bare").children(ours.course.items().filter_map(one)))
+        .child(tag("ol").class("bare").children(ours.course.items().filter_map(stop_of)))
 }
 
 fn with_sections(ours: &OurCourse, progress: &Progress) -> Html {
-    let one = |Section { title, items, .. }: &Section| {
+    let stop_of = |Section { title, items, .. }: &Section| {
         // Of “Day 5: caching”, there is room for “Day 5”.
         let short = title.split(':').next().unwrap_or(title);
         Some(stop(ours, items, progress, [tag("i"), tag("span").text(short)])?.attr("title", title))
     };
-    let stops = tag("ol").class("bare").children(ours.course.sections.iter().filter_map(one));
+    let stops = tag("ol").class("bare").children(ours.course.sections.iter().filter_map(stop_of));
     div("path").child(head(ours, progress)).child(stops)
 }

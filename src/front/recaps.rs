@@ -1,4 +1,6 @@
-//! The file `revise.txt`: the things to remember of all our topics.
+//! The file `revise.txt`: the things to remember of all our topics. The build writes it, and the
+//! revision page reads it. A record `topic SLUG TITLE` is followed by one record
+//! `DEPTH LESSON NAME TEXT` for each of its recaps.
 
 use super::records;
 use crate::learning::revision::{Recap, TopicRecaps};
@@ -37,13 +39,9 @@ pub fn write() -> String {
                 Depth::Deeper if lesson.is_retired() => "retired",
                 Depth::Deeper => "deeper",
             };
-            for thing in practice::remember::takeaways(lesson) {
-                file += &super::record(&[
-                    kind,
-                    lesson.slug,
-                    &thing.name,
-                    &thing.text.replace(['\t', '\n'], " "),
-                ]);
+            for takeaway in practice::remember::takeaways(lesson) {
+                let text = takeaway.text.replace(['\t', '\n'], " ");
+                file += &super::record(&[kind, lesson.slug, &takeaway.name, &text]);
             }
         }
     }

@@ -26,7 +26,7 @@ pub fn asks_for(query: &str, name: &str) -> bool {
     let wanted = normalised(name);
     let typed = normalised(query.split(['=', ':']).next().unwrap_or_default());
     let has_name = |word: &str| is_compound(word) && normalised(word).ends_with(&wanted);
-    typed == wanted
-        || (typed.len() >= SHORTEST_PREFIX && wanted.starts_with(&typed))
-        || (is_compound(name) && query.split([' ', '=', ':']).any(has_name))
+    let is_beginning = typed.len() >= SHORTEST_PREFIX && wanted.starts_with(&typed);
+    let is_among_words = is_compound(name) && query.split([' ', '=', ':']).any(has_name);
+    typed == wanted || is_beginning || is_among_words
 }

@@ -1,4 +1,10 @@
 //! A course: a Markdown list of lessons. `docs/classroom.md` has the format.
+//!
+//! ```text
+//! # A first hour
+//! ## Where data lives
+//! - [The ring](#/hash-ring?lesson=shop), 10 min
+//! ```
 
 use super::revision::SECTIONS_KEY;
 use super::{LessonRef, speaker_notes};
@@ -13,7 +19,7 @@ const FORMAT: u32 = 1;
 pub const MOST_BYTES: usize = 200_000;
 const MOST_LESSONS: usize = 200;
 
-/// What stands in a link in place of an explainer, as in `#/courses?course=first-hour`.
+/// What a link has in place of an explainer's name, as in `#/courses?course=first-hour`.
 pub const SLUG: &str = "courses";
 /// The part of a link that names one of our courses.
 pub const NAME_KEY: &str = "course";
@@ -171,6 +177,7 @@ pub fn is_course(text: &str) -> bool {
 /// Puts lessons into the course that names their files, so that the course is one text. Each is
 /// `(name, Markdown)`. A course goes to students, so its lessons lose their speaker's notes.
 pub fn with_files(text: &str, lessons: &[(String, String)]) -> String {
+    // `None` for a line that stays as it is.
     let filled = |line: &str| {
         let (_, target, _) = linked(list_item(line)?)?;
         let name = link::decode(target.rsplit('/').next()?);
@@ -183,10 +190,8 @@ pub fn with_files(text: &str, lessons: &[(String, String)]) -> String {
         };
         Some(line.replacen(&format!("]({target})"), &format!("]({address})"), 1))
     };
-    lines(text)
-        .map(|line| filled(line).unwrap_or_else(|| line.into()))
-        .collect::<Vec<_>>()
-        .join("\n")
+    let all: Vec<_> = lines(text).map(|line| filled(line).unwrap_or_else(|| line.into())).collect();
+    all.join("\n")
 }
 
 /// `None` unless the address holds a lesson with speaker's notes.
@@ -217,17 +222,16 @@ pub fn read(text: &str, ours: &[Listed]) -> Result<Course, LineError> {
     for (line, number) in lines {
         add_line(&mut course, line, ours).map_err(|why| (number, why))?;
     }
-    match course.items().count() {
-        1.. => Ok(course),
-        0 => Err((
-            1,
-            "the course has no lesson; add a line such as “- [The ring](#/hash-ring?lesson=shop)”"
-                .into(),
-        )),
+    if course.items().next().is_none() {
+        let why =
+            "the course has no lesson; add a line such as “- [The ring](#/hash-ring?lesson=shop)”";
+        return Err((1, why.into()));
     }
+    Ok(course)
 }
 
 fn add_line(course: &mut Course, line: &str, ours: &[Listed]) -> Result<(), String> {
+    // The value of a line such as `Author: …`, which counts only before the first section.
     let in_head = |name: &str| {
         let (first, value) = list_item(line).unwrap_or(line).split_once(':')?;
         (course.sections.is_empty() && first.eq_ignore_ascii_case(name)).then(|| value.trim())
@@ -266,31 +270,34 @@ fn add_line(course: &mut Course, line: &str, ours: &[Listed]) -> Result<(), Stri
     } else {
         let about =
             course.sections.last_mut().map_or(&mut course.about, |section| &mut section.about);
-        about.extend([if about.is_empty() { "" } else { " " }, line]);
+        if !about.is_empty() {
+            about.push(' ');
+        }
+        about.push_str(line);
     }
     Ok(())
 }
 
+/// Reads a list item such as `[The ring](#/hash-ring?lesson=shop), 10 min`.
 fn item(text: &str, ours: &[Listed]) -> Result<Item, String> {
     let (title, target, after) =
         linked(text).ok_or("write a lesson as a link: “- [The ring](#/hash-ring?lesson=shop)”")?;
     let Some((lesson, _)) = LessonRef::in_address(target) else {
-        return Err(match target.ends_with(".md") {
-            true => format!(
-                "the file {} is missing; open it together with the course",
-                link::shorten(target)
-            ),
-            false => "this link opens no lesson; take the link from Share in the lesson".into(),
-        });
+        if target.ends_with(".md") {
+            let file = link::shorten(target);
+            return Err(format!("the file {file} is missing; open it together with the course"));
+        }
+        return Err("this link opens no lesson; take the link from Share in the lesson".into());
     };
     let lesson = match lesson {
         LessonRef::Own(in_link) => LessonRef::Own(link::packed::unpack(&in_link)?),
         ours => ours,
     };
+    // The build has measured how long our own lessons take.
     let measured = match &lesson {
         LessonRef::Own(_) => None,
         LessonRef::Ours { topic, slug } => {
-            let listed = ours.iter().find(|it| it.topic == topic && it.slug == slug);
+            let listed = ours.iter().find(|listed| listed.topic == topic && listed.slug == slug);
             let missing =
                 || format!("“{}” has no lesson “{}”", link::shorten(topic), link::shorten(slug));
             Some(listed.ok_or_else(missing)?)
@@ -299,7 +306,7 @@ fn item(text: &str, ours: &[Listed]) -> Result<Item, String> {
     let given = after.trim_matches([' ', ',', ':', '(', ')', '-', '–', '—', '·', '.']);
     let minutes = match given.strip_suffix("minutes").or(given.strip_suffix("min")) {
         Some(number) => number.trim().parse().ok().filter(|minutes| (1..=600).contains(minutes)),
-        None if given.is_empty() => measured.map(|it| it.minutes),
+        None if given.is_empty() => measured.map(|listed| listed.minutes),
         None => None,
     };
     let minutes =
@@ -308,6 +315,6 @@ fn item(text: &str, ours: &[Listed]) -> Result<Item, String> {
         title: title.into(),
         lesson,
         minutes,
-        practice_seconds: measured.map_or(0, |it| it.practice_seconds),
+        practice_seconds: measured.map_or(0, |listed| listed.practice_seconds),
     })
 }

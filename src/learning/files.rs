@@ -39,7 +39,8 @@ pub fn text_of(bytes: &[u8]) -> Result<String, &'static str> {
     Ok(text.trim_start_matches('\u{feff}').into())
 }
 
-/// Whether a file is meant as one of those. “# ” alone may also be a comment or the prompt of root.
+/// Whether a file is meant as a lesson, a course or saved data. “# ” alone may also be a comment or
+/// the prompt of root.
 pub fn is_for_learning(name: &str, text: &str) -> bool {
     let is_part =
         |line: &str| ["## ", "- Format:", "- Run:"].iter().any(|start| line.starts_with(start));
@@ -58,13 +59,11 @@ pub fn recognise(mut files: Vec<(String, String)>) -> Result<Opened, String> {
     if let Some(index) = files.iter().position(|(_, text)| course::is_course(text)) {
         let (_, text) = files.remove(index);
         let text = course::with_files(&text, &files);
-        return match text.len() <= course::MOST_BYTES {
-            true => Ok(Opened::Course(text)),
-            false => Err(format!(
-                "a course may have {} KB with its lessons; split it",
-                course::MOST_BYTES / 1_000
-            )),
-        };
+        if text.len() > course::MOST_BYTES {
+            let kilobytes = course::MOST_BYTES / 1_000;
+            return Err(format!("a course may have {kilobytes} KB with its lessons; split it"));
+        }
+        return Ok(Opened::Course(text));
     }
     if !files.is_empty() && files.iter().all(|(_, text)| practice::is_exercise(text)) {
         return Ok(Opened::Exercises(files));

@@ -1,4 +1,5 @@
-//! How firmly a reader knows an exercise, and when it is due: FSRS-6 with its default parameters,
+//! Spaced repetition: how firmly a reader knows an exercise, and when it is due again. This is the
+//! Free Spaced Repetition Scheduler, FSRS-6, with its default parameters,
 //! for a retention of 90%. A right answer is its grade Good, and a wrong one Again.
 //! <https://github.com/open-spaced-repetition/fsrs4anki/wiki/The-Algorithm>
 
@@ -11,6 +12,7 @@ const W: [f64; 21] = [
     0.212, 1.2931, 2.3065, 8.2956, 6.4133, 0.8334, 3.0194, 0.001, 1.8722, 0.1666, 0.796, 1.4835,
     0.0614, 0.2629, 1.6483, 0.6014, 1.8729, 0.5425, 0.0912, 0.0658, 0.1542,
 ];
+// FSRS's grades of an answer.
 const AGAIN: f64 = 1.0;
 const GOOD: f64 = 3.0;
 const EASY: f64 = 4.0;
@@ -31,10 +33,12 @@ pub struct Memory {
     pub was_right: bool,
     /// The days until the chance of a right answer has fallen to 90%.
     stability: Millionths,
+    /// From 1 to 10. The higher it is, the more slowly the stability grows.
     difficulty: Millionths,
 }
 
 impl Memory {
+    /// The memory after an answer. `earlier` is `None` for the first one.
     pub(super) fn after(earlier: Option<&Memory>, is_right: bool, now: Minutes) -> Memory {
         let grade = if is_right { GOOD } else { AGAIN };
         let (stability, difficulty) = match earlier {
@@ -64,6 +68,7 @@ impl Memory {
         !self.is_due(now) && self.days() >= FIRM_DAYS
     }
 
+    /// The interval until the exercise is due: its stability, rounded to whole days.
     fn days(&self) -> u32 {
         if self.was_right { ((self.stability + ONE / 2) / ONE).max(1) as u32 } else { 0 }
     }
@@ -77,6 +82,7 @@ impl Memory {
         match (days, is_right) {
             (0, true) => stability * same_day(GOOD).max(1.0),
             (0, false) => stability * same_day(AGAIN),
+            // A right answer gains most if the exercise is easy, new, and was nearly forgotten.
             (_, true) => {
                 let gain = exp(W[8])
                     * (11.0 - difficulty)
@@ -84,6 +90,7 @@ impl Memory {
                     * (exp(W[10] * forgotten) - 1.0);
                 stability * (1.0 + gain)
             }
+            // After a miss, a little of the old stability is left.
             (_, false) => {
                 let left = W[11] * pow(difficulty, -W[12]) * (pow(stability + 1.0, W[13]) - 1.0);
                 (left * exp(W[14] * forgotten)).min(stability / exp(W[17] * W[18]))
@@ -94,6 +101,7 @@ impl Memory {
     fn next_difficulty(&self, grade: f64) -> f64 {
         let difficulty = fraction(self.difficulty);
         let changed = difficulty + W[6] * (GOOD - grade) * (10.0 - difficulty) / 9.0;
+        // Every answer also pulls the difficulty slightly towards that of an easy exercise.
         W[7] * first_difficulty(EASY) + (1.0 - W[7]) * changed
     }
 
@@ -109,8 +117,8 @@ impl Memory {
         Some(Memory {
             answered_at: at.parse().ok()?,
             was_right: answer == "right",
-            stability: stability.parse().ok().filter(|it| STABILITIES.contains(it))?,
-            difficulty: difficulty.parse().ok().filter(|it| DIFFICULTIES.contains(it))?,
+            stability: stability.parse().ok().filter(|value| STABILITIES.contains(value))?,
+            difficulty: difficulty.parse().ok().filter(|value| DIFFICULTIES.contains(value))?,
         })
     }
 }
@@ -151,7 +159,7 @@ mod tests {
             let mut earlier = None;
             for line in history.lines() {
                 let numbers: Vec<_> =
-                    line.split(' ').map(|it| it.parse::<f64>().unwrap()).collect();
+                    line.split(' ').map(|field| field.parse::<f64>().unwrap()).collect();
                 let [minute, right, stability, difficulty, days] = numbers[..] else {
                     panic!("{line}")
                 };
@@ -177,7 +185,7 @@ mod tests {
     #[test]
     fn one_miss_ends_the_firmest_memory() {
         let first = Memory::after(None, true, 0);
-        let firm = (0..6).fold(first, |it, _| Memory::after(Some(&it), true, it.due()));
+        let firm = (0..6).fold(first, |memory, _| Memory::after(Some(&memory), true, memory.due()));
         let now = firm.due() - 1;
         assert!(firm.is_firm(now) && !firm.is_firm(now + 1));
         let missed = Memory::after(Some(&firm), false, now);

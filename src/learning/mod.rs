@@ -35,11 +35,15 @@ impl LessonRef {
     /// The lesson that a link opens, and its step counted from 0. `address` may be a whole address
     /// or a fragment.
     pub fn in_address(address: &str) -> Option<(LessonRef, usize)> {
-        let mut link = link::parse(&address[address.find("#/")?..]).0;
+        let fragment = &address[address.find("#/")?..];
+        let (mut link, _) = link::parse(fragment);
         let step = link.lesson.as_ref().map_or(0, |(_, number)| number - 1);
         let lesson = match own::take_text(&mut link) {
             Some(text) => LessonRef::Own(text),
-            None => LessonRef::Ours { topic: link.slug, slug: link.lesson?.0 },
+            None => {
+                let (slug, _) = link.lesson?;
+                LessonRef::Ours { topic: link.slug, slug }
+            }
         };
         Some((lesson, step))
     }
@@ -56,7 +60,7 @@ impl LessonRef {
         })
     }
 
-    /// An own lesson stays the same lesson while its author mends it, as long as it keeps its
+    /// A teacher's lesson stays the same lesson while its author edits it, as long as it keeps its
     /// title.
     pub fn is_same(&self, other: &LessonRef) -> bool {
         match (self, other) {

@@ -27,6 +27,7 @@ pub struct Progress {
     exercises: Vec<(String, Memory)>,
 }
 
+/// What the reader has done in one lesson.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Visit {
     pub lesson: LessonRef,
@@ -40,6 +41,7 @@ pub struct Visit {
     pub missed: Vec<Missed>,
 }
 
+/// A step's question that the reader has answered wrongly.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Missed {
     pub step: usize,
@@ -117,8 +119,9 @@ impl Progress {
     ) -> &mut Visit {
         let known = self.lessons.iter().position(|visit| visit.lesson.is_same(&lesson));
         let earlier = known.map(|index| self.lessons.remove(index));
-        let (is_finished, reached, missed) =
-            earlier.map(|it| (it.is_finished, it.reached, it.missed)).unwrap_or_default();
+        let (is_finished, reached, missed) = earlier
+            .map(|visit| (visit.is_finished, visit.reached, visit.missed))
+            .unwrap_or_default();
         self.lessons.push_mut(Visit {
             lesson,
             title: title.into(),
@@ -140,19 +143,9 @@ impl Progress {
             }
         }
         for mut visit in other.lessons {
-            if let Some(index) =
-                self.lessons.iter().position(|known| known.lesson.is_same(&visit.lesson))
-            {
-                let mut older = self.lessons.remove(index);
-                if older.at > visit.at {
-                    std::mem::swap(&mut older, &mut visit);
-                }
-                visit.is_finished |= older.is_finished;
-                visit.reached |= older.reached;
-                older
-                    .missed
-                    .retain(|missed| visit.missed.iter().all(|known| known.step != missed.step));
-                visit.missed.append(&mut older.missed);
+            let known = self.lessons.iter().position(|known| known.lesson.is_same(&visit.lesson));
+            if let Some(index) = known {
+                visit = visit.merged_with(self.lessons.remove(index));
             }
             let place = self.lessons.partition_point(|known| known.at <= visit.at);
             self.lessons.insert(place, visit);
@@ -161,11 +154,9 @@ impl Progress {
 
     pub fn write(&self) -> String {
         let mut lines = vec![format!("{HEAD}{FORMAT}")];
-        lines.extend(
-            self.course
-                .iter()
-                .map(|(title, fragment)| format!("course\t{}\t{fragment}", encode(title))),
-        );
+        if let Some((title, fragment)) = &self.course {
+            lines.push(format!("course\t{}\t{fragment}", encode(title)));
+        }
         for Visit { lesson, title, step, is_finished, reached, at, missed } in &self.lessons {
             let state = if *is_finished { "finished" } else { "begun" };
             lines.push(format!(
@@ -193,15 +184,16 @@ impl Progress {
             .trim_start_matches('\u{feff}')
             .split(['\n', '\r'])
             .map(str::trim)
-            .filter(|it| !it.is_empty());
-        let refusal =
-            match lines.next().and_then(|first| first.strip_prefix(HEAD)?.parse::<u32>().ok()) {
-                Some(1..=FORMAT) => None,
-                Some(0) | None => Some("this is not a file of progress from Moving Parts"),
-                Some(_) => Some(
-                    "this progress was saved by a newer version of Moving Parts; open it there",
-                ),
-            };
+            .filter(|line| !line.is_empty());
+
+        let format = lines.next().and_then(|first| first.strip_prefix(HEAD)?.parse::<u32>().ok());
+        let refusal = match format {
+            Some(1..=FORMAT) => None,
+            Some(0) | None => Some("this is not a file of progress from Moving Parts"),
+            Some(_) => {
+                Some("this progress was saved by a newer version of Moving Parts; open it there")
+            }
+        };
         if let Some(why) = refusal {
             return (progress, Some((1, why.into())));
         }
@@ -214,6 +206,8 @@ impl Progress {
         (progress, damaged)
     }
 
+    /// Adds the record on one line. `None` if the line is damaged. A line `missed` or `reached`
+    /// belongs to the lesson above it.
     fn add(&mut self, line: &str) -> Option<()> {
         match line.split('\t').collect::<Vec<_>>()[..] {
             // The fragment becomes the target of a link, so it must be one within this page.
@@ -242,6 +236,15 @@ impl Progress {
 }
 
 impl Visit {
+    /// The later of two visits to a lesson, with all that was reached or missed in the earlier one.
+    fn merged_with(self, other: Visit) -> Visit {
+        let (mut newer, mut older) = if other.at > self.at { (other, self) } else { (self, other) };
+        newer.is_finished |= older.is_finished;
+        newer.reached |= older.reached;
+        older.missed.retain(|missed| newer.missed.iter().all(|known| known.step != missed.step));
+        newer.missed.append(&mut older.missed);
+        newer
+    }
     /// Notes that the reader has come to the current step. The lesson is finished once they have
     /// been at all of `steps`.
     pub fn reach(&mut self, steps: impl IntoIterator<Item = usize>) {
@@ -253,7 +256,7 @@ impl Visit {
         self.reached & bit(step) != 0
     }
 
-    /// Sets the tick, or takes it back. Then the steps count anew.
+    /// Marks the lesson as finished or not, by hand. Its reached steps are then counted anew.
     pub fn set_finished(&mut self, is_finished: bool) {
         self.is_finished = is_finished;
         self.reached = 0;
@@ -293,6 +296,7 @@ mod tests {
         let (progress, damage) = Progress::read(STORED);
         assert_eq!((progress.write(), damage), (STORED.into(), None));
         assert_eq!(progress.memory(EXERCISE).unwrap().due(), ANSWERED_AT + 2 * DAY);
+        // 2306500 is the exercise's stability, on line 8. The three lessons survive its damage.
         for stability in ["0", "2.3", "18446744073709551615"] {
             let (rest, damage) = Progress::read(&STORED.replace("2306500", stability));
             assert_eq!(

@@ -14,6 +14,7 @@ pub struct Round {
     pub place: usize,
 }
 
+/// One question of a round: an exercise, with the seed of its numbers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Turn {
     pub exercise: Exercise,
@@ -71,8 +72,8 @@ impl Round {
         let mut turns: Vec<Turn> = Vec::new();
         while !order.is_empty() {
             let wants_quick = turns.last().is_none_or(|last| !last.exercise.is_quick());
-            let (_, exercise) = order
-                .remove(order.iter().position(|(_, it)| it.is_quick() == wants_quick).unwrap_or(0));
+            let wanted = order.iter().position(|(_, exercise)| exercise.is_quick() == wants_quick);
+            let (_, exercise) = order.remove(wanted.unwrap_or(0));
             turns.push(Turn {
                 exercise: exercise.clone(),
                 seed: seed.wrapping_add(turns.len() as u64),
@@ -102,9 +103,8 @@ impl Round {
         let Some(turn) = self.turns.get_mut(self.place) else { return };
         turn.reply = Some(reply);
         let exercise = turn.exercise.clone();
-        if !reply.is_right
-            && self.turns.iter().filter(|turn| turn.exercise == exercise).count() == 1
-        {
+        let times_asked = self.turns.iter().filter(|turn| turn.exercise == exercise).count();
+        if !reply.is_right && times_asked == 1 {
             self.turns.push(Turn { exercise, seed: new_seed, reply: None });
         }
     }
@@ -125,14 +125,17 @@ impl Round {
     pub fn first_tries(&self) -> Vec<(&Exercise, bool)> {
         let mut all: Vec<(&Exercise, bool)> = Vec::new();
         for Turn { exercise, reply, .. } in &self.turns {
-            if all.iter().all(|(known, _)| *known != exercise) {
-                all.extend(reply.map(|reply| (exercise, reply.is_right)));
+            if let Some(reply) = reply
+                && all.iter().all(|(known, _)| *known != exercise)
+            {
+                all.push((exercise, reply.is_right));
             }
         }
         all
     }
 
-    /// The place, then a line for each turn.
+    /// The text to store: the index of the open turn, and then a line for each turn, such as
+    /// `quorum/smallest-read 7 true 3`. An option is written as `#1`.
     pub fn write(&self) -> String {
         let line = |Turn { exercise, seed, reply }: &Turn| {
             let answer = match reply.and_then(|reply| reply.answer) {

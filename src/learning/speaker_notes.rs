@@ -9,11 +9,16 @@ use std::ops::Range;
 /// were written, so this also works for a lesson with a mistake, and the copy is never too long.
 pub fn removed_from(text: &str) -> Option<String> {
     let mut lines = lines_of(text);
-    // The page that opens the lesson names a fence that is never closed.
+    // An unclosed code fence is reported by the page that opens the lesson, and not here.
     let _ = mark_code(&mut lines);
     let notes = line_numbers_of_notes(Lines(&lines));
-    let kept = lines.iter().filter(|line| !notes.iter().any(|note| note.contains(&line.number)));
-    (!notes.is_empty()).then(|| kept.map(|line| line.whole).collect::<Vec<_>>().join("\n"))
+    if notes.is_empty() {
+        return None;
+    }
+    let is_note = |number| notes.iter().any(|note| note.contains(&number));
+    let kept: Vec<_> =
+        lines.iter().filter(|line| !is_note(line.number)).map(|line| line.whole).collect();
+    Some(kept.join("\n"))
 }
 
 /// The same link, with the students' copy of the lesson that it holds.
@@ -26,7 +31,8 @@ pub fn link_for_students(mut link: Link) -> Link {
     link
 }
 
-/// Notes stand in the list under a step's title.
+/// The lines of each `- Notes: …` item. Such items are in the list of properties under a step's
+/// title, and may wrap over several lines.
 fn line_numbers_of_notes(mut rest: Lines) -> Vec<Range<usize>> {
     let mut notes = Vec::new();
     while let Some(line) = rest.any() {
@@ -44,6 +50,7 @@ fn line_numbers_of_notes(mut rest: Lines) -> Vec<Range<usize>> {
             if name == "run" && value.trim().eq_ignore_ascii_case("none") {
                 has_run = false;
             }
+            // Skip the lines that continue this item.
             rest.continued("", |next| properties::may_wrap(&name) && is_wrapped(next));
             if name == "notes" {
                 notes.push(first.number..rest.0.first().map_or(usize::MAX, |next| next.number));
@@ -62,17 +69,13 @@ mod tests {
     const NOTE: &str = "- Notes: Ask who has seen a 429.\n";
 
     #[test]
-    fn notes_go_however_they_are_written_and_all_else_stays() {
+    fn notes_are_removed_however_they_are_written_and_all_else_stays() {
         let copy = LESSON.replace(NOTE, "");
         for note in [NOTE, "* NOTES : Ask.\n", "- Notes: Ask,\n  wait,\nand go on.\n"] {
             for line_end in ["\n", "\r\n", "\r"] {
                 let text = LESSON.replace(NOTE, note).replace('\n', line_end);
-                assert!(
-                    explainer::lesson::parse(&text, "").unwrap().steps[0]
-                        .metadata
-                        .notes
-                        .starts_with("Ask")
-                );
+                let lesson = explainer::lesson::parse(&text, "").unwrap();
+                assert!(lesson.steps[0].metadata.notes.starts_with("Ask"));
                 assert_eq!(removed_from(&text).as_ref(), Some(&copy), "{note}");
             }
         }

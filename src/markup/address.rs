@@ -1,11 +1,13 @@
-//! The addresses of pages and of their small pictures. A place in an article has the id
-//! `/raft/elect.2`, so its fragment scrolls there without scripts, and names the article where
-//! there is only one file.
+//! The addresses of pages and of their thumbnails.
+//!
+//! A *place* is an element of a page that a link can lead to. Its id looks like `/raft/elect.2`. So
+//! the browser scrolls there without scripts, and the fragment alone still names the article when
+//! the whole site is a single file.
 
 use explainer::Lesson;
 use explainer::lesson::Depth;
 
-/// Stands between topic and lesson in the name of a deeper chapter's page: `quorum--tail`.
+/// Separates topic and lesson in the name of a deeper chapter's page: `quorum--tail`.
 const CHAPTER: &str = "--";
 /// The name of an article's start, in place of a step.
 pub const TOP: &str = "read";
@@ -20,7 +22,7 @@ pub const ALL_TOPICS: &str = "topics";
 /// The place of the button that keeps the site offline.
 pub const OFFLINE: &str = "offline";
 pub const TEACHERS: &str = "teachers";
-/// What the build has written into a page stands between these.
+/// These two comments enclose what the build has written into a page.
 pub const MARKS: [&str; 2] = ["<!--written-->", "<!--/written-->"];
 
 pub fn article(topic: &str) -> String {
@@ -69,8 +71,8 @@ pub fn step_name(lesson: &str, step: usize) -> String {
     format!("{lesson}.{}", step + 1)
 }
 
-/// Where an article has what a fragment such as `#/raft` or `#/raft?lesson=elect.2` opens. If the
-/// step is elsewhere, the article leads on to it.
+/// The address in an article for an app fragment: `#/raft?lesson=elect.2` becomes
+/// `raft.html#/raft/elect.2`. If the step is on another page, the article forwards to it.
 pub fn in_article(fragment: &str) -> String {
     let link = link::parse(fragment).0;
     let step = link

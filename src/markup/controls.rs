@@ -5,17 +5,19 @@ use explainer::lesson::control::option_after;
 use explainer::lesson::{Control, Input, SheetNumber};
 use explainer::{Kind, Player, SettingSpec, Step, prose};
 
-/// Choices whose labels have at most this many letters in all stand side by side. Others are a
-/// list.
+/// Choices whose labels have at most this many letters in all are a row of buttons. Others are a
+/// drop-down list.
 const SHORT_CHOICES: usize = 34;
 
 /// One element for each of the step's controls, in their order, with the values of `run`.
 pub fn controls(step: &Step, run: &dyn Player) -> Html {
-    div("controls").children(step.controls.iter().map(|it| control(it, run)))
+    div("controls").children(step.controls.iter().map(|each| control(each, run)))
 }
 
+/// The element for one control: a slider, a choice, a button or a text field.
 pub fn control(control: &Control, run: &dyn Player) -> Html {
     let words = Words { run: Some(run), ..Words::default() };
+    // In these closures, `usual` is the label to use if the step gives the control none.
     let label = |usual| if control.label.is_empty() { usual } else { &*control.label };
     let name = |usual| prose::plain(label(usual), &[]);
     let frame = |usual| {
@@ -25,15 +27,21 @@ pub fn control(control: &Control, run: &dyn Player) -> Html {
     let slider = |usual, [min, max, position]: [i64; 3], value: &str| {
         let input =
             tag("input").attr("type", "range").attr("autocomplete", "off").label(&name(usual));
-        let places = [("min", min), ("max", max), ("value", position)];
-        let input = places.iter().fold(input, |it, (key, place)| it.attr(key, &place.to_string()));
+        let input = input
+            .attr("min", &min.to_string())
+            .attr("max", &max.to_string())
+            .attr("value", &position.to_string());
         frame(usual).child(tag("b").class("value").text(value)).child(input)
     };
     match control.input(run.schema()) {
         Ok(Input::Slider { index, spec }) => {
             let (min, max) = spec.range();
             let value = run.setting_value(index);
-            slider(spec.label, [min, max, value].map(|it| to_slider(&spec, it)), &spec.show(value))
+            slider(
+                spec.label,
+                [min, max, value].map(|number| to_slider(&spec, number)),
+                &spec.show(value),
+            )
         }
         Ok(Input::Stops(stops)) => {
             slider("", [0, stops.last() as i64, stops.own as i64], stops.label(stops.own))
@@ -77,16 +85,18 @@ pub fn control(control: &Control, run: &dyn Player) -> Html {
 }
 
 fn choice(spec: &SettingSpec, options: &[(i64, String)], chosen: i64) -> Html {
-    let all = |frame: fn(bool) -> Html| {
-        options.iter().map(move |(value, label)| {
-            frame(*value == chosen).attr("value", &spec.write(*value)).text(label)
-        })
-    };
-    if options.iter().map(|(_, label)| label.len()).sum::<usize>() > SHORT_CHOICES {
-        return tag("select").children(all(|is_chosen| tag("option").flag("selected", is_chosen)));
+    let filled =
+        |element: Html, value, label| element.attr("value", &spec.write(value)).text(label);
+
+    let letters: usize = options.iter().map(|(_, label)| label.len()).sum();
+    if letters > SHORT_CHOICES {
+        return tag("select").children(options.iter().map(|(value, label)| {
+            filled(tag("option").flag("selected", *value == chosen), *value, label)
+        }));
     }
-    let buttons = all(|is_chosen| button("").attr("aria-pressed", &is_chosen.to_string()));
-    div("switch").attr("role", "group").children(buttons)
+    div("switch").attr("role", "group").children(options.iter().map(|(value, label)| {
+        filled(button("").attr("aria-pressed", &(*value == chosen).to_string()), *value, label)
+    }))
 }
 
 /// The number of positions of a logarithmic slider.
@@ -116,7 +126,7 @@ pub fn rounding_step(value: i64) -> i64 {
 /// Converts a slider position to a setting's value.
 pub fn from_slider(spec: &SettingSpec, place: i64) -> i64 {
     match spec.kind {
-        // No power of anything is 0, so the left end stands for it.
+        // No power of anything is 0, so the left end is the minimum itself.
         Kind::Number { min, log: true, .. } if place == 0 => min,
         Kind::Number { min, max, log: true, .. } => {
             let low = libm::log(min.max(1) as f64);

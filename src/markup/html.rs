@@ -4,6 +4,7 @@
 use draw::scene::{Scene, Token};
 use draw::theme::Theme;
 
+/// Void elements, which have no end tag.
 const WITHOUT_END: [&str; 4] = ["br", "img", "input", "source"];
 
 #[derive(Clone, Default)]
@@ -34,7 +35,7 @@ pub fn button(class: &str) -> Html {
     tag("button").attr("type", "button").class(class)
 }
 
-/// A sign of strokes within 24 × 24.
+/// A line icon, from an SVG path in a square of 24 × 24.
 pub fn icon(path: &str) -> Html {
     tag("svg")
         .class("glyph")

@@ -1,5 +1,5 @@
 //! A lesson's parts as HTML. The build writes them into articles, and the page into its screens. In
-//! both places, `web::widgets` then makes them answer the reader.
+//! both places, `web::widgets` then attaches the event handlers.
 
 pub mod address;
 pub mod controls;

@@ -2,7 +2,7 @@
 
 use explainer::prose::blocks::{Block, blocks};
 
-/// A sentence that begins like this asks for a hand on the figure.
+/// A sentence that begins like this asks the reader to operate the figure.
 const GESTURES: [&str; 6] = ["drag ", "try dragging ", "press ", "click ", "tap ", "slide "];
 /// So does a sentence that names one of these.
 const CONTROLS: [&str; 4] = ["the slider", "both sliders", "press the button", "the buttons"];
@@ -22,7 +22,7 @@ pub fn blocks_on_paper(text: &str) -> Vec<Block<'_>> {
 
 fn paragraph_on_paper(text: &str) -> String {
     let mut sentences = sentences(text);
-    // Only the last sentence can go, because no other one builds on it.
+    // Only the last sentence can be dropped, because no other one builds on it.
     if matches!(sentences[..], [_, .., last] if is_mere_invitation(last)) {
         sentences.pop();
     }
@@ -30,7 +30,10 @@ fn paragraph_on_paper(text: &str) -> String {
     let mut follows_mark = false;
     for sentence in sentences {
         let is_marked = needs_screen(sentence);
-        printed.extend([if is_marked && !follows_mark { MARK } else { "" }, sentence]);
+        if is_marked && !follows_mark {
+            printed.push_str(MARK);
+        }
+        printed.push_str(sentence);
         follows_mark = is_marked;
     }
     printed.trim_end().into()
@@ -41,6 +44,7 @@ fn sentences(text: &str) -> Vec<&str> {
     let mut last_sign = ' ';
     let ends_sentence = |letter: char| {
         let is_end = letter == ' ' && ".?!".contains(last_sign);
+        // Closing marks may come between the full stop and the space.
         if !"*”)".contains(letter) {
             last_sign = letter;
         }
@@ -60,7 +64,8 @@ fn needs_screen(sentence: &str) -> bool {
         || CONTROLS.iter().any(|name| sentence.contains(name))
 }
 
-/// A second clause, a figure, a stressed word or a goal says more than “try it”.
+/// Whether a sentence says no more than “try it”. A second clause, a number, a stressed word or a
+/// goal says more.
 fn is_mere_invitation(sentence: &str) -> bool {
     let clauses = sentence.replace(", or ", " or ");
     let has_goal = [" until ", " that "]
@@ -78,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_invitation_goes_and_a_fact_stays() {
+    fn an_invitation_is_dropped_and_a_fact_stays() {
         for (text, printed) in [
             ("It takes 2.5 s. Try that with the slider.", "It takes 2.5 s."),
             ("Remove a server. Drag it off the ring, or press its button.", "Remove a server."),

@@ -8,7 +8,8 @@ use explainer::lesson::Task;
 /// If an option has more characters than this, each option gets a line of its own.
 const SHORT_OPTION: usize = 15;
 
-/// `names` are those of the picture's things.
+/// A button for each option. `names` are the proper names in the picture, such as those of servers,
+/// which a browser must not translate.
 pub fn options(ask: &Predict, names: &[String]) -> Html {
     let has_rows = ask.options.iter().any(|(label, _)| label.chars().count() > SHORT_OPTION);
     let option = |((label, _), number): (&(&str, f64), u32)| {
@@ -26,7 +27,7 @@ pub fn task(task: &Task, words: Words) -> Html {
         .child(tag("p").class("ask").child(words.line(&task.text)))
 }
 
-/// How a task stands, its hint, and the way to its solution.
+/// A task's status line, its hint, and the button for its solution.
 pub fn task_help(task: &Task, words: Words) -> Html {
     let hint = tag("details")
         .child(tag("summary").text("A hint"))

@@ -1,5 +1,6 @@
-//! A question's curves as SVG. Positions are in per cent, so a curve is as wide as the slider below
-//! it.
+//! The charts of a question in Explore, as SVG. Each curve shows one result for every *stop*, which
+//! is one value of the question's slider. Positions are in per cent, so a curve is as wide as the
+//! slider below it.
 
 use super::{Html, div, fragment, tag};
 use questions::{Chart, Level, Metric, Nature, Series};
@@ -30,8 +31,9 @@ impl Axis {
     pub fn of(series: &Series) -> Axis {
         let metric = series.metric;
         let points = series.cells.iter().filter_map(|cell| cell.point());
-        let drawn = points
-            .flat_map(|it| if metric.band.is_empty() { [it.mean; 2] } else { [it.low, it.high] });
+        let drawn = points.flat_map(|point| {
+            if metric.band.is_empty() { [point.mean; 2] } else { [point.low, point.high] }
+        });
         let values = drawn.chain(metric.mark.map(|mark| mark.value));
         let low = if metric.is_logarithmic {
             // Half, so that the smallest value does not look like none.
@@ -61,7 +63,7 @@ impl Axis {
         if self.is_logarithmic { " (log scale)" } else { "" }
     }
 
-    /// From 0 to 1.
+    /// How far along the axis a value lies, from 0 to 1.
     pub fn share(&self, value: f64) -> f64 {
         if value <= self.low || self.high <= self.low {
             0.0
@@ -93,7 +95,8 @@ fn curve(chart: &Chart, series: &Series, position: Option<usize>) -> Html {
         .child(name)
         .text(" ")
         .child(tag("b").text(&position.map(|stop| series.text(stop)).unwrap_or_default()));
-    let levels = [metric.floor].into_iter().chain(metric.mark).map(|it| level(it, series, &axis));
+    let levels = std::iter::once(metric.floor).chain(metric.mark);
+    let levels = levels.map(|each| level(each, series, &axis));
     let plot = tag("svg")
         .attr("role", "img")
         .label(&chart.describe(series))
@@ -143,7 +146,7 @@ fn label(text: &str, x: f64, y: f64) -> Html {
     tag("text").attr("x", &percent(x)).attr("y", &percent(y)).attr("text-anchor", anchor).text(text)
 }
 
-/// Its label stands at the end where the curve is further away.
+/// A horizontal reference line. Its label is at the end where the curve is further away.
 fn level(Level { value, label: text }: Level, series: &Series, axis: &Axis) -> Html {
     let y = axis.y(value);
     let distance = |stop| series.mean(stop).map_or(0.0, |mean| (axis.y(mean) - y).abs());

@@ -3,6 +3,7 @@
 use super::{Html, address, button, div, icon, link, tag};
 use explainer::listing::Category;
 
+// The SVG paths of icons.
 pub const LENS: &str = "M10 3a7 7 0 1 0 .1 0M15 15l6 6";
 pub const CHEVRON: &str = "M6 9l6 6 6-6";
 pub const DOTS: &str = "M4 12a1 1 0 1 0 0-.1M11 12a1 1 0 1 0 0-.1M18 12a1 1 0 1 0 0-.1";
@@ -14,6 +15,7 @@ pub struct Topic {
     pub category: Category,
 }
 
+/// Which of a topic's screens is open.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Depth {
     Read,
@@ -22,17 +24,20 @@ pub enum Depth {
     Explore,
 }
 
-/// The topics before and after one, when the shelves stand in a circle.
+/// The topics before and after one, in the order of their categories. The first follows the last.
 pub fn neighbours(all: &[Topic], here: Topic) -> [Topic; 2] {
+    // A stable insertion sort, which keeps the code of `sort` out of the download.
     let mut in_order: Vec<Topic> = Vec::new();
     for topic in all {
-        in_order
-            .insert(in_order.partition_point(|earlier| earlier.category <= topic.category), *topic);
+        let place = in_order.partition_point(|earlier| earlier.category <= topic.category);
+        in_order.insert(place, *topic);
     }
-    let place = in_order.iter().position(|topic| topic.slug == here.slug);
-    place.map_or([here; 2], |place| {
-        [place + all.len() - 1, place + 1].map(|other| in_order[other % all.len()])
-    })
+
+    let Some(place) = in_order.iter().position(|topic| topic.slug == here.slug) else {
+        return [here; 2];
+    };
+    let count = in_order.len();
+    [in_order[(place + count - 1) % count], in_order[(place + 1) % count]]
 }
 
 /// The first link of a page, which only the keyboard reaches.
@@ -93,15 +98,20 @@ pub fn search_menu() -> Html {
 pub fn top_bar(all: &[Topic], here: Topic, depth: Depth, read: &str) -> Html {
     let all_topics = || link(&address::on_front_page(address::ALL_TOPICS)).text("All topics");
     let marked = |way: Html, is_here| if is_here { way.attr("aria-current", "page") } else { way };
+    // On the left: the logo, and a menu of the topics in this category.
     let in_category = all.iter().filter(|topic| topic.category == here.category);
-    let in_category = in_category
-        .map(|it| marked(link(&address::article(it.slug)).text(it.title), it.slug == here.slug));
+    let in_category = in_category.map(|topic| {
+        marked(link(&address::article(topic.slug)).text(topic.title), topic.slug == here.slug)
+    });
     let category = div("menu-list")
         .child(tag("p").class("kicker").text(here.category.title()))
         .children(in_category)
         .child(all_topics());
     let name =
         tag("summary").child(tag("span").class("topic").text(here.title)).child(icon(CHEVRON));
+    let trail =
+        div("trail").child(logo()).child(tag("details").class("menu").child(name).child(category));
+
     let depths = tag("nav").class("switch").label("Ways into this topic").children([
         marked(link(read).text("Read"), depth == Depth::Read),
         marked(
@@ -109,18 +119,17 @@ pub fn top_bar(all: &[Topic], here: Topic, depth: Depth, read: &str) -> Html {
             depth == Depth::Explore,
         ),
     ]);
-    let tools = tag("nav")
+    let mut tools = tag("nav")
         .class("bar-tools")
         .label("This explainer")
         .children([all_topics().class("hide"), to_practice().class("hide needs-program")]);
-    let tools = tools
-        .children((depth == Depth::Steps).then(|| button("to-present hide").text("Present")))
-        .children([
-            button("to-share hide").text("Share"),
-            search_menu(),
-            menu("menu more-menu", "More", DOTS),
-        ]);
-    let trail =
-        div("trail").child(logo()).child(tag("details").class("menu").child(name).child(category));
+    if depth == Depth::Steps {
+        tools = tools.child(button("to-present hide").text("Present"));
+    }
+    let tools = tools.children([
+        button("to-share hide").text("Share"),
+        search_menu(),
+        menu("menu more-menu", "More", DOTS),
+    ]);
     tag("header").class("top-bar").children([skip_link(here.slug), trail, depths, tools])
 }

@@ -1,4 +1,5 @@
-//! A lesson's texts as HTML.
+//! A lesson's Markdown as HTML. Besides the usual markup, a text may have readouts such as
+//! `{moved}`, glossary terms, and words that point at a *thing* in the picture and take its colour.
 
 use super::{Html, fragment, link, tag};
 use draw::scene::Token;
@@ -38,11 +39,11 @@ impl Words<'_> {
             }
             Block::Code(lines) => {
                 let line = |CodeLine { text, lit_when }: &CodeLine| {
-                    lit_when
-                        .iter()
-                        .fold(tag("span"), |line, when| line.attr("data-when", when))
-                        .text(text)
-                        .text("\n")
+                    let mut span = tag("span");
+                    if let Some(condition) = lit_when {
+                        span = span.attr("data-when", condition);
+                    }
+                    span.text(text).text("\n")
                 };
                 tag("pre").children(lines.iter().map(line))
             }
@@ -53,6 +54,7 @@ impl Words<'_> {
     /// lists of their own.
     fn items(self, items: &[Item]) -> Html {
         let depth = items.first().map_or(0, |first| first.depth);
+        // A family is an item with the items that are nested in it.
         let families: Vec<(&Item, &[Item])> = items
             .chunk_by(|_, next| next.depth > depth)
             .filter_map(|family| family.split_first())
@@ -73,8 +75,10 @@ impl Words<'_> {
         fragment().children(same_marker.map(list))
     }
 
+    /// A text with inline markup only.
     pub fn line(self, text: &str) -> Html {
         let mut line = fragment();
+        // While `line` is a bold or italic element, these are the elements that enclose it.
         let mut around = Vec::new();
         let names = self.run.map(proper_names).unwrap_or_default();
         for piece in pieces(text) {

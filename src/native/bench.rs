@@ -53,9 +53,10 @@ pub fn run_sheet_benchmarks() {
 fn links(rows: &mut Vec<Row>) {
     let acts: Vec<String> = (0..100).map(|i| format!("{i}.25s:lookup(user:{i})")).collect();
     let text = format!("#/hash-ring?v=1&servers=50&vnodes=64&seed=7&do={}&t=12.4", acts.join(";"));
-    let one =
-        |_| ms(|| (0..100).map(|_| link::write(&link::parse(&text).0).len()).sum::<usize>()) * 10.0;
-    let value = median((0..RUNS).map(one).collect());
+    let round_trip = || link::write(&link::parse(&text).0).len();
+    // A hundred round trips in milliseconds, times ten, is one in microseconds.
+    let micros = |_| ms(|| (0..100).map(|_| round_trip()).sum::<usize>()) * 10.0;
+    let value = median((0..RUNS).map(micros).collect());
     rows.push(Row { name: "link with 100 actions, read and written".into(), value, unit: "µs" });
 }
 
@@ -84,6 +85,7 @@ fn histories(rows: &mut Vec<Row>) {
         value: value * 1e3,
         unit: "µs",
     });
+    // Ten clients invoke a write each, and then get their ten answers.
     let line = |i: u32| {
         format!("{{:process {}, :type :invoke, :f :write, :value {i}, :time {i}000}}\n", i % 10)
     };

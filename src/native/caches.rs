@@ -31,6 +31,7 @@ fn run_in_c(rows: &mut Vec<Row>, trace: &[Key], keys: u64, misses: [usize; 2]) {
     let Some(text) = output else {
         return eprintln!("skipping LRU and SIEVE in C, which need a C compiler (cc)");
     };
+    // The C program prints a line for each policy: its name, its misses and its nanoseconds.
     for (line, misses) in text.lines().zip(misses) {
         let words: Vec<&str> = line.split(' ').collect();
         let [name, missed, took] = *words else { continue };

@@ -1,4 +1,4 @@
-//! Exercises on the command line.
+//! Finds the mistakes in exercises, for `native check`.
 
 use explainer::lesson::draft::LineError;
 use explainer::lesson::{FileError, library};
@@ -10,11 +10,12 @@ use std::path::Path;
 
 /// The topic whose folder of exercises has this file.
 pub fn topic_of(path: &Path) -> Option<&'static str> {
+    if path.extension()? != "md" {
+        return None;
+    }
     let folder = |slug| explainer::topic_folder(slug).join("exercises").canonicalize().ok();
     let mut slugs = TOPICS.iter().map(|topic| topic.entry.meta.slug);
-    slugs.find(|slug| {
-        folder(slug).as_deref() == path.parent() && path.extension().is_some_and(|it| it == "md")
-    })
+    slugs.find(|slug| folder(slug).as_deref() == path.parent())
 }
 
 /// The mistakes in one file of a topic's exercises, or in all.
@@ -26,19 +27,18 @@ pub fn mistakes(topic: &str, only: Option<&str>) -> io::Result<Vec<FileError>> {
     };
     let names = library::files_in(&bundle).filter_map(|(path, _)| path.rsplit('/').next());
     let mut all = Vec::new();
-    for (name, exercise) in
-        names.zip(exercises).filter(|(name, _)| only.is_none_or(|only| only == *name))
-    {
-        let file = format!("topics/{topic}/exercises/{name}");
-        all.extend(faults(&exercise).into_iter().map(|(line, why)| FileError {
-            file: file.clone(),
-            line,
-            why,
-        }));
+    for (name, exercise) in names.zip(exercises) {
+        if only.is_some_and(|only| only != name) {
+            continue;
+        }
+        for (line, why) in faults(&exercise) {
+            all.push(FileError { file: format!("topics/{topic}/exercises/{name}"), line, why });
+        }
     }
     Ok(all)
 }
 
+/// The mistakes in the text of a teacher's own exercise.
 pub fn faults_of_own(text: &str) -> Vec<LineError> {
     practice::read(text).map_or_else(|fault| vec![fault], |exercise| faults(&exercise))
 }

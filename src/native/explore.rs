@@ -13,14 +13,16 @@ pub fn review(file: &str, names: &[&str]) -> Result<()> {
     let text = fs::read_to_string(&path).map_err(in_file(file))?.leak();
     let all = questions::parse(text, entry.meta.slug)
         .map_err(|(line, why)| Error::other(format!("{file}:{line}: {why}")))?;
-    if let Some(name) = names.iter().find(|name| all.iter().all(|it| it.name != **name)) {
+    let is_unknown = |name: &&&str| all.iter().all(|question| question.name != **name);
+    if let Some(name) = names.iter().find(is_unknown) {
         return Err(Error::other(format!("{file} has no question “{name}”")));
     }
     if all.is_empty() {
         return Err(Error::other(format!("{file} has no question")));
     }
-    let is_wanted = |it: &&Question| {
-        if names.is_empty() { it.successor.is_none() } else { names.contains(&it.name) }
+    // A question with a successor is retired.
+    let is_wanted = |question: &&Question| {
+        if names.is_empty() { question.successor.is_none() } else { names.contains(&question.name) }
     };
     let mut faults = Vec::new();
     for question in all.leak().iter().filter(is_wanted) {

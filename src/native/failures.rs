@@ -10,6 +10,15 @@ use std::io::{Error, Result, Write};
 /// Prints a line for each guarantee. What was tried, what a verdict rests on and the remedies go to
 /// the standard error.
 pub fn search(fragment: &str, kinds: &[&str]) -> Result<()> {
+    let mut search = prepare(fragment, kinds)?;
+    search.find_counterexamples();
+    print_findings(&search)?;
+    print_remedies(search);
+    Ok(())
+}
+
+/// The search on a link's run, with these kinds of faults, or the usual ones if none is given.
+fn prepare(fragment: &str, kinds: &[&str]) -> Result<Search> {
     let (link, complaints) = links::parse(fragment);
     let searchable = || TOPICS.iter().filter_map(|topic| Some((topic.entry, topic.faults?)));
     let Some((entry, planner)) = searchable().find(|(entry, _)| entry.meta.slug == link.slug)
@@ -26,8 +35,10 @@ pub fn search(fragment: &str, kinds: &[&str]) -> Result<()> {
         ));
     }
     // As on the page, a link that names only the topic opens its first question.
-    let first = questions::of(entry).first().filter(|_| !explainer::revision::names_run(&link));
-    let link = first.map_or(link, |question| question.run.clone());
+    let link = match questions::of(entry).first() {
+        Some(question) if !explainer::revision::names_run(&link) => question.run.clone(),
+        _ => link,
+    };
     let (run, more) = (entry.open)(&link);
     links::ensure_valid(&[complaints, more].concat())?;
     let input = run.version().ok_or_else(|| Error::other("the run cannot be copied"))?;
@@ -36,8 +47,10 @@ pub fn search(fragment: &str, kinds: &[&str]) -> Result<()> {
     } else {
         Some(kinds.iter().map(|name| name.to_string()).collect())
     };
-    let mut search = Search::new(&input, planner, kinds);
-    search.find_counterexamples();
+    Ok(Search::new(&input, planner, kinds))
+}
+
+fn print_findings(search: &Search) -> Result<()> {
     let report = search.report();
     if let Stage::Refused(why) = report.stage {
         return Err(Error::other(why));
@@ -55,6 +68,11 @@ pub fn search(fragment: &str, kinds: &[&str]) -> Result<()> {
             eprintln!("    {remark}");
         }
     }
+    Ok(())
+}
+
+/// Finishes the search, which looks for remedies last.
+fn print_remedies(search: Search) {
     for finding in search.finish().findings {
         let Offer::Remedy(remedy) = finding.offer else { continue };
         eprintln!("A remedy for {}: {}", finding.check, remedy.name);
@@ -67,5 +85,4 @@ pub fn search(fragment: &str, kinds: &[&str]) -> Result<()> {
         }
         eprintln!("    Cost: {cost}\n    At worst: {risk}");
     }
-    Ok(())
 }

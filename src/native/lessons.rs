@@ -25,11 +25,10 @@ pub fn write(dir: &Path) -> io::Result<()> {
         .map(|topic| practice::library::bundle(topic.entry.meta.slug))
         .collect::<io::Result<_>>()?;
     fs::write(dir.join("exercises.txt"), &exercises)?;
-    let mut mistakes: Vec<_> = practice::library::read(&exercises)
-        .err()
-        .map(|mistake| mistake.to_string())
-        .into_iter()
-        .collect();
+    let mut mistakes = Vec::new();
+    if let Err(mistake) = practice::library::read(&exercises) {
+        mistakes.push(mistake.to_string());
+    }
     for topic in TOPICS {
         let slug = topic.entry.meta.slug;
         let bundle: &str = library::bundle(slug)?.leak();
@@ -64,76 +63,90 @@ pub fn check(files: &[&str]) -> io::Result<()> {
     let mut received = Vec::new();
     for file in files {
         let path = Path::new(file).canonicalize().map_err(in_file(file))?;
-        if path.is_dir() || is_archive(file) || is_hand_in(file, &named(file).unwrap_or_default().1)
-        {
+        let (_, text) = named(file).unwrap_or_default();
+        let is_homework = path.is_dir() || is_archive(file) || is_hand_in(file, &text);
+        if is_homework {
             let before = received.len();
             marks::receive(Path::new(file), &mut received)?;
             if received[before..].iter().all(Received::is_system_file) {
                 received.push(Received::new(file, Err("this has no homework")));
             }
-            continue;
-        }
-        let is_in = |slug| library::folder(slug).canonicalize().ok().as_deref() == path.parent();
-        let topic =
-            TOPICS.iter().find(|topic| is_in(topic.entry.meta.slug) && file.ends_with(".md"));
-        let name = path.file_name().and_then(|name| name.to_str());
-        match (topic, exercises::topic_of(&path)) {
-            (Some(topic), _) => mistakes.extend(library::mistakes(topic, name)?),
-            (_, Some(topic)) => mistakes.extend(exercises::mistakes(topic, name)?),
-            _ => {
-                let faults = faults_of_own(&fs::read(&path).map_err(in_file(file))?, &all_files)?
-                    .into_iter();
-                mistakes.extend(faults.map(|(line, why)| FileError {
-                    file: file.to_string(),
-                    line,
-                    why,
-                }));
-            }
+        } else {
+            mistakes.extend(mistakes_in_file(file, &path, &all_files)?);
         }
     }
+
     let report = marks::Report::of(&received)?;
     report.print();
     fail_with(mistakes.iter().map(ToString::to_string).chain(report.errors).collect())
+}
+
+/// The mistakes of one of our lessons or exercises, or else of a teacher's own file. `file` is the
+/// argument as it was given, and `path` its canonical form.
+fn mistakes_in_file(
+    file: &str,
+    path: &Path,
+    all_files: &[(String, String)],
+) -> io::Result<Vec<FileError>> {
+    let name = path.file_name().and_then(|name| name.to_str());
+    let is_lesson_of = |slug| {
+        library::folder(slug).canonicalize().ok().as_deref() == path.parent()
+            && file.ends_with(".md")
+    };
+    if let Some(topic) = TOPICS.iter().find(|topic| is_lesson_of(topic.entry.meta.slug)) {
+        return library::mistakes(topic, name);
+    }
+    if let Some(topic) = exercises::topic_of(path) {
+        return exercises::mistakes(topic, name);
+    }
+
+    let bytes = fs::read(path).map_err(in_file(file))?;
+    let faults = faults_of_own(&bytes, all_files)?.into_iter();
+    Ok(faults.map(|(line, why)| FileError { file: file.to_string(), line, why }).collect())
 }
 
 /// The mistakes of a teacher's own lesson, course, progress or exercise, as the page would name
 /// them.
 fn faults_of_own(bytes: &[u8], all_files: &[(String, String)]) -> io::Result<Vec<LineError>> {
     let text = files::text_of(bytes).map_err(String::from);
-    let text = match text.and_then(|text| files::recognise(vec![(".md".into(), text)])) {
-        Ok(Opened::Lesson(text)) => text,
+    Ok(match text.and_then(|text| files::recognise(vec![(".md".into(), text)])) {
+        Ok(Opened::Lesson(text)) => faults_of_own_lesson(&text),
         Ok(Opened::Course(text)) => {
             let file = courses::write()?;
             let ours = courses::read(&file).map(|all| all.lessons).unwrap_or_default();
-            return Ok(course::read(&course::with_files(&text, all_files), &ours)
-                .err()
-                .into_iter()
-                .collect::<Vec<_>>());
+            let course = course::read(&course::with_files(&text, all_files), &ours);
+            course.err().into_iter().collect()
         }
         Ok(Opened::Exercises(all)) => {
-            return Ok(all.iter().flat_map(|(_, text)| exercises::faults_of_own(text)).collect());
+            all.iter().flat_map(|(_, text)| exercises::faults_of_own(text)).collect()
         }
         // A saved lecture may be unfinished.
-        Ok(Opened::Lectures(_)) => return Ok(Vec::new()),
+        Ok(Opened::Lectures(_)) => Vec::new(),
         Ok(Opened::Progress(text)) => {
-            return Ok(Progress::read(&text).1.into_iter().collect::<Vec<_>>());
+            let (_, damage) = Progress::read(&text);
+            damage.into_iter().collect()
         }
-        Err(why) => return Ok(vec![(1, why)]),
-    };
+        Err(why) => vec![(1, why)],
+    })
+}
+
+fn faults_of_own_lesson(text: &str) -> Vec<LineError> {
     let explainers: Vec<_> = TOPICS.iter().map(|topic| topic.entry.meta.slug).collect();
     let entries: Vec<_> = TOPICS.iter().map(|topic| topic.entry).collect();
-    let draft =
-        match own::read(&text, "", &explainers).and_then(|draft| own::resolve(draft, &entries)) {
-            Ok(draft) => draft,
-            Err(fault) => return Ok(vec![fault]),
-        };
+    let resolved = own::read(text, "", &explainers).and_then(|draft| own::resolve(draft, &entries));
+    let draft = match resolved {
+        Ok(draft) => draft,
+        Err(fault) => return vec![fault],
+    };
+
     let mut faults = Vec::new();
-    let runs = draft.steps.iter().filter(|step| step.has_run());
-    for (step, entry) in runs.filter_map(|step| Some((step, find(&step.topic)?))) {
-        faults
-            .extend(StepRun::new(entry, step).faults(step).into_iter().map(|why| (step.line, why)));
+    for step in draft.steps.iter().filter(|step| step.has_run()) {
+        let Some(entry) = find(&step.topic) else { continue };
+        for why in StepRun::new(entry, step).faults(step) {
+            faults.push((step.line, why));
+        }
     }
-    Ok(faults)
+    faults
 }
 
 /// A step's title, question, answer and explanation. `readouts` are those at its end.

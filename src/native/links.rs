@@ -9,7 +9,7 @@ use std::io::{Error, Result};
 /// Takes a fragment or a whole URL.
 pub fn parse(url: &str) -> (Link, Vec<Complaint>) {
     let (mut link, complaints) = link::parse(url.find('#').map_or(url, |start| &url[start..]));
-    // It only moves the page's focus.
+    // This parameter only moves the page's focus.
     link.parts.retain(|(key, _)| key != FIND);
     (link, complaints)
 }

@@ -18,26 +18,28 @@ mod pages;
 mod pastes;
 mod pictures;
 mod posters;
+mod run_report;
 mod slides;
 #[cfg(test)]
 mod tests;
 
-use explainer::Verdict;
 use moving_parts::article::Stills;
 use moving_parts::explainers::TOPICS;
 use moving_parts::front;
-use sim::time;
+
 use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
-const USAGE: &str = "usage: native digests | bench | posters DIR | front DIR | tell LINK | break LINK [FAULT]…\n\
-                     | pages|short-pages INDEX DIR [URL [REPOSITORY]] | article SLUG DIR\n\
-                     | read KIND FILE [ROLE=OPTION]… | recognise FILE | search QUERY | lessons DIR | check [FILE]…\n\
-                     | questions FILE [NAME]…\n\
-                     | draw LINK WIDTHxHEIGHT[xTEXT] [stage|diagram|lanes] [PARTS]\n\
-                     | thumbnail LINK LEFT,TOP,RIGHT,BOTTOM [PARTS]\n\
-                     | steps SLUG[/LESSON] WIDTHxHEIGHT[xTEXT] FOLDER | slides SLUG FOLDER";
+const USAGE: &str = "\
+    usage: native digests | bench | posters DIR | front DIR | tell LINK | break LINK [FAULT]…\n\
+    | pages|short-pages INDEX DIR [URL [REPOSITORY]] | article SLUG DIR\n\
+    | read KIND FILE [ROLE=OPTION]… | recognise FILE | search QUERY | lessons DIR \
+    | check [FILE]…\n\
+    | questions FILE [NAME]…\n\
+    | draw LINK WIDTHxHEIGHT[xTEXT] [stage|diagram|lanes] [PARTS]\n\
+    | thumbnail LINK LEFT,TOP,RIGHT,BOTTOM [PARTS]\n\
+    | steps SLUG[/LESSON] WIDTHxHEIGHT[xTEXT] FOLDER | slides SLUG FOLDER";
 
 /// Like `println!`, but does not panic if the output is closed, as it is in `native read … | head`.
 macro_rules! print_line {
@@ -67,7 +69,7 @@ fn run(words: &[&str]) -> io::Result<ExitCode> {
         ["questions", file, names @ ..] => explore::review(file, names)?,
         ["bench"] => bench::run(),
         ["bench", "sheets"] => bench::run_sheet_benchmarks(),
-        ["tell", fragment] => print_run_report(fragment)?,
+        ["tell", fragment] => run_report::print(fragment)?,
         ["break", fragment, kinds @ ..] => failures::search(fragment, kinds)?,
         ["draw", link, size] => pictures::draw(link, size, "stage", "")?,
         ["draw", link, size, picture, parts @ ..] => {
@@ -79,8 +81,8 @@ fn run(words: &[&str]) -> io::Result<ExitCode> {
         ["steps", name, size, folder] => pictures::steps(name, size, folder)?,
         ["slides", slug, folder] => slides::review(slug, folder)?,
         [command @ ("pages" | "short-pages"), index, dir, addresses @ ..] => {
-            let [url, repository] =
-                [0, 1].map(|place| addresses.get(place).copied().unwrap_or_default());
+            let url = addresses.first().copied().unwrap_or_default();
+            let repository = addresses.get(1).copied().unwrap_or_default();
             let stills = if *command == "pages" { Stills::Drawn } else { Stills::LeftOut };
             pages::write(
                 Path::new(index),
@@ -148,10 +150,9 @@ fn print_digests() -> io::Result<()> {
             explainer::topic_folder(topic.entry.meta.slug).join("tests/digests.txt"),
         )?;
         for (fragment, _) in recorded.lines().filter_map(|line| line.rsplit_once(' ')) {
-            print_line!(
-                "{fragment} {:016x}",
-                (topic.entry.open)(&link::parse(fragment).0).0.digest()
-            );
+            let (link, _) = link::parse(fragment);
+            let (player, _) = (topic.entry.open)(&link);
+            print_line!("{fragment} {:016x}", player.digest());
         }
     }
     Ok(())
@@ -160,75 +161,4 @@ fn print_digests() -> io::Result<()> {
 fn usage() -> ExitCode {
     eprintln!("{USAGE}");
     ExitCode::FAILURE
-}
-
-/// Runs the simulation that a URL fragment describes. Prints any errors in the fragment, the
-/// events, and the final checks and readouts. Fails after that if the fragment has errors.
-fn print_run_report(fragment: &str) -> io::Result<()> {
-    let (link, mut bad) = links::parse(fragment);
-    let entry = links::topic(&link.slug)?;
-    let (link, earlier_model) = explainer::revision::opened(entry.meta, &link);
-    if let Some(line) = earlier_model {
-        print_line!("{line}");
-    }
-    let step = link.lesson.as_ref().and_then(|(slug, number)| {
-        let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == slug || slug.is_empty());
-        let step = lesson.and_then(|lesson| lesson.steps.get(number.checked_sub(1)?));
-        if step.is_none() {
-            let why = "this lesson or step does not exist, so the link opens without it";
-            bad.push(link::Complaint::new(format!("lesson={slug}.{number}"), why));
-        }
-        step
-    });
-    // As on the page, a link with a run of its own shows that run, and not the step's.
-    let (mut player, more) = match step.filter(|_| !explainer::revision::names_run(&link)) {
-        Some(step) => {
-            let player = explainer::handout::explained(entry, step);
-            print_line!("{}", lessons::words(step, &player.readouts()));
-            (player, Vec::new())
-        }
-        None => {
-            let (mut player, more) = (entry.open)(&link);
-            player.seek(link.at.unwrap_or(player.end()));
-            (player, more)
-        }
-    };
-    bad.iter()
-        .chain(&more)
-        .for_each(|complaint| print_line!("! {}: {}", complaint.part, complaint.why));
-    for event in player.events() {
-        print_line!(
-            "{:>12}  {} {}",
-            time::label(event.at, player.meta().pace),
-            event.head,
-            event.text
-        );
-    }
-    for check in player.checks() {
-        match check.verdict {
-            Verdict::Holds => match player.pending_reason(&check) {
-                Some(why) => print_line!("  pending {:20} {}: {why}", check.key, check.claim),
-                None => print_line!("  holds   {:20} {}", check.key, check.claim),
-            },
-            Verdict::Broken(at, why) => {
-                print_line!(
-                    "  BROKEN  {:20} {}: {why}",
-                    check.key,
-                    time::label(at, player.meta().pace)
-                );
-            }
-        }
-    }
-    while player.refine() {}
-    let page = player.annotated_text();
-    for (i, line) in page.text.split('\n').enumerate() {
-        let note = player.line_details(i).unwrap_or_default();
-        let fault = note.error.as_ref().map_or(String::new(), |fault| format!("✗ {}", fault.why));
-        let doubt = note.doubt.as_ref().map_or(String::new(), |doubt| format!(" ? {doubt}"));
-        print_line!("  | {line}  → {} [{}] {}{fault}{doubt}", note.result, note.short, note.rough);
-    }
-    for readout in player.readouts() {
-        print_line!("  {:20} {} {} ({})", readout.key, readout.text, readout.unit, readout.label);
-    }
-    links::ensure_valid(&[bad, more].concat())
 }

@@ -1,7 +1,7 @@
 //! Marks homework on the command line, by the same rules as the page.
 
 use super::{in_file, print_line};
-use moving_parts::exam::class::{self, Class, Submission};
+use moving_parts::exam::class::{self, Class, Problem, Submission};
 use moving_parts::exam::marking::{Mark, score};
 use moving_parts::exam::received::{self, MOST_FILES, Received};
 use moving_parts::exam::{Exam, Runnable, archive, code_of, no_explainer};
@@ -43,18 +43,19 @@ impl Report {
     /// Marks each homework that these files answer.
     pub fn of(files: &[Received]) -> io::Result<Report> {
         let mut report = Report::default();
-        let unreadable = files.iter().filter(|file| !file.is_system_file());
-        report.errors.extend(
-            unreadable
-                .filter_map(|it| Some(format!("{}: {}", it.file, it.content.as_ref().err()?))),
-        );
+        for received in files.iter().filter(|received| !received.is_system_file()) {
+            if let Err(why) = &received.content {
+                report.errors.push(format!("{}: {why}", received.file));
+            }
+        }
+
         for homework in class::homeworks(files).iter().rev() {
-            if let Err(why) = Exam::read(homework, &our_exercises()?)
-                .and_then(|exam| report.add_class(&exam, files))
-            {
+            let exam = Exam::read(homework, &our_exercises()?);
+            if let Err(why) = exam.and_then(|exam| report.add_class(&exam, files)) {
                 let code = code_of(homework);
-                let affected = files.iter().filter(|file| file.is_for(&code));
-                report.errors.extend(affected.map(|it| format!("{}: {why}", it.file)));
+                for received in files.iter().filter(|received| received.is_for(&code)) {
+                    report.errors.push(format!("{}: {why}", received.file));
+                }
             }
         }
         // Each homework's class refuses the unreadable files again.
@@ -66,12 +67,18 @@ impl Report {
     fn add_class(&mut self, exam: &Exam, files: &[Received]) -> Result<(), String> {
         let runnables = exam.exercises.iter().map(runnable).collect::<Result<Vec<_>, _>>()?;
         let class = Class::of(exam, files);
-        class.counted.iter().for_each(|submission| self.add_student(exam, &runnables, submission));
-        self.lines.extend(
-            class.replaced.iter().map(|it| format!("Not counted: {}: {}", it.file, it.why)),
-        );
-        let unusable = class.refused.iter().filter(|problem| problem.other_homework.is_none());
-        self.errors.extend(unusable.map(|it| format!("{}: {}", it.file, it.why)));
+        for submission in &class.counted {
+            self.add_student(exam, &runnables, submission);
+        }
+        for Problem { file, why, .. } in &class.replaced {
+            self.lines.push(format!("Not counted: {file}: {why}"));
+        }
+        // A file for another homework is marked with that one.
+        for Problem { file, why, other_homework, .. } in &class.refused {
+            if other_homework.is_none() {
+                self.errors.push(format!("{file}: {why}"));
+            }
+        }
         Ok(())
     }
 
@@ -85,11 +92,12 @@ impl Report {
             submission.student(),
             exam.code()
         ));
-        self.lines
-            .extend(submission.warnings.iter().map(|warning| format!("  Please check: {warning}")));
-        self.lines.extend(
-            marks.iter().zip(1..).map(|(mark, number)| format!("  {number}. {}", mark.in_words())),
-        );
+        for warning in &submission.warnings {
+            self.lines.push(format!("  Please check: {warning}"));
+        }
+        for (mark, number) in marks.iter().zip(1..) {
+            self.lines.push(format!("  {number}. {}", mark.in_words()));
+        }
     }
 
     pub fn print(&self) {

@@ -1,5 +1,6 @@
 //! Writes the site's pages, each from index.html with its own content, and the sitemap.
 
+use explainer::Registration;
 use explainer::lesson::Outline;
 use moving_parts::article::{self, Pictures, Stills};
 use moving_parts::explainers::{REGISTRY, TOPICS};
@@ -43,6 +44,7 @@ pub struct Addresses<'a> {
     pub repository: &'a str,
 }
 
+/// Writes every page into `dir`. `index` is the built index.html, which is the template of all.
 pub fn write(
     index: &Path,
     dir: &Path,
@@ -50,52 +52,86 @@ pub fn write(
     stills: Stills,
 ) -> io::Result<()> {
     let index = fs::read_to_string(index)?.replacen(NO_REPOSITORY, &repository_meta(repository), 1);
-    let home = HeadMetadata {
-        title: front_page::TITLE,
-        claim: front_page::SENTENCE,
-        file: "",
-        card: "moving-parts",
-        alt: "Six explainers of distributed systems",
-    };
-    // If the page is no figure after all, `start.js` makes this a link again.
-    let site_style = [
-        "<link rel=\"stylesheet\" href=\"site.css\"",
-        "<meta name=\"site-style\" content=\"site.css\"",
-    ];
-    fs::write(
-        dir.join(BARE),
-        page(&index, &home, url, None)?.replacen(site_style[0], site_style[1], 1),
-    )?;
-    let courses = courses::write()?;
-    let courses = courses::read(&courses)
-        .ok_or_else(|| io::Error::other("the courses cannot be read back"))?;
-    let html = with_pictures(dir, stills, |pictures| {
-        front_page::write(&courses.ours, repository, pictures)
-    })?;
-    let content = Content { name: FRONT, screen: "front", html };
-    fs::write(dir.join(address::article(FRONT)), page(&index, &home, url, Some(content))?)?;
-    let file = address::article(CHECKED);
-    let words = HeadMetadata { title: checked::TITLE, claim: checked::CLAIM, file: &file, ..home };
-    let content = Content { name: CHECKED, screen: "front", html: checked::write(repository) };
-    fs::write(dir.join(&file), page(&index, &words, url, Some(content))?)?;
+    let site = Site { index: &index, dir, url, stills };
+
+    site.write_bare_page()?;
+    site.write_front_pages(repository)?;
     if !url.is_empty() {
         fs::write(dir.join("sitemap.xml"), sitemap(url))?;
     }
     for topic in TOPICS {
-        let meta = topic.entry.meta;
-        // A new topic has no card yet, and takes the site's.
+        site.copy_link_preview(topic.entry.meta.slug)?;
+        site.write_article(topic)?;
+    }
+    Ok(())
+}
+
+const HOME: HeadMetadata = HeadMetadata {
+    title: front_page::TITLE,
+    claim: front_page::SENTENCE,
+    file: "",
+    card: "moving-parts",
+    alt: "Six explainers of distributed systems",
+};
+
+/// What all pages of one build share.
+struct Site<'a> {
+    /// The text of index.html.
+    index: &'a str,
+    dir: &'a Path,
+    url: &'a str,
+    stills: Stills,
+}
+
+impl Site<'_> {
+    /// An embedded figure does not need the site's style sheet, so here its link is disabled. If
+    /// the page is no figure after all, `start.js` makes it a link again.
+    fn write_bare_page(&self) -> io::Result<()> {
+        let enabled = "<link rel=\"stylesheet\" href=\"site.css\"";
+        let disabled = "<meta name=\"site-style\" content=\"site.css\"";
+        let html = page(self.index, &HOME, self.url, None)?;
+        fs::write(self.dir.join(BARE), html.replacen(enabled, disabled, 1))
+    }
+
+    /// The front page, and the page on how the models are checked.
+    fn write_front_pages(&self, repository: &str) -> io::Result<()> {
+        let Site { index, dir, url, stills } = *self;
+        let courses = courses::write()?;
+        let courses = courses::read(&courses)
+            .ok_or_else(|| io::Error::other("the courses cannot be read back"))?;
+        let html = with_pictures(dir, stills, |pictures| {
+            front_page::write(&courses.ours, repository, pictures)
+        })?;
+        let content = Content { name: FRONT, screen: "front", html };
+        fs::write(dir.join(address::article(FRONT)), page(index, &HOME, url, Some(content))?)?;
+
+        let file = address::article(CHECKED);
+        let head =
+            HeadMetadata { title: checked::TITLE, claim: checked::CLAIM, file: &file, ..HOME };
+        let content = Content { name: CHECKED, screen: "front", html: checked::write(repository) };
+        fs::write(dir.join(&file), page(index, &head, url, Some(content))?)
+    }
+
+    /// A new topic has no preview yet, and takes the site's.
+    fn copy_link_preview(&self, slug: &str) -> io::Result<()> {
         let cards = [
-            explainer::topic_folder(meta.slug).join("card.png"),
-            dir.join("cards/moving-parts.png"),
+            explainer::topic_folder(slug).join("card.png"),
+            self.dir.join("cards/moving-parts.png"),
         ];
         if let Some(card) = cards.iter().find(|card| card.is_file()) {
-            fs::create_dir_all(dir.join("cards"))?;
-            fs::copy(card, dir.join(format!("cards/{}.png", meta.slug)))?;
+            fs::create_dir_all(self.dir.join("cards"))?;
+            fs::copy(card, self.dir.join(format!("cards/{slug}.png")))?;
         }
+        Ok(())
+    }
+
+    fn write_article(&self, topic: &Registration) -> io::Result<()> {
+        let Site { index, dir, url, stills } = *self;
+        let meta = topic.entry.meta;
         for written in with_pictures(dir, stills, |pictures| article::write(topic, pictures))? {
             let title = format!("{} · Moving Parts", written.title);
             let file = address::article(&written.name);
-            let words = HeadMetadata {
+            let head = HeadMetadata {
                 title: &title,
                 claim: &written.description,
                 file: &file,
@@ -104,13 +140,11 @@ pub fn write(
             };
             let end_of_head = format!("{}</head>", learning_resource(&written, meta.question, url));
             let content = Content { name: &written.name, screen: "article", html: written.html };
-            fs::write(
-                dir.join(&file),
-                page(&index, &words, url, Some(content))?.replacen("</head>", &end_of_head, 1),
-            )?;
+            let html = page(index, &head, url, Some(content))?;
+            fs::write(dir.join(&file), html.replacen("</head>", &end_of_head, 1))?;
         }
+        Ok(())
     }
-    Ok(())
 }
 
 fn repository_meta(repository: &str) -> String {
@@ -119,8 +153,9 @@ fn repository_meta(repository: &str) -> String {
 
 /// An article as schema.org describes it to search engines.
 fn learning_resource(page: &article::Page, question: &str, url: &str) -> String {
-    let address = (!url.is_empty()).then(|| ("url", [url, &address::article(&page.name)].concat()));
-    let facts = [
+    let duration = format!("PT{}M", page.minutes);
+    let address = format!("{url}{}", address::article(&page.name));
+    let mut facts = vec![
         ("@context", "https://schema.org"),
         ("@type", "LearningResource"),
         ("name", &page.title),
@@ -129,14 +164,18 @@ fn learning_resource(page: &article::Page, question: &str, url: &str) -> String 
         ("learningResourceType", "interactive article"),
         ("interactivityType", "mixed"),
         ("inLanguage", "en"),
-        ("timeRequired", &format!("PT{}M", page.minutes)),
+        ("timeRequired", &duration),
     ];
-    let facts = facts.map(|(name, text)| (name, text.to_string())).into_iter().chain(address);
-    let json = |text: String| {
+    if !url.is_empty() {
+        facts.push(("url", &address));
+    }
+
+    // Escaping `<` keeps a text from ending the script element.
+    let json = |text: &str| {
         text.replace('\\', "\\\\").replace('"', "\\\"").replace('<', "\\u003c").replace('\n', " ")
     };
     let facts: String =
-        facts.map(|(name, text)| format!("\"{name}\":\"{}\",", json(text))).collect();
+        facts.iter().map(|(name, text)| format!("\"{name}\":\"{}\",", json(text))).collect();
     format!(
         "<script type=\"application/ld+json\">{{{facts}\"isAccessibleForFree\":true}}</script>\n"
     )
@@ -166,7 +205,7 @@ pub fn refresh(slug: &str, dir: &Path) -> io::Result<()> {
     let main_way = fs::read_to_string(dir.join(address::article(slug)))?;
     for written in with_pictures(dir, stills, |pictures| article::write(topic, pictures))? {
         let file = dir.join(address::article(&written.name));
-        // A chapter that has just gone deeper has no page yet.
+        // A chapter that has just become a deeper one has no page yet, and copies the main one.
         let [old, new] = [slug, &written.name].map(|name| format!("data-page=\"{name}\""));
         let page = fs::read_to_string(&file).unwrap_or_else(|_| main_way.replacen(&old, &new, 1));
         fs::write(file, replace_between(&page, MARKS[0], "\n</body>", &written.html)?)?;
@@ -193,6 +232,7 @@ fn sitemap(url: &str) -> String {
     )
 }
 
+/// The template `index` with a page's own head and content.
 fn page(
     index: &str,
     words: &HeadMetadata,
@@ -222,9 +262,10 @@ fn with_site_in_policy(index: &str, url: &str) -> String {
     let letters = |c: char| c.is_ascii_alphanumeric() || ":/.-[]".contains(c);
     // The site's address is left out if it has any unusual character. A semicolon, for example,
     // could add rules of its own to the policy.
-    match origin.starts_with("http") && origin.chars().all(letters) {
-        true => index.replace("'self'", &format!("'self' {origin}")),
-        false => index.to_string(),
+    if origin.starts_with("http") && origin.chars().all(letters) {
+        index.replace("'self'", &format!("'self' {origin}"))
+    } else {
+        index.to_string()
     }
 }
 
@@ -245,6 +286,7 @@ fn head(words: &HeadMetadata, url: &str) -> String {
         writeln!(out, "<title>{title}</title>\n<meta name=\"description\" content=\"{claim}\">");
     let _ =
         writeln!(out, "<link rel=\"canonical\" href=\"{}\">", escaped(&format!("{url}{address}")));
+    // Open Graph properties, for link previews.
     let image = format!("{url}cards/{}.png", words.card);
     for (property, content) in [
         ("type", "website"),
@@ -271,7 +313,8 @@ fn head(words: &HeadMetadata, url: &str) -> String {
 mod tests {
     use super::*;
 
-    const INDEX: &str = "<html lang=\"en\">\n<title>x</title>\n<meta name=\"color-scheme\" content=\"light\">\n\
+    const INDEX: &str = "<html lang=\"en\">\n<title>x</title>\n\
+                         <meta name=\"color-scheme\" content=\"light\">\n\
                          <script src=\"boot.js\"></script>\n<noscript><p>no</p></noscript></body>";
 
     #[test]
@@ -309,8 +352,8 @@ mod tests {
         let map = roxmltree::Document::parse(&text).expect("XML");
         let all: Vec<_> = map
             .descendants()
-            .filter(|it| it.has_tag_name("loc"))
-            .filter_map(|it| it.text())
+            .filter(|node| node.has_tag_name("loc"))
+            .filter_map(|node| node.text())
             .collect();
         assert_eq!(all.iter().filter(|file| !file.contains("--")).count(), REGISTRY.len() + 2);
         assert!(all.contains(&"https://x.org/a&b/quorum--tail.html"));

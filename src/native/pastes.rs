@@ -5,6 +5,7 @@ use explainer::{Choice, Registration};
 use moving_parts::explainers::TOPICS;
 use moving_parts::recognition::{self, Offer};
 use parsers::paste;
+use std::collections::BTreeSet;
 use std::io::Write;
 use std::process::ExitCode;
 
@@ -31,7 +32,8 @@ pub fn recognise(file: &str) -> ExitCode {
 }
 
 /// Prints the result of importing `file` as if it were pasted into the page. Fails if the file has
-/// no usable data.
+/// no usable data. Each of `choices` is `ROLE=OPTION`, such as `key=user`, and says which field of
+/// the data has that role.
 pub fn read(kind: &str, file: &str, choices: &[&str]) -> ExitCode {
     let is_forced = choices.contains(&ANYWAY);
     let choice = |text: &&str| {
@@ -42,32 +44,19 @@ pub fn read(kind: &str, file: &str, choices: &[&str]) -> ExitCode {
         return usage();
     };
     let Some(bytes) = content(file) else { return ExitCode::FAILURE };
-    // Several topics read request times, and each of them recognises other configurations in their
-    // place.
     let mut topics = TOPICS.iter().filter(|topic| paste::kinds(topic).contains(&kind));
-    let mut reports =
+    let reports =
         topics.clone().map(|topic| paste::import_report_with(topic, kind, &bytes, &choices));
-    let Some(first) = reports.next() else {
-        let kinds = std::collections::BTreeSet::from_iter(
-            TOPICS.iter().flat_map(|topic| paste::kinds(topic)),
-        );
-        eprintln!(
-            "“{kind}” is not a kind of data; use one of {}",
-            kinds.into_iter().collect::<Vec<_>>().join(", ")
-        );
-        return ExitCode::FAILURE;
-    };
-    let (text, understood) =
-        if first.1 { first } else { reports.find(|(_, understood)| *understood).unwrap_or(first) };
+    let Some((text, understood)) = best_report(reports) else { return unknown_kind(kind) };
+
     let offers = recognition::of(&bytes);
-    if !is_forced
-        && topics.clone().all(|topic| recognition::is_misplaced(&offers, topic.entry.meta.slug))
-    {
-        match understood {
-            true => {
-                print_line!("{} To read it all the same, add {ANYWAY}.", recognition::MISPLACED)
-            }
-            false => print_line!("{text}"),
+    let is_misplaced =
+        topics.clone().all(|topic| recognition::is_misplaced(&offers, topic.entry.meta.slug));
+    if is_misplaced && !is_forced {
+        if understood {
+            print_line!("{} To read it all the same, add {ANYWAY}.", recognition::MISPLACED);
+        } else {
+            print_line!("{text}");
         }
         print_offers(&offers);
         return ExitCode::FAILURE;
@@ -82,6 +71,23 @@ pub fn read(kind: &str, file: &str, choices: &[&str]) -> ExitCode {
     if understood { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
+/// The first report that has understood the file, or else the very first. Several topics read
+/// request times, and each of them recognises other configurations in their place.
+fn best_report(mut reports: impl Iterator<Item = (String, bool)>) -> Option<(String, bool)> {
+    let (text, understood) = reports.next()?;
+    if understood {
+        return Some((text, true));
+    }
+    Some(reports.find(|(_, understood)| *understood).unwrap_or((text, false)))
+}
+
+fn unknown_kind(kind: &str) -> ExitCode {
+    let kinds: BTreeSet<_> = TOPICS.iter().flat_map(|topic| paste::kinds(topic)).collect();
+    let kinds: Vec<_> = kinds.into_iter().collect();
+    eprintln!("“{kind}” is not a kind of data; use one of {}", kinds.join(", "));
+    ExitCode::FAILURE
+}
+
 /// The first choice that settles nothing, so that the report rests on a guess instead.
 fn unused_choice<'a>(
     topic: &Registration,
@@ -91,8 +97,9 @@ fn unused_choice<'a>(
 ) -> Option<&'a Choice> {
     let mut of_fields = choices
         .iter()
-        .filter(|it| ANYWAY.split_once('=') != Some((&it.role, &it.option)))
+        .filter(|choice| ANYWAY.split_once('=') != Some((&choice.role, &choice.option)))
         .peekable();
+    // Without any such choice, the file need not be read again.
     of_fields.peek()?;
     let chosen = topic.imports.iter().position(|import| import.kind == kind);
     let answer =

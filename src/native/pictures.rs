@@ -48,10 +48,11 @@ fn part_keys<'a>(player: &dyn Player, list: &'a str) -> Result<Vec<&'a str>> {
     }
 }
 
-/// `draw LINK WIDTHxHEIGHT[xTEXT] [stage|diagram|lanes]
-/// [PARTS]` prints one picture. `TEXT` is the size of text in pixels. `stage` is the main picture, `diagram` the second one, and `lanes`
-/// the second one as it is drawn below the play bar. `PARTS` are keys of optional parts, separated
-/// by commas, or `all`.
+/// `draw LINK WIDTHxHEIGHT[xTEXT] [stage|diagram|lanes] [PARTS]` prints one picture.
+///
+/// `TEXT` is the size of text in pixels. `stage` is the main picture, `diagram` the second one, and
+/// `lanes` the second one as it is drawn below the play bar. `PARTS` are keys of optional parts,
+/// separated by commas, or `all`.
 pub fn draw(fragment: &str, room: &str, picture: &str, parts: &str) -> Result<()> {
     let (wanted, unread) = links::parse(fragment);
     let (mut player, refused) = (links::topic(&wanted.slug)?.open)(&wanted);
@@ -96,7 +97,8 @@ pub fn steps(name: &str, room: &str, folder: &str) -> Result<()> {
             (entry.lessons)().iter().filter(|lesson| only.is_empty() || lesson.slug == only)
         {
             for (number, step) in (1..).zip(lesson.steps) {
-                let begun = (entry.open)(&step.link()).0;
+                // The files are called `LESSON-STEP-1.svg` for the beginning, and `-2` for the end.
+                let (begun, _) = (entry.open)(&step.link());
                 for (mut player, when) in [(begun, "1"), (handout::run(entry, step), "2")] {
                     while player.refine() {}
                     let parts = Parts::named(player.parts(), step.parts);

@@ -1,4 +1,4 @@
-//! Draws the explainers' posters as SVG.
+//! Draws the explainers' posters as SVG: the pictures that an embedded figure shows while it loads.
 
 use draw::theme::Theme;
 use moving_parts::explainers::REGISTRY;
@@ -56,8 +56,14 @@ mod tests {
 
     #[test]
     fn only_positions_are_rounded() {
-        let svg = r#"<path d="M1.6 -2.2h0z" stroke-width="1.5"/><path d="M0.5 0A1 1"/><text x="9.8" rx="1.4">1.5</text>"#;
-        let rounded = r#"<path d="M2 -2h0z" stroke-width="1.5"/><path d="M0.5 0A1 1"/><text x="10" rx="1.4">1.5</text>"#;
+        let svg = concat!(
+            r#"<path d="M1.6 -2.2h0z" stroke-width="1.5"/><path d="M0.5 0A1 1"/>"#,
+            r#"<text x="9.8" rx="1.4">1.5</text>"#,
+        );
+        let rounded = concat!(
+            r#"<path d="M2 -2h0z" stroke-width="1.5"/><path d="M0.5 0A1 1"/>"#,
+            r#"<text x="10" rx="1.4">1.5</text>"#,
+        );
         assert_eq!(with_whole_pixels(svg), rounded);
     }
 }

@@ -21,29 +21,51 @@ fn text(lines: usize) -> String {
     (0..lines).map(line).collect()
 }
 
+const LINES: usize = 200;
+
 pub fn run(rows: &mut Vec<Row>) {
-    let text = text(200);
-    let mut row = |name: &str, value: f64| rows.push(Row { name: name.into(), value, unit: "ms" });
-    row(
-        "capacity sheet of 200 lines with ranges: read",
-        median((0..RUNS).map(|_| ms(|| Sheet::read(&text))).collect()),
-    );
-    let sheet = Rc::new(Sheet::read(&text));
+    let text = text(LINES);
+    model(rows, &text);
+
+    let Some(entry) = find("capacity") else { return };
+    let (link, _) = link::parse("#/capacity");
+    let (mut player, _) = (entry.open)(&link);
+    keystrokes(rows, &mut *player, &text);
+    sampling(rows, &mut *player, &text);
+}
+
+/// Records the median of several rounds. `round` gets its number, and returns milliseconds.
+fn measure(rows: &mut Vec<Row>, name: &str, round: impl FnMut(usize) -> f64) {
+    let value = median((0..RUNS).map(round).collect());
+    rows.push(Row { name: name.into(), value, unit: "ms" });
+}
+
+/// The sheet with another number in its first line, on which all other lines depend.
+fn with_first_line_changed(text: &str, round: usize) -> String {
+    text.replacen("20 M", &format!("{} M", 30 + round), 1)
+}
+
+/// The calculator's model alone, without an explainer around it.
+fn model(rows: &mut Vec<Row>, text: &str) {
+    measure(rows, "capacity sheet of 200 lines with ranges: read", |_| ms(|| Sheet::read(text)));
+
+    let sheet = Rc::new(Sheet::read(text));
     let sampled = || {
         let mut sampler = Sampler::new(sheet.clone(), 10_000, 7);
         while sampler.step() {}
-        sampler.spread(199)
+        sampler.spread(LINES - 1)
     };
-    row("capacity sheet: 10,000 samples", median((0..RUNS).map(|_| ms(sampled)).collect()));
-    row(
-        "capacity sheet: which input matters most for the last line",
-        median((0..RUNS).map(|_| ms(|| tornado(&sheet, 199))).collect()),
-    );
-    let Some(entry) = find("capacity") else { return };
-    let mut player = (entry.open)(&link::parse("#/capacity").0).0;
-    let typed = (0..RUNS as u64).map(|i| {
-        // Measures a keystroke, together with everything that the page computes after it.
-        let text = format!("{text}# {i}");
+    measure(rows, "capacity sheet: 10,000 samples", |_| ms(sampled));
+    measure(rows, "capacity sheet: which input matters most for the last line", |_| {
+        ms(|| tornado(&sheet, LINES - 1))
+    });
+}
+
+/// Everything that the page computes after a keystroke, together and part by part.
+fn keystrokes(rows: &mut Vec<Row>, player: &mut dyn Player, text: &str) {
+    let view = View::sized(815.0, 560.0);
+    measure(rows, "capacity sheet: everything after a keystroke", |round| {
+        let text = format!("{text}# {round}");
         ms(|| {
             player.set_text(&text);
             (
@@ -51,54 +73,45 @@ pub fn run(rows: &mut Vec<Row>) {
                 player.readouts(),
                 player.checks(),
                 player.action_buttons(),
-                player.scene(&View::sized(815.0, 560.0)),
+                player.scene(&view),
             )
         })
     });
-    row("capacity sheet: everything after a keystroke", median(typed.collect()));
-    let mut part = |name: &str, work: &mut dyn FnMut(&mut dyn Player, u64)| {
-        let all = (0..RUNS as u64).map(|i| {
-            // Each round changes a number in the sheet's first line, as a keystroke would.
-            player.set_text(&text.replacen("20 M", &format!("{} M", 30 + i), 1));
-            ms(|| work(&mut *player, i))
-        });
-        rows.push(Row {
-            name: format!("capacity sheet: after a keystroke, {name}"),
-            value: median(all.collect()),
-            unit: "ms",
+
+    let mut part = |name: &str, work: &dyn Fn(&mut dyn Player, usize)| {
+        measure(rows, &format!("capacity sheet: after a keystroke, {name}"), |round| {
+            player.set_text(&with_first_line_changed(text, round));
+            ms(|| work(player, round))
         });
     };
-    part("reading the text", &mut |player, i| player.set_text(&format!("{text}# {i}")));
-    part("the page", &mut |player, _| drop(player.annotated_text()));
-    part("readouts and checks", &mut |player, _| drop((player.readouts(), player.checks())));
-    part("offers", &mut |player, _| drop(player.action_buttons()));
-    part("the picture", &mut |player, _| drop(player.scene(&View::sized(815.0, 560.0))));
-    part("the diagram", &mut |player, _| drop(player.diagram(&View::sized(815.0, 560.0))));
-    let mut row = |name: &str, value: f64| rows.push(Row { name: name.into(), value, unit: "ms" });
-    let mut sampled = |text: &dyn Fn(u64) -> String| {
-        let all = (0..RUNS as u64).map(|i| {
-            player.set_text(&text(i));
+    part("reading the text", &|player, round| player.set_text(&format!("{text}# {round}")));
+    part("the page", &|player, _| drop(player.annotated_text()));
+    part("readouts and checks", &|player, _| drop((player.readouts(), player.checks())));
+    part("offers", &|player, _| drop(player.action_buttons()));
+    part("the picture", &|player, _| drop(player.scene(&view)));
+    part("the diagram", &|player, _| drop(player.diagram(&view)));
+}
+
+/// The Monte Carlo sampling of the ranges, after edits that affect more or fewer lines.
+fn sampling(rows: &mut Vec<Row>, player: &mut dyn Player, text: &str) {
+    let mut after_change = |place: &str, changed: &dyn Fn(usize) -> String| {
+        measure(rows, &format!("capacity sheet: sampling after a change in {place}"), |round| {
+            player.set_text(&changed(round));
             ms(|| while player.refine() {})
         });
-        median(all.collect())
     };
-    row(
-        "capacity sheet: sampling after a change in the first line",
-        sampled(&|i| text.replacen("20 M", &format!("{} M", 30 + i), 1)),
-    );
-    row(
-        "capacity sheet: sampling after a change in the last line",
-        sampled(&|i| format!("{}{i}%", text.trim_end().trim_end_matches("0%"))),
-    );
-    row(
-        "capacity sheet: sampling after a change in a comment",
-        sampled(&|i| format!("{text}# {i}")),
-    );
+    after_change("the first line", &|round| with_first_line_changed(text, round));
+    after_change("the last line", &|round| {
+        format!("{}{round}%", text.trim_end().trim_end_matches("0%"))
+    });
+    after_change("a comment", &|round| format!("{text}# {round}"));
+
     player.set_text(&text.replacen("20 M", "99 M", 1));
-    let longest = std::iter::from_fn(|| {
+    let slices = std::iter::from_fn(|| {
         let mut more = true;
         let took = ms(|| more = player.refine());
         more.then_some(took)
     });
-    row("capacity sheet: longest slice of sampling", longest.fold(0.0, f64::max));
+    let value = slices.fold(0.0, f64::max);
+    rows.push(Row { name: "capacity sheet: longest slice of sampling".into(), value, unit: "ms" });
 }

@@ -1,3 +1,5 @@
+//! Runs the commands of `native` as a user would type them.
+
 use super::marks::Report;
 use super::run;
 use moving_parts::exam::received::Received;
@@ -54,6 +56,7 @@ fn read_fails_for_a_choice_that_it_cannot_follow() {
 #[test]
 fn check_marks_a_class_as_the_page_does() {
     let sample = include_bytes!("../../tests/samples/hand-in-format-1.txt");
+    // As Canvas names them: student 7 has uploaded the file twice, and student 8 a copy of it.
     let paths = ["7student_7_70_a.txt", "7student_7_71_a-1.txt", "8student_8_80_a.txt"];
     let mut files = Vec::from(paths.map(|path| Received::new(path, Ok(sample))));
     files.push(Received::new(".DS_Store", Ok(b"\0")));

@@ -1,4 +1,7 @@
 //! Finds the explainers that read a paste or a file.
+//!
+//! Every importer of every topic rates how well the text *fits* its format, from `Fit::No` to
+//! `Fit::Certain`. Those that fit well enough become *offers*, from which the user chooses.
 
 mod shape;
 
@@ -18,6 +21,7 @@ pub enum Way {
     Typed(String),
 }
 
+/// An explainer that could read the input.
 #[derive(Clone)]
 pub struct Offer {
     pub topic: &'static Reading,
@@ -26,6 +30,7 @@ pub struct Offer {
     pub title: &'static str,
     pub way: Way,
     pub fit: Fit,
+    /// Whether the importer has parsed the input without an error.
     is_understood: bool,
 }
 
@@ -37,7 +42,7 @@ impl Offer {
             Way::Typed(_) => None,
         };
         match (shape, input_mode) {
-            // A notepad has names and values, as a configuration does.
+            // A calculator's text has names and values, as a configuration does.
             (Shape::Other, _) | (Shape::Configuration, None) => Fit::Possible,
             (Shape::Messages, _) | (_, Some(InputMode::Whole | InputMode::File)) => Fit::Likely,
             (Shape::Failure | Shape::Configuration, _) => Fit::Certain,
@@ -54,7 +59,7 @@ pub fn of(bytes: &[u8]) -> Vec<Offer> {
     }
     let rank = |offer: &Offer| Reverse((offer.fit, offer.is_understood));
     let shape = Shape::of(&text);
-    let best = |topic| {
+    let best_of_topic = |topic| {
         let mut all: Vec<_> = imported(topic, head, &text).chain(typed(topic, head)).collect();
         all.retain(|offer| offer.fit >= offer.required_fit(shape));
         all.sort_by_key(rank);
@@ -63,10 +68,11 @@ pub fn of(bytes: &[u8]) -> Vec<Offer> {
         all.truncate(undecided.max(1));
         all
     };
-    let mut offers: Vec<_> = READING.iter().flat_map(best).collect();
+    let mut offers: Vec<_> = READING.iter().flat_map(best_of_topic).collect();
     offers.retain(|offer| offer.is_understood || offer.fit > Fit::Possible);
     offers.sort_by_key(rank);
-    // A tool's output is a list of lines, too, but nobody means it as that.
+    // A certain offer displaces all lesser ones. A tool's output is a list of lines, too, but
+    // nobody means it as that.
     if let Some(first) = offers.first().filter(|first| first.fit == Fit::Certain).map(rank) {
         offers.retain(|offer| rank(offer) == first);
     }
@@ -75,7 +81,10 @@ pub fn of(bytes: &[u8]) -> Vec<Offer> {
 
 fn imported(topic: &'static Reading, head: &[u8], text: &str) -> impl Iterator<Item = Offer> {
     topic.imports.iter().enumerate().filter_map(move |(index, import)| {
-        let fit = Some((import.fit)(text)).filter(|fit| *fit > Fit::No)?;
+        let fit = (import.fit)(text);
+        if fit == Fit::No {
+            return None;
+        }
         let Import { kind, title, .. } = *import;
         let is_understood = paste::read(import, head).result.is_ok();
         Some(Offer { topic, kind, title, way: Way::Import(index), fit, is_understood })
@@ -84,9 +93,15 @@ fn imported(topic: &'static Reading, head: &[u8], text: &str) -> impl Iterator<I
 
 fn typed(topic: &'static Reading, head: &[u8]) -> Option<Offer> {
     let typed = topic.typed?;
-    let is_whole = head.len() < HEAD;
-    let text = text_of(head).ok().filter(|_| is_whole)?;
-    let fit = Some((typed.fit)(&text)).filter(|fit| *fit > Fit::No)?;
+    let may_be_cut_off = head.len() >= HEAD;
+    if may_be_cut_off {
+        return None;
+    }
+    let text = text_of(head).ok()?;
+    let fit = (typed.fit)(&text);
+    if fit == Fit::No {
+        return None;
+    }
     Some(Offer {
         topic,
         kind: topic.slug,

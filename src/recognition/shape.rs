@@ -30,24 +30,25 @@ impl Shape {
         let are_most = |holds: fn(&str) -> bool| {
             2 * lines.iter().filter(|line| holds(line)).count() >= lines.len()
         };
+        // JSON, or a table with a column that we know, is data.
         let format = Sample::of(&lines).layout.format;
-        if format.is_json()
-            || format.header().iter().any(|name| names::is_known(name) && !reports_failure(name))
-        {
-            Shape::Other
-        } else if are_most(|line| reports_failure(line) || is_stack_frame(line)) {
-            Shape::Failure
-        } else if is_configuration(&lines) {
-            Shape::Configuration
-        } else if are_most(has_log_level)
+        let is_data_column = |name: &str| names::is_known(name) && !reports_failure(name);
+        if format.is_json() || format.header().iter().any(|name| is_data_column(name)) {
+            return Shape::Other;
+        }
+        if are_most(|line| reports_failure(line) || is_stack_frame(line)) {
+            return Shape::Failure;
+        }
+        if is_configuration(&lines) {
+            return Shape::Configuration;
+        }
+
+        let is_log = are_most(has_log_level)
             || reports_failure(first)
-            || lines.iter().any(|line| is_stack_frame(line))
-        {
-            if lines.iter().any(|line| log::request(line).is_some()) {
-                Shape::Other
-            } else {
-                Shape::Messages
-            }
+            || lines.iter().any(|line| is_stack_frame(line));
+        // A log with HTTP requests is data, too.
+        if is_log && lines.iter().all(|line| log::request(line).is_none()) {
+            Shape::Messages
         } else {
             Shape::Other
         }
@@ -88,12 +89,13 @@ fn setting(line: &str) -> Option<(&str, &str)> {
     name.starts_with(char::is_alphabetic).then_some((name, value.trim()))
 }
 
-/// Records repeat their names, and a tally such as `apples: 12` has only plain names and numbers.
+/// Whether more than half of the lines set distinct names. Records repeat their names, and a tally
+/// such as `apples: 12` has only plain names and numbers.
 fn is_configuration(lines: &[&str]) -> bool {
     let settings: Vec<_> = lines.iter().filter_map(|line| setting(line)).collect();
     let is_tally = settings
         .iter()
         .all(|(name, value)| !name.contains(['.', '_']) && value.parse::<f64>().is_ok());
-    !is_tally
-        && 2 * settings.iter().map(|(name, _)| name).collect::<BTreeSet<_>>().len() > lines.len()
+    let distinct_names: BTreeSet<_> = settings.iter().map(|(name, _)| name).collect();
+    !is_tally && 2 * distinct_names.len() > lines.len()
 }

@@ -5,7 +5,7 @@ pub mod qti;
 
 use super::Exam;
 use super::paper::slider_values;
-use crate::markup::{Words, fragment, tag};
+use crate::markup::{Words, tag};
 use practice::{QuestionKind, Variant};
 
 pub const MOST_VARIANTS: usize = 20;
@@ -49,20 +49,22 @@ impl Item {
     /// The question as HTML. `source` is where the platform finds the picture.
     fn question(&self, source: &str) -> String {
         let Variant { question, label, unit, question_kind, .. } = &self.variant;
-        let picture = self.picture.iter().map(|it| {
-            tag("img")
+        let mut html = Words::default().blocks(question);
+        if let Some(picture) = &self.picture {
+            let image = tag("img")
                 .attr("src", source)
-                .attr("alt", &it.description)
-                .attr("width", &it.width.to_string())
-        });
-        let field = (*question_kind != QuestionKind::Choice)
-            .then(|| format!("{label} {FIELD} {unit} (type only the number)"));
-        let hints = field
-            .into_iter()
-            .chain(slider_values(&self.variant))
-            .map(|hint| fragment().text(hint.trim()));
-        let paragraphs = picture.chain(hints).map(|content| tag("p").child(content));
-        Words::default().blocks(question).children(paragraphs).written()
+                .attr("alt", &picture.description)
+                .attr("width", &picture.width.to_string());
+            html = html.child(tag("p").child(image));
+        }
+        if *question_kind != QuestionKind::Choice {
+            let field = format!("{label} {FIELD} {unit} (type only the number)");
+            html = html.child(tag("p").text(field.trim()));
+        }
+        if let Some(values) = slider_values(&self.variant) {
+            html = html.child(tag("p").text(&values));
+        }
+        html.written()
     }
 }
 

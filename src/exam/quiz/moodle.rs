@@ -14,10 +14,9 @@ pub fn write(quiz: &Quiz) -> String {
     let mut root = tag("quiz");
     for (group, number) in quiz.groups.iter().zip(1..) {
         root = root.child(category(&quiz.title, &format!("{number:02} {}", group.title)));
-        let items = group.items.iter().zip(1..);
-        root = root.children(
-            items.map(|(item, number)| question(&format!("{} {number:02}", group.title), item)),
-        );
+        for (item, number) in group.items.iter().zip(1..) {
+            root = root.child(question(&format!("{} {number:02}", group.title), item));
+        }
     }
     document(root)
 }
@@ -59,6 +58,7 @@ fn question(name: &str, item: &Item) -> Html {
         .child(answers)
 }
 
+/// Adds to an `<answer>` its grade in per cent, and its feedback.
 fn graded(element: Html, variant: &Variant, answer: Answer) -> Html {
     let feedback = with_html("feedback", &html(variant.remark(answer).unwrap_or_default()));
     element.attr("fraction", if variant.accepts(answer) { "100" } else { "0" }).child(feedback)
@@ -66,10 +66,10 @@ fn graded(element: Html, variant: &Variant, answer: Answer) -> Html {
 
 fn options(variant: &Variant) -> Html {
     let settings = [("single", "true"), ("shuffleanswers", "false"), ("answernumbering", "abc")];
-    let options = variant.candidates.iter();
-    fragment().children(settings.map(|(name, value)| tag(name).text(value))).children(
-        options.map(|it| graded(with_html("answer", &option_html(&it.words)), variant, it.answer)),
-    )
+    let options = variant.candidates.iter().map(|candidate| {
+        graded(with_html("answer", &option_html(&candidate.words)), variant, candidate.answer)
+    });
+    fragment().children(settings.map(|(name, value)| tag(name).text(value))).children(options)
 }
 
 /// The right number comes before the usual mistakes, because Moodle takes the first that matches.
@@ -79,12 +79,12 @@ fn numbers(variant: &Variant) -> Html {
         .iter()
         .map(|(answer, _)| *answer)
         .filter(|answer| !variant.accepts(*answer));
-    fragment().children([variant.right.answer].into_iter().chain(mistakes).filter_map(|answer| {
-        let Answer::Number(value) = answer else { return None };
+    let mut answers = fragment();
+    for answer in std::iter::once(variant.right.answer).chain(mistakes) {
+        let Answer::Number(value) = answer else { continue };
+        let element = graded(with_text("answer", &formatting::exact(value)), variant, answer);
         let tolerance = tag("tolerance").text(&formatting::exact(variant.tolerance_around(answer)));
-        Some(
-            graded(with_text("answer", &formatting::exact(value)), variant, answer)
-                .child(tolerance),
-        )
-    }))
+        answers = answers.child(element.child(tolerance));
+    }
+    answers
 }

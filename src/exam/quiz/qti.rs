@@ -29,26 +29,28 @@ fn files(quiz: &Quiz) -> Vec<(String, Vec<u8>)> {
                 .child(tag("dependency").attr("identifierref", &settings_id)),
         )
         .child(resource(&settings_id, SETTINGS_TYPE, &settings_path));
-    let mut files = vec![(path, document(assessment(&id, quiz)).into())];
-    files.push((settings_path, document(settings(&id, quiz)).into()));
-    for (id, item) in
-        with_ids(&id, &quiz.groups).into_iter().flat_map(|(id, group)| with_ids(&id, &group.items))
-    {
-        if let Some(picture) = &item.picture {
-            resources = resources.child(resource(
-                &format!("{id}_picture"),
-                "webcontent",
-                &picture_path(&id),
-            ));
-            files.push((picture_path(&id), picture.png.clone()));
+    let mut files = vec![
+        (path, document(assessment(&id, quiz)).into()),
+        (settings_path, document(settings(&id, quiz)).into()),
+    ];
+
+    for (group_id, group) in with_ids(&id, &quiz.groups) {
+        for (item_id, item) in with_ids(&group_id, &group.items) {
+            let Some(picture) = &item.picture else { continue };
+            let path = picture_path(&item_id);
+            resources =
+                resources.child(resource(&format!("{item_id}_picture"), "webcontent", &path));
+            files.push((path, picture.png.clone()));
         }
     }
+
     files.push(("imsmanifest.xml".into(), document(manifest(&id, resources)).into()));
     files
 }
 
+/// Gives each element the id of its parent with its own number appended.
 fn with_ids<'a, T>(parent: &str, all: &'a [T]) -> Vec<(String, &'a T)> {
-    all.iter().zip(1..).map(|(one, number)| (format!("{parent}_{number}"), one)).collect()
+    all.iter().zip(1..).map(|(child, number)| (format!("{parent}_{number}"), child)).collect()
 }
 
 fn picture_path(item_id: &str) -> String {
@@ -86,7 +88,7 @@ fn settings(id: &str, quiz: &Quiz) -> Html {
 }
 
 fn assessment(id: &str, quiz: &Quiz) -> Html {
-    let groups = with_ids(id, &quiz.groups).into_iter().map(|(id, it)| group(&id, it));
+    let groups = with_ids(id, &quiz.groups).into_iter().map(|(id, exercise)| group(&id, exercise));
     let root = tag("section").attr("ident", "root_section").children(groups);
     tag("questestinterop")
         .attr("xmlns", "http://www.imsglobal.org/xsd/ims_qtiasiv1p2")
@@ -103,7 +105,7 @@ fn group(id: &str, group: &Group) -> Html {
         .children(
             with_ids(id, &group.items)
                 .into_iter()
-                .map(|(id, it)| item(&id, it).attr("title", &group.title)),
+                .map(|(id, variant)| item(&id, variant).attr("title", &group.title)),
         )
 }
 
@@ -140,10 +142,10 @@ fn value_of(answer: Answer) -> String {
 }
 
 fn choice(variant: &Variant) -> Html {
-    let option = |it: &Candidate| {
+    let option = |candidate: &Candidate| {
         tag("response_label")
-            .attr("ident", &value_of(it.answer))
-            .child(material(&option_html(&it.words)))
+            .attr("ident", &value_of(candidate.answer))
+            .child(material(&option_html(&candidate.words)))
     };
     tag("response_lid").child(tag("render_choice").children(variant.candidates.iter().map(option)))
 }
@@ -155,10 +157,12 @@ fn number_field() -> Html {
     tag("response_str").child(field)
 }
 
+/// A condition that compares the student's response with an answer.
 fn compare(relation: &'static str, answer: Answer) -> Html {
     tag(relation).attr("respident", RESPONSE).text(&value_of(answer))
 }
 
+/// The condition for full marks: the right answer, or a number within the tolerance.
 fn is_right(variant: &Variant) -> Html {
     let exact = compare("varequal", variant.right.answer);
     let Answer::Number(value) = variant.right.answer else { return exact };
@@ -169,19 +173,15 @@ fn is_right(variant: &Variant) -> Html {
 }
 
 fn scoring_and_feedback(variant: &Variant) -> Html {
+    // Each feedback has its condition, its id and its text. `<other>` holds for every response.
     let mut feedback = vec![(tag("other"), EXPLANATION.to_string(), variant.explanation.as_str())];
     // Canvas imports every range of numbers as a right answer, so only options get remarks.
-    for answer in variant
-        .candidates
-        .iter()
-        .map(|it| it.answer)
-        .filter(|_| variant.question_kind == QuestionKind::Choice)
-    {
-        feedback.extend(
-            variant
-                .remark(answer)
-                .map(|it| (compare("varequal", answer), value_of(answer) + "_fb", it)),
-        );
+    if variant.question_kind == QuestionKind::Choice {
+        for &Candidate { answer, .. } in &variant.candidates {
+            if let Some(remark) = variant.remark(answer) {
+                feedback.push((compare("varequal", answer), value_of(answer) + "_fb", remark));
+            }
+        }
     }
     let score = tag("decvar").attr("varname", "SCORE").attr("vartype", "Decimal");
     let score = score.attr("minvalue", "0").attr("maxvalue", "100");

@@ -16,16 +16,19 @@ fn class_of(files: &[(&str, &str, u64)]) -> Class {
     Class::of(&exam, &files.iter().map(received).collect::<Vec<_>>())
 }
 
+/// Each student that counts, followed by their warnings.
 fn students(class: &Class) -> Vec<String> {
-    class.counted.iter().map(|it| format!("{}: {}", it.student(), it.warnings.join(" "))).collect()
+    let described =
+        |counted: &Submission| format!("{}: {}", counted.student(), counted.warnings.join(" "));
+    class.counted.iter().map(described).collect()
 }
 
 fn rows(class: &Class) -> Vec<Row> {
-    class
-        .counted
-        .iter()
-        .map(|it| Row { submission: it.clone(), ..row(&exam(), &it.hand_in) })
-        .collect()
+    let marked = |counted: &Submission| Row {
+        submission: counted.clone(),
+        ..row(&exam(), &counted.hand_in)
+    };
+    class.counted.iter().map(marked).collect()
 }
 
 #[test]
@@ -56,7 +59,7 @@ fn a_path_names_its_account() {
 }
 
 #[test]
-fn names_that_only_look_like_canvas_s_merge_no_students() {
+fn file_names_that_only_resemble_those_of_canvas_merge_no_students() {
     let class =
         class_of(&[("week_3_2027_a.txt", "Student A", 1), ("week_3_2027_b.txt", "Student B", 1)]);
     assert_eq!(students(&class), ["Student A: ", "Student B: "]);
@@ -83,7 +86,7 @@ fn a_later_copy_never_replaces_the_original() {
     {
         let class = class_of(&[(original, typed, 1), (MOODLE_B, typed, 2)]);
         assert_eq!(
-            class.counted.iter().map(|it| &it.file).collect::<Vec<_>>(),
+            class.counted.iter().map(|counted| &counted.file).collect::<Vec<_>>(),
             [original, MOODLE_B]
         );
         assert!(students(&class).iter().all(|student| student.contains("typed the same name")));
@@ -167,7 +170,8 @@ fn the_csv_has_every_submission_with_its_file_and_warnings() {
     let files = paths.map(|path| Received::new(path, Err("damaged")));
     let csv = table::csv(&exam, &rows, &Class::of(&exam, &files).uncounted(), Dialect::Comma);
     let expected = [
-        r#""A, Student",1,2,,1,"A, Student_1_assignsubmission_file/a.txt",The name in the file is “Nickname”."#,
+        "\"A, Student\",1,2,,1,\"A, Student_1_assignsubmission_file/a.txt\",\
+         The name in the file is “Nickname”.",
         r#""Student B",,,,,Student B_2_assignsubmission_file/a.png,Not counted: damaged."#,
         ",,,,,'=A1 =B1,Not counted: damaged.",
     ];

@@ -1,14 +1,16 @@
-mod accounts;
+//! Exams from their link to their marks: sheets, hand-ins and the teacher's table.
 
-use super::class::{Class, Submission, homeworks, system_files};
+mod accounts;
+mod archives;
+mod quizzes;
+
+use super::class::{Class, Submission, homeworks};
 use super::hand_in::{HandIn, Reply};
 use super::marking::{Mark, Row, Verdict, score};
 use super::name::Name;
-use super::quiz::{Group, Item, Picture, Quiz, moodle, qti};
-use super::received::{MOST_FILES, Received};
+use super::received::Received;
 use super::seeds::{Deck, Medium, of_homework};
 use super::*;
-use crate::export::{png, zip};
 use explainer::csv::Dialect;
 use practice::Answer;
 use std::collections::BTreeSet;
@@ -16,6 +18,8 @@ use std::collections::BTreeSet;
 /// Students have handed in such files, so this one never changes.
 const SAMPLE: &str = include_str!("../../../tests/samples/hand-in-format-1.txt");
 
+/// A teacher's own multiple-choice exercise, whose texts have characters that need escaping. Its
+/// second option is right.
 const CHOICE: &str = "# Reads <b>& writes; =1/2
 - Exercise: 1
 - Draw: `n` 4..7
@@ -37,6 +41,7 @@ fn read(fragment: &str) -> Result<Exam, String> {
     Exam::read(&link::parse(fragment).0, &practice::library::of("quorum").unwrap())
 }
 
+/// One of our exercises, which asks for a number, and then `CHOICE`.
 fn exam() -> Exam {
     let mut exam = read("#/exam?exercise=quorum/smallest-read&seed=7").unwrap();
     exam.exercises.push(practice::read(CHOICE).unwrap());
@@ -50,6 +55,7 @@ fn runnable(exercise: &Exercise) -> Runnable {
     }
 }
 
+/// The hand-in of a student who gives these answers.
 fn answered(exam: &Exam, name: &str, answers: [Option<Answer>; 2]) -> HandIn {
     let name = Name::read(name).unwrap();
     let reply = |(exercise, answer)| {
@@ -63,6 +69,7 @@ fn answered(exam: &Exam, name: &str, answers: [Option<Answer>; 2]) -> HandIn {
     HandIn { name, homework: exam.homework(), saved_s: 100, replies }
 }
 
+/// Marks a hand-in.
 fn row(exam: &Exam, hand_in: &HandIn) -> Row {
     let mark = |(exercise, reply)| Mark::of(exam.seed, &runnable(exercise), &hand_in.name, reply);
     let marks = exam.exercises.iter().zip(&hand_in.replies).map(mark).collect();
@@ -102,14 +109,11 @@ fn sheets_repeat_no_numbers_while_there_are_new_ones() {
     let choice = runnable(&practice::read(CHOICE).unwrap());
     let exam = exam();
     let mut deck = Deck::new(&exam, Medium::Paper, &choice.exercise);
+    // The exercise has four variants, for n from 4 to 7.
     for _round in 0..3 {
-        assert_eq!(
-            (0..4)
-                .map(|_| choice.variant(deck.deal()).unwrap().question)
-                .collect::<BTreeSet<_>>()
-                .len(),
-            4
-        );
+        let questions: BTreeSet<_> =
+            (0..4).map(|_| choice.variant(deck.deal()).unwrap().question).collect();
+        assert_eq!(questions.len(), 4);
     }
 }
 
@@ -125,8 +129,14 @@ fn a_stored_hand_in_keeps_its_marks() {
 
 #[test]
 fn a_teacher_s_own_exercise_is_flagged_if_its_model_has_been_corrected_since() {
-    const OWN: &str = "# Repeats\n- Exercise: 1\n- Draw: `at` 4..5\n- Run: `#/kafka?session=6&do={at}s:crash(1)`\n\
-                       - Until: 20s\n\n> How many records does a crash at {at} s repeat?\n\n- Answer: `again`\n\nThose since the commit.\n";
+    const OWN: &str = "# Repeats\n\
+                       - Exercise: 1\n\
+                       - Draw: `at` 4..5\n\
+                       - Run: `#/kafka?session=6&do={at}s:crash(1)`\n\
+                       - Until: 20s\n\n\
+                       > How many records does a crash at {at} s repeat?\n\n\
+                       - Answer: `again`\n\n\
+                       Those since the commit.\n";
     let mut exam = exam();
     exam.exercises[1] = practice::read(OWN).unwrap();
     let mut hand_in = answered(&exam, "Ann", [None, Some(Answer::Number(1_000.0))]);
@@ -167,6 +177,7 @@ fn a_hand_in_is_read_whole_or_refused() {
         answered(&exam(), "Student 7", [Some(Answer::Number(-1.0 / 3.0)), Some(Answer::Option(1))]);
     let text = hand_in.write();
     assert_eq!(HandIn::read(&text.replace('\n', " \r\n\r\n")), Ok(hand_in));
+    // Cutting the file anywhere, or dropping any one character, must be noticed.
     for (at, letter) in text.trim_end().char_indices() {
         assert!(HandIn::read(&text[..at]).is_err(), "cut at {at}");
         assert!(
@@ -193,7 +204,10 @@ fn bad_files_are_named_and_the_others_count() {
     let files = files.map(|(file, text)| Received::new(file, Ok(text.as_bytes())));
     let class = Class::of(&exam, &files);
     let problems = class.uncounted();
-    assert_eq!(class.counted.iter().map(|it| &it.file).collect::<Vec<_>>(), ["later", "ten"]);
+    assert_eq!(
+        class.counted.iter().map(|counted| &counted.file).collect::<Vec<_>>(),
+        ["later", "ten"]
+    );
     assert_eq!(
         problems.iter().map(|problem| &problem.file).collect::<Vec<_>>(),
         ["foreign", "renamed", "early"]
@@ -264,96 +278,19 @@ fn a_name_stays_text() {
 #[test]
 fn the_key_has_the_letter_that_the_right_option_has_on_the_sheet() {
     let choice = runnable(&practice::read(CHOICE).unwrap());
-    let letters: BTreeSet<_> = (0..12)
-        .map(|seed| {
-            let variant = choice.variant(seed).unwrap();
-            let sheet = paper::question(1, 1, &variant, None).written();
-            let letter = if sheet.contains("<li>All</li><li>One</li>") { ">a<" } else { ">b<" };
-            assert!(paper::key_answer(&choice.exercise, seed, &variant).written().contains(letter));
-            letter
-        })
-        .collect();
+    let mut letters = BTreeSet::new();
+    for seed in 0..12 {
+        let variant = choice.variant(seed).unwrap();
+        let sheet = paper::question(1, 1, &variant, None).written();
+        // The options are shuffled, and “All” is the right one.
+        let letter = if sheet.contains("<li>All</li><li>One</li>") { ">a<" } else { ">b<" };
+        assert!(paper::key_answer(&choice.exercise, seed, &variant).written().contains(letter));
+        letters.insert(letter);
+    }
     assert_eq!(letters.len(), 2);
 }
 
-/// A number whose answer is 40 ± 2, and a choice.
-fn quiz() -> Quiz {
-    let group = |exercise: &Exercise| {
-        let picture =
-            Some(Picture { png: b"PNG".into(), width: 640, description: "\"Five\"".into() });
-        let items = vec![Item { variant: runnable(exercise).variant(1).unwrap(), picture }];
-        Group { title: exercise.title.clone(), items }
-    };
-    let mut groups: Vec<_> = exam().exercises.iter().map(group).collect();
-    let number = &mut groups[0].items[0].variant;
-    number.right.answer = Answer::Number(40.0);
-    number.tolerance = 2.0;
-    number.mistakes = vec![(Answer::Number(20.0), "Half".into())];
-    Quiz { title: "A\u{1}/B".into(), code: "1".into(), groups }
-}
-
-/// The texts within each element of this name.
-fn texts(xml: &str, name: &str) -> Vec<String> {
-    let document = roxmltree::Document::parse(xml).unwrap();
-    let text = |node: roxmltree::Node| {
-        let texts = node.descendants().filter(|it| it.is_text()).filter_map(|it| it.text());
-        node.attribute("fraction").into_iter().chain(texts).collect::<Vec<_>>().join("|")
-    };
-    document.descendants().filter(|node| node.tag_name().name() == name).map(text).collect()
-}
-
-#[test]
-fn moodle_gets_categories_tolerances_remarks_and_pictures() {
-    let xml = moodle::write(&quiz());
-    assert_eq!(texts(&xml, "category")[1], "$course$/top/A∕B/02 Reads <b>& writes; =1∕2");
-    let mut answers = texts(&xml, "answer");
-    answers[2..].sort();
-    assert_eq!(
-        answers,
-        [
-            "100|40|2",
-            "0|20|<p>Half</p>|1",
-            "0|One|<p>One replica may have missed it.</p>",
-            "100|All"
-        ]
-    );
-    assert_eq!(texts(&xml, "file"), ["UE5H"; 2]);
-    assert!(texts(&xml, "questiontext")[0].contains("R = _____"));
-    assert!(texts(&xml, "questiontext")[1].contains("&lt;replicas&gt;"));
-}
-
-#[test]
-fn canvas_gets_groups_ranges_and_the_files_that_the_manifest_names() {
-    let mut files = zip::read_texts(&qti::write(&quiz()).unwrap());
-    let manifest = files.remove("imsmanifest.xml").unwrap();
-    assert_eq!((texts(&manifest, "file").len(), files.len()), (4, 4));
-    assert!(files.keys().all(|path| manifest.contains(path)));
-    let xml = &files["exam_1/exam_1.xml"];
-    assert!(files.keys().filter(|path| path.ends_with(".png")).all(|path| xml.contains(path)));
-    assert_eq!(texts(xml, "selection_number"), ["1"; 2]);
-    assert_eq!(texts(xml, "respcondition"), ["", "40|38|42|100", "", "1", "2|100"]);
-}
-
-#[test]
-fn a_png_has_a_palette_and_the_pixels_of_the_canvas() {
-    let colours =
-        [[255, 255, 255], [0, 114, 178], [9, 9, 9], [9, 9, 9], [1, 2, 3], [255, 255, 255]];
-    let rgba = colours.map(|[red, green, blue]| [red, green, blue, 255]);
-    let file = png::write(rgba.as_flattened(), 3, 2, draw::theme::Theme::Light);
-    let after = |kind: &[u8]| &file[file.windows(4).position(|it| it == kind).unwrap() + 4..];
-    assert_eq!(after(b"IHDR")[..10], [0, 0, 0, 3, 0, 0, 0, 2, 8, 3]);
-    assert_eq!(after(b"IEND"), [0xae, 0x42, 0x60, 0x82]);
-    let rows = miniz_oxide::inflate::decompress_to_vec_zlib(after(b"IDAT")).unwrap();
-    let palette = after(b"PLTE").as_chunks::<3>().0;
-    assert_eq!(
-        rows.chunks(4)
-            .flat_map(|row| &row[1..])
-            .map(|it| palette[usize::from(*it)])
-            .collect::<Vec<_>>(),
-        colours
-    );
-}
-
+/// The first three seeds of the exam's first exercise.
 fn dealt(exam: &Exam, medium: Medium) -> [u64; 3] {
     let mut deck = Deck::new(exam, medium, &exam.exercises[0]);
     [(); 3].map(|()| deck.deal())
@@ -412,95 +349,8 @@ fn a_later_exercise_joins_an_exam_by_its_name() {
 
 #[test]
 fn students_get_more_time_than_somebody_who_knows() {
-    let exam = Exam {
-        exercises: vec![
-            practice::read(&CHOICE.replace("- Until", "- Takes: 30s\n- Until")).unwrap();
-            18
-        ],
-        ..exam()
-    };
+    let half_a_minute =
+        practice::read(&CHOICE.replace("- Until", "- Takes: 30s\n- Until")).unwrap();
+    let exam = Exam { exercises: vec![half_a_minute; 18], ..exam() };
     assert_eq!(exam.size(), "18 questions, allow 36 min");
-}
-
-fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
-    zip::write(
-        &files.iter().map(|(path, bytes)| (path.to_string(), bytes.to_vec())).collect::<Vec<_>>(),
-    )
-    .unwrap()
-}
-
-#[test]
-fn every_file_in_a_zip_counts_or_is_named_also_after_a_reload() {
-    let exam = exam();
-    let [ann, ben] =
-        ["Ann", "Ben"].map(|name| answered(&exam, name, [Some(Answer::Number(0.1)), None]).write());
-    let zip = zipped(&[
-        ("Ann Müller_11_assignsubmission_file/a.homework.txt", ann.as_bytes()),
-        ("ben_LATE_12_34_b.homework-1.txt", ben.as_bytes()),
-        ("scan\t1.pdf", b"%PDF\0"),
-        ("film.mp4", &vec![0; 1_000_001]),
-        ("inner.ZIP", b"PK"),
-        ("empty.txt", b""),
-        ("__MACOSX/._a.homework.txt", b"\0"),
-        (".DS_Store", b"\0"),
-    ]);
-    let files = archive::read("class.zip", &zip);
-    assert_eq!(received::read(&received::write(&files)), files);
-    let class = Class::of(&exam, &files);
-    let mut problems = class.uncounted();
-    problems.extend(system_files(&files));
-    assert_eq!(
-        class.counted.iter().map(Submission::student).collect::<Vec<_>>(),
-        ["Ann Müller (Moodle 11)", "ben (Canvas 12)"]
-    );
-    let expected = [
-        ("scan 1.pdf", "not the text"),
-        ("film.mp4", "too large"),
-        ("inner.ZIP", "within"),
-        ("empty.txt", "empty"),
-        ("2 system files", "macOS"),
-    ];
-    assert_eq!(problems.len(), expected.len());
-    for (problem, (file, why)) in problems.iter().zip(expected) {
-        assert!(problem.file == file && problem.why.contains(why), "{problem:?}");
-    }
-}
-
-/// Changes the unpacked size of every entry in the central directory.
-fn with_declared_size(mut zip: Vec<u8>, size: u32) -> Vec<u8> {
-    for at in 0..zip.len() {
-        if zip[at..].starts_with(b"PK\x01\x02") {
-            zip[at + 24..at + 28].copy_from_slice(&size.to_le_bytes());
-        }
-    }
-    zip
-}
-
-#[test]
-fn a_zip_beyond_the_limits_is_refused() {
-    let many = |count| zipped(&vec![("a.txt", &b"a"[..]); count]);
-    for (zip, why) in [
-        (many(0), "empty"),
-        (many(MOST_FILES + 1), "at most 2000 files"),
-        (with_declared_size(many(51), 1_000_000), "unpacks to more than 50"),
-        (with_declared_size(zipped(&[("a.txt", &vec![b'a'; 500_000])]), 100), "damaged"),
-    ] {
-        let files = archive::read("class.zip", &zip);
-        assert!(
-            matches!(&files[..], [Received { content: Err(found), .. }] if found.contains(why)),
-            "{why}: {files:?}"
-        );
-    }
-}
-
-#[test]
-fn a_damaged_zip_loses_no_file_without_a_message() {
-    let zip = zipped(&[("a.txt", SAMPLE.as_bytes()), ("b.txt", SAMPLE.as_bytes())]);
-    for at in 0..zip.len() {
-        let mut changed = zip.clone();
-        changed[at] ^= 0xff;
-        for files in [&zip[..at], &changed].map(|bytes| archive::read("class.zip", bytes)) {
-            assert!(files.len() == 2 || files[0].file == "class.zip", "byte {at}");
-        }
-    }
 }

@@ -66,9 +66,11 @@ pub fn write(repository: &str) -> String {
 }
 
 fn comparisons(meta: &Meta) -> Html {
-    let lines = match meta.agreements() {
-        lines if lines.is_empty() => tag("p").text("Not compared with a real system."),
-        lines => tag("ul").children(lines.iter().map(|line| tag("li").text(line))),
+    let agreements = meta.agreements();
+    let lines = if agreements.is_empty() {
+        tag("p").text("Not compared with a real system.")
+    } else {
+        tag("ul").children(agreements.iter().map(|line| tag("li").text(line)))
     };
     let title = tag("h3").child(link(&address::article(meta.slug)).text(meta.title));
     div("comparisons").children([thumbnail(&address::topic_thumbnail(meta.slug)), title, lines])

@@ -1,5 +1,5 @@
-//! The name, one way to start, and one large figure. Its six tiles are radio buttons, so they swap
-//! it without scripts.
+//! The top of the front page: the site's name, a button to start, and one large figure. The six
+//! tiles below the figure are radio buttons, so they swap it without scripts.
 
 use super::{COURSES, SENTENCE, frame, play_button, section_link, stills};
 use crate::article::Pictures;
@@ -25,7 +25,8 @@ pub fn write(first_course: Option<&OurCourse>, pictures: &mut Pictures) -> Html 
     ])
 }
 
-/// Leads to the course's path. Once the program runs, it opens the reader's next lesson instead.
+/// The start button, which leads to the list of courses. Once the app has loaded, it opens the
+/// reader's next lesson instead.
 fn start(ours: &OurCourse) -> Html {
     let way = section_link(FRONT, COURSES).class("go-on").attr("data-course", ours.name);
     let about =
@@ -34,16 +35,17 @@ fn start(ours: &OurCourse) -> Html {
     fragment().child(way.child(label).child(icon(ARROW))).child(tag("p").text(&about))
 }
 
-/// The first still is a part of the page, so that it does not wait behind the program.
+/// The first still is inline SVG, so that it does not queue behind the WebAssembly's download.
 fn figure(
     Headline { name, figure, about, presses }: &Headline,
     is_first: bool,
     pictures: &mut Pictures,
 ) -> Html {
     let (scenes, description) = stills(figure);
-    let still = match is_first {
-        true => div("by-window").children(scenes.iter().map(|scene| drawing(scene, &description))),
-        false => pictures.add(&format!("front/{}", figure.topic), scenes, &description),
+    let still = if is_first {
+        div("by-window").children(scenes.iter().map(|scene| drawing(scene, &description)))
+    } else {
+        pictures.add(&format!("front/{}", figure.topic), scenes, &description)
     };
     let read =
         link(&address::article(figure.topic)).class("to-read").label(&format!("Read: {name}"));

@@ -1,4 +1,5 @@
-//! All topics by shelf, each with its thumbnail.
+//! The front page's list of all topics, each with its thumbnail. Each category is a row, called a
+//! *shelf*.
 
 use super::section;
 use crate::article::{Pictures, svg_in_both_themes};
@@ -25,7 +26,7 @@ pub fn write(pictures: &mut Pictures) -> Html {
             .files
             .push((address::topic_thumbnail(topic.entry.meta.slug), svg_in_both_themes(&sheet)));
     }
-    let category = |(category, topics): (Category, Vec<&Meta>)| {
+    let shelf = |(category, topics): (Category, Vec<&Meta>)| {
         let head = tag("div")
             .child(tag("h3").text(category.title()))
             .child(tag("p").text(category.about()));
@@ -33,10 +34,8 @@ pub fn write(pictures: &mut Pictures) -> Html {
             .child(head)
             .child(tag("ul").class("bare").children(topics.into_iter().map(exhibit)))
     };
-    let categories = categories()
-        .into_iter()
-        .filter(|(category, _)| *category != Category::Workshop)
-        .map(category);
+    let categories =
+        categories().into_iter().filter(|(category, _)| *category != Category::Workshop).map(shelf);
     section(
         ALL_TOPICS,
         "Pick something to take apart",
@@ -45,7 +44,7 @@ pub fn write(pictures: &mut Pictures) -> Html {
     .child(div("shelves").children(categories))
 }
 
-/// The last shelf has tools, and a section of its own.
+/// The category Workshop has tools instead of explainers, and gets a section of its own.
 pub fn workshop() -> Html {
     let tool = |meta: &Meta| {
         let open = link(&format!("#/{}", meta.slug)).class("open-tool needs-program");
@@ -56,6 +55,7 @@ pub fn workshop() -> Html {
         .child(tag("ul").class("bare").children(tools))
 }
 
+/// A topic's card: its thumbnail, title and question.
 fn exhibit(meta: &Meta) -> Html {
     tag("li").child(link(&address::article(meta.slug)).class("exhibit").children([
         thumbnail(&address::topic_thumbnail(meta.slug)),

@@ -15,12 +15,12 @@ use std::collections::BTreeSet;
 
 pub fn write(pictures: &mut Pictures) -> Html {
     let (scenes, description) = stills(&GROWTH);
-    let doors = div("door-place").child(
-        div("by-window").children(scenes.iter().map(|it| component_links::over(it, title_of))),
-    );
+    let overlays = scenes.iter().map(|scene| component_links::over(scene, title_of));
+    let links = div("door-place").child(div("by-window").children(overlays));
     let picture =
-        frame(pictures.add(&format!("front/{}", GROWTH.topic), scenes, &description)).child(doors);
+        frame(pictures.add(&format!("front/{}", GROWTH.topic), scenes, &description)).child(links);
 
+    // The slider's stops are numbers of users. It begins at those of the figure's link.
     let first = GROWTH.link().parts.first().and_then(|(_, users)| users.parse().ok()).unwrap_or(1);
     let world = world_of(first);
     let limits = STAGES.iter().filter_map(|stage| world.users_for(stage));
@@ -48,20 +48,22 @@ fn slider(stops: &BTreeSet<u32>, first: u32) -> Html {
 /// Why the newest part is needed, and the topics to which it leads.
 fn reason(users: u32) -> Html {
     let world = world_of(users);
-    let behind_newest = TOPICS.iter().filter_map(|topic| {
-        let (_, label) =
-            topic.listing.map_link.filter(|(component, _)| world.newest == Some(*component))?;
+    let topics_of_newest = TOPICS.iter().filter_map(|topic| {
+        let (component, label) = topic.listing.map_link?;
+        if world.newest != Some(component) {
+            return None;
+        }
         Some(link(&address::article(topic.entry.meta.slug)).class("to-read").text(label))
     });
     let explore = link(&format!("#/{}?users={users}", GROWTH.topic)).class("to-read needs-program");
     let words = world
         .events
         .last()
-        .map(|it| tag("p").child(tag("b").text(&it.head)).text(" ").text(&it.text));
+        .map(|event| tag("p").child(tag("b").text(&event.head)).text(" ").text(&event.text));
     div("reason")
         .attr("data-users", &users.to_string())
         .children(words)
-        .children(behind_newest)
+        .children(topics_of_newest)
         .child(explore.text("Change the assumptions"))
 }
 

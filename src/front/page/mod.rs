@@ -1,5 +1,8 @@
-//! Writes the front page as HTML. Only the build runs this; `web::screens::front` brings it to
-//! life.
+//! Writes the front page as HTML. Only the build runs this; in the browser, `web::screens::front`
+//! then replaces its still pictures with running figures.
+//!
+//! Elements with the class `needs-program` are hidden where WebAssembly cannot run. Strings such as
+//! `M4 6h16…` are the SVG paths of icons.
 
 pub mod checked;
 mod first_screen;
@@ -74,7 +77,7 @@ fn section_link(page: &str, place: &str) -> Html {
     link(&if page == FRONT { address::as_fragment(&address) } else { address })
 }
 
-/// The links stand twice: a wide window has them in a row, and a narrow one in a menu.
+/// The links are written twice: a wide window shows them in a row, and a narrow one in a menu.
 fn header(page: &str) -> Html {
     let links = [
         section_link(page, ALL_TOPICS).text(&format!("All {} topics", TOPICS.len())),
@@ -130,8 +133,9 @@ fn own_data() -> Html {
 }
 
 fn for_teachers() -> Html {
-    let offer = |sign, title, about, ways: Html| {
-        tag("li").children([tag("h3").child(icon(sign)).text(title), tag("p").text(about), ways])
+    let offer = |icon_path, title, about, links: Html| {
+        let heading = tag("h3").child(icon(icon_path)).text(title);
+        tag("li").children([heading, tag("p").text(about), links])
     };
     let ways = || div("offer-ways needs-program");
     let build = link(&format!("#/{}", writing::SLUG)).text("Build a lecture");
@@ -186,7 +190,7 @@ fn ready_lecture() -> Html {
     ])
 }
 
-/// A figure's first frame on a desk and on a phone, and its description.
+/// A figure's first frame on a desktop and on a phone, and its description.
 fn stills(figure: &Figure) -> ([Scene; 2], String) {
     let Some(entry) = find(figure.topic) else { return Default::default() };
     let mut run = (entry.open)(&figure.link()).0;

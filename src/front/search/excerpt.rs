@@ -19,11 +19,12 @@ pub fn sentence(hit: &Hit, terms: &[Term], bundle: &str) -> Option<String> {
     let mut all: Vec<_> = sections(hit, bundle)?.into_iter().flat_map(sentences_in).collect();
     let score = |sentence: &String| {
         let stems = stems(sentence);
-        let is_in_sentence = |(stem, _): &(&str, f64)| stems.iter().any(|it| it == stem);
-        terms
-            .iter()
-            .filter_map(|term| Some(term.weight * term.variants().find(is_in_sentence)?.1))
-            .sum()
+        let term_score = |term: &Term| {
+            let (_, variant_weight) =
+                term.variants().find(|(variant, _)| stems.iter().any(|stem| stem == variant))?;
+            Some(term.weight * variant_weight)
+        };
+        terms.iter().filter_map(term_score).sum()
     };
     let (best, _) = highest(all.iter().map(score))?;
     Some(all.swap_remove(best))
@@ -58,11 +59,9 @@ fn sentences_in(markdown: &str) -> Vec<String> {
             Block::Table(rows) => {
                 for row in rows.iter().skip(1) {
                     let [subject, .., text] = row[..] else { continue };
-                    all.extend(
-                        split(text)
-                            .iter()
-                            .map(|sentence| format!("{}: {sentence}", plain(subject))),
-                    );
+                    for sentence in split(text) {
+                        all.push(format!("{}: {sentence}", plain(subject)));
+                    }
                 }
             }
             _ => {}
@@ -73,6 +72,7 @@ fn sentences_in(markdown: &str) -> Vec<String> {
     all
 }
 
+/// The sentences of a paragraph, found from its end. One that ends with a colon joins the next.
 fn split(paragraph: &str) -> Vec<String> {
     let text = plain(paragraph);
     let mut rest = text.as_str();

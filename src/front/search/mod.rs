@@ -1,5 +1,9 @@
 //! Finds topics, lessons, Explore's questions, courses, settings and errors for a query in a
 //! reader's own words.
+//!
+//! The index has *pages*, which are the possible results, and each page has *passages*, such as a
+//! lesson's steps. `query` turns the typed text into stems, `ranking` scores them with BM25,
+//! `results` picks the hits, and `excerpt` finds the sentence to show.
 
 mod excerpt;
 mod query;
@@ -20,7 +24,7 @@ const MOST_ERRORS: usize = 3;
 /// The beginning of an exception's name is enough if it has this many letters.
 const SHORTEST_ERROR_PREFIX: usize = 12;
 
-/// Stands between the titles and search terms of a passage.
+/// Separates the titles and search terms of a passage.
 pub const PHRASE_SEPARATOR: &str = ",";
 /// The first field of the record that lists the front page's topics.
 pub const FEATURED_RECORD: &str = "featured";
@@ -92,7 +96,7 @@ pub struct Page<'a> {
     pub link: &'a str,
     pub title: &'a str,
     pub about: &'a str,
-    /// The topic that it counts for, and whose thumbnail stands beside it.
+    /// The topic that it counts for, and whose thumbnail is shown beside it.
     pub topic: &'a str,
     topic_number: usize,
     /// The first has the page's names.
@@ -186,9 +190,10 @@ impl<'a> Hit<'a> {
     /// The line under the title.
     pub fn about(&self) -> String {
         let heading = self.passage.map(|passage| passage.title).filter(|title| !title.is_empty());
-        heading.map_or(self.page.about.into(), |heading| {
-            format!("{}, at “{heading}”", self.page.about)
-        })
+        match heading {
+            Some(heading) => format!("{}, at “{heading}”", self.page.about),
+            None => self.page.about.into(),
+        }
     }
 }
 
@@ -236,7 +241,8 @@ pub fn search<'a>(index: &'a Index<'a>, text: &str) -> Found<'a> {
     let query = Query::read(text, &index.ranker);
     let mut hits = errors(index, text);
     let mut settings = settings(index, text);
-    if is_compound(text) || words::split_camel_case(text) != text {
+    let is_spelt_like_setting = is_compound(text) || words::split_camel_case(text) != text;
+    if is_spelt_like_setting {
         hits.append(&mut settings);
     }
     hits.extend(results::ranked(index, &query).into_iter().chain(settings));
@@ -265,10 +271,9 @@ fn errors<'a>(index: &'a Index<'a>, query: &str) -> Vec<Hit<'a>> {
 /// Whether a normalised query is a whole phrase, or the beginning of an exception's name.
 fn is_name(typed: &str, phrase: &str) -> bool {
     let name = normalised(phrase);
-    typed == name
-        || (typed.len() >= SHORTEST_ERROR_PREFIX
-            && !phrase.contains(' ')
-            && name.starts_with(typed))
+    let is_exception = !phrase.contains(' ');
+    let is_prefix = typed.len() >= SHORTEST_ERROR_PREFIX && name.starts_with(typed);
+    typed == name || (is_exception && is_prefix)
 }
 
 fn settings<'a>(index: &'a Index<'a>, query: &str) -> Vec<Hit<'a>> {

@@ -28,6 +28,7 @@ pub struct Query<'a> {
 
 impl<'a> Query<'a> {
     pub fn read(text: &str, ranker: &Ranker<'a>) -> Query<'a> {
+        // A word in camel case is split, unless the index knows it whole.
         let parts = |word: String| match ranker.known(&stem(&word)) {
             Some(_) => vec![word],
             None => words(&split_camel_case(&word)),
@@ -56,6 +57,7 @@ impl<'a> Query<'a> {
     }
 }
 
+/// The index's term for a typed word. The last word of a query may still be unfinished.
 fn term<'a>(word: &str, is_last: bool, ranker: &Ranker<'a>) -> Option<Term<'a>> {
     let typed = word.to_ascii_lowercase();
     let wanted = stem(word);
@@ -65,19 +67,22 @@ fn term<'a>(word: &str, is_last: bool, ranker: &Ranker<'a>) -> Option<Term<'a>> 
     if !is_word(word) {
         return None;
     }
+    // The word is not in the index, so guess what was meant, the safest kind of guess first.
     let synonyms = synonyms(&wanted);
     let is_long = typed.len() >= SHORTEST_CORRECTED;
+    let is_synonym = |known: &str| synonyms.iter().any(|synonym| synonym == known);
+    let completes_it = |known: &str| (is_last || is_long) && known.starts_with(&typed);
+    let corrects_it = |known: &str| is_long && (is_typo(&wanted, known) || is_typo(&typed, known));
+    let is_its_stem = |known: &str| is_last && has_half_ending(&typed, known);
     let guess = ranker
-        .commonest(&|known| synonyms.iter().any(|synonym| synonym == known))
-        .or_else(|| ranker.commonest(&|known| (is_last || is_long) && known.starts_with(&typed)))
-        .or_else(|| {
-            ranker
-                .commonest(&|known| is_long && (is_typo(&wanted, known) || is_typo(&typed, known)))
-        })
-        .or_else(|| ranker.commonest(&|known| is_last && has_half_ending(&typed, known)))?;
+        .commonest(&is_synonym)
+        .or_else(|| ranker.commonest(&completes_it))
+        .or_else(|| ranker.commonest(&corrects_it))
+        .or_else(|| ranker.commonest(&is_its_stem))?;
     Some(ranker.term(guess, GUESS_WEIGHT))
 }
 
+/// Whether `typed` is the stem `known` with the beginning of an ending.
 fn has_half_ending(typed: &str, known: &str) -> bool {
     known.len() >= SHORTEST_CORRECTED
         && typed.strip_prefix(known).is_some_and(|end| end.len() <= LONGEST_ENDING)

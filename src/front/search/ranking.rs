@@ -2,7 +2,7 @@
 //! for documents of three sizes: passages, the pages that they make up, and whole topics.
 
 use super::words::synonyms;
-use super::{PHRASE_SEPARATOR, Page};
+use super::{PHRASE_SEPARATOR, Page, Passage};
 use std::collections::BTreeMap;
 
 /// How many occurrences a stem counts as in a passage's names, heading and text. The index has a
@@ -107,6 +107,18 @@ pub struct Ranker<'a> {
     passages: Documents,
 }
 
+/// Each stem of a passage, with the weight of the most important field that has it.
+fn weighted_stems<'a>(passage: &Passage<'a>) -> BTreeMap<&'a str, f64> {
+    let fields = [passage.names, passage.heading, passage.text];
+    let mut frequencies = BTreeMap::new();
+    for (field, weight) in fields.into_iter().zip(FIELD_WEIGHTS) {
+        for stem in field.split_ascii_whitespace().filter(|stem| *stem != PHRASE_SEPARATOR) {
+            frequencies.entry(stem).or_insert(weight);
+        }
+    }
+    frequencies
+}
+
 impl<'a> Ranker<'a> {
     pub fn new(pages: &[Page<'a>], topic_count: usize) -> Ranker<'a> {
         let mut postings: BTreeMap<&str, Vec<(usize, f64)>> = BTreeMap::new();
@@ -114,18 +126,10 @@ impl<'a> Ranker<'a> {
         let mut lengths = Vec::new();
         for (index, page) in pages.iter().enumerate() {
             for passage in &page.passages {
-                let mut frequencies = BTreeMap::new();
-                for (field, weight) in
-                    [passage.names, passage.heading, passage.text].into_iter().zip(FIELD_WEIGHTS)
-                {
-                    for stem in
-                        field.split_ascii_whitespace().filter(|stem| *stem != PHRASE_SEPARATOR)
-                    {
-                        frequencies.entry(stem).or_insert(weight);
-                    }
-                }
+                let passage_number = lengths.len();
+                let frequencies = weighted_stems(passage);
                 for (stem, frequency) in &frequencies {
-                    postings.entry(stem).or_default().push((lengths.len(), *frequency));
+                    postings.entry(stem).or_default().push((passage_number, *frequency));
                 }
                 page_of.push(index);
                 lengths.push(frequencies.values().sum());
@@ -159,6 +163,7 @@ impl<'a> Ranker<'a> {
     pub fn term(&self, stem: &'a str, certainty: f64) -> Term<'a> {
         let in_pages = self.pages.frequencies(&self.frequencies([(stem, 1.0)].into_iter()));
         let with_stem = in_pages.iter().filter(|frequency| **frequency > 0.0).count() as f64;
+        // BM25's inverse document frequency.
         let rarity = libm::log(1.0 + (in_pages.len() as f64 - with_stem + 0.5) / (with_stem + 0.5));
         let synonyms = synonyms(stem).iter().filter_map(|synonym| self.known(synonym)).collect();
         Term { stem, synonyms, certainty, weight: certainty * rarity }

@@ -35,22 +35,32 @@ struct Candidate<'a> {
     is_named: bool,
 }
 
+impl Candidate<'_> {
+    /// The score with the topic's, before any boost.
+    fn plain_score(&self, topic_scores: &[f64]) -> f64 {
+        self.own_score + topic_scores[self.hit.page.topic_number]
+    }
+}
+
 /// The pages that the query names come first, and then the others by their scores.
 pub fn ranked<'a>(index: &'a Index<'a>, query: &Query<'a>) -> Vec<Hit<'a>> {
     let scores = index.ranker.scores(&query.terms);
     let mut candidates = candidates(index, query, &scores);
     let mut topic_scores = scores.topics;
-    let plain_score = |it: &Candidate| it.own_score + topic_scores[it.hit.page.topic_number];
-    let least = LEAST_SHARE * candidates.iter().map(plain_score).fold(0.0, f64::max);
-    candidates.retain(|it| it.is_named || plain_score(it) >= least);
+    let plain_scores = candidates.iter().map(|candidate| candidate.plain_score(&topic_scores));
+    let least = LEAST_SHARE * plain_scores.fold(0.0, f64::max);
+    candidates
+        .retain(|candidate| candidate.is_named || candidate.plain_score(&topic_scores) >= least);
+
+    // Each pick lowers its topic's score, so the rest is scored again each time.
     let mut hits = Vec::new();
     while hits.len() < MOST_RESULTS {
-        let has_named = candidates.iter().any(|it| it.is_named);
-        let score =
-            |it: &Candidate| it.boost * (it.own_score + topic_scores[it.hit.page.topic_number]);
-        let scores =
-            candidates.iter().map(|it| if it.is_named == has_named { score(it) } else { 0.0 });
-        let Some((best, _)) = highest(scores) else { break };
+        let has_named = candidates.iter().any(|candidate| candidate.is_named);
+        let score = |candidate: &Candidate| {
+            let must_wait = has_named && !candidate.is_named;
+            if must_wait { 0.0 } else { candidate.boost * candidate.plain_score(&topic_scores) }
+        };
+        let Some((best, _)) = highest(candidates.iter().map(score)) else { break };
         let hit = candidates.remove(best).hit;
         topic_scores[hit.page.topic_number] *= REPEAT_DISCOUNT;
         hits.push(hit);

@@ -3,7 +3,8 @@
 use pagefind_stem::{Algorithm, Stemmer};
 
 /// Words that say nothing about a topic.
-const STOP_WORDS: &str = "a able about after also although am an and any anyone are as at be because been being best \
+const STOP_WORDS: &str = "\
+     a able about after also although am an and any anyone are as at be because been being best \
      better between but by can cannot could did didn difference do does doesn don else even \
      example explain explained fix for from get gets getting go goes going good had handle happen \
      happens has have having help how i if in into is isn issue issues it its just may me mean \
@@ -34,7 +35,7 @@ const SYNONYMS: [&str; 17] = [
     "expire expiry ttl",
 ];
 
-/// Each group has plain letters, and then those that they stand for.
+/// Each group has plain letters, and then the accented ones that they replace.
 const ACCENTED: &str = "aàáâãäåāăąÀÁÂÃÄÅĀĂĄ cçćčÇĆČ dďđĎĐ eèéêëēėęěÈÉÊËĒĖĘĚ gğĞ iìíîïīıÌÍÎÏĪİ \
                         lłľŁĽ nñńňÑŃŇ oòóôõöøōőÒÓÔÕÖØŌŐ rřŘ sśşšșŚŞŠȘ tţťțŢŤȚ uùúûüūůűÙÚÛÜŪŮŰ \
                         yýÿÝŸ zźżžŹŻŽ ssß aeæÆ oeœŒ";

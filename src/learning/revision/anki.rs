@@ -1,4 +1,6 @@
-//! A sheet as a text file that Anki imports: <https://docs.ankiweb.net/importing/text-files.html>.
+//! A revision sheet as a text file of flashcards that Anki imports:
+//! <https://docs.ankiweb.net/importing/text-files.html>. A card hides a *gap*, which Anki calls a
+//! cloze deletion and writes as `{{c1::text}}`.
 
 use super::Sheet;
 use explainer::prose::{InlineStyle, Piece, pieces};
@@ -58,9 +60,13 @@ fn with_gaps(text: &str) -> (String, usize) {
 }
 
 fn escaped(text: &str) -> String {
-    let one = |letter: char| match SIGNS.contains(letter) || letter.is_control() {
-        true => format!("&#{};", u32::from(letter)),
-        false => letter.into(),
-    };
-    text.chars().map(one).collect()
+    let mut html = String::new();
+    for letter in text.chars() {
+        if SIGNS.contains(letter) || letter.is_control() {
+            html += &format!("&#{};", u32::from(letter));
+        } else {
+            html.push(letter);
+        }
+    }
+    html
 }

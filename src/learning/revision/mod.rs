@@ -71,12 +71,15 @@ impl<'a> Sheet<'a> {
         self.groups.iter().flat_map(|group| &group.exercises).copied().collect()
     }
 
+    /// Adds a group, unless it is empty or the sheet has it already, or notes why there is none.
     fn add(&mut self, group: Result<Option<Group<'a>>, String>) {
         match group {
-            Ok(Some(new)) if self.groups.iter().all(|it| it.first_lesson != new.first_lesson) => {
-                self.groups.push(new)
+            Ok(Some(new)) => {
+                if self.groups.iter().all(|known| known.first_lesson != new.first_lesson) {
+                    self.groups.push(new);
+                }
             }
-            Ok(_) => {}
+            Ok(None) => {}
             Err(why) => self.problems.push(why),
         }
     }
@@ -88,13 +91,13 @@ impl<'a> Library<'a> {
         slugs.filter(|slug| self.exercises.iter().any(|exercise| exercise.topic == *slug)).collect()
     }
 
-    /// The main ways of these topics, and the deeper chapters that the reader has opened.
+    /// The main chapters of these topics, and the deeper chapters that the reader has opened.
     pub fn of_topics(self, slugs: &[&str], progress: &Progress) -> Sheet<'a> {
         let mut sheet = Sheet::default();
         for slug in slugs {
-            let is_wanted = |it: &Recap| {
-                it.depth == Depth::Main
-                    || (!it.is_retired && progress.of(&ours(slug, it.lesson)).is_some())
+            let is_wanted = |recap: &Recap| {
+                let was_opened = progress.of(&ours(slug, recap.lesson)).is_some();
+                recap.depth == Depth::Main || (!recap.is_retired && was_opened)
             };
             sheet.add(self.group(slug, &is_wanted, &|_| true));
         }
@@ -104,15 +107,16 @@ impl<'a> Library<'a> {
     /// Only what the lessons in these sections of a course teach.
     pub fn of_sections(self, sections: &[Section]) -> Sheet<'a> {
         let lessons: Vec<_> =
-            sections.iter().flat_map(|it| &it.items).map(|item| &item.lesson).collect();
+            sections.iter().flat_map(|section| &section.items).map(|item| &item.lesson).collect();
         let mut sheet = Sheet::default();
         for lesson in &lessons {
             sheet.add(match lesson {
                 LessonRef::Own(text) => own_group(text),
                 LessonRef::Ours { topic, .. } => {
                     let has = |slug: &str| lessons.contains(&&ours(topic, slug));
-                    let is_taught =
-                        |it: &Exercise| it.taught_in.as_ref().is_some_and(|(slug, _)| has(slug));
+                    let is_taught = |exercise: &Exercise| {
+                        exercise.taught_in.as_ref().is_some_and(|(slug, _)| has(slug))
+                    };
                     self.group(topic, &|recap| has(recap.lesson), &is_taught)
                 }
             });
@@ -120,6 +124,7 @@ impl<'a> Library<'a> {
         sheet
     }
 
+    /// A topic's recaps and exercises that pass the filters. `Ok(None)` if no recap does.
     fn group(
         self,
         slug: &str,
@@ -128,13 +133,20 @@ impl<'a> Library<'a> {
     ) -> Result<Option<Group<'a>>, String> {
         let topic = self.topics.iter().find(|topic| topic.slug == slug);
         let topic = topic.ok_or_else(|| format!("There is no topic “{}”.", link::shorten(slug)))?;
-        let exercises: Vec<_> =
-            self.exercises.iter().filter(|it| it.topic == slug && has_exercise(it)).collect();
+        let exercises: Vec<_> = self
+            .exercises
+            .iter()
+            .filter(|exercise| exercise.topic == slug && has_exercise(exercise))
+            .collect();
         let recaps = || topic.recaps.iter().filter(|recap| has_recap(recap));
         let line = |recap: &Recap| Line {
             id: format!("{slug}/{}", recap.name),
             text: recap.text.into(),
-            exercises: exercises.iter().copied().filter(|it| it.remembers == recap.name).collect(),
+            exercises: exercises
+                .iter()
+                .copied()
+                .filter(|exercise| exercise.remembers == recap.name)
+                .collect(),
         };
         let lines = recaps().map(line).collect();
         let first_lesson = recaps().next().map(|recap| ours(slug, recap.lesson));
@@ -157,14 +169,13 @@ fn own_group<'a>(text: &str) -> Result<Option<Group<'a>>, String> {
     };
     let draft = lesson::parse(text, "").map_err(mistake)?;
     let name = ["own", &link::encode(&draft.author), &link::encode(&draft.title)].join("/");
-    let things = remember::in_recap(&name, &draft.recap).into_iter();
-    let lines: Vec<_> =
-        things.map(|it| Line { id: it.name, text: it.text, exercises: Vec::new() }).collect();
-    let group = Group {
-        title: draft.title,
-        first_lesson: LessonRef::Own(text.into()),
-        lines,
-        exercises: Vec::new(),
-    };
-    Ok(Some(group).filter(|group| !group.lines.is_empty()))
+    let lines: Vec<_> = remember::in_recap(&name, &draft.recap)
+        .into_iter()
+        .map(|takeaway| Line { id: takeaway.name, text: takeaway.text, exercises: Vec::new() })
+        .collect();
+    if lines.is_empty() {
+        return Ok(None);
+    }
+    let first_lesson = LessonRef::Own(text.into());
+    Ok(Some(Group { title: draft.title, first_lesson, lines, exercises: Vec::new() }))
 }

@@ -1,4 +1,4 @@
-//! How a reader stands with some exercises.
+//! How well a reader knows a set of exercises: which are due, and which were never asked.
 
 use crate::learning::progress::{Minutes, Progress};
 use practice::Exercise;
@@ -25,19 +25,25 @@ impl<'a> Standing<'a> {
     pub fn of(exercises: &[&'a Exercise], progress: &Progress, now: Minutes) -> Standing<'a> {
         let memory = |exercise: &Exercise| progress.memory(exercise.id()?);
         let all = || exercises.iter().copied();
-        let mut due: Vec<_> =
-            all().filter(|it| memory(it).is_some_and(|memory| memory.is_due(now))).collect();
-        due.sort_by_key(|it| memory(it).map(|memory| memory.due()));
-        let not_asked: Vec<_> = all().filter(|it| memory(it).is_none()).collect();
+        let is_due = |exercise: &Exercise| memory(exercise).is_some_and(|known| known.is_due(now));
+        let is_firm =
+            |exercise: &Exercise| memory(exercise).is_some_and(|known| known.is_firm(now));
+
+        let mut due: Vec<_> = all().filter(|exercise| is_due(exercise)).collect();
+        due.sort_by_key(|exercise| memory(exercise).map(|memory| memory.due()));
+        let not_asked: Vec<_> = all().filter(|exercise| memory(exercise).is_none()).collect();
         let next_due = all().filter_map(memory).map(|memory| memory.due()).min();
-        let firmness = match next_due {
-            None if exercises.is_empty() => Firmness::NoExercise,
-            None => Firmness::NotAsked,
-            Some(_) if !due.is_empty() => Firmness::Due,
-            Some(_) if all().all(|it| memory(it).is_some_and(|memory| memory.is_firm(now))) => {
-                Firmness::Firm
-            }
-            Some(_) => Firmness::Begun,
+
+        let firmness = if exercises.is_empty() {
+            Firmness::NoExercise
+        } else if next_due.is_none() {
+            Firmness::NotAsked
+        } else if !due.is_empty() {
+            Firmness::Due
+        } else if all().all(is_firm) {
+            Firmness::Firm
+        } else {
+            Firmness::Begun
         };
         Standing { firmness, due, not_asked, next_due }
     }

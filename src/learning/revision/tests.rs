@@ -1,3 +1,5 @@
+//! What a revision sheet holds for a course or a topic, and its export to Anki.
+
 use super::standing::{Firmness, Standing};
 use super::*;
 use crate::front::recaps;
@@ -12,9 +14,9 @@ fn library() -> Library<'static> {
 fn sheet_of(lessons: &[LessonRef]) -> Sheet<'static> {
     let items = lessons
         .iter()
-        .map(|it| Item {
+        .map(|lesson| Item {
             title: String::new(),
-            lesson: it.clone(),
+            lesson: lesson.clone(),
             minutes: 1,
             practice_seconds: 0,
         })
@@ -28,8 +30,8 @@ fn a_course_asks_only_what_its_lessons_teach() {
         sheet_of(&[ours("quorum", "majority"), ours("cache", "why"), ours("quorum", "one-copy")]);
     let ids: Vec<_> = sheet.lines().map(|line| &line.id).collect();
     assert_eq!(ids, ["quorum/one-copy.1", "quorum/majority.1", "quorum/majority.2", "cache/why.1"]);
-    assert!(sheet.exercises().iter().any(|it| it.remembers == "majority.1"));
-    assert!(sheet.exercises().iter().all(|it| it.remembers != "repair.1"));
+    assert!(sheet.exercises().iter().any(|exercise| exercise.remembers == "majority.1"));
+    assert!(sheet.exercises().iter().all(|exercise| exercise.remembers != "repair.1"));
 }
 
 #[test]

@@ -1,5 +1,5 @@
-//! One text file with all of a teacher's lectures. Each stands in it as it is stored, between a
-//! first and a last line.
+//! One text file with all of a teacher's lectures. Between the file's first and last line, each
+//! lecture is written as it is stored, with a header line of its own.
 
 use super::HEAD as LECTURE_HEAD;
 use super::library::Lecture;
@@ -80,7 +80,7 @@ mod tests {
     fn a_saved_file_opens_with_any_line_ends() {
         let lectures = read(SAMPLE).unwrap();
         assert_eq!(
-            lectures.iter().map(|it| it.saved_at).collect::<Vec<_>>(),
+            lectures.iter().map(|lecture| lecture.saved_at).collect::<Vec<_>>(),
             [1_799_071_200_000, 0]
         );
         assert_eq!(write(&lectures), SAMPLE);

@@ -41,7 +41,7 @@ fn read(text: &str) -> Result<Draft, LineError> {
 pub fn byline_of_slide(lesson: &Lesson, step: Option<&Step>) -> Option<String> {
     let is_ready_lecture = lesson.own.is_some_and(|own| own.text == READY_LECTURE);
     let is_built_in = step.is_some_and(|step| step.kind == StepKind::BuiltIn);
-    lesson.byline().filter(|_| !is_ready_lecture && !is_built_in)
+    if is_ready_lecture || is_built_in { None } else { lesson.byline() }
 }
 
 fn new_slide(kind: StepKind, title: &str) -> DraftStep {
@@ -95,11 +95,10 @@ impl Writing {
 
     /// A lecture without a title is shown with a usual one.
     pub fn title(&self) -> &str {
-        self.draft()
-            .ok()
-            .map(|draft| &*draft.title)
-            .filter(|title| !title.is_empty())
-            .unwrap_or(UNTITLED)
+        match self.draft() {
+            Ok(draft) if !draft.title.is_empty() => &draft.title,
+            _ => UNTITLED,
+        }
     }
 
     /// The steps as they are written. There are none while the text has a mistake.
@@ -121,7 +120,9 @@ impl Writing {
         let mut all = self
             .draft()
             .map_or_else(|fault| vec![fault.clone()], |draft| own::faults(draft, explainers));
-        all.extend(own::check_size(self.text.len()).err().map(|why| (1, why)));
+        if let Err(why) = own::check_size(self.text.len()) {
+            all.push((1, why));
+        }
         all
     }
 
@@ -136,7 +137,8 @@ impl Writing {
             return;
         }
         let field = field.map(|name| (self.selected, name));
-        if field.is_none() || field != self.field {
+        let continues_typing = field.is_some() && field == self.field;
+        if !continues_typing {
             self.undo.push((std::mem::take(&mut self.text), self.selected));
             self.undo.drain(..self.undo.len().saturating_sub(MOST_UNDOS));
         }
@@ -165,7 +167,9 @@ impl Writing {
         let selected = self.selected;
         let entries = self.entries.clone();
         self.edit(field, |draft| {
-            draft.steps.get_mut(selected).map_or((), |step| step.edit(&entries, change))
+            if let Some(step) = draft.steps.get_mut(selected) {
+                step.edit(&entries, change);
+            }
         });
     }
 

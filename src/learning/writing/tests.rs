@@ -1,8 +1,12 @@
+//! Editing a lecture. A *built-in* step only refers to a step of our lessons, and is shown under
+//! our name. Once a teacher changes it, it must be shown as theirs.
+
 use super::*;
 use crate::explainers::{REGISTRY, find};
 use crate::learning::speaker_notes;
 use explainer::lesson::{Lesson, StepRun, authoring};
 
+/// The lesson as a reader gets it from this Markdown.
 fn published(text: &str) -> Result<Lesson, LineError> {
     let slugs: Vec<_> = REGISTRY.iter().map(|entry| entry.meta.slug).collect();
     let draft = own::resolve(own::read(text, "", &slugs)?, &REGISTRY.iter().collect::<Vec<_>>())?;
@@ -43,6 +47,7 @@ fn a_built_in_step_keeps_its_question_and_notes_and_stays_ours() {
 #[test]
 fn any_edit_makes_a_step_the_teachers_and_loses_nothing() {
     type Edit = fn(&mut DraftStep);
+    // Each edit, and whether the Markdown can still refer to our step instead of copying it.
     let edits: [(Edit, bool); 6] = [
         (|step| step.title = "Mine".into(), true),
         (|step| step.metadata.slide = "Why?".into(), true),
@@ -137,6 +142,7 @@ fn the_ready_lecture_has_our_own_steps_on_the_six() {
     let lesson = published(READY_LECTURE).unwrap();
     let runs: Vec<_> = lesson.steps.iter().filter(|step| step.has_run()).collect();
     assert!(lesson.steps.iter().all(|step| byline_of_slide(&lesson, Some(step)).is_none()));
+    // In a changed copy, the slides without a run are the teacher's own.
     let changed = published(&READY_LECTURE.replace("Count the", "Skip the")).unwrap();
     let is_marked = |step: &explainer::Step| byline_of_slide(&changed, Some(step)).is_some();
     assert!(changed.steps.iter().all(|step| is_marked(step) != step.has_run()));

@@ -213,7 +213,7 @@ impl<S: Storage> Library<S> {
     /// A change can be undone only while its lecture is as the change left it, so that Undo loses
     /// no later work.
     fn latest_undoable(&self) -> Option<usize> {
-        let text_of = |lecture: Option<Lecture>| lecture.map(|it| it.text);
+        let text_of = |lecture: Option<Lecture>| lecture.map(|lecture| lecture.text);
         self.changes
             .iter()
             .rposition(|change| text_of(self.get(change.id)) == text_of(change.after.clone()))

@@ -1,3 +1,5 @@
+//! No lecture gets lost: across tabs, reloads, older versions and a full storage.
+
 use super::*;
 use crate::learning::writing::backup;
 use std::cell::{Cell, RefCell};
@@ -133,8 +135,8 @@ fn a_deleted_old_draft_stays_deleted() {
 fn undo_takes_back_a_deletion_a_duplication_and_a_renaming() {
     let mut library = course(2);
     let before = library.all();
-    let second = before[0].0;
-    let first = before[1].0;
+    let (second, _) = before[0];
+    let (first, _) = before[1];
     library.rename(first, "Hashing", 2_000);
     library.duplicate(first, 3_000);
     library.delete(second);

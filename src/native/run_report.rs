@@ -1,0 +1,89 @@
+//! `native tell`: runs the simulation of a link, and prints what happens as text.
+
+use super::{lessons, links, print_line};
+use explainer::{Entry, Player, Step, Verdict, handout, revision};
+use link::{Complaint, Link};
+use sim::time;
+use std::io::{self, Write};
+
+/// Prints any errors in the fragment, the events, and the final checks and readouts. Fails after
+/// that if the fragment has errors.
+pub fn print(fragment: &str) -> io::Result<()> {
+    let (link, mut complaints) = links::parse(fragment);
+    let entry = links::topic(&link.slug)?;
+    let (link, earlier_model) = revision::opened(entry.meta, &link);
+    if let Some(line) = earlier_model {
+        print_line!("{line}");
+    }
+
+    let mut player = match named_step(entry, &link, &mut complaints) {
+        // As on the page, a link with a run of its own shows that run, and not the step's.
+        Some(step) if !revision::names_run(&link) => {
+            let player = handout::explained(entry, step);
+            print_line!("{}", lessons::words(step, &player.readouts()));
+            player
+        }
+        _ => {
+            let (mut player, more) = (entry.open)(&link);
+            complaints.extend(more);
+            player.seek(link.at.unwrap_or(player.end()));
+            player
+        }
+    };
+
+    for complaint in &complaints {
+        print_line!("! {}: {}", complaint.part, complaint.why);
+    }
+    print_events_and_checks(&*player);
+    while player.refine() {}
+    print_text_and_readouts(&mut *player);
+    links::ensure_valid(&complaints)
+}
+
+/// The lesson's step that a link names. Adds a complaint if there is no such step.
+fn named_step(
+    entry: &Entry,
+    link: &Link,
+    complaints: &mut Vec<Complaint>,
+) -> Option<&'static Step> {
+    let (slug, number) = link.lesson.as_ref()?;
+    let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == slug || slug.is_empty());
+    let step = lesson.and_then(|lesson| lesson.steps.get(number.checked_sub(1)?));
+    if step.is_none() {
+        let why = "this lesson or step does not exist, so the link opens without it";
+        complaints.push(Complaint::new(format!("lesson={slug}.{number}"), why));
+    }
+    step
+}
+
+fn print_events_and_checks(player: &dyn Player) {
+    let moment = |at| time::label(at, player.meta().pace);
+    for event in player.events() {
+        print_line!("{:>12}  {} {}", moment(event.at), event.head, event.text);
+    }
+    for check in player.checks() {
+        match check.verdict {
+            Verdict::Holds => match player.pending_reason(&check) {
+                Some(why) => print_line!("  pending {:20} {}: {why}", check.key, check.claim),
+                None => print_line!("  holds   {:20} {}", check.key, check.claim),
+            },
+            Verdict::Broken(at, why) => {
+                print_line!("  BROKEN  {:20} {}: {why}", check.key, moment(at));
+            }
+        }
+    }
+}
+
+/// Prints each line of a calculator's text with its result, and then the run's readouts.
+fn print_text_and_readouts(player: &mut dyn Player) {
+    let page = player.annotated_text();
+    for (index, line) in page.text.split('\n').enumerate() {
+        let note = player.line_details(index).unwrap_or_default();
+        let fault = note.error.as_ref().map_or(String::new(), |fault| format!("✗ {}", fault.why));
+        let doubt = note.doubt.as_ref().map_or(String::new(), |doubt| format!(" ? {doubt}"));
+        print_line!("  | {line}  → {} [{}] {}{fault}{doubt}", note.result, note.short, note.rough);
+    }
+    for readout in player.readouts() {
+        print_line!("  {:20} {} {} ({})", readout.key, readout.text, readout.unit, readout.label);
+    }
+}
