@@ -1,8 +1,19 @@
-//! The parts of Java that influence Kafka's results: comparing and hashing strings, and the
+//! The behaviour of Java that influences Kafka's results: comparing and hashing strings, and the
 //! iteration order of hash maps.
+//!
+//! A Java hash map puts each key into a *bucket*, chosen by the key's hash code, and iterates
+//! bucket by bucket. Only that order matters here, so a key is represented by its hash code alone.
 
+use super::lists::list_at;
 use sim::order;
 use std::cmp::Ordering;
+
+/// The initial number of buckets of `new HashMap<>()`.
+pub(crate) const DEFAULT_CAPACITY: u32 = 16;
+/// Java's `TREEIFY_THRESHOLD`: a bucket with this many keys is full.
+const FULL_BUCKET: usize = 8;
+/// Java's `MIN_TREEIFY_CAPACITY`: a smaller table doubles when a full bucket gets another key.
+const MIN_BUCKETS_FOR_TREES: u32 = 64;
 
 /// `String.hashCode`: 31·h + each UTF-16 unit, in 32 bits.
 pub fn string_hash(text: &str) -> u32 {
@@ -20,33 +31,47 @@ pub fn compare(a: &str, b: &str) -> Ordering {
 pub fn sorted(texts: &[&str]) -> Vec<u32> {
     // This is a radix sort by four UTF-16 units at a time, from the end of the strings to their
     // beginning. Shorter strings are padded with zeros, so they come first.
+    let encoded: Vec<Vec<u16>> = texts.iter().map(|text| text.encode_utf16().collect()).collect();
+
+    // Each entry is a sort key and the index of a string. The least important key is the length,
+    // which tells padding from real zeros.
+    let mut entries: Vec<(u64, u32)> =
+        encoded.iter().zip(0..).map(|(units, index)| (units.len() as u64, index)).collect();
+    order::sort(&mut entries);
+
     let longest = texts.iter().map(|text| text.len()).max().unwrap_or(0);
-    let units: Vec<Vec<u16>> = texts.iter().map(|text| text.encode_utf16().collect()).collect();
-    let mut places: Vec<(u64, u32)> =
-        units.iter().zip(0..).map(|(units, at)| (units.len() as u64, at)).collect();
-    order::sort(&mut places);
     for chunk in (0..longest.div_ceil(4)).rev() {
-        for place in &mut places {
-            let units = units.get(place.1 as usize).map_or(&[][..], |units| units);
-            let unit = |i: usize| units.get(chunk * 4 + i).map_or(0, |&unit| u64::from(unit));
-            place.0 = (0..4).fold(0, |key, i| key << 16 | unit(i));
+        for (key, index) in &mut entries {
+            *key = pack_four_units(list_at(&encoded, *index), chunk * 4);
         }
-        order::sort(&mut places);
+        order::sort(&mut entries);
     }
-    places.iter().map(|place| place.1).collect()
+    entries.iter().map(|&(_, index)| index).collect()
+}
+
+/// The four UTF-16 units from `start` on as one number, padded with zeros.
+fn pack_four_units(units: &[u16], start: usize) -> u64 {
+    let mut packed = 0;
+    for position in start..start + 4 {
+        let unit = units.get(position).copied().unwrap_or(0);
+        packed = (packed << 16) | u64::from(unit);
+    }
+    packed
 }
 
 /// The order in which `new HashMap<>()` iterates over keys with these hash codes, as indexes into
 /// `hashes`. The keys are inserted in the order given, and all are different.
 pub fn hash_map_order(hashes: &[u32]) -> Vec<u32> {
-    let mut table = Table::new(16);
-    hashes.iter().for_each(|&hash| table.push(hash));
+    let mut table = Table::new(DEFAULT_CAPACITY);
+    for &hash in hashes {
+        table.push(hash);
+    }
     table.walk()
 }
 
 /// The initial capacity of a `java.util.HashSet` that is made from a collection of this size.
 pub fn capacity_for_copy(size: usize) -> u32 {
-    (size as u32 * 4 / 3 + 1).max(16)
+    (size as u32 * 4 / 3 + 1).max(DEFAULT_CAPACITY)
 }
 
 /// The table of a `java.util.HashMap` or `HashSet` (JDK 8 to 25), as far as its iteration order
@@ -68,14 +93,14 @@ impl Table {
 
     /// Inserts a key that is not in the table yet.
     pub fn push(&mut self, hash: u32) {
-        // If a hash table has fewer than 64 buckets, Java doubles it as soon as a ninth key falls
-        // into the same bucket.
-        if self.buckets < 64 {
-            let to = bucket(hash, self.buckets);
-            if self.hashes.iter().filter(|&&other| bucket(other, self.buckets) == to).count() >= 8 {
+        if self.buckets < MIN_BUCKETS_FOR_TREES {
+            let destination = bucket(hash, self.buckets);
+            let is_in_destination = |other: &&u32| bucket(**other, self.buckets) == destination;
+            if self.hashes.iter().filter(is_in_destination).count() >= FULL_BUCKET {
                 self.buckets *= 2;
             }
         }
+
         self.hashes.push(hash);
         if self.hashes.len() as u64 > room(self.buckets) {
             self.buckets *= 2;
@@ -87,17 +112,17 @@ impl Table {
         &self.hashes
     }
 
-    /// Removes the key at index `place` in insertion order.
-    pub fn remove(&mut self, place: usize) {
-        if place < self.hashes.len() {
-            self.hashes.remove(place);
+    /// Removes the key at this index in insertion order.
+    pub fn remove(&mut self, index: usize) {
+        if index < self.hashes.len() {
+            self.hashes.remove(index);
         }
     }
 
     /// The insertion index of the first key in Java's iteration order.
     pub fn first(&self) -> Option<u32> {
         let buckets = self.hashes.iter().map(|&hash| bucket(hash, self.buckets));
-        buckets.zip(0..).min_by_key(|pair| pair.0).map(|pair| pair.1)
+        buckets.zip(0..).min_by_key(|&(bucket, _)| bucket).map(|(_, index)| index)
     }
 
     /// The insertion indexes of all keys, in Java's iteration order.
@@ -128,8 +153,9 @@ pub fn room(buckets: u32) -> u64 {
     u64::from(buckets) * 3 / 4
 }
 
+/// Java mixes the high half of a hash code into the low half, and then takes the lowest bits.
 fn bucket(hash: u32, buckets: u32) -> u32 {
-    (hash ^ hash >> 16) & (buckets - 1)
+    (hash ^ (hash >> 16)) & (buckets - 1)
 }
 
 /// A topic's id (`org.apache.kafka.common.Uuid`): two 64-bit numbers, written as base64 for URLs
@@ -157,22 +183,27 @@ impl Uuid {
         // The 22 characters have 132 bits, but an id has only 128, so the last four bits are not
         // used.
         let (last, head) = text.as_bytes().split_last()?;
-        let mut all = 0u128;
+        let mut bits = 0u128;
         for &byte in head {
-            all = all << 6 | u128::from(digit(byte)?);
+            bits = (bits << 6) | u128::from(digit(byte)?);
         }
-        all = all << 2 | u128::from(digit(*last)? >> 4);
-        Some(Uuid { high: (all >> 64) as u64, low: all as u64 })
+        bits = (bits << 2) | u128::from(digit(*last)? >> 4);
+        Some(Uuid { high: (bits >> 64) as u64, low: bits as u64 })
     }
 
     /// The id as Kafka writes it.
     pub fn text(self) -> String {
         const DIGITS: &[u8; 64] =
             b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-        let all = u128::from(self.high) << 64 | u128::from(self.low);
-        let digit =
-            |bits: u128| DIGITS.get(bits as usize & 63).map_or('A', |&byte| char::from(byte));
-        (0..21).map(|i| digit(all >> (122 - 6 * i))).chain([digit(all << 4)]).collect()
+        // Each character has the six highest bits that are left. The last is padded with zeros.
+        let mut bits = (u128::from(self.high) << 64) | u128::from(self.low);
+        let mut text = String::new();
+        for _ in 0..22 {
+            let highest_six = (bits >> 122) as usize;
+            text.push(DIGITS.get(highest_six).map_or('A', |&byte| char::from(byte)));
+            bits <<= 6;
+        }
+        text
     }
 
     /// The hash code that Java's `Uuid.hashCode` computes.
@@ -201,7 +232,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn hashes_as_java_has_them() {
+    fn string_hashes_equal_javas() {
         assert_eq!(string_hash(""), 0);
         assert_eq!(string_hash("hello"), 99_162_322);
         assert_eq!(string_hash("polygenelubricants") as i32, i32::MIN);
@@ -210,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn strings_by_their_units() {
+    fn strings_are_compared_by_utf16_units() {
         assert_eq!(compare("\u{e000}", "😀"), Ordering::Greater);
         assert_eq!(compare("c10", "c9"), Ordering::Less);
     }
@@ -238,7 +269,9 @@ mod tests {
 
     proptest! {
         #[test]
-        fn sorts_as_it_compares(texts in proptest::collection::vec("[ab\\x00\u{e000}😀]{0,9}", 0..30)) {
+        fn the_radix_sort_agrees_with_compare(
+            texts in proptest::collection::vec("[ab\\x00\u{e000}😀]{0,9}", 0..30),
+        ) {
             let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
             let mut expected: Vec<u32> = (0..texts.len() as u32).collect();
             expected.sort_by(|&a, &b| compare(texts[a as usize], texts[b as usize]));
@@ -246,13 +279,15 @@ mod tests {
         }
 
         #[test]
-        fn ids_survive_their_text(high in any::<u64>(), low in any::<u64>()) {
+        fn parsing_the_text_of_an_id_gives_the_id(high in any::<u64>(), low in any::<u64>()) {
             let id = Uuid { high, low };
             prop_assert_eq!(Uuid::parse(&id.text()), Some(id));
         }
 
         #[test]
-        fn every_key_once(hashes in proptest::collection::vec(any::<u32>(), 0..200)) {
+        fn the_iteration_order_has_every_key_once(
+            hashes in proptest::collection::vec(any::<u32>(), 0..200),
+        ) {
             let mut order = hash_map_order(&hashes);
             order.sort_unstable();
             prop_assert_eq!(order, (0..hashes.len() as u32).collect::<Vec<_>>());

@@ -4,21 +4,28 @@
 /// MurmurHash2 (Appleby 2008), 32 bits, as Kafka computes it: seed 0x9747b28c, blocks read
 /// little-endian.
 pub fn murmur2(bytes: &[u8]) -> u32 {
-    const M: u32 = 0x5bd1_e995;
+    const SEED: u32 = 0x9747_b28c;
+    const MULTIPLIER: u32 = 0x5bd1_e995;
+
     // A length in Java is a 32-bit int, so the cast to `u32` does not truncate the length of any
     // key that Kafka can have.
-    let mut hash = 0x9747_b28c ^ bytes.len() as u32;
+    let mut hash = SEED ^ bytes.len() as u32;
+
+    // Mix in four bytes at a time, and then the up to three that are left.
     let (blocks, tail) = bytes.as_chunks::<4>();
     for &block in blocks {
-        let word = u32::from_le_bytes(block).wrapping_mul(M);
-        hash = hash.wrapping_mul(M) ^ (word ^ word >> 24).wrapping_mul(M);
+        let word = u32::from_le_bytes(block).wrapping_mul(MULTIPLIER);
+        let mixed = (word ^ (word >> 24)).wrapping_mul(MULTIPLIER);
+        hash = hash.wrapping_mul(MULTIPLIER) ^ mixed;
     }
     if !tail.is_empty() {
-        hash ^= tail.iter().rev().fold(0, |word, &byte| word << 8 | u32::from(byte));
-        hash = hash.wrapping_mul(M);
+        let word = tail.iter().rev().fold(0, |word, &byte| (word << 8) | u32::from(byte));
+        hash = (hash ^ word).wrapping_mul(MULTIPLIER);
     }
-    hash = (hash ^ hash >> 13).wrapping_mul(M);
-    hash ^ hash >> 15
+
+    // The final mix lets the last bytes affect all bits.
+    hash = (hash ^ (hash >> 13)).wrapping_mul(MULTIPLIER);
+    hash ^ (hash >> 15)
 }
 
 /// Makes a hash positive by keeping its lowest 31 bits. Kafka does this instead of calling
@@ -39,7 +46,7 @@ mod tests {
 
     /// The keys and hash values come from Kafka's own test `UtilsTest#testMurmur2`.
     #[test]
-    fn kafkas_own_cases() {
+    fn hashes_equal_those_in_kafkas_own_test() {
         assert_eq!(murmur2(b"21") as i32, -973_932_308);
         assert_eq!(murmur2(b"foobar") as i32, -790_332_482);
         assert_eq!(murmur2(b"abc") as i32, 479_470_107);

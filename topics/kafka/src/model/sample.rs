@@ -25,61 +25,71 @@ pub fn large(
     topics: u16,
     subscriptions: Subscriptions,
 ) -> (Vec<Topic>, Vec<Member>) {
-    let topic = |place: u16| {
-        let number = u64::from(place) + 1;
-        // The topics' ids are multiples of two odd constants (those of SplitMix64 and PCG), so they
-        // look random.
-        let high = number.wrapping_mul(0x9e37_79b9_7f4a_7c15);
-        let low = number.wrapping_mul(0x5851_f42d_4c95_7f2d);
-        let name = format!("topic-{}", place);
-        Topic {
-            name,
-            partitions: PARTITIONS / u32::from(topics.max(1)),
-            id: Some(Uuid { high, low }),
-        }
-    };
-    let all: Vec<Topic> = (0..topics).map(topic).collect();
-    let member = |place: u32| {
-        let spread = |topic: &u16| {
-            subscriptions == Subscriptions::Equal || (u32::from(*topic) * 7 + place * 13) % 10 < 6
-        };
-        // The first member subscribes to all topics.
-        let topics = (0..topics).filter(|topic| place == 0 || spread(topic)).collect();
-        let id = format!("consumer-group-1-{}", place.wrapping_mul(2_654_435_761));
-        Member { id, instance: None, topics, owned: Vec::new(), generation: -1 }
-    };
-    let mut members: Vec<Member> = (0..MEMBERS).map(member).collect();
+    let topic_count = topics;
+    let topics: Vec<Topic> = (0..topic_count).map(|index| topic(index, topic_count)).collect();
+    let new_member = |index: u32| member(index, topic_count, subscriptions);
+    let mut members: Vec<Member> = (0..MEMBERS).map(new_member).collect();
+
     if subscriptions == Subscriptions::OneHasAll {
         if let Some(first) = members.first_mut() {
-            let partitions = |(place, topic): (usize, &Topic)| {
-                (0..topic.partitions).map(move |index| Tp { topic: place as u16, index })
-            };
-            first.owned = all.iter().enumerate().flat_map(partitions).collect();
+            for (topic, &Topic { partitions, .. }) in (0..topic_count).zip(&topics) {
+                first.owned.extend((0..partitions).map(|index| Tp { topic, index }));
+            }
             first.generation = 1;
         }
-        return (all, members);
+        return (topics, members);
     }
-    let lists = assign(assignor, &all, &members);
-    for (owner, list) in members.iter_mut().zip(lists) {
-        owner.owned = list;
-        owner.generation = 1;
+
+    // The group has had one rebalance. Since then, every tenth member has been replaced.
+    let assignment = assign(assignor, &topics, &members);
+    for (index, (member, partitions)) in (0..).zip(members.iter_mut().zip(assignment)) {
+        if index % 10 == 9 {
+            *member = new_member(MEMBERS + index);
+        } else {
+            member.owned = partitions;
+            member.generation = 1;
+        }
     }
-    let places = (0..).zip(&mut members).filter(|(place, _)| place % 10 == 9);
-    places.for_each(|(place, slot)| *slot = member(MEMBERS + place));
-    (all, members)
+    (topics, members)
 }
 
-/// The groups that the benchmarks measure, each with a name.
+fn topic(index: u16, topic_count: u16) -> Topic {
+    // The topics' ids are multiples of two odd constants (those of SplitMix64 and PCG), so they
+    // look random.
+    let number = u64::from(index) + 1;
+    let high = number.wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    let low = number.wrapping_mul(0x5851_f42d_4c95_7f2d);
+    Topic {
+        name: format!("topic-{index}"),
+        partitions: PARTITIONS / u32::from(topic_count.max(1)),
+        id: Some(Uuid { high, low }),
+    }
+}
+
+/// A member that owns no partitions yet. The first member always subscribes to all topics.
+fn member(index: u32, topic_count: u16, subscriptions: Subscriptions) -> Member {
+    let mut topics: Vec<u16> = (0..topic_count).collect();
+    if subscriptions != Subscriptions::Equal && index > 0 {
+        // Six of ten topics, which differ from member to member.
+        topics.retain(|&topic| (u32::from(topic) * 7 + index * 13) % 10 < 6);
+    }
+
+    // Knuth's multiplicative hash keeps the ids from being sorted like the members.
+    let id = format!("consumer-group-1-{}", index.wrapping_mul(2_654_435_761));
+    Member { id, instance: None, topics, owned: Vec::new(), generation: -1 }
+}
+
+/// The groups that the benchmarks measure: each has a name, and the three arguments of [`large`].
 pub fn cases() -> Vec<(String, Assignor, u16, Subscriptions)> {
     let mut cases = Vec::new();
     for assignor in Assignor::ALL {
-        for (topics, subscriptions, words) in [
+        for (topics, subscriptions, shape) in [
             (10, Subscriptions::Equal, "10 topics"),
             (1_000, Subscriptions::Equal, "1,000 topics"),
             (100, Subscriptions::Unequal, "100 topics, unequal subscriptions"),
             (100, Subscriptions::OneHasAll, "100 topics, unequal, one had all"),
         ] {
-            let name = format!("10,000 partitions, 500 members, {words}, {}", assignor.word());
+            let name = format!("10,000 partitions, 500 members, {shape}, {}", assignor.word());
             cases.push((name, assignor, topics, subscriptions));
         }
     }
@@ -92,24 +102,19 @@ mod tests {
     use crate::model::moves::{Certainty, min_partition_moves, moves};
 
     #[test]
-    fn large_groups_are_balanced_again() {
+    fn all_partitions_are_counted_and_sticky_assignors_move_the_minimum() {
         for (name, assignor, topics, subscriptions) in cases() {
             let (topics, members) = large(assignor, topics, subscriptions);
-            let lists = assign(assignor, &topics, &members);
-            let moved = moves(&topics, &members, &lists);
-            assert_eq!(
-                moved.kept + moved.moved + moved.placed + moved.withheld,
-                PARTITIONS,
-                "{name}"
-            );
-            if subscriptions == Subscriptions::Equal
-                && matches!(assignor, Assignor::Sticky | Assignor::Uniform)
-            {
-                assert_eq!(
-                    (moved.moved, Certainty::Balanced),
-                    min_partition_moves(&topics, &members),
-                    "{name}"
-                );
+            let assignment = assign(assignor, &topics, &members);
+            let counts = moves(&topics, &members, &assignment);
+
+            let total = counts.kept + counts.moved + counts.placed + counts.withheld;
+            assert_eq!(total, PARTITIONS, "{name}");
+
+            let is_sticky = matches!(assignor, Assignor::Sticky | Assignor::Uniform);
+            if subscriptions == Subscriptions::Equal && is_sticky {
+                let minimum = min_partition_moves(&topics, &members);
+                assert_eq!((counts.moved, Certainty::Balanced), minimum, "{name}");
             }
         }
     }

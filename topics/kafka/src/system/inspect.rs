@@ -53,7 +53,8 @@ impl System {
                     .members()
                     .map(|it: ModernView| MemberView {
                         who: self.owners.consumer_of(it.member),
-                        // A static member that has closed has a negative epoch, and frees its place.
+                        // A static member that has closed has a negative epoch, and frees its
+                        // place.
                         is_replaced: it.epoch >= 0 && self.successor_of(it.member).is_some(),
                         epoch: it.epoch,
                         session_ends: it.session_ends,

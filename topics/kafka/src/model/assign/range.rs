@@ -1,36 +1,43 @@
 //! Kafka's client-side range assignor (4.3: `RangeAssignor`, without racks).
+//!
+//! It divides each topic by itself into consecutive ranges. With five partitions and two members,
+//! the first member gets 0 to 2, and the second gets 3 and 4.
 
-use super::{Group, Tp};
+use super::Group;
+use crate::model::lists::list_at;
+use crate::model::{MemberIndex, TopicIndex, Tp};
 
 pub(super) fn assign(group: &Group) -> Vec<Vec<Tp>> {
-    let members = group.by_hash();
-    let subscribers = group.subscribers(&group.by_instance(&members));
-    let mut assigned = vec![Vec::new(); group.members.len()];
-    for topic in group.topics_by_hash(&members) {
-        group.ranges(topic, &subscribers, &mut assigned);
-    }
-    assigned
+    let members = group.members_in_hash_order();
+    assign_ranges(group, &members, &group.client_topic_order(&members))
 }
 
-impl Group<'_> {
-    /// Gives each subscriber a range of a topic's partitions. If the division leaves a remainder,
-    /// the first subscribers get one partition more.
-    pub(super) fn ranges(&self, topic: u16, subscribers: &[Vec<u32>], assigned: &mut [Vec<Tp>]) {
-        let members = subscribers.get(usize::from(topic)).map_or(&[][..], |members| members);
-        let partitions = self.partitions(topic);
-        let count = members.len() as u32;
-        let (Some(each), Some(extra)) =
-            (partitions.checked_div(count), partitions.checked_rem(count))
-        else {
-            return;
-        };
-        let mut next = 0;
-        for (&member, place) in members.iter().zip(0..) {
-            let end = next + each + u32::from(place < extra);
+/// Gives each subscriber a range of each topic's partitions. If the division leaves a remainder,
+/// the first subscribers get one partition more.
+pub(super) fn assign_ranges(
+    group: &Group,
+    members: &[MemberIndex],
+    topics: &[TopicIndex],
+) -> Vec<Vec<Tp>> {
+    let subscribers_by_topic = group.subscribers(&group.sorted_static_first(members));
+    let mut assigned = vec![Vec::new(); group.members.len()];
+    for &topic in topics {
+        let subscribers = list_at(&subscribers_by_topic, topic);
+        if subscribers.is_empty() {
+            continue;
+        }
+        let partitions = group.partition_count(topic);
+        let even_share = partitions / subscribers.len() as u32;
+        let remainder = partitions % subscribers.len() as u32;
+
+        let mut start = 0;
+        for (rank, &member) in (0..).zip(subscribers) {
+            let share = if rank < remainder { even_share + 1 } else { even_share };
             if let Some(list) = assigned.get_mut(member as usize) {
-                list.extend((next..end).map(|index| Tp { topic, index }));
+                list.extend((start..start + share).map(|index| Tp { topic, index }));
             }
-            next = end;
+            start += share;
         }
     }
+    assigned
 }

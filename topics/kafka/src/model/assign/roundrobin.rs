@@ -1,30 +1,37 @@
 //! Kafka's round-robin assignor (4.3: `RoundRobinAssignor`).
+//!
+//! It deals out the partitions of all topics like cards, to one member after another. A member that
+//! does not subscribe to a partition's topic is skipped.
 
-use super::{Group, Tp};
+use super::Group;
+use crate::model::lists::{get_or, list_at, push_at, set};
+use crate::model::{MemberIndex, Tp};
 
 pub(super) fn assign(group: &Group) -> Vec<Vec<Tp>> {
-    let mut assigned = vec![Vec::new(); group.members.len()];
-    let members = group.by_instance(&group.by_hash());
+    let members = group.sorted_static_first(&group.members_in_hash_order());
+    let subscribers_by_topic = group.subscribers(&members);
+
+    // A member's turn is its position in `members`.
     let mut turns = vec![0; group.members.len()];
-    for (&member, turn) in members.iter().zip(0..) {
-        turns.get_mut(member as usize).into_iter().for_each(|place| *place = turn);
+    for (turn, &member) in (0..).zip(&members) {
+        set(&mut turns, member, turn);
     }
-    let turn = |member: u32| turns.get(member as usize).copied().unwrap_or(0);
-    let subscribers = group.subscribers(&members);
-    // The round-robin cursor over the members. Members that do not subscribe to a partition's topic
-    // are skipped.
-    let mut next = 0;
+    let turn_of = |member: MemberIndex| get_or(&turns, member, 0);
+
+    let mut assigned = vec![Vec::new(); group.members.len()];
+    let mut next_turn = 0;
     for topic in group.topics_by_name() {
-        let subscribers = subscribers.get(usize::from(topic)).map_or(&[][..], |members| members);
-        let mut at = subscribers.partition_point(|&member| turn(member) < next);
-        for index in 0..group.partitions(topic) {
-            let Some(&member) = subscribers.get(at).or(subscribers.first()) else { break };
-            assigned
-                .get_mut(member as usize)
-                .into_iter()
-                .for_each(|list| list.push(Tp { topic, index }));
-            at = if at < subscribers.len() { at + 1 } else { 1 };
-            next = turn(member) + 1;
+        // Dealing goes on where it stopped in the previous topic.
+        let subscribers = list_at(&subscribers_by_topic, topic);
+        let mut position = subscribers.partition_point(|&member| turn_of(member) < next_turn);
+        for index in 0..group.partition_count(topic) {
+            if position == subscribers.len() {
+                position = 0;
+            }
+            let Some(&member) = subscribers.get(position) else { break };
+            push_at(&mut assigned, member, Tp { topic, index });
+            position += 1;
+            next_turn = turn_of(member) + 1;
         }
     }
     assigned

@@ -2,14 +2,10 @@
 //! sticky: it computes all ranges anew each time. Static members come first, so they keep their
 //! ranges when they restart.
 
-use super::{Group, Tp};
+use super::{Group, range};
+use crate::model::{TopicIndex, Tp};
 
-pub(super) fn assign(group: &Group, order: &[u16]) -> Vec<Vec<Tp>> {
-    let as_given: Vec<u32> = (0..group.members.len() as u32).collect();
-    let subscribers = group.subscribers(&group.by_instance(&as_given));
-    let mut assigned = vec![Vec::new(); group.members.len()];
-    for &topic in order {
-        group.ranges(topic, &subscribers, &mut assigned);
-    }
-    assigned
+/// Runs the assignor. It visits the topics in the given order.
+pub(super) fn assign(group: &Group, topics: &[TopicIndex]) -> Vec<Vec<Tp>> {
+    range::assign_ranges(group, &group.members_in_given_order(), topics)
 }

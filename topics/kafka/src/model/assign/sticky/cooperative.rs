@@ -1,52 +1,56 @@
-//! The cooperative part of `CooperativeStickyAssignor`: a partition that moves is withheld from
-//! both members. The old owner gives it up now, and the new one gets it in a second rebalance.
+//! What `CooperativeStickyAssignor` adds to the sticky assignor: a partition that moves is withheld
+//! from both members. The old owner gives it up now, and the new one gets it in a second rebalance.
 
-use super::{Assignment, Claims, NONE};
+use super::{Assignment, Claims, PartitionNumber, Transfer};
+use crate::model::MemberIndex;
+use crate::model::lists::{get_or, list_at, remove_at, set};
 
-pub(super) fn withhold(claims: &Claims, outcome: &mut Assignment) {
-    let transfers = match outcome.transfers.take() {
+pub(super) fn withhold_moving_partitions(claims: &Claims, assignment: &mut Assignment) {
+    let transfers = match assignment.transfers.take() {
         Some(transfers) => transfers,
-        None => transfers(claims, &outcome.lists),
+        None => find_transfers(claims, &assignment.lists),
     };
-    for (number, member) in transfers {
-        if let Some(list) = outcome.lists.get_mut(member as usize)
-            && let Some(place) = list.iter().position(|&held| held == number)
-        {
-            list.remove(place);
-        }
+    for Transfer { partition, new_owner } in transfers {
+        remove_at(&mut assignment.lists, new_owner, partition);
     }
 }
 
-/// Partitions that move from one member to another, each with its new owner.
-fn transfers(claims: &Claims, lists: &[Vec<u32>]) -> Vec<(u32, u32)> {
-    let mut added = vec![NONE; claims.partitions.len()];
-    let mut revoked = vec![false; claims.partitions.len()];
-    // For each partition, the last member that claims it, and the last member that gets it.
-    let mut claims_it = added.clone();
-    let mut gets_it = added.clone();
+/// The partitions that one member claims but does not get, and another gets but has not claimed.
+fn find_transfers(claims: &Claims, lists: &[Vec<PartitionNumber>]) -> Vec<Transfer> {
+    let partition_count = claims.partitions.len();
+    let mut new_owners: Vec<Option<MemberIndex>> = vec![None; partition_count];
+    let mut is_revoked = vec![false; partition_count];
+
+    // For each partition, the latest member that claims it, and the latest that gets it. These tell
+    // in constant time whether a partition is in a list of the current member.
+    let mut claimed_by = new_owners.clone();
+    let mut assigned_to = new_owners.clone();
     for &member in &claims.members {
-        let claimed = claims.claimed.get(member as usize).map_or(&[][..], |claimed| claimed);
-        let assigned = lists.get(member as usize).map_or(&[][..], |list| list);
-        let mark = |marks: &mut [u32], numbers: &[u32]| {
-            for &number in numbers {
-                marks.get_mut(number as usize).into_iter().for_each(|mark| *mark = member);
-            }
-        };
-        mark(&mut claims_it, claimed);
-        mark(&mut gets_it, assigned);
-        for &number in
-            assigned.iter().filter(|&&number| super::get_or(&claims_it, number, NONE) != member)
-        {
-            added.get_mut(number as usize).into_iter().for_each(|added| *added = member);
+        let claimed = list_at(&claims.claimed, member);
+        let assigned = list_at(lists, member);
+        for &partition in claimed {
+            set(&mut claimed_by, partition, Some(member));
         }
-        for &number in
-            claimed.iter().filter(|&&number| super::get_or(&gets_it, number, NONE) != member)
-        {
-            revoked.get_mut(number as usize).into_iter().for_each(|revoked| *revoked = true);
+        for &partition in assigned {
+            set(&mut assigned_to, partition, Some(member));
+            if get_or(&claimed_by, partition, None) != Some(member) {
+                set(&mut new_owners, partition, Some(member));
+            }
+        }
+        for &partition in claimed {
+            if get_or(&assigned_to, partition, None) != Some(member) {
+                set(&mut is_revoked, partition, true);
+            }
         }
     }
-    let both = added.into_iter().zip(revoked).zip(0..);
-    both.filter(|((member, revoked), _)| *member != NONE && *revoked)
-        .map(|((member, _), number)| (number, member))
-        .collect()
+
+    let mut transfers = Vec::new();
+    for (partition, new_owner) in (0..).zip(new_owners) {
+        if let Some(new_owner) = new_owner
+            && get_or(&is_revoked, partition, false)
+        {
+            transfers.push(Transfer { partition, new_owner });
+        }
+    }
+    transfers
 }

@@ -1,113 +1,130 @@
-//! The sticky assignor for equal subscriptions (`ConstrainedAssignmentBuilder`): members with too
-//! many partitions give some up, and the free ones are dealt out in turn.
+//! The sticky assignor for equal subscriptions (Kafka's `ConstrainedAssignmentBuilder`).
+//!
+//! Any member can take any partition, so the loads are known beforehand: each member gets the
+//! minimum quota, and a few get one partition more. Members with too many partitions give some up,
+//! and the free ones are dealt out in turn.
 
-use super::{Assignment, Claims, KafkaThrows, get_or};
-use sim::order;
+use super::{Assignment, Claims, KafkaThrows, PartitionNumber, Transfer};
+use crate::model::lists::{get_or, list_at, push_at, set, sort_key, sorted_by_key};
+use crate::model::{MemberIndex, Tp};
+use std::collections::VecDeque;
 
+struct Builder<'a> {
+    claims: &'a Claims<'a>,
+    /// The number of partitions divided by the number of members, rounded down.
+    min_quota: usize,
+    /// The partitions of each member so far.
+    lists: Vec<Vec<PartitionNumber>>,
+    /// For each partition, whether its owner has to give it up.
+    is_revoked: Vec<bool>,
+    /// The members that have fewer partitions than the minimum quota.
+    below_quota: Vec<MemberIndex>,
+    /// The members that have exactly the minimum quota, and may get one more.
+    at_quota: Vec<MemberIndex>,
+}
+
+/// The group must have a member.
 pub(super) fn assign(claims: &Claims) -> Result<Assignment, KafkaThrows> {
-    let members = claims.members.len();
-    let least = claims.count as usize / members;
-    let most = (claims.count as usize).div_ceil(members);
-    // How many members get one partition more than the others, because the partitions cannot be
-    // divided equally.
-    let over = claims.count as usize % members;
-    let mut now_over = 0;
+    let mut builder = Builder {
+        claims,
+        min_quota: claims.existing_count as usize / claims.members.len(),
+        lists: vec![Vec::new(); claims.members.len()],
+        is_revoked: vec![false; claims.partitions.len()],
+        below_quota: Vec::new(),
+        at_quota: Vec::new(),
+    };
+    builder.keep_owned_partitions();
+    let free = claims.unassigned(&claims.topics, &builder.lists.concat());
+    builder.deal_out(free)
+}
 
-    let mut topic_ranks = vec![0u64; claims.group.topics.len()];
-    for (&topic, rank) in claims.topics.iter().zip(0..) {
-        topic_ranks.get_mut(usize::from(topic)).into_iter().for_each(|slot| *slot = rank);
-    }
-    let topic_rank = |topic: u16| get_or(&topic_ranks, u32::from(topic), 0);
+impl Builder<'_> {
+    /// Lets each member keep as many of its partitions as its quota allows.
+    fn keep_owned_partitions(&mut self) {
+        let claims = self.claims;
+        let topic_ranks = claims.rank_topics(&claims.topics);
+        // How many more members can have one partition above the minimum quota.
+        let mut extras_left = claims.existing_count as usize % claims.members.len();
 
-    let mut lists = vec![Vec::new(); members];
-    let mut revoked = vec![false; claims.partitions.len()];
-    let mut assigned = Vec::new();
-    let mut below = Vec::new();
-    let mut at_least = Vec::new();
-    for &member in &claims.members {
-        // If a member has to give up partitions, it keeps those with the lowest numbers, whatever
-        // their topic.
-        let owned = claims.owned.get(member as usize).map_or(&[][..], |owned| owned);
-        let mut owned: Vec<(u64, u32)> = owned
-            .iter()
-            .filter(|&&number| !get_or(&claims.contested, number, false))
-            .map(|&number| {
-                (
-                    u64::from(claims.tp(number).index) << 16 | topic_rank(claims.tp(number).topic),
-                    number,
-                )
-            })
-            .collect();
-        order::sort(&mut owned);
-        let keep = if owned.len() < least {
-            below.push(member);
-            owned.len()
-        } else if owned.len() >= most && now_over < over {
-            now_over += 1;
-            if now_over == over {
-                at_least.clear();
-            }
-            most
-        } else {
-            if now_over < over {
-                at_least.push(member);
-            }
-            least
-        };
-        for (place, &(_, number)) in owned.iter().enumerate() {
-            if place < keep {
-                assigned.push(number);
-                lists.get_mut(member as usize).into_iter().for_each(|list| list.push(number));
+        for &member in &claims.members {
+            let owned = owned_by_preference(claims, member, &topic_ranks);
+            let kept_count = if owned.len() < self.min_quota {
+                self.below_quota.push(member);
+                owned.len()
+            } else if extras_left == 0 {
+                self.min_quota
+            } else if owned.len() == self.min_quota {
+                self.at_quota.push(member);
+                self.min_quota
             } else {
-                revoked.get_mut(number as usize).into_iter().for_each(|revoked| *revoked = true);
+                extras_left -= 1;
+                if extras_left == 0 {
+                    self.at_quota.clear();
+                }
+                self.min_quota + 1
+            };
+
+            for (position, partition) in owned.into_iter().enumerate() {
+                if position < kept_count {
+                    push_at(&mut self.lists, member, partition);
+                } else {
+                    set(&mut self.is_revoked, partition, true);
+                }
             }
         }
     }
 
-    let all: Vec<u32> = (0..claims.count).collect();
-    let free =
-        claims.unassigned(&all, &assigned, |tp| topic_rank(tp.topic) << 32 | u64::from(tp.index));
-    by_id(claims, &mut below);
-    by_id(claims, &mut at_least);
+    /// Deals out the free partitions in turn to the members below the minimum quota. Each partition
+    /// that is left then goes to a member that is at the quota.
+    fn deal_out(mut self, free: Vec<PartitionNumber>) -> Result<Assignment, KafkaThrows> {
+        let claims = self.claims;
+        let by_id = |member| u64::from(claims.id_rank(member));
+        let mut below_quota = sorted_by_key(&self.below_quota, by_id);
+        let mut at_quota = VecDeque::from(sorted_by_key(&self.at_quota, by_id));
 
-    // Deal out unassigned partitions to members below the minimum quota (`least`). Then give each
-    // leftover partition to a member that may exceed that quota by one.
-    let mut transfers = Vec::new();
-    let mut turn = 0;
-    let mut at_least = std::collections::VecDeque::from(at_least);
-    for number in free {
-        if turn >= below.len() {
-            turn = 0;
+        let mut transfers = Vec::new();
+        let mut turn = 0;
+        for partition in free {
+            if turn >= below_quota.len() {
+                turn = 0;
+            }
+            let member = match below_quota.get(turn) {
+                Some(&member) => member,
+                None => at_quota.pop_front().ok_or(KafkaThrows)?,
+            };
+            push_at(&mut self.lists, member, partition);
+            if get_or(&self.is_revoked, partition, false) || claims.is_contested(partition) {
+                transfers.push(Transfer { partition, new_owner: member });
+            }
+
+            let has_reached_quota = list_at(&self.lists, member).len() == self.min_quota;
+            if has_reached_quota {
+                // The member was below the quota, so it is the one whose turn it is.
+                below_quota.retain(|&other| other != member);
+                at_quota.push_back(member);
+            } else {
+                turn += 1;
+            }
         }
-        let next = below.get(turn).copied();
-        let member = next.or_else(|| at_least.pop_front()).ok_or(KafkaThrows)?;
-        let list = lists.get_mut(member as usize).ok_or(KafkaThrows)?;
-        list.push(number);
-        if get_or(&revoked, number, false) || get_or(&claims.contested, number, false) {
-            transfers.push((number, member));
+
+        if !below_quota.is_empty() {
+            return Err(KafkaThrows);
         }
-        let filled = list.len() == least;
-        if filled {
-            at_least.push_back(member);
-        }
-        if next.is_some() && filled {
-            below.remove(turn);
-        } else if next.is_some() {
-            turn += 1;
-        }
-    }
-    if below.is_empty() {
-        Ok(Assignment { lists, transfers: Some(transfers) })
-    } else {
-        Err(KafkaThrows)
+        Ok(Assignment { lists: self.lists, transfers: Some(transfers) })
     }
 }
 
-fn by_id(claims: &Claims, members: &mut Vec<u32>) {
-    let ranks: Vec<u64> =
-        members.iter().map(|&member| u64::from(get_or(&claims.ranks, member, 0))).collect();
-    *members = order::sorted_indices(&ranks)
-        .into_iter()
-        .filter_map(|place| members.get(place as usize).copied())
-        .collect();
+/// A member's uncontested partitions, in the order in which it prefers to keep them: those with the
+/// lowest index first, whatever their topic.
+fn owned_by_preference(
+    claims: &Claims,
+    member: MemberIndex,
+    topic_ranks: &[u32],
+) -> Vec<PartitionNumber> {
+    let mut owned = list_at(&claims.owned, member).to_vec();
+    owned.retain(|&partition| !claims.is_contested(partition));
+    sorted_by_key(&owned, |partition| {
+        let Tp { topic, index } = claims.tp(partition);
+        sort_key(index, get_or(topic_ranks, topic, 0))
+    })
 }

@@ -1,412 +1,429 @@
-//! The sticky assignor for unequal subscriptions (`GeneralAssignmentBuilder`): free partitions go
-//! to the least loaded members, then partitions move as long as that makes the loads more equal.
+//! The sticky assignor for unequal subscriptions (Kafka's `GeneralAssignmentBuilder`): free
+//! partitions go to the least loaded members, then partitions move as long as that makes the loads
+//! more equal. A member's *load* is its number of partitions.
 //!
 //! Kafka checks the balance before every step, which takes a pass over all members and partitions.
 //! Here the check runs only where its result can stop a move.
 
-use super::movements::Movements;
-use super::{Assignment, Claims, KafkaThrows, NONE, get_or};
+use super::claims::NO_GENERATION;
+use super::movements::{Movements, Route};
+use super::{Assignment, Claims, KafkaThrows, PartitionNumber};
+use crate::model::lists::{get_or, list_at, set, sort_key, sorted_by_key};
+use crate::model::{MemberIndex, TopicIndex};
 use sim::order;
+
+/// Replaces a partition that leaves a member's list, so that the later ones need not shift.
+const REMOVED: PartitionNumber = PartitionNumber::MAX;
 
 struct Builder<'a> {
     claims: &'a Claims<'a>,
     /// The subscribers of each topic.
-    subscribers: Vec<Vec<u32>>,
-    /// Each member's partitions in order of assignment. Removed partitions are replaced by `NONE`.
-    lists: Vec<Vec<u32>>,
+    subscribers: Vec<Vec<MemberIndex>>,
+    /// Each member's partitions in order of assignment, with gaps that are marked as `REMOVED`.
+    lists: Vec<Vec<PartitionNumber>>,
     /// The number of partitions of each member.
-    loads: Vec<usize>,
-    /// For each partition, its index in the list of the member that has it.
-    slots: Vec<u32>,
+    loads: Vec<u32>,
+    /// For each partition, its position in the list of the member that has it.
+    positions: Vec<usize>,
     /// The owner of each partition.
-    owners: Vec<u32>,
-    /// For each partition, the most recent ownership claim from an older generation, as (member,
-    /// generation).
-    earlier: Vec<(u32, i32)>,
+    owners: Vec<Option<MemberIndex>>,
+    /// For each partition, the latest member that claims it with an outdated generation.
+    earlier_owners: Vec<Option<MemberIndex>>,
     /// For each member, whether it is excluded from balancing because it can neither gain nor lose
     /// partitions.
     fixed: Vec<bool>,
+    /// The members that are not fixed, each with its `load_key`, sorted by that key.
+    by_load: Vec<(u64, MemberIndex)>,
     movements: Movements,
     /// Whether a member has a partition that does not exist or that it does not subscribe to.
     has_invalid_claims: bool,
-    /// The members that can get or give up partitions, sorted by load and id.
-    order: Vec<(u64, u32)>,
+}
+
+/// The result of trying to move one partition.
+enum Attempt {
+    Moved,
+    Stayed,
+    /// The assignment is balanced, which ends the round.
+    AlreadyBalanced,
 }
 
 pub(super) fn assign(claims: &Claims) -> Result<Assignment, KafkaThrows> {
-    let mut builder = Builder {
-        claims,
-        subscribers: claims.group.subscribers(&claims.members),
-        lists: claims.owned.clone(),
-        loads: Vec::new(),
-        slots: vec![0; claims.partitions.len()],
-        owners: vec![NONE; claims.partitions.len()],
-        earlier: vec![(NONE, 0); claims.partitions.len()],
-        fixed: vec![false; claims.group.members.len()],
-        movements: Movements::new(claims),
-        has_invalid_claims: false,
-        order: Vec::new(),
-    };
-    builder.note_owners();
-    let revoked = builder.drop_unsubscribed();
-    let initial = builder.lists.iter().all(Vec::is_empty);
-    let all = builder.sorted();
-    let assigned: Vec<u32> = builder.lists.concat();
-    let ranks = builder.topic_ranks();
-    let key = |tp: super::Tp| get_or(&ranks, u32::from(tp.topic), 0) << 32 | u64::from(tp.index);
-    let free = claims.unassigned(&all, &assigned, key);
+    let mut builder = Builder::new(claims);
+    let has_revoked = builder.drop_unsubscribed();
+    let is_first_assignment = builder.lists.iter().all(Vec::is_empty);
+
+    // Topics with few subscribers leave the least choice, so they come first.
+    let topics = sorted_by_key(&claims.topics, |topic| builder.subscribers(topic).len() as u64);
+    let free = claims.unassigned(&topics, &builder.lists.concat());
     builder.sort_members();
-    for &number in &free {
-        builder.assign_to_least_loaded(number);
+    for &partition in &free {
+        builder.assign_to_least_loaded(partition);
     }
     builder.find_fixed_members();
-    let before = (builder.lists.clone(), builder.loads.clone());
-    let movable = |builder: &Builder, numbers: Vec<u32>| -> Vec<u32> {
-        numbers
-            .into_iter()
-            .filter(|&number| builder.subscribers(claims.tp(number).topic).len() >= 2)
-            .collect()
-    };
-    if !revoked {
-        let free = movable(&builder, free);
-        builder.rebalance(&free)?;
+    builder.sort_members();
+    let lists_before = builder.lists.clone();
+    let imbalance_before = builder.imbalance();
+
+    // Moving a partition that had no owner costs nothing, so these are tried first.
+    if !has_revoked {
+        builder.balance(free)?;
     }
-    let all = movable(&builder, all);
-    let moved = builder.rebalance(&all)?;
-    if !initial && moved && builder.score(&builder.loads) >= builder.score(&before.1) {
-        builder.lists = before.0;
+    let all = topics.iter().flat_map(|&topic| claims.partitions_of(topic)).collect();
+    let has_moved = builder.balance(all)?;
+
+    // Moves that have not improved the balance are undone.
+    if !is_first_assignment && has_moved && builder.imbalance() >= imbalance_before {
+        builder.lists = lists_before;
     }
     for list in &mut builder.lists {
-        list.retain(|&number| number != NONE);
+        list.retain(|&partition| partition != REMOVED);
     }
     Ok(Assignment { lists: builder.lists, transfers: None })
 }
 
-impl Builder<'_> {
-    fn subscribers(&self, topic: u16) -> &[u32] {
-        self.subscribers.get(usize::from(topic)).map_or(&[], |members| members)
+/// The owner of each partition according to `lists`. If several of the given members have a
+/// partition, the last one counts.
+fn find_owners(
+    claims: &Claims,
+    members: &[MemberIndex],
+    lists: &[Vec<PartitionNumber>],
+) -> Vec<Option<MemberIndex>> {
+    let mut owners = vec![None; claims.partitions.len()];
+    for &member in members {
+        for &partition in list_at(lists, member) {
+            set(&mut owners, partition, Some(member));
+        }
+    }
+    owners
+}
+
+/// For each partition, the claimant with the highest generation among those whose generation is
+/// not the group's latest.
+fn find_earlier_owners(claims: &Claims) -> Vec<Option<MemberIndex>> {
+    let latest_generation = claims.generations.iter().copied().fold(NO_GENERATION, i32::max);
+    let mut earlier_owners = vec![None; claims.partitions.len()];
+    for &member in &claims.members {
+        let generation = claims.generation(member);
+        if generation >= latest_generation {
+            continue;
+        }
+        for &partition in list_at(&claims.claimed, member) {
+            let best_so_far = get_or(&earlier_owners, partition, None);
+            if best_so_far.is_none_or(|other| generation > claims.generation(other)) {
+                set(&mut earlier_owners, partition, Some(member));
+            }
+        }
+    }
+    earlier_owners
+}
+
+impl<'a> Builder<'a> {
+    /// Starts with the partitions that the members owned. `drop_unsubscribed` counts their loads.
+    fn new(claims: &'a Claims<'a>) -> Builder<'a> {
+        Builder {
+            claims,
+            subscribers: claims.group.subscribers(&claims.members),
+            lists: claims.owned.clone(),
+            loads: Vec::new(),
+            positions: vec![0; claims.partitions.len()],
+            owners: find_owners(claims, &claims.members, &claims.owned),
+            earlier_owners: find_earlier_owners(claims),
+            fixed: vec![false; claims.group.members.len()],
+            by_load: Vec::new(),
+            movements: Movements::new(claims),
+            has_invalid_claims: false,
+        }
     }
 
-    fn load(&self, member: u32) -> usize {
+    fn subscribers(&self, topic: TopicIndex) -> &[MemberIndex] {
+        list_at(&self.subscribers, topic)
+    }
+
+    fn load(&self, member: MemberIndex) -> u32 {
         get_or(&self.loads, member, 0)
     }
 
-    fn subscribes(&self, member: u32, topic: u16) -> bool {
-        self.claims.group.subscribes(member, topic)
+    /// The load of a member that has all partitions of the topics that it subscribes to.
+    fn max_load(&self, member: MemberIndex) -> u32 {
+        let group = self.claims.group;
+        group.subscribed_topics(member).iter().map(|&topic| group.partition_count(topic)).sum()
     }
 
-    /// Records the owner of each partition, and the claims from earlier generations.
-    fn note_owners(&mut self) {
-        let claims = self.claims;
-        for &member in &claims.members {
-            for &number in self.lists.get(member as usize).map_or(&[][..], |list| list) {
-                self.owners.get_mut(number as usize).into_iter().for_each(|owner| *owner = member);
-            }
-        }
-        let highest = claims.generations.iter().copied().max().unwrap_or(-1).max(-1);
-        for &member in &claims.members {
-            let generation = get_or(&claims.generations, member, -1);
-            if generation >= highest {
-                continue;
-            }
-            for &number in claims.claimed.get(member as usize).map_or(&[][..], |claimed| claimed) {
-                if let Some(earlier) = self.earlier.get_mut(number as usize)
-                    && (earlier.0 == NONE || generation > earlier.1)
-                {
-                    *earlier = (member, generation);
-                }
-            }
-        }
+    fn is_fixed(&self, member: MemberIndex) -> bool {
+        get_or(&self.fixed, member, false)
     }
 
-    /// Removes partitions of topics that members no longer subscribe to. Returns whether there were
-    /// any.
+    /// Whether a partition can move, because its topic has several subscribers.
+    fn is_movable(&self, partition: PartitionNumber) -> bool {
+        self.subscribers(self.claims.tp(partition).topic).len() >= 2
+    }
+
+    /// Removes partitions of topics that members no longer subscribe to, and records the loads and
+    /// positions that result. Returns whether any partition was removed.
     fn drop_unsubscribed(&mut self) -> bool {
         let claims = self.claims;
-        let mut revoked = false;
-        for (list, member) in self.lists.iter_mut().zip(0..) {
-            let before = list.len();
-            list.retain(|&number| claims.group.subscribes(member, claims.tp(number).topic));
-            revoked |= list.len() < before;
-            self.has_invalid_claims |= list.iter().any(|&number| number >= claims.count);
-        }
-        self.loads = self.lists.iter().map(Vec::len).collect();
-        for list in &self.lists {
-            for (&number, slot) in list.iter().zip(0..) {
-                self.slots.get_mut(number as usize).into_iter().for_each(|place| *place = slot);
+        let mut has_revoked = false;
+        for (member, list) in (0..).zip(&mut self.lists) {
+            let load_before = list.len();
+            list.retain(|&partition| claims.group.subscribes(member, claims.tp(partition).topic));
+            has_revoked |= list.len() < load_before;
+
+            self.loads.push(list.len() as u32);
+            for (position, &partition) in list.iter().enumerate() {
+                set(&mut self.positions, partition, position);
+                self.has_invalid_claims |= partition >= claims.existing_count;
             }
         }
-        revoked
+        has_revoked
     }
 
-    fn give(&mut self, number: u32, member: u32) {
-        if let (Some(list), Some(load)) =
-            (self.lists.get_mut(member as usize), self.loads.get_mut(member as usize))
-        {
-            self.slots
-                .get_mut(number as usize)
-                .into_iter()
-                .for_each(|slot| *slot = list.len() as u32);
-            list.push(number);
-            *load += 1;
+    fn add_to_list(&mut self, partition: PartitionNumber, member: MemberIndex) {
+        let Some(list) = self.lists.get_mut(member as usize) else { return };
+        let Some(load) = self.loads.get_mut(member as usize) else { return };
+        set(&mut self.positions, partition, list.len());
+        list.push(partition);
+        *load += 1;
+    }
+
+    fn remove_from_list(&mut self, partition: PartitionNumber, member: MemberIndex) {
+        let Some(list) = self.lists.get_mut(member as usize) else { return };
+        let Some(load) = self.loads.get_mut(member as usize) else { return };
+
+        // With invalid claims, a list can have a partition twice. Then its first entry is removed.
+        let recorded = get_or(&self.positions, partition, 0);
+        let entry = if !self.has_invalid_claims && list.get(recorded) == Some(&partition) {
+            list.get_mut(recorded)
+        } else {
+            list.iter_mut().find(|entry| **entry == partition)
+        };
+        if let Some(entry) = entry {
+            *entry = REMOVED;
+            *load -= 1;
         }
     }
 
-    fn take(&mut self, number: u32, member: u32) {
-        if let (Some(list), Some(load)) =
-            (self.lists.get_mut(member as usize), self.loads.get_mut(member as usize))
-        {
-            // If a member's list has a partition twice, the first entry is removed.
-            let slot = get_or(&self.slots, number, 0) as usize;
-            let known = !self.has_invalid_claims && list.get(slot) == Some(&number);
-            let slot =
-                if known { Some(slot) } else { list.iter().position(|&held| held == number) };
-            if let Some(held) = slot.and_then(|slot| list.get_mut(slot)) {
-                *held = NONE;
-                *load -= 1;
-            }
-        }
+    /// The key that sorts members by load, and then by id.
+    fn load_key(&self, member: MemberIndex) -> u64 {
+        sort_key(self.load(member), self.claims.id_rank(member))
     }
 
-    /// The rank of each topic: fewest subscribers first, then by name.
-    fn topic_ranks(&self) -> Vec<u64> {
-        let counts: Vec<u64> =
-            self.claims.topics.iter().map(|&topic| self.subscribers(topic).len() as u64).collect();
-        let mut ranks = vec![0; self.claims.group.topics.len()];
-        for (place, rank) in order::sorted_indices(&counts).into_iter().zip(0..) {
-            let topic = usize::from(get_or(&self.claims.topics, place, 0));
-            ranks.get_mut(topic).into_iter().for_each(|slot| *slot = rank);
-        }
-        ranks
+    /// The members that can gain or lose partitions, in the group leader's order.
+    fn unfixed_members(&self) -> Vec<MemberIndex> {
+        self.claims.members.iter().copied().filter(|&member| !self.is_fixed(member)).collect()
     }
 
-    /// All partitions, sorted by `topic_ranks`.
-    fn sorted(&self) -> Vec<u32> {
-        let claims = self.claims;
-        let counts: Vec<u64> =
-            claims.topics.iter().map(|&topic| self.subscribers(topic).len() as u64).collect();
-        let mut all = Vec::with_capacity(claims.count as usize);
-        for place in order::sorted_indices(&counts) {
-            let topic = get_or(&claims.topics, place, 0);
-            let start = get_or(&claims.starts, u32::from(topic), 0);
-            all.extend(start..start + claims.group.partitions(topic));
-        }
-        all
-    }
-
-    /// The key by which members are sorted: the load, then the id.
-    fn key(&self, member: u32) -> u64 {
-        (self.load(member) as u64) << 32 | u64::from(get_or(&self.claims.ranks, member, 0))
-    }
-
-    /// Sorts the members that can get or give up partitions.
     fn sort_members(&mut self) {
-        let open =
-            self.claims.members.iter().filter(|&&member| !get_or(&self.fixed, member, false));
-        self.order = open.map(|&member| (self.key(member), member)).collect();
-        order::sort(&mut self.order);
+        let members = self.unfixed_members();
+        self.by_load = members.into_iter().map(|member| (self.load_key(member), member)).collect();
+        order::sort(&mut self.by_load);
     }
 
-    /// Repositions a member in `order` after its load has changed. `before` is its old sort key.
-    fn reorder(&mut self, member: u32, before: u64) {
-        let key = self.key(member);
-        let from = self.order.partition_point(|pair| pair.0 < before);
-        if self.order.get(from).is_none_or(|pair| pair.1 != member) {
+    /// Repositions a member in `by_load` after its load has changed. A fixed member is not there.
+    fn resort_member(&mut self, member: MemberIndex, old_key: u64) {
+        let old_position = self.by_load.partition_point(|&(key, _)| key < old_key);
+        if self.by_load.get(old_position).is_none_or(|&(_, found)| found != member) {
             return;
         }
-        self.order.remove(from);
-        let to = self.order.partition_point(|pair| pair.0 < key);
-        self.order.insert(to, (key, member));
+        self.by_load.remove(old_position);
+
+        let new_key = self.load_key(member);
+        let new_position = self.by_load.partition_point(|&(key, _)| key < new_key);
+        self.by_load.insert(new_position, (new_key, member));
     }
 
-    /// The least loaded subscriber of a topic; a tie goes to the first by id.
-    fn least(&self, topic: u16) -> u32 {
+    /// The least loaded subscriber of a topic that is not fixed. A tie goes to the first by id.
+    fn least_loaded_subscriber(&self, topic: TopicIndex) -> Option<MemberIndex> {
+        // Both searches find the same member. With few subscribers, comparing them is faster.
         let subscribers = self.subscribers(topic);
-        if subscribers.len() < self.order.len() / 8 {
-            let open =
-                subscribers.iter().copied().filter(|&member| !get_or(&self.fixed, member, false));
-            return open.min_by_key(|&member| self.key(member)).unwrap_or(NONE);
+        if subscribers.len() < self.by_load.len() / 8 {
+            let unfixed = subscribers.iter().copied().filter(|&member| !self.is_fixed(member));
+            return unfixed.min_by_key(|&member| self.load_key(member));
         }
-        let mut members = self.order.iter().map(|pair| pair.1);
-        members.find(|&member| self.subscribes(member, topic)).unwrap_or(NONE)
+        let mut members = self.by_load.iter().map(|&(_, member)| member);
+        members.find(|&member| self.claims.group.subscribes(member, topic))
     }
 
-    fn assign_to_least_loaded(&mut self, number: u32) {
-        let member = self.least(self.claims.tp(number).topic);
-        let before = self.key(member);
-        if member != NONE {
-            self.give(number, member);
-            self.owners.get_mut(number as usize).into_iter().for_each(|owner| *owner = member);
-            self.reorder(member, before);
-        }
+    fn assign_to_least_loaded(&mut self, partition: PartitionNumber) {
+        let topic = self.claims.tp(partition).topic;
+        let Some(member) = self.least_loaded_subscriber(topic) else { return };
+        let old_key = self.load_key(member);
+        self.add_to_list(partition, member);
+        set(&mut self.owners, partition, Some(member));
+        self.resort_member(member, old_key);
     }
 
-    /// The most partitions that a member can have: all partitions of the topics that it subscribes
-    /// to.
-    fn max_partition_count(&self, member: u32) -> usize {
-        let topics = self.claims.group.subscribed(member).iter();
-        topics.map(|&topic| self.claims.group.partitions(topic) as usize).sum()
-    }
-
-    /// Finds the members that can neither get nor give up partitions.
+    /// Finds the members that can neither gain nor lose partitions.
     fn find_fixed_members(&mut self) {
         for &member in &self.claims.members {
-            let list = self.lists.get(member as usize).map_or(&[][..], |list| list);
-            let shared = |&number: &u32| self.subscribers(self.claims.tp(number).topic).len() >= 2;
-            let fixed = list.len() >= self.max_partition_count(member) && !list.iter().any(shared);
-            self.fixed.get_mut(member as usize).into_iter().for_each(|slot| *slot = fixed);
+            let list = list_at(&self.lists, member);
+            let can_gain = self.load(member) < self.max_load(member);
+            let can_lose = list.iter().any(|&partition| self.is_movable(partition));
+            set(&mut self.fixed, member, !can_gain && !can_lose);
         }
-        self.sort_members();
     }
 
     /// Kafka's check whether an assignment is balanced. An assignment is balanced if no subscriber
     /// could take a partition from a member that has at least two partitions more.
     fn is_balanced(&self) -> Result<bool, KafkaThrows> {
         let claims = self.claims;
-        let open =
-            claims.members.iter().copied().filter(|&member| !get_or(&self.fixed, member, false));
-        let mut loads: Vec<(u64, u32)> = Vec::new();
-        // For each partition, the member that has it. If several members have it, the last one
-        // counts.
-        let mut owners = vec![NONE; claims.partitions.len()];
-        for member in open {
-            loads.push((
-                (self.load(member) as u64) << 32 | u64::from(get_or(&claims.ranks, member, 0)),
-                member,
-            ));
-            for &number in self.lists.get(member as usize).map_or(&[][..], |list| list) {
-                owners.get_mut(number as usize).into_iter().for_each(|owner| *owner = member);
-            }
-        }
-        order::sort(&mut loads);
-        let load = |pair: Option<&(u64, u32)>| pair.map_or(0, |pair| pair.0 >> 32);
-        if load(loads.first()) + 1 >= load(loads.last()) {
+        let unfixed = self.unfixed_members();
+        let members = sorted_by_key(&unfixed, |member| self.load_key(member));
+        let (Some(&lightest), Some(&heaviest)) = (members.first(), members.last()) else {
+            return Ok(true);
+        };
+        if self.load(heaviest) <= self.load(lightest) + 1 {
             return Ok(true);
         }
-        for (_, member) in loads {
-            if self.load(member) == self.max_partition_count(member) {
+
+        let owners = find_owners(claims, &unfixed, &self.lists);
+        for member in members {
+            let load = self.load(member);
+            if load == self.max_load(member) {
                 continue;
             }
-            let list = self.lists.get(member as usize).map_or(&[][..], |list| list);
-            for &topic in
-                claims.group.subscribed(member).iter().filter(|topic| claims.knows(**topic))
-            {
-                let start = get_or(&claims.starts, u32::from(topic), 0);
-                for number in start..start + claims.group.partitions(topic) {
-                    let owner = get_or(&owners, number, NONE);
-                    if owner == member
-                        || (self.load(owner) <= self.load(member) + 1 && owner != NONE)
-                    {
-                        continue;
-                    }
-                    if !list.contains(&number) {
-                        return if owner == NONE { Err(KafkaThrows) } else { Ok(false) };
-                    }
+            let topics = claims.group.subscribed_topics(member);
+            for partition in topics.iter().flat_map(|&topic| claims.partitions_of(topic)) {
+                let owner = get_or(&owners, partition, None);
+                let is_well_placed = owner.is_some_and(|owner| self.load(owner) <= load + 1);
+                if is_well_placed || list_at(&self.lists, member).contains(&partition) {
+                    continue;
                 }
+                return if owner.is_some() { Ok(false) } else { Err(KafkaThrows) };
             }
         }
         Ok(true)
     }
 
-    /// Moves partitions until none has to move. Returns whether any moved.
+    /// Moves the given partitions until none has to move. Returns whether any moved.
     ///
     /// Since another partition may move instead of the chosen one, loads can become less equal, and
     /// Kafka may loop for ever (4.2.1 does so for some groups without conflicting claims). This
     /// version stops when a state comes back.
-    fn rebalance(&mut self, numbers: &[u32]) -> Result<bool, KafkaThrows> {
-        // To find out whether the assignment repeats itself, the loop keeps the states after 1, 2,
-        // 4, 8 … rounds. This finds a cycle of any length (Brent 1980).
-        let mut round = 0u32;
-        let mut keep_at = 1;
-        let mut before = (Vec::new(), Vec::new());
-        loop {
-            let mut moved = false;
-            for &number in numbers {
-                if self.has_invalid_claims && self.is_balanced()? {
-                    break;
-                }
-                let topic = self.claims.tp(number).topic;
-                let owner = get_or(&self.owners, number, NONE);
-                let load = self.load(owner);
-                let (earlier, _) = get_or(&self.earlier, number, (NONE, 0));
-                if earlier != NONE && get_or(&self.fixed, earlier, false) {
-                    if !self.has_invalid_claims && self.is_balanced()? {
-                        break;
-                    }
-                    return Err(KafkaThrows);
-                }
-                if self.has_invalid_claims && (owner == NONE || get_or(&self.fixed, owner, false)) {
-                    return Err(KafkaThrows);
-                }
-                // As in Kafka, the partition goes back to its earlier owner, even if that member no
-                // longer subscribes to the topic.
-                let back = earlier != NONE && load > self.load(earlier) + 1;
-                if back && !self.has_invalid_claims && !self.subscribes(earlier, topic) {
-                    if self.is_balanced()? {
-                        break;
-                    }
-                    self.has_invalid_claims = true;
-                }
-                if !back && self.has_invalid_claims {
-                    let mut others = self.subscribers(topic).iter();
-                    let first = others.find(|&&other| {
-                        get_or(&self.fixed, other, false) || load > self.load(other) + 1
-                    });
-                    if first.is_some_and(|&other| get_or(&self.fixed, other, false)) {
-                        return Err(KafkaThrows);
-                    }
-                }
-                let to = if back { earlier } else { self.least(topic) };
-                if to != NONE && load > self.load(to) + 1 {
-                    self.move_partition(number, to);
-                    moved = true;
-                }
+    fn balance(&mut self, mut partitions: Vec<PartitionNumber>) -> Result<bool, KafkaThrows> {
+        partitions.retain(|&partition| self.is_movable(partition));
+
+        // The state is saved after 1, 2, 4, 8 … rounds. Comparing each round with the latest saved
+        // state finds a cycle of any length (Brent 1980).
+        let mut saved_owners = Vec::new();
+        let mut saved_routes = Vec::new();
+        let mut rounds = 0u32;
+        while self.balance_once(&partitions)? {
+            rounds += 1;
+            if saved_owners == self.owners && saved_routes == self.movements.routes {
+                break;
             }
-            if !moved {
-                return Ok(round > 0);
+            if rounds.is_power_of_two() {
+                saved_owners = self.owners.clone();
+                saved_routes = self.movements.routes.clone();
             }
-            round += 1;
-            if before.0 == self.owners && before.1 == self.movements.moved {
-                return Ok(true);
+        }
+        Ok(rounds > 0)
+    }
+
+    /// Tries to move each partition once. Returns whether any moved.
+    fn balance_once(&mut self, partitions: &[PartitionNumber]) -> Result<bool, KafkaThrows> {
+        let mut has_moved = false;
+        for &partition in partitions {
+            match self.try_to_move(partition)? {
+                Attempt::Moved => has_moved = true,
+                Attempt::Stayed => {}
+                Attempt::AlreadyBalanced => break,
             }
-            if round == keep_at {
-                before = (self.owners.clone(), self.movements.moved.clone());
-                keep_at = keep_at.saturating_mul(2);
+        }
+        Ok(has_moved)
+    }
+
+    /// Moves a partition to a member that has at least two partitions fewer than its owner:
+    /// preferably to its earlier owner, or else to the least loaded subscriber.
+    ///
+    /// Kafka throws if it meets a fixed member here, unless its balance check has stopped it
+    /// before.
+    fn try_to_move(&mut self, partition: PartitionNumber) -> Result<Attempt, KafkaThrows> {
+        let owner = get_or(&self.owners, partition, None);
+        let earlier_owner = get_or(&self.earlier_owners, partition, None);
+        let is_earlier_owner_fixed = earlier_owner.is_some_and(|member| self.is_fixed(member));
+        if (self.has_invalid_claims || is_earlier_owner_fixed) && self.is_balanced()? {
+            return Ok(Attempt::AlreadyBalanced);
+        }
+        let lacks_unfixed_owner = owner.is_none_or(|member| self.is_fixed(member));
+        if is_earlier_owner_fixed || (self.has_invalid_claims && lacks_unfixed_owner) {
+            return Err(KafkaThrows);
+        }
+
+        let topic = self.claims.tp(partition).topic;
+        let Some(from) = owner else { return Ok(Attempt::Stayed) };
+        if let Some(to) = earlier_owner
+            && self.improves_balance(Route { from, to })
+        {
+            // As in Kafka, the partition goes back to its earlier owner, even if that member no
+            // longer subscribes to the topic.
+            if !self.has_invalid_claims && !self.claims.group.subscribes(to, topic) {
+                if self.is_balanced()? {
+                    return Ok(Attempt::AlreadyBalanced);
+                }
+                self.has_invalid_claims = true;
             }
+            self.move_partition(partition, Route { from, to });
+            return Ok(Attempt::Moved);
+        }
+
+        if self.has_invalid_claims && self.search_meets_fixed_member(topic, from) {
+            return Err(KafkaThrows);
+        }
+        match self.least_loaded_subscriber(topic) {
+            Some(to) if self.improves_balance(Route { from, to }) => {
+                self.move_partition(partition, Route { from, to });
+                Ok(Attempt::Moved)
+            }
+            _ => Ok(Attempt::Stayed),
         }
     }
 
-    /// Moves a partition to the member `to`. Another partition of the same topic may move instead,
-    /// if that saves a move.
-    fn move_partition(&mut self, number: u32, to: u32) {
-        let claims = self.claims;
-        let number = self.movements.partition_to_move(
-            claims,
-            number,
-            get_or(&self.owners, number, NONE),
-            to,
-        );
-        let Some(owner) = self.owners.get_mut(number as usize) else { return };
-        let from = std::mem::replace(owner, to);
-        self.movements.record_move(claims, number, from, to);
-        let was = (self.key(from), self.key(to));
-        self.take(number, from);
-        self.give(number, to);
-        self.reorder(from, was.0);
-        self.reorder(to, was.1);
+    fn improves_balance(&self, route: Route) -> bool {
+        self.load(route.from) > self.load(route.to) + 1
     }
 
-    /// The imbalance score: the sum of load differences over all pairs of members, wrapping like a
-    /// Java `int`.
-    fn score(&self, loads: &[usize]) -> i32 {
-        let open = loads.iter().zip(&self.fixed).filter(|(_, fixed)| !**fixed);
-        let mut loads: Vec<(u64, u32)> = open.map(|(&load, _)| (load as u64, 0)).collect();
-        order::sort(&mut loads);
+    /// Whether Kafka's search among a topic's subscribers meets a fixed member before it finds one
+    /// that could relieve the member `from`.
+    fn search_meets_fixed_member(&self, topic: TopicIndex, from: MemberIndex) -> bool {
+        for &to in self.subscribers(topic) {
+            if self.is_fixed(to) {
+                return true;
+            }
+            if self.improves_balance(Route { from, to }) {
+                return false;
+            }
+        }
+        false
+    }
+
+    /// Moves a partition to the member `route.to`. Another partition of the same topic may move
+    /// there instead, from its own owner, if that saves a move.
+    fn move_partition(&mut self, wanted: PartitionNumber, route: Route) {
+        let partition = self.movements.partition_to_move(self.claims, wanted, route);
+        let Some(from) = get_or(&self.owners, partition, None) else { return };
+        let to = route.to;
+        set(&mut self.owners, partition, Some(to));
+        self.movements.record_move(self.claims, partition, Route { from, to });
+
+        let old_key_of_donor = self.load_key(from);
+        let old_key_of_receiver = self.load_key(to);
+        self.remove_from_list(partition, from);
+        self.add_to_list(partition, to);
+        self.resort_member(from, old_key_of_donor);
+        self.resort_member(to, old_key_of_receiver);
+    }
+
+    /// The sum of the load differences over all pairs of members that are not fixed. It wraps like
+    /// a Java `int`.
+    fn imbalance(&self) -> i32 {
+        let members = sorted_by_key(&self.unfixed_members(), |member| self.load(member).into());
         let mut sum = 0i64;
-        let mut before = 0i64;
-        for ((load, _), place) in loads.into_iter().zip(0..) {
-            sum += load as i64 * place - before;
-            before += load as i64;
+        let mut load_of_lighter_members = 0i64;
+        for (lighter_members, member) in (0..).zip(members) {
+            let load = i64::from(self.load(member));
+            sum += load * lighter_members - load_of_lighter_members;
+            load_of_lighter_members += load;
         }
         sum as i32
     }

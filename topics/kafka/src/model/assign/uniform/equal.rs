@@ -1,88 +1,113 @@
-//! The uniform assignor for equal subscriptions (`UniformHomogeneousAssignmentBuilder`).
+//! The uniform assignor for equal subscriptions (Kafka's `UniformHomogeneousAssignmentBuilder`).
+//!
+//! Each member gets the minimum quota: the number of partitions divided by the number of members.
+//! The remainder of that division goes out as *extras*, one to a member. Members with too many
+//! partitions give some up, and members with too few are then filled up one after another.
 
-use super::{Group, PartitionNumbers, Target, Tp};
+use super::Target;
+use crate::model::assign::{Group, PartitionNumbers};
+use crate::model::java::DEFAULT_CAPACITY;
+use crate::model::lists::{get_or, set};
+use crate::model::{TopicIndex, Tp};
 
 /// A member that can take more partitions, and how many.
 struct Unfilled {
     member: usize,
-    quota: u32,
+    missing: u32,
 }
 
+/// Turns the members' previous `targets` into new ones. `topics` has the subscribed topics.
 pub(super) fn assign(
     group: &Group,
     numbers: &PartitionNumbers,
     mut targets: Vec<Target>,
-    order: &[u16],
+    topics: &[TopicIndex],
 ) -> Vec<Target> {
-    let mut assigned = vec![false; numbers.len()];
-    for held in targets.iter().flat_map(|target| &target.topics) {
-        for &index in held.set.hashes() {
-            let number = numbers.of(Tp { topic: held.topic, index });
-            number
-                .and_then(|number| assigned.get_mut(number))
-                .into_iter()
-                .for_each(|assigned| *assigned = true);
-        }
-    }
-    let mut unassigned = Vec::new();
-    let mut total = 0;
-    let mut subscribed = vec![false; group.topics.len()];
-    for &topic in order {
-        subscribed
-            .get_mut(usize::from(topic))
-            .into_iter()
-            .for_each(|subscribed| *subscribed = true);
-        let all = (0..group.partitions(topic)).map(|index| Tp { topic, index });
-        let free = |tp: &Tp| {
-            !numbers.of(*tp).and_then(|number| assigned.get(number)).copied().unwrap_or(true)
-        };
-        unassigned.extend(all.filter(free));
-        total += group.partitions(topic);
-    }
-    let members = group.members.len() as u32;
-    let (Some(least), Some(mut extra)) = (total.checked_div(members), total.checked_rem(members))
-    else {
+    let member_count = group.members.len() as u32;
+    if member_count == 0 {
         return targets;
-    };
+    }
+    let partition_count: u32 = topics.iter().map(|&topic| group.partition_count(topic)).sum();
+    let min_quota = partition_count / member_count;
+    let mut extras_left = partition_count % member_count;
 
+    let mut is_subscribed = vec![false; group.topics.len()];
+    for &topic in topics {
+        set(&mut is_subscribed, topic, true);
+    }
+    let mut unassigned = find_unassigned(group, numbers, &targets, topics);
+
+    // While extras are left, a member that has more than the minimum quota keeps one.
     let mut unfilled = Vec::new();
     for (member, target) in targets.iter_mut().enumerate() {
-        // `extra` counts the partitions left over after an even split. While any remain, a member
-        // that already owns more than its quota may keep one of them.
-        let mut may_have_extra = extra > 0;
-        let mut quota = least + u32::from(may_have_extra);
-        for tp in target.walk() {
-            if !subscribed.get(usize::from(tp.topic)).copied().unwrap_or(false) {
-                target.remove(tp);
-            } else if quota > 0 {
-                quota -= 1;
-            } else {
-                target.remove(tp);
-                unassigned.push(tp);
-            }
-        }
-        if quota > 0 && may_have_extra {
-            quota -= 1;
-            may_have_extra = false;
-        }
-        if quota == 0 && may_have_extra {
-            extra -= 1;
-        }
-        if quota > 0 || (extra > 0 && !may_have_extra) {
-            unfilled.push(Unfilled { member, quota });
+        let quota = if extras_left > 0 { min_quota + 1 } else { min_quota };
+        let kept = trim_to_quota(target, quota, &is_subscribed, &mut unassigned);
+        if kept > min_quota {
+            extras_left -= 1;
+        } else if kept < min_quota || extras_left > 0 {
+            unfilled.push(Unfilled { member, missing: min_quota - kept });
         }
     }
-    // Give the partitions left over from the even split to the last members in `unfilled`, one
-    // each.
-    for unfilled in unfilled.iter_mut().rev().take(extra as usize) {
-        unfilled.quota += 1;
+
+    // The other extras go to the last members in `unfilled`.
+    for receiver in unfilled.iter_mut().rev().take(extras_left as usize) {
+        receiver.missing += 1;
     }
+
     let mut unassigned = unassigned.into_iter();
-    for Unfilled { member, quota } in unfilled {
+    for Unfilled { member, missing } in unfilled {
         let Some(target) = targets.get_mut(member) else { continue };
-        for tp in unassigned.by_ref().take(quota as usize) {
-            target.add(group, tp, 16);
+        for tp in unassigned.by_ref().take(missing as usize) {
+            target.add(group, tp, DEFAULT_CAPACITY);
         }
     }
     targets
+}
+
+/// The partitions of `topics` that are in no target, in order.
+fn find_unassigned(
+    group: &Group,
+    numbers: &PartitionNumbers,
+    targets: &[Target],
+    topics: &[TopicIndex],
+) -> Vec<Tp> {
+    let mut is_free = vec![true; numbers.len()];
+    for tp in targets.iter().flat_map(Target::partitions) {
+        if let Some(number) = numbers.of(tp) {
+            set(&mut is_free, number, false);
+        }
+    }
+
+    let mut unassigned = Vec::new();
+    for &topic in topics {
+        for index in 0..group.partition_count(topic) {
+            let tp = Tp { topic, index };
+            if numbers.of(tp).is_some_and(|number| get_or(&is_free, number, false)) {
+                unassigned.push(tp);
+            }
+        }
+    }
+    unassigned
+}
+
+/// Removes the partitions of unsubscribed topics from a target, and moves those beyond `quota` to
+/// `unassigned`. Returns how many partitions the target keeps.
+fn trim_to_quota(
+    target: &mut Target,
+    quota: u32,
+    is_subscribed: &[bool],
+    unassigned: &mut Vec<Tp>,
+) -> u32 {
+    let mut kept = 0;
+    for tp in target.partitions_in_java_order() {
+        if !get_or(is_subscribed, tp.topic, false) {
+            target.remove(tp);
+        } else if kept < quota {
+            kept += 1;
+        } else {
+            target.remove(tp);
+            unassigned.push(tp);
+        }
+    }
+    kept
 }
