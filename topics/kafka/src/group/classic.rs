@@ -1,14 +1,26 @@
-//! The coordinator of a classic group: all members join, one of them (the leader) assigns the
-//! partitions, and all members sync. The code follows `GroupMetadataManager` and `ClassicGroup` of
-//! Apache Kafka 4.3.1.
+//! The coordinator of a classic group. The code follows `GroupMetadataManager` and `ClassicGroup`
+//! of Apache Kafka 4.3.1.
+//!
+//! A rebalance has two phases:
+//!
+//! 1. `PreparingRebalance`: the coordinator collects a JoinGroup request from each member, and
+//!    responds only when all have joined. That begins a new *generation* (`join.rs`).
+//! 2. `CompletingRebalance`: one member, the *leader*, computes the assignment and sends it in its
+//!    SyncGroup request. Each member gets its share in its SyncGroup response (`sync.rs`).
+//!
+//! The group is then `Stable`. Members keep their *sessions* alive with heartbeats, whose responses
+//! also announce the next rebalance. A *static* member has an instance id, with which it can
+//! restart and take its old place without a rebalance.
 
 mod join;
 mod members;
+mod sync;
 #[cfg(test)]
 mod tests;
 
-use super::timers::Timers;
+use super::timers::{Expired, Timers};
 use super::types::*;
+use crate::model::java::DEFAULT_CAPACITY;
 use members::Member;
 use sim::Micros;
 use std::rc::Rc;
@@ -19,27 +31,34 @@ pub struct Classic {
     /// Whether any client has ever joined the group or committed offsets.
     exists: bool,
     state: ClassicState,
-    previous: ClassicState,
+    previous_state: ClassicState,
     generation: i32,
     leader: Option<Id>,
+    /// The name of the assignor that the members have chosen.
     protocol: Option<Id>,
     /// The group's members, in the order in which they were added.
     members: Vec<Rc<Member>>,
-    /// The table size of the Java hash map in which Kafka keeps the members. It never shrinks, and
-    /// the order of iteration depends on it.
-    table: u32,
+    /// The number of buckets of the Java hash map in which Kafka keeps the members. It never
+    /// shrinks, and the order of iteration depends on it.
+    hash_buckets: u32,
     /// Member ids that have been issued but not yet used in a JoinGroup.
-    pending: Vec<Id>,
+    pending_ids: Vec<Id>,
     /// Members that have not sent a SyncGroup in the current generation yet.
-    syncing: Vec<Id>,
+    unsynced: Vec<Id>,
     /// Whether a member has joined since the initial rebalance delay began or was last extended.
-    joined_meanwhile: bool,
-    /// During the initial rebalance delay: (length of the current wait, time left for extensions).
-    delay: Option<(Micros, Micros)>,
+    has_joined_during_delay: bool,
+    initial_delay: Option<InitialDelay>,
     timers: Timers,
-    ids_made: u64,
+    issued_id_count: u64,
     /// The group state stored in `__consumer_offsets`, which is restored on failover.
     persisted: Rc<Persisted>,
+}
+
+/// The wait of a new or empty group for more members. It is extended as long as members arrive.
+#[derive(Clone, Copy, Debug, Hash)]
+struct InitialDelay {
+    current_wait: Micros,
+    left_for_extensions: Micros,
 }
 
 /// The group's latest record in `__consumer_offsets`. It is written when the leader assigns
@@ -58,18 +77,18 @@ impl Classic {
             config,
             exists: false,
             state: ClassicState::Empty,
-            previous: ClassicState::Dead,
+            previous_state: ClassicState::Dead,
             generation: 0,
             leader: None,
             protocol: None,
             members: Vec::new(),
-            table: 16,
-            pending: Vec::new(),
-            syncing: Vec::new(),
-            joined_meanwhile: false,
-            delay: None,
+            hash_buckets: DEFAULT_CAPACITY,
+            pending_ids: Vec::new(),
+            unsynced: Vec::new(),
+            has_joined_during_delay: false,
+            initial_delay: None,
             timers: Timers::default(),
-            ids_made: 0,
+            issued_id_count: 0,
             persisted: Rc::default(),
         }
     }
@@ -77,32 +96,39 @@ impl Classic {
     /// Restores the group on another broker. Unpersisted changes are lost, pending requests go
     /// unanswered, and session timers restart.
     pub fn failover(&mut self, now: Micros) {
-        let written = self.persisted.clone();
-        let before = std::mem::replace(self, Classic::new(self.config.clone()));
-        self.exists = before.exists;
-        self.ids_made = before.ids_made;
-        self.persisted = written.clone();
-        self.generation = written.generation;
-        self.protocol = written.protocol.clone();
-        for member in &written.members {
+        let persisted = self.persisted.clone();
+        *self = Classic {
+            exists: self.exists,
+            issued_id_count: self.issued_id_count,
+            generation: persisted.generation,
+            protocol: persisted.protocol.clone(),
+            persisted: persisted.clone(),
+            ..Classic::new(self.config.clone())
+        };
+
+        for member in &persisted.members {
             self.insert(Member::clone(member));
             self.renew_session(now, &member.id);
         }
-        self.leader = written.leader.clone();
+        self.leader = persisted.leader.clone();
         if !self.members.is_empty() {
             self.set_state(ClassicState::Stable);
         }
     }
 
     fn persist(&mut self) {
-        let members =
-            self.in_java_order().into_iter().filter_map(|place| self.members.get(place as usize));
-        let members =
-            members.map(|member| Rc::new(member.to_persisted(self.protocol.as_ref()))).collect();
-        let leader = self.leader.clone();
-        let protocol = self.protocol.clone();
-        self.persisted =
-            Rc::new(Persisted { generation: self.generation, leader, protocol, members });
+        let to_persisted = |member: &Member| Rc::new(member.to_persisted(self.protocol.as_ref()));
+        self.persisted = Rc::new(Persisted {
+            generation: self.generation,
+            leader: self.leader.clone(),
+            protocol: self.protocol.clone(),
+            members: self.members_in_java_order().map(to_persisted).collect(),
+        });
+    }
+
+    fn set_state(&mut self, state: ClassicState) {
+        self.previous_state = self.state;
+        self.state = state;
     }
 
     /// Handles a request and returns all responses that are now ready. The request's own response
@@ -136,11 +162,12 @@ impl Classic {
         self.timers.rebase(by);
     }
 
-    /// Sets the assignment of each member, so that a run can begin with a pasted group.
-    pub fn set_assignments(&mut self, given: &[(Id, Partitions)]) {
+    /// Sets the assignment of each member, so that a run can begin with a group that the user has
+    /// pasted.
+    pub fn set_assignments(&mut self, assignments: &[(Id, Partitions)]) {
         for member in &mut self.members {
-            if let Some((_, parts)) = given.iter().find(|(id, _)| *id == member.id) {
-                Rc::make_mut(member).assignment = parts.clone();
+            if let Some((_, partitions)) = assignments.iter().find(|(id, _)| *id == member.id) {
+                Rc::make_mut(member).assignment = partitions.clone();
             }
         }
     }
@@ -153,17 +180,21 @@ impl Classic {
     /// Fires the next timer that is due at `now`, if there is one. A timer that is out of date has
     /// no effect.
     pub fn fire(&mut self, now: Micros) -> Option<Fired> {
-        let (at, timer, _) = self.timers.pop(now)?;
+        let Expired { at, timer, .. } = self.timers.pop(now)?;
+        let members_before = self.members.clone();
+
         let mut answers = Vec::new();
-        let before: Vec<Rc<Member>> = self.members.clone();
         match &timer {
             Timer::Join => self.join_wait_ended(at, &mut answers),
             Timer::Sync => self.sync_wait_ended(at, &mut answers),
             Timer::Heartbeat(id) => self.session_ended(at, id, &mut answers),
+            // Only KIP-848 groups have these.
             Timer::Session(_) | Timer::Rebalance(_) => {}
         }
-        let gone = before.iter().filter(|member| self.place(&member.id).is_none());
-        Some(Fired { at, removed: gone.map(|member| member.id.clone()).collect(), timer, answers })
+
+        let former_members = members_before.iter().filter(|member| !self.has_member(&member.id));
+        let removed = former_members.map(|member| member.id.clone()).collect();
+        Some(Fired { at, timer, removed, answers })
     }
 
     pub fn state(&self) -> ClassicState {
@@ -189,103 +220,28 @@ impl Classic {
             member: &member.id,
             client: &member.client,
             instance: member.instance.as_ref(),
-            joining: member.awaiting_join.is_some(),
-            syncing: member.awaiting_sync.is_some(),
+            joining: member.has_joined(),
+            syncing: member.pending_sync.is_some(),
             assignment: &member.assignment,
-            session_ends: self
-                .timers
-                .at(&Timer::Heartbeat(member.id.clone()))
-                .filter(|_| !member.waits_for_answer()),
+            session_ends: self.session_end(member),
         })
+    }
+
+    fn session_end(&self, member: &Member) -> Option<Micros> {
+        if member.is_exempt_from_heartbeats() {
+            return None;
+        }
+        self.timers.deadline(&Timer::Heartbeat(member.id.clone()))
     }
 
     /// Member ids that have been issued but not yet used in a JoinGroup.
     pub fn pending_members(&self) -> &[Id] {
-        &self.pending
+        &self.pending_ids
     }
 
     /// When the coordinator stops waiting for members to join.
     pub fn join_ends(&self) -> Option<Micros> {
-        self.timers.at(&Timer::Join)
-    }
-
-    fn sync(&mut self, now: Micros, from: Token, request: SyncGroup, out: &mut Vec<Answer>) {
-        let refuse =
-            |error| (from, Response::SyncGroup(SyncAnswer { error, assignment: Rc::from([]) }));
-        if let Some(error) = self.sync_error(&request) {
-            return out.push(refuse(error));
-        }
-        match self.state {
-            ClassicState::PreparingRebalance => out.push(refuse(Error::RebalanceInProgress)),
-            ClassicState::CompletingRebalance => {
-                if let Some(member) = self.member_mut(&request.member) {
-                    member.awaiting_sync = Some(from);
-                }
-                self.synced(&request.member);
-                if self.leader.as_ref() == Some(&request.member) {
-                    for member in &mut self.members {
-                        // If the leader's list of assignments names a member twice, the last entry
-                        // counts, as in a hash map.
-                        let given = request.assignments.iter().rfind(|(id, _)| *id == member.id);
-                        Rc::make_mut(member).assignment =
-                            given.map_or(Rc::from([]), |(_, parts)| parts.clone());
-                    }
-                    self.persist();
-                    self.answer_waiting_syncs(now, Error::None, out);
-                    self.set_state(ClassicState::Stable);
-                }
-            }
-            ClassicState::Stable => {
-                self.synced(&request.member);
-                let assignment = self
-                    .member(&request.member)
-                    .map_or(Rc::from([]), |member| member.assignment.clone());
-                out.push((
-                    from,
-                    Response::SyncGroup(SyncAnswer { error: Error::None, assignment }),
-                ));
-            }
-            ClassicState::Empty | ClassicState::Dead => out.push(refuse(Error::UnknownMemberId)),
-        }
-    }
-
-    fn sync_error(&self, request: &SyncGroup) -> Option<Error> {
-        if self.state == ClassicState::Empty {
-            return Some(Error::UnknownMemberId);
-        }
-        if let Some(error) = self.membership_error(&request.member, request.instance.as_ref()) {
-            return Some(error);
-        }
-        if request.generation != self.generation {
-            return Some(Error::IllegalGeneration);
-        }
-        let other =
-            request.protocol.as_ref().is_some_and(|name| self.protocol.as_ref() != Some(name));
-        (other && self.protocol.is_some()).then_some(Error::InconsistentGroupProtocol)
-    }
-
-    fn synced(&mut self, id: &Id) {
-        self.syncing.retain(|waiting| waiting != id);
-        if self.syncing.is_empty() {
-            self.timers.cancel(&Timer::Sync);
-        }
-    }
-
-    /// Responds to all pending SyncGroup requests.
-    fn answer_waiting_syncs(&mut self, now: Micros, error: Error, out: &mut Vec<Answer>) {
-        for place in self.in_java_order() {
-            let Some(member) = self.members.get_mut(place as usize) else { continue };
-            let Some(token) = member.awaiting_sync else { continue };
-            let member = Rc::make_mut(member);
-            member.awaiting_sync = None;
-            out.push((
-                token,
-                Response::SyncGroup(SyncAnswer { error, assignment: member.assignment.clone() }),
-            ));
-            let id = member.id.clone();
-            let timeout = member.session_timeout;
-            self.timers.schedule(now + timeout, Timer::Heartbeat(id), 0);
-        }
+        self.timers.deadline(&Timer::Join)
     }
 
     fn heartbeat(&mut self, now: Micros, request: &Heartbeat) -> Error {
@@ -308,66 +264,82 @@ impl Classic {
         }
     }
 
+    /// Handles a LeaveGroup request, which can name several members.
     fn leave(&mut self, now: Micros, from: Token, leaving: Vec<Leaving>, out: &mut Vec<Answer>) {
-        let mut answers = Vec::with_capacity(leaving.len());
-        for who in leaving {
-            let error = self.leaves(&who, out);
-            answers.push((who, error));
+        let mut results = Vec::with_capacity(leaving.len());
+        for member in leaving {
+            let error = self.remove_leaving_member(&member, out);
+            results.push((member, error));
         }
-        let left = answers.iter().any(|(_, error)| *error == Error::None);
-        out.push((from, Response::LeaveGroup(Error::None, answers)));
-        if left {
-            match self.state {
-                ClassicState::Stable | ClassicState::CompletingRebalance => {
-                    self.prepare_rebalance(now, out)
-                }
-                ClassicState::PreparingRebalance => self.complete_if_all_joined(now, out),
-                ClassicState::Empty | ClassicState::Dead => {}
+        let has_any_left = results.iter().any(|(_, error)| *error == Error::None);
+        out.push((from, Response::LeaveGroup(Error::None, results)));
+
+        if !has_any_left {
+            return;
+        }
+        match self.state {
+            ClassicState::Stable | ClassicState::CompletingRebalance => {
+                self.prepare_rebalance(now, out)
             }
+            ClassicState::PreparingRebalance => self.complete_if_all_joined(now, out),
+            ClassicState::Empty | ClassicState::Dead => {}
         }
     }
 
-    fn leaves(&mut self, who: &Leaving, out: &mut Vec<Answer>) -> Error {
-        if self.pending.contains(&who.member) {
-            self.remove(&who.member);
-            self.timers.cancel(&Timer::Heartbeat(who.member.clone()));
+    fn remove_leaving_member(&mut self, leaving: &Leaving, out: &mut Vec<Answer>) -> Error {
+        if self.pending_ids.contains(&leaving.member) {
+            self.remove(&leaving.member);
+            self.timers.cancel(&Timer::Heartbeat(leaving.member.clone()));
             return Error::None;
         }
-        // An administrator may name a static member by its instance id alone.
-        let id = match &who.instance {
-            Some(instance) if who.member.is_empty() => self.member_of_instance(instance).cloned(),
-            _ => match self.membership_error(&who.member, who.instance.as_ref()) {
-                Some(error) => return error,
-                None => Some(who.member.clone()),
-            },
-        };
-        let Some(id) = id else { return Error::UnknownMemberId };
-        self.timers.cancel(&Timer::Heartbeat(id.clone()));
-        self.remove_and_refuse(&id, out);
-        Error::None
+        match self.identify_leaving_member(leaving) {
+            Ok(id) => {
+                self.timers.cancel(&Timer::Heartbeat(id.clone()));
+                self.remove_and_refuse(&id, out);
+                Error::None
+            }
+            Err(error) => error,
+        }
     }
 
+    fn identify_leaving_member(&self, leaving: &Leaving) -> Result<Id, Error> {
+        // An administrator may name a static member by its instance id alone.
+        if let Some(instance) = &leaving.instance
+            && leaving.member.is_empty()
+        {
+            return self.member_of_instance(instance).cloned().ok_or(Error::UnknownMemberId);
+        }
+        match self.membership_error(&leaving.member, leaving.instance.as_ref()) {
+            Some(error) => Err(error),
+            None => Ok(leaving.member.clone()),
+        }
+    }
+
+    /// Decides whether a commit of offsets is allowed.
     fn commit(&mut self, now: Micros, request: &OffsetCommit) -> Error {
         if !self.exists {
-            // A standalone consumer (negative generation) creates the group by committing to it.
-            self.exists = request.generation < 0;
-            return if self.exists { Error::None } else { Error::GroupIdNotFound };
+            if !request.is_from_outside() {
+                return Error::GroupIdNotFound;
+            }
+            // A standalone consumer creates the group by committing to it.
+            self.exists = true;
+            return Error::None;
         }
+
         let error = self.commit_error(request);
-        // A commit keeps the member's session alive.
-        if error == Error::None
-            && matches!(self.state, ClassicState::Stable | ClassicState::PreparingRebalance)
-        {
+        let keeps_session_alive =
+            matches!(self.state, ClassicState::Stable | ClassicState::PreparingRebalance);
+        if error == Error::None && keeps_session_alive {
             self.renew_session(now, &request.member);
         }
         error
     }
 
     fn commit_error(&self, request: &OffsetCommit) -> Error {
-        if request.generation < 0 && self.state == ClassicState::Empty {
+        if request.is_from_outside() && self.state == ClassicState::Empty {
             return Error::None;
         }
-        if request.generation < 0 && request.member.is_empty() && request.instance.is_none() {
+        if request.is_from_outside() && request.member.is_empty() && request.instance.is_none() {
             return Error::UnknownMemberId;
         }
         if let Some(error) = self.membership_error(&request.member, request.instance.as_ref()) {
@@ -377,41 +349,31 @@ impl Classic {
             return Error::IllegalGeneration;
         }
         // Reject commits between the end of the join phase and the leader's SyncGroup.
-        let rebalancing = self.state == ClassicState::CompletingRebalance;
-        if rebalancing { Error::RebalanceInProgress } else { Error::None }
+        if self.state == ClassicState::CompletingRebalance {
+            return Error::RebalanceInProgress;
+        }
+        Error::None
     }
 
     /// Handles a session timeout, either of a member or of an issued member id that was never used
     /// to join.
     fn session_ended(&mut self, now: Micros, id: &Id, out: &mut Vec<Answer>) {
-        if self.pending.contains(id) {
+        let is_unused_id = self.pending_ids.contains(id);
+        if is_unused_id {
             self.remove(id);
-            if self.state == ClassicState::PreparingRebalance && self.all_joined() {
-                self.complete_join(now, out);
-            }
-        } else if self.member(id).is_some_and(|member| !member.waits_for_answer()) {
+        } else if self.member(id).is_some_and(|member| !member.is_exempt_from_heartbeats()) {
             self.remove_and_refuse(id, out);
-            match self.state {
-                ClassicState::Stable | ClassicState::CompletingRebalance => {
-                    self.prepare_rebalance(now, out)
-                }
-                ClassicState::PreparingRebalance if self.all_joined() => {
-                    self.complete_join(now, out)
-                }
-                _ => {}
-            }
+        } else {
+            return;
         }
-    }
 
-    /// Removes members that did not send a SyncGroup in time, which begins a new rebalance.
-    fn sync_wait_ended(&mut self, now: Micros, out: &mut Vec<Answer>) {
-        let waits = matches!(self.state, ClassicState::CompletingRebalance | ClassicState::Stable);
-        if waits && !self.syncing.is_empty() {
-            for id in std::mem::take(&mut self.syncing) {
-                self.remove(&id);
-                self.timers.cancel(&Timer::Heartbeat(id));
+        match self.state {
+            // The join phase may have been waiting only for this id.
+            ClassicState::PreparingRebalance if self.all_joined() => self.complete_join(now, out),
+            ClassicState::Stable | ClassicState::CompletingRebalance if !is_unused_id => {
+                self.prepare_rebalance(now, out)
             }
-            self.prepare_rebalance(now, out);
+            _ => {}
         }
     }
 }

@@ -1,47 +1,56 @@
 //! Member ids that the coordinator generates, and the order in which Java's hash maps iterate over
-//! ids.
+//! ids. Kafka breaks ties by that order, for example when it chooses a group's leader.
 
 use super::types::Id;
 use crate::model::java;
 use sim::random;
 
-/// Generates a member id: `named` plus a random version 4 UUID. `made` is the number of ids
-/// generated so far.
-pub fn new_member_id(seed: u64, made: u64, named: &str) -> Id {
-    let mut chance = random::stream(seed ^ made.wrapping_mul(0x9e37_79b9_7f4a_7c15), "member id");
-    let high = chance.next_u64() & !0xf000 | 0x4000;
-    let low = chance.next_u64() & !(3 << 62) | 1 << 63;
+/// 2⁶⁴ divided by the golden ratio. Multiplying by it spreads similar numbers over all bits.
+const GOLDEN_RATIO: u64 = 0x9e37_79b9_7f4a_7c15;
+
+/// Generates a member id: `prefix` plus a random version 4 UUID. `serial` counts the ids that the
+/// group has generated.
+pub fn new_member_id(seed: u64, serial: u64, prefix: &str) -> Id {
+    let mut stream = random::stream(seed ^ serial.wrapping_mul(GOLDEN_RATIO), "member id");
+
+    // Six bits of a UUID are fixed: four for its version (4), and two for its variant (binary 10).
+    let high = (stream.next_u64() & !0xf000) | 0x4000;
+    let low = (stream.next_u64() & !(0b11 << 62)) | (0b10 << 62);
+
+    // It is written as five groups of 8, 4, 4, 4 and 12 hexadecimal digits.
     let first = high >> 32;
-    let second = high >> 16 & 0xffff;
+    let second = (high >> 16) & 0xffff;
     let third = high & 0xffff;
-    format!(
-        "{named}-{first:08x}-{second:04x}-{third:04x}-{:04x}-{:012x}",
-        low >> 48,
-        low & 0xffff_ffff_ffff
-    )
-    .into()
+    let fourth = low >> 48;
+    let fifth = low & 0xffff_ffff_ffff;
+    format!("{prefix}-{first:08x}-{second:04x}-{third:04x}-{fourth:04x}-{fifth:012x}").into()
 }
 
-/// The order in which a `java.util.HashMap` iterates over ids if its table has `table` slots. The
+/// The order in which a `java.util.HashMap` with this initial capacity iterates over ids. The
 /// result has indices into `ids`, which lists the ids in the order of their insertion.
-pub fn hash_map_order<'a>(ids: impl Iterator<Item = &'a Id>, table: u32) -> Vec<u32> {
-    let mut table = java::Table::new(table);
-    ids.for_each(|id| table.push(java::string_hash(id)));
+pub fn hash_map_order<'a>(ids: impl Iterator<Item = &'a Id>, capacity: u32) -> Vec<u32> {
+    let mut table = java::Table::new(capacity);
+    for id in ids {
+        table.push(java::string_hash(id));
+    }
     table.walk()
 }
 
-/// The order in which Kafka's `TimelineHashMap` iterates over ids. The top bits of a multiplicative
+/// The same for Kafka's `TimelineHashMap` with this many buckets. The top bits of a multiplicative
 /// hash choose a bucket, and a bucket is read from its end.
-pub fn timeline_order<'a>(ids: impl Iterator<Item = &'a Id>, table: u32) -> Vec<u32> {
-    let bits = table.max(2).ilog2();
-    let slot = |id: &Id| {
+pub fn timeline_map_order<'a>(ids: impl Iterator<Item = &'a Id>, buckets: u32) -> Vec<u32> {
+    let bucket_bits = buckets.max(2).ilog2();
+    let bucket_of = |id: &Id| {
+        // Java extends the sign when it widens the hash code to a `long`.
         let hash = i64::from(java::string_hash(id) as i32) as u64;
-        hash.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> (64 - bits)
+        hash.wrapping_mul(GOLDEN_RATIO) >> (64 - bucket_bits)
     };
-    let mut slots: Vec<(u64, u32)> = ids.map(slot).zip(0..).collect();
-    slots.reverse();
-    sim::order::sort(&mut slots);
-    slots.into_iter().map(|(_, place)| place).collect()
+
+    // The sort is stable, so the reversal puts the latest id of each bucket first.
+    let mut entries: Vec<(u64, u32)> = ids.map(bucket_of).zip(0..).collect();
+    entries.reverse();
+    sim::order::sort(&mut entries);
+    entries.into_iter().map(|(_, index)| index).collect()
 }
 
 #[cfg(test)]
@@ -49,24 +58,26 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ids_look_as_kafka_makes_them() {
+    fn a_member_id_is_a_prefix_and_a_version_4_uuid() {
         let id = new_member_id(1, 2, "consumer-1");
-        let uuid: Vec<&str> =
-            id.strip_prefix("consumer-1-").expect("the name first").split('-').collect();
-        assert_eq!(uuid.iter().map(|part| part.len()).collect::<Vec<_>>(), [8, 4, 4, 4, 12]);
-        assert!(uuid[2].starts_with('4') && "89ab".contains(&uuid[3][..1]), "{id}");
+        let uuid = id.strip_prefix("consumer-1-").expect("the prefix comes first");
+        let groups: Vec<&str> = uuid.split('-').collect();
+        let lengths: Vec<usize> = groups.iter().map(|group| group.len()).collect();
+        assert_eq!(lengths, [8, 4, 4, 4, 12]);
+        assert!(groups[2].starts_with('4'), "the version of {id}");
+        assert!(groups[3].starts_with(['8', '9', 'a', 'b']), "the variant of {id}");
+
+        // Another serial number or seed gives another id.
         assert_ne!(id, new_member_id(1, 3, "consumer-1"));
         assert_ne!(id, new_member_id(2, 2, "consumer-1"));
     }
 
     #[test]
-    fn a_timeline_map_takes_the_top_bits() {
-        // In a table with four slots, A, B and C are in slots 0, 3 and 1 (computed as Kafka does,
-        // JDK 17).
-        let ids: Vec<Id> = ["A", "B", "C"].map(Id::from).to_vec();
-        assert_eq!(timeline_order(ids.iter(), 4), [0, 2, 1]);
-        // In a table with two slots, A and C share a slot. The id that was added last is read
-        // first.
-        assert_eq!(timeline_order(ids.iter(), 2), [2, 0, 1]);
+    fn a_timeline_map_iterates_by_bucket_and_latest_first() {
+        // With four buckets, A, B and C are in buckets 0, 3 and 1 (computed as Kafka does, JDK 17).
+        let ids = ["A", "B", "C"].map(Id::from);
+        assert_eq!(timeline_map_order(ids.iter(), 4), [0, 2, 1]);
+        // With two buckets, A and C share one. The id that was added last is read first.
+        assert_eq!(timeline_map_order(ids.iter(), 2), [2, 0, 1]);
     }
 }

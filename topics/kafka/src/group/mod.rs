@@ -1,6 +1,14 @@
-//! The group coordinator, the part of a broker that manages groups: the classic protocol and the
-//! consumer group protocol (KIP-848). It is a state machine without a clock: requests and times go
-//! in, answers and timers come out.
+//! The group coordinator: the component of a broker that decides who is a member of a consumer
+//! group, and when the members *rebalance*, which means dividing the partitions anew.
+//!
+//! Kafka has two protocols for that, and each has a state machine here:
+//!
+//! - [`Classic`]: all members join together, and one of them computes the assignment.
+//! - [`Modern`] (KIP-848): the coordinator computes the assignment, and moves each member towards
+//!   it separately.
+//!
+//! Neither has a clock or a network. Requests and the current time go in, and responses come out.
+//! The caller asks when the next timer is `due`, and calls `fire` at that time.
 
 pub mod classic;
 mod ids;

@@ -1,21 +1,32 @@
-//! The coordinator of a KIP-848 consumer group, which computes the assignment and delivers it in
-//! heartbeat responses. The code follows `GroupMetadataManager` and `ConsumerGroup` of Apache Kafka
-//! 4.3.1.
+//! The coordinator of a KIP-848 consumer group. The code follows `GroupMetadataManager` and
+//! `ConsumerGroup` of Apache Kafka 4.3.1.
+//!
+//! Unlike a classic group, this one never waits for all members at once. It works with three
+//! version numbers, called *epochs*:
+//!
+//! 1. The group epoch rises whenever members, subscriptions or topics change (`heartbeat.rs`).
+//! 2. The coordinator then computes a *target assignment*, which has that epoch (`target.rs`).
+//! 3. Each member reaches that epoch at its own pace, by its heartbeats (`reconcile.rs`).
 
+mod heartbeat;
+mod member;
 mod reconcile;
 mod target;
 #[cfg(test)]
 mod tests;
 
-use super::timers::Timers;
+use super::timers::{Expired, Timers};
 use super::types::*;
 use crate::model::{Assignor, Topic, Tp};
+use member::Member;
 use sim::Micros;
 use std::rc::Rc;
 
-/// Sentinel member epochs in a heartbeat: join, leave, and leave temporarily (static members only).
+/// The epoch in the heartbeat with which a member joins.
 pub const JOIN: i32 = 0;
+/// The epoch in the heartbeat with which a member leaves for good.
 pub const LEAVE: i32 = -1;
+/// The epoch in the heartbeat with which a static member leaves, and keeps its partitions.
 pub const LEAVE_TEMPORARILY: i32 = -2;
 
 #[derive(Clone, Debug, Hash)]
@@ -24,77 +35,22 @@ pub struct Modern {
     topics: Rc<[Topic]>,
     /// Whether any client has ever joined the group.
     exists: bool,
+    /// The group epoch.
     epoch: i32,
+    /// The group epoch for which the target assignment was computed.
     assignment_epoch: i32,
     /// When the last target assignment was computed.
     assigned_at: Option<Micros>,
     /// Whether `metadata` may be out of date, because a subscribed topic may have changed.
-    refresh: bool,
+    is_metadata_stale: bool,
     /// The subscribed topics with their numbers of partitions. A change raises the group epoch.
     metadata: Rc<[(TopicId, u32)]>,
     /// The group's members, in the order in which they were added.
     members: Vec<Rc<Member>>,
-    /// The table size of the hash map in which Kafka keeps the members. It never shrinks, and the
-    /// order of iteration depends on it.
-    table: u32,
+    /// The number of buckets of the hash map in which Kafka keeps the members. It never shrinks,
+    /// and the order of iteration depends on it.
+    hash_buckets: u32,
     timers: Timers,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Member {
-    id: Id,
-    client: Id,
-    instance: Option<Id>,
-    rebalance_timeout: Micros,
-    /// The topics to which the member subscribes, sorted and without duplicates. The member's lists
-    /// of partitions are sorted, too.
-    subscribed: Rc<[TopicId]>,
-    assignor: Option<Assignor>,
-    state: MemberState,
-    epoch: i32,
-    previous_epoch: i32,
-    assigned: Partitions,
-    /// For each partition in `assigned`, the epoch at which the member got it.
-    assigned_epochs: Rc<[i32]>,
-    pending: Partitions,
-    pending_epochs: Rc<[i32]>,
-    target: Partitions,
-}
-
-impl Member {
-    fn new(id: Id) -> Member {
-        let none: Partitions = Rc::from([]);
-        let no_epochs: Rc<[i32]> = Rc::from([]);
-        Member {
-            id,
-            client: Rc::from(""),
-            instance: None,
-            rebalance_timeout: 0,
-            subscribed: Rc::from([]),
-            assignor: None,
-            state: MemberState::Stable,
-            epoch: JOIN,
-            previous_epoch: -1,
-            assigned: none.clone(),
-            assigned_epochs: no_epochs.clone(),
-            pending: none.clone(),
-            pending_epochs: no_epochs,
-            target: none,
-        }
-    }
-
-    fn reconciled_to(&self, epoch: i32) -> bool {
-        self.state == MemberState::Stable && self.epoch == epoch
-    }
-
-    /// The epoch at which `tp` was assigned to the member, even if it is pending revocation.
-    fn assigned_since(&self, tp: Tp) -> Option<i32> {
-        let of = |parts: &[Tp], epochs: &[i32]| {
-            parts.binary_search(&tp).ok().and_then(|at| epochs.get(at).copied())
-        };
-        of(&self.assigned, &self.assigned_epochs)
-            .or_else(|| of(&self.pending, &self.pending_epochs))
-    }
 }
 
 impl Modern {
@@ -107,10 +63,10 @@ impl Modern {
             epoch: 1,
             assignment_epoch: 1,
             assigned_at: None,
-            refresh: true,
+            is_metadata_stale: true,
             metadata: Rc::from([]),
             members: Vec::new(),
-            table: 2,
+            hash_buckets: 2,
             timers: Timers::default(),
         }
     }
@@ -119,27 +75,23 @@ impl Modern {
     pub fn handle(&mut self, now: Micros, from: Token, request: Request) -> Vec<Answer> {
         let response = match request {
             Request::ConsumerGroupHeartbeat(request) => {
-                let member = request.member.clone();
-                let answer = self.heartbeat(now, request);
-                Response::ConsumerGroupHeartbeat(
-                    answer.unwrap_or_else(|error| ConsumerAnswer::refused(error, member)),
-                )
+                let answer = match self.heartbeat(now, &request) {
+                    Ok(answer) => answer,
+                    Err(error) => ConsumerAnswer::refused(error, request.member),
+                };
+                Response::ConsumerGroupHeartbeat(answer)
             }
-            Request::OffsetCommit(request) => Response::OffsetCommit(self.commit(&request)),
+            Request::OffsetCommit(request) => Response::OffsetCommit(self.commit_error(&request)),
+            Request::LeaveGroup(leaving) => {
+                Response::LeaveGroup(Error::None, self.remove_for_administrator(leaving))
+            }
             // Members of the classic protocol are refused, as with
             // `group.consumer.migration.policy=disabled`.
-            Request::JoinGroup(request) => Response::JoinGroup(JoinAnswer::refused(
-                Error::InconsistentGroupProtocol,
-                request.member,
-            )),
-            Request::SyncGroup(_) => Response::SyncGroup(SyncAnswer {
-                error: Error::UnknownMemberId,
-                assignment: Rc::from([]),
-            }),
-            Request::Heartbeat(_) => Response::Heartbeat(Error::UnknownMemberId),
-            Request::LeaveGroup(leaving) => {
-                Response::LeaveGroup(Error::None, self.removed(leaving))
+            Request::JoinGroup(request) => {
+                Response::join_refused(Error::InconsistentGroupProtocol, request.member)
             }
+            Request::SyncGroup(_) => Response::sync_refused(Error::UnknownMemberId),
+            Request::Heartbeat(_) => Response::Heartbeat(Error::UnknownMemberId),
         };
         vec![(from, response)]
     }
@@ -152,14 +104,14 @@ impl Modern {
     }
 
     /// Sets the current and the target assignment of each member, so that a run can begin with a
-    /// pasted group.
-    pub fn set_assignments(&mut self, given: &[(Id, Partitions)]) {
+    /// group that the user has pasted.
+    pub fn set_assignments(&mut self, assignments: &[(Id, Partitions)]) {
         for member in &mut self.members {
-            if let Some((_, parts)) = given.iter().find(|(id, _)| *id == member.id) {
+            if let Some((_, partitions)) = assignments.iter().find(|(id, _)| *id == member.id) {
                 let member = Rc::make_mut(member);
-                member.assigned_epochs = parts.iter().map(|_| member.epoch).collect();
-                member.assigned = parts.clone();
-                member.target = parts.clone();
+                member.assigned_epochs = partitions.iter().map(|_| member.epoch).collect();
+                member.assigned = partitions.clone();
+                member.target = partitions.clone();
             }
         }
     }
@@ -169,25 +121,20 @@ impl Modern {
         self.timers.due()
     }
 
-    /// Fires the next timer that is due at `now`, if there is one. A timer that is out of date has
-    /// no effect.
+    /// Fires the next timer that is due at `now`, if there is one, and removes the member that has
+    /// missed that deadline. A timer that is out of date has no effect.
     pub fn fire(&mut self, now: Micros) -> Option<Fired> {
-        let (at, timer, epoch) = self.timers.pop(now)?;
-        let late = match &timer {
-            Timer::Session(id) => self.place(id),
+        let Expired { at, timer, epoch } = self.timers.pop(now)?;
+        let overdue = match &timer {
+            Timer::Session(id) => self.member(id),
             // The rebalance timeout applies only if the member is still in the epoch in which the
             // timer was set.
-            Timer::Rebalance(id) => {
-                self.place(id).filter(|&place| self.at(place).is_some_and(|m| m.epoch == epoch))
-            }
-            _ => None,
+            Timer::Rebalance(id) => self.member(id).filter(|member| member.epoch == epoch),
+            // Only classic groups have these.
+            Timer::Join | Timer::Sync | Timer::Heartbeat(_) => None,
         };
-        let removed: Vec<Id> = late
-            .and_then(|place| self.at(place))
-            .map(|member| member.id.clone())
-            .into_iter()
-            .collect();
-        self.fence(&removed);
+        let removed = overdue.map_or_else(Vec::new, |member| vec![member.id.clone()]);
+        self.remove_members(&removed);
         Some(Fired { at, timer, removed, answers: Vec::new() })
     }
 
@@ -195,13 +142,13 @@ impl Modern {
     /// session and rebalance timeouts restart.
     pub fn failover(&mut self, now: Micros) {
         self.timers = Timers::default();
-        self.refresh = true;
+        self.is_metadata_stale = true;
         for member in &self.members {
             let session = Timer::Session(member.id.clone());
-            self.timers.schedule(now + self.config.consumer_session_timeout, session, 0);
+            self.timers.schedule(now + self.config.consumer_session_timeout, session);
             if member.state == MemberState::UnrevokedPartitions {
                 let timer = Timer::Rebalance(member.id.clone());
-                self.timers.schedule(now + member.rebalance_timeout, timer, member.epoch);
+                self.timers.schedule_in_epoch(now + member.rebalance_timeout, timer, member.epoch);
             }
         }
     }
@@ -209,12 +156,14 @@ impl Modern {
     /// Sets the topics, after partitions were added. The next heartbeat of any member starts a new
     /// assignment.
     pub fn set_topics(&mut self, topics: Rc<[Topic]>) {
-        let partitions =
-            |topics: &[Topic], topic: TopicId| topics.get(usize::from(topic)).map(|t| t.partitions);
-        let subscribed = self.members.iter().flat_map(|member| member.subscribed.iter());
-        let changed =
-            |topic: &TopicId| partitions(&topics, *topic) != partitions(&self.topics, *topic);
-        self.refresh |= subscribed.into_iter().any(changed);
+        let partition_count = |topics: &[Topic], id: TopicId| {
+            topics.get(usize::from(id)).map(|topic| topic.partitions)
+        };
+        let has_changed =
+            |&id: &TopicId| partition_count(&topics, id) != partition_count(&self.topics, id);
+        if self.members.iter().any(|member| member.subscribed.iter().any(has_changed)) {
+            self.is_metadata_stale = true;
+        }
         self.topics = topics;
     }
 
@@ -223,13 +172,14 @@ impl Modern {
             ModernState::Empty
         } else if self.epoch > self.assignment_epoch {
             ModernState::Assigning
-        } else if self.members.iter().all(|member| member.reconciled_to(self.assignment_epoch)) {
+        } else if self.members.iter().all(|member| member.is_reconciled_to(self.assignment_epoch)) {
             ModernState::Stable
         } else {
             ModernState::Reconciling
         }
     }
 
+    /// The group epoch.
     pub fn epoch(&self) -> i32 {
         self.epoch
     }
@@ -250,10 +200,10 @@ impl Modern {
             previous_epoch: member.previous_epoch,
             subscribed: &member.subscribed,
             assigned: &member.assigned,
-            pending_revocation: &member.pending,
+            pending_revocation: &member.revoking,
             target: &member.target,
-            session_ends: self.timers.at(&Timer::Session(member.id.clone())),
-            rebalance_ends: self.timers.at(&Timer::Rebalance(member.id.clone())),
+            session_ends: self.timers.deadline(&Timer::Session(member.id.clone())),
+            rebalance_ends: self.timers.deadline(&Timer::Rebalance(member.id.clone())),
         })
     }
 
@@ -262,289 +212,108 @@ impl Modern {
         self.members.iter().map(|member| (&member.id, member.assigned.len()))
     }
 
-    fn place(&self, id: &Id) -> Option<usize> {
-        self.members.iter().position(|member| member.id == *id)
+    fn member(&self, id: &Id) -> Option<&Rc<Member>> {
+        self.members.iter().find(|member| member.id == *id)
     }
 
-    fn at(&self, place: usize) -> Option<&Rc<Member>> {
-        self.members.get(place)
+    /// Finds a member and its index: by instance id if one is given, or else by member id.
+    fn find(&self, id: &Id, instance: Option<&Id>) -> Option<(usize, &Rc<Member>)> {
+        match instance {
+            Some(instance) => self.find_instance(instance),
+            None => self.members.iter().enumerate().find(|(_, member)| member.id == *id),
+        }
     }
 
-    fn member_of_instance(&self, instance: &Id) -> Option<usize> {
-        self.members.iter().position(|member| member.instance.as_ref() == Some(instance))
+    /// Finds the static member with this `group.instance.id`, and its index.
+    fn find_instance(&self, instance: &Id) -> Option<(usize, &Rc<Member>)> {
+        let mut members = self.members.iter().enumerate();
+        members.find(|(_, member)| member.instance.as_ref() == Some(instance))
     }
 
-    fn heartbeat(
-        &mut self,
-        now: Micros,
-        request: ConsumerGroupHeartbeat,
-    ) -> Result<ConsumerAnswer, Error> {
-        let assignor = self.check(&request)?;
-        if request.epoch < JOIN {
-            return self.leave(request);
-        }
-        let joins = request.epoch == JOIN;
-        if !self.exists && !joins {
-            return Err(Error::GroupIdNotFound);
-        }
-        let back = request
-            .instance
-            .as_ref()
-            .is_some_and(|instance| self.member_of_instance(instance).is_some());
-        let full = self.members.len() >= self.config.consumer_max_size as usize;
-        if full && !back && self.place(&request.member).is_none() {
-            return Err(Error::GroupMaxSizeReached);
-        }
-        // `before` is the member's state before the current request. `place` is the member's index
-        // in the list of members, or `None` if the member is new.
-        let (before, mut place) = self.sender(&request, joins)?;
-        if back && joins {
-            place = Some(self.replace(&before, place));
-        }
-        self.exists = true;
-
-        let mut member = Member::clone(&before);
-        member.client = request.client;
-        member.instance = request.instance.or(member.instance);
-        member.rebalance_timeout = request.rebalance_timeout.unwrap_or(member.rebalance_timeout);
-        member.assignor = assignor.or(member.assignor);
-        if let Some(topics) = &request.subscribed {
-            let mut topics = topics.to_vec();
-            topics.sort_unstable();
-            topics.dedup();
-            if *topics != *member.subscribed {
-                member.subscribed = topics.into();
-            }
-        }
-        let changed = member.subscribed != before.subscribed;
-        if changed || self.refresh {
-            let metadata = self.metadata_with(Some(&member), place);
-            if changed || metadata != self.metadata {
-                self.epoch += 1;
-            }
-            self.metadata = metadata;
-            self.refresh = false;
-        }
-        if self.assignment_epoch < self.epoch && self.may_assign(now) {
-            self.assign(now, &mut member, place);
-        }
-        let owned = request.owned.as_deref().map(|parts| {
-            let mut parts = parts.to_vec();
-            parts.sort_unstable();
-            parts
-        });
-        self.reconcile(now, &mut member, changed, owned.as_deref());
-
-        let full_request =
-            request.rebalance_timeout.is_some() && request.subscribed.is_some() && owned.is_some();
-        let sends_assignment = joins || full_request || member.assigned != before.assigned;
-        let answer = ConsumerAnswer {
-            error: Error::None,
-            member: member.id.clone(),
-            epoch: member.epoch,
-            heartbeat_interval: self.config.consumer_heartbeat_interval,
-            assignment: sends_assignment.then(|| member.assigned.clone()),
-        };
-        let session = Timer::Session(member.id.clone());
-        self.timers.schedule(now + self.config.consumer_session_timeout, session, 0);
-        self.store(member, place);
-        Ok(answer)
+    /// All members, except the one at the index `excluded`.
+    fn members_except(&self, excluded: Option<usize>) -> impl Iterator<Item = &Member> {
+        let members = self.members.iter().map(Rc::as_ref).enumerate();
+        members.filter(move |&(index, _)| Some(index) != excluded).map(|(_, member)| member)
     }
 
-    /// Checks the fields of a request that do not depend on the group's state. Returns the assignor
-    /// that the request names.
-    fn check(&self, request: &ConsumerGroupHeartbeat) -> Result<Option<Assignor>, Error> {
-        let nameless = request.instance.as_ref().is_some_and(|instance| instance.trim().is_empty());
-        if request.member.trim().is_empty() || nameless || request.epoch < LEAVE_TEMPORARILY {
-            return Err(Error::InvalidRequest);
-        }
-        let owns_nothing = request.owned.as_ref().is_some_and(|owned| owned.is_empty());
-        let joins_in_full =
-            request.rebalance_timeout.is_some() && request.subscribed.is_some() && owns_nothing;
-        if request.epoch == JOIN && !joins_in_full {
-            return Err(Error::InvalidRequest);
-        }
-        if request.epoch == LEAVE_TEMPORARILY && request.instance.is_none() {
-            return Err(Error::InvalidRequest);
-        }
-        let Some(name) = &request.assignor else { return Ok(None) };
-        let known = self
-            .config
-            .consumer_assignors
-            .iter()
-            .find(|assignor| server_name(**assignor) == &**name);
-        known.copied().map(Some).ok_or(Error::UnsupportedAssignor)
-    }
-
-    /// Finds the member that sent a request, and its index in the list of members. If the member is
-    /// new, there is no index yet.
-    fn sender(
+    /// The existing topics that any of `members` subscribes to, with their numbers of partitions.
+    fn subscribed_topics<'a>(
         &self,
-        request: &ConsumerGroupHeartbeat,
-        joins: bool,
-    ) -> Result<(Rc<Member>, Option<usize>), Error> {
-        let place = match &request.instance {
-            None => self.place(&request.member),
-            Some(instance) => {
-                let Some((at, old)) =
-                    self.member_of_instance(instance).and_then(|at| Some((at, self.at(at)?)))
-                else {
-                    let place = if joins {
-                        self.place(&request.member)
-                    } else {
-                        return Err(Error::UnknownMemberId);
-                    };
-                    return Ok((self.member_or_new(place, &request.member), place));
-                };
-                if joins {
-                    if old.epoch != LEAVE_TEMPORARILY {
-                        return Err(Error::UnreleasedInstanceId);
-                    }
-                    let mut back = Member::clone(old);
-                    back.id = request.member.clone();
-                    back.epoch = JOIN;
-                    back.previous_epoch = JOIN;
-                    return Ok((Rc::new(back), Some(at)));
-                }
-                if old.id != request.member {
-                    return Err(Error::FencedInstanceId);
-                }
-                Some(at)
+        members: impl Iterator<Item = &'a Member>,
+    ) -> Rc<[(TopicId, u32)]> {
+        let mut subscribed = vec![false; self.topics.len()];
+        for &topic in members.flat_map(|member| member.subscribed.iter()) {
+            if let Some(is_subscribed) = subscribed.get_mut(usize::from(topic)) {
+                *is_subscribed = true;
             }
-        };
-        if place.is_none() && !joins {
-            return Err(Error::UnknownMemberId);
         }
-        let member = self.member_or_new(place, &request.member);
-        // The member may have missed the response that raised its epoch. Accept its previous epoch
-        // if it claims only partitions assigned to it.
-        let repeats = request.epoch == member.previous_epoch
-            && request.owned.as_ref().is_some_and(|owned| {
-                owned.iter().all(|tp| member.assigned.binary_search(tp).is_ok())
-            });
-        if joins || request.epoch == member.epoch || (request.epoch < member.epoch && repeats) {
-            Ok((member, place))
-        } else {
-            Err(Error::FencedMemberEpoch)
-        }
-    }
 
-    fn member_or_new(&self, place: Option<usize>, id: &Id) -> Rc<Member> {
-        place
-            .and_then(|place| self.at(place))
-            .cloned()
-            .unwrap_or_else(|| Rc::new(Member::new(id.clone())))
-    }
-
-    /// Replaces a static member that was away and comes back with a new member id. Returns the
-    /// member's index in the list of members.
-    fn replace(&mut self, back: &Rc<Member>, old: Option<usize>) -> usize {
-        if let Some(old) = old {
-            self.members.remove(old);
+        let mut metadata = Vec::new();
+        for (id, (topic, is_subscribed)) in (0..).zip(self.topics.iter().zip(subscribed)) {
+            if is_subscribed && topic.partitions > 0 {
+                metadata.push((id, topic.partitions));
+            }
         }
-        self.members.retain(|member| member.id != back.id);
-        self.members.push(back.clone());
-        self.members.len() - 1
-    }
-
-    fn store(&mut self, member: Member, place: Option<usize>) {
-        match place.and_then(|place| self.members.get_mut(place)) {
-            Some(old) if **old == member => return,
-            Some(old) => *old = Rc::new(member),
-            None => self.members.push(Rc::new(member)),
-        }
-        // Kafka's hash map of members grows when it has no room for one more member.
-        while 3 * (self.members.len() as u32 + 1) > 4 * self.table {
-            self.table *= 2;
-        }
-    }
-
-    fn leave(&mut self, request: ConsumerGroupHeartbeat) -> Result<ConsumerAnswer, Error> {
-        if !self.exists {
-            return Err(Error::GroupIdNotFound);
-        }
-        let place = match &request.instance {
-            None => self.place(&request.member),
-            Some(instance) => self.member_of_instance(instance),
-        };
-        let place = place.ok_or(Error::UnknownMemberId)?;
-        let member = self.members.get_mut(place).ok_or(Error::UnknownMemberId)?;
-        if member.id != request.member {
-            return Err(Error::FencedInstanceId);
-        }
-        if request.epoch == LEAVE_TEMPORARILY {
-            // A static member that leaves for a while keeps its partitions until its session ends.
-            let member = Rc::make_mut(member);
-            member.epoch = LEAVE_TEMPORARILY;
-            member.pending = Rc::from([]);
-            member.pending_epochs = Rc::from([]);
-            member.assigned_epochs = member.assigned.iter().map(|_| 0).collect();
-        } else {
-            self.fence(std::slice::from_ref(&request.member));
-        }
-        let mut answer = ConsumerAnswer::refused(Error::None, request.member);
-        answer.epoch = request.epoch;
-        Ok(answer)
+        metadata.into()
     }
 
     /// Removes members for an administrator, who names them by member id. Static members may also
-    /// be named by instance id, with an empty member id.
-    fn removed(&mut self, leaving: Vec<Leaving>) -> Vec<(Leaving, Error)> {
-        let mut gone: Vec<Id> = Vec::new();
-        let mut each = Vec::with_capacity(leaving.len());
-        for who in leaving {
-            let place = match &who.instance {
-                None => self.place(&who.member),
-                Some(instance) => self.member_of_instance(instance),
-            };
-            let error = match place.and_then(|place| self.at(place)) {
+    /// be named by instance id, with an empty member id. Returns the result for each.
+    fn remove_for_administrator(&mut self, leaving: Vec<Leaving>) -> Vec<(Leaving, Error)> {
+        let mut to_remove: Vec<Id> = Vec::new();
+        let mut results = Vec::with_capacity(leaving.len());
+        for named in leaving {
+            let error = match self.find(&named.member, named.instance.as_ref()) {
                 None => Error::UnknownMemberId,
-                Some(member) if !who.member.is_empty() && member.id != who.member => {
+                Some((_, member)) if !named.member.is_empty() && member.id != named.member => {
                     Error::FencedInstanceId
                 }
-                Some(member) => {
-                    gone.push(member.id.clone());
+                Some((_, member)) => {
+                    to_remove.push(member.id.clone());
                     Error::None
                 }
             };
-            each.push((who, error));
+            results.push((named, error));
         }
-        self.fence(&gone);
-        each
+        self.remove_members(&to_remove);
+        results
     }
 
-    /// Removes members and raises the epoch, so that their partitions are reassigned.
-    fn fence(&mut self, gone: &[Id]) {
-        if gone.is_empty() {
+    /// Removes members and raises the epoch, so that their partitions are reassigned. Kafka calls
+    /// this fencing.
+    fn remove_members(&mut self, ids: &[Id]) {
+        if ids.is_empty() {
             return;
         }
-        self.members.retain(|member| !gone.contains(&member.id));
-        for id in gone {
+        self.members.retain(|member| !ids.contains(&member.id));
+        for id in ids {
             self.timers.cancel(&Timer::Session(id.clone()));
             self.timers.cancel(&Timer::Rebalance(id.clone()));
         }
-        self.metadata = self.metadata_with(None, None);
+        self.metadata = self.subscribed_topics(self.members.iter().map(Rc::as_ref));
         self.epoch += 1;
     }
 
-    fn commit(&mut self, request: &OffsetCommit) -> Error {
-        if request.generation < 0 && self.members.is_empty() {
+    /// Decides whether a commit of offsets is allowed.
+    fn commit_error(&self, request: &OffsetCommit) -> Error {
+        if request.is_from_outside() && self.members.is_empty() {
             return Error::None;
         }
         if !self.exists {
             return Error::GroupIdNotFound;
         }
-        let Some(member) = self.place(&request.member).and_then(|place| self.at(place)) else {
-            return Error::UnknownMemberId;
-        };
-        let had =
-            |tp: &Tp| member.assigned_since(*tp).is_some_and(|since| since <= request.generation);
-        let current = request.generation == member.epoch;
-        if current || (request.generation < member.epoch && request.partitions.iter().all(had)) {
-            Error::None
-        } else {
-            Error::StaleMemberEpoch
+        let Some(member) = self.member(&request.member) else { return Error::UnknownMemberId };
+        let epoch = request.generation;
+        if epoch == member.epoch {
+            return Error::None;
         }
+
+        // An older epoch is good for partitions that the member has had since then (KIP-1251).
+        let was_owned = |&tp: &Tp| member.assigned_since(tp).is_some_and(|since| since <= epoch);
+        if epoch < member.epoch && request.partitions.iter().all(was_owned) {
+            return Error::None;
+        }
+        Error::StaleMemberEpoch
     }
 }
 

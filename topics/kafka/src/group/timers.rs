@@ -1,4 +1,5 @@
-//! The coordinator's timers, one for each key: scheduling a key again replaces its timer.
+//! The coordinator's timers. A `Timer` is a key, such as “the session of member A”, and has at most
+//! one deadline: scheduling it again replaces the old one.
 
 use super::types::Timer;
 use sim::Micros;
@@ -8,23 +9,36 @@ use std::collections::BTreeMap;
 pub struct Timers {
     entries: BTreeMap<Timer, Entry>,
     /// Counts scheduled timers, so that timers with the same deadline fire in FIFO order.
-    scheduled: u64,
+    next_sequence: u64,
 }
 
 #[derive(Clone, Debug, Hash)]
 struct Entry {
     at: Micros,
-    place: u64,
-    /// The member's epoch when the timer was scheduled, for timers that are valid only in this
-    /// epoch.
+    sequence: u64,
     epoch: i32,
 }
 
+/// A timer whose deadline has come.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Expired {
+    pub at: Micros,
+    pub timer: Timer,
+    /// The epoch that was given to `schedule_in_epoch`, or else 0.
+    pub epoch: i32,
+}
+
 impl Timers {
-    pub fn schedule(&mut self, at: Micros, timer: Timer, epoch: i32) {
-        let place = self.scheduled;
-        self.scheduled += 1;
-        self.entries.insert(timer, Entry { at, place, epoch });
+    pub fn schedule(&mut self, at: Micros, timer: Timer) {
+        self.schedule_in_epoch(at, timer, 0);
+    }
+
+    /// Schedules a timer that is valid only while its member has this epoch. The caller checks that
+    /// when the timer has expired.
+    pub fn schedule_in_epoch(&mut self, at: Micros, timer: Timer, epoch: i32) {
+        let sequence = self.next_sequence;
+        self.next_sequence += 1;
+        self.entries.insert(timer, Entry { at, sequence, epoch });
     }
 
     pub fn cancel(&mut self, timer: &Timer) {
@@ -36,23 +50,28 @@ impl Timers {
         self.entries.values().map(|entry| entry.at).min()
     }
 
-    /// Removes the next timer if it is due at `now`. Returns when it was due, its key, and its
-    /// epoch.
-    pub fn pop(&mut self, now: Micros) -> Option<(Micros, Timer, i32)> {
-        let next = self.entries.iter().min_by_key(|(_, entry)| (entry.at, entry.place));
-        let timer = next.filter(|(_, entry)| entry.at <= now)?.0.clone();
-        let entry = self.entries.remove(&timer)?;
-        Some((entry.at, timer, entry.epoch))
+    /// Removes the next timer if it is due at `now`.
+    pub fn pop(&mut self, now: Micros) -> Option<Expired> {
+        let (timer, entry) =
+            self.entries.iter().min_by_key(|(_, entry)| (entry.at, entry.sequence))?;
+        if entry.at > now {
+            return None;
+        }
+        let expired = Expired { at: entry.at, timer: timer.clone(), epoch: entry.epoch };
+        self.entries.remove(&expired.timer);
+        Some(expired)
     }
 
     /// Shifts all timers back by `by`, so that the clock can be reset to 0 after the group has
     /// formed.
     pub fn rebase(&mut self, by: Micros) {
-        self.entries.values_mut().for_each(|entry| entry.at = entry.at.saturating_sub(by));
+        for entry in self.entries.values_mut() {
+            entry.at = entry.at.saturating_sub(by);
+        }
     }
 
-    /// When the given timer is due; `None`: it is not scheduled.
-    pub fn at(&self, timer: &Timer) -> Option<Micros> {
+    /// When the given timer is due; `None` if it is not scheduled.
+    pub fn deadline(&self, timer: &Timer) -> Option<Micros> {
         self.entries.get(timer).map(|entry| entry.at)
     }
 }
@@ -62,18 +81,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_key_scheduled_again_moves_and_loses_its_place() {
+    fn a_rescheduled_timer_fires_after_others_with_the_same_deadline() {
         let mut timers = Timers::default();
-        let beat = |id: &str| Timer::Heartbeat(id.into());
-        timers.schedule(5, beat("a"), 0);
-        timers.schedule(5, beat("b"), 0);
-        timers.schedule(3, Timer::Join, 0);
-        timers.schedule(5, beat("a"), 7);
-        assert_eq!((timers.due(), timers.at(&beat("a"))), (Some(3), Some(5)));
+        let session = |id: &str| Timer::Heartbeat(id.into());
+        timers.schedule(5, session("a"));
+        timers.schedule(5, session("b"));
+        timers.schedule(3, Timer::Join);
+        timers.schedule_in_epoch(5, session("a"), 7);
+        assert_eq!(timers.due(), Some(3));
+        assert_eq!(timers.deadline(&session("a")), Some(5));
+
         timers.cancel(&Timer::Join);
         assert_eq!(timers.pop(4), None);
-        assert_eq!(timers.pop(5), Some((5, beat("b"), 0)));
-        assert_eq!(timers.pop(5), Some((5, beat("a"), 7)));
-        assert_eq!((timers.pop(5), timers.due()), (None, None));
+        assert_eq!(timers.pop(5), Some(Expired { at: 5, timer: session("b"), epoch: 0 }));
+        assert_eq!(timers.pop(5), Some(Expired { at: 5, timer: session("a"), epoch: 7 }));
+        assert_eq!(timers.pop(5), None);
+        assert_eq!(timers.due(), None);
     }
 }

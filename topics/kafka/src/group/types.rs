@@ -1,5 +1,10 @@
 //! Requests, answers, timers and views of a group coordinator. Names are those of Apache Kafka 4.3;
 //! times are in virtual microseconds.
+//!
+//! Several fields recur. `member` is the *member id*, which names one process in the group. A
+//! *static* member also has an `instance` id, which it keeps when it restarts. `generation` counts
+//! the rebalances of a classic group, and `epoch` is its counterpart in a *consumer group*, Kafka's
+//! name for a group that uses KIP-848.
 
 use crate::model::{Assignor, Tp};
 use sim::{MS, Micros, SECOND};
@@ -13,6 +18,11 @@ pub type Token = u64;
 pub type TopicId = u16;
 /// A shared list of partitions, not necessarily sorted.
 pub type Partitions = Rc<[Tp]>;
+
+/// Kafka's protocol writes a missing id as an empty string.
+pub fn no_id() -> Id {
+    Rc::from("")
+}
 
 /// The broker settings of the group coordinator.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -74,12 +84,14 @@ pub struct Subscription {
     pub generation: Option<i32>,
 }
 
+/// An assignor that a classic member supports, with the member's input for it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Protocol {
     pub name: Id,
     pub subscription: Rc<Subscription>,
 }
 
+/// The request with which a client becomes a member of a classic group's next generation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct JoinGroup {
     /// The member id; empty until the coordinator has given one.
@@ -95,6 +107,7 @@ pub struct JoinGroup {
     pub rebalance_timeout: Micros,
 }
 
+/// The request with which a classic member asks for its assignment, after it has joined.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SyncGroup {
     pub member: Id,
@@ -108,6 +121,7 @@ pub struct SyncGroup {
     pub assignments: Vec<(Id, Partitions)>,
 }
 
+/// The request that keeps a classic member's session alive.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Heartbeat {
     pub member: Id,
@@ -137,6 +151,14 @@ pub struct OffsetCommit {
     pub partitions: Partitions,
 }
 
+impl OffsetCommit {
+    /// Whether the sender does not claim to be a member of the group.
+    pub fn is_from_outside(&self) -> bool {
+        self.generation < 0
+    }
+}
+
+/// The heartbeat of KIP-848, with which a member also joins, leaves and gets its assignment.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ConsumerGroupHeartbeat {
     /// The member id, which the member has chosen.
@@ -166,7 +188,7 @@ pub enum Request {
     ConsumerGroupHeartbeat(ConsumerGroupHeartbeat),
 }
 
-/// The Kafka error codes that a group coordinator uses.
+/// The Kafka error codes that a group coordinator uses. As in Kafka, `None` means success.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Error {
     None,
@@ -238,28 +260,13 @@ pub struct JoinAnswer {
     pub members: Vec<Joined>,
 }
 
-impl JoinAnswer {
-    pub fn refused(error: Error, member: Id) -> JoinAnswer {
-        let leader = Rc::from("");
-        let members = Vec::new();
-        JoinAnswer {
-            error,
-            member,
-            generation: -1,
-            protocol: None,
-            leader,
-            skip_assignment: false,
-            members,
-        }
-    }
-}
-
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SyncAnswer {
     pub error: Error,
     pub assignment: Partitions,
 }
 
+/// The answer to a `ConsumerGroupHeartbeat`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ConsumerAnswer {
     pub error: Error,
@@ -290,6 +297,25 @@ pub enum Response {
     ConsumerGroupHeartbeat(ConsumerAnswer),
 }
 
+impl Response {
+    pub fn join_refused(error: Error, member: Id) -> Response {
+        Response::JoinGroup(JoinAnswer {
+            error,
+            member,
+            generation: -1,
+            protocol: None,
+            leader: no_id(),
+            skip_assignment: false,
+            members: Vec::new(),
+        })
+    }
+
+    pub fn sync_refused(error: Error) -> Response {
+        Response::SyncGroup(SyncAnswer { error, assignment: Rc::from([]) })
+    }
+}
+
+/// A response, with the token of its receiver.
 pub type Answer = (Token, Response);
 
 /// A timer of the coordinator, named after Kafka's key for it.
@@ -320,7 +346,9 @@ pub struct Fired {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ClassicState {
     Empty,
+    /// The coordinator waits for the members to join.
     PreparingRebalance,
+    /// The coordinator waits for the leader's assignment.
     CompletingRebalance,
     Stable,
     Dead,
@@ -329,12 +357,15 @@ pub enum ClassicState {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ModernState {
     Empty,
+    /// The group has changed, and has no target assignment for that yet.
     Assigning,
+    /// Some members have not reached the target assignment yet.
     Reconciling,
     Stable,
     Dead,
 }
 
+/// How far a member of a consumer group has come towards its target assignment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MemberState {
     Stable,
@@ -374,8 +405,11 @@ pub struct ModernView<'a> {
     /// The partitions that are assigned to the member, sorted. The member's other lists of
     /// partitions are sorted, too.
     pub assigned: &'a [Tp],
+    /// The partitions that the member has been asked to give up.
     pub pending_revocation: &'a [Tp],
+    /// The partitions that the member should end up with.
     pub target: &'a [Tp],
     pub session_ends: Option<Micros>,
+    /// When the member is removed unless it has given up `pending_revocation`.
     pub rebalance_ends: Option<Micros>,
 }

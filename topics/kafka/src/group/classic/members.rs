@@ -1,56 +1,69 @@
-//! The members of a classic group: sessions, the leader, and the common protocol.
+//! The members of a classic group: their sessions, their leader, and their common *protocol*, which
+//! is Kafka's word for the assignor that they use.
 
 use super::Classic;
 use crate::group::ids;
 use crate::group::types::*;
+use crate::model::java::DEFAULT_CAPACITY;
 use sim::Micros;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Hash)]
 pub struct Member {
     pub id: Id,
+    /// The member's `client.id`.
     pub client: Id,
+    /// The `group.instance.id` of a static member.
     pub instance: Option<Id>,
     pub session_timeout: Micros,
     pub rebalance_timeout: Micros,
+    /// The protocols that the member supports, the preferred one first.
     pub protocols: Rc<[Protocol]>,
     pub assignment: Partitions,
-    /// The reply token of the member's pending JoinGroup, if any. `awaiting_sync` is the equivalent
-    /// for SyncGroup.
-    pub awaiting_join: Option<Token>,
-    pub awaiting_sync: Option<Token>,
+    /// Where to send the response to the member's JoinGroup, while that is held back.
+    pub pending_join: Option<Token>,
+    /// The same for its SyncGroup.
+    pub pending_sync: Option<Token>,
     /// Whether the member's first JoinGroup has not been answered yet.
     pub is_new: bool,
 }
 
 impl Member {
-    /// Whether the member is exempt from heartbeats because its JoinGroup or SyncGroup is pending.
-    /// New members are not exempt, because they may have died unnoticed.
-    pub fn waits_for_answer(&self) -> bool {
-        !self.is_new && (self.awaiting_join.is_some() || self.awaiting_sync.is_some())
+    /// Whether the member has sent its JoinGroup in the current join phase.
+    pub fn has_joined(&self) -> bool {
+        self.pending_join.is_some()
     }
 
-    /// The member as stored in `__consumer_offsets`, keeping only the group's chosen `protocol`.
-    pub fn to_persisted(&self, protocol: Option<&Id>) -> Member {
-        let chosen =
-            self.protocols.iter().filter(|own| Some(&own.name) == protocol).cloned().collect();
+    /// A member need not send heartbeats while its JoinGroup or SyncGroup is pending. New members
+    /// are not exempt, because they may have died unnoticed.
+    pub fn is_exempt_from_heartbeats(&self) -> bool {
+        !self.is_new && (self.pending_join.is_some() || self.pending_sync.is_some())
+    }
+
+    /// The member as stored in `__consumer_offsets`, keeping only the group's `chosen` protocol.
+    pub fn to_persisted(&self, chosen: Option<&Id>) -> Member {
+        let protocols = self.protocols.iter().filter(|protocol| Some(&protocol.name) == chosen);
         Member {
-            protocols: chosen,
-            awaiting_join: None,
-            awaiting_sync: None,
+            protocols: protocols.cloned().collect(),
+            pending_join: None,
+            pending_sync: None,
             is_new: false,
             ..self.clone()
         }
     }
 
-    fn supports(&self, protocol: &Id) -> bool {
-        self.protocols.iter().any(|own| own.name == *protocol)
+    fn protocol_named(&self, name: &Id) -> Option<&Protocol> {
+        self.protocols.iter().find(|protocol| protocol.name == *name)
     }
 }
 
 impl Classic {
-    pub(super) fn place(&self, id: &Id) -> Option<usize> {
+    pub(super) fn index_of(&self, id: &Id) -> Option<usize> {
         self.members.iter().position(|member| member.id == *id)
+    }
+
+    pub(super) fn has_member(&self, id: &Id) -> bool {
+        self.index_of(id).is_some()
     }
 
     pub(super) fn member(&self, id: &Id) -> Option<&Member> {
@@ -61,12 +74,15 @@ impl Classic {
         self.members.iter_mut().find(|member| member.id == *id).map(Rc::make_mut)
     }
 
+    pub(super) fn is_leader(&self, id: &Id) -> bool {
+        self.leader.as_ref() == Some(id)
+    }
+
     /// The member id of the static member that has the given `group.instance.id`.
     pub(super) fn member_of_instance(&self, instance: &Id) -> Option<&Id> {
-        self.members
-            .iter()
-            .find(|member| member.instance.as_ref() == Some(instance))
-            .map(|member| &member.id)
+        let member =
+            self.members.iter().find(|member| member.instance.as_ref() == Some(instance))?;
+        Some(&member.id)
     }
 
     /// The error for a request whose member id or instance id is not current.
@@ -74,88 +90,91 @@ impl Classic {
         if let Some(instance) = instance {
             match self.member_of_instance(instance) {
                 None => return Some(Error::UnknownMemberId),
-                Some(known) if known != id => return Some(Error::FencedInstanceId),
+                Some(current_id) if current_id != id => return Some(Error::FencedInstanceId),
                 Some(_) => {}
             }
         }
-        self.place(id).is_none().then_some(Error::UnknownMemberId)
+        if self.has_member(id) { None } else { Some(Error::UnknownMemberId) }
     }
 
-    /// The indices of the members, in the order in which Java's hash map iterates over them.
-    pub(super) fn in_java_order(&self) -> Vec<u32> {
-        ids::hash_map_order(self.members.iter().map(|member| &member.id), self.table)
+    /// The indices of the members, in the order in which Kafka's Java hash map iterates over them.
+    pub(super) fn java_order(&self) -> Vec<u32> {
+        ids::hash_map_order(self.members.iter().map(|member| &member.id), self.hash_buckets)
     }
 
-    fn first_where(&self, wanted: impl Fn(&Member) -> bool) -> Option<Id> {
-        let places = self.in_java_order();
-        let mut members = places.iter().filter_map(|&place| self.members.get(place as usize));
-        members.find(|member| wanted(member)).map(|member| member.id.clone())
+    pub(super) fn members_in_java_order(&self) -> impl Iterator<Item = &Member> {
+        let indices = self.java_order().into_iter();
+        indices.filter_map(|index| self.members.get(index as usize)).map(Rc::as_ref)
     }
 
+    /// Adds a member. The first one becomes the leader.
     pub(super) fn insert(&mut self, member: Member) {
         if self.leader.is_none() {
             self.leader = Some(member.id.clone());
         }
-        self.pending.retain(|id| *id != member.id);
+        self.pending_ids.retain(|id| *id != member.id);
         self.members.push(Rc::new(member));
-        if self.members.len() as u32 > self.table / 4 * 3 {
-            self.table *= 2;
+
+        // A Java hash map doubles when it is more than three quarters full.
+        if self.members.len() as u32 > self.hash_buckets / 4 * 3 {
+            self.hash_buckets *= 2;
         }
     }
 
     /// Removes a member or a pending member id. The caller handles timers and pending responses.
     pub(super) fn remove(&mut self, id: &Id) {
         self.members.retain(|member| member.id != *id);
-        if self.leader.as_ref() == Some(id) {
-            self.leader = self.first_where(|_| true);
+        if self.is_leader(id) {
+            let successor = self.members_in_java_order().next();
+            self.leader = successor.map(|member| member.id.clone());
         }
-        self.pending.retain(|pending| pending != id);
-        self.syncing.retain(|waiting| waiting != id);
+        self.pending_ids.retain(|other| other != id);
+        self.unsynced.retain(|other| other != id);
     }
 
     /// Removes a member and fails its pending JoinGroup, if any, so that the client joins from
     /// scratch.
     pub(super) fn remove_and_refuse(&mut self, id: &Id, out: &mut Vec<Answer>) {
-        if let Some(token) = self.member(id).and_then(|member| member.awaiting_join) {
-            out.push((
-                token,
-                Response::JoinGroup(JoinAnswer::refused(Error::UnknownMemberId, Rc::from(""))),
-            ));
+        if let Some(token) = self.member(id).and_then(|member| member.pending_join) {
+            out.push((token, Response::join_refused(Error::UnknownMemberId, no_id())));
         }
         self.remove(id);
     }
 
     /// Restarts a member's session timer.
     pub(super) fn renew_session(&mut self, now: Micros, id: &Id) {
-        if let Some(timeout) = self.member(id).map(|member| member.session_timeout) {
-            self.timers.schedule(now + timeout, Timer::Heartbeat(id.clone()), 0);
+        if let Some(member) = self.member(id) {
+            self.timers.schedule(now + member.session_timeout, Timer::Heartbeat(id.clone()));
         }
     }
 
-    pub(super) fn awaiting_join(&self) -> usize {
-        self.members.iter().filter(|member| member.awaiting_join.is_some()).count()
+    pub(super) fn joined_count(&self) -> usize {
+        self.members.iter().filter(|member| member.has_joined()).count()
     }
 
+    /// Whether all members have joined, including the clients that have only been given an id.
     pub(super) fn all_joined(&self) -> bool {
-        self.pending.is_empty() && self.members.iter().all(|member| member.awaiting_join.is_some())
+        self.pending_ids.is_empty() && self.members.iter().all(|member| member.has_joined())
     }
 
-    /// The longest of all members' `max.poll.interval.ms`.
+    /// The longest of all members' `max.poll.interval.ms`. An empty group waits for nobody.
     pub(super) fn rebalance_timeout(&self) -> Micros {
         self.members.iter().map(|member| member.rebalance_timeout).max().unwrap_or(0)
     }
 
-    /// Replaces a leader that has not rejoined with a member that has. Returns whether the
-    /// resulting leader has rejoined.
-    pub(super) fn elect(&mut self) -> bool {
+    /// Replaces a leader that has not joined with a member that has. Returns whether the resulting
+    /// leader has joined.
+    pub(super) fn ensure_joined_leader(&mut self) -> bool {
         let Some(leader) = &self.leader else { return false };
-        if self.member(leader).is_some_and(|member| member.awaiting_join.is_some()) {
+        if self.member(leader).is_some_and(Member::has_joined) {
             return true;
         }
-        let next = self.first_where(|member| member.awaiting_join.is_some());
-        let elected = next.is_some();
-        self.leader = next.or(self.leader.take());
-        elected
+        let Some(successor) = self.members_in_java_order().find(|member| member.has_joined())
+        else {
+            return false;
+        };
+        self.leader = Some(successor.id.clone());
+        true
     }
 
     /// Whether at least one of the given protocols is supported by all members.
@@ -163,49 +182,45 @@ impl Classic {
         if self.state == ClassicState::Empty {
             return !protocols.is_empty();
         }
-        protocols
-            .iter()
-            .any(|protocol| self.members.iter().all(|member| member.supports(&protocol.name)))
+        protocols.iter().any(|protocol| self.all_support(&protocol.name))
+    }
+
+    fn all_support(&self, protocol: &Id) -> bool {
+        self.members.iter().all(|member| member.protocol_named(protocol).is_some())
     }
 
     /// Chooses the group's protocol. Each member votes for its favourite among the protocols that
-    /// all members support. Ties are broken by Java's `HashMap` iteration order.
-    pub(super) fn vote(&self) -> Option<Id> {
-        let mut votes: Vec<(Id, u32)> = Vec::new();
-        for place in self.in_java_order() {
-            let Some(member) = self.members.get(place as usize) else { continue };
-            let common = |name: &Id| self.members.iter().all(|other| other.supports(name));
-            let Some(choice) = member.protocols.iter().find(|protocol| common(&protocol.name))
-            else {
-                continue;
-            };
-            match votes.iter_mut().find(|(name, _)| *name == choice.name) {
+    /// all members support.
+    pub(super) fn vote_on_protocol(&self) -> Option<Id> {
+        let mut votes: Vec<(&Id, u32)> = Vec::new();
+        for member in self.members_in_java_order() {
+            let mut names = member.protocols.iter().map(|protocol| &protocol.name);
+            let Some(favourite) = names.find(|name| self.all_support(name)) else { continue };
+            match votes.iter_mut().find(|(name, _)| *name == favourite) {
                 Some((_, count)) => *count += 1,
-                None => votes.push((choice.name.clone(), 1)),
+                None => votes.push((favourite, 1)),
             }
         }
-        let most = votes.iter().map(|(_, count)| *count).max()?;
-        let order = ids::hash_map_order(votes.iter().map(|(name, _)| name), 16);
-        let mut ordered = order.iter().filter_map(|&place| votes.get(place as usize));
-        ordered.find(|(_, count)| *count == most).map(|(name, _)| name.clone())
+
+        // A tie goes to the protocol that comes first in a Java hash map.
+        let most_votes = votes.iter().map(|&(_, count)| count).max()?;
+        let order = ids::hash_map_order(votes.iter().map(|&(name, _)| name), DEFAULT_CAPACITY);
+        let mut ordered = order.iter().filter_map(|&index| votes.get(index as usize));
+        let &(winner, _) = ordered.find(|(_, count)| *count == most_votes)?;
+        Some(winner.clone())
     }
 
-    /// The member list for the leader's JoinGroup response.
+    /// The member list for the leader's JoinGroup response, with each member's subscription for the
+    /// chosen protocol.
     pub(super) fn members_for_leader(&self) -> Vec<Joined> {
-        let places = self.in_java_order();
-        let members = places.iter().filter_map(|&place| self.members.get(place as usize));
-        let chosen = |member: &Member| {
-            let own = member
-                .protocols
-                .iter()
-                .find(|protocol| Some(&protocol.name) == self.protocol.as_ref())?;
-            Some(own.subscription.clone())
+        let describe = |member: &Member| {
+            let protocol = member.protocol_named(self.protocol.as_ref()?)?;
+            Some(Joined {
+                member: member.id.clone(),
+                instance: member.instance.clone(),
+                subscription: protocol.subscription.clone(),
+            })
         };
-        let joined = |member: &Rc<Member>| {
-            let id = member.id.clone();
-            let instance = member.instance.clone();
-            Some(Joined { member: id, instance, subscription: chosen(member)? })
-        };
-        members.filter_map(joined).collect()
+        self.members_in_java_order().filter_map(describe).collect()
     }
 }

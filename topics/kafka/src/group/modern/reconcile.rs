@@ -1,81 +1,64 @@
-//! Reconciles a member with its target assignment: first revokes partitions, then assigns the ones
-//! that other members have released.
+//! *Reconciliation* moves one member of a KIP-848 group towards its target assignment, a step with
+//! each heartbeat.
+//!
+//! The member first has to give up the partitions that are not in its target. Only when it confirms
+//! that does it get the new epoch, and those new partitions that other members have released. So no
+//! partition ever has two owners.
+//!
+//! Throughout, `owned` is the sorted list of partitions that the member reports in its heartbeat,
+//! or `None` if the heartbeat omits that list.
 
-use super::{Member, Modern};
+use super::Modern;
+use super::member::{Grant, Member};
 use crate::group::types::*;
 use crate::model::Tp;
 use sim::Micros;
-use std::rc::Rc;
 
-/// Partitions with the epochs at which they were assigned.
-type Held = Vec<(Tp, i32)>;
-
-fn held(parts: &[Tp], epochs: &[i32]) -> Held {
-    parts.iter().copied().zip(epochs.iter().copied()).collect()
+fn contains(sorted: &[Tp], tp: Tp) -> bool {
+    sorted.binary_search(&tp).is_ok()
 }
 
-fn contains(parts: &[Tp], tp: Tp) -> bool {
-    parts.binary_search(&tp).is_ok()
-}
-
-/// Whether `owned`, from a member's heartbeat, contains none of `parts`. Returns `false` if the
-/// heartbeat omits the list.
-fn gave_up(owned: Option<&[Tp]>, mut parts: impl Iterator<Item = Tp>) -> bool {
-    owned.is_some_and(|owned| parts.all(|tp| !contains(owned, tp)))
-}
-
-impl Member {
-    fn set_partitions(&mut self, assigned: &[(Tp, i32)], pending: &[(Tp, i32)]) {
-        if !self.assigned.iter().copied().eq(assigned.iter().map(|part| part.0)) {
-            self.assigned = assigned.iter().map(|part| part.0).collect();
-        }
-        self.assigned_epochs = assigned.iter().map(|part| part.1).collect();
-        self.pending = pending.iter().map(|part| part.0).collect();
-        self.pending_epochs = pending.iter().map(|part| part.1).collect();
-    }
-
-    fn set_epoch(&mut self, epoch: i32) {
-        self.previous_epoch = self.epoch;
-        self.epoch = epoch;
-    }
+/// Whether the member's heartbeat confirms that it owns none of these partitions.
+fn has_released(owned: Option<&[Tp]>, mut partitions: impl Iterator<Item = Tp>) -> bool {
+    owned.is_some_and(|owned| partitions.all(|tp| !contains(owned, tp)))
 }
 
 impl Modern {
-    /// Brings a member one step closer to its target assignment. `changed`: the member's current
-    /// heartbeat has changed its subscription. `owned`: the partitions that the member reports,
-    /// sorted.
+    /// Brings a member one step closer to its target assignment.
     pub(super) fn reconcile(
         &mut self,
         now: Micros,
         member: &mut Member,
-        changed: bool,
+        has_new_subscription: bool,
         owned: Option<&[Tp]>,
     ) {
-        if !changed && member.reconciled_to(self.assignment_epoch) {
+        let is_reconciled = member.is_reconciled_to(self.assignment_epoch);
+        if is_reconciled && !has_new_subscription {
             return;
         }
+
         let before = member.clone();
-        match member.state {
-            MemberState::Stable if member.epoch == self.assignment_epoch => {
-                self.unsubscribe(member, owned)
-            }
-            MemberState::UnrevokedPartitions if !gave_up(owned, member.pending.iter().copied()) => {
-                if changed {
-                    self.unsubscribe(member, owned);
-                }
-            }
-            _ => self.advance(member, owned),
+        let is_still_revoking = member.state == MemberState::UnrevokedPartitions
+            && !has_released(owned, member.revoking.iter().copied());
+        if !is_reconciled && !is_still_revoking {
+            self.advance_to_target(member, owned);
+        } else if has_new_subscription {
+            self.revoke_unsubscribed(member, owned);
         }
-        if *member != before {
-            let timer = Timer::Rebalance(member.id.clone());
-            if member.state == MemberState::UnrevokedPartitions {
-                self.timers.schedule(now + member.rebalance_timeout, timer, member.epoch);
-            } else {
-                self.timers.cancel(&timer);
-            }
+        if *member == before {
+            return;
+        }
+
+        // A member has until its rebalance timeout to give up partitions.
+        let timer = Timer::Rebalance(member.id.clone());
+        if member.state == MemberState::UnrevokedPartitions {
+            self.timers.schedule_in_epoch(now + member.rebalance_timeout, timer, member.epoch);
+        } else {
+            self.timers.cancel(&timer);
         }
     }
 
+    /// Whether the member subscribes to the topic, and the topic exists.
     fn subscribes(&self, member: &Member, topic: TopicId) -> bool {
         let exists = self.topics.get(usize::from(topic)).is_some_and(|topic| topic.partitions > 0);
         exists && member.subscribed.binary_search(&topic).is_ok()
@@ -83,82 +66,71 @@ impl Modern {
 
     /// Revokes partitions of topics to which the member no longer subscribes, without waiting for a
     /// new target assignment.
-    fn unsubscribe(&self, member: &mut Member, owned: Option<&[Tp]>) {
-        let stays = |part: &(Tp, i32)| self.subscribes(member, part.0.topic);
-        let (keeps, goes): (Held, Held) =
-            held(&member.assigned, &member.assigned_epochs).into_iter().partition(stays);
-        // Return early if there is nothing to revoke, unless the member has neither subscriptions
-        // nor pending revocations.
-        if goes.is_empty() && !(member.subscribed.is_empty() && member.pending.is_empty()) {
+    fn revoke_unsubscribed(&self, member: &mut Member, owned: Option<&[Tp]>) {
+        let is_subscribed = |grant: &Grant| self.subscribes(member, grant.tp.topic);
+        let (kept, to_revoke): (Vec<Grant>, Vec<Grant>) =
+            member.assigned_grants().into_iter().partition(is_subscribed);
+        // As in Kafka, a member with neither subscriptions nor pending revocations is updated even
+        // though it has nothing to revoke.
+        let has_nothing = member.subscribed.is_empty() && member.revoking.is_empty();
+        if to_revoke.is_empty() && !has_nothing {
             return;
         }
-        let before = held(&member.pending, &member.pending_epochs);
-        let mut pending = before.clone();
-        pending.extend(goes);
-        pending.sort_unstable();
+
+        let already_revoking = member.revoking_grants();
+        let mut revoking = already_revoking.clone();
+        revoking.extend(to_revoke);
+        revoking.sort_unstable();
+
+        // The epoch stays, but the previous one is no longer accepted.
         member.set_epoch(member.epoch);
-        if gave_up(owned, pending.iter().map(|part| part.0)) || pending.is_empty() {
-            member.set_partitions(&keeps, &before);
+        if revoking.is_empty() || has_released(owned, revoking.iter().map(|grant| grant.tp)) {
+            member.set_grants(&kept, &already_revoking);
         } else {
             member.state = MemberState::UnrevokedPartitions;
-            member.set_partitions(&keeps, &pending);
+            member.set_grants(&kept, &revoking);
         }
     }
 
-    fn advance(&self, member: &mut Member, owned: Option<&[Tp]>) {
-        let target: Vec<Tp> =
-            member.target.iter().copied().filter(|tp| self.subscribes(member, tp.topic)).collect();
-        let stays = |part: &(Tp, i32)| contains(&target, part.0);
-        let (mut keeps, goes): (Held, Held) =
-            held(&member.assigned, &member.assigned_epochs).into_iter().partition(stays);
-        if !goes.is_empty() && !gave_up(owned, goes.iter().map(|part| part.0)) {
+    /// Asks the member to give up what is not in its target. If there is nothing to give up, moves
+    /// it to the target's epoch, with the new partitions that are free.
+    fn advance_to_target(&self, member: &mut Member, owned: Option<&[Tp]>) {
+        let mut target = member.target.to_vec();
+        target.retain(|tp| self.subscribes(member, tp.topic));
+        let (mut kept, to_revoke): (Vec<Grant>, Vec<Grant>) =
+            member.assigned_grants().into_iter().partition(|grant| contains(&target, grant.tp));
+
+        if !to_revoke.is_empty() && !has_released(owned, to_revoke.iter().map(|grant| grant.tp)) {
             member.state = MemberState::UnrevokedPartitions;
+            // The epoch stays, but the previous one is no longer accepted.
             member.set_epoch(member.epoch);
-            return member.set_partitions(&keeps, &goes);
+            return member.set_grants(&kept, &to_revoke);
         }
-        let wanted: Vec<Tp> =
-            target.into_iter().filter(|tp| !contains(&member.assigned, *tp)).collect();
-        let taken = if wanted.is_empty() { Vec::new() } else { self.taken(&member.id) };
-        let free: Vec<Tp> = wanted.iter().copied().filter(|tp| !contains(&taken, *tp)).collect();
-        let unreleased = free.len() < wanted.len();
-        keeps.extend(free.into_iter().map(|tp| (tp, self.assignment_epoch)));
-        keeps.sort_unstable();
-        member.state =
-            if unreleased { MemberState::UnreleasedPartitions } else { MemberState::Stable };
+
+        let mut missing = target;
+        missing.retain(|&tp| !contains(&member.assigned, tp));
+        let taken = if missing.is_empty() { Vec::new() } else { self.held_by_others(&member.id) };
+        member.state = MemberState::Stable;
+        for tp in missing {
+            if contains(&taken, tp) {
+                member.state = MemberState::UnreleasedPartitions;
+            } else {
+                kept.push(Grant { tp, epoch: self.assignment_epoch });
+            }
+        }
+        kept.sort_unstable();
         member.set_epoch(self.assignment_epoch);
-        member.set_partitions(&keeps, &[]);
+        member.set_grants(&kept, &[]);
     }
 
     /// The partitions that other members have or still have to give up, sorted.
-    fn taken(&self, id: &Id) -> Vec<Tp> {
-        let others = self.members.iter().filter(|other| other.id != *id);
-        let parts = others.flat_map(|other| other.assigned.iter().chain(other.pending.iter()));
-        let mut taken: Vec<Tp> = parts.copied().collect();
-        taken.sort_unstable();
-        taken
-    }
-
-    /// The group's subscribed topics with their partition counts, as if `member` replaced the
-    /// member at index `place`.
-    pub(super) fn metadata_with(
-        &self,
-        member: Option<&Member>,
-        place: Option<usize>,
-    ) -> Rc<[(TopicId, u32)]> {
-        let others = self
-            .members
-            .iter()
-            .enumerate()
-            .filter(|(at, _)| Some(*at) != place)
-            .map(|(_, other)| &**other);
-        let mut subscribed = vec![false; self.topics.len()];
-        for topic in others.chain(member).flat_map(|member| member.subscribed.iter()) {
-            if let Some(known) = subscribed.get_mut(usize::from(*topic)) {
-                *known = true;
-            }
+    fn held_by_others(&self, id: &Id) -> Vec<Tp> {
+        let mut held = Vec::new();
+        for other in self.members.iter().filter(|other| other.id != *id) {
+            held.extend_from_slice(&other.assigned);
+            held.extend_from_slice(&other.revoking);
         }
-        let topics = (0..).zip(self.topics.iter()).zip(subscribed);
-        let exist = topics.filter(|((_, topic), subscribed)| *subscribed && topic.partitions > 0);
-        exist.map(|((id, topic), _)| (id, topic.partitions)).collect()
+        held.sort_unstable();
+        held
     }
 }
