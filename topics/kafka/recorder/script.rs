@@ -43,15 +43,15 @@ fn script(link: &str) -> Result<Value, String> {
         values.map(|(index, spec)| (spec.key.into(), spec.write(settings.get(index)).into()));
     let records = world.observer.fates.iter().enumerate().map(|(id, record)| {
         let topic = &*world.cluster().topics[usize::from(record.topic)].name;
-        json!({ "id": id, "at": record.made / MS, "producer": record.producer, "topic": topic, "key": record.key })
+        json!({ "id": id, "at": record.made / MS, "producer": record.producer.index(), "topic": topic, "key": record.key })
     });
     let replicas = world.cluster().topics.iter().map(|topic| {
         (
             topic.name.to_string(),
-            topic.parts.iter().map(|id| brokers(world.cluster().partition(*id))).collect(),
+            topic.partitions.iter().map(|id| brokers(world.cluster().partition(*id))).collect(),
         )
     });
-    let timers = start.consumers().iter().filter(|it| it.up()).map(|consumer| {
+    let timers = start.consumers().iter().filter(|it| it.is_running()).map(|consumer| {
         json!({ "heartbeat": first_heartbeat(&start, consumer) / MS, "commit": consumer.process.next_commit / MS })
     });
     Ok(json!({
@@ -67,7 +67,7 @@ fn script(link: &str) -> Result<Value, String> {
 }
 
 fn brokers(partition: &Partition) -> Value {
-    partition.replicas.iter().map(|id| id + 1).collect()
+    partition.replicas.iter().map(|id| id.number()).collect()
 }
 
 fn first_heartbeat(start: &World, consumer: &Consumer) -> Micros {

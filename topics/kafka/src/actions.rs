@@ -1,15 +1,17 @@
-//! The user's actions. Each is checked here, and then sent as a message to the part that it
-//! concerns.
+//! The user's actions, such as crashing a consumer. Each is checked here, and then passed as a
+//! message to the component of the simulated Kafka that it concerns.
+//!
+//! Actions name consumers and brokers by their numbers, from 1. An error is a sentence for the
+//! user. Texts say C1 and k1, which `Naming::with_names` later replaces by the names in the
+//! picture.
 
 use crate::names::broker_name;
 use crate::settings::{Action, Setting};
-use crate::subjects::{consumer, key, partition, producer};
-use crate::system::cluster::ClusterMessage;
-use crate::system::cluster::Disk;
-use crate::system::consumer::Consumer;
-use crate::system::consumer::ConsumerMessage;
+use crate::subjects;
+use crate::system::cluster::{ClusterMessage, Disk};
+use crate::system::consumer::{Consumer, ConsumerMessage};
 use crate::system::network::Message;
-use crate::system::producer::ProducerMessage;
+use crate::system::producer::{HOT_KEY, ProducerMessage};
 use crate::system::{MAX_CONSUMERS, MAX_PARTITIONS};
 use crate::types::*;
 use crate::world::World;
@@ -21,7 +23,10 @@ use sim::{Micros, SECOND};
 /// The longest time, in seconds, for which a user can make a consumer hang or delay the processing
 /// of a record.
 const MAX_SECONDS: u32 = 10_800;
+/// The highest number of records per second.
 const MAX_RATE: u32 = 5_000;
+/// An error about an unknown topic lists up to this many existing ones.
+const MAX_LISTED_TOPICS: usize = 8;
 
 impl Actions for World {
     fn contradicts(action: &Action, setting: Setting) -> bool {
@@ -35,34 +40,38 @@ impl Actions for World {
         )
     }
 
+    /// The current values of the settings that actions can change.
     fn present_values(&self) -> Vec<Assignment> {
-        let consumers =
-            self.consumers().iter().filter(|it| it.up() || self.system.start_time(it.id).is_some());
+        let runs_or_will_start = |consumer: &Consumer| {
+            consumer.is_running() || self.system.start_time(consumer.id).is_some()
+        };
+        let consumers = self.consumers().iter().filter(|consumer| runs_or_will_start(consumer));
         let mut values = vec![
             Setting::Consumers.to(consumers.count()),
             Setting::Rate.to(self.system.producers.rate),
-            Setting::HotKeyShare.to(Percent(self.system.producers.hot.into())),
+            Setting::HotKeyShare.to(Percent(self.system.producers.hot_key_percent.into())),
         ];
-        let mut sizes = self
-            .cluster()
-            .topics
-            .iter()
-            .filter(|it| it.role == Role::Source)
-            .map(|it| it.parts.len());
-        let common_size = sizes.next().filter(|first| sizes.all(|size| size == *first));
-        values.extend(common_size.map(|size| Setting::Partitions.to(size)));
+
+        // The number of partitions has one value only while all topics have the same.
+        let mut sizes = self.cluster().source_topics().map(|(_, topic)| topic.partitions.len());
+        if let Some(first) = sizes.next()
+            && sizes.all(|size| size == first)
+        {
+            values.push(Setting::Partitions.to(first));
+        }
         values
     }
 
     /// Advances the simulation to `at`, applies `action`, and processes its immediate effects.
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
         self.advance(at);
-        self.act_now(action).map_err(|why| self.naming().with_names(&why))?;
-        for rival in &mut self.rivals {
+        self.act_now(action).map_err(|error| self.naming().with_names(&error))?;
+        for run in &mut self.compared_runs {
             // Under another protocol, a consumer may be down at this moment. That run then goes on
             // without the action.
-            rival.act(at, action).ok();
+            run.act(at, action).ok();
         }
+
         self.observe().record_action(action);
         self.script = self.script.with(at, action);
         self.advance(at);
@@ -74,12 +83,20 @@ impl Actions for World {
     }
 }
 
-fn lasting(seconds: u32) -> Result<Micros, String> {
-    if (1..=MAX_SECONDS).contains(&seconds) {
-        Ok(Micros::from(seconds) * SECOND)
-    } else {
-        Err(format!("the time must be from 1 to {} seconds", grouped(i64::from(MAX_SECONDS))))
+fn checked_duration(seconds: u32) -> Result<Micros, String> {
+    if !(1..=MAX_SECONDS).contains(&seconds) {
+        let limit = grouped(i64::from(MAX_SECONDS));
+        return Err(format!("the time must be from 1 to {limit} seconds"));
     }
+    Ok(Micros::from(seconds) * SECOND)
+}
+
+/// Turns a number from 1 into an index, if a list of `count` entries has it.
+fn checked_index(noun: &str, number: u32, count: usize) -> Result<usize, String> {
+    if !(1..=count).contains(&(number as usize)) {
+        return Err(no_such(noun, number, count));
+    }
+    Ok(number as usize - 1)
 }
 
 impl World {
@@ -94,47 +111,47 @@ impl World {
             Action::Start(number) => self.start_stopped_consumer(*number),
             Action::Hang(number, seconds) => self.hang_consumer(*number, *seconds),
             Action::Slow(number, seconds) => self.slow_down_record(*number, *seconds),
-            Action::Subscribe(number, name) => self.set_subscription(*number, name, true),
-            Action::Unsubscribe(number, name) => self.set_subscription(*number, name, false),
-            Action::Deploy => self.deploy(),
-            Action::Grow(name, more) => self.grow_topic(self.topic_of(name)?, *more),
-            Action::Fail(number) => self.fail_broker(self.broker_of(*number)?),
-            Action::Repair(number) => self.repair_broker(self.broker_of(*number)?),
-            Action::Wipe(number) => self.wipe_disk(self.broker_of(*number)?),
-            Action::Replace(number) => self.replace_disk(self.broker_of(*number)?),
-            Action::Hot(share) => self.set_hot_key_share(*share),
+            Action::Subscribe(number, topic) => self.subscribe(*number, topic),
+            Action::Unsubscribe(number, topic) => self.unsubscribe(*number, topic),
+            Action::Deploy => self.start_deploy(),
+            Action::Grow(topic, more) => self.grow_topic(self.topic_named(topic)?, *more),
+            Action::Fail(number) => self.fail_broker(self.broker_numbered(*number)?),
+            Action::Repair(number) => self.repair_broker(self.broker_numbered(*number)?),
+            Action::Wipe(number) => self.wipe_disk(self.broker_numbered(*number)?),
+            Action::Replace(number) => self.replace_disk(self.broker_numbered(*number)?),
+            Action::Hot(percent) => self.set_hot_key_share(*percent),
             Action::Rate(rate) => self.set_rate(*rate),
         }
     }
 
-    fn consumer_of(&self, number: u32) -> Result<ConsumerId, String> {
-        match number.checked_sub(1).filter(|id| (*id as usize) < self.consumers().len()) {
-            Some(id) => Ok(id as ConsumerId),
-            None => Err(no_such("consumer", number, self.consumers().len())),
-        }
+    fn consumer_numbered(&self, number: u32) -> Result<ConsumerId, String> {
+        checked_index("consumer", number, self.consumers().len()).map(ConsumerId::from_index)
     }
 
     /// Finds a consumer by its number. Returns an error if it is not running.
-    fn running(&self, number: u32) -> Result<&Consumer, String> {
-        let consumer = self.consumer(self.consumer_of(number)?).filter(|it| it.up());
-        consumer.ok_or_else(|| format!("C{number} cannot do this, because it is not running"))
-    }
-
-    fn broker_of(&self, number: u32) -> Result<BrokerId, String> {
-        match number.checked_sub(1).filter(|id| (*id as usize) < self.cluster().brokers.len()) {
-            Some(id) => Ok(id as BrokerId),
-            None => Err(no_such("broker", number, self.cluster().brokers.len())),
+    fn running_consumer(&self, number: u32) -> Result<&Consumer, String> {
+        match self.consumer(self.consumer_numbered(number)?) {
+            Some(consumer) if consumer.is_running() => Ok(consumer),
+            _ => Err(format!("C{number} cannot do this, because it is not running")),
         }
     }
 
-    fn topic_of(&self, name: &str) -> Result<u16, String> {
-        let place = self.cluster().topics.iter().position(|topic| &*topic.name == name);
-        place.map(|place| place as u16).ok_or_else(|| {
-            let names: Vec<&str> =
-                self.cluster().topics.iter().take(8).map(|topic| &*topic.name).collect();
-            let which = if names.len() == 1 { "the only topic is" } else { "the topics are" };
-            format!("there is no topic “{}”: {which} {}", shorten(name), names.join(", "))
-        })
+    fn broker_numbered(&self, number: u32) -> Result<BrokerId, String> {
+        checked_index("broker", number, self.cluster().brokers.len()).map(BrokerId::from_index)
+    }
+
+    fn topic_named(&self, name: &str) -> Result<TopicId, String> {
+        let topics = &self.cluster().topics;
+        if let Some(index) = topics.iter().position(|topic| &*topic.name == name) {
+            return Ok(index as TopicId);
+        }
+
+        let names: Vec<&str> =
+            topics.iter().take(MAX_LISTED_TOPICS).map(|topic| &*topic.name).collect();
+        let lead_in = if names.len() == 1 { "the only topic is" } else { "the topics are" };
+        let unknown = shorten(name);
+        let known = names.join(", ");
+        Err(format!("there is no topic “{unknown}”: {lead_in} {known}"))
     }
 
     fn join_new_consumer(&mut self) -> Result<(), String> {
@@ -143,156 +160,178 @@ impl World {
                 "there are {MAX_CONSUMERS} consumers already, the most that are possible here"
             ));
         }
-        let sources = || {
-            (0..)
-                .zip(self.cluster().topics.iter())
-                .filter(|(_, it)| it.role == Role::Source)
-                .map(|(i, _)| i)
+        let topics = match self.consumers().first() {
+            Some(first) => first.topics.clone(),
+            None => self.cluster().source_topics().map(|(id, _)| id).collect(),
         };
-        let topics =
-            self.consumers().first().map_or_else(|| sources().collect(), |it| it.topics.clone());
         self.add_consumer(topics);
         Ok(())
     }
 
     fn close_consumer(&mut self, number: u32, restart_after: Option<Micros>) -> Result<(), String> {
-        let who = self.running(number)?.id;
-        self.tell(Message::Consumer(who, ConsumerMessage::Close { restart_after }));
+        let id = self.running_consumer(number)?.id;
+        self.inject(Message::Consumer(id, ConsumerMessage::Close { restart_after }));
         Ok(())
     }
 
     fn crash_consumer(&mut self, number: u32) -> Result<(), String> {
-        let who = self.running(number)?.id;
-        self.observe().caption_crash(who);
-        self.tell(Message::Consumer(who, ConsumerMessage::Crash));
+        let id = self.running_consumer(number)?.id;
+        self.observe().caption_crash(id);
+        self.inject(Message::Consumer(id, ConsumerMessage::Crash));
         Ok(())
     }
 
     fn start_stopped_consumer(&mut self, number: u32) -> Result<(), String> {
-        let who = self.consumer_of(number)?;
-        if self.consumer(who).is_some_and(Consumer::up) {
+        let id = self.consumer_numbered(number)?;
+        if self.consumer(id).is_some_and(Consumer::is_running) {
             return Err(format!("consumer C{number} is already running"));
         }
-        self.system.start_consumer(self.now, who);
+        self.system.start_consumer(self.now, id);
         Ok(())
     }
 
     fn hang_consumer(&mut self, number: u32, seconds: u32) -> Result<(), String> {
-        let &Consumer { id: who, hangs, .. } = self.running(number)?;
-        let until = self.now + lasting(seconds)?;
-        if hangs.is_some() {
+        let consumer = self.running_consumer(number)?;
+        let until = self.now + checked_duration(seconds)?;
+        if consumer.hangs.is_some() {
             return Err(format!("C{number} cannot hang again, because it still hangs"));
         }
-        self.observe().caption_hang(who, until);
-        self.tell(Message::Consumer(who, ConsumerMessage::Hang(until)));
+
+        let id = consumer.id;
+        self.observe().caption_hang(id, until);
+        self.inject(Message::Consumer(id, ConsumerMessage::Hang(until)));
         Ok(())
     }
 
     fn slow_down_record(&mut self, number: u32, seconds: u32) -> Result<(), String> {
-        let slowed = self.running(number)?;
-        let who = slowed.id;
-        let more = lasting(seconds)?;
-        let effect = if self.producers_stopped().is_some() && self.unprocessed() == 0 {
+        let consumer = self.running_consumer(number)?;
+        let delay = checked_duration(seconds)?;
+
+        let id = consumer.id;
+        let head = format!("C{number} is slow");
+        let effect = self.effect_of_slow_record(consumer);
+        let text = format!("One of its records takes {seconds} s longer. {effect}");
+        self.observe().add_event(head, text, Tone::Warn, Some(subjects::consumer(id)));
+        self.inject(Message::Consumer(id, ConsumerMessage::SlowDown(delay)));
+        Ok(())
+    }
+
+    fn effect_of_slow_record(&self, consumer: &Consumer) -> &'static str {
+        if self.producers_stopped().is_some() && self.unprocessed() == 0 {
             "But the producers have stopped, so no record will come: raise “Production time”."
-        } else if slowed.is_stuck_in_join(self.settings()) {
+        } else if consumer.is_stuck_in_join(self.settings()) {
             "It is joining the group again, and sends no heartbeats until its next poll."
-        } else if slowed.is_silent_at_work(self.settings(), self.cluster()) {
+        } else if consumer.is_silent_at_work(self.settings(), self.cluster()) {
             "KafkaJS sends no heartbeats meanwhile."
         } else if self.settings().processes_in_poll_loop() {
             "Its heartbeats go on, but it polls again only after its batch."
         } else {
             "Its heartbeats and polls go on, because another thread does the work."
-        };
-        let text = format!("One of its records takes {seconds} s longer. {effect}");
-        self.observe().add_event(
-            format!("C{number} is slow"),
-            text,
-            Tone::Warn,
-            Some(consumer(who)),
-        );
-        self.tell(Message::Consumer(who, ConsumerMessage::SlowDown(more)));
+        }
+    }
+
+    fn subscribe(&mut self, number: u32, topic_name: &str) -> Result<(), String> {
+        let consumer = self.running_consumer(number)?;
+        let topic = self.topic_named(topic_name)?;
+        let label = self.naming().topic_label(topic);
+        if consumer.topics.contains(&topic) {
+            return Err(format!("C{number} is already subscribed to {label}"));
+        }
+
+        let id = consumer.id;
+        let head = format!("C{number} subscribes to {label}");
+        let text = "The group has to assign its partitions again.";
+        self.observe().add_event(head, text.into(), Tone::Plain, Some(subjects::consumer(id)));
+        let message = ConsumerMessage::SetSubscription { topic, is_subscribed: true };
+        self.inject(Message::Consumer(id, message));
         Ok(())
     }
 
-    fn set_subscription(&mut self, number: u32, name: &str, wants: bool) -> Result<(), String> {
-        let subscriber = self.running(number)?;
-        let who = subscriber.id;
-        let topic = self.topic_of(name)?;
-        let name = self.naming().topic_label(topic);
-        if subscriber.topics.contains(&topic) == wants {
-            let now = if wants { "already" } else { "not" };
-            return Err(format!("C{number} is {now} subscribed to {name}"));
+    fn unsubscribe(&mut self, number: u32, topic_name: &str) -> Result<(), String> {
+        let consumer = self.running_consumer(number)?;
+        let topic = self.topic_named(topic_name)?;
+        let label = self.naming().topic_label(topic);
+        if !consumer.topics.contains(&topic) {
+            return Err(format!("C{number} is not subscribed to {label}"));
         }
-        let verb = if wants { "subscribes to" } else { "no longer subscribes to" };
-        let text = if !wants && subscriber.topics.len() == 1 {
+
+        let id = consumer.id;
+        let head = format!("C{number} no longer subscribes to {label}");
+        let text = if consumer.topics.len() == 1 {
             "That was its last topic, so it stops being a member, without an automatic commit."
         } else {
             "The group has to assign its partitions again."
         };
-        self.observe().add_event(
-            format!("C{number} {verb} {name}"),
-            text.into(),
-            Tone::Plain,
-            Some(consumer(who)),
-        );
-        self.tell(Message::Consumer(who, ConsumerMessage::Subscribe { topic, wants }));
+        self.observe().add_event(head, text.into(), Tone::Plain, Some(subjects::consumer(id)));
+        let message = ConsumerMessage::SetSubscription { topic, is_subscribed: false };
+        self.inject(Message::Consumer(id, message));
         Ok(())
     }
 
-    fn grow_topic(&mut self, topic: u16, more: u32) -> Result<(), String> {
+    /// Adds `more` partitions to a topic.
+    fn grow_topic(&mut self, topic: TopicId, more: u32) -> Result<(), String> {
         let existing = self.cluster().partitions.len();
-        if more == 0 || more as usize > MAX_PARTITIONS.saturating_sub(existing) {
+        let room = MAX_PARTITIONS.saturating_sub(existing);
+        if more == 0 || more as usize > room {
+            let room = grouped(room as i64);
+            let limit = grouped(MAX_PARTITIONS as i64);
             return Err(format!(
-                "add from 1 to {} partitions; all topics together can have at most {}",
-                grouped(MAX_PARTITIONS.saturating_sub(existing) as i64),
-                grouped(MAX_PARTITIONS as i64)
+                "add from 1 to {room} partitions; all topics together can have at most {limit}"
             ));
         }
         if !self.cluster().brokers.iter().any(|broker| broker.serving) {
             return Err("new partitions need a broker, but all brokers are down".into());
         }
-        let Topic { parts, role, .. } = &self.cluster().topics[usize::from(topic)];
-        let before = parts.len() as u32;
+
+        let label = self.naming().topic_label(topic);
+        let added = count(more as usize, "partition");
+        let head = format!("{label} gets {added}");
+        let (text, tone) = self.describe_growth(&self.cluster().topics[usize::from(topic)], more);
+        let first_new = subjects::partition(PartitionId::from_index(existing));
+        self.observe().add_event(head, text, tone, Some(first_new));
+        self.inject(Message::Cluster(ClusterMessage::Grow { topic, more }));
+        Ok(())
+    }
+
+    /// Says when producers will use a topic's new partitions, and how many keys that moves.
+    fn describe_growth(&self, topic: &Topic, more: u32) -> (String, Tone) {
         let settings = self.settings();
-        let moves = |key: &u32| {
-            settings.partition_for(*key, before) != settings.partition_for(*key, before + more)
+        let before = topic.partitions.len() as u32;
+        let after = before + more;
+        let moves = |&key: &KeyId| {
+            settings.partition_for(key, before) != settings.partition_for(key, after)
         };
         let moved = (1..=settings.keys).filter(moves).count();
-        let first_refresh =
-            self.system.producers.metadata_refreshes(self.now, settings).min().unwrap_or(self.now);
-        let when = format!(
-            "Producers learn of them in {} s at the earliest, with their next metadata request.",
-            grouped((first_refresh - self.now).div_ceil(SECOND) as i64)
-        );
-        let text = match settings.keys {
-            _ if *role != Role::Source => {
-                "Only consumers write to this topic, not producers.".to_string()
-            }
-            0 => format!("{when} Records have no keys, so no key goes to another partition."),
-            keys => format!(
-                "{when} Then {moved} of {} {} to another partition: a key’s partition is its hash \
-                 modulo {}, no longer {before}.",
-                count(keys as usize, "key"),
-                if moved == 1 { "goes" } else { "go" },
-                before + more,
-            ),
-        };
-        let head = format!(
-            "{} gets {}",
-            self.naming().topic_label(topic),
-            count(more as usize, "partition")
-        );
         let tone = if moved > 0 { Tone::Warn } else { Tone::Plain };
-        self.observe().add_event(head, text, tone, Some(partition(existing as PartId)));
-        self.tell(Message::Cluster(ClusterMessage::Grow { topic, more }));
-        Ok(())
+
+        let refreshes = self.system.producers.metadata_refreshes(self.now, settings);
+        let wait = refreshes.min().unwrap_or(self.now) - self.now;
+        let seconds = grouped(wait.div_ceil(SECOND) as i64);
+        let when = format!(
+            "Producers learn of them in {seconds} s at the earliest, with their next metadata \
+             request."
+        );
+
+        let text = if topic.role != Role::Source {
+            "Only consumers write to this topic, not producers.".to_string()
+        } else if settings.keys == 0 {
+            format!("{when} Records have no keys, so no key goes to another partition.")
+        } else {
+            let keys = count(settings.keys as usize, "key");
+            let go = if moved == 1 { "goes" } else { "go" };
+            format!(
+                "{when} Then {moved} of {keys} {go} to another partition: a key’s partition is \
+                 its hash modulo {after}, no longer {before}."
+            )
+        };
+        (text, tone)
     }
 
     fn fail_broker(&mut self, id: BrokerId) -> Result<(), String> {
         if !self.cluster().broker(id).up {
             return Err(format!("{} is down already", broker_name(id)));
         }
-        self.tell(Message::Cluster(ClusterMessage::Crash(id)));
+        self.inject(Message::Cluster(ClusterMessage::Crash(id)));
         Ok(())
     }
 
@@ -302,12 +341,12 @@ impl World {
             return Err(format!("{} is running already", broker_name(id)));
         }
         if broker.disk == Disk::Lost {
-            let number = u32::from(id) + 1;
+            let number = id.number();
             return Err(format!(
                 "B{number} has lost its disk; replace({number}) gives it a new one"
             ));
         }
-        self.tell(Message::Cluster(ClusterMessage::Start(id)));
+        self.inject(Message::Cluster(ClusterMessage::Start(id)));
         Ok(())
     }
 
@@ -315,7 +354,7 @@ impl World {
         if self.cluster().broker(id).disk == Disk::Lost {
             return Err(format!("{} has lost its disk already", broker_name(id)));
         }
-        self.tell(Message::Cluster(ClusterMessage::WipeDisk(id)));
+        self.inject(Message::Cluster(ClusterMessage::WipeDisk(id)));
         Ok(())
     }
 
@@ -323,40 +362,38 @@ impl World {
         if self.cluster().broker(id).disk != Disk::Lost {
             return Err(format!("{} has not lost its disk", broker_name(id)));
         }
-        self.tell(Message::Cluster(ClusterMessage::ReplaceDisk(id)));
+        self.inject(Message::Cluster(ClusterMessage::ReplaceDisk(id)));
         Ok(())
     }
 
-    fn set_hot_key_share(&mut self, share: u32) -> Result<(), String> {
-        if share > 100 {
-            return Err(format!("the hot key’s share has to be from 0 to 100%, not {share}"));
+    /// Gives this percentage of all records the same key.
+    fn set_hot_key_share(&mut self, percent: u32) -> Result<(), String> {
+        if percent > 100 {
+            return Err(format!("the hot key’s share has to be from 0 to 100%, not {percent}"));
         }
         let keys = self.settings().keys;
         if keys == 0 {
             return Err("there is no hot key, because records have no keys here".into());
         }
-        self.tell(Message::Producers(ProducerMessage::SetHotShare(share)));
-        let n = self.cluster().topics.first().map_or(1, |topic| topic.parts.len() as u32);
-        let to = self.settings().partition_for(1, n);
-        let (head, text) = match share {
-            0 => (
-                "There is no hot key any more".to_string(),
-                format!("All {keys} keys are equally frequent."),
-            ),
-            _ => (
-                format!("{share}% of all records have key k1"),
-                format!(
-                    "They all go to partition {to}, one of {n}. More consumers or partitions do \
-                     not change that."
-                ),
-            ),
-        };
-        self.observe().add_event(
-            head,
-            text,
-            if share > 0 { Tone::Warn } else { Tone::Plain },
-            Some(key(1)),
+        self.inject(Message::Producers(ProducerMessage::SetHotShare(percent)));
+
+        let subject = Some(subjects::key(HOT_KEY));
+        if percent == 0 {
+            let head = "There is no hot key any more".to_string();
+            let text = format!("All {keys} keys are equally frequent.");
+            self.observe().add_event(head, text, Tone::Plain, subject);
+            return Ok(());
+        }
+
+        let first_topic = self.cluster().topics.first();
+        let partition_count = first_topic.map_or(1, |topic| topic.partitions.len() as u32);
+        let hot_partition = self.settings().partition_for(HOT_KEY, partition_count);
+        let head = format!("{percent}% of all records have key k1");
+        let text = format!(
+            "They all go to partition {hot_partition}, one of {partition_count}. More consumers \
+             or partitions do not change that."
         );
+        self.observe().add_event(head, text, Tone::Warn, subject);
         Ok(())
     }
 
@@ -369,14 +406,18 @@ impl World {
         if self.system.producers.rate == 0 && rate > 0 {
             self.observe().record_resumed_traffic();
         }
-        self.tell(Message::Producers(ProducerMessage::SetRate(rate)));
-        let text = match self.system.producers.until.saturating_sub(self.now) / SECOND {
-            _ if rate == 0 => "They pause until the rate is raised.".to_string(),
-            0 => "But the production time is over, so they make no more records.".to_string(),
-            seconds => format!("They go on for {} more seconds.", grouped(seconds as i64)),
+        self.inject(Message::Producers(ProducerMessage::SetRate(rate)));
+
+        let seconds_left = self.system.producers.until.saturating_sub(self.now) / SECOND;
+        let text = if rate == 0 {
+            "They pause until the rate is raised.".to_string()
+        } else if seconds_left == 0 {
+            "But the production time is over, so they make no more records.".to_string()
+        } else {
+            format!("They go on for {} more seconds.", grouped(seconds_left as i64))
         };
         let head = format!("Producers make {} records per second", grouped(i64::from(rate)));
-        self.observe().add_event(head, text, Tone::Plain, Some(producer(0)));
+        self.observe().add_event(head, text, Tone::Plain, Some(subjects::producer(ProducerId(0))));
         Ok(())
     }
 }

@@ -33,14 +33,16 @@ impl Client {
         }
     }
 
-    /// The defaults that differ from those of `Settings`. A test holds them against
-    /// `tests/truth/clients.json`.
+    /// The client's defaults, as far as they differ from those of `Settings`. A test compares them
+    /// with the recording of the real clients in `tests/truth/clients.json`.
     pub fn defaults(self) -> Vec<Assignment> {
+        // Several clients share these.
         let latest = Setting::Reset.to(OffsetReset::Latest);
         let usual_batch = Setting::MaxPollRecords.to(500);
         let no_idempotence = Setting::Idempotent.to(false);
         let cooperative = Setting::Assignor.to(AssignorChoice::CooperativeSticky);
         let rebalance_timeout = Setting::MaxPollInterval.to(60);
+
         match self {
             Client::Java | Client::KafkaPython | Client::Unknown => vec![latest, usual_batch],
             Client::Spring => vec![latest, usual_batch, Setting::Commit.to(Commit::AfterBatch)],
@@ -80,6 +82,7 @@ impl Client {
         !matches!(self, Client::KafkaJs | Client::Sarama | Client::FranzGo)
     }
 
+    /// Whether the client has the setting `max.poll.records`, which limits the size of a batch.
     pub fn has_max_poll_records(self) -> bool {
         self.has_poll_limit() && self != Client::Librdkafka
     }

@@ -1,25 +1,28 @@
-//! A deploy replaces the consumers one by one, and waits for a stable group before each step. A
-//! rolling deploy stops a consumer and starts it again. A surge deploy first starts a new consumer,
-//! and then stops the old one.
+//! A *deploy* replaces the consumers one by one, as an operator does to roll out new code. It waits
+//! for a stable group before each step.
+//!
+//! A *rolling* deploy stops a consumer and starts it again. A *surge* deploy first starts a new
+//! consumer, and then stops the old one.
 
-use crate::subjects::consumer;
+use crate::subjects;
 use crate::system::MAX_CONSUMERS;
-use crate::system::consumer::Consumer;
-use crate::system::consumer::ConsumerMessage;
+use crate::system::consumer::{Consumer, ConsumerMessage};
 use crate::system::network::{Alarm, Message};
 use crate::system::report::Report;
 use crate::types::{ConsumerId, Phase};
 use crate::wording::{length, secs};
 use crate::world::World;
-use explainer::Tone;
 use explainer::words::count;
+use explainer::{Seconds, Tone};
 use sim::{MS, Micros, SECOND};
 use std::collections::VecDeque;
 
 /// How long the group has to be stable before the deploy's next step.
 const STABLE_TIME: Micros = SECOND;
+/// The time between two calls of `continue_deploy`.
 const CHECK_INTERVAL: Micros = 100 * MS;
 
+/// The state of the latest deploy. The default is that of a run without one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Deploy {
     pub began: Micros,
@@ -30,6 +33,7 @@ pub struct Deploy {
     pub current: Option<(ConsumerId, Stage)>,
     /// The consumers whose turn is still to come.
     waiting: VecDeque<ConsumerId>,
+    /// Since when the current stage has been done, and the group stable.
     stable_since: Option<Micros>,
 }
 
@@ -52,8 +56,21 @@ impl Deploy {
 
     /// How many consumers it has replaced, such as “11 of 12”. `None` unless it is under way.
     pub fn progress(&self) -> Option<String> {
-        let left = self.waiting.len() as u32 + u32::from(self.current.is_some());
-        self.is_under_way().then(|| format!("{} of {}", self.size.saturating_sub(left), self.size))
+        if !self.is_under_way() {
+            return None;
+        }
+        let being_replaced = if self.current.is_some() { 1 } else { 0 };
+        let replaced = self.size.saturating_sub(self.waiting.len() as u32 + being_replaced);
+        Some(format!("{replaced} of {}", self.size))
+    }
+
+    /// The consumer that has to become a member before the current stage is done, if any.
+    fn awaited_member(&self) -> Option<ConsumerId> {
+        match self.current? {
+            (restarted, Stage::Restarting) => Some(restarted),
+            (_, Stage::Joining(new)) => Some(new),
+            (_, Stage::Booting(_) | Stage::Leaving) => None,
+        }
     }
 }
 
@@ -62,148 +79,159 @@ impl World {
         if self.settings().surge { "Surge deploy" } else { "Rolling deploy" }
     }
 
-    /// Why no deploy can begin now.
+    fn running_consumer_ids(&self) -> impl Iterator<Item = ConsumerId> {
+        self.consumers().iter().filter(|consumer| consumer.is_running()).map(|consumer| consumer.id)
+    }
+
+    /// Why no deploy can begin now; `None` if one can.
     pub(super) fn deploy_obstacle(&self) -> Option<String> {
-        let running = self.consumers().iter().filter(|it| it.up()).count();
-        if self.rollout.is_under_way() {
-            Some("a second deploy cannot start before the first has ended".into())
-        } else if self.settings().surge && self.consumers().len() + running > MAX_CONSUMERS {
-            Some(format!(
-                "a surge deploy adds new consumers, but a run can have only {MAX_CONSUMERS}"
-            ))
-        } else {
-            None
+        if self.deploy.is_under_way() {
+            return Some("a second deploy cannot start before the first has ended".into());
         }
+        let count_after_surge = self.consumers().len() + self.running_consumer_ids().count();
+        if self.settings().surge && count_after_surge > MAX_CONSUMERS {
+            return Some(format!(
+                "a surge deploy adds new consumers, but a run can have only {MAX_CONSUMERS}"
+            ));
+        }
+        None
     }
 
     /// The consumer for which the deploy waits, if it is down and will not start by itself.
     pub(super) fn deploy_blocker(&self) -> Option<ConsumerId> {
-        let ((who, Stage::Restarting) | (_, Stage::Joining(who))) = self.rollout.current? else {
-            return None;
-        };
-        if self.consumer(who)?.up() || self.system.start_time(who).is_some() {
-            None
-        } else {
-            Some(who)
-        }
+        let id = self.deploy.awaited_member()?;
+        let will_join = self.consumer(id)?.is_running() || self.system.start_time(id).is_some();
+        if will_join { None } else { Some(id) }
     }
 
-    pub(super) fn deploy(&mut self) -> Result<(), String> {
-        if let Some(why) = self.deploy_obstacle() {
-            return Err(why);
+    pub(super) fn start_deploy(&mut self) -> Result<(), String> {
+        if let Some(obstacle) = self.deploy_obstacle() {
+            return Err(obstacle);
         }
-        let waiting: VecDeque<_> =
-            self.consumers().iter().filter(|it| it.up()).map(|it| it.id).collect();
-        let size = waiting.len() as u32;
-        self.rollout =
-            Deploy { began: self.now, size, waiting, stable_since: Some(0), ..Deploy::default() };
+        let waiting: VecDeque<ConsumerId> = self.running_consumer_ids().collect();
+        self.deploy = Deploy {
+            began: self.now,
+            ended: None,
+            size: waiting.len() as u32,
+            current: None,
+            waiting,
+            stable_since: Some(0),
+        };
         self.set_alarm(self.now, Alarm::ContinueDeploy);
         Ok(())
     }
 
+    /// Takes the deploy's next step if that is due, and schedules the next check.
     pub(super) fn continue_deploy(&mut self) {
-        let at = self.system.net.now();
         // A deploy without a running consumer has nothing to do.
-        if !self.rollout.is_under_way() {
+        if !self.deploy.is_under_way() {
             return;
         }
-        if let Some((old, Stage::Booting(until))) = self.rollout.current
-            && at >= until
+        let now = self.system.net.now();
+
+        // In a surge deploy, the new consumer appears when its process has started up.
+        if let Some((old, Stage::Booting(ready_at))) = self.deploy.current
+            && now >= ready_at
         {
-            let topics = self.consumer(old).map(|it| it.topics.clone()).unwrap_or_default();
+            let topics = self.consumer(old).map(|old| old.topics.clone()).unwrap_or_default();
             let new = self.add_consumer(topics);
-            self.rollout.current = Some((old, Stage::Joining(new)));
+            self.deploy.current = Some((old, Stage::Joining(new)));
         }
-        let is_stable = self.is_stage_done() && !self.system.in_progress();
-        let wait = if self.rollout.current.is_none() { 0 } else { STABLE_TIME };
-        self.rollout.stable_since =
-            if is_stable { self.rollout.stable_since.or(Some(at)) } else { None };
-        if self.rollout.stable_since.is_some_and(|since| at >= since + wait) {
-            self.rollout.stable_since = None;
-            self.begin_next_stage(at);
+
+        if self.is_stage_done() && !self.system.is_rebalancing() {
+            let stable_since = *self.deploy.stable_since.get_or_insert(now);
+            let is_first_step = self.deploy.current.is_none();
+            if is_first_step || now >= stable_since + STABLE_TIME {
+                self.deploy.stable_since = None;
+                self.begin_next_stage(now);
+            }
+        } else {
+            self.deploy.stable_since = None;
         }
-        if self.rollout.is_under_way() {
-            self.set_alarm(at + CHECK_INTERVAL, Alarm::ContinueDeploy);
+
+        if self.deploy.is_under_way() {
+            self.set_alarm(now + CHECK_INTERVAL, Alarm::ContinueDeploy);
         }
     }
 
     fn is_stage_done(&self) -> bool {
-        let is_member = |who| {
-            self.consumer(who).is_none_or(|it| it.phase == Phase::Steady && !it.process.closing)
-        };
-        match self.rollout.current {
+        let is_member =
+            |consumer: &Consumer| consumer.phase == Phase::Steady && !consumer.process.closing;
+        let has_closed = |consumer: &Consumer| !consumer.process.closing;
+        match self.deploy.current {
             None => true,
             Some((_, Stage::Booting(_))) => false,
-            Some((who, Stage::Restarting) | (_, Stage::Joining(who))) => is_member(who),
-            Some((old, Stage::Leaving)) => self.consumer(old).is_none_or(|it| !it.process.closing),
+            Some((restarted, Stage::Restarting)) => self.consumer(restarted).is_none_or(is_member),
+            Some((_, Stage::Joining(new))) => self.consumer(new).is_none_or(is_member),
+            Some((old, Stage::Leaving)) => self.consumer(old).is_none_or(has_closed),
         }
     }
 
-    fn begin_next_stage(&mut self, at: Micros) {
-        if let Some((old, Stage::Joining(_))) = self.rollout.current {
-            if self.consumer(old).is_some_and(Consumer::up) {
-                self.tell(Message::Consumer(old, ConsumerMessage::Close { restart_after: None }));
+    fn begin_next_stage(&mut self, now: Micros) {
+        // The replacement has joined, so the old consumer can go.
+        if let Some((old, Stage::Joining(_))) = self.deploy.current {
+            if self.consumer(old).is_some_and(Consumer::is_running) {
+                self.inject(Message::Consumer(old, ConsumerMessage::Close { restart_after: None }));
             }
-            self.rollout.current = Some((old, Stage::Leaving));
+            self.deploy.current = Some((old, Stage::Leaving));
             return;
         }
-        let Some(who) = self.rollout.waiting.pop_front() else { return self.finish_deploy(at) };
-        let is_surge = self.settings().surge;
-        let start_up = self.settings().restart_time.micros();
-        self.rollout.current =
-            Some((who, if is_surge { Stage::Booting(at + start_up) } else { Stage::Restarting }));
-        if is_surge {
-            self.observe().record(Report::AwaitedTimer(at + start_up));
-            self.caption_turn(who);
-        } else if self.consumer(who).is_some_and(Consumer::up) {
-            self.caption_turn(who);
-            self.tell(Message::Consumer(
-                who,
-                ConsumerMessage::Close { restart_after: Some(start_up) },
-            ));
+
+        let Some(next) = self.deploy.waiting.pop_front() else { return self.finish_deploy(now) };
+        let start_up_time = self.settings().restart_time.micros();
+        if self.settings().surge {
+            let ready_at = now + start_up_time;
+            self.deploy.current = Some((next, Stage::Booting(ready_at)));
+            self.observe().record(Report::AwaitedTimer(ready_at));
+            self.caption_replacement(next);
+        } else {
+            self.deploy.current = Some((next, Stage::Restarting));
+            if self.consumer(next).is_some_and(Consumer::is_running) {
+                self.caption_replacement(next);
+                let restart = ConsumerMessage::Close { restart_after: Some(start_up_time) };
+                self.inject(Message::Consumer(next, restart));
+            }
         }
     }
 
-    fn caption_turn(&mut self, who: ConsumerId) {
-        let left = self.rollout.waiting.len();
-        let start_up = self.settings().restart_time.0;
-        let next = if left == 0 {
-            "It is the last one".into()
+    /// Adds the event that says that it is this consumer's turn.
+    fn caption_replacement(&mut self, id: ConsumerId) {
+        let Seconds(start_up) = self.settings().restart_time;
+        let (what_happens, how) = if self.settings().surge {
+            let how = format!(
+                "It reads on until a new consumer has started, which takes {start_up} s, and has \
+                 joined"
+            );
+            ("is replaced", how)
         } else {
-            count(left, "more consumer") + " will follow"
+            let how = format!("It closes, is away for {start_up} s, and starts with the new code");
+            ("restarts", how)
         };
-        let (does, how) = if self.settings().surge {
-            (
-                "is replaced",
-                format!(
-                    "It reads on until a new consumer has started, which takes {start_up} s, and \
-                     has joined"
-                ),
-            )
-        } else {
-            (
-                "restarts",
-                format!("It closes, is away for {start_up} s, and starts with the new code"),
-            )
+        let outlook = match self.deploy.waiting.len() {
+            0 => "It is the last one".into(),
+            waiting => count(waiting, "more consumer") + " will follow",
         };
-        let head = format!("Deploy: C{} {does}", who + 1);
-        self.observe().add_event(head, format!("{how}. {next}."), Tone::Plain, Some(consumer(who)));
+
+        let head = format!("Deploy: C{} {what_happens}", id.number());
+        let text = format!("{how}. {outlook}.");
+        self.observe().add_event(head, text, Tone::Plain, Some(subjects::consumer(id)));
     }
 
-    fn finish_deploy(&mut self, at: Micros) {
-        self.rollout.current = None;
-        self.rollout.ended = Some(at);
-        let began = self.rollout.began;
-        let pauses = self.pauses(began, at);
-        let text = format!(
-            "It took {} and caused {}. Its longest pause of a partition was {}, and all pauses \
-             add up to {}.",
-            secs(at - began),
-            count(self.observer.rebalances_since(began), "rebalance"),
-            length(pauses.longest),
-            length(pauses.total)
-        );
+    fn finish_deploy(&mut self, now: Micros) {
+        self.deploy.current = None;
+        self.deploy.ended = Some(now);
+
+        let began = self.deploy.began;
+        let duration = secs(now - began);
+        let rebalances = count(self.observer.rebalances_since(began), "rebalance");
+        let pauses = self.pauses(began, now);
+        let longest = length(pauses.longest);
+        let total = length(pauses.total);
         let head = format!("The {} is done", self.deploy_name().to_ascii_lowercase());
+        let text = format!(
+            "It took {duration} and caused {rebalances}. Its longest pause of a partition was \
+             {longest}, and all pauses add up to {total}."
+        );
         self.observe().add_event(head, text, Tone::Plain, None);
     }
 }

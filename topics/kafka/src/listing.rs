@@ -1,4 +1,4 @@
-//! How readers find this explainer on the front page.
+//! The topic's entry on the front page: its category, thumbnail and search terms.
 
 use explainer::listing::{Category, Component, Listing, Thumbnail};
 

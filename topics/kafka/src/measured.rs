@@ -1,13 +1,15 @@
-//! The pauses that a real cluster had in the runs of the lesson that compares the rebalance
-//! protocols.
+//! Measurements from a real Kafka cluster, which the picture shows beside the simulated ones.
+//!
+//! The runs of the lesson that compares the rebalance protocols were also played on a real cluster.
+//! For each, a table has the longest *pause*: the longest time for which a partition had no reader.
 
 use crate::settings::{Action, Settings};
 use crate::world::World;
 use explainer::{LinkAction, SettingsSchema};
 use sim::{MS, Micros};
 
-/// A test writes this from the recording. A line has a `ScriptId` and the longest pause in
-/// milliseconds.
+/// A test writes this from the recording. Each line has a `ScriptId`, a space, and the longest
+/// pause in milliseconds.
 const TABLE: &str = include_str!("../measured_pauses.txt");
 
 /// A digest of a run's settings, its seed and its actions so far.
@@ -16,23 +18,25 @@ pub struct ScriptId(pub u64);
 
 impl ScriptId {
     pub fn new(settings: &Settings, seed: u64) -> ScriptId {
-        let settings = settings.alone();
-        ScriptId(
-            (0..Settings::SCHEMA.len())
-                .fold(seed, |digest, index| sim::digest(&(digest, settings.get(index)))),
-        )
+        let settings = settings.for_single_run();
+        let mut digest = seed;
+        for index in 0..Settings::SCHEMA.len() {
+            digest = sim::digest(&(digest, settings.get(index)));
+        }
+        ScriptId(digest)
     }
 
+    /// The id of the run after one more action.
     pub fn with(self, at: Micros, action: &Action) -> ScriptId {
         ScriptId(sim::digest(&(self.0, at, action.to_link())))
     }
 }
 
 impl World {
-    /// `None` unless exactly this run was recorded. Also `None` until its rebalance is over, and
-    /// our pauses are final.
+    /// The longest pause on the real cluster. `None` unless exactly this run was recorded, and also
+    /// until its rebalance is over, because the simulated pauses are not final before that.
     pub fn measured_longest_pause(&self) -> Option<Micros> {
-        if self.setup.is_pasted || self.system.in_progress() {
+        if self.setup.is_pasted || self.system.is_rebalancing() {
             return None;
         }
         let mut rows = TABLE.lines().filter_map(|line| line.split_once(' '));

@@ -1,4 +1,5 @@
-//! Messages as things that the reader can point at.
+//! Identifies and names the requests and responses in the picture, so that the user can point at
+//! one.
 
 use crate::observer::messages::{MessageKind, Place, SentMessage};
 use crate::subjects::SubjectKind;
@@ -10,18 +11,15 @@ use draw::scene::Subject;
 /// message's content is the id.
 pub fn message(message: &SentMessage) -> Subject {
     let content =
-        (message.kind, message.from, message.to, message.sent, message.part, message.record);
+        (message.kind, message.from, message.to, message.sent, message.partition, message.record);
+    // Setting the lowest bit avoids 0, which is not a valid number for a subject.
     SubjectKind::Message.subject(sim::digest(&content) as u32 | 1)
 }
 
+/// The latest message with this subject; `None` if the observer no longer stores it.
 pub fn message_of(world: &World, subject: Subject) -> Option<&SentMessage> {
-    world
-        .observer
-        .messages
-        .iter()
-        .rev()
-        .map(|message| &**message)
-        .find(|known| message(known) == subject)
+    let mut latest_first = world.observer.messages.iter().rev().map(|stored| &**stored);
+    latest_first.find(|stored| message(stored) == subject)
 }
 
 /// The consumer that a message comes from or goes to.
@@ -32,12 +30,13 @@ pub fn consumer_of(message: &SentMessage) -> Option<ConsumerId> {
     }
 }
 
+/// The name of a message's sender or receiver.
 fn place_name(place: Place) -> String {
     match place {
-        Place::Producer(id) => format!("P{}", id + 1),
-        Place::Broker(id) => format!("B{}", id + 1),
+        Place::Producer(id) => format!("P{}", id.number()),
+        Place::Broker(id) => format!("B{}", id.number()),
         Place::Coordinator => "coordinator".into(),
-        Place::Consumer(id) => format!("C{}", id + 1),
+        Place::Consumer(id) => format!("C{}", id.number()),
     }
 }
 
@@ -58,8 +57,7 @@ fn api_name(kind: MessageKind) -> &'static str {
     }
 }
 
-/// Whether `kind` is a response rather than a request.
-fn answers(kind: MessageKind) -> bool {
+fn is_response(kind: MessageKind) -> bool {
     use MessageKind as Kind;
     matches!(
         kind,
@@ -76,13 +74,13 @@ fn answers(kind: MessageKind) -> bool {
     )
 }
 
-/// A label for the message `subject`, with its sender and receiver. `None` if `subject` is not a
-/// message or is no longer stored.
+/// A label for a message, such as “JoinGroup answered, coordinator to C1”. `None` if the message is
+/// no longer stored.
 pub fn name(world: &World, subject: Subject) -> Option<String> {
-    let message =
-        message_of(world, Some(subject).filter(|it| SubjectKind::Message.includes(*it))?)?;
-    let answer = if answers(message.kind) { " answered" } else { "" };
+    let message = message_of(world, subject)?;
+    let api = api_name(message.kind);
+    let answered = if is_response(message.kind) { " answered" } else { "" };
     let from = place_name(message.from);
     let to = place_name(message.to);
-    Some(format!("{}{answer}, {from} to {to}", api_name(message.kind)))
+    Some(format!("{api}{answered}, {from} to {to}"))
 }

@@ -1,8 +1,12 @@
-//! The names and colours that the reader sees. The model keeps its ids (C1, k1, orders-0), because
+//! The names and colours that the user sees. The model keeps its ids (C1, k1, orders-0), because
 //! assignors sort by them and the partitioner hashes them.
+//!
+//! A name has three possible sources, in this order: the link, where an author can set names; a
+//! real group that the user has pasted; and the defaults. These tell the story of a shop (Ada reads
+//! an order for a mug), unless the link asks for a *plain* picture.
 
 use crate::system::System;
-use crate::types::{BrokerId, ConsumerId, KeyId, PartId, Role};
+use crate::types::{BrokerId, ConsumerId, KeyId, PartitionId, Role, TopicId};
 use crate::world::Setup;
 use draw::scene::Token;
 use explainer::NameGroup;
@@ -10,6 +14,7 @@ use explainer::overlay::continued;
 use explainer::words::{capitalised, count, listed};
 use sketch::Product;
 
+// The keys of the lists of names in a link, as in `names.topics=parcels`.
 pub const TOPICS: &str = "topics";
 pub const CONSUMERS: &str = "consumers";
 pub const GROUPS: &str = "groups";
@@ -18,13 +23,13 @@ pub const FIRST_GROUP: usize = 0;
 pub const SECOND_GROUP: usize = 1;
 /// An event names up to this many partitions. If there are more, it gives only their number.
 pub const MAX_NAMED: usize = 4;
-/// A pasted name stands in events, where these characters are markup.
+/// These characters are markup in the texts of events, so a pasted name must not have them.
 const MARKUP: [char; 7] = ['[', ']', '{', '}', '*', '`', '\\'];
 
-const NAMES: [&str; 12] =
+const CONSUMER_NAMES: [&str; 12] =
     ["Ada", "Ben", "Cleo", "Dev", "Eva", "Finn", "Gus", "Hana", "Ivo", "Jo", "Kai", "Lea"];
 
-pub fn colour_of(who: ConsumerId) -> Token {
+pub fn colour_of(consumer: ConsumerId) -> Token {
     const COLOURS: [Token; 7] = [
         Token::Blue,
         Token::Green,
@@ -34,10 +39,10 @@ pub fn colour_of(who: ConsumerId) -> Token {
         Token::Orange,
         Token::Soft,
     ];
-    COLOURS[usize::from(who) % COLOURS.len()]
+    COLOURS[consumer.index() % COLOURS.len()]
 }
 
-/// Keys do without the colours of the first three consumers.
+/// Keys avoid the colours of the first three consumers.
 pub fn key_colour(key: KeyId) -> Token {
     const COLOURS: [Token; 8] = {
         use Token::*;
@@ -47,7 +52,7 @@ pub fn key_colour(key: KeyId) -> Token {
 }
 
 pub fn broker_name(id: BrokerId) -> String {
-    format!("B{}", u32::from(id) + 1)
+    format!("B{}", id.number())
 }
 
 /// The names in one run.
@@ -67,71 +72,73 @@ impl<'a> Naming<'a> {
         self.setup.is_pasted || self.setup.names.has(CONSUMERS)
     }
 
+    /// Whether the link asks for a picture without the story of the shop.
     pub fn is_plain(&self) -> bool {
         self.setup.names.is_plain()
     }
 
-    pub fn consumer_name(&self, who: ConsumerId) -> String {
-        self.setup
-            .names
-            .get(CONSUMERS, who.into())
-            .unwrap_or_else(|| self.default_consumer_name(who))
+    pub fn consumer_name(&self, id: ConsumerId) -> String {
+        let from_link = self.setup.names.get(CONSUMERS, id.index());
+        from_link.unwrap_or_else(|| self.default_consumer_name(id))
     }
 
-    /// Consumers of a large group go by their numbers. Those that join a pasted group continue its
-    /// names.
-    fn default_consumer_name(&self, who: ConsumerId) -> String {
-        let index = usize::from(who);
+    fn default_consumer_name(&self, id: ConsumerId) -> String {
         if self.setup.is_pasted {
-            let pasted = || {
-                self.setup
-                    .pasted_names
-                    .iter()
-                    .map(String::as_str)
-                    .take_while(|name| !name.is_empty())
+            return match self.pasted_consumer_name(id) {
+                Some(name) => name.replace(MARKUP, "_"),
+                None => format!("consumer-{}", id.number()),
             };
-            let following = || continued(&pasted().map(String::from).collect::<Vec<_>>(), index);
-            let name = pasted().nth(index).map(String::from).or_else(following);
-            return name.map_or_else(
-                || format!("consumer-{}", index + 1),
-                |name| name.replace(MARKUP, "_"),
-            );
         }
-        match NAMES.get(index) {
-            Some(name) if self.system.settings.consumers <= NAMES.len() => (*name).into(),
-            _ => format!("C{}", index + 1),
+        // All consumers of a large group go by their numbers.
+        let has_enough_names = self.system.settings.consumers <= CONSUMER_NAMES.len();
+        match CONSUMER_NAMES.get(id.index()) {
+            Some(name) if has_enough_names => (*name).into(),
+            _ => format!("C{}", id.number()),
         }
     }
 
-    pub fn topic_label(&self, topic: u16) -> String {
-        let is_source = self
-            .system
-            .cluster
-            .topics
-            .get(usize::from(topic))
-            .is_some_and(|it| it.role == Role::Source);
-        let own = self.setup.names.get(TOPICS, topic.into()).filter(|_| is_source);
-        own.unwrap_or_else(|| self.default_topic_label(topic))
+    /// A pasted member's name. A consumer that joins later continues the pattern of these names, if
+    /// they have one.
+    fn pasted_consumer_name(&self, id: ConsumerId) -> Option<String> {
+        let pasted = &self.setup.pasted_names;
+        let usable_count = pasted.iter().take_while(|name| !name.is_empty()).count();
+        let usable = pasted.get(..usable_count)?;
+        usable.get(id.index()).cloned().or_else(|| continued(usable, id.index()))
     }
 
-    fn default_topic_label(&self, topic: u16) -> String {
-        match self.system.cluster.topics.get(usize::from(topic)) {
-            Some(it) if it.role == Role::Source && self.is_plain() && !self.setup.is_pasted => {
-                format!("topic{}", topic + 1)
-            }
-            it => it.map_or(String::new(), |it| it.name.to_string()),
+    fn is_source(&self, topic: TopicId) -> bool {
+        let topic = self.system.cluster.topics.get(usize::from(topic));
+        topic.is_some_and(|topic| topic.role == Role::Source)
+    }
+
+    /// A link can rename only the topics that producers write to.
+    pub fn topic_label(&self, topic: TopicId) -> String {
+        if self.is_source(topic)
+            && let Some(name) = self.setup.names.get(TOPICS, topic.into())
+        {
+            return name;
         }
+        self.default_topic_label(topic)
+    }
+
+    fn default_topic_label(&self, id: TopicId) -> String {
+        if self.is_source(id) && self.is_plain() && !self.setup.is_pasted {
+            return format!("topic{}", id + 1);
+        }
+        let topic = self.system.cluster.topics.get(usize::from(id));
+        topic.map_or(String::new(), |topic| topic.name.to_string())
     }
 
     /// The author's name for the only topic. The picture has it as a heading.
     pub fn topic_heading(&self) -> Option<String> {
-        self.setup.names.get(TOPICS, 0).filter(|_| self.system.cluster.topics.len() == 1)
+        if self.system.cluster.topics.len() == 1 { self.setup.names.get(TOPICS, 0) } else { None }
     }
 
-    /// The name of the first or the second consumer group, within a sentence.
+    /// The name of the `FIRST_GROUP` or the `SECOND_GROUP`, within a sentence.
     pub fn group_name(&self, index: usize) -> String {
-        let ours = if self.is_plain() { ["group A", "group B"] } else { ["shipping", "billing"] };
-        self.setup.names.get(GROUPS, index).unwrap_or_else(|| ours[index].into())
+        let defaults =
+            if self.is_plain() { ["group A", "group B"] } else { ["shipping", "billing"] };
+        self.setup.names.get(GROUPS, index).unwrap_or_else(|| defaults[index].into())
     }
 
     /// The same at the start of a sentence, where an author's name keeps its spelling.
@@ -139,81 +146,90 @@ impl<'a> Naming<'a> {
         self.setup.names.get(GROUPS, index).unwrap_or_else(|| capitalised(&self.group_name(index)))
     }
 
-    pub fn nameable(&self) -> Vec<NameGroup> {
-        let sources =
-            (0..).zip(self.system.cluster.topics.iter()).filter(|(_, it)| it.role == Role::Source);
-        let topics: Vec<_> = sources.map(|(topic, _)| self.default_topic_label(topic)).collect();
-        let label = if topics.len() == 1 { "Topic" } else { "Topics" };
-        let mut all = vec![
-            NameGroup { key: TOPICS, label, defaults: topics, colours: Vec::new() },
-            NameGroup {
-                key: CONSUMERS,
-                label: "Consumers",
-                defaults: self
-                    .system
-                    .consumers
-                    .iter()
-                    .map(|it| self.default_consumer_name(it.id))
-                    .collect(),
-                colours: self.system.consumers.iter().map(|it| colour_of(it.id)).collect(),
-            },
-        ];
+    /// The lists of objects that an author can rename, with their default names.
+    pub fn name_groups(&self) -> Vec<NameGroup> {
+        let sources = self.system.cluster.source_topics();
+        let topic_names: Vec<_> = sources.map(|(id, _)| self.default_topic_label(id)).collect();
+        let topics = NameGroup {
+            key: TOPICS,
+            label: if topic_names.len() == 1 { "Topic" } else { "Topics" },
+            defaults: topic_names,
+            colours: Vec::new(),
+        };
+
+        let consumer_ids = ConsumerId::all(self.system.consumers.len());
+        let consumers = NameGroup {
+            key: CONSUMERS,
+            label: "Consumers",
+            defaults: consumer_ids.clone().map(|id| self.default_consumer_name(id)).collect(),
+            colours: consumer_ids.map(colour_of).collect(),
+        };
+
+        let mut lists = vec![topics, consumers];
         if self.system.settings.second_group_start().is_some() {
             let defaults = vec!["Shipping".into(), "Billing".into()];
-            all.push(NameGroup { key: GROUPS, label: "Groups", defaults, colours: Vec::new() });
+            lists.push(NameGroup { key: GROUPS, label: "Groups", defaults, colours: Vec::new() });
         }
-        all
+        lists
     }
 
-    /// The product that a key stands for, if there is one for each key.
+    /// The shop's product that the picture shows for a key. `None` unless there is one for each
+    /// key.
     pub fn product_of(&self, key: KeyId) -> Option<Product> {
-        let are_enough =
-            !self.setup.is_pasted && self.system.settings.keys as usize <= Product::ALL.len();
-        Product::ALL
-            .get(key.checked_sub(1)? as usize)
-            .copied()
-            .filter(|_| are_enough && !self.is_plain())
+        let has_too_many_keys = self.system.settings.keys as usize > Product::ALL.len();
+        if self.setup.is_pasted || self.is_plain() || has_too_many_keys {
+            return None;
+        }
+        Product::ALL.get(key.checked_sub(1)? as usize).copied()
     }
 
     /// “partition 0”, or “orders-0” where the topic has to be named.
-    pub fn part_name(&self, part: PartId) -> String {
-        let Some(part) = self.system.cluster.partitions.get(usize::from(part)) else {
+    pub fn partition_name(&self, id: PartitionId) -> String {
+        let Some(partition) = self.system.cluster.partitions.get(id.index()) else {
             return String::new();
         };
-        if self.system.cluster.topics.len() == 1
-            && (!self.setup.is_pasted || self.setup.names.has(TOPICS))
-        {
-            format!("partition {}", part.number)
+        let has_pasted_topic_name = self.setup.is_pasted && !self.setup.names.has(TOPICS);
+        if self.system.cluster.topics.len() == 1 && !has_pasted_topic_name {
+            format!("partition {}", partition.number)
         } else {
-            format!("{}-{}", self.topic_label(part.tp.topic), part.number)
+            format!("{}-{}", self.topic_label(partition.tp.topic), partition.number)
         }
     }
 
-    /// Lists `parts` by name, or gives only their count if there are more than `MAX_NAMED`.
-    pub fn parts_named(&self, parts: &[PartId]) -> String {
-        if parts.len() > MAX_NAMED {
-            return count(parts.len(), "partition");
+    /// Lists partitions by name, or gives only their count if there are more than `MAX_NAMED`.
+    pub fn partitions_named(&self, partitions: &[PartitionId]) -> String {
+        if partitions.len() > MAX_NAMED {
+            return count(partitions.len(), "partition");
         }
-        listed(&parts.iter().map(|part| self.part_name(*part)).collect::<Vec<_>>())
+        let names: Vec<String> = partitions.iter().map(|&id| self.partition_name(id)).collect();
+        listed(&names)
     }
 
-    /// Replaces the ids in a text by names. Quoted words are the reader's own, and stay.
+    /// Replaces the ids of consumers and keys in a text by their names.
     pub fn with_names(&self, text: &str) -> String {
-        let ends_word = |sign: char| !sign.is_ascii_alphanumeric() && !matches!(sign, '-' | '“');
+        // An opening quotation mark counts as a letter, so an id that the text quotes from the
+        // user's input is not recognised, and stays.
+        let ends_word =
+            |letter: char| !letter.is_ascii_alphanumeric() && !matches!(letter, '-' | '“');
         let mut named = String::with_capacity(text.len());
         for piece in text.split_inclusive(ends_word) {
             let word = piece.trim_end_matches(ends_word);
+            let separator = piece.strip_prefix(word).unwrap_or_default();
             named += self.name_for(word).as_deref().unwrap_or(word);
-            named += piece.strip_prefix(word).unwrap_or_default();
+            named += separator;
         }
         named
     }
 
-    fn name_for(&self, id: &str) -> Option<String> {
-        let kind = id.trim_end_matches(|sign: char| sign.is_ascii_digit());
-        let number: u32 = id.strip_prefix(kind)?.parse().ok()?;
-        match kind {
-            "C" => Some(self.consumer_name(number.checked_sub(1)?.try_into().ok()?)),
+    /// The name for a word such as `C2` or `k1`; `None` if the word is not an id with a name.
+    fn name_for(&self, word: &str) -> Option<String> {
+        let prefix = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
+        let number: u32 = word.strip_prefix(prefix)?.parse().ok()?;
+        match prefix {
+            "C" => {
+                let index = number.checked_sub(1)?.try_into().ok()?;
+                Some(self.consumer_name(ConsumerId(index)))
+            }
             "k" => Some(self.product_of(number)?.name().into()),
             _ => None,
         }
@@ -225,17 +241,13 @@ mod tests {
     use crate::picture::tests::world;
 
     #[test]
-    fn whole_ids_get_names_where_there_are_enough() {
+    fn ids_are_replaced_only_as_whole_words_and_if_there_are_enough_names() {
         let text = "C2’s key k1; C13, C0, EC2 and “C1” stay.";
-        assert_eq!(
-            world(&[], &[], 0.0).naming().with_names(text),
-            "Ben’s key mug; C13, C0, EC2 and “C1” stay."
-        );
-        assert_eq!(
-            world(&[("consumers", "13"), ("keys", "9"), ("topics", "2")], &[], 0.0)
-                .naming()
-                .with_names(text),
-            text
-        );
+
+        let small = world(&[], &[], 0.0);
+        assert_eq!(small.naming().with_names(text), "Ben’s key mug; C13, C0, EC2 and “C1” stay.");
+
+        let large = world(&[("consumers", "13"), ("keys", "9"), ("topics", "2")], &[], 0.0);
+        assert_eq!(large.naming().with_names(text), text);
     }
 }

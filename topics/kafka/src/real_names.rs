@@ -1,4 +1,6 @@
-//! The names of the settings in the configuration of Kafka and Kubernetes.
+//! The names of the settings in the configuration of Kafka and Kubernetes, so that users can find a
+//! setting by the name that they know. `needing` names another setting's value, without which the
+//! setting has no effect.
 
 use crate::settings::{AssignorChoice, InitialGroup, Setting};
 use explainer::RealName;

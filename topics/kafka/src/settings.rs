@@ -1,21 +1,20 @@
-//! The settings of the Kafka explainer. Help texts give Kafka's default value where there is one.
+//! The settings and the actions of the Kafka explainer. Both are stored in links.
+//!
+//! The doc comment of each setting is its help text on the page, and gives Kafka's default value
+//! where there is one.
+
+mod caveats;
+mod choices;
+mod derived;
+
+pub use choices::*;
 
 use crate::client::Client;
-use crate::group::types::Config;
-use crate::model::{Assignor, Protocol};
-use crate::system::MAX_PARTITIONS;
-use explainer::words::{count, number};
 use explainer::{Assignment, Kind, Millis, Percent, RealDefaults, RealName, Seconds, SettingRules};
 use serde::{Deserialize, Serialize};
-use sim::{Micros, SECOND};
 
 /// The maximum number of records per run. Simulating this many takes about a second.
 pub const MAX_RECORDS: usize = 40_000;
-
-/// Kafka's defaults for `group.min.session.timeout.ms` and `group.max.session.timeout.ms`, in
-/// seconds.
-const MIN_SESSION: u64 = 6;
-const MAX_SESSION: u64 = 1_800;
 
 /// The user's actions. They identify consumers and brokers by 1-based number, and topics by name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,139 +58,6 @@ pub enum Action {
 }
 
 impl explainer::LinkAction for Action {}
-
-explainer::choice! {
-    /// The assignors, each with its rebalance protocol.
-    pub enum AssignorChoice {
-        Range = ("range", "Range (eager)"),
-        RoundRobin = ("roundrobin", "Round robin (eager)"),
-        Sticky = ("sticky", "Sticky (eager)"),
-        CooperativeSticky = ("cooperative-sticky", "Cooperative sticky"),
-        Uniform = ("uniform", "KIP-848, uniform"),
-        ServerRange = ("server-range", "KIP-848, range"),
-    }
-}
-
-impl From<AssignorChoice> for Assignor {
-    fn from(choice: AssignorChoice) -> Assignor {
-        match choice {
-            AssignorChoice::Range => Assignor::Range,
-            AssignorChoice::RoundRobin => Assignor::RoundRobin,
-            AssignorChoice::Sticky => Assignor::Sticky,
-            AssignorChoice::CooperativeSticky => Assignor::CooperativeSticky,
-            AssignorChoice::Uniform => Assignor::Uniform,
-            AssignorChoice::ServerRange => Assignor::ServerRange,
-        }
-    }
-}
-
-explainer::choice! {
-    /// When a consumer commits its offsets.
-    pub enum Commit {
-        Auto = ("auto", "Automatic"),
-        AfterBatch = ("after", "After each batch"),
-        BeforeBatch = ("before", "Before each batch"),
-        Transaction = ("transaction", "In a transaction"),
-        Periodic = ("periodic", "Periodically, if processed"),
-    }
-}
-
-impl Commit {
-    /// Whether a commit follows each batch, and covers only processed records.
-    pub fn follows_batch(self) -> bool {
-        matches!(self, Commit::AfterBatch | Commit::Transaction)
-    }
-
-    /// Whether the client commits by itself, at the commit interval.
-    pub fn has_timer(self) -> bool {
-        matches!(self, Commit::Auto | Commit::Periodic)
-    }
-}
-
-explainer::choice! {
-    /// Which replicas must have a record before the producer considers it written.
-    pub enum Acks {
-        All = ("all", "All in sync"),
-        Leader = ("1", "1, the leader"),
-        None = ("0", "0, nobody"),
-    }
-}
-
-impl Acks {
-    /// As in a producer's configuration.
-    pub fn property(self) -> &'static str {
-        match self {
-            Acks::None => "acks=0",
-            Acks::Leader => "acks=1",
-            Acks::All => "acks=all",
-        }
-    }
-}
-
-explainer::choice! {
-    /// What a consumer does with a record that it cannot process.
-    pub enum OnFailure {
-        Skip = ("skip", "Skip it"),
-        Block = ("block", "Try again, on the spot"),
-        RetryTopic = ("topics", "Retry topic, then dead letters"),
-    }
-}
-
-explainer::choice! {
-    /// The thread in which a consumer processes records.
-    pub enum Processing {
-        Inline = ("inline", "In the poll loop"),
-        Worker = ("worker", "In a thread of its own, with pause"),
-    }
-}
-
-explainer::choice! {
-    /// The state of the consumer group when a run starts.
-    pub enum InitialGroup {
-        Running = ("running", "The group is running"),
-        Empty = ("empty", "All consumers start at 0 s"),
-    }
-}
-
-explainer::choice! {
-    /// `auto.offset.reset`: where a group begins in a partition for which it has no committed
-    /// offset.
-    pub enum OffsetReset {
-        Earliest = ("earliest", "earliest"),
-        Latest = ("latest", "latest"),
-    }
-}
-
-impl OffsetReset {
-    /// A sentence for captions.
-    pub fn effect(self) -> &'static str {
-        match self {
-            OffsetReset::Earliest => {
-                "With auto.offset.reset=earliest, it begins at the start of the log."
-            }
-            OffsetReset::Latest => {
-                "With auto.offset.reset=latest, it begins at the end of the log."
-            }
-        }
-    }
-}
-
-explainer::choice! {
-    /// Whether the consumers differ in their `client.id`, with which a member id begins.
-    pub enum ClientIds {
-        Own = ("own", "One for each consumer"),
-        Shared = ("shared", "Shared by all"),
-    }
-}
-
-explainer::choice! {
-    /// What differs between three runs that are shown side by side.
-    pub enum SideBySide {
-        Off = ("off", "One run"),
-        Protocols = ("on", "Three protocols"),
-        Deploys = ("deploys", "Three ways to deploy"),
-    }
-}
 
 explainer::settings! {
     /// Settings of the Kafka explainer.
@@ -375,6 +241,7 @@ explainer::settings! {
 }
 
 impl SettingRules for Settings {
+    /// The settings that the page shows only when the user asks for more.
     const FOLDED: &'static [Setting] = &[
         Setting::Reset,
         Setting::Topics,
@@ -415,6 +282,7 @@ impl SettingRules for Settings {
         vec![Setting::Assignor.to(AssignorChoice::CooperativeSticky)]
     }
 
+    /// Whether a setting has any effect, given the others.
     fn matters(&self, setting: Setting) -> bool {
         match setting {
             Setting::SecondReset => self.second_group_start().is_some(),
@@ -426,13 +294,14 @@ impl SettingRules for Settings {
                 matches!(self.commit, Commit::Auto | Commit::AfterBatch | Commit::Periodic)
             }
             Setting::CommitInterval => self.commit.has_timer(),
-            Setting::HeartbeatInterval | Setting::InitialRebalanceDelay => !self.modern(),
+            Setting::HeartbeatInterval | Setting::InitialRebalanceDelay => !self.uses_kip_848(),
             Setting::OnFailure => self.poison_share > Percent(0),
             Setting::PauseLimit => self.processing == Processing::Worker,
             _ => true,
         }
     }
 
+    /// With shared client ids, random member ids decide the assignment, so it varies with the seed.
     fn is_one_sample(&self) -> bool {
         self.client_ids == ClientIds::Shared && !self.static_membership
     }
@@ -476,174 +345,10 @@ impl SettingRules for Settings {
     /// Warnings about settings that work against each other, or that a real client or broker would
     /// refuse.
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let mut all = self.traffic_caveats();
-        if self.partitions_per_topic() < self.partitions {
-            let why = format!(
-                "Each topic gets only {} partitions, because a run has at most {} in all.",
-                self.partitions_per_topic(),
-                number(MAX_PARTITIONS)
-            );
-            all.push((Setting::Partitions, why));
-        }
-        if self.replication_factor > self.brokers {
-            let why = format!(
-                "Kafka refuses more replicas than brokers. Here, each partition gets {}.",
-                count(self.brokers, "replica")
-            );
-            all.push((Setting::ReplicationFactor, why));
-        }
-        if self.surge && self.static_membership {
-            let why = "In a surge deploy, each new consumer has another group.instance.id. The \
-                       old static member keeps its partitions until its session ends.";
-            all.push((Setting::Surge, why.into()));
-        }
-        let restarts_static =
-            (self.static_membership && !self.surge) || self.side_by_side == SideBySide::Deploys;
-        if restarts_static && self.restart_time >= self.session_timeout {
-            let why = format!(
-                "A restart of {} s outlasts session.timeout ({} s), so a static member loses its \
-                 membership, and the group rebalances twice. A longer timeout avoids that, but \
-                 each pause then lasts a whole restart.",
-                self.restart_time.0, self.session_timeout.0
-            );
-            all.push((Setting::RestartTime, why));
-        }
-        all.extend(self.timeout_caveats());
-        all
-    }
-}
-
-impl Settings {
-    /// The timeouts that a real client or broker would refuse.
-    pub fn timeout_caveats(&self) -> Vec<(Setting, String)> {
-        let mut all = Vec::new();
-        // With KIP-848, the broker sets the session timeout and the heartbeat interval.
-        if self.modern() {
-            let heartbeat = Config::default().consumer_heartbeat_interval;
-            if self.session_timeout.0 <= heartbeat / SECOND {
-                let why = format!(
-                    "A broker refuses a session timeout of {} s: with KIP-848, it must exceed the \
-                     heartbeat interval of {} s. By default, it allows only 45 to 60 s.",
-                    self.session_timeout.0,
-                    heartbeat / SECOND
-                );
-                all.push((Setting::SessionTimeout, why));
-            }
-            return all;
-        }
-        if self.heartbeat_interval >= self.session_timeout {
-            let why = format!(
-                "Kafka’s client refuses a heartbeat.interval ({} s) that is not below \
-                 session.timeout ({} s).",
-                self.heartbeat_interval.0, self.session_timeout.0
-            );
-            all.push((Setting::HeartbeatInterval, why));
-        }
-        if !(MIN_SESSION..=MAX_SESSION).contains(&self.session_timeout.0) {
-            let why = format!(
-                "A broker refuses a session.timeout of {} s, unless its limits are changed: \
-                 group.min.session.timeout.ms is {MIN_SESSION} s by default, and \
-                 group.max.session.timeout.ms is {} min.",
-                self.session_timeout.0,
-                MAX_SESSION / 60
-            );
-            all.push((Setting::SessionTimeout, why));
-        }
-        all
-    }
-    /// How many replicas a partition gets.
-    pub fn replicas(&self) -> usize {
-        self.replication_factor.min(self.brokers)
-    }
-    /// Whether leaders deduplicate retried records. Kafka's idempotent producer requires acks=all.
-    pub fn is_idempotent(&self) -> bool {
-        self.idempotent && self.acks == Acks::All
-    }
-    /// Whether a background thread commits all records that were handed to the application, as
-    /// librdkafka's does.
-    pub fn commits_record_in_hand(&self) -> bool {
-        self.client == Client::Librdkafka && self.commit == Commit::Auto
-    }
-    /// Whether a commit can cover a record that is not yet processed.
-    pub fn commits_early(&self) -> bool {
-        let has_worker = self.processing == Processing::Worker;
-        self.commit == Commit::BeforeBatch
-            || (self.commit == Commit::Auto && has_worker)
-            || self.commits_record_in_hand()
-    }
-    /// Whether a consumer has no thread that sends heartbeats while it works. See
-    /// `World::is_silent_at_work`.
-    pub fn can_fall_silent_at_work(&self) -> bool {
-        self.client == Client::KafkaJs && self.processing == Processing::Inline
-    }
-    /// How long one record can take before it endangers its consumer's membership.
-    pub fn longest_record(&self) -> Seconds {
-        if self.can_fall_silent_at_work() { self.session_timeout } else { self.max_poll_interval }
-    }
-    /// Whether the group uses the protocol of KIP-848.
-    pub fn modern(&self) -> bool {
-        Assignor::from(self.assignor).protocol() == Protocol::Consumer
-    }
-    /// Whether members keep their partitions during a rebalance (KIP-429).
-    pub fn cooperative(&self) -> bool {
-        Assignor::from(self.assignor).protocol() == Protocol::Cooperative
-    }
-    /// Whether members give up all their partitions in a rebalance.
-    pub fn eager(&self) -> bool {
-        Assignor::from(self.assignor).protocol() == Protocol::Eager
-    }
-    /// Whether the assignor divides each topic without regard to the others.
-    pub fn assigns_by_topic(&self) -> bool {
-        matches!(self.assignor, AssignorChoice::Range | AssignorChoice::ServerRange)
-    }
-    /// Whether `onPartitionsRevoked` commits, and can have something to commit.
-    pub fn commits_in_callback(&self) -> bool {
-        self.commits_on_revocation && self.matters(Setting::CommitsOnRevocation)
-    }
-    /// Whether consumers process records in the poll loop rather than on a worker thread.
-    pub fn processes_in_poll_loop(&self) -> bool {
-        self.processing == Processing::Inline
-    }
-    /// Whether the assignor tries to leave partitions with the consumers that already read them.
-    pub fn is_sticky(&self) -> bool {
-        matches!(
-            self.assignor,
-            AssignorChoice::Sticky | AssignorChoice::CooperativeSticky | AssignorChoice::Uniform
-        )
-    }
-    pub fn has_retry_topic(&self) -> bool {
-        self.poison_share > Percent(0) && self.on_failure == OnFailure::RetryTopic
-    }
-    /// The setting `partitions`, or fewer if the group would read more than `MAX_PARTITIONS`.
-    pub fn partitions_per_topic(&self) -> u32 {
-        let topics = self.topics + usize::from(self.has_retry_topic());
-        self.partitions.min((MAX_PARTITIONS / topics.max(1)) as u32)
-    }
-    /// The average time for processing `max.poll.records` records.
-    pub fn full_batch_time(&self) -> Micros {
-        self.max_poll_records as Micros * self.processing_time.micros()
-    }
-    /// Whether a consumer that gets a full batch exceeds `max.poll.interval.ms`.
-    pub fn is_full_batch_too_slow(&self) -> bool {
-        self.client.has_poll_limit()
-            && self.processing == Processing::Inline
-            && self.full_batch_time() >= self.max_poll_interval.micros()
-    }
-    /// How long producers append records: for the production time, or until there are `MAX_RECORDS`
-    /// records.
-    pub fn lasts(&self) -> Micros {
-        self.production_time.micros().min(MAX_RECORDS as Micros * SECOND / Micros::from(self.rate))
-    }
-    /// When the second group starts, if there is one.
-    pub fn second_group_start(&self) -> Option<Micros> {
-        Some(self.second_group_delay.micros())
-            .filter(|start| *start > 0 && self.side_by_side == SideBySide::Off)
-    }
-    /// The settings for one run with one group.
-    pub fn alone(&self) -> Settings {
-        Settings { side_by_side: SideBySide::Off, second_group_delay: Seconds(0), ..self.clone() }
-    }
-    pub fn latency(&self) -> Micros {
-        self.network_latency.micros()
+        let mut caveats = self.traffic_caveats();
+        caveats.extend(self.size_caveats());
+        caveats.extend(self.deploy_caveats());
+        caveats.extend(self.timeout_caveats());
+        caveats
     }
 }

@@ -1,16 +1,21 @@
-//! When a run's lag and delays look better than a real system's would: the producers stop, and the
-//! group catches up or pauses without traffic.
+//! Finds out whether the group can keep up with the producers, and whether these have stopped.
+//!
+//! Producers stop during a run, after which even an overloaded group catches up, and a pause in
+//! reading delays no record. The lag and the delays then look better than a real system's would, so
+//! the page warns of these cases.
 
-use crate::settings::{MAX_RECORDS, Processing, Setting, Settings};
+use crate::settings::{MAX_RECORDS, Setting, Settings};
 use crate::wording::secs;
 use crate::world::World;
 use explainer::words::{count, duration, number, quantity};
 use sim::{MS, Micros, SECOND};
 
-/// The producers write more than the group can handle. Both rates are in records a second.
+/// The producers write more than the group can handle.
 #[derive(Clone, Copy, Debug)]
 pub struct Overload {
+    /// The records that the producers write in a second.
     pub rate: u32,
+    /// The records that the group can handle in a second.
     pub capacity: f64,
     /// Set if the round trips limit the group, and not the processing.
     pub round_trip: Option<RoundTrip>,
@@ -20,16 +25,14 @@ pub struct Overload {
 #[derive(Clone, Copy, Debug)]
 pub struct RoundTrip {
     time: Micros,
-    records: usize,
+    batch_size: usize,
 }
 
 impl RoundTrip {
-    fn words(self) -> String {
-        format!(
-            "{} ms round trip per commit of {}",
-            number(self.time / MS),
-            count(self.records, "record")
-        )
+    fn description(self) -> String {
+        let millis = number(self.time / MS);
+        let records = count(self.batch_size, "record");
+        format!("{millis} ms round trip per commit of {records}")
     }
 }
 
@@ -40,7 +43,7 @@ impl Overload {
         let rate = number(self.rate);
         match self.round_trip {
             Some(trip) => [
-                format!("The {} allows only {capacity}/s.", trip.words()),
+                format!("The {} allows only {capacity}/s.", trip.description()),
                 format!("Round trips limit the group to {capacity}/s."),
             ],
             None => [
@@ -53,89 +56,105 @@ impl Overload {
 
 impl Settings {
     /// Compares a rate with what this many consumers handle if each has a partition, and gets only
-    /// full batches.
+    /// full batches. `None` if they keep up, or if there are none.
     pub fn overload(&self, rate: u32, readers: usize) -> Option<Overload> {
-        let work = self.full_batch_time();
-        let waits_for_commits = self.processing == Processing::Inline && !self.commit.has_timer();
-        let commit = if waits_for_commits { 2 * self.latency() } else { 0 };
-        let per_second = |per_batch: Micros| {
-            (readers * self.max_poll_records) as f64 * SECOND as f64 / per_batch as f64
+        let work_time = self.full_batch_time();
+        let waits_for_commits = self.processes_in_poll_loop() && !self.commit.has_timer();
+        let commit_time = if waits_for_commits { 2 * self.latency() } else { 0 };
+        let records_per_second = |batch_time: Micros| {
+            (readers * self.max_poll_records) as f64 * SECOND as f64 / batch_time as f64
         };
-        let capacity = per_second(work + commit);
-        let commits_limit = commit > work || per_second(work) > f64::from(rate);
-        let round_trip =
-            commits_limit.then_some(RoundTrip { time: commit, records: self.max_poll_records });
-        (readers > 0 && f64::from(rate) > capacity).then_some(Overload {
-            rate,
-            capacity,
-            round_trip,
-        })
+        let capacity = records_per_second(work_time + commit_time);
+        if readers == 0 || f64::from(rate) <= capacity {
+            return None;
+        }
+
+        let keeps_up_without_commits = records_per_second(work_time) > f64::from(rate);
+        let round_trip = if commit_time > work_time || keeps_up_without_commits {
+            Some(RoundTrip { time: commit_time, batch_size: self.max_poll_records })
+        } else {
+            None
+        };
+        Some(Overload { rate, capacity, round_trip })
     }
 
-    /// Warnings about the rate, as `(setting key, warning)`.
+    /// Warnings about the load, each with the setting beside which the page shows it.
     pub(super) fn traffic_caveats(&self) -> Vec<(Setting, String)> {
-        let mut all = Vec::new();
+        let caveats =
+            [self.poll_interval_caveat(), self.overload_caveat(), self.record_limit_caveat()];
+        caveats.into_iter().flatten().collect()
+    }
+
+    fn poll_interval_caveat(&self) -> Option<(Setting, String)> {
         if self.is_full_batch_too_slow() {
-            let why = format!(
-                "A full batch of {} takes {}, but the next poll is due within {}. With such a \
-                 backlog, a consumer leaves the group before it has finished. Raise this limit, \
-                 or make batches shorter.",
-                count(self.max_poll_records, "record"),
-                duration(self.full_batch_time()),
-                duration(self.max_poll_interval.micros())
+            let records = count(self.max_poll_records, "record");
+            let batch_time = duration(self.full_batch_time());
+            let limit = duration(self.max_poll_interval.micros());
+            let warning = format!(
+                "A full batch of {records} takes {batch_time}, but the next poll is due within \
+                 {limit}. With such a backlog, a consumer leaves the group before it has \
+                 finished. Raise this limit, or make batches shorter."
             );
-            all.push((Setting::MaxPollInterval, why));
-        } else if self.modern()
-            && self.client.has_poll_limit()
-            && self.processing == Processing::Inline
-            && 2 * self.full_batch_time() >= self.max_poll_interval.micros()
-        {
-            let why = "With KIP-848 and a backlog, the Java client 4.3 restarts this timer only \
-                       at every second poll. Leave room for two full batches.";
-            all.push((Setting::MaxPollInterval, why.into()));
+            return Some((Setting::MaxPollInterval, warning));
         }
+        if self.uses_kip_848() && self.exceeds_poll_interval(2 * self.full_batch_time()) {
+            let warning = "With KIP-848 and a backlog, the Java client 4.3 restarts this timer \
+                           only at every second poll. Leave room for two full batches.";
+            return Some((Setting::MaxPollInterval, warning.into()));
+        }
+        None
+    }
+
+    fn overload_caveat(&self) -> Option<(Setting, String)> {
+        // A range assignor gives each topic to the same first consumers, so more topics bring no
+        // more readers.
         let pooled_topics = if self.assigns_by_topic() { 1 } else { self.topics };
-        let readers = self.consumers.min(pooled_topics * self.partitions_per_topic() as usize);
-        if let Some(overload) = self.overload(self.rate, readers) {
-            let why = format!(
-                "With {}, the group can handle at most {} records a second, but it gets {}. Its \
-                 lag grows until the producers stop.",
-                count(readers, "reading consumer"),
-                quantity(overload.capacity),
-                number(self.rate)
-            );
-            all.push(match overload.round_trip {
-                Some(trip) => {
-                    let remedy = "A larger max.poll.records needs fewer commits, but a crash then \
-                                  affects more records.";
-                    (
-                        Setting::MaxPollRecords,
-                        format!("{why} The cause is the {}. {remedy}", trip.words()),
-                    )
-                }
-                None => (Setting::ProcessingTime, why),
-            });
+        let reader_count = self.consumers.min(pooled_topics * self.partitions_per_topic() as usize);
+        let overload = self.overload(self.rate, reader_count)?;
+
+        let readers = count(reader_count, "reading consumer");
+        let capacity = quantity(overload.capacity);
+        let rate = number(self.rate);
+        let warning = format!(
+            "With {readers}, the group can handle at most {capacity} records a second, but it \
+             gets {rate}. Its lag grows until the producers stop."
+        );
+        let Some(round_trip) = overload.round_trip else {
+            return Some((Setting::ProcessingTime, warning));
+        };
+
+        let cause = round_trip.description();
+        let warning = format!(
+            "{warning} The cause is the {cause}. A larger max.poll.records needs fewer commits, \
+             but a crash then affects more records."
+        );
+        Some((Setting::MaxPollRecords, warning))
+    }
+
+    fn record_limit_caveat(&self) -> Option<(Setting, String)> {
+        if self.production_duration() >= self.production_time.micros() {
+            return None;
         }
-        if self.lasts() < self.production_time.micros() {
-            let why = format!(
-                "Producers stop after {}, not after the production time of {} s, because a run \
-                 has at most {} records. For longer traffic, lower the rate.",
-                secs(self.lasts()),
-                number(self.production_time.0),
-                number(MAX_RECORDS)
-            );
-            all.push((Setting::ProductionTime, why));
-        }
-        all
+        let actual = secs(self.production_duration());
+        let requested = number(self.production_time.0);
+        let limit = number(MAX_RECORDS);
+        let warning = format!(
+            "Producers stop after {actual}, not after the production time of {requested} s, \
+             because a run has at most {limit} records. For longer traffic, lower the rate."
+        );
+        Some((Setting::ProductionTime, warning))
     }
 }
 
 impl World {
     /// When the producers stopped, if they have.
     pub fn producers_stopped(&self) -> Option<Micros> {
-        let last_possible = self.observer.fates.get(MAX_RECORDS - 1);
-        Some(last_possible.map_or(self.system.producers.until, |record| record.made))
-            .filter(|end| *end < self.now)
+        // By chance, they may reach the limit of records before the planned time.
+        let end = match self.observer.fates.get(MAX_RECORDS - 1) {
+            Some(last_record) => last_record.made,
+            None => self.system.producers.until,
+        };
+        if end < self.now { Some(end) } else { None }
     }
 
     /// Whether the producers have stopped at the limit of `MAX_RECORDS`, before the production time
@@ -150,10 +169,11 @@ impl World {
         self.producers_stopped().is_some_and(|end| self.pauses(end, self.now).total > 0)
     }
 
-    /// Goes by the latest rate, even if the producers have stopped.
+    /// Whether the current group is too slow for the latest rate, even if the producers have
+    /// stopped. During a deploy, the group counts with its full size.
     pub fn overload(&self) -> Option<Overload> {
-        let consumers = if self.rollout.is_under_way() {
-            self.rollout.size as usize
+        let consumers = if self.deploy.is_under_way() {
+            self.deploy.size as usize
         } else {
             self.shares().len()
         };

@@ -1,15 +1,11 @@
-//! The terms that the system, its observer and the picture share.
+//! The basic types that the simulated Kafka, its observer and the picture share.
 
 use sim::Micros;
 use std::rc::Rc;
 
-/// Consumer, broker and producer ids are 0-based. Links and events have them 1-based (C1, B1, P1).
-pub type ConsumerId = u16;
-pub type BrokerId = u8;
-pub type ProducerId = u8;
-/// A partition's index in `Cluster::partitions`, which has the partitions in the order of their
-/// creation.
-pub type PartId = u16;
+pub use crate::group::types::TopicId;
+pub use crate::ids::{BrokerId, ConsumerId, PartitionId, ProducerId};
+
 /// Records are numbered from 0 in the order of their creation. Duplicates from a producer's retry
 /// have the same number.
 pub type RecordId = u32;
@@ -20,10 +16,11 @@ pub type KeyId = u32;
 pub struct Topic {
     pub name: Rc<str>,
     /// The topic's partitions, in the order of their numbers.
-    pub parts: Vec<PartId>,
+    pub partitions: Vec<PartitionId>,
     pub role: Role,
 }
 
+/// What a topic is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
     /// A topic that producers write to.
@@ -48,14 +45,16 @@ pub struct Record {
 }
 
 impl Record {
-    /// Stands for any record of a pasted group, whose records are not known.
+    /// A placeholder for the older records of a group that the user has pasted, which are not
+    /// known.
     pub const BEFORE_THE_RUN: Record =
         Record { id: RecordId::MAX, key: 0, poison: false, at: 0, failed: 0 };
 }
 
+/// A record that a poll has handed to the application.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct FetchedRecord {
-    pub part: PartId,
+    pub partition: PartitionId,
     pub offset: u64,
     /// The record that was at `offset` when the consumer fetched it. After an unclean election, the
     /// log may have another record at that offset.
@@ -64,6 +63,7 @@ pub struct FetchedRecord {
     pub poison: bool,
 }
 
+/// Which consumer has a partition, and whether it really reads it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Holder {
     /// The partition was revoked, or is not assigned yet.
@@ -81,11 +81,16 @@ impl Holder {
     pub fn owner(self) -> Option<ConsumerId> {
         match self {
             Holder::Nobody => None,
-            Holder::Reads(who) | Holder::Silent(who) => Some(who),
+            Holder::Reads(id) | Holder::Silent(id) => Some(id),
         }
     }
+
+    /// The consumer that reads the partition at the moment.
     pub fn reader(self) -> Option<ConsumerId> {
-        self.owner().filter(|who| self == Holder::Reads(*who))
+        match self {
+            Holder::Reads(id) => Some(id),
+            Holder::Nobody | Holder::Silent(_) => None,
+        }
     }
 }
 

@@ -1,8 +1,8 @@
-//! Times, as all texts write them.
+//! Formats moments and durations for the user, so that all texts of this topic write them alike.
 
 use sim::{MS, Micros, SECOND, decimal};
 
-/// Microseconds as seconds with one decimal.
+/// A time in seconds with one decimal, such as “1.9 s”.
 pub fn secs(at: Micros) -> String {
     format!("{} s", decimal::fixed(at as f64 / SECOND as f64, 1))
 }

@@ -1,17 +1,19 @@
-//! One run: the system, its observer, and the operator's deploy.
+//! One run of the simulation. It joins the simulated Kafka (`System`) with the `Observer`, which
+//! turns the system's reports into histories, checks and captions, and with the operator's
+//! `Deploy`.
 
 use crate::deploy::Deploy;
-use crate::import::Data;
 use crate::measured::ScriptId;
 use crate::observer::history::{OwnershipEntry, PartitionHistory};
 use crate::observer::records::RecordStatus;
 use crate::observer::{Observation, Observer};
+use crate::pasted_group::Data;
 use crate::settings::{Action, InitialGroup, Settings};
 use crate::system::System;
 use crate::system::cluster::Partition;
 use crate::system::network::{Alarm, Message};
 use crate::system::report::Report;
-use crate::types::{ConsumerId, Record};
+use crate::types::{ConsumerId, PartitionId, Record, TopicId};
 use explainer::{Event, Names, Simulation};
 use sim::{MS, Micros, SECOND};
 use std::hash::{Hash, Hasher};
@@ -26,10 +28,11 @@ const WARM_UP_STEP: Micros = 100 * MS;
 /// What never changes during a run, besides the settings.
 pub struct Setup {
     pub seed: u64,
-    /// Whether the group is one that the reader has pasted.
+    /// Whether the run begins with a real group, whose description the user has pasted.
     pub is_pasted: bool,
     /// Short names for its members.
     pub pasted_names: Vec<String>,
+    /// The names that the link gives to topics, consumers and groups.
     pub names: Names,
 }
 
@@ -38,19 +41,22 @@ pub struct World {
     pub setup: Rc<Setup>,
     pub system: System,
     pub observer: Observer,
-    pub rollout: Deploy,
+    pub deploy: Deploy,
     /// The same run under other protocols or with other ways to deploy, if they are shown side by
     /// side.
-    pub rivals: Vec<World>,
+    pub compared_runs: Vec<World>,
     /// The time up to which the simulation has run.
     pub now: Micros,
+    /// Identifies the run, in order to look up what a real cluster did in it.
     pub(super) script: ScriptId,
 }
 
 impl Hash for World {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.system, &self.observer, &self.rollout).hash(state);
-        self.rivals.iter().for_each(|rival| rival.hash(state));
+        (&self.system, &self.observer, &self.deploy).hash(state);
+        for run in &self.compared_runs {
+            run.hash(state);
+        }
     }
 }
 
@@ -75,8 +81,8 @@ impl Simulation for World {
             }),
             system: System::new(Rc::new(settings.clone()), seed, pasted),
             observer: Observer::default(),
-            rollout: Deploy::default(),
-            rivals: Vec::new(),
+            deploy: Deploy::default(),
+            compared_runs: Vec::new(),
             now: 0,
             script: ScriptId::new(settings, seed),
         };
@@ -85,11 +91,13 @@ impl Simulation for World {
         if settings.initial_group == InitialGroup::Running {
             world.warm_up(data);
         }
+
+        // The clock is at 0 now.
         world.system.start_traffic();
         world.finish_effects();
         world.set_alarm(LAG_INTERVAL, Alarm::SampleLag);
         world.observe().caption_opening();
-        world.rivals = world.new_rivals(data);
+        world.compared_runs = world.new_compared_runs(data);
         world
     }
 
@@ -102,15 +110,19 @@ impl Simulation for World {
             }
         }
         self.now = to;
-        self.rivals.iter_mut().for_each(|rival| rival.advance(to));
+        for run in &mut self.compared_runs {
+            run.advance(to);
+        }
     }
 
     /// The current estimate of when all activity in the run will have finished.
     fn settled(&self) -> Micros {
-        let own =
-            self.settled_without_sampling(self.system.net.queue.next_at().unwrap_or(self.now));
-        let all = self.rivals.iter().map(World::settled).fold(own, Micros::max);
-        if self.awaits_compared_deploy() { all.max(self.now + SECOND) } else { all }
+        let next_event = self.system.net.queue.next_at().unwrap_or(self.now);
+        let mut end = self.settled_without_sampling(next_event);
+        for run in &self.compared_runs {
+            end = end.max(run.settled());
+        }
+        if self.awaits_compared_deploy() { end.max(self.now + SECOND) } else { end }
     }
 
     #[expect(
@@ -121,51 +133,62 @@ impl Simulation for World {
         &self.observer.captions
     }
 
+    /// Estimates the memory that a checkpoint of this state needs in addition to an `earlier` one.
+    ///
     /// Checkpoints share the old records. If those counted for each of them, a long run would keep
-    /// few, and seek slowly.
+    /// few checkpoints, and seek slowly.
     fn bytes(&self, earlier: &World) -> usize {
-        /// The most entries at the end of a log or an ownership history that an append copies.
-        const COPIED_RECORDS: usize = 128;
         let System { producers, consumers, net, coordinator, second_group, .. } = &self.system;
         let Observer { messages, invariants, events, .. } = &self.observer;
-        let mut bytes = sim::estimated_bytes(&(
-            producers,
-            consumers,
-            net,
-            coordinator,
-            second_group,
-            messages,
-            invariants,
-            events,
-        ));
-        for (id, part) in (0..).zip(self.partitions()) {
-            let old = earlier.part(id);
-            let added = part.log.len().saturating_sub(old.map_or(0, |old| old.log.len()));
-            let copied = if added == 0 { 0 } else { part.log.len().min(COPIED_RECORDS) };
-            bytes += size_of::<Partition>() + size_of::<PartitionHistory>();
-            bytes += (added + copied) * size_of::<Record>() + added * size_of::<RecordStatus>();
-            if old.is_none_or(|old| old.history.holds.len() != part.history.holds.len()) {
-                bytes += part.history.holds.len().min(COPIED_RECORDS) * size_of::<OwnershipEntry>();
-            }
+        let counted_in_full =
+            (producers, consumers, net, coordinator, second_group, messages, invariants, events);
+        let mut bytes = sim::estimated_bytes(&counted_in_full);
+
+        for id in self.cluster().partition_ids() {
+            bytes += self.new_partition_bytes(id, earlier);
         }
-        self.rivals
-            .iter()
-            .zip(&earlier.rivals)
-            .fold(bytes, |sum, (rival, old)| sum + rival.bytes(old))
+        for (run, earlier_run) in self.compared_runs.iter().zip(&earlier.compared_runs) {
+            bytes += run.bytes(earlier_run);
+        }
+        bytes
     }
 }
 
 impl World {
+    /// The memory of a partition and its history that is not shared with an `earlier` checkpoint.
+    fn new_partition_bytes(&self, id: PartitionId, earlier: &World) -> usize {
+        /// An append to a log or an ownership history copies up to this many entries at its end.
+        const COPIED_ENTRIES: usize = 128;
+
+        let Some(current) = self.partition(id) else { return 0 };
+        let old = earlier.partition(id);
+        let mut bytes = size_of::<Partition>() + size_of::<PartitionHistory>();
+
+        let added = current.log.len().saturating_sub(old.map_or(0, |old| old.log.len()));
+        if added > 0 {
+            let copied = current.log.len().min(COPIED_ENTRIES);
+            bytes += (added + copied) * size_of::<Record>() + added * size_of::<RecordStatus>();
+        }
+
+        let history_length = current.history.holds.len();
+        if old.is_none_or(|old| old.history.holds.len() != history_length) {
+            bytes += history_length.min(COPIED_ENTRIES) * size_of::<OwnershipEntry>();
+        }
+        bytes
+    }
+
+    /// The observer, together with read access to the system that it watches.
     pub(super) fn observe(&mut self) -> Observation<'_> {
         self.observer.of(&self.system, &self.setup)
     }
 
-    /// Delivers a message from outside, such as a fault, with its immediate effects.
-    pub(super) fn tell(&mut self, message: Message) {
-        self.system.net.tell(message);
+    /// Delivers a message from outside the system, such as a fault, with its immediate effects.
+    pub(super) fn inject(&mut self, message: Message) {
+        self.system.net.deliver_now(message);
         self.finish_effects();
     }
 
+    /// Lets the system do all that takes no time, and passes its reports to the observer.
     fn finish_effects(&mut self) {
         while let Some(report) = self.system.finish_effects() {
             self.observe().record(report);
@@ -177,24 +200,26 @@ impl World {
     }
 
     /// Adds a consumer, and starts it.
-    pub(super) fn add_consumer(&mut self, topics: Vec<u16>) -> ConsumerId {
-        let who = self.system.add_consumer(topics, self.setup.is_pasted);
+    pub(super) fn add_consumer(&mut self, topics: Vec<TopicId>) -> ConsumerId {
+        let id = self.system.add_consumer(topics, self.setup.is_pasted);
         self.observe().add_clients();
-        self.system.start_consumer(self.system.net.now(), who);
-        who
+        self.system.start_consumer(self.system.net.now(), id);
+        id
     }
 
     /// Lets the group become stable before the run begins.
     fn warm_up(&mut self, data: &Data) {
-        while self.now < MAX_WARM_UP && (self.now < SECOND || self.system.in_progress()) {
+        // The consumers have not even started at first, so the group gets at least a second.
+        while self.now < MAX_WARM_UP && (self.now < SECOND || self.system.is_rebalancing()) {
             self.advance(self.now + WARM_UP_STEP);
         }
         self.now = 0;
         self.system.restart_clock();
         self.observer.restart_clock();
+
         if let Some(group) = &data.group {
             self.system.load_pasted_offsets(group);
-            if !self.system.in_progress() {
+            if !self.system.is_rebalancing() {
                 self.system.adopt_pasted_assignment(group);
                 self.finish_effects();
                 self.observer.remember_owners();
@@ -202,9 +227,10 @@ impl World {
         }
     }
 
+    /// Records the group's lag for the charts, and repeats that as long as anything else happens.
     fn sample_lag(&mut self) {
         let at = self.system.net.now();
-        let is_deploying = self.rollout.is_under_way();
+        let is_deploying = self.deploy.is_under_way();
         self.observe().sample_lag(is_deploying);
         if at < self.settled_without_sampling(at) {
             self.set_alarm(at + LAG_INTERVAL, Alarm::SampleLag);

@@ -15,7 +15,7 @@ pub const QUICK_GROUP: &[(&str, &str)] =
 
 fn deployed(settings: &[(&str, &str)]) -> World {
     let run = world(&[QUICK_GROUP, settings].concat(), &[(2.0, Action::Deploy)], 300.0);
-    assert!(run.rollout.ended.is_some(), "{settings:?}");
+    assert!(run.deploy.ended.is_some(), "{settings:?}");
     run
 }
 
@@ -47,7 +47,8 @@ fn each_stop_of_an_eager_group_is_a_rebalance() {
         run.observer.rebalances.iter().any(|it| !it.follow_ups.is_empty()),
         "no rebalances overlap"
     );
-    let stops = run.partitions().map(|part| part.history.each_pause(0, run.now).count()).max();
+    let stops =
+        run.partitions().map(|partition| partition.history.each_pause(0, run.now).count()).max();
     assert_eq!(Some(run.observer.rebalances_since(0) as usize), stops);
     assert_eq!(
         run.observer.rebalances_since(0) as i32,
@@ -102,7 +103,11 @@ fn a_surge_keeps_all_capacity_and_replaces_every_consumer() {
             "{surge}"
         );
         assert_eq!(
-            run.consumers().iter().filter(|it| it.up()).map(|it| it.id).collect::<Vec<_>>(),
+            run.consumers()
+                .iter()
+                .filter(|it| it.is_running())
+                .map(|it| it.id.index())
+                .collect::<Vec<_>>(),
             running
         );
     }

@@ -285,9 +285,9 @@ impl Client {
         match answer.error {
             Error::None => {
                 self.epoch = answer.epoch;
-                if let Some(parts) = answer.assignment {
+                if let Some(partitions) = answer.assignment {
                     self.must_report = true;
-                    self.owned = parts.to_vec();
+                    self.owned = partitions.to_vec();
                 }
             }
             _ => self.epoch = 0,

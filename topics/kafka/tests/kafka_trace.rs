@@ -116,19 +116,19 @@ impl Names {
         self.topics.iter().position(|(topic, _)| topic == name).expect("a known topic") as u16
     }
 
-    fn parts(&self, words: &str) -> Partitions {
+    fn partitions(&self, words: &str) -> Partitions {
         let words = words.split(' ').filter(|word| !word.is_empty());
-        let part = |word: &str| {
+        let partition = |word: &str| {
             let (name, index) = word.rsplit_once('-').expect("a partition");
             Tp { topic: self.topic(name), index: index.parse().expect("a number") }
         };
-        words.map(part).collect()
+        words.map(partition).collect()
     }
 
-    fn words(&self, parts: &[Tp]) -> String {
-        let mut parts = parts.to_vec();
-        parts.sort();
-        let words: Vec<String> = parts
+    fn words(&self, partitions: &[Tp]) -> String {
+        let mut partitions = partitions.to_vec();
+        partitions.sort();
+        let words: Vec<String> = partitions
             .iter()
             .map(|tp| format!("{}-{}", self.topics[tp.topic as usize].0, tp.index))
             .collect();
@@ -382,9 +382,9 @@ impl Replay {
                 let member = client.member.clone().expect("an id");
                 let instance = client.instance.clone();
                 let given = event["assignments"].as_object().into_iter().flatten();
-                let assignments = given.map(|(name, parts)| {
+                let assignments = given.map(|(name, partitions)| {
                     let id = self.clients[name].member.clone().expect("an id");
-                    (id, self.names.parts(parts.to::<&str>()))
+                    (id, self.names.partitions(partitions.to::<&str>()))
                 });
                 let assignments = assignments.collect();
                 Request::SyncGroup(SyncGroup {
@@ -413,7 +413,8 @@ impl Replay {
             "OffsetCommit" => {
                 let member = client.member.clone().unwrap_or(nobody);
                 let instance = client.instance.clone();
-                let partitions = self.names.parts(event["partitions"].as_str().unwrap_or_default());
+                let partitions =
+                    self.names.partitions(event["partitions"].as_str().unwrap_or_default());
                 Request::OffsetCommit(OffsetCommit { member, instance, generation, partitions })
             }
             other => panic!("{}: {other}", self.label),
@@ -549,7 +550,7 @@ fn modern_request(event: &Value, names: &Names, ids: &Ids) -> Request {
     let member = ids.id(event.text("who"));
     let epoch = event.i32("memberEpoch");
     if event["what"] == "OffsetCommit" {
-        let partitions = names.parts(event["partitions"].as_str().unwrap_or_default());
+        let partitions = names.partitions(event["partitions"].as_str().unwrap_or_default());
         return Request::OffsetCommit(OffsetCommit {
             member,
             instance: id("instance"),
@@ -568,7 +569,7 @@ fn modern_request(event: &Value, names: &Names, ids: &Ids) -> Request {
         epoch,
         rebalance_timeout: timeout,
         subscribed: topics.map(|topics| topics.map(|name| names.topic(name)).collect()),
-        owned: event["owned"].as_str().map(|parts| names.parts(parts)),
+        owned: event["owned"].as_str().map(|partitions| names.partitions(partitions)),
         assignor: id("assignor").or_else(|| id("serverAssignor")),
     })
 }
@@ -615,7 +616,7 @@ fn replay_modern(scenario: &Value, seed: u64) {
                     json!({
                         "error": "NONE", "memberEpoch": answer.epoch,
                         "heartbeatIntervalMs": answer.heartbeat_interval / MS,
-                        "assignment": answer.assignment.as_ref().map(|parts| names.words(parts)),
+                        "assignment": answer.assignment.as_ref().map(|partitions| names.words(partitions)),
                     })
                 }
                 [(7, Response::ConsumerGroupHeartbeat(answer))] => {

@@ -24,7 +24,10 @@ fn a_replaced_disk_is_filled_from_the_new_leaders() {
         (run.observer.stats.lost, run.observer.stats.processed),
         (0, run.observer.stats.produced)
     );
-    assert!(run.partitions().all(|part| part.isr.len() == 3 && part.ends == [part.end(); 3]));
+    assert!(
+        run.partitions()
+            .all(|partition| partition.isr.len() == 3 && partition.ends == [partition.end(); 3])
+    );
 }
 
 #[test]

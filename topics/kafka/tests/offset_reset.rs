@@ -16,14 +16,14 @@ fn ended(settings: &[(&str, &str)], actions: &[(f64, Action)]) -> World {
 
 /// The records that were in a partition before it had its first reader.
 fn older_than_first_reader(run: &World) -> u64 {
-    let older = run.partitions().map(|part| {
-        let first = part
+    let older = run.partitions().map(|partition| {
+        let first = partition
             .history
             .holds
             .iter()
             .find(|hold| hold.holder.reader().is_some())
             .expect("a reader");
-        part.log.iter().filter(|record| record.at < first.from).count() as u64
+        partition.log.iter().filter(|record| record.at < first.from).count() as u64
     });
     older.sum()
 }
@@ -68,7 +68,7 @@ fn an_automatic_commit_covers_a_partition_that_is_still_empty() {
 #[test]
 fn the_second_group_begins_by_its_own_setting_and_disturbs_nobody() {
     let alone = ended(&[], &[]);
-    let logs = || alone.partitions().flat_map(|part| part.partition.log.iter());
+    let logs = || alone.partitions().flat_map(|partition| partition.partition.log.iter());
     let older = logs().filter(|record| record.at < 10 * SECOND).count() as u64;
     let all = logs().count() as u64;
     for (reset, skipped) in [("latest", older), ("earliest", 0)] {

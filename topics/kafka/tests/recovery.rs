@@ -59,10 +59,11 @@ fn every_partition_is_read_to_its_end_after_random_faults() {
             }
         }
         run.advance(150 * SECOND);
-        let has_subscriber = run.consumers().iter().any(|it| it.up() && !it.topics.is_empty());
+        let has_subscriber =
+            run.consumers().iter().any(|it| it.is_running() && !it.topics.is_empty());
         let is_read =
-            |id| run.part(id).unwrap().holder().reader().is_some() && run.waiting_in(id) == 0;
-        if (has_subscriber && !run.cluster().rows().all(is_read))
+            |id| run.partition(id).unwrap().holder().reader().is_some() && run.waiting_in(id) == 0;
+        if (has_subscriber && !run.cluster().partitions_by_topic().all(is_read))
             || run.observer.invariants.broken.verdict(Invariant::Recovers) != Verdict::Holds
         {
             stuck.push(link);
@@ -75,7 +76,7 @@ fn every_partition_is_read_to_its_end_after_random_faults() {
 #[test]
 fn the_check_finds_a_consumer_that_waits_for_ever() {
     let mut run = world(&[("consumers", "1")], &[(1.0, Action::Restart(1))], 5.0);
-    while !run.consumers()[0].up() {
+    while !run.consumers()[0].is_running() {
         run.advance(run.now + MS);
     }
     std::rc::Rc::make_mut(&mut run.system.consumers[0]).process.awaits_join = true;

@@ -97,8 +97,8 @@ fn pictures_and_readouts_count_what_an_observer_counts() {
                 // An action that is impossible now is left out.
                 run.act(at, pick(&mut random, &ACTIONS)).ok();
             }
-            for (part, pause) in run.partitions().zip(&mut current) {
-                *pause = if part.holder().reader().is_none() { *pause + STEP } else { 0 };
+            for (partition, pause) in run.partitions().zip(&mut current) {
+                *pause = if partition.holder().reader().is_none() { *pause + STEP } else { 0 };
                 total += STEP.min(*pause);
                 longest = longest.max(*pause);
             }
@@ -106,8 +106,10 @@ fn pictures_and_readouts_count_what_an_observer_counts() {
                 assert_pictures_agree(&run, &what);
             }
         }
-        let pauses: u64 =
-            run.partitions().map(|part| part.history.each_pause(0, run.now).count() as u64).sum();
+        let pauses: u64 = run
+            .partitions()
+            .map(|partition| partition.history.each_pause(0, run.now).count() as u64)
+            .sum();
         for (key, seen, tolerance) in [("longest", longest, STEP), ("unread", total, pauses * STEP)]
         {
             let shown = (readout(&run, key).value.expect(key) * SECOND as f64).round() as Micros;
@@ -116,7 +118,7 @@ fn pictures_and_readouts_count_what_an_observer_counts() {
                 "{what}: {key} is {shown}, but {seen} was seen"
             );
         }
-        let empty = run.partitions().filter(|part| part.log.is_empty()).count();
+        let empty = run.partitions().filter(|partition| partition.log.is_empty()).count();
         assert!(run.settings().keys == 0 || run.keyless().len() == empty, "{what}");
     }
 }
@@ -124,6 +126,6 @@ fn pictures_and_readouts_count_what_an_observer_counts() {
 #[test]
 fn a_share_has_its_base() {
     let run = world(&[], &[], 0.3);
-    let records: usize = run.partitions().map(|part| part.log.len()).sum();
+    let records: usize = run.partitions().map(|partition| partition.log.len()).sum();
     assert!(records > 0 && readout(&run, "busiest").text.ends_with(&format!("% of {records}")));
 }

@@ -5,7 +5,7 @@ use crate::names::broker_name;
 use crate::settings::{Action, OffsetReset, Settings};
 use crate::subjects::{broker, consumer, partition, producer};
 use crate::system::cluster::{consecutive_brokers, topic_name};
-use crate::types::{BrokerId, ConsumerId};
+use crate::types::{BrokerId, ConsumerId, PartitionId, ProducerId};
 use explainer::Player;
 use explainer::faults::{Episode, FaultKind, Move};
 use sim::{MS, Micros, SECOND};
@@ -73,11 +73,13 @@ impl Episodes<'_> {
     }
 
     fn brokers(&self) -> impl Iterator<Item = BrokerId> {
-        (0..BrokerId::MAX).take_while(|id| self.run.subject_name(broker(*id)).is_some())
+        (0..u8::MAX).map(BrokerId).take_while(|id| self.run.subject_name(broker(*id)).is_some())
     }
 
     fn consumers(&self) -> impl Iterator<Item = ConsumerId> {
-        (0..ConsumerId::MAX).take_while(|who| self.run.subject_name(consumer(*who)).is_some())
+        (0..u16::MAX)
+            .map(ConsumerId)
+            .take_while(|who| self.run.subject_name(consumer(*who)).is_some())
     }
 
     fn consumer_name(&self, who: ConsumerId) -> Option<String> {
@@ -85,8 +87,8 @@ impl Episodes<'_> {
         self.run
             .overlay()
             .names
-            .get(CONSUMERS, who.into())
-            .or_else(|| ours.into_iter().nth(who.into()))
+            .get(CONSUMERS, who.index())
+            .or_else(|| ours.into_iter().nth(who.index()))
     }
 
     /// The brokers of a partition that gets records, with its leader first.
@@ -134,7 +136,8 @@ impl Episodes<'_> {
         if spike < 2 * settings.rate {
             return vec![fail(id)];
         }
-        let traffic = |rate, label| Move::ordinary(Action::Rate(rate), label).about(producer(0));
+        let traffic =
+            |rate, label| Move::ordinary(Action::Rate(rate), label).about(producer(ProducerId(0)));
         let calm = traffic(settings.rate, "Traffic falls").after(MOMENTS_LATER);
         vec![traffic(spike, "Traffic rises"), fail(id).after(MOMENTS_LATER), calm]
     }
@@ -168,7 +171,10 @@ impl Episodes<'_> {
 
     fn growth(&self) -> Vec<Episode> {
         let grow = |more| {
-            vec![Move::fault(Action::Grow(topic_name(0), more), "Topic grows").about(partition(0))]
+            vec![
+                Move::fault(Action::Grow(topic_name(0), more), "Topic grows")
+                    .about(partition(PartitionId(0))),
+            ]
         };
         if self.run.has_own_data() {
             Vec::new()

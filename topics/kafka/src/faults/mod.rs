@@ -33,7 +33,7 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
         Setting::ProductionTime
             .to(Seconds(2 * settings.broker_session_timeout.0 + EXTRA_PRODUCTION)),
         Setting::Rate.to(settings.rate.min(HIGHEST_RATE)),
-        Setting::SideBySide.to(settings.alone().side_by_side),
+        Setting::SideBySide.to(settings.for_single_run().side_by_side),
     ];
     if settings.reset == OffsetReset::Latest && settings.metadata_max_age > LONGEST_METADATA_AGE {
         workload_settings.push(Setting::MetadataMaxAge.to(LONGEST_METADATA_AGE));

@@ -7,6 +7,7 @@ use super::whatif::{CASES, Case, MAX_DEPLOYED, Outcome, WhatIf};
 use crate::Settings;
 use crate::picture::what_if;
 use crate::system::{MAX_CONSUMERS, MAX_PARTITIONS};
+use crate::types::ConsumerId;
 use draw::chart::{Cell, Chart, Heads, Plot};
 use draw::scene::Scene;
 use explainer::own_data::{Finding, judge};
@@ -68,7 +69,7 @@ impl Answer {
         match case {
             Case::Crash => {
                 let names = self.group.names();
-                match self.runs.victim.and_then(|who| names.get(usize::from(who))) {
+                match self.runs.victim.and_then(|who| names.get(who.index())) {
                     Some(name) => format!("“{name}” crashes"),
                     None => "A consumer crashes".into(),
                 }
@@ -88,7 +89,7 @@ impl Answer {
             Case::Join if self.group.members.len() >= MAX_CONSUMERS => {
                 format!("{} consumers are the limit here", grouped(MAX_CONSUMERS as i64))
             }
-            Case::Double if 2 * self.group.parts() > MAX_PARTITIONS => {
+            Case::Double if 2 * self.group.partition_count() > MAX_PARTITIONS => {
                 format!("{} partitions are the limit here", grouped(MAX_PARTITIONS as i64))
             }
             Case::Deploy if self.group.members.len() > MAX_DEPLOYED => {
@@ -153,7 +154,7 @@ impl Answer {
         );
         out += " With the classic protocol, clients learn of new partitions when they refresh \
                 their metadata; with KIP-848 the broker tells them at once.";
-        if settings.eager() {
+        if settings.is_eager() {
             out += " Changing the protocol takes rolling deploys, which are not included: two for \
                     cooperative-sticky (one if the group has Kafka’s default list of assignors, \
                     KIP-429), and one for KIP-848.";
@@ -204,7 +205,7 @@ impl Study for WhatIfStudy {
     }
 
     fn found(&self) -> Vec<f64> {
-        let victim = self.0.runs.victim.map_or(-1.0, f64::from);
+        let victim = self.0.runs.victim.map_or(-1.0, |id| f64::from(id.0));
         let one = |found: &Option<Outcome>| match found {
             None => [0.0; FIGURES],
             Some(it) => {
@@ -233,7 +234,7 @@ impl Study for WhatIfStudy {
             })
         };
         let found = cells.chunks_exact(FIGURES).map(one).take(self.0.runs.runs()).collect();
-        self.0.runs.resume((*victim >= 0.0).then_some(*victim as u16), found);
+        self.0.runs.resume((*victim >= 0.0).then_some(ConsumerId(*victim as u16)), found);
     }
 
     fn chart(&self) -> Chart {

@@ -145,7 +145,9 @@ impl Played {
                 isr: line.map(|line| line.isr.clone()).unwrap_or_default(),
             });
         }
-        topics.iter_mut().for_each(|topic| topic.partitions.sort_by_key(|part| part.number));
+        topics
+            .iter_mut()
+            .for_each(|topic| topic.partitions.sort_by_key(|partition| partition.number));
     }
 
     fn limit_brokers(&mut self) {
@@ -153,10 +155,10 @@ impl Played {
         if brokers > MAX_BROKERS {
             self.left_out.push((brokers as u64, "broker"));
             self.group.coordinator = None;
-            for part in self.group.topics.iter_mut().flat_map(|topic| &mut topic.partitions) {
-                part.leader = None;
-                part.replicas = Vec::new();
-                part.isr = Vec::new();
+            for partition in self.group.topics.iter_mut().flat_map(|topic| &mut topic.partitions) {
+                partition.leader = None;
+                partition.replicas = Vec::new();
+                partition.isr = Vec::new();
             }
         }
     }
@@ -188,7 +190,7 @@ fn guess_subscriptions(group: &mut Described) {
     // For each member that reads, the topic of each of its partitions.
     let mut reads = BTreeMap::<usize, Vec<usize>>::new();
     for (index, topic) in group.topics.iter().enumerate() {
-        for owner in topic.partitions.iter().filter_map(|part| part.owner) {
+        for owner in topic.partitions.iter().filter_map(|partition| partition.owner) {
             reads.entry(owner).or_default().push(index);
         }
     }

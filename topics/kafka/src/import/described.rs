@@ -1,145 +1,12 @@
-//! A consumer group as the output of Kafka's tools describes it.
+//! Checks on the contents of a pasted group, and short names for its members. The types that hold
+//! the group are in `crate::pasted_group`.
 
+pub use crate::pasted_group::*;
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
-/// The data that the user has pasted.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Data {
-    pub group: Option<Rc<Described>>,
-}
-
-/// A consumer group with at most `world::MAX_PARTITIONS` partitions, `world::MAX_CONSUMERS` members
-/// and `MAX_BROKERS` brokers.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Described {
-    /// The group's name; empty if the paste does not have it.
-    pub group: String,
-    /// The topics in the order in which they were pasted. Each has a unique name and at least one
-    /// partition.
-    pub topics: Vec<DescribedTopic>,
-    /// The members in the order in which they were pasted, with unique ids. Empty if the members
-    /// are unknown or `state` is `Empty`.
-    pub members: Vec<DescribedMember>,
-    /// The assignor, as Kafka names it: `range`, `roundrobin`, `sticky`, `cooperative-sticky`,
-    /// `uniform` and others.
-    pub strategy: Option<String>,
-    /// The id of the broker that coordinates the group.
-    pub coordinator: Option<i32>,
-    pub state: Option<GroupState>,
-    /// The group epoch (KIP-848).
-    pub epoch: Option<i32>,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct DescribedTopic {
-    pub name: String,
-    /// The partitions, sorted by number. The paste may have only some of a topic's partitions.
-    pub partitions: Vec<DescribedPartition>,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct DescribedPartition {
-    /// The partition's number in its topic.
-    pub number: u32,
-    /// The committed offset; `None` if it is unknown or nothing has been committed.
-    pub committed: Option<u64>,
-    /// The log end offset as Kafka's tool prints it: the offset up to which consumers may read.
-    pub end: Option<u64>,
-    /// The partition's reader, as an index into `Described::members`.
-    pub owner: Option<usize>,
-    /// The id of the leader. `None`: the partition has no leader, or (with empty `replicas`) the
-    /// leader is unknown.
-    pub leader: Option<i32>,
-    /// The unique broker ids of the replicas, preferred leader first; empty if unknown.
-    pub replicas: Vec<i32>,
-    /// The broker ids of the in-sync replicas: a subset of `replicas` that includes the leader.
-    pub isr: Vec<i32>,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct DescribedMember {
-    /// The member id; never empty.
-    pub id: String,
-    /// The member's `group.instance.id`.
-    pub instance: Option<String>,
-    /// The member's client id; empty: unknown.
-    pub client: String,
-    /// The member's host, such as `/10.0.0.7`; empty: unknown.
-    pub host: String,
-    /// The member epoch (KIP-848).
-    pub epoch: Option<i32>,
-    /// The topics to which the member presumably subscribes, as ascending indices into
-    /// `Described::topics`.
-    pub topics: Vec<u16>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum GroupState {
-    Empty,
-    PreparingRebalance,
-    CompletingRebalance,
-    Stable,
-    Dead,
-    /// `Assigning` and `Reconciling` occur only in KIP-848 groups.
-    Assigning,
-    Reconciling,
-}
-
-impl GroupState {
-    /// The state's name as Kafka writes it.
-    pub fn name(self) -> &'static str {
-        match self {
-            GroupState::Empty => "Empty",
-            GroupState::PreparingRebalance => "PreparingRebalance",
-            GroupState::CompletingRebalance => "CompletingRebalance",
-            GroupState::Stable => "Stable",
-            GroupState::Dead => "Dead",
-            GroupState::Assigning => "Assigning",
-            GroupState::Reconciling => "Reconciling",
-        }
-    }
-    pub const ALL: [GroupState; 7] = [
-        GroupState::Empty,
-        GroupState::PreparingRebalance,
-        GroupState::CompletingRebalance,
-        GroupState::Stable,
-        GroupState::Dead,
-        GroupState::Assigning,
-        GroupState::Reconciling,
-    ];
-    /// Finds a state by Kafka's name for it.
-    pub fn of(name: &str) -> Option<GroupState> {
-        GroupState::ALL.into_iter().find(|state| state.name() == name)
-    }
-}
-
-/// The limit for the number of brokers in a pasted group. The picture has no room for more.
-pub const MAX_BROKERS: usize = 60;
 /// The limit for the length of a name or an id in a pasted group, in bytes. Kafka allows topic
 /// names of up to 249 characters.
 pub const MAX_NAME_BYTES: usize = 255;
-
-impl Described {
-    /// The ids of all brokers in the paste, ascending.
-    pub fn brokers(&self) -> Vec<i32> {
-        let mut all: Vec<i32> = Vec::new();
-        let parts = self.topics.iter().flat_map(|topic| &topic.partitions);
-        let named =
-            parts.flat_map(|part| part.leader.iter().chain(&part.replicas).chain(&part.isr));
-        for broker in self.coordinator.iter().chain(named) {
-            if let Err(place) = all.binary_search(broker) {
-                all.insert(place, *broker);
-            }
-        }
-        all
-    }
-
-    /// The number of partitions of all topics.
-    pub fn parts(&self) -> usize {
-        self.topics.iter().map(|topic| topic.partitions.len()).sum()
-    }
-}
 
 /// Whether each in-sync replica is a replica, and the leader is in sync.
 pub fn is_consistent(leader: Option<i32>, replicas: &[i32], isr: &[i32]) -> bool {
@@ -222,12 +89,12 @@ fn common(all: &[String]) -> usize {
     let most = all.iter().map(|one| alike(first, one)).min().unwrap_or(0);
     let name = |rest: &str| rest.len() > 2 && rest.starts_with(char::is_alphabetic);
     let after = |place: usize| all.iter().all(|one| one.get(place..).is_some_and(name));
-    let parts = first
+    let fragments = first
         .bytes()
         .take(most)
         .enumerate()
         .filter(|(_, byte)| matches!(byte, b'-' | b'_' | b'.' | b':' | b'/'));
-    parts.map(|(place, _)| place + 1).rfind(|place| after(*place)).unwrap_or(0)
+    fragments.map(|(place, _)| place + 1).rfind(|place| after(*place)).unwrap_or(0)
 }
 
 /// Shortens a long name by dropping its start, because names usually differ at the end.

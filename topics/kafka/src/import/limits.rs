@@ -85,15 +85,18 @@ fn assumed(group: &Group, played: &Played) -> String {
         Some((own, (taken, _))) => format!("the assignor ({taken} for “{}”)", shorten(own)),
         None => "the assignor".into(),
     };
-    let parts = || described.topics.iter().flat_map(|topic| &topic.partitions);
+    let partitions = || described.topics.iter().flat_map(|topic| &topic.partitions);
     let has_members = !described.members.is_empty();
     listed(&those_that_hold(&[
         (closest.is_none_or(|(_, is_exact)| !is_exact), &substitute),
         (group.history.is_empty(), "offsets"),
         (!has_members && described.state != Some(GroupState::Empty), "consumers"),
-        (has_members && parts().all(|part| part.owner.is_none()), "who reads which partition"),
+        (
+            has_members && partitions().all(|partition| partition.owner.is_none()),
+            "who reads which partition",
+        ),
         (has_members && described.topics.len() > 1, "subscriptions"),
-        (parts().any(|part| part.replicas.is_empty()), "brokers"),
+        (partitions().any(|partition| partition.replicas.is_empty()), "brokers"),
         (true, "record rates, processing times"),
         (true, "timeouts"),
     ]))

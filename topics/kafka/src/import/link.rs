@@ -35,7 +35,7 @@ impl OwnData for Data {
             return (vec![(KEY, text)], None);
         }
         let members = count(group.members.len(), "member");
-        let partitions = count(group.parts(), "partition");
+        let partitions = count(group.partition_count(), "partition");
         (Vec::new(), Some(format!("your group ({members}, {partitions})")))
     }
 
@@ -66,7 +66,7 @@ impl OwnData for Data {
                 .topics
                 .iter()
                 .flat_map(|topic| &topic.partitions)
-                .any(|part| !part.replicas.is_empty())
+                .any(|partition| !partition.replicas.is_empty())
         } else {
             setting.is_among(&[Setting::Partitions, Setting::Topics, Setting::InitialGroup])
         }
@@ -86,13 +86,14 @@ fn escape(text: &str) -> String {
 
 /// Restores a name in which `escape` has replaced the separators. `None`: the text is invalid.
 fn unescape(text: &str) -> Option<String> {
-    let mut parts = text.split('%');
-    let mut out = parts.next()?.to_string();
-    for part in parts {
-        let sign =
-            u8::from_str_radix(part.get(..2)?, 16).ok().filter(|byte| SEPARATORS.contains(byte))?;
+    let mut fragments = text.split('%');
+    let mut out = fragments.next()?.to_string();
+    for fragment in fragments {
+        let sign = u8::from_str_radix(fragment.get(..2)?, 16)
+            .ok()
+            .filter(|byte| SEPARATORS.contains(byte))?;
         out.push(char::from(sign));
-        out += part.get(2..)?;
+        out += fragment.get(2..)?;
     }
     (out.len() <= MAX_NAME_BYTES).then_some(out)
 }
@@ -174,25 +175,25 @@ fn is_repeated(a: &DescribedPartition, b: &DescribedPartition) -> bool {
     b.number == number && DescribedPartition { number, ..a.clone() } == *b
 }
 
-fn part(part: &DescribedPartition) -> String {
-    let end = part.end.map_or_else(String::new, |end| end.to_string());
-    let committed = match (part.committed, part.end) {
+fn write_partition(partition: &DescribedPartition) -> String {
+    let end = partition.end.map_or_else(String::new, |end| end.to_string());
+    let committed = match (partition.committed, partition.end) {
         (None, _) => String::new(),
         (Some(at), Some(end)) if at <= end => (end - at).to_string(),
         (Some(at), _) => format!("@{at}"),
     };
-    let owner = part.owner.map_or_else(String::new, |owner| owner.to_string());
+    let owner = partition.owner.map_or_else(String::new, |owner| owner.to_string());
     let mut out = format!("{end}.{committed}.{owner}").trim_end_matches('.').to_string();
-    let isr = part.isr != part.replicas;
-    let leader = part.leader != part.replicas.first().copied();
-    if !part.replicas.is_empty() || isr || leader {
-        out += &format!("/{}", numbers(&part.replicas));
+    let isr = partition.isr != partition.replicas;
+    let leader = partition.leader != partition.replicas.first().copied();
+    if !partition.replicas.is_empty() || isr || leader {
+        out += &format!("/{}", numbers(&partition.replicas));
     }
     if isr || leader {
-        out += &format!("/{}", numbers(&part.isr));
+        out += &format!("/{}", numbers(&partition.isr));
     }
     if leader {
-        out += &format!("/{}", number(part.leader));
+        out += &format!("/{}", number(partition.leader));
     }
     out
 }
@@ -219,13 +220,13 @@ pub fn text(group: &Described) -> String {
         out += &escape(&topic.name);
         let mut next = 0;
         for run in topic.partitions.chunk_by(is_repeated) {
-            let first = run.first().map_or(0, |part| part.number);
+            let first = run.first().map_or(0, |partition| partition.number);
             if first != next {
                 out += &format!(",:{first}");
             }
             next = first.saturating_add(run.len() as u32);
             out.push(',');
-            out += &run.first().map_or_else(String::new, part);
+            out += &run.first().map_or_else(String::new, write_partition);
             if run.len() > 1 {
                 out += &format!("*{}", run.len());
             }
@@ -247,7 +248,7 @@ fn list<T: std::str::FromStr>(text: &str) -> Option<Vec<T>> {
     if text.is_empty() {
         Some(Vec::new())
     } else {
-        text.split('.').map(|part| part.parse().ok()).collect()
+        text.split('.').map(|fragment| fragment.parse().ok()).collect()
     }
 }
 
@@ -293,7 +294,7 @@ fn read_member(text: &str, before: &DescribedMember) -> Option<DescribedMember> 
     })
 }
 
-fn read_part(text: &str) -> Option<DescribedPartition> {
+fn read_partition(text: &str) -> Option<DescribedPartition> {
     let mut halves = text.split('/');
     let mut fields = halves.next()?.split('.');
     let mut next = || fields.next().unwrap_or_default();
@@ -346,7 +347,7 @@ fn read_topic(text: &str, room: usize) -> Option<DescribedTopic> {
             .parse::<usize>()
             .ok()
             .filter(|times| *times > 0 && *times <= room - partitions.len())?;
-        let one = read_part(one)?;
+        let one = read_partition(one)?;
         let end = next.checked_add(times as u32)?;
         partitions.extend((next..end).map(|number| DescribedPartition { number, ..one.clone() }));
         next = end;
@@ -355,8 +356,8 @@ fn read_topic(text: &str, room: usize) -> Option<DescribedTopic> {
 }
 
 fn read(text: &str) -> Option<Described> {
-    let mut parts = text.split('!');
-    let mut head = parts.next()?.split(',');
+    let mut fragments = text.split('!');
+    let mut head = fragments.next()?.split(',');
     let mut next = || head.next().unwrap_or_default();
     let name = unescape(next())?;
     let strategy = named(next())?;
@@ -366,7 +367,7 @@ fn read(text: &str) -> Option<Described> {
     let state = if state.is_empty() { None } else { Some(GroupState::of(state)?) };
     let mut group =
         Described { group: name, strategy, coordinator, state, epoch, ..Described::default() };
-    for text in parts.next()?.split('~').filter(|text| !text.is_empty()) {
+    for text in fragments.next()?.split('~').filter(|text| !text.is_empty()) {
         let nobody = DescribedMember::default();
         let one = read_member(text, group.members.last().unwrap_or(&nobody))?;
         if group.members.len() >= MAX_CONSUMERS
@@ -377,7 +378,7 @@ fn read(text: &str) -> Option<Described> {
         group.members.push(one);
     }
     let mut room = MAX_PARTITIONS;
-    for text in parts.next()?.split('~').filter(|text| !text.is_empty()) {
+    for text in fragments.next()?.split('~').filter(|text| !text.is_empty()) {
         let one = read_topic(text, room)?;
         room -= one.partitions.len();
         if group.topics.iter().any(|other| other.name == one.name) {
@@ -387,15 +388,18 @@ fn read(text: &str) -> Option<Described> {
     }
     let members = group.members.len();
     let topics = group.topics.len();
-    let mut owners =
-        group.topics.iter().flat_map(|topic| &topic.partitions).filter_map(|part| part.owner);
+    let mut owners = group
+        .topics
+        .iter()
+        .flat_map(|topic| &topic.partitions)
+        .filter_map(|partition| partition.owner);
     let owned = owners.all(|owner| owner < members);
     let known = group
         .members
         .iter()
         .flat_map(|member| &member.topics)
         .all(|topic| usize::from(*topic) < topics);
-    let whole = parts.next().is_none()
+    let whole = fragments.next().is_none()
         && topics > 0
         && owned
         && known

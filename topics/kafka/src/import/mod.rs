@@ -18,9 +18,9 @@ mod values;
 pub mod whatif;
 mod wrapped;
 
-pub use described::{Data, Described, DescribedPartition, GroupState, MAX_BROKERS};
+pub use described::{Data, Described};
 #[cfg(test)]
-pub use described::{DescribedMember, DescribedTopic};
+pub use described::{DescribedMember, DescribedPartition, DescribedTopic, GroupState};
 
 use crate::world::World;
 use ::link::shorten;

@@ -97,10 +97,10 @@ fn kind_of_line(line: &str) -> &'static str {
         text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
     };
     let number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    let mut parts = line.rsplitn(3, ':');
-    let last = parts.next();
-    let middle = parts.next();
-    let first = parts.next();
+    let mut fragments = line.rsplitn(3, ':');
+    let last = fragments.next();
+    let middle = fragments.next();
+    let first = fragments.next();
     let inner = line.strip_prefix(['{', '[']).map(str::trim_start);
     if inner.is_some_and(|inner| inner.is_empty() || inner.starts_with(['{', '[', '"'])) {
         "This is JSON"

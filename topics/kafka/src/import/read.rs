@@ -89,7 +89,7 @@ impl Parser {
     }
 
     fn consume(&mut self, joined: &Joined) {
-        self.joined_until = joined.parts.last().map_or(0, |part| part.1.number);
+        self.joined_until = joined.fragments.last().map_or(0, |fragment| fragment.1.number);
     }
 
     fn begin_table(&mut self, table: Table, heading: &Joined, text: &Text) {
@@ -190,7 +190,8 @@ impl Parser {
         let joined = table.row_at(line);
         let header = &table.header;
         // Wrapping destroys the alignment of the columns.
-        let unaligned = (joined.parts.len() > 1).then(|| header.exact_row(&joined.text)).flatten();
+        let unaligned =
+            (joined.fragments.len() > 1).then(|| header.exact_row(&joined.text)).flatten();
         let row = unaligned.map_or_else(|| header.row(&joined.text), Ok)?;
         self.consume(&joined);
         if matches!(header.listing, Listing::Offsets | Listing::Members | Listing::State) {
@@ -257,8 +258,8 @@ impl Parser {
         // A remark may follow the client id, and a line may be cut off after a complete id.
         let own = [&member.host, &member.client]
             .map(|it| it.split(' ').next().unwrap_or_default().to_string());
-        let is_cut = |part: &str, whole: &str| {
-            part.is_empty() || (whole.starts_with(part) && is_complete_id(&member.id))
+        let is_cut = |fragment: &str, whole: &str| {
+            fragment.is_empty() || (whole.starts_with(fragment) && is_complete_id(&member.id))
         };
         let agrees = |other: &[String; 2]| {
             own.iter().zip(other).all(|(a, b)| a == b || is_cut(a, b) || is_cut(b, a))

@@ -7,7 +7,7 @@ use super::wrapped::{Joined, following};
 use explainer::own_data::{Line, Located, Span, offset_in};
 use std::collections::BTreeMap;
 
-const MAX_PARTS: usize = 20;
+const MAX_FRAGMENTS: usize = 20;
 const EXPECTED: &str =
     "“Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3” with ids of brokers was expected";
 
@@ -79,7 +79,8 @@ pub fn line_at(line: Line<'_>) -> Option<Joined<'_>> {
         key.starts_with(char::is_uppercase) && key != "Error" && line.paste.field(key).is_some()
     };
     let keys = |text: &str| pairs(text).iter().filter(|pair| is_key(pair.0)).count();
-    for next in following(line).take(MAX_PARTS).take_while(|next| !next.text.contains("Topic:")) {
+    for next in following(line).take(MAX_FRAGMENTS).take_while(|next| !next.text.contains("Topic:"))
+    {
         let rest = next.text.trim();
         let begins_pair = rest.split_once(':').is_some_and(|(key, _)| is_key(key));
         let longer = joined.clone().and(if begins_pair { " " } else { "" }, next);
@@ -128,9 +129,10 @@ fn first_word(text: &str) -> &str {
 /// Parses a list of broker ids, rejecting duplicates.
 fn brokers(text: &str) -> Option<Vec<i32>> {
     let mut all = Vec::new();
-    for part in text.split(',').map(first_word).filter(|part| !part.is_empty()) {
+    for fragment in text.split(',').map(first_word).filter(|fragment| !fragment.is_empty()) {
         all.push(
-            part.parse()
+            fragment
+                .parse()
                 .ok()
                 .filter(|id| *id >= 0 && all.len() < MAX_BROKERS && !all.contains(id))?,
         );

@@ -64,10 +64,10 @@ pub fn assign(
     let expected = || {
         format!("partitions such as orders:0,1;payments:2 were expected, not “{}”", shorten(text))
     };
-    for part in text.split_terminator([';', ')']) {
-        let (topic, numbers) = part.split_once([':', '(']).ok_or_else(expected)?;
+    for fragment in text.split_terminator([';', ')']) {
+        let (topic, numbers) = fragment.split_once([':', '(']).ok_or_else(expected)?;
         let topic = limited(topic.trim_matches([',', ' ']))?;
-        let reader = Located { value: member.described.id.clone(), at: line.span(part) };
+        let reader = Located { value: member.described.id.clone(), at: line.span(fragment) };
         for number in numbers.split(',') {
             table
                 .assigned

@@ -62,7 +62,7 @@ struct Busy {
     at: Micros,
     /// The partitions that had a reader at `CHANGE_TIME`. `before` is the total partition count at
     /// that time.
-    read: Vec<PartId>,
+    read: Vec<PartitionId>,
     before: usize,
     /// The time at which the group settled; `None` while it is still changing.
     quiet: Option<Micros>,
@@ -109,7 +109,7 @@ impl WhatIf {
                 ..settings.clone()
             };
             if plans.iter().all(|plan| plan.settings.assignor != assignor) {
-                let short = if settings.modern() { "KIP-848" } else { "cooperative" };
+                let short = if settings.uses_kip_848() { "KIP-848" } else { "cooperative" };
                 plans.push(Plan { name: name(assignor), short, settings });
             }
         }
@@ -143,7 +143,7 @@ impl WhatIf {
         self.found.get(plan * CASES.len() + case)?.as_ref()
     }
 
-    /// Computes a small part of the current run. Returns `false` when all runs are done.
+    /// Computes a small slice of the current run. Returns `false` when all runs are done.
     pub fn step(&mut self) -> bool {
         let done = self.found.len();
         let plan = done / CASES.len();
@@ -161,7 +161,7 @@ impl WhatIf {
                     }
                 }
                 _ => {
-                    let settings = plan_of.settings.alone();
+                    let settings = plan_of.settings.for_single_run();
                     let mut world = World::new(&settings, self.seed, &self.data);
                     world.advance(CHANGE_TIME);
                     self.ready = Some((plan, world));
@@ -183,31 +183,39 @@ impl WhatIf {
     }
 
     fn begin(&mut self, mut world: World, case: Case) -> Option<Busy> {
-        let reads = |part: &PartId| {
-            world.part(*part).is_some_and(|part| matches!(part.holder(), Holder::Reads(_)))
+        let reads = |partition: &PartitionId| {
+            world
+                .partition(*partition)
+                .is_some_and(|partition| matches!(partition.holder(), Holder::Reads(_)))
         };
-        let read: Vec<PartId> = world.cluster().rows().filter(reads).collect();
+        let read: Vec<PartitionId> = world.cluster().partitions_by_topic().filter(reads).collect();
         let before = world.cluster().partitions.len();
         let acts: Vec<Action> = match case {
             Case::Crash => {
                 // If the only consumer crashes, nobody takes over.
-                world.consumers().iter().filter(|it| it.up()).nth(1)?;
+                world.consumers().iter().filter(|it| it.is_running()).nth(1)?;
                 let most = world
                     .consumers()
                     .iter()
-                    .filter(|it| it.up())
+                    .filter(|it| it.is_running())
                     .map(|it| it.claims.len())
                     .max()?;
-                let victim =
-                    world.consumers().iter().find(|it| it.up() && it.claims.len() == most)?.id;
+                let victim = world
+                    .consumers()
+                    .iter()
+                    .find(|it| it.is_running() && it.claims.len() == most)?
+                    .id;
                 self.victim = self.victim.or(Some(victim));
-                vec![Action::Crash(u32::from(victim) + 1)]
+                vec![Action::Crash(victim.number())]
             }
             Case::Join => vec![Action::Join],
             Case::Double => {
-                let read_of = |topic: &&Topic| topic.parts.iter().any(|part| read.contains(part));
-                let grow =
-                    |topic: &Topic| Action::Grow(topic.name.to_string(), topic.parts.len() as u32);
+                let read_of = |topic: &&Topic| {
+                    topic.partitions.iter().any(|partition| read.contains(partition))
+                };
+                let grow = |topic: &Topic| {
+                    Action::Grow(topic.name.to_string(), topic.partitions.len() as u32)
+                };
                 world.cluster().topics.iter().filter(read_of).map(grow).collect()
             }
             Case::Deploy if world.consumers().len() > MAX_DEPLOYED => return None,
@@ -226,24 +234,24 @@ impl WhatIf {
 impl Busy {
     /// The partitions that should have a reader after the change: those that had one before it, and
     /// new ones.
-    fn parts(&self) -> impl Iterator<Item = PartitionView<'_>> {
-        let new = (self.before..self.world.cluster().partitions.len()).map(|part| part as PartId);
-        self.read.iter().copied().chain(new).filter_map(|part| self.world.part(part))
+    fn partitions(&self) -> impl Iterator<Item = PartitionView<'_>> {
+        let new = (self.before..self.world.cluster().partitions.len()).map(PartitionId::from_index);
+        self.read.iter().copied().chain(new).filter_map(|partition| self.world.partition(partition))
     }
 
     fn is_quiet(&self) -> bool {
-        let rolling = self.world.rollout.is_under_way();
+        let rolling = self.world.deploy.is_under_way();
         !rolling
-            && !self.world.system.in_progress()
-            && self.parts().all(|part| matches!(part.holder(), Holder::Reads(_)))
+            && !self.world.system.is_rebalancing()
+            && self.partitions().all(|partition| matches!(partition.holder(), Holder::Reads(_)))
     }
 
     fn outcome(&self) -> Outcome {
         let end = self.quiet.unwrap_or(self.at);
         let mut unread = 0;
         let mut longest = 0;
-        for part in self.parts() {
-            let pauses = part.history.pauses(CHANGE_TIME, end);
+        for partition in self.partitions() {
+            let pauses = partition.history.pauses(CHANGE_TIME, end);
             unread += pauses.total;
             longest = longest.max(pauses.longest);
         }

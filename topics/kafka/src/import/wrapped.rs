@@ -4,7 +4,7 @@ use super::columns::{Column, Header, Listing, column};
 use super::described::before_uuid;
 use explainer::own_data::{Line, Span, offset_in};
 
-const MAX_PARTS: usize = 6;
+const MAX_FRAGMENTS: usize = 6;
 const MAX_WIDTH: usize = 400;
 /// Under a header that is not wrapped, a shorter row has not filled a terminal.
 const MIN_WIDTH: usize = 72;
@@ -13,16 +13,16 @@ const MIN_WIDTH: usize = 72;
 pub struct Joined<'a> {
     pub text: String,
     /// Each line, and where it begins in `text`.
-    pub parts: Vec<(usize, Line<'a>)>,
+    pub fragments: Vec<(usize, Line<'a>)>,
 }
 
 impl<'a> Joined<'a> {
     pub fn of(line: Line<'a>) -> Joined<'a> {
-        Joined { text: line.text.into(), parts: vec![(0, line)] }
+        Joined { text: line.text.into(), fragments: vec![(0, line)] }
     }
 
     pub fn and(mut self, gap: &str, line: Line<'a>) -> Joined<'a> {
-        self.parts.push((self.text.len() + gap.len(), line));
+        self.fragments.push((self.text.len() + gap.len(), line));
         self.text.extend([gap, line.text]);
         self
     }
@@ -37,7 +37,7 @@ impl<'a> Joined<'a> {
                 .filter(|it| !it.is_empty())
                 .map(|it| line.span(it))
         };
-        self.parts.iter().filter_map(piece).collect()
+        self.fragments.iter().filter_map(piece).collect()
     }
 
     pub fn span(&self, cell: &str) -> Span {
@@ -45,7 +45,7 @@ impl<'a> Joined<'a> {
     }
 
     pub fn mark(&self, cell: &str, field: &str) -> Span {
-        let paste = self.parts[0].1.paste;
+        let paste = self.fragments[0].1.paste;
         self.spans(cell).into_iter().map(|at| paste.mark_at(at, field)).min().unwrap_or_default()
     }
 }
@@ -75,7 +75,7 @@ impl Table {
         let mut table =
             Table { header: Header::read(line.text)?, header_lines: 1, width: line.text.len() };
         let mut heading = Joined::of(line);
-        for next in following(line).take(MAX_PARTS) {
+        for next in following(line).take(MAX_FRAGMENTS) {
             let last = heading.text.split_whitespace().next_back().unwrap_or_default();
             let first = next.text.split(' ').next().unwrap_or_default();
             let is_split = !first.is_empty() && column(&[last, first].concat()).is_some();
@@ -86,7 +86,7 @@ impl Table {
             let Some(header) = Header::read(&longer.text) else { break };
             table = Table {
                 header,
-                header_lines: longer.parts.len(),
+                header_lines: longer.fragments.len(),
                 width: table.width.max(next.text.len()),
             };
             heading = longer;
@@ -97,7 +97,7 @@ impl Table {
     /// The row that begins in this line.
     pub fn row_at<'a>(&mut self, line: Line<'a>) -> Joined<'a> {
         let mut row = self.with_all_cells(line).unwrap_or_else(|| Joined::of(line));
-        let mut last = row.parts[row.parts.len() - 1].1;
+        let mut last = row.fragments[row.fragments.len() - 1].1;
         for next in following(last) {
             if !self.continues_last_cell(&row, last, next.text) {
                 break;
@@ -140,7 +140,8 @@ impl Table {
         let row = exact.or_else(|| {
             ways.get(self.header_lines - 1)?.first().filter(|it| self.header.row(&it.text).is_ok())
         })?;
-        self.width = row.parts.iter().map(|part| part.1.text.len()).fold(self.width, usize::max);
+        self.width =
+            row.fragments.iter().map(|fragment| fragment.1.text.len()).fold(self.width, usize::max);
         Some(row.clone())
     }
 
@@ -164,7 +165,7 @@ impl Table {
                 .and_then(before_uuid)
                 .is_some_and(|it| row.get(Column::Client) == Some(it))
         };
-        row.parts.len() < MAX_PARTS
+        row.fragments.len() < MAX_FRAGMENTS
             && ((self.header_lines > 1 && last.text.len() >= self.width)
                 || (self.header.ends_with(Column::Client) && completes_client()))
     }

@@ -97,17 +97,17 @@ impl Observation<'_> {
     }
 
     /// Restarts a partition's checks at `fork`, the offset where its new log diverges.
-    pub(super) fn recheck_from(&mut self, part: PartId, fork: u64) {
-        let passed = entry(&mut self.seen.invariants.passed, part.into());
+    pub(super) fn recheck_from(&mut self, partition: PartitionId, fork: u64) {
+        let passed = entry(&mut self.seen.invariants.passed, partition.index());
         *passed = fork.min(*passed);
     }
 
     /// When a consumer begins to read a partition at the offset `start`, checks that all records
     /// before this offset have been processed.
-    pub(super) fn watch_start(&mut self, who: ConsumerId, part: PartId, start: u64) {
-        self.watch_owner(who, part);
-        let partition = self.system.cluster.partition(part);
-        let passed = entry(&mut self.seen.invariants.passed, part.into());
+    pub(super) fn watch_start(&mut self, who: ConsumerId, id: PartitionId, start: u64) {
+        self.watch_owner(who, id);
+        let partition = self.system.cluster.partition(id);
+        let passed = entry(&mut self.seen.invariants.passed, id.index());
         let from = partition.base.max(*passed);
         *passed = start.max(*passed);
 
@@ -120,22 +120,28 @@ impl Observation<'_> {
         // A record that a running consumer has fetched may still be processed.
         let mut skipped = (from..start)
             .filter(is_undone)
-            .filter(|offset| !self.is_fetched_unprocessed(part, *offset));
+            .filter(|offset| !self.is_fetched_unprocessed(id, *offset));
         if let Some(first) = skipped.next() {
             let records = 1 + skipped.count();
-            self.on_skip(who, part, first..start, records);
+            self.on_skip(who, id, first..start, records);
         }
     }
 
-    fn on_skip(&mut self, who: ConsumerId, part: PartId, offsets: Range<u64>, records: usize) {
+    fn on_skip(
+        &mut self,
+        who: ConsumerId,
+        partition: PartitionId,
+        offsets: Range<u64>,
+        records: usize,
+    ) {
         let Range { start: first, end: start } = offsets;
-        let name = self.naming().part_name(part);
+        let name = self.naming().partition_name(partition);
         let some = if records == 1 {
             format!("the record at offset {first}")
         } else {
             format!("{records} records from offset {first} on")
         };
-        let (origin, cause) = if self.has_no_commit(part) {
+        let (origin, cause) = if self.has_no_commit(partition) {
             ("the latest offset", "")
         } else {
             (
@@ -146,55 +152,55 @@ impl Observation<'_> {
         self.violate(Invariant::Processed, || {
             format!(
                 "C{} begins at {origin} {start} of {name}, but nobody has processed {some}{cause}",
-                who + 1
+                who.number()
             )
         });
         self.seen.stats.skipped += records as u64;
-        self.caption_skipped(who, part, first, records);
+        self.caption_skipped(who, partition, first, records);
     }
 
-    fn is_fetched_unprocessed(&self, part: PartId, offset: u64) -> bool {
-        let it = |hand: &FetchedRecord| (hand.part, hand.offset) == (part, offset);
+    fn is_fetched_unprocessed(&self, partition: PartitionId, offset: u64) -> bool {
+        let it = |hand: &FetchedRecord| (hand.partition, hand.offset) == (partition, offset);
         self.system
             .consumers
             .iter()
-            .any(|consumer| consumer.up() && consumer.unprocessed.iter().any(it))
+            .any(|consumer| consumer.is_running() && consumer.unprocessed.iter().any(it))
     }
 
     /// Checks that records with the same key are processed in order.
-    pub(super) fn watch_order(&mut self, who: ConsumerId, Work { job, failed, .. }: Work) {
+    pub(super) fn watch_order(&mut self, who: ConsumerId, Work { fetched, failed, .. }: Work) {
         // Records without a key have no order, and those from before the run have no key.
-        let Some(fate) = self.seen.fates.get(job.record as usize).filter(|_| job.key > 0) else {
+        let Some(fate) = self.seen.fates.get(fetched.record as usize).filter(|_| fetched.key > 0)
+        else {
             return;
         };
         let producer = fate.producer;
-        let source =
-            usize::from(fate.topic) * self.system.settings.producers + usize::from(producer);
+        let source = usize::from(fate.topic) * self.system.settings.producers + producer.index();
         let keys = self.system.settings.keys as usize + 1;
-        let latest = entry(&mut self.seen.invariants.latest, source * keys + job.key as usize);
-        let Some(later) = latest.filter(|latest| *latest > job.record) else {
-            *latest = Some(job.record);
+        let latest = entry(&mut self.seen.invariants.latest, source * keys + fetched.key as usize);
+        let Some(later) = latest.filter(|latest| *latest > fetched.record) else {
+            *latest = Some(fetched.record);
             return;
         };
-        let name = self.naming().part_name(job.part);
+        let name = self.naming().partition_name(fetched.partition);
         self.violate(Invariant::Order, || {
             let does = if failed > 0 { "tries again to process" } else { "processes" };
             format!(
                 "C{} {does} record #{} (key k{} of P{}, offset {} of {name}) after record #{}, \
                  which was made later",
-                who + 1,
-                job.record + 1,
-                job.key,
-                producer + 1,
-                job.offset,
+                who.number(),
+                fetched.record + 1,
+                fetched.key,
+                producer.number(),
+                fetched.offset,
                 later + 1
             )
         });
     }
 
-    fn watch_owner(&mut self, who: ConsumerId, part: PartId) {
-        let me = &self.system.consumers[usize::from(who)];
-        let modern = self.system.settings.modern();
+    fn watch_owner(&mut self, who: ConsumerId, partition: PartitionId) {
+        let me = &self.system.consumers[who.index()];
+        let modern = self.system.settings.uses_kip_848();
         if modern && !self.is_member(me) {
             // A member that was removed while it hung still applies its old assignment. This breaks
             // no invariant, because the coordinator no longer accepts the member's epoch.
@@ -202,14 +208,14 @@ impl Observation<'_> {
         }
         let other = self.system.consumers.iter().find(|it| {
             it.id != who
-                && it.up()
-                && it.claim(part).is_some_and(|claim| claim.ready)
+                && it.is_running()
+                && it.claim(partition).is_some_and(|claim| claim.ready)
                 && (if modern { self.is_member(it) } else { it.epoch == me.epoch })
         });
-        if let Some(other) = other.map(|it| it.id + 1) {
-            let name = self.naming().part_name(part);
+        if let Some(other) = other.map(|it| it.id.number()) {
+            let name = self.naming().partition_name(partition);
             self.violate(Invariant::OneOwner, || {
-                format!("C{other} and C{} own {name} at the same time", who + 1)
+                format!("C{other} and C{} own {name} at the same time", who.number())
             });
         }
     }
@@ -219,16 +225,22 @@ impl Observation<'_> {
         view.members.iter().any(|it| it.who == Some(consumer.id) && it.epoch == consumer.epoch)
     }
 
-    pub(super) fn watch_commit(&mut self, who: ConsumerId, part: PartId, before: u64, now: u64) {
-        let name = self.naming().part_name(part);
+    pub(super) fn watch_commit(
+        &mut self,
+        who: ConsumerId,
+        partition: PartitionId,
+        before: u64,
+        now: u64,
+    ) {
+        let name = self.naming().partition_name(partition);
         self.violate(Invariant::Commits, || {
-            format!("C{} commits offset {now} of {name} after offset {before}", who + 1)
+            format!("C{} commits offset {now} of {name} after offset {before}", who.number())
         });
     }
 
     /// Marks the check “no acknowledged record is lost” as broken.
-    pub(super) fn watch_lost(&mut self, parts: &[PartId], lost: u64, cause: LossCause) {
-        let names = self.naming().parts_named(parts);
+    pub(super) fn watch_lost(&mut self, partitions: &[PartitionId], lost: u64, cause: LossCause) {
+        let names = self.naming().partitions_named(partitions);
         let promise = match self.system.settings.acks {
             Acks::None => "With acks=0, a producer waits for no broker at all",
             Acks::Leader => {
@@ -247,8 +259,8 @@ impl Observation<'_> {
         });
     }
 
-    pub(super) fn watch_duplicate(&mut self, part: PartId) {
-        let name = self.naming().part_name(part);
+    pub(super) fn watch_duplicate(&mut self, partition: PartitionId) {
+        let name = self.naming().partition_name(partition);
         self.violate(Invariant::StoredOnce, || {
             format!(
                 "a producer got no acknowledgement and sent a record again, so {name} has it twice"
@@ -256,10 +268,10 @@ impl Observation<'_> {
         });
     }
 
-    pub(super) fn watch_repeat(&mut self, who: ConsumerId, part: PartId, why: &str) {
-        let name = self.naming().part_name(part);
+    pub(super) fn watch_repeat(&mut self, who: ConsumerId, partition: PartitionId, why: &str) {
+        let name = self.naming().partition_name(partition);
         self.violate(Invariant::ProcessedOnce, || {
-            format!("C{} processes records of {name} again: {why}", who + 1)
+            format!("C{} processes records of {name} again: {why}", who.number())
         });
     }
 
@@ -275,9 +287,9 @@ impl Observation<'_> {
     pub(super) fn watch_recovery(&mut self, is_deploying: bool) {
         let system = self.system;
         let is_wanted =
-            |topic| system.consumers.iter().any(|it| it.up() && it.topics.contains(&topic));
-        let orphans = system.cluster.read_rows().filter_map(|id| {
-            let hold = self.seen.partitions.get(usize::from(id))?.holds.last()?;
+            |topic| system.consumers.iter().any(|it| it.is_running() && it.topics.contains(&topic));
+        let orphans = system.cluster.consumed_partitions().filter_map(|id| {
+            let hold = self.seen.partitions.get(id.index())?.holds.last()?;
             let is_orphan =
                 hold.holder.reader().is_none() && is_wanted(system.cluster.partition(id).tp.topic);
             if is_orphan { Some((hold.from, id)) } else { None }
@@ -298,7 +310,7 @@ impl Observation<'_> {
         if self.at > since + allowed {
             let why = format!(
                 "nobody has read {} for {}, although no fault is left",
-                self.naming().part_name(id),
+                self.naming().partition_name(id),
                 secs(self.at - since)
             );
             self.violate(Invariant::Recovers, || why);

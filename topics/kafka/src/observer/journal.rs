@@ -12,7 +12,7 @@ const MAX_BATCHES: usize = 256;
 #[derive(Clone, Copy)]
 pub struct Attempt {
     pub who: ConsumerId,
-    pub job: FetchedRecord,
+    pub fetched: FetchedRecord,
     pub at: Micros,
 }
 
@@ -49,7 +49,7 @@ impl Journal {
         self.batches.len() < MAX_BATCHES
     }
 
-    pub(super) fn add_attempt(&mut self, who: ConsumerId, job: FetchedRecord, at: Micros) {
+    pub(super) fn add_attempt(&mut self, who: ConsumerId, fetched: FetchedRecord, at: Micros) {
         if self.has_all_batches()
             && let Some(batch) =
                 Rc::make_mut(&mut self.batches).iter_mut().rfind(|it| it.who == who)
@@ -57,7 +57,7 @@ impl Journal {
             batch.last_attempt = at;
         }
         if self.is_complete() {
-            Rc::make_mut(&mut self.attempts).push(Attempt { who, job, at });
+            Rc::make_mut(&mut self.attempts).push(Attempt { who, fetched, at });
         }
     }
 

@@ -3,7 +3,7 @@
 use super::Observation;
 use crate::group::types::{Error, Request, Response};
 use crate::system::coordinator::{CoordinatorReply, CoordinatorRequest};
-use crate::types::{BrokerId, ConsumerId, PartId, ProducerId, RecordId};
+use crate::types::{BrokerId, ConsumerId, PartitionId, ProducerId, RecordId};
 use sim::Micros;
 use std::rc::Rc;
 
@@ -59,7 +59,7 @@ pub struct SentMessage {
     /// Kafka's name of the error in the message; empty: no error.
     pub error: &'static str,
     /// The partition of a produce or fetch message.
-    pub part: Option<PartId>,
+    pub partition: Option<PartitionId>,
     /// The record in a produce request.
     pub record: Option<RecordId>,
     /// The group generation or member epoch carried by the message.
@@ -88,7 +88,7 @@ impl Observation<'_> {
             arrives,
             lost: None,
             error: "",
-            part: None,
+            partition: None,
             record: None,
             epoch: None,
         }
@@ -180,35 +180,50 @@ impl Observation<'_> {
         }
     }
 
-    fn drawn_leader(&self, part: PartId) -> Option<BrokerId> {
+    fn drawn_leader(&self, partition: PartitionId) -> Option<BrokerId> {
         self.system
             .cluster
-            .partition(part)
+            .partition(partition)
             .leader
             .filter(|_| self.system.producers.rate <= MAX_SHOWN_RATE)
     }
 
-    pub(super) fn draw_produce_request(&mut self, id: ProducerId, part: PartId, record: RecordId) {
-        if let Some(leader) = self.drawn_leader(part) {
+    pub(super) fn draw_produce_request(
+        &mut self,
+        id: ProducerId,
+        partition: PartitionId,
+        record: RecordId,
+    ) {
+        if let Some(leader) = self.drawn_leader(partition) {
             let message =
                 self.message(MessageKind::Produce, Place::Producer(id), Place::Broker(leader));
             let lost =
                 if self.system.cluster.serves(leader) { None } else { Some(message.arrives) };
-            self.draw(SentMessage { lost, part: Some(part), record: Some(record), ..message });
+            self.draw(SentMessage {
+                lost,
+                partition: Some(partition),
+                record: Some(record),
+                ..message
+            });
         }
     }
 
     pub(super) fn draw_produce_response(
         &mut self,
         id: ProducerId,
-        part: PartId,
+        partition: PartitionId,
         record: RecordId,
         error: &'static str,
     ) {
-        if let Some(leader) = self.drawn_leader(part) {
+        if let Some(leader) = self.drawn_leader(partition) {
             let message =
                 self.message(MessageKind::ProduceAck, Place::Broker(leader), Place::Producer(id));
-            self.draw(SentMessage { error, part: Some(part), record: Some(record), ..message });
+            self.draw(SentMessage {
+                error,
+                partition: Some(partition),
+                record: Some(record),
+                ..message
+            });
         }
     }
 

@@ -16,7 +16,7 @@ use crate::settings::Action;
 use crate::system::System;
 use crate::system::consumer::Exception;
 use crate::system::report::{ConsumerReport, GroupReport, Report};
-use crate::types::{BrokerId, ConsumerId, Holder, PartId, SlowRecord};
+use crate::types::{BrokerId, ConsumerId, Holder, PartitionId, SlowRecord};
 use crate::world::Setup;
 use derive_where::derive_where;
 use explainer::{Event, impossible};
@@ -118,10 +118,10 @@ impl Observer {
         self.captions = Rc::default();
         self.baseline.cause = None;
         self.baseline.since = 0;
-        for part in self.partitions.iter_mut().map(Rc::make_mut) {
-            let holder = part.holder();
-            part.holds = CowVec::default();
-            part.set_holder(0, holder);
+        for partition in self.partitions.iter_mut().map(Rc::make_mut) {
+            let holder = partition.holder();
+            partition.holds = CowVec::default();
+            partition.set_holder(0, holder);
         }
         for consumer in self.consumers.iter_mut().map(Rc::make_mut) {
             let present = consumer.phases.last().map(|(_, phase)| (0, *phase));
@@ -144,10 +144,10 @@ impl<'a> Observation<'a> {
                     self.caption_never_arrived(broker, records);
                 }
             }
-            Report::SecondGroupBegan(parts) => self.caption_second_group(&parts),
-            Report::NewHolder(part, holder) => {
+            Report::SecondGroupBegan(partitions) => self.caption_second_group(&partitions),
+            Report::NewHolder(partition, holder) => {
                 let at = self.at;
-                self.partition(part).set_holder(at, holder);
+                self.partition(partition).set_holder(at, holder);
             }
             Report::AwaitedTimer(due) => self.seen.last_timer = self.seen.last_timer.max(due),
             Report::Alarm(_) => impossible!("the world takes its alarms"),
@@ -176,10 +176,10 @@ impl<'a> Observation<'a> {
         let lag_of = |id| {
             if cluster.is_read(cluster.partition(id)) { capped(self.system.lag_of(id)) } else { 0 }
         };
-        let curves =
-            if cluster.partitions.len() <= MAX_LAG_CURVES { cluster.partition_ids() } else { 0..0 };
+        let curve_count =
+            if cluster.partitions.len() <= MAX_LAG_CURVES { cluster.partitions.len() } else { 0 };
         self.seen.stats.lag.push((self.at, capped(self.system.lag())));
-        self.seen.stats.lags.push(curves.map(lag_of).collect());
+        self.seen.stats.lags.push(PartitionId::all(curve_count).map(lag_of).collect());
     }
 
     /// Begins the histories of the partitions that have none.
@@ -199,12 +199,12 @@ impl<'a> Observation<'a> {
         Naming::new(self.setup, self.system)
     }
 
-    fn partition(&mut self, id: PartId) -> &mut PartitionHistory {
-        Rc::make_mut(&mut self.seen.partitions[usize::from(id)])
+    fn partition(&mut self, id: PartitionId) -> &mut PartitionHistory {
+        Rc::make_mut(&mut self.seen.partitions[id.index()])
     }
 
     fn consumer(&mut self, who: ConsumerId) -> &mut ConsumerHistory {
-        Rc::make_mut(&mut self.seen.consumers[usize::from(who)])
+        Rc::make_mut(&mut self.seen.consumers[who.index()])
     }
 
     fn is_group_small(&self) -> bool {
@@ -220,7 +220,7 @@ impl<'a> Observation<'a> {
             }
             ConsumerReport::NewPhase(phase) => _ = self.consumer(who).phases.push((at, phase)),
             ConsumerReport::Woke => self.caption_wake(who),
-            ConsumerReport::Closing(parts) => self.caption_closing(who, &parts),
+            ConsumerReport::Closing(partitions) => self.caption_closing(who, &partitions),
             ConsumerReport::Closed => {
                 self.consumer(who).has_closed = true;
                 self.caption_closed(who);
@@ -237,14 +237,16 @@ impl<'a> Observation<'a> {
             ConsumerReport::Reply(reply) => self.draw_reply(who, &reply),
             ConsumerReport::HeardOfRebalance => self.caption_rebalance_notice(who),
             ConsumerReport::SawNewPartitions => {
-                self.set_cause(format!("C{} sees that topics have changed", who + 1))
+                self.set_cause(format!("C{} sees that topics have changed", who.number()))
             }
             ConsumerReport::Assigned { generation, members, least, most } => {
                 self.caption_assignment(who, generation, members, least, most);
             }
-            ConsumerReport::Revoked(parts) => self.caption_revoked(who, &parts),
+            ConsumerReport::Revoked(partitions) => self.caption_revoked(who, &partitions),
             ConsumerReport::Began(begun) => {
-                begun.iter().for_each(|(part, start)| self.watch_start(who, *part, *start));
+                begun
+                    .iter()
+                    .for_each(|(partition, start)| self.watch_start(who, *partition, *start));
                 self.caption_reading(who, &begun);
             }
             ConsumerReport::PollTimeout => {
@@ -283,9 +285,9 @@ impl<'a> Observation<'a> {
             ConsumerReport::SlowRecordDone(slow) => self.seen.last_slow_record = Some(slow),
             ConsumerReport::Attempted(work, outcome) => self.on_attempt(who, work, outcome),
             ConsumerReport::ResultCommitted(work) => self.count_processed(who, work),
-            ConsumerReport::Rewound(part) => {
-                if self.seen.outage.rewound.last() != Some(&part) {
-                    self.seen.outage.rewound.push(part);
+            ConsumerReport::Rewound(partition) => {
+                if self.seen.outage.rewound.last() != Some(&partition) {
+                    self.seen.outage.rewound.push(partition);
                 }
             }
             ConsumerReport::CommitRefused(error) => {

@@ -4,7 +4,7 @@ use super::invariants::LossCause;
 use super::{Observation, entry};
 use crate::system::cluster::Partition;
 use crate::system::report::ClusterReport;
-use crate::types::{BrokerId, PartId};
+use crate::types::{BrokerId, PartitionId};
 use explainer::Tone;
 use std::rc::Rc;
 
@@ -12,23 +12,24 @@ use std::rc::Rc;
 #[derive(Clone, Default)]
 pub(super) struct Outage {
     /// For each partition that got a new leader: the leader, and whether the election was clean.
-    pub led: Vec<(PartId, BrokerId, bool)>,
-    pub offline: Vec<PartId>,
-    pub below_min_isr: Vec<PartId>,
+    pub led: Vec<(PartitionId, BrokerId, bool)>,
+    pub offline: Vec<PartitionId>,
+    pub below_min_isr: Vec<PartitionId>,
     /// The number of acknowledged records that were lost, by partition.
-    pub lost: Vec<(PartId, u64)>,
+    pub lost: Vec<(PartitionId, u64)>,
     /// The number of records that were counted as lost but have reappeared in a log.
     pub records_back: u64,
     /// The number of records that a returning broker has cut off.
     pub cut_off: usize,
     /// Partitions whose consumers had read past the end of the new leader's log.
-    pub rewound: Vec<PartId>,
+    pub rewound: Vec<PartitionId>,
 }
 
 impl Outage {
     fn election_cause(&self) -> LossCause {
-        let has_lost = |part: PartId| self.lost.iter().any(|(lossy, _)| *lossy == part);
-        if self.led.iter().any(|(part, _, is_clean)| !is_clean && has_lost(*part)) {
+        let has_lost =
+            |partition: PartitionId| self.lost.iter().any(|(lossy, _)| *lossy == partition);
+        if self.led.iter().any(|(partition, _, is_clean)| !is_clean && has_lost(*partition)) {
             LossCause::UncleanElection
         } else {
             LossCause::NotReplicated
@@ -59,30 +60,30 @@ impl Observation<'_> {
                 self.caption_broker(broker, "loses its disk", text, Tone::Bad);
             }
             ClusterReport::DiskReplaced(broker) => {
-                for (id, part) in (0..).zip(&self.system.cluster.partitions) {
-                    if let Some(replica) = part.replica(broker) {
+                for (id, partition) in self.system.cluster.partitions_with_ids() {
+                    if let Some(replica) = partition.replica(broker) {
                         *entry(&mut self.partition(id).erased, replica) = Rc::default();
                     }
                 }
             }
-            ClusterReport::Erased { part, replica, records } => {
-                *entry(&mut self.partition(part).erased, replica) = records
+            ClusterReport::Erased { partition, replica, records } => {
+                *entry(&mut self.partition(partition).erased, replica) = records
             }
-            ClusterReport::Elected { part, leader, is_clean } => {
-                self.seen.outage.led.push((part, leader, is_clean))
+            ClusterReport::Elected { partition, leader, is_clean } => {
+                self.seen.outage.led.push((partition, leader, is_clean))
             }
-            ClusterReport::Offline(part) => self.seen.outage.offline.push(part),
-            ClusterReport::LogReplaced { part, gone, gained } => {
+            ClusterReport::Offline(partition) => self.seen.outage.offline.push(partition),
+            ClusterReport::LogReplaced { partition, gone, gained } => {
                 if !gone.is_empty() {
                     self.recheck_from(
-                        part,
-                        self.system.cluster.partition(part).end() - gained.len() as u64,
+                        partition,
+                        self.system.cluster.partition(partition).end() - gained.len() as u64,
                     );
                 }
-                self.count_lost(part, &gone, &gained);
+                self.count_lost(partition, &gone, &gained);
             }
             ClusterReport::CutOff(records) => self.seen.outage.cut_off += records,
-            ClusterReport::BelowMinIsr(part) => self.seen.outage.below_min_isr.push(part),
+            ClusterReport::BelowMinIsr(partition) => self.seen.outage.below_min_isr.push(partition),
             ClusterReport::JoinedIsr(broker) => {
                 if self.seen.returning.contains(&broker)
                     && self.partitions_behind(broker).next().is_none()
@@ -132,11 +133,11 @@ impl Observation<'_> {
     }
 
     fn on_losses(&mut self, outage: &Outage, cause: LossCause) {
-        let parts: Vec<_> = outage.lost.iter().map(|(part, _)| *part).collect();
+        let partitions: Vec<_> = outage.lost.iter().map(|(partition, _)| *partition).collect();
         let lost = outage.lost.iter().map(|(_, records)| records).sum();
-        if let Some(first) = parts.first() {
-            self.watch_lost(&parts, lost, cause);
-            self.caption_lost_records(*first, &parts, lost, cause);
+        if let Some(first) = partitions.first() {
+            self.watch_lost(&partitions, lost, cause);
+            self.caption_lost_records(*first, &partitions, lost, cause);
         }
     }
 
@@ -152,7 +153,9 @@ impl Observation<'_> {
 
     /// Records the periods in which partitions have no leader that answers.
     pub(super) fn track_leaderless_time(&mut self) {
-        for (id, history) in (0..).zip(&mut self.seen.partitions) {
+        for (id, history) in
+            PartitionId::all(self.seen.partitions.len()).zip(&mut self.seen.partitions)
+        {
             if history.is_leaderless() != self.system.cluster.leader(id).is_none() {
                 Rc::make_mut(history).toggle_leaderless(self.at);
             }

@@ -7,7 +7,7 @@ use crate::model::{assign, moves};
 use crate::system::consumer::Consumer;
 use crate::system::coordinator::{CoordinatorRequest, GroupState, GroupStatus};
 use crate::system::report::GroupReport;
-use crate::types::{ConsumerId, Holder, PartId};
+use crate::types::{ConsumerId, Holder, PartitionId};
 use derive_where::derive_where;
 use sim::Micros;
 use std::rc::Rc;
@@ -58,7 +58,7 @@ pub(super) struct Baseline {
     pub since: Micros,
     /// The generation or group epoch.
     epoch: i32,
-    /// By `PartId`.
+    /// By `PartitionId`.
     owners: Rc<Vec<Option<ConsumerId>>>,
     /// The total number of consumer exits. Only if it stays the same are the next rebalance's moves
     /// checked, since a new member's old partitions may go to anyone. `None` skips that check
@@ -85,8 +85,8 @@ impl Default for Baseline {
 }
 
 impl Baseline {
-    fn owner(&self, part: PartId) -> Option<ConsumerId> {
-        self.owners.get(usize::from(part)).copied().flatten()
+    fn owner(&self, partition: PartitionId) -> Option<ConsumerId> {
+        self.owners.get(partition.index()).copied().flatten()
     }
 }
 
@@ -108,7 +108,7 @@ impl Observer {
     /// Takes the present owners as those that the next rebalance is compared with.
     pub fn remember_owners(&mut self) {
         self.baseline.owners =
-            Rc::new(self.partitions.iter().map(|part| part.holder().owner()).collect());
+            Rc::new(self.partitions.iter().map(|partition| partition.holder().owner()).collect());
     }
 
     fn open_rebalance(&mut self) -> Option<&mut Rebalance> {
@@ -123,7 +123,7 @@ impl Observation<'_> {
         match report {
             GroupReport::Handled { who, request, before } => {
                 if let Some(does) = self.as_cause(who, &request, before) {
-                    self.set_cause(format!("C{} {does}", who + 1));
+                    self.set_cause(format!("C{} {does}", who.number()));
                 }
                 self.on_group_change(before);
             }
@@ -135,8 +135,8 @@ impl Observation<'_> {
                 self.set_cause("Topics have changed".into());
                 self.on_group_change(before);
             }
-            GroupReport::CommitWentBack { who, part, from, to } => {
-                self.watch_commit(who, part, from, to)
+            GroupReport::CommitWentBack { who, partition, from, to } => {
+                self.watch_commit(who, partition, from, to)
             }
             GroupReport::Progress => self.update_rebalance(),
         }
@@ -179,7 +179,7 @@ impl Observation<'_> {
     /// In a classic group, the first change is the cause. With KIP-848 each change has its own
     /// epoch, and the latest change is the cause.
     pub(super) fn set_cause(&mut self, why: String) {
-        if self.seen.baseline.cause.is_none() || self.system.settings.modern() {
+        if self.seen.baseline.cause.is_none() || self.system.settings.uses_kip_848() {
             self.seen.baseline.cause = Some(why.into());
         }
     }
@@ -189,7 +189,7 @@ impl Observation<'_> {
             removed.iter().filter_map(|member| self.system.owners.consumer_of(member)).collect();
         self.seen.stats.evictions += gone.len() as u32;
         for who in &gone {
-            self.set_cause(format!("C{} has been silent for too long", who + 1));
+            self.set_cause(format!("C{} has been silent for too long", who.number()));
         }
         self.caption_removed(&gone, timer);
     }
@@ -210,7 +210,7 @@ impl Observation<'_> {
     }
 
     fn on_new_epoch(&mut self, former: i32) {
-        let is_modern = self.system.settings.modern();
+        let is_modern = self.system.settings.uses_kip_848();
         let input = self.assignor_input();
         if former != self.seen.baseline.epoch && input != self.seen.baseline.assignor_input {
             // The least number of moves applies only to a single assignment.
@@ -251,7 +251,7 @@ impl Observation<'_> {
         let has_changed = status.epoch != self.seen.baseline.epoch || !status.state.is_settled();
         if !is_open && !has_changed {
             self.seen.baseline.cause = None;
-        } else if !self.system.in_progress() {
+        } else if !self.system.is_rebalancing() {
             self.finish_rebalance(status);
         } else if !is_open {
             let baseline = &self.seen.baseline;
@@ -297,13 +297,13 @@ impl Observation<'_> {
             ..cost
         };
 
-        let exits = Some(self.system.consumers.iter().map(|it| u64::from(it.life)).sum());
+        let exits = Some(self.system.consumers.iter().map(|it| u64::from(it.incarnation)).sum());
         if self.seen.baseline.exits == exits && certainty == moves::Certainty::Balanced {
             self.watch_moves(moved, least);
         }
         // A dead member that still holds partitions will not remember them when it restarts.
         let has_forgotten = |who| self.system.consumer(who).is_none_or(|it| it.claims.is_empty());
-        let mut holders = self.seen.partitions.iter().map(|part| part.holder());
+        let mut holders = self.seen.partitions.iter().map(|partition| partition.holder());
         let is_any_forgotten =
             holders.any(|holder| matches!(holder, Holder::Silent(who) if has_forgotten(who)));
         self.seen.baseline.exits = if is_any_forgotten { None } else { exits };
@@ -314,7 +314,8 @@ impl Observation<'_> {
     fn cost(&self) -> Rebalance {
         let cluster = &self.system.cluster;
         let mut cost = Rebalance::default();
-        for (id, history) in (0..).zip(&self.seen.partitions) {
+        for (id, history) in PartitionId::all(self.seen.partitions.len()).zip(&self.seen.partitions)
+        {
             let mut pauses = Pauses::default();
             if cluster.is_read(cluster.partition(id)) {
                 pauses = history.pauses(self.seen.baseline.since, self.at);
@@ -341,11 +342,11 @@ impl Observation<'_> {
         for (topic, known) in topics.iter_mut().zip(cluster.topics.iter()) {
             // A partition without an owner before and after the rebalance is new, and the group
             // does not know it yet.
-            let is_known = |id: &PartId| {
+            let is_known = |id: &PartitionId| {
                 baseline.owner(*id).or(self.system.owners.holder(*id).owner()).is_some()
             };
             topic.partitions =
-                known.parts.iter().rposition(is_known).map_or(0, |last| last as u32 + 1);
+                known.partitions.iter().rposition(is_known).map_or(0, |last| last as u32 + 1);
         }
         let view = self.system.group_view();
         let is_member = |who: ConsumerId| view.members.iter().any(|member| member.who == Some(who));
@@ -353,7 +354,7 @@ impl Observation<'_> {
             let owned =
                 cluster.partition_ids().filter(|id| baseline.owner(*id) == Some(consumer.id));
             assign::Member {
-                id: consumer.id.to_string(),
+                id: consumer.id.index().to_string(),
                 instance: None,
                 topics: consumer.topics.clone(),
                 owned: owned.map(|id| cluster.partition(id).tp).collect(),

@@ -61,8 +61,8 @@ pub struct Stats {
     /// Samples of the group's total lag: the time of each sample, and the lag as a number of
     /// records.
     pub lag: CowVec<(Micros, u32)>,
-    /// The lag of each partition at the times in `lag`, by `PartId`; empty if there are too many
-    /// partitions.
+    /// The lag of each partition at the times in `lag`, by `PartitionId`; empty if there are too
+    /// many partitions.
     pub lags: CowVec<Rc<[u32]>>,
 }
 
@@ -89,9 +89,11 @@ impl Observation<'_> {
                 self.seen.stats.produced += 1;
                 self.producer(id).made += 1;
             }
-            ProducerReport::Request { part, record } => self.draw_produce_request(id, part, record),
-            ProducerReport::Response { part, record, error } => {
-                self.draw_produce_response(id, part, record, error)
+            ProducerReport::Request { partition, record } => {
+                self.draw_produce_request(id, partition, record)
+            }
+            ProducerReport::Response { partition, record, error } => {
+                self.draw_produce_response(id, partition, record, error)
             }
             ProducerReport::SentUnconfirmed(record) => self.count_written(record, false),
             ProducerReport::Acknowledged(record) => {
@@ -100,33 +102,33 @@ impl Observation<'_> {
                 producer.is_refused = false;
                 producer.gives_up = false;
             }
-            ProducerReport::NeverArrived { part, records } => {
-                self.count_never_arrived(part, &records)
+            ProducerReport::NeverArrived { partition, records } => {
+                self.count_never_arrived(partition, &records)
             }
-            ProducerReport::TooFewInSync(part) => {
+            ProducerReport::TooFewInSync(partition) => {
                 if !std::mem::replace(&mut self.producer(id).is_refused, true) {
-                    self.caption_too_few_in_sync(id, part);
+                    self.caption_too_few_in_sync(id, partition);
                 }
             }
             ProducerReport::Retried => self.seen.stats.retries += 1,
-            ProducerReport::RetriesArrived { part, copies, recognised } => {
+            ProducerReport::RetriesArrived { partition, copies, recognised } => {
                 self.seen.stats.copies += copies;
                 if copies > 0 {
-                    self.watch_duplicate(part);
+                    self.watch_duplicate(partition);
                 }
-                self.caption_retried(id, part, copies, recognised);
+                self.caption_retried(id, partition, copies, recognised);
             }
-            ProducerReport::GaveUp { part, record } => {
+            ProducerReport::GaveUp { partition, record } => {
                 self.fate(record).into_iter().for_each(|fate| fate.given_up = true);
                 if !std::mem::replace(&mut self.producer(id).gives_up, true) {
-                    self.caption_given_up(id, part);
+                    self.caption_given_up(id, partition);
                 }
             }
         }
     }
 
     fn producer(&mut self, id: ProducerId) -> &mut ProducerHistory {
-        &mut self.seen.producers[usize::from(id)]
+        &mut self.seen.producers[id.index()]
     }
 
     /// `None` for a record from before the run.
@@ -154,18 +156,18 @@ impl Observation<'_> {
         true
     }
 
-    fn count_never_arrived(&mut self, part: PartId, records: &[RecordId]) {
+    fn count_never_arrived(&mut self, partition: PartitionId, records: &[RecordId]) {
         let lost = records.iter().filter(|record| self.lose(**record)).count();
         self.seen.never_arrived += lost as u32;
         if lost > 0 {
-            self.watch_lost(&[part], lost as u64, LossCause::NeverArrived);
+            self.watch_lost(&[partition], lost as u64, LossCause::NeverArrived);
         }
     }
 
     /// Counts the acknowledged records that no log has any more, and the lost ones that are in a
     /// log again.
-    pub(super) fn count_lost(&mut self, part: PartId, gone: &[Record], gained: &[Record]) {
-        let partition = self.system.cluster.partition(part);
+    pub(super) fn count_lost(&mut self, id: PartitionId, gone: &[Record], gained: &[Record]) {
+        let partition = self.system.cluster.partition(id);
         if !self.system.cluster.is_source(partition) {
             return;
         }
@@ -184,39 +186,39 @@ impl Observation<'_> {
         let is_kept = |record: &Record| kept.binary_search(&(u64::from(record.id), 0)).is_ok();
         let lost = gone.iter().filter(|record| !is_kept(record) && self.lose(record.id)).count();
         if lost > 0 {
-            self.seen.outage.lost.push((part, lost as u64));
+            self.seen.outage.lost.push((id, lost as u64));
         }
     }
 
     pub(super) fn on_attempt(&mut self, who: ConsumerId, work: Work, outcome: Outcome) {
-        self.seen.journal.add_attempt(who, work.job, self.at);
+        self.seen.journal.add_attempt(who, work.fetched, self.at);
         match outcome {
             Outcome::Processed => self.count_processed(who, work),
             Outcome::Uncommitted => {}
             Outcome::Blocked => {
-                if self.consumer(who).blocked_by.replace(work.job) != Some(work.job) {
-                    self.caption_blocked(who, work.job);
+                if self.consumer(who).blocked_by.replace(work.fetched) != Some(work.fetched) {
+                    self.caption_blocked(who, work.fetched);
                 }
             }
             Outcome::Failed(to) => self.count_failed(who, work, to),
         }
     }
 
-    fn count_failed(&mut self, who: ConsumerId, work: Work, to: Option<PartId>) {
+    fn count_failed(&mut self, who: ConsumerId, work: Work, to: Option<PartitionId>) {
         if work.failed > 0 {
             self.watch_order(who, work);
         }
         let failed = work.failed.saturating_add(1);
         if to.is_none() || failed >= MAX_ATTEMPTS {
-            self.fate(work.job.record).into_iter().for_each(|fate| fate.set_aside = true);
+            self.fate(work.fetched.record).into_iter().for_each(|fate| fate.set_aside = true);
             self.seen.stats.set_aside += 1;
         }
-        self.caption_failed(who, work.job, failed, to);
+        self.caption_failed(who, work.fetched, failed, to);
     }
 
     pub(super) fn count_processed(&mut self, who: ConsumerId, work: Work) {
         let mut before = RecordStatus::default();
-        if let Some(fate) = self.fate(work.job.record) {
+        if let Some(fate) = self.fate(work.fetched.record) {
             before = *fate;
             fate.processed = fate.processed.saturating_add(1);
         }
@@ -224,10 +226,10 @@ impl Observation<'_> {
         self.seen.stats.processed += 1;
         if before.processed > 0 {
             self.seen.stats.again += 1;
-            return self.on_repeat(who, work.job);
+            return self.on_repeat(who, work.fetched);
         }
         // A pasted backlog can have millions of records, whose delays would fill the memory.
-        if work.job.record != RecordId::MAX || self.seen.stats.delays.len() < MAX_RECORDS {
+        if work.fetched.record != RecordId::MAX || self.seen.stats.delays.len() < MAX_RECORDS {
             let delay = self.at.saturating_sub(work.appended.unwrap_or(before.made));
             self.seen.stats.delays.push((delay / MS).min(u64::from(u32::MAX)) as u32);
         }
@@ -235,29 +237,32 @@ impl Observation<'_> {
     }
 
     /// Repeats are merged into one event until the consumer goes a second without any.
-    fn on_repeat(&mut self, who: ConsumerId, job: FetchedRecord) {
+    fn on_repeat(&mut self, who: ConsumerId, fetched: FetchedRecord) {
         let at = self.at;
         let interval = SECOND + 2 * self.system.settings.processing_time.micros();
         if self.consumer(who).last_repeat.replace(at).is_some_and(|last| at < last + interval) {
             return;
         }
-        let why = if self.is_copy(job) {
+        let why = if self.is_copy(fetched) {
             "a producer’s retry has left duplicates in the log"
         } else if self.seen.stats.lost > 0 && self.system.settings.unclean_election {
             "their commit is missing, or an unclean election has undone it"
         } else {
             "these records had been processed, but not committed"
         };
-        self.watch_repeat(who, job.part, why);
-        self.caption_repeat(who, job, why);
+        self.watch_repeat(who, fetched.partition, why);
+        self.caption_repeat(who, fetched, why);
     }
 
     /// Whether a fetched record is a duplicate: its partition's log has the same record at an
     /// earlier offset.
-    fn is_copy(&self, job: FetchedRecord) -> bool {
-        let part = self.system.cluster.partition(job.part);
-        let earlier = || part.log.iter().take(job.offset.saturating_sub(part.base) as usize);
+    fn is_copy(&self, fetched: FetchedRecord) -> bool {
+        let partition = self.system.cluster.partition(fetched.partition);
+        let earlier =
+            || partition.log.iter().take(fetched.offset.saturating_sub(partition.base) as usize);
         self.seen.stats.copies > 0
-            && part.record(job.offset).is_some_and(|now| earlier().any(|it| it.id == now.id))
+            && partition
+                .record(fetched.offset)
+                .is_some_and(|now| earlier().any(|it| it.id == now.id))
     }
 }

@@ -7,7 +7,7 @@ use super::notes::note_text;
 use crate::names::colour_of;
 use crate::observer::rebalances::Rebalance;
 use crate::queries::PartitionView;
-use crate::types::{ConsumerId, PartId};
+use crate::types::{ConsumerId, PartitionId};
 use draw::motion::{between, ease};
 use draw::scene::Token;
 use explainer::words::{count, listed, number};
@@ -38,7 +38,7 @@ impl Picture<'_> {
     pub(super) fn draw_assignment(&self, sketch: &mut Sketch) {
         if !self.fits_on_table() {
             self.draw(sketch);
-        } else if self.rows.iter().any(|(_, part)| self.owner_before(*part).is_some()) {
+        } else if self.rows.iter().any(|(_, partition)| self.owner_before(*partition).is_some()) {
             self.draw_before_and_after(sketch);
         } else {
             self.draw_first_deal(sketch);
@@ -57,7 +57,7 @@ impl Picture<'_> {
         let rows: Vec<Area> =
             table.padded(0.0, sketch.space.small).grid(1, topics.len(), 0.0).cells().collect();
         let in_pack = |sketch: &Sketch, topic: usize, index: usize| {
-            let size = topics.get(topic).map_or(1, |it| it.parts.len());
+            let size = topics.get(topic).map_or(1, |it| it.partitions.len());
             card_in(sketch, packs.row(topic, topics.len()).split_top(line).1, index, size, size)
         };
         for index in 0..topics.len() {
@@ -73,9 +73,12 @@ impl Picture<'_> {
                 sketch.label(Text::name("idle").optional(), Place::inside(hand));
             }
         }
-        let hands = self.hands(&|part| Some((self.owner_after(part)?, usize::from(part.tp.topic))));
-        for (index, &(id, part)) in self.rows.iter().enumerate() {
-            let from = in_pack(sketch, usize::from(part.tp.topic), part.tp.index as usize);
+        let hands = self.hands(&|partition| {
+            Some((self.owner_after(partition)?, usize::from(partition.tp.topic)))
+        });
+        for (index, &(id, partition)) in self.rows.iter().enumerate() {
+            let from =
+                in_pack(sketch, usize::from(partition.tp.topic), partition.tp.index as usize);
             match self
                 .place_card(sketch, &rows, &hands, index, largest(&hands))
                 .filter(|_| self.flown(index) > 0.0)
@@ -110,15 +113,15 @@ impl Picture<'_> {
             self.draw_member(sketch, table.in_row(members), who, Text::soft(""));
             let [old_hand, new_hand] = rows.map(|row| self.column_of(sketch, row, who.id));
             draw_ground(sketch, old_hand);
-            if who.up() {
+            if who.is_running() {
                 draw_ground(sketch, new_hand);
             } else {
                 sketch.card(new_hand, CARD_CORNER * sketch.em, Look::Ghost(Token::Line));
                 sketch.label(Text::soft("gone").optional(), Place::inside(new_hand));
             }
         }
-        let before = self.hands(&|part| Some((self.owner_before(part)?, 0)));
-        let after = self.hands(&|part| Some((self.owner_after(part)?, 1)));
+        let before = self.hands(&|partition| Some((self.owner_before(partition)?, 0)));
+        let after = self.hands(&|partition| Some((self.owner_after(partition)?, 1)));
         let capacity = largest(&before).max(largest(&after));
         for (index, &(id, _)) in self.rows.iter().enumerate() {
             let old = self.place_card(sketch, &rows, &before, index, capacity);
@@ -146,12 +149,12 @@ impl Picture<'_> {
         self.world.observer.rebalances.last().filter(|it| it.ended.is_some())
     }
 
-    fn owner_after(&self, part: PartitionView) -> Option<ConsumerId> {
-        self.finished_rebalance().and(part.holder().owner())
+    fn owner_after(&self, partition: PartitionView) -> Option<ConsumerId> {
+        self.finished_rebalance().and(partition.holder().owner())
     }
 
     fn hands(&self, hand_of: &dyn Fn(PartitionView) -> Hand) -> Vec<Hand> {
-        self.rows.iter().map(|(_, part)| hand_of(*part)).collect()
+        self.rows.iter().map(|(_, partition)| hand_of(*partition)).collect()
     }
 
     /// The consumer that holds the card with this index, and the card's area in its hand.
@@ -195,7 +198,7 @@ impl Picture<'_> {
         sketch: &mut Sketch,
         [from, to]: [Area; 2],
         index: usize,
-        id: PartId,
+        id: PartitionId,
         look: Look,
     ) {
         let share = self.flown(index);

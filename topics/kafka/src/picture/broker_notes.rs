@@ -34,22 +34,22 @@ impl Picture<'_> {
             self.rows.iter().filter(|(id, _)| world.cluster().leader(*id).is_none());
         if let Some((id, _)) = leaderless.next() {
             let head = match 1 + leaderless.count() {
-                1 => format!("No leader serves {}.", self.part_label(*id)),
+                1 => format!("No leader serves {}.", self.partition_label(*id)),
                 offline => format!("No leader serves {offline} of these partitions."),
             };
             let detail = wait.as_deref().unwrap_or("Nobody can write there, or read.");
             return note(&head, detail, Some(About::Waiting(*id)));
         }
-        if let Some((_, part)) = self.rows.iter().find(|(id, _)| world.refuses_writes(*id)) {
+        if let Some((_, partition)) = self.rows.iter().find(|(id, _)| world.refuses_writes(*id)) {
             let short = format!(
                 "{} in sync; min.insync.replicas is {}.",
-                part.isr.len(),
+                partition.isr.len(),
                 world.settings().min_in_sync
             );
             let long = format!("NOT_ENOUGH_REPLICAS: {short}");
             return Some(Note::plain(note_text(WRITES_REFUSED, &long).or(&short)));
         }
-        if self.rows.iter().any(|(_, part)| part.is_under_min_isr()) {
+        if self.rows.iter().any(|(_, partition)| partition.is_under_min_isr()) {
             return note("Too few replicas are in sync.", "Consumers get no new records.", None);
         }
         note("A broker has crashed.", &wait?, None)

@@ -17,7 +17,7 @@ impl Picture<'_> {
     /// Once a broker has failed, or while writes are refused, brokers show unasked. A phone lacks
     /// the room.
     pub(super) fn has_brokers(&self, size: Size) -> bool {
-        let has_trouble = self.world.cluster().brokers.iter().any(|it| it.life > 0)
+        let has_trouble = self.world.cluster().brokers.iter().any(|it| it.incarnation > 0)
             || self.rows.iter().any(|(id, _)| self.world.refuses_writes(*id));
         self.shows(Extra::Brokers) || (size != Size::Phone && has_trouble)
     }
@@ -29,20 +29,22 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_brokers(&self, sketch: &mut Sketch, area: Area, logs: &[Log]) {
-        for (broker, id) in self.world.cluster().brokers.iter().zip(0..) {
-            let column = area.column(usize::from(id), self.world.cluster().brokers.len());
+        for (broker, id) in
+            self.world.cluster().brokers.iter().zip(self.world.cluster().broker_ids())
+        {
+            let column = area.column(id.index(), self.world.cluster().brokers.len());
             let (caption, server) =
                 column.top_part(HEAD_HEIGHT * sketch.em).split_top(LINE_HEIGHT * sketch.em);
-            let name = format!("B{}", id + 1);
+            let name = format!("B{}", id.number());
             sketch.hit_area(column, subjects::broker(id), &name);
             sketch.label(Text::name(&name).small().optional(), Place::inside(caption));
             sketch.server(server.fitted(1.1), if broker.up { Look::Plain } else { Look::Down });
             self.broker_handle(sketch, server, id);
-            if id == 0 {
+            if id == BrokerId(0) {
                 sketch.label(Text::name("Brokers").optional(), Place::left_of(server));
             }
             for log in logs {
-                let Some(replica) = log.part.replica(id) else { continue };
+                let Some(replica) = log.partition.replica(id) else { continue };
                 let mark = column
                     .in_row(log.band)
                     .padded(sketch.space.tiny, 0.0)
@@ -50,10 +52,11 @@ impl Picture<'_> {
                 let is_lost =
                     |id| self.world.observer.fates.get(id as usize).is_some_and(|fate| fate.lost);
                 let divergent =
-                    log.part.followers[replica].divergent.iter().map(|record| record.id);
-                let records = divergent.chain(log.part.history.erased(replica).iter().copied());
+                    log.partition.followers[replica].divergent.iter().map(|record| record.id);
+                let records =
+                    divergent.chain(log.partition.history.erased(replica).iter().copied());
                 let lost = records.filter(|record| is_lost(*record)).count();
-                let is_in_sync = broker.up && log.part.isr.contains(&id);
+                let is_in_sync = broker.up && log.partition.isr.contains(&id);
                 let look = match lost {
                     1.. => Look::Solid(Token::Red),
                     0 if is_in_sync => Look::Plain,
@@ -67,7 +70,7 @@ impl Picture<'_> {
                     );
                 } else if broker.disk == Disk::Lost {
                     sketch.cross(mark.middle(), mark.shorter_side() / 5.0);
-                } else if log.part.leader == Some(id) {
+                } else if log.partition.leader == Some(id) {
                     sketch.crown(
                         mark.middle(),
                         0.7 * mark.shorter_side(),

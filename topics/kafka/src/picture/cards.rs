@@ -5,7 +5,7 @@ use crate::names::colour_of;
 use crate::queries::PartitionView;
 use crate::subjects;
 use crate::system::consumer::Consumer;
-use crate::types::{ConsumerId, PartId};
+use crate::types::{ConsumerId, PartitionId};
 use draw::scene::{Ink, Token};
 use explainer::words::number;
 use sketch::sizes::{CARD_CORNER, CELL_CORNER, HAIRLINE, LINE_HEIGHT};
@@ -49,13 +49,14 @@ impl Picture<'_> {
     }
 
     pub(super) fn column_of(&self, sketch: &Sketch, row: Area, who: ConsumerId) -> Area {
-        row.column(usize::from(who), self.world.consumers().len()).padded(sketch.space.small, 0.0)
+        row.column(who.index(), self.world.consumers().len()).padded(sketch.space.small, 0.0)
     }
 
     /// The consumer that owned a partition before the latest rebalance.
-    pub(super) fn owner_before(&self, part: PartitionView) -> Option<ConsumerId> {
+    pub(super) fn owner_before(&self, partition: PartitionView) -> Option<ConsumerId> {
         let began = self.world.observer.rebalances.last().map_or(self.at, |it| it.began);
-        part.history
+        partition
+            .history
             .holds
             .iter()
             .rev()
@@ -63,12 +64,12 @@ impl Picture<'_> {
             .find_map(|hold| hold.holder.owner())
     }
 
-    pub(super) fn draw_card(&self, sketch: &mut Sketch, area: Area, id: PartId, look: Look) {
-        let Some(part) = self.world.part(id) else { return };
-        sketch.hit_area(area, subjects::partition(id), &self.world.naming().part_name(id));
+    pub(super) fn draw_card(&self, sketch: &mut Sketch, area: Area, id: PartitionId, look: Look) {
+        let Some(partition) = self.world.partition(id) else { return };
+        sketch.hit_area(area, subjects::partition(id), &self.world.naming().partition_name(id));
         sketch.card(area, CELL_CORNER * sketch.em, look);
         let scale = (area.h / (SMALL_CARD * sketch.em)).max(1.0);
-        let text = Text::name(&number(part.number)).scaled(scale).ink(look.text());
+        let text = Text::name(&number(partition.number)).scaled(scale).ink(look.text());
         sketch.label(text.optional(), Place::inside(area));
     }
 
@@ -80,7 +81,7 @@ impl Picture<'_> {
         let (gear, caption) = seat.split_bottom(LINE_HEIGHT * sketch.em);
         let radius = gear.inset(sketch.space.tiny).shorter_side() / 2.0;
         sketch.hit_area(seat, subjects::consumer(who.id), &name);
-        if who.up() {
+        if who.is_running() {
             sketch.gear(gear.middle(), radius, 0.0, Look::Tinted(colour));
             sketch.circle(gear.middle(), radius / 2.0, Style::filled(Token::Card));
         } else {

@@ -83,7 +83,7 @@ impl Picture<'_> {
 
     /// Until when the coordinator has kept the place of a member that was silent.
     fn kept_until(&self, who: &Consumer, silence: &Range<Micros>) -> Micros {
-        let id = format!("C{} ", who.id + 1);
+        let id = format!("C{} ", who.id.number());
         let removal = self
             .world
             .observer
@@ -100,7 +100,7 @@ impl Picture<'_> {
         let settings = self.world.settings();
         let delay = settings.initial_rebalance_delay.micros();
         let is_delayed =
-            settings.initial_group == InitialGroup::Empty && delay > 0 && !settings.modern();
+            settings.initial_group == InitialGroup::Empty && delay > 0 && !settings.uses_kip_848();
         let Some(first) = self.world.observer.rebalances.iter().next().filter(|_| is_delayed)
         else {
             return Vec::new();
@@ -232,9 +232,9 @@ impl Picture<'_> {
         if let Some(note) = self.on_slow_batches() {
             return note.text;
         }
-        if world.rollout.size > 0 {
+        if world.deploy.size > 0 {
             let detail = format!("The pauses add up to {}.", length(pauses.total));
-            let head = if world.rollout.is_under_way() {
+            let head = if world.deploy.is_under_way() {
                 format!("Still deploying: {rebalances} so far.")
             } else {
                 format!("The deploy has caused {rebalances}.")

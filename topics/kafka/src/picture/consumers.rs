@@ -177,8 +177,8 @@ impl Picture<'_> {
         }
 
         let Some(caption) = seat.caption else { return };
-        let number = u32::from(who.id) + 1;
-        let (does, act) = if who.up() {
+        let number = who.id.number();
+        let (does, act) = if who.is_running() {
             ("crashes", Action::Crash(number))
         } else {
             ("starts", Action::Start(number))
@@ -194,7 +194,7 @@ impl Picture<'_> {
     }
 
     fn draw_gear(&self, sketch: &mut Sketch, who: &Consumer, centre: Point, radius: f32) {
-        if !who.up() {
+        if !who.is_running() {
             let look =
                 if self.world.has_closed(who.id) { Look::Ghost(Token::Soft) } else { Look::Down };
             return sketch.gear(centre, radius, 0.0, look);
@@ -204,7 +204,7 @@ impl Picture<'_> {
         }
         let colour = colour_of(who.id);
         let progress = who.busy.map_or(0.0, |(from, to)| between(self.at, from, to));
-        let look = if who.is_out() {
+        let look = if who.works_without_membership() {
             Look::Ghost(colour)
         } else if self.world.consumers().iter().any(|it| self.is_spare(it)) {
             Look::Solid(colour)
@@ -221,14 +221,14 @@ impl Picture<'_> {
         );
         if who.phase == Phase::Hung {
             sketch.pause_badge(centre, hub);
-        } else if let Some(job) =
+        } else if let Some(fetched) =
             who.busy.and(who.unprocessed.front()).filter(|_| !self.shows(Extra::CloseUp))
         {
             let fate =
-                self.world.observer.fates.get(job.record as usize).copied().unwrap_or_default();
+                self.world.observer.fates.get(fetched.record as usize).copied().unwrap_or_default();
             let colour = if fate.poison { Token::Red } else { self.record_colour(fate.key) };
             let sign = Area::of_disc(centre, 0.9 * hub);
-            let offset = Text::name(&job.offset.to_string()).small().optional();
+            let offset = Text::name(&fetched.offset.to_string()).small().optional();
             // Stories write the numbers of records, which are not their offsets.
             let is_story = matches!(Form::of(self.world, self.view), Form::SingleRecords(_));
             if self.shows_offsets()
@@ -252,14 +252,16 @@ impl Picture<'_> {
 
     fn status(&self, who: &Consumer) -> &'static str {
         match who.phase {
-            Phase::Down if who.life > 0 && self.world.system.start_time(who.id).is_some() => {
+            Phase::Down
+                if who.incarnation > 0 && self.world.system.start_time(who.id).is_some() =>
+            {
                 "restarts"
             }
             Phase::Down if self.world.has_closed(who.id) => "has left",
             Phase::Down => "is down",
             Phase::Hung => "is frozen",
             Phase::Revoking => "lets go",
-            _ if who.is_out() => "is out",
+            _ if who.works_without_membership() => "is out",
             _ if who.slow_record().is_some() => "is busy",
             _ if who.process.closing => "closes",
             _ if self.is_spare(who) => "is idle",
@@ -305,7 +307,7 @@ impl Picture<'_> {
         let is_urgent = left < length / 2;
         let colour = if is_urgent { Token::Red } else { Token::Soft };
         let has_limit = self.world.settings().client.has_poll_limit();
-        (who.up() && has_limit && (is_urgent || self.shows(Extra::Poll))).then_some(Timer {
+        (who.is_running() && has_limit && (is_urgent || self.shows(Extra::Poll))).then_some(Timer {
             name: "poll",
             left,
             length,

@@ -54,7 +54,7 @@ impl Picture<'_> {
         };
         sketch.label(Text::name("Coordinator").small(), name_place);
         if self.shows(Extra::Generation) {
-            let (long, short) = if self.world.settings().modern() {
+            let (long, short) = if self.world.settings().uses_kip_848() {
                 ("epoch", "epoch")
             } else {
                 ("generation", "gen.")
@@ -68,8 +68,10 @@ impl Picture<'_> {
 
         let unused_line = if self.shows(Extra::Generation) { 0.0 } else { line };
         let (block, _) = server.padded(0.0, -line - sketch.space.small).split_bottom(unused_line);
-        let held = self.partitions_that(&|part| {
-            self.is_unread(part) && part.holder() == Holder::Nobody && !self.travels(part)
+        let held = self.partitions_that(&|partition| {
+            self.is_unread(partition)
+                && partition.holder() == Holder::Nobody
+                && !self.travels(partition)
         });
         if let Some(words) = held.filter(|_| !is_on_top) {
             let look = Look::Solid(self.heir.map_or(Token::Red, colour_of));
@@ -77,7 +79,7 @@ impl Picture<'_> {
         }
         for (who, seat) in self.world.consumers().iter().zip(seats) {
             let Some(to) = seat.left_socket() else { continue };
-            let port = server.point(PORTS.get(usize::from(who.id)).copied().unwrap_or(0.0), 1.0);
+            let port = server.point(PORTS.get(who.id.index()).copied().unwrap_or(0.0), 1.0);
             let port = Point { x: port.x.min(to.x), ..port };
             let (from, via) = match to.y {
                 y if is_on_top => (port, Point { y, ..port }),
@@ -114,16 +116,16 @@ impl Picture<'_> {
             .any(|it| it.kind == MessageKind::CommitAnswer && it.error == "UNKNOWN_MEMBER_ID")
     }
 
-    fn travels(&self, part: PartitionView) -> bool {
-        held_since(part) > 0 && self.at < held_since(part) + TRAVEL
+    fn travels(&self, partition: PartitionView) -> bool {
+        held_since(partition) > 0 && self.at < held_since(partition) + TRAVEL
     }
 
     /// The name of the one partition that passes a test, or the number of them.
     fn partitions_that(&self, test: Test) -> Option<String> {
-        let mut found = self.rows.iter().filter(|(_, part)| test(*part));
+        let mut found = self.rows.iter().filter(|(_, partition)| test(*partition));
         let (first, _) = found.next()?;
         Some(match found.count() {
-            0 => self.part_label(*first),
+            0 => self.partition_label(*first),
             more => count(more + 1, "partition"),
         })
     }
@@ -132,22 +134,28 @@ impl Picture<'_> {
     fn draw_wire(&self, sketch: &mut Sketch, who: &Consumer, out: &Path, back: &Path) {
         let colour = colour_of(who.id);
         let style = Style::line(colour, MEDIUM);
-        let gives = |part: PartitionView| self.giver(part).is_some_and(|it| it.id == who.id);
-        let gets = |part: PartitionView| part.is_of(who.id) && self.travels(part);
+        let gives =
+            |partition: PartitionView| self.giver(partition).is_some_and(|it| it.id == who.id);
+        let gets = |partition: PartitionView| partition.is_of(who.id) && self.travels(partition);
         let ways: [(Test, &Path); 2] = [(&gets, out), (&gives, back)];
         for (moves, route) in ways {
-            let Some(&(_, part)) = self.rows.iter().find(|(_, part)| moves(*part)) else {
+            let Some(&(_, partition)) = self.rows.iter().find(|(_, partition)| moves(*partition))
+            else {
                 continue;
             };
             sketch.arrow_along(route, style);
-            if let Some(words) = self.partitions_that(moves).filter(|_| self.travels(part)) {
-                sketch.message(self.point_on(route, held_since(part)), &words, Look::Solid(colour));
+            if let Some(words) = self.partitions_that(moves).filter(|_| self.travels(partition)) {
+                sketch.message(
+                    self.point_on(route, held_since(partition)),
+                    &words,
+                    Look::Solid(colour),
+                );
             }
             return;
         }
         if self.heir == Some(who.id) && self.is_rebalancing() {
             sketch.arrow_along(out, style.dashed());
-        } else if who.up() {
+        } else if who.is_running() {
             sketch.path(out, Style::line(WIRE, THIN).dashed());
         }
         for sent in self.rejection_of(who).into_iter().chain(self.travelling_messages(who)) {

@@ -17,7 +17,8 @@ const MOST_NUMBERED_TILES: usize = 48;
 impl Picture<'_> {
     pub(super) fn draw_crowd(&self, sketch: &mut Sketch, area: Area) {
         let (heading, area) = area.split_top(LINE_HEIGHT * sketch.em + sketch.space.small);
-        let most = self.rows.iter().map(|(_, part)| part.lag()).fold(SMALLEST_SCALE, u64::max);
+        let most =
+            self.rows.iter().map(|(_, partition)| partition.lag()).fold(SMALLEST_SCALE, u64::max);
         let scale = most.checked_next_power_of_two().unwrap_or(most);
         let bar = format!("a full bar is a lag of {}", number(scale));
         let keyless = self.keyless();
@@ -41,28 +42,29 @@ impl Picture<'_> {
         let has_names = self.world.setup.is_pasted
             || self.world.cluster().topics.len() > 1
             || self.rows.len() <= MOST_NUMBERED_TILES;
-        for (index, &(id, part)) in self.rows.iter().enumerate() {
+        for (index, &(id, partition)) in self.rows.iter().enumerate() {
             let cell = grid.at(index / grid.rows, index % grid.rows);
             let tile = cell.inset(cell.shorter_side() / 10.0);
-            self.partition_thing(sketch, tile.padded(tile.w / 8.0, tile.h / 2.0), id, part);
+            self.partition_thing(sketch, tile.padded(tile.w / 8.0, tile.h / 2.0), id, partition);
             let is_keyless = keyless.next_if_eq(&&id).is_some();
-            let (colour, ground) = match part.holder().reader().map_or(Token::Soft, colour_of) {
-                _ if self.is_unread(part) && is_keyless => {
+            let (colour, ground) = match partition.holder().reader().map_or(Token::Soft, colour_of)
+            {
+                _ if self.is_unread(partition) && is_keyless => {
                     (Token::Red, Style::line(Token::Red, THIN).dashed())
                 }
                 colour if is_keyless => (colour, Style::line(colour, HAIRLINE).dashed()),
-                _ if self.is_unread(part) => (Token::Red, Style::line(Token::Red, THIN)),
+                _ if self.is_unread(partition) => (Token::Red, Style::line(Token::Red, THIN)),
                 colour => (colour, Style::filled(tint(colour))),
             };
             sketch.rect(tile, HAIRLINE, ground);
-            let lag = tile.left_part(tile.w * (part.lag() as f32 / scale as f32));
+            let lag = tile.left_part(tile.w * (partition.lag() as f32 / scale as f32));
             if has_names && tile.h >= sketch.em {
                 sketch.rect(lag, HAIRLINE, Style::filled(tint(colour)));
-                let name = self.or_shorter(Text::new(&self.part_label(id)), part);
+                let name = self.or_shorter(Text::new(&self.partition_label(id)), partition);
                 let lag = if is_keyless {
                     Text::soft("no key")
                 } else {
-                    Text::name(&format!("lag {}", number(part.lag())))
+                    Text::name(&format!("lag {}", number(partition.lag())))
                 };
                 sketch.label(
                     name.then(lag.optional()).small().optional(),

@@ -4,7 +4,7 @@ use super::consumers::Seat;
 use super::{Extra, Picture, held_since, previous_owner, second_group};
 use crate::names::colour_of;
 use crate::queries::PartitionView;
-use crate::types::{ConsumerId, PartId};
+use crate::types::{ConsumerId, PartitionId};
 use draw::motion::{between, ease};
 use draw::scene::Token;
 use explainer::words::number;
@@ -38,8 +38,8 @@ pub const MOVE_IS_NEWS: Micros = 8 * SECOND;
 
 /// Where a partition's records stand. If more wait than fit, they are squeezed.
 pub struct Log<'a> {
-    pub id: PartId,
-    pub part: PartitionView<'a>,
+    pub id: PartitionId,
+    pub partition: PartitionView<'a>,
     /// The room for the cells and for the slot at their end.
     pub band: Area,
     /// The room under the cells for the second group.
@@ -77,12 +77,12 @@ impl Log<'_> {
 
     /// The place of the next record.
     pub fn slot(&self) -> Area {
-        let x = self.x(self.part.end());
+        let x = self.x(self.partition.end());
         Area { x, w: (CELL_ASPECT * self.band.h).min(self.band.right() - x), ..self.band }
     }
 
     pub fn waiting(&self) -> Area {
-        self.cells(self.head, self.part.end())
+        self.cells(self.head, self.partition.end())
     }
 
     fn is_squeezed(&self) -> bool {
@@ -90,11 +90,11 @@ impl Log<'_> {
     }
 
     pub fn bookmark_top(&self) -> Point {
-        Point::new(self.x(self.part.done_to()), self.above.y)
+        Point::new(self.x(self.partition.done_to()), self.above.y)
     }
 
     pub fn read_head(&self) -> Area {
-        let cell = if self.head < self.part.end() {
+        let cell = if self.head < self.partition.end() {
             self.cells(self.head, self.head + 1)
         } else {
             self.slot()
@@ -134,10 +134,11 @@ impl<'a> Picture<'a> {
         let offset_width = self.offset_width(sketch, height);
         let narrowest = offset_width.map_or(1.0, |width| width + THICK);
         let fitting = (room / (CELL_ASPECT * height).max(narrowest)).max(1.0) as u64;
-        let longest = self.rows.iter().map(|(_, part)| part.log.len() as u64).max().unwrap_or(0);
+        let longest =
+            self.rows.iter().map(|(_, partition)| partition.log.len() as u64).max().unwrap_or(0);
 
         let mut logs = Vec::new();
-        for (index, &(id, part)) in self.rows.iter().enumerate() {
+        for (index, &(id, partition)) in self.rows.iter().enumerate() {
             let (above, rest) = area
                 .row(index, self.rows.len())
                 .flattened_to(top + height + lane + drop)
@@ -145,15 +146,15 @@ impl<'a> Picture<'a> {
             let band = rest.top_part(height);
             let head = self.world.read_head(id);
             let oldest = if self.shows(Extra::Bookmarks) || self.shows(Extra::Lag) {
-                head.min(part.done_to())
+                head.min(partition.done_to())
             } else {
                 head
             };
-            let needed = (part.end() - oldest).saturating_add(1);
+            let needed = (partition.end() - oldest).saturating_add(1);
             let places = needed.max(fitting).max(if shows_whole { longest } else { 0 });
-            let first = part.end().saturating_sub(places);
+            let first = partition.end().saturating_sub(places);
             let pitch = room / places as f32;
-            let newest = part.log.last().filter(|_| first > 0 && places == fitting);
+            let newest = partition.log.last().filter(|_| first > 0 && places == fitting);
             let slide = newest.map_or(0.0, |it| 1.0 - ease(between(self.at, it.at, it.at + SLIDE)));
             let name = if is_roomy { above } else { names.in_row(band) };
             let left_x = band.x + edge;
@@ -164,7 +165,7 @@ impl<'a> Picture<'a> {
             };
             logs.push(Log {
                 id,
-                part,
+                partition,
                 band,
                 second_lane: rest.split_top(height).1.top_part(lane),
                 first,
@@ -206,19 +207,20 @@ impl<'a> Picture<'a> {
                 sketch,
                 Area::between(log.name.top_left(), log.slot().bottom_right()),
                 log.id,
-                log.part,
+                log.partition,
             );
             draw_ground(sketch, log);
             self.draw_records(sketch, log);
-            let under_head = self.head_owner(log.part).map_or(0.0, |_| log.read_head().w - MEDIUM);
-            if self.is_unread(log.part) && log.waiting().w > under_head {
+            let under_head =
+                self.head_owner(log.partition).map_or(0.0, |_| log.read_head().w - MEDIUM);
+            if self.is_unread(log.partition) && log.waiting().w > under_head {
                 let frame = Path::in_area(log.waiting().split_left(under_head).1, &OPEN_FRAME);
                 sketch.path(
                     &if under_head > 0.0 { frame } else { frame.close() },
                     Style::line(Token::Red, THICK),
                 );
             }
-            if self.world.cluster().is_read(&log.part) {
+            if self.world.cluster().is_read(&log.partition) {
                 self.draw_reader(sketch, log, seats, index == 0 && !is_tight);
                 self.draw_lag(sketch, log);
                 if self.shows(Extra::Bookmarks) {
@@ -236,17 +238,17 @@ impl<'a> Picture<'a> {
                     return;
                 }
                 self.world.naming().topic_heading().unwrap_or("log".into())
-            } else if !self.world.cluster().is_read(&log.part) {
+            } else if !self.world.cluster().is_read(&log.partition) {
                 "dead letters".into()
             } else {
-                self.part_label(log.id)
+                self.partition_label(log.id)
             };
-        let name = self.or_shorter(Text::soft(&name), log.part).optional();
+        let name = self.or_shorter(Text::soft(&name), log.partition).optional();
 
         let is_news =
-            !self.shows(Extra::NewcomerNote) && self.at < held_since(log.part) + MOVE_IS_NEWS;
-        let before = previous_owner(log.part)
-            .filter(|it| is_news && log.part.holder().reader().is_some_and(|now| now != *it));
+            !self.shows(Extra::NewcomerNote) && self.at < held_since(log.partition) + MOVE_IS_NEWS;
+        let before = previous_owner(log.partition)
+            .filter(|it| is_news && log.partition.holder().reader().is_some_and(|now| now != *it));
         let from = before.map_or(Text::new(""), |who| {
             Text::name(&format!("from {}", self.consumer_name(who)))
                 .small()
@@ -270,8 +272,8 @@ impl<'a> Picture<'a> {
             return sketch
                 .label(name.then(from), Place::starting_at(start).within(bookmark - start.x));
         }
-        let after_bookmark =
-            Point::new(log.x(log.part.done_to()), start.y).right(TORN_EDGE * sketch.em + THICK);
+        let after_bookmark = Point::new(log.x(log.partition.done_to()), start.y)
+            .right(TORN_EDGE * sketch.em + THICK);
         sketch.label(
             name.then(from),
             Place::starting_at(start).or(Place::starting_at(after_bookmark)),
@@ -279,14 +281,17 @@ impl<'a> Picture<'a> {
     }
 
     /// Whose read head stands on a partition: its owner's, or that of the consumer who will get it.
-    fn head_owner(&self, part: PartitionView) -> Option<ConsumerId> {
-        part.holder().owner().or(self.giver(part).filter(|it| it.up()).and(self.heir))
+    fn head_owner(&self, partition: PartitionView) -> Option<ConsumerId> {
+        partition
+            .holder()
+            .owner()
+            .or(self.giver(partition).filter(|it| it.is_running()).and(self.heir))
     }
 
     /// The read head with its wire. Both are dashed while their consumer does not read.
     fn draw_reader(&self, sketch: &mut Sketch, log: &Log, seats: &[Seat], is_named: bool) {
-        let socket = |who| seats.get(usize::from(who)).and_then(Seat::socket);
-        let giver = self.giver(log.part).filter(|it| it.up());
+        let socket = |who: ConsumerId| seats.get(who.index()).and_then(Seat::socket);
+        let giver = self.giver(log.partition).filter(|it| it.is_running());
         // A phone has no room for the cut wire beside the heir's.
         if let Some(giver) = giver
             && (sketch.size != Size::Phone || self.heir.is_none())
@@ -302,13 +307,13 @@ impl<'a> Picture<'a> {
             );
             sketch.path(&Path::default().with_cross(cut, arm), Style::line(ink, MEDIUM));
         }
-        let Some(who) = self.head_owner(log.part) else { return };
+        let Some(who) = self.head_owner(log.partition) else { return };
         let style = Style::line(colour_of(who), if log.is_roomy { THICK } else { MEDIUM });
-        let style = if self.is_unread(log.part) { style.dashed() } else { style };
+        let style = if self.is_unread(log.partition) { style.dashed() } else { style };
         let head = log.read_head();
         sketch.rect(head, head.h / 7.0, style);
         let corner = Point::new(head.middle().x, log.wire_y);
-        if let Some(seat) = seats.get(usize::from(who)).filter(|_| self.is_one_log()) {
+        if let Some(seat) = seats.get(who.index()).filter(|_| self.is_one_log()) {
             let neck = seat.top().up(sketch.space.medium);
             sketch.path(&Path::at(head.bottom_middle()).sweep_upright_to(neck), style);
             sketch.arrow(neck, seat.top(), style);
@@ -340,9 +345,9 @@ impl<'a> Picture<'a> {
     /// A bracket as long as the lag. Without that part, squeezed records still get their number.
     fn draw_lag(&self, sketch: &mut Sketch, log: &Log) {
         let is_squeezed = log.is_squeezed();
-        let (span, words) = match log.part.lag() {
+        let (span, words) = match log.partition.lag() {
             lag @ 1.. if self.shows(Extra::Lag) => (
-                log.cells(log.part.done_to(), log.part.high_watermark),
+                log.cells(log.partition.done_to(), log.partition.high_watermark),
                 format!("lag {}", number(lag)),
             ),
             _ if is_squeezed && !self.shows(Extra::NewcomerNote) => {
@@ -350,7 +355,7 @@ impl<'a> Picture<'a> {
             }
             _ => return,
         };
-        let (text, style) = match self.is_unread(log.part) {
+        let (text, style) = match self.is_unread(log.partition) {
             true => (Text::name(&words).small().ink(Token::Red), Style::line(Token::Red, MEDIUM)),
             false => (Text::soft(&words), Style::line(Token::Soft, THIN)),
         };
@@ -395,7 +400,7 @@ fn neck(sketch: &Sketch, log: &Log, socket: Point) -> Point {
 /// next.
 fn draw_ground(sketch: &mut Sketch, log: &Log) {
     const TEETH: u8 = 6;
-    let all = log.cells(log.first, log.part.end());
+    let all = log.cells(log.first, log.partition.end());
     let tooth = |index: u8| {
         let x = if log.first == 0 {
             all.x

@@ -33,7 +33,7 @@ use crate::queries::PartitionView;
 use crate::subjects::{self, SubjectKind, place_of};
 use crate::system::consumer::Consumer;
 use crate::system::inspect::GroupView;
-use crate::types::{ConsumerId, Holder, PartId};
+use crate::types::{ConsumerId, Holder, PartitionId};
 use crate::world::World;
 use draw::scene::{Scene, Token};
 use explainer::{Drawing, Part, View};
@@ -128,7 +128,7 @@ impl Form {
     fn of(world: &World, view: &View) -> Form {
         match Form::CHOSEN_BY.iter().find(|(part, _)| view.parts.has(*part)) {
             Some((_, form)) => *form,
-            None if world.rivals.is_empty() => Form::Cluster,
+            None if world.compared_runs.is_empty() => Form::Cluster,
             None => Form::SideBySide,
         }
     }
@@ -162,9 +162,9 @@ struct Picture<'a> {
     group: GroupView,
     own: OwnNames,
     /// The partitions from top to bottom.
-    rows: Vec<(PartId, PartitionView<'a>)>,
+    rows: Vec<(PartitionId, PartitionView<'a>)>,
     /// The partition with the record that the reader points at.
-    lit_log: Option<PartId>,
+    lit_log: Option<PartitionId>,
     /// The consumer for which the others give up partitions, if that is certain.
     heir: Option<ConsumerId>,
 }
@@ -173,19 +173,20 @@ impl<'a> Picture<'a> {
     fn new(world: &'a World, at: Micros, view: &'a View) -> Picture<'a> {
         let only = world
             .cluster()
-            .rows()
+            .partitions_by_topic()
             .take(CLOSE_UP_ROW + 1)
             .last()
             .filter(|_| view.parts.has(Extra::CloseUp));
-        let shown = world.cluster().rows().filter(|id| only.is_none_or(|only| only == *id));
-        let rows = shown.filter_map(|id| Some((id, world.part(id)?))).collect();
+        let shown =
+            world.cluster().partitions_by_topic().filter(|id| only.is_none_or(|only| only == *id));
+        let rows = shown.filter_map(|id| Some((id, world.partition(id)?))).collect();
         let record = view.lit().filter(|it| SubjectKind::Record.includes(*it));
         let lit_log = record.and_then(|it| Some(place_of(world, it.id.checked_sub(1)?)?.0));
         let mut newcomers = world
             .consumers()
             .iter()
-            .filter(|it| it.up() && !it.claims.iter().any(|claim| claim.ready));
-        let moves_few = world.settings().is_sticky() && !world.settings().eager();
+            .filter(|it| it.is_running() && !it.claims.iter().any(|claim| claim.ready));
+        let moves_few = world.settings().is_sticky() && !world.settings().is_eager();
         let heir =
             newcomers.next().filter(|_| moves_few && newcomers.next().is_none()).map(|it| it.id);
         Picture {
@@ -327,20 +328,26 @@ impl<'a> Picture<'a> {
         Text::name(name).shrinking()
     }
 
-    fn keyless(&self) -> Vec<PartId> {
+    fn keyless(&self) -> Vec<PartitionId> {
         if self.at < KEYLESS_FROM { Vec::new() } else { self.world.keyless() }
     }
 
     /// Makes an area a partition that can be pointed at. It also glows while something that belongs
     /// to it is lit.
-    fn partition_thing(&self, sketch: &mut Sketch, area: Area, id: PartId, part: PartitionView) {
+    fn partition_thing(
+        &self,
+        sketch: &mut Sketch,
+        area: Area,
+        id: PartitionId,
+        partition: PartitionView,
+    ) {
         let is_related = self.view.lit().is_some_and(|lit| match SubjectKind::of(lit) {
             Some(SubjectKind::Consumer) => {
-                part.holder().owner().map(subjects::consumer) == Some(lit)
+                partition.holder().owner().map(subjects::consumer) == Some(lit)
             }
-            Some(SubjectKind::Broker) => part.leader.map(subjects::broker) == Some(lit),
-            Some(SubjectKind::Topic) => subjects::topic(part.tp.topic) == lit,
-            Some(SubjectKind::Key) => self.first_topic_part_of(lit.id) == Some(id),
+            Some(SubjectKind::Broker) => partition.leader.map(subjects::broker) == Some(lit),
+            Some(SubjectKind::Topic) => subjects::topic(partition.tp.topic) == lit,
+            Some(SubjectKind::Key) => self.first_topic_partition_of(lit.id) == Some(id),
             _ => self.lit_log == Some(id),
         });
         if is_related {
@@ -350,19 +357,19 @@ impl<'a> Picture<'a> {
                 Style::filled(tint(Token::Orange)),
             );
         }
-        sketch.hit_area(area, subjects::partition(id), &self.world.naming().part_name(id));
+        sketch.hit_area(area, subjects::partition(id), &self.world.naming().partition_name(id));
     }
 
-    fn first_topic_part_of(&self, key: u32) -> Option<PartId> {
-        let parts = &self.world.cluster().topics.first()?.parts;
-        parts
-            .get(self.world.settings().partition_for(key, parts.len().max(1) as u32) as usize)
+    fn first_topic_partition_of(&self, key: u32) -> Option<PartitionId> {
+        let partitions = &self.world.cluster().topics.first()?.partitions;
+        partitions
+            .get(self.world.settings().partition_for(key, partitions.len().max(1) as u32) as usize)
             .copied()
     }
 
     /// Whether the group should read a partition, but nobody does.
-    fn is_unread(&self, part: PartitionView) -> bool {
-        self.world.cluster().is_read(part.partition) && part.holder().reader().is_none()
+    fn is_unread(&self, partition: PartitionView) -> bool {
+        self.world.cluster().is_read(partition.partition) && partition.holder().reader().is_none()
     }
 
     fn is_rebalancing(&self) -> bool {
@@ -370,16 +377,18 @@ impl<'a> Picture<'a> {
     }
 
     /// The consumer that has given up a partition which nobody owns now.
-    fn giver(&self, part: PartitionView) -> Option<&'a Consumer> {
-        self.world.consumer(previous_owner(part)?).filter(|_| part.holder() == Holder::Nobody)
+    fn giver(&self, partition: PartitionView) -> Option<&'a Consumer> {
+        self.world
+            .consumer(previous_owner(partition)?)
+            .filter(|_| partition.holder() == Holder::Nobody)
     }
 }
 
-fn previous_owner(part: PartitionView) -> Option<ConsumerId> {
-    part.history.holds.iter().rev().skip(1).find_map(|hold| hold.holder.owner())
+fn previous_owner(partition: PartitionView) -> Option<ConsumerId> {
+    partition.history.holds.iter().rev().skip(1).find_map(|hold| hold.holder.owner())
 }
 
 /// When a partition got its present holder.
-fn held_since(part: PartitionView) -> Micros {
-    part.history.holds.last().map_or(0, |hold| hold.from)
+fn held_since(partition: PartitionView) -> Micros {
+    partition.history.holds.last().map_or(0, |hold| hold.from)
 }

@@ -3,7 +3,7 @@
 use super::Picture;
 use crate::names::{FIRST_GROUP, GROUPS, SECOND_GROUP, TOPICS};
 use crate::queries::PartitionView;
-use crate::types::{ConsumerId, PartId};
+use crate::types::{ConsumerId, PartitionId};
 use crate::world::World;
 use explainer::ShortNames;
 use explainer::words::{number, shortened};
@@ -46,7 +46,7 @@ impl Picture<'_> {
     /// A consumer's name within a sentence.
     pub(super) fn consumer_name(&self, who: ConsumerId) -> String {
         match &self.own.consumers {
-            Some(names) => self.in_sentence(names, who.into()),
+            Some(names) => self.in_sentence(names, who.index()),
             None => self.world.naming().consumer_name(who),
         }
     }
@@ -54,7 +54,7 @@ impl Picture<'_> {
     /// A consumer's name as a label. All of the group are shortened alike.
     pub(super) fn consumer_label(&self, sketch: &Sketch, who: ConsumerId, width: f32) -> Text {
         match &self.own.consumers {
-            Some(names) => sketch.name_within(names, who.into(), width),
+            Some(names) => sketch.name_within(names, who.index(), width),
             None => Text::name(&self.world.naming().consumer_name(who)),
         }
     }
@@ -62,7 +62,7 @@ impl Picture<'_> {
     /// A consumer's name in any look, with its short forms as further wordings.
     pub(super) fn consumer_text(&self, who: ConsumerId, look: fn(&str) -> Text) -> Text {
         let name = self.consumer_name(who);
-        let forms = self.own.consumers.iter().flat_map(|names| names.forms(who.into()));
+        let forms = self.own.consumers.iter().flat_map(|names| names.forms(who.index()));
         forms.skip_while(|form| *form != name).skip(1).fold(look(&name), Text::or)
     }
 
@@ -98,34 +98,39 @@ impl Picture<'_> {
     }
 
     /// A partition's name within a sentence or a tag.
-    pub(super) fn part_label(&self, id: PartId) -> String {
+    pub(super) fn partition_label(&self, id: PartitionId) -> String {
         match self
             .own
             .topics
             .as_ref()
-            .zip(self.world.part(id))
+            .zip(self.world.partition(id))
             .filter(|_| self.world.cluster().topics.len() > 1)
         {
-            Some((names, part)) => {
-                format!("{}-{}", self.in_sentence(names, part.tp.topic.into()), part.number)
+            Some((names, partition)) => {
+                format!(
+                    "{}-{}",
+                    self.in_sentence(names, partition.tp.topic.into()),
+                    partition.number
+                )
             }
-            None => self.world.naming().part_name(id),
+            None => self.world.naming().partition_name(id),
         }
     }
 
     /// Adds shorter wordings to a partition's name. Among several topics, something of its topic's
     /// name stays longest.
-    pub(super) fn or_shorter(&self, name: Text, part: PartitionView) -> Text {
+    pub(super) fn or_shorter(&self, name: Text, partition: PartitionView) -> Text {
         const TOPIC_LETTERS: usize = 8;
-        let with_topic = |name: Text, topic: &str| name.or(&format!("{topic}-{}", part.number));
+        let with_topic =
+            |name: Text, topic: &str| name.or(&format!("{topic}-{}", partition.number));
         let name = match &self.own.topics {
             _ if self.world.cluster().topics.len() == 1 => name,
-            Some(names) => names.forms(part.tp.topic.into()).fold(name, with_topic),
+            Some(names) => names.forms(partition.tp.topic.into()).fold(name, with_topic),
             None => with_topic(
                 name,
-                &shortened(&self.world.naming().topic_label(part.tp.topic), TOPIC_LETTERS),
+                &shortened(&self.world.naming().topic_label(partition.tp.topic), TOPIC_LETTERS),
             ),
         };
-        name.or(&number(part.number))
+        name.or(&number(partition.number))
     }
 }

@@ -131,14 +131,14 @@ impl<'a> Picture<'a> {
         if silent.is_some_and(|member| member.who == Some(who.id)) {
             return true;
         }
-        let waits_for_session = who.up() && who.claims.is_empty() && silent.is_some();
+        let waits_for_session = who.is_running() && who.claims.is_empty() && silent.is_some();
         // An eager stop, and a hand-over to this consumer, are told from the side of the unread
         // partitions.
         let is_about_partitions =
-            who.up() && (self.world.settings().eager() || self.heir == Some(who.id));
-        let is_any_unread = self.rows.iter().any(|(_, part)| self.is_unread(*part));
+            who.is_running() && (self.world.settings().is_eager() || self.heir == Some(who.id));
+        let is_any_unread = self.rows.iter().any(|(_, partition)| self.is_unread(*partition));
         let waits_for_moves = !is_about_partitions && self.is_actions_rebalance() && is_any_unread;
-        (waits_for_session || waits_for_moves) && !self.world.rollout.is_under_way()
+        (waits_for_session || waits_for_moves) && !self.world.deploy.is_under_way()
     }
 
     fn is_action_under_way(&self) -> bool {
@@ -154,7 +154,7 @@ impl<'a> Picture<'a> {
     }
 
     fn is_action_after_deploy(&self) -> bool {
-        self.world.rollout.ended.is_none_or(|ended| ended < self.world.observer.last_action)
+        self.world.deploy.ended.is_none_or(|ended| ended < self.world.observer.last_action)
     }
 
     fn is_result_new(&self) -> bool {

@@ -7,7 +7,7 @@ use super::{Extra, Picture, held_since};
 use crate::names::SECOND_GROUP;
 use crate::settings::{MAX_RECORDS, OffsetReset};
 use crate::traffic::Overload;
-use crate::types::{ConsumerId, Holder, PartId, Phase};
+use crate::types::{ConsumerId, Holder, PartitionId, Phase};
 use crate::wording::{length, secs};
 use explainer::words::{capitalised, count, number};
 use sketch::{Area, Place, Point, Sketch, Text};
@@ -24,7 +24,7 @@ pub(super) struct Note {
 /// What a note's line ends on.
 #[derive(Clone, Copy)]
 pub(super) enum About {
-    Waiting(PartId),
+    Waiting(PartitionId),
     Consumer(ConsumerId),
     ReadHead,
     EndOfLog,
@@ -41,9 +41,9 @@ impl About {
             About::Waiting(id) if id != log.id || log.waiting().is_empty() => None,
             About::Waiting(_) => Some(log.waiting().point(0.8, 1.0)).filter(is_clear),
             About::Consumer(who) if seats.is_empty() => {
-                (log.part.holder().reader() == Some(who)).then_some(read_head)
+                (log.partition.holder().reader() == Some(who)).then_some(read_head)
             }
-            About::Consumer(who) => seats.get(usize::from(who)).map(Seat::flank),
+            About::Consumer(who) => seats.get(who.index()).map(Seat::flank),
             About::ReadHead => Some(read_head),
             About::EndOfLog => Some(log.slot().point(0.8, 1.0)).filter(is_clear),
             About::Bookmark => Some(log.bookmark_top().down(sketch::sizes::THICK)),
@@ -81,14 +81,15 @@ impl Picture<'_> {
     }
 
     pub(super) fn on_unread(&self) -> Option<Note> {
-        let unread = self.rows.iter().filter(|(_, part)| self.is_unread(*part));
-        let &(id, part) = unread.max_by_key(|(_, part)| part.end() > 0)?;
+        let unread = self.rows.iter().filter(|(_, partition)| self.is_unread(*partition));
+        let &(id, partition) = unread.max_by_key(|(_, partition)| partition.end() > 0)?;
         let name = |who| self.consumer_name(who);
-        let slow =
-            self.world.consumers().iter().find(|it| {
-                it.slow_record().is_some() && !it.is_out() && self.world.settings().eager()
-            });
-        let head = match (part.holder(), self.giver(part), self.heir, slow) {
+        let slow = self.world.consumers().iter().find(|it| {
+            it.slow_record().is_some()
+                && !it.works_without_membership()
+                && self.world.settings().is_eager()
+        });
+        let head = match (partition.holder(), self.giver(partition), self.heir, slow) {
             (Holder::Silent(who), ..)
                 if self.group.members.iter().any(|it| it.who == Some(who)) =>
             {
@@ -99,29 +100,28 @@ impl Picture<'_> {
                 }
             }
             (Holder::Silent(who), ..) => format!("{}’s session has ended.", name(who)),
-            _ if self.rows.iter().all(|(_, part)| self.giver(*part).is_some()) => {
+            _ if self.rows.iter().all(|(_, partition)| self.giver(*partition).is_some()) => {
                 "Every partition has stopped.".into()
             }
-            (_, None, ..) => format!("Nobody has been given {}.", self.part_label(id)),
+            (_, None, ..) => format!("Nobody has been given {}.", self.partition_label(id)),
             (.., Some(slow)) => format!("The whole group waits for {}.", name(slow.id)),
             (_, Some(giver), Some(heir), _) if heir != giver.id => {
                 format!("{} has let go, {} has not begun.", name(giver.id), name(heir))
             }
             (_, Some(giver), ..) => {
-                format!("{} no longer has {}.", name(giver.id), self.part_label(id))
+                format!("{} no longer has {}.", name(giver.id), self.partition_label(id))
             }
         };
         let detail = match self.world.producers_stopped() {
-            _ if part.history.holds.len() == 1
-                && held_since(part) > 0
-                && !self.world.system.in_progress() =>
+            _ if partition.history.holds.len() == 1
+                && held_since(partition) > 0
+                && !self.world.system.is_rebalancing() =>
             {
                 "The group waits for a metadata refresh."
             }
-            _ if self
-                .rows
-                .iter()
-                .all(|(id, part)| !self.is_unread(*part) || self.world.waiting_in(*id) == 0) =>
+            _ if self.rows.iter().all(|(id, partition)| {
+                !self.is_unread(*partition) || self.world.waiting_in(*id) == 0
+            }) =>
             {
                 "No record waits there."
             }
@@ -133,8 +133,10 @@ impl Picture<'_> {
 
     pub(super) fn on_newcomer(&self) -> Option<Note> {
         let world = self.world;
-        let newest =
-            world.consumers().last().filter(|it| self.shows(Extra::NewcomerNote) && it.up())?;
+        let newest = world
+            .consumers()
+            .last()
+            .filter(|it| self.shows(Extra::NewcomerNote) && it.is_running())?;
         let slow = world
             .consumers()
             .iter()
@@ -153,7 +155,7 @@ impl Picture<'_> {
         let world = self.world;
         let longest_usual = 2 * world.settings().processing_time.micros();
         for who in world.consumers() {
-            let job = who.unprocessed.front();
+            let fetched = who.unprocessed.front();
             let (state, detail) = match who.phase {
                 Phase::Hung => ("is frozen", "The others go on reading."),
                 _ if self.is_commit_rejected(who) => {
@@ -162,14 +164,16 @@ impl Picture<'_> {
                 _ if self.rejection_of(who).is_some() => {
                     ("is back, but too late", "The partitions have other consumers.")
                 }
-                _ if who.is_out()
+                _ if who.works_without_membership()
                     && world.settings().client.has_poll_limit()
                     && who.last_poll + world.settings().max_poll_interval.micros() <= self.at =>
                 {
                     ("has missed the poll deadline", "The work goes on, outside the group.")
                 }
-                _ if who.is_out() => ("is no longer a member", "But the work in hand goes on."),
-                _ if job.is_some() && job == world.history_of(who).blocked_by.as_ref() => {
+                _ if who.works_without_membership() => {
+                    ("is no longer a member", "But the work in hand goes on.")
+                }
+                _ if fetched.is_some() && fetched == world.history_of(who).blocked_by.as_ref() => {
                     ("is stuck on a poison record", "Everything behind it waits.")
                 }
                 _ if who.slow_record().is_some_and(|it| it.until - it.from > longest_usual) => {
@@ -265,7 +269,10 @@ impl Picture<'_> {
             true => format!("Producers stop at {} records: lower the rate.", number(MAX_RECORDS)),
             false => "Producers had stopped: raise “Production time”.".into(),
         };
-        if std::iter::once(world).chain(&world.rivals).any(|run| run.has_paused_without_traffic()) {
+        if std::iter::once(world)
+            .chain(&world.compared_runs)
+            .any(|run| run.has_paused_without_traffic())
+        {
             return note(&format!("Pauses after {end} met no traffic."), &advice, None);
         }
         None
@@ -273,7 +280,7 @@ impl Picture<'_> {
 
     pub(super) fn on_deploy(&self) -> Option<Note> {
         let world = self.world;
-        let deploy = &self.world.rollout;
+        let deploy = &self.world.deploy;
         let ended = deploy
             .ended
             .filter(|ended| world.observer.rebalances.last().is_none_or(|it| it.began < *ended))?;
@@ -303,14 +310,14 @@ impl Picture<'_> {
 
     pub(super) fn on_hot_key(&self) -> Option<Note> {
         let world = self.world;
-        let id = self
-            .first_topic_part_of(1)
-            .filter(|id| world.system.producers.hot > 0 && world.waiting_in(*id) >= BACKLOG)?;
-        let part = world.part(id)?;
+        let id = self.first_topic_partition_of(1).filter(|id| {
+            world.system.producers.hot_key_percent > 0 && world.waiting_in(*id) >= BACKLOG
+        })?;
+        let partition = world.partition(id)?;
         let head = format!(
             "{} is behind, with a lag of {}.",
-            self.consumer_name(part.holder().reader()?),
-            number(part.lag())
+            self.consumer_name(partition.holder().reader()?),
+            number(partition.lag())
         );
         note(&head, "Idle consumers cannot share a hot key.", None)
     }
@@ -371,23 +378,24 @@ impl Picture<'_> {
                 world.naming().product_of(1).map(|product| product.name())
             };
         if let Some(record) = first_key.filter(|_| self.shows(Extra::Keys)) {
-            let home = self.first_topic_part_of(1)?;
+            let home = self.first_topic_partition_of(1)?;
             return note(
-                &format!("Each new {record} goes to {}.", self.part_label(home)),
+                &format!("Each new {record} goes to {}.", self.partition_label(home)),
                 "",
                 Some(About::Waiting(home)),
             );
         }
-        if let Some((_, part)) =
+        if let Some((_, partition)) =
             self.rows.first().filter(|_| self.shows(Extra::CloseUp) && self.is_one_log())
         {
-            let head = format!("Offset {} is committed.", part.done_to());
+            let head = format!("Offset {} is committed.", partition.done_to());
             return note(&head, "A new consumer would begin here.", Some(About::Bookmark));
         }
-        if let Some((id, part)) = self.rows.first().filter(|_| self.shows(Extra::Numbers)) {
-            let detail = format!("A new consumer of {} would begin there.", self.part_label(*id));
+        if let Some((id, partition)) = self.rows.first().filter(|_| self.shows(Extra::Numbers)) {
+            let detail =
+                format!("A new consumer of {} would begin there.", self.partition_label(*id));
             return note(
-                &format!("The top log’s committed offset is {}.", part.done_to()),
+                &format!("The top log’s committed offset is {}.", partition.done_to()),
                 &detail,
                 None,
             );
@@ -413,9 +421,9 @@ impl Picture<'_> {
             );
         }
         let keyless = self.keyless().len();
-        let id = world.cluster().read_rows().max_by_key(|id| world.waiting_in(*id))?;
-        let reader = self.consumer_name(world.part(id)?.holder().reader()?);
-        let log = if self.rows.len() == 1 { "the log".into() } else { self.part_label(id) };
+        let id = world.cluster().consumed_partitions().max_by_key(|id| world.waiting_in(*id))?;
+        let reader = self.consumer_name(world.partition(id)?.holder().reader()?);
+        let log = if self.rows.len() == 1 { "the log".into() } else { self.partition_label(id) };
         match world.waiting_in(id) {
             waiting @ BACKLOG.. => {
                 let head = format!("{reader} is behind.");

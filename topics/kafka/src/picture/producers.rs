@@ -5,6 +5,7 @@ use super::logs::Log;
 use crate::observer::messages::MessageKind;
 use crate::queries::buttons::FASTER;
 use crate::subjects;
+use crate::types::ProducerId;
 use draw::motion::between;
 use draw::scene::Token;
 use sim::{MS, Micros};
@@ -45,7 +46,7 @@ impl Picture<'_> {
                 Style::line(WIRE, THIN),
             );
         }
-        for log in logs.iter().filter(|log| self.world.cluster().is_source(&log.part)) {
+        for log in logs.iter().filter(|log| self.world.cluster().is_source(&log.partition)) {
             let gate = Point::new(area.x + width(GATE), log.band.middle().y);
             let end = if self.has_brokers(sketch.size) { area.x } else { log.slot().right() };
             let tip = Point::new(end + sketch.space.tiny, gate.y);
@@ -103,7 +104,7 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_person(&self, sketch: &mut Sketch, area: Area, index: usize) {
-        sketch.hit_area(area, subjects::producer(index as u8), "a producer");
+        sketch.hit_area(area, subjects::producer(ProducerId::from_index(index)), "a producer");
         sketch.person(area.middle(), 0.95 * area.h, Token::Soft);
         if let Some(act) = self.world.faster_rate() {
             sketch.handle(area.scaled(0.5), FASTER, &act);
@@ -111,7 +112,7 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_way(&self, sketch: &mut Sketch, log: &Log, route: &Path) {
-        let style = match log.part.log.last().filter(|it| self.at < it.at + AFTERGLOW) {
+        let style = match log.partition.log.last().filter(|it| self.at < it.at + AFTERGLOW) {
             _ if self.world.cluster().leader(log.id).is_none()
                 || self.world.refuses_writes(log.id) =>
             {
@@ -124,7 +125,7 @@ impl Picture<'_> {
         let flying = self
             .world
             .in_flight(self.at)
-            .filter(|it| it.kind == MessageKind::Produce && it.part == Some(log.id));
+            .filter(|it| it.kind == MessageKind::Produce && it.partition == Some(log.id));
         for sent in flying.take(MOST_ON_ONE_WAY) {
             let Some(fate) = sent.record.and_then(|id| self.world.observer.fates.get(id as usize))
             else {

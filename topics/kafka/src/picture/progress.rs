@@ -26,13 +26,16 @@ impl Picture<'_> {
                 return self.on_broker_action(*broker, "starts with an empty disk");
             }
             Action::Subscribe(who, _) | Action::Unsubscribe(who, _) => {
-                format!("{}’s subscription changes.", self.consumer_name((who - 1) as ConsumerId))
+                format!(
+                    "{}’s subscription changes.",
+                    self.consumer_name(ConsumerId((who - 1) as u16))
+                )
             }
             Action::Slow(..) if world.producers_stopped().is_some() && world.unprocessed() == 0 => {
                 "No record is left to be slow.".into()
             }
             Action::Slow(who, _) => {
-                format!("{} gets a slow record.", self.consumer_name((who - 1) as ConsumerId))
+                format!("{} gets a slow record.", self.consumer_name(ConsumerId((who - 1) as u16)))
             }
             _ => return self.on_actor(),
         };
@@ -52,14 +55,14 @@ impl Picture<'_> {
         else {
             return None;
         };
-        self.world.consumer((who - 1) as ConsumerId)
+        self.world.consumer(ConsumerId((who - 1) as u16))
     }
 
     fn on_progress_of(&self, who: &Consumer) -> Option<Note> {
         let world = self.world;
         let is_member = self.group.members.iter().any(|it| it.who == Some(who.id));
         let has_closed = world.has_closed(who.id);
-        let share = world.partitions().filter(|part| part.is_of(who.id)).count();
+        let share = world.partitions().filter(|partition| partition.is_of(who.id)).count();
         let reads = format!("now reads {}", count(share, "partition"));
         let state = match who.phase {
             Phase::Down if has_closed && is_member && who.instance.is_some() => {
@@ -72,12 +75,12 @@ impl Picture<'_> {
             Phase::Hung => "is frozen",
             _ if who.process.closing => "is shutting down",
             _ if share > 0 => &reads,
-            _ if world.system.in_progress() => "joins, and has no partition yet",
+            _ if world.system.is_rebalancing() => "joins, and has no partition yet",
             _ if self.silent_member().is_some() => "has no partition yet",
             _ => return self.on_idle(),
         };
         let rebalance = world.observer.rebalances.last().filter(|it| {
-            it.ended > Some(world.observer.last_action) && !world.system.in_progress()
+            it.ended > Some(world.observer.last_action) && !world.system.is_rebalancing()
         });
         let result = rebalance
             .map(|it| format!("The rebalance has moved {}.", count(it.moved, "partition")));
@@ -90,8 +93,8 @@ impl Picture<'_> {
 
     pub(super) fn on_deploy_step(&self) -> Option<Note> {
         let world = self.world;
-        let progress = world.rollout.progress()?;
-        let (who, doing) = match world.rollout.current {
+        let progress = world.deploy.progress()?;
+        let (who, doing) = match world.deploy.current {
             None => {
                 let wait =
                     self.session_wait().unwrap_or("It begins when the rebalance is over.".into());
@@ -153,7 +156,7 @@ impl Picture<'_> {
     pub(super) fn silent_member(&self) -> Option<&MemberView> {
         let is_silent = |who: &Consumer| {
             who.phase == Phase::Hung
-                || (!who.up() && (who.instance.is_some() || !self.world.has_closed(who.id)))
+                || (!who.is_running() && (who.instance.is_some() || !self.world.has_closed(who.id)))
         };
         let members = self.group.members.iter();
         let silent = members.filter(|it| {

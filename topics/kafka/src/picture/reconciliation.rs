@@ -11,7 +11,7 @@ use crate::names::colour_of;
 use crate::subjects::COORDINATOR;
 use crate::system::consumer::Consumer;
 use crate::system::coordinator::Group;
-use crate::types::{ConsumerId, PartId};
+use crate::types::{ConsumerId, PartitionId};
 use draw::motion::between;
 use draw::scene::Token;
 use explainer::words::number;
@@ -26,13 +26,13 @@ const LARGEST_RING: Em = Em(1.2);
 /// A consumer, and what the coordinator knows about it.
 struct Member<'a> {
     who: &'a Consumer,
-    target: Vec<PartId>,
+    target: Vec<PartitionId>,
     /// The partitions that the coordinator has told it to have.
-    assigned: Vec<PartId>,
+    assigned: Vec<PartitionId>,
     last_heartbeat: Option<Micros>,
 }
 
-fn target_owner(members: &[Member], id: PartId) -> Option<ConsumerId> {
+fn target_owner(members: &[Member], id: PartitionId) -> Option<ConsumerId> {
     members.iter().find(|it| it.target.contains(&id)).map(|it| it.who.id)
 }
 
@@ -82,12 +82,14 @@ impl Picture<'_> {
             draw_ground(sketch, hand);
             let mut cards = member.target.clone();
             cards.extend(
-                who.claims.iter().map(|it| it.part).filter(|id| !member.target.contains(id)),
+                who.claims.iter().map(|it| it.partition).filter(|id| !member.target.contains(id)),
             );
             for (index, &id) in cards.iter().enumerate() {
                 let owner = target_owner(&members, id);
                 let colour = owner.map_or(Token::Soft, colour_of);
-                let stays = self.world.part(id).and_then(|part| self.owner_before(part)) == owner;
+                let stays =
+                    self.world.partition(id).and_then(|partition| self.owner_before(partition))
+                        == owner;
                 let look = if stays { Look::Tinted(colour) } else { Look::Solid(colour) };
                 let [upper, lower] =
                     [target, hand].map(|row| card_in(sketch, row, index, cards.len(), capacity));
@@ -118,8 +120,8 @@ impl Picture<'_> {
         else {
             return Member { who, target: Vec::new(), assigned: Vec::new(), last_heartbeat: None };
         };
-        let ids = |parts: &[Tp]| -> Vec<PartId> {
-            parts.iter().filter_map(|tp| self.world.cluster().part_of(*tp)).collect()
+        let ids = |partitions: &[Tp]| -> Vec<PartitionId> {
+            partitions.iter().filter_map(|tp| self.world.cluster().partition_id_of(*tp)).collect()
         };
         let session = self.world.settings().session_timeout.micros();
         let last_heartbeat = known.session_ends.map(|ends| ends.saturating_sub(session));
@@ -157,14 +159,14 @@ impl Picture<'_> {
     /// loss comes first.
     fn response_to(&self, member: &Member) -> Option<(String, Look)> {
         let who = member.who;
-        let is_changed = |id: PartId, part| {
-            member.target.contains(&id) != (self.owner_before(part) == Some(who.id))
+        let is_changed = |id: PartitionId, partition| {
+            member.target.contains(&id) != (self.owner_before(partition) == Some(who.id))
         };
-        let changes = || self.rows.iter().filter(|(id, part)| is_changed(*id, *part));
-        let has_surplus = who.claims.iter().any(|it| !member.target.contains(&it.part));
+        let changes = || self.rows.iter().filter(|(id, partition)| is_changed(*id, *partition));
+        let has_surplus = who.claims.iter().any(|it| !member.target.contains(&it.partition));
         let gains = !has_surplus && changes().any(|(id, _)| member.target.contains(id));
         let named = || changes().filter(|(id, _)| member.target.contains(id) == gains);
-        let numbers: Vec<String> = named().map(|(_, part)| number(part.number)).collect();
+        let numbers: Vec<String> = named().map(|(_, partition)| number(partition.number)).collect();
         if numbers.is_empty() {
             return None;
         }
@@ -185,7 +187,7 @@ impl Picture<'_> {
             else {
                 continue;
             };
-            let partition = self.part_label(id);
+            let partition = self.partition_label(id);
             let is_busy = holder.and_then(|who| self.world.consumer(who)?.slow_record()).is_some();
             return match holder.map(name) {
                 Some(giver) if is_busy => note_text(

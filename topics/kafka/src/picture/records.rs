@@ -44,7 +44,7 @@ impl Picture<'_> {
         let highest = self
             .rows
             .iter()
-            .map(|(_, part)| part.end())
+            .map(|(_, partition)| partition.end())
             .max()
             .filter(|it| *it <= HIGHEST_WRITTEN_OFFSET)?;
         Some(sketch.width_of(&Text::name(&"0".repeat(highest.to_string().len())).small()) + THIN)
@@ -54,8 +54,8 @@ impl Picture<'_> {
         let stride = ((NARROWEST_STRIPE_PX / log.pitch).ceil() as u64).max(1);
         let mut walls = Path::default();
         let mut offset = log.first;
-        while let Some(record) = log.part.record(offset) {
-            let next = offset.saturating_add(stride).min(log.part.end());
+        while let Some(record) = log.partition.record(offset) {
+            let next = offset.saturating_add(stride).min(log.partition.end());
             let cell = log.cells(offset, next);
             let is_lit = self
                 .view
@@ -89,7 +89,7 @@ impl Picture<'_> {
         }
         sketch.path(&walls, Style::line(Ink::with_alpha(Token::Soft, PROCESSED_ALPHA), HAIRLINE));
         if self.shows(Extra::Fetched)
-            && let Some(who) = log.part.holder().owner()
+            && let Some(who) = log.partition.holder().owner()
             && let Some(claim) = self.world.consumer(who).and_then(|it| it.claim(log.id))
         {
             let colour = colour_of(who);
@@ -104,7 +104,7 @@ impl Picture<'_> {
     /// Whether a record is poison or was passed over. Whole logs also show the repeated ones.
     fn is_faulty(&self, log: &Log, offset: u64) -> bool {
         let fate = log
-            .part
+            .partition
             .record(offset)
             .and_then(|record| self.world.observer.fates.get(record.id as usize));
         fate.is_some_and(|it| {
@@ -137,7 +137,7 @@ impl Picture<'_> {
                     Text::name(&digits).ink(ink)
                 }
                 true => Text::soft(&digits),
-                false => Text::name(&digits).ink(if self.is_unread(log.part) {
+                false => Text::name(&digits).ink(if self.is_unread(log.partition) {
                     Token::Red
                 } else {
                     Token::Ink
@@ -163,8 +163,8 @@ impl Picture<'_> {
         let has_plain_key = self.shows(Extra::Keys)
             && record.key > 0
             && self.world.naming().product_of(record.key).is_none();
-        let is_numbered =
-            self.shows(Extra::Numbers) && (log.id == 0 || offset == log.part.done_to());
+        let is_numbered = self.shows(Extra::Numbers)
+            && (log.id.index() == 0 || offset == log.partition.done_to());
         let written =
             if is_numbered { Some(offset) } else { has_plain_key.then_some(record.key.into()) };
         match written

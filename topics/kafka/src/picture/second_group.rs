@@ -46,12 +46,12 @@ impl Picture<'_> {
         let Some(bookmark) = self.world.system.second_group.bookmark(log.id) else { return };
         let name = self.world.naming().group_name(SECOND_GROUP);
         let lane = log.second_lane.bottom_part(0.8 * log.second_lane.h);
-        let skipped = log.cells(log.part.base, bookmark.began).in_row(lane);
+        let skipped = log.cells(log.partition.base, bookmark.began).in_row(lane);
         let read = log.cells(bookmark.began, bookmark.committed).in_row(lane);
         if !skipped.is_empty() {
             sketch.rect(skipped, THIN, Style::line(Token::Red, HAIRLINE));
             sketch.hatch(skipped, HATCH_STEP_PX, Style::line(faded(Token::Red), HAIRLINE));
-            let records = number(bookmark.began.saturating_sub(log.part.base));
+            let records = number(bookmark.began.saturating_sub(log.partition.base));
             let words =
                 Text::name(&format!("{name} skipped {records}")).or(&format!("skipped {records}"));
             sketch

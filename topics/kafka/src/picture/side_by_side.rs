@@ -4,8 +4,8 @@
 use super::notes::{note_text, overload_text};
 use super::timeline::PRODUCERS_STOPPED;
 use super::{Extra, Picture};
+use crate::compared_runs::Variant;
 use crate::names::colour_of;
-use crate::rivals::Variant;
 use crate::settings::{Action, Settings, SideBySide};
 use crate::wording::length;
 use crate::world::World;
@@ -133,7 +133,7 @@ impl Picture<'_> {
         let name = Text::heading(variant.name).bold();
         let (_, mut rest) = title.split_left(sketch.width_of(&name) + sketch.space.large);
         sketch.label(name.important(), Place::left_in(title));
-        let progress = self.world.rollout.progress();
+        let progress = self.world.deploy.progress();
         if let Some(done) = &progress {
             let words = if sketch.size == Size::Desk {
                 format!("unfinished: {done} done")
@@ -171,7 +171,7 @@ impl Picture<'_> {
         else {
             return;
         };
-        let holds = self.rows.iter().flat_map(|(_, part)| part.history.holds.iter());
+        let holds = self.rows.iter().flat_map(|(_, partition)| partition.history.holds.iter());
         let first_read =
             holds.filter(|it| it.holder.reader() == Some(who.id)).map(|it| it.from).min();
         let name = self.consumer_name(who.id);
@@ -211,13 +211,13 @@ fn note(picture: &Picture, shows_deploys: bool) -> Option<Text> {
 fn winner_note(world: &World, at: Micros) -> Option<Text> {
     let (variant, run) =
         world.side_by_side().into_iter().min_by_key(|(_, run)| run.pauses(0, at).total)?;
-    run.rollout.ended?;
+    run.deploy.ended?;
     let detail = format!("Its pauses add up to {}.", length(run.pauses(0, at).total));
     Some(note_text(&format!("{} pauses least here.", variant.name), &detail))
 }
 
 fn protocol_note(settings: &Settings) -> Text {
-    if settings.eager() {
+    if settings.is_eager() {
         note_text(
             "An eager rebalance stops all partitions.",
             "That is brief only while all members are quick.",

@@ -109,11 +109,11 @@ fn everything_is_in_its_frame_and_apart() {
                     for (focus, parts) in [
                         (None, Parts::NONE),
                         (
-                            Some(consumer(0)),
+                            Some(consumer(ConsumerId(0))),
                             Parts::ALL
                                 .with_buttons(<crate::Registered as explainer::Drawing>::PARTS),
                         ),
-                        (Some(partition(0)), Parts::NONE),
+                        (Some(partition(PartitionId(0))), Parts::NONE),
                     ] {
                         let view = View { focus, parts, ..View::sized(width, height) };
                         let scene = world.scene(world.now, &view, &mut ());
@@ -143,7 +143,10 @@ fn what_is_pointed_at_is_what_is_there() {
             .step_by(7)
             .flat_map(|x| (0..height as u16).step_by(7).map(move |y| (x, y)));
         let reached: Vec<Subject> = grid.filter_map(|(x, y)| at((x.into(), y.into()))).collect();
-        for subject in (0..3).map(consumer).chain(world.cluster().rows().map(partition)) {
+        for subject in ConsumerId::all(3)
+            .map(consumer)
+            .chain(world.cluster().partitions_by_topic().map(partition))
+        {
             assert!(reached.contains(&subject), "{subject:?} at {width} × {height}");
         }
         let records = middles(&scene, "record");
@@ -271,10 +274,10 @@ fn an_empty_group_has_a_picture_at_any_size() {
     use super::super::import::{
         Described, DescribedMember, DescribedPartition, DescribedTopic, GroupState,
     };
-    let part =
+    let partition =
         DescribedPartition { committed: Some(4), end: Some(9), ..DescribedPartition::default() };
     let topic =
-        |n: usize| DescribedTopic { name: "orders".into(), partitions: vec![part.clone(); n] };
+        |n: usize| DescribedTopic { name: "orders".into(), partitions: vec![partition.clone(); n] };
     let member = DescribedMember { id: "a".into(), topics: vec![0], ..DescribedMember::default() };
     for (topics, members) in [
         (vec![topic(1)], vec![]),
@@ -323,8 +326,8 @@ fn a_backlog_from_before_the_run_is_seen() {
     let committed = Some(1_000);
     let end = Some(89_000);
     let owner = Some(0);
-    let part = DescribedPartition { committed, end, owner, ..DescribedPartition::default() };
-    let topics = vec![DescribedTopic { name: "orders".into(), partitions: vec![part; 6] }];
+    let partition = DescribedPartition { committed, end, owner, ..DescribedPartition::default() };
+    let topics = vec![DescribedTopic { name: "orders".into(), partitions: vec![partition; 6] }];
     let members =
         vec![DescribedMember { id: "a".into(), topics: vec![0], ..DescribedMember::default() }];
     let data = Data { group: Some(Rc::new(Described { topics, members, ..Described::default() })) };

@@ -5,7 +5,7 @@ use super::{Extra, Picture};
 use crate::names::colour_of;
 use crate::queries::PartitionView;
 use crate::subjects::{self, phase_words};
-use crate::types::{ConsumerId, PartId, Phase};
+use crate::types::{ConsumerId, PartitionId, Phase};
 use crate::wording::length;
 use crate::world::World;
 use draw::scene::{Ink, Scene, Token};
@@ -263,26 +263,27 @@ impl Picture<'_> {
             (THINNEST_LANE_PX * self.rows.len() as f32 / scale.plot.h.max(1.0)) as usize + 1;
         let lanes = self.rows.len().div_ceil(per_lane);
         let mut longest: Option<Gap> = None;
-        for (index, parts) in self.rows.chunks(per_lane).enumerate() {
+        for (index, partitions) in self.rows.chunks(per_lane).enumerate() {
             // Among equals, the lanes take turns, so that a regular assignment does not show only
             // one consumer.
-            let weight = |(place, (_, part)): &(usize, &(PartId, PartitionView))| {
+            let weight = |(place, (_, partition)): &(usize, &(PartitionId, PartitionView))| {
                 (
-                    part.history.pauses(0, self.at).longest,
-                    part.history.leaderless.len(),
+                    partition.history.pauses(0, self.at).longest,
+                    partition.history.leaderless.len(),
                     *place == index % per_lane,
                 )
             };
-            let read = parts
+            let read = partitions
                 .iter()
                 .enumerate()
-                .filter(|(_, (_, part))| self.world.cluster().is_read(part.partition));
-            let Some((_, &(id, part))) = read.max_by_key(weight) else { continue };
+                .filter(|(_, (_, partition))| self.world.cluster().is_read(partition.partition));
+            let Some((_, &(id, partition))) = read.max_by_key(weight) else { continue };
             let row = scale.plot.row(index, lanes);
             let named_every =
                 ((sketch.em / row.h.max(1.0)).ceil() as usize).max(lanes.div_ceil(MOST_NAMES));
             if let Some(names) = names.filter(|_| index.is_multiple_of(named_every)) {
-                let name = self.or_shorter(Text::soft(&self.part_label(id)), part).optional();
+                let name =
+                    self.or_shorter(Text::soft(&self.partition_label(id)), partition).optional();
                 sketch.label(name, Place::left_of(row).within(names.w - sketch.space.small));
             }
             let margin = row.h / if self.view.gutters.is_some() { 24.0 } else { 8.0 };
@@ -290,7 +291,7 @@ impl Picture<'_> {
                 sketch,
                 TimeScale { plot: row.padded(0.0, margin), ..scale },
                 id,
-                part,
+                partition,
                 &mut longest,
             );
         }
@@ -301,12 +302,12 @@ impl Picture<'_> {
         &self,
         sketch: &mut Sketch,
         scale: TimeScale,
-        id: PartId,
-        part: PartitionView,
+        id: PartitionId,
+        partition: PartitionView,
         longest: &mut Option<Gap>,
     ) {
-        self.partition_thing(sketch, scale.plot.flattened_to(scale.plot.h / 2.0), id, part);
-        let mut holds = part.history.holds.iter().peekable();
+        self.partition_thing(sketch, scale.plot.flattened_to(scale.plot.h / 2.0), id, partition);
+        let mut holds = partition.history.holds.iter().peekable();
         while let Some(hold) = holds.next() {
             let Some(who) = hold.holder.reader() else { continue };
             while holds.next_if(|next| next.holder.reader() == Some(who)).is_some() {}
@@ -318,7 +319,7 @@ impl Picture<'_> {
                 who,
             );
         }
-        for pause in part.history.each_pause(0, self.at) {
+        for pause in partition.history.each_pause(0, self.at) {
             let bar = scale.during(pause.start, pause.end, scale.plot);
             let length = pause.end - pause.start;
             self.draw_gap(sketch, bar, "nobody", length, Token::Red);
@@ -330,7 +331,7 @@ impl Picture<'_> {
         // there.
         if self.view.gutters.is_some() && self.at < scale.to {
             let ahead = scale.during(self.at, scale.to, scale.plot);
-            let reader = part.holder().reader();
+            let reader = partition.holder().reader();
             sketch.rect(ahead, THIN, Style::filled(Token::Wash));
             if let Some(who) = reader.filter(|_| {
                 ahead.x < scale.plot.x + 2.0 * sketch.space.large && ahead.h >= sketch.em
@@ -339,7 +340,7 @@ impl Picture<'_> {
                 sketch.label(name, Place::left_in(ahead.padded(sketch.space.small, 0.0)));
             }
         }
-        for &(from, until) in part.history.leaderless.iter() {
+        for &(from, until) in partition.history.leaderless.iter() {
             let until = until.min(self.at);
             self.draw_gap(
                 sketch,
@@ -407,7 +408,7 @@ impl Picture<'_> {
     /// A lane for each of the first consumers, with what it does.
     fn draw_phases(&self, sketch: &mut Sketch, scale: TimeScale, consumers: usize) {
         for who in self.world.consumers().iter().take(consumers) {
-            let row = scale.plot.row(usize::from(who.id), consumers).inset(HAIRLINE);
+            let row = scale.plot.row(who.id.index(), consumers).inset(HAIRLINE);
             let name = self.world.naming().consumer_name(who.id);
             sketch.hit_area(row, subjects::consumer(who.id), &name);
             sketch.label(

@@ -26,12 +26,12 @@ impl World {
         if self.consumers().len() < MAX_CONSUMERS {
             out.push(offer("A consumer joins".into(), Action::Join, None, Some('j')));
         }
-        let last = self.consumer_to_stop().map(|who| u32::from(who) + 1);
+        let last = self.consumer_to_stop().map(|who| who.number());
         let mut leave = last.map(|number| {
             offer(format!("C{number} leaves"), Action::Leave(number), None, Some('l'))
         });
         // A start takes the place of the leave, so that it is in sight, and no other button moves.
-        match self.consumer_to_start().map(|who| u32::from(who) + 1) {
+        match self.consumer_to_start().map(|who| who.number()) {
             Some(number) => {
                 out.push(offer(format!("C{number} starts"), Action::Start(number), None, None))
             }
@@ -46,7 +46,7 @@ impl World {
         out.extend(leave);
         for (it, number) in self.consumers().iter().zip(1u32..) {
             let subject = Some(consumer(it.id));
-            if !it.up() {
+            if !it.is_running() {
                 out.push(offer(
                     format!("C{number} starts"),
                     Action::Start(number),
@@ -105,8 +105,8 @@ impl World {
                 ));
             }
         }
-        for (it, id) in self.cluster().brokers.iter().zip(0..) {
-            let number = u32::from(id) + 1;
+        for (it, id) in self.cluster().brokers.iter().zip(self.cluster().broker_ids()) {
+            let number = id.number();
             let (label, act) = self.broker_toggle(id);
             out.push(offer(label, act, Some(broker(id)), Some(if it.up { 'f' } else { 'b' })));
             if it.disk != Disk::Lost {
@@ -126,13 +126,13 @@ impl World {
             .filter(|(topic, _)| topic.role == Role::Source)
             .take(3)
         {
-            if self.cluster().partitions.len() + topic.parts.len() > MAX_PARTITIONS
+            if self.cluster().partitions.len() + topic.partitions.len() > MAX_PARTITIONS
                 || !self.cluster().brokers.iter().any(|it| it.serving)
             {
                 continue;
             }
-            let n = topic.parts.len() as u32;
-            let first = topic.parts.first().map(|part| partition(*part));
+            let n = topic.partitions.len() as u32;
+            let first = topic.partitions.first().map(|id| partition(*id));
             out.push(offer(
                 format!("{} gets {}", self.naming().topic_label(i), count(n, "more partition")),
                 Action::Grow(topic.name.to_string(), n),
@@ -141,15 +141,16 @@ impl World {
             ));
         }
         out.extend(
-            self.faster_rate().map(|act| offer(FASTER.into(), act, Some(producer(0)), None)),
+            self.faster_rate()
+                .map(|act| offer(FASTER.into(), act, Some(producer(ProducerId(0))), None)),
         );
         out
     }
 
     /// The action that crashes a broker or brings it back, with its label.
     pub fn broker_toggle(&self, id: BrokerId) -> (String, Action) {
-        let number = u32::from(id) + 1;
-        let (does, action) = match self.cluster().brokers.get(usize::from(id)) {
+        let number = id.number();
+        let (does, action) = match self.cluster().brokers.get(id.index()) {
             Some(it) if it.up => ("fails", Action::Fail(number)),
             Some(it) if it.disk == Disk::Lost => ("comes back empty", Action::Replace(number)),
             _ => ("comes back", Action::Repair(number)),
@@ -169,9 +170,9 @@ impl World {
     /// replaced it.
     fn consumer_to_start(&self) -> Option<ConsumerId> {
         let is_replaced =
-            |who| self.settings().surge && self.rollout.size > 0 && self.has_closed(who);
+            |who| self.settings().surge && self.deploy.size > 0 && self.has_closed(who);
         let stopped = self.consumers().iter().filter(|it| {
-            !it.up() && !is_replaced(it.id) && self.system.start_time(it.id).is_none()
+            !it.is_running() && !is_replaced(it.id) && self.system.start_time(it.id).is_none()
         });
         self.deploy_blocker().or(stopped
             .max_by_key(|it| self.history_of(it).phases.last().map(|(since, _)| *since))
@@ -184,13 +185,13 @@ impl World {
         let keyless = self.keyless();
         let with_records = self
             .cluster()
-            .read_rows()
+            .consumed_partitions()
             .filter(|id| !keyless.contains(id))
-            .filter_map(|id| self.part(id));
-        let owners = with_records.filter_map(|part| {
-            part.history.holds.iter().rev().find_map(|hold| hold.holder.owner())
+            .filter_map(|id| self.partition(id));
+        let owners = with_records.filter_map(|partition| {
+            partition.history.holds.iter().rev().find_map(|hold| hold.holder.owner())
         });
-        let stays = |it: &Consumer| it.up() && !it.process.closing;
+        let stays = |it: &Consumer| it.is_running() && !it.process.closing;
         let last_busy = owners.filter(|who| self.consumer(*who).is_some_and(stays)).max();
         last_busy.or_else(|| self.consumers().iter().rfind(|it| stays(it)).map(|it| it.id))
     }

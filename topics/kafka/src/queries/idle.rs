@@ -1,7 +1,7 @@
 //! Why a consumer has no partition.
 
 use crate::system::consumer::Consumer;
-use crate::types::{PartId, Topic};
+use crate::types::{PartitionId, Topic};
 use crate::world::World;
 use explainer::words::count;
 
@@ -64,22 +64,23 @@ impl World {
             .iter()
             .filter_map(|id| self.cluster().topics.get(usize::from(*id)))
             .collect();
-        let Some(largest) = topics.iter().map(|topic| topic.parts.len()).max() else {
+        let Some(largest) = topics.iter().map(|topic| topic.partitions.len()).max() else {
             return IdleCause::NoSubscription;
         };
-        let partitions: usize = topics.iter().map(|topic| topic.parts.len()).sum();
+        let partitions: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
         let competitors = || {
             self.consumers()
                 .iter()
-                .filter(|it| it.up() && it.topics.iter().any(|id| idle.topics.contains(id)))
+                .filter(|it| it.is_running() && it.topics.iter().any(|id| idle.topics.contains(id)))
         };
         let consumers = competitors().count();
         let readers = competitors().filter(|it| !it.claims.is_empty()).count();
-        let is_unread =
-            |id: &PartId| self.part(*id).is_some_and(|part| part.holder().reader().is_none());
-        if self.system.in_progress() {
+        let is_unread = |id: &PartitionId| {
+            self.partition(*id).is_some_and(|partition| partition.holder().reader().is_none())
+        };
+        if self.system.is_rebalancing() {
             IdleCause::Rebalance
-        } else if topics.iter().flat_map(|topic| &topic.parts).any(is_unread) {
+        } else if topics.iter().flat_map(|topic| &topic.partitions).any(is_unread) {
             IdleCause::NotReassigned
         } else if readers >= partitions {
             IdleCause::TooFewPartitions { consumers, partitions }
@@ -101,11 +102,18 @@ impl World {
     /// How many consumers can have a partition at once.
     pub fn most_readers(&self) -> usize {
         if self.favours_first_consumers() {
-            let readers =
-                self.consumers().iter().filter(|it| !it.claims.is_empty() && !it.is_out()).count();
-            self.cluster().topics.iter().map(|topic| topic.parts.len()).fold(readers, usize::max)
+            let readers = self
+                .consumers()
+                .iter()
+                .filter(|it| !it.claims.is_empty() && !it.works_without_membership())
+                .count();
+            self.cluster()
+                .topics
+                .iter()
+                .map(|topic| topic.partitions.len())
+                .fold(readers, usize::max)
         } else {
-            self.cluster().sources()
+            self.cluster().source_partition_count()
         }
     }
 }

@@ -74,26 +74,27 @@ impl World {
     /// `None` unless member ids decide the assignment, and the same consumers run as before the
     /// latest restart.
     pub fn restart_outcome(&self) -> Option<RestartOutcome> {
-        let running = || self.consumers().iter().filter(|it| it.up());
+        let running = || self.consumers().iter().filter(|it| it.is_running());
         let dynamic = || running().filter(|it| it.instance.is_none());
         if self.settings().is_sticky()
             || dynamic().count() < 2
-            || self.rollout.is_under_way()
-            || self.system.in_progress()
+            || self.deploy.is_under_way()
+            || self.system.is_rebalancing()
         {
             return None;
         }
         let stopped = dynamic().filter_map(|it| self.last_stop(it)).max()?;
         let is_of_deploy =
-            self.rollout.ended.is_some_and(|ended| (self.rollout.began..=ended).contains(&stopped));
-        let before = if is_of_deploy { self.rollout.began } else { stopped }.saturating_sub(1);
-        if self.consumers().iter().any(|it| self.was_up_at(it, before) != it.up()) {
+            self.deploy.ended.is_some_and(|ended| (self.deploy.began..=ended).contains(&stopped));
+        let before = if is_of_deploy { self.deploy.began } else { stopped }.saturating_sub(1);
+        if self.consumers().iter().any(|it| self.was_up_at(it, before) != it.is_running()) {
             return None;
         }
         let mut swapped = 0;
-        for part in self.cluster().read_rows().filter_map(|id| self.part(id)) {
-            let old = part.history.holds.iter().take_while(|hold| hold.from <= before).last()?;
-            swapped += u64::from(old.holder.owner()? != part.holder().owner()?);
+        for partition in self.cluster().consumed_partitions().filter_map(|id| self.partition(id)) {
+            let old =
+                partition.history.holds.iter().take_while(|hold| hold.from <= before).last()?;
+            swapped += u64::from(old.holder.owner()? != partition.holder().owner()?);
         }
         let order = if dynamic()
             .any(|one| dynamic().any(|other| one.id != other.id && one.name == other.name))
@@ -102,7 +103,7 @@ impl World {
         } else if swapped > 0 {
             // The order is the same, so something else has moved them, such as a new subscription.
             return None;
-        } else if self.settings().modern() {
+        } else if self.settings().uses_kip_848() {
             MemberOrder::Simplified
         } else {
             MemberOrder::ByClientId
@@ -114,7 +115,7 @@ impl World {
         self.history_of(consumer)
             .phases
             .iter()
-            .filter(|(_, phase)| consumer.life > 0 && *phase == Phase::Down)
+            .filter(|(_, phase)| consumer.incarnation > 0 && *phase == Phase::Down)
             .map(|(at, _)| *at)
             .max()
     }

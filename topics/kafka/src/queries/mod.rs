@@ -15,7 +15,7 @@ use crate::system::cluster::{Cluster, Partition};
 use crate::system::consumer::Consumer;
 use crate::system::coordinator::GroupOffset;
 use crate::system::second_group::Progress;
-use crate::types::{ConsumerId, Holder, PartId, Role};
+use crate::types::{ConsumerId, Holder, PartitionId, Role};
 use crate::world::World;
 use sim::Micros;
 use std::ops::Deref;
@@ -80,25 +80,25 @@ impl World {
     }
 
     pub fn history_of(&self, consumer: &Consumer) -> &ConsumerHistory {
-        &self.observer.consumers[usize::from(consumer.id)]
+        &self.observer.consumers[consumer.id.index()]
     }
 
     /// Whether a consumer is down because it has closed properly.
     pub fn has_closed(&self, who: ConsumerId) -> bool {
-        self.observer.consumers.get(usize::from(who)).is_some_and(|it| it.has_closed)
+        self.observer.consumers.get(who.index()).is_some_and(|it| it.has_closed)
     }
 
-    pub fn part(&self, id: PartId) -> Option<PartitionView<'_>> {
+    pub fn partition(&self, id: PartitionId) -> Option<PartitionView<'_>> {
         Some(PartitionView {
-            partition: self.cluster().partitions.get(usize::from(id))?,
-            history: self.observer.partitions.get(usize::from(id))?,
+            partition: self.cluster().partitions.get(id.index())?,
+            history: self.observer.partitions.get(id.index())?,
             offset: self.system.coordinator.offsets.of(id),
         })
     }
 
     /// In the order of their creation.
     pub fn partitions(&self) -> impl Iterator<Item = PartitionView<'_>> {
-        self.cluster().partition_ids().filter_map(|id| self.part(id))
+        self.cluster().partition_ids().filter_map(|id| self.partition(id))
     }
 
     /// The messages in flight at time `at`.
@@ -116,7 +116,7 @@ impl World {
     }
 
     /// Whether a partition's leader answers producers with NOT_ENOUGH_REPLICAS.
-    pub fn refuses_writes(&self, id: PartId) -> bool {
+    pub fn refuses_writes(&self, id: PartitionId) -> bool {
         let cluster = self.cluster();
         self.settings().acks == Acks::All
             && cluster.leader(id).is_some()
@@ -125,24 +125,26 @@ impl World {
 
     /// The offset of the record that a partition's reader processes now or next. Without a reader,
     /// it is the committed one.
-    pub fn read_head(&self, id: PartId) -> u64 {
-        let Some(part) = self.part(id) else { return 0 };
-        let claim = part.holder().owner().and_then(|who| self.consumer(who)?.claim(id));
-        claim.filter(|it| it.ready).map_or(part.done_to(), |it| it.done).min(part.end())
+    pub fn read_head(&self, id: PartitionId) -> u64 {
+        let Some(partition) = self.partition(id) else { return 0 };
+        let claim = partition.holder().owner().and_then(|who| self.consumer(who)?.claim(id));
+        claim.filter(|it| it.ready).map_or(partition.done_to(), |it| it.done).min(partition.end())
     }
 
     /// The number of records from a partition's read head to its end.
-    pub fn waiting_in(&self, id: PartId) -> u64 {
-        self.part(id).map_or(0, |part| part.end() - self.read_head(id))
+    pub fn waiting_in(&self, id: PartitionId) -> u64 {
+        self.partition(id).map_or(0, |partition| partition.end() - self.read_head(id))
     }
 
     /// The empty partitions to which no key goes. A pasted group has none, because its keys are
     /// unknown.
-    pub fn keyless(&self) -> Vec<PartId> {
+    pub fn keyless(&self) -> Vec<PartitionId> {
         if self.setup.is_pasted {
             return Vec::new();
         }
-        let is_empty = |id: &PartId| self.part(*id).is_some_and(|part| part.log.is_empty());
+        let is_empty = |id: &PartitionId| {
+            self.partition(*id).is_some_and(|partition| partition.log.is_empty())
+        };
         let mut keyless = Vec::new();
         for topic in self
             .cluster()
@@ -150,14 +152,17 @@ impl World {
             .iter()
             .filter(|topic| topic.role == Role::Source && self.settings().keys > 0)
         {
-            let mut empty: Vec<PartId> = topic.parts.iter().copied().filter(is_empty).collect();
+            let mut empty: Vec<PartitionId> =
+                topic.partitions.iter().copied().filter(is_empty).collect();
             for key in 1..=self.settings().keys {
                 if empty.is_empty() {
                     break;
                 }
-                let home = topic
-                    .parts
-                    .get(self.settings().partition_for(key, topic.parts.len() as u32) as usize);
+                let home =
+                    topic
+                        .partitions
+                        .get(self.settings().partition_for(key, topic.partitions.len() as u32)
+                            as usize);
                 if let Some(place) = home.and_then(|home| empty.binary_search(home).ok()) {
                     empty.remove(place);
                 }

@@ -7,8 +7,9 @@ use sim::Micros;
 impl World {
     /// The pauses between two moments, of the partitions that the group should read.
     pub fn pauses(&self, from: Micros, to: Micros) -> Pauses {
-        let read = self.partitions().filter(|part| self.cluster().is_read(part.partition));
-        read.flat_map(|part| part.history.each_pause(from, to))
+        let read =
+            self.partitions().filter(|partition| self.cluster().is_read(partition.partition));
+        read.flat_map(|partition| partition.history.each_pause(from, to))
             .fold(Pauses::default(), Pauses::with)
     }
 
@@ -24,7 +25,7 @@ impl World {
     }
 
     fn leaderless_times(&self, at: Micros) -> impl Iterator<Item = Micros> {
-        let spans = self.partitions().flat_map(|part| part.history.leaderless.iter());
+        let spans = self.partitions().flat_map(|partition| partition.history.leaderless.iter());
         spans.map(move |(from, until)| (*until).min(at).saturating_sub(*from))
     }
 }

@@ -40,7 +40,7 @@ impl Settings {
 
 impl World {
     pub fn settled_without_sampling(&self, now: Micros) -> Micros {
-        let made = self.settings().lasts();
+        let made = self.settings().production_duration();
         // The run waits only for a limited time, because some groups never become stable, for
         // example if members are removed again and again.
         let last_input = made.max(self.observer.last_action);
@@ -61,7 +61,7 @@ impl World {
                     _ => at < patience,
                 },
                 Message::Coordinator(_) => at < patience,
-                Message::Alarm(Alarm::ContinueDeploy) => self.rollout.is_under_way() && at < limit,
+                Message::Alarm(Alarm::ContinueDeploy) => self.deploy.is_under_way() && at < limit,
                 Message::SecondGroup(_) => at < limit,
                 _ => false,
             };
@@ -70,11 +70,11 @@ impl World {
             }
         }
         // The group will remove silent members when their sessions end, and then rebalance.
-        let silent = self.consumers().iter().any(|it| !it.up() || it.hangs.is_some());
+        let silent = self.consumers().iter().any(|it| !it.is_running() || it.hangs.is_some());
         if silent && now < limit {
             let missed = self.system.group_view().members.into_iter().filter(|it| {
                 let who = it.who.and_then(|who| self.consumer(who));
-                who.is_none_or(|it| !it.up() || it.hangs.is_some())
+                who.is_none_or(|it| !it.is_running() || it.hangs.is_some())
             });
             // A member that is still joining has a five-minute session. Cap the wait at the
             // configured session timeout.
@@ -84,7 +84,7 @@ impl World {
                 .map(|ends| ends.min(session_end))
                 .fold(end, Micros::max);
         }
-        if now < patience && self.system.in_progress() {
+        if now < patience && self.system.is_rebalancing() {
             end = end
                 .max(self.system.next_group_timer().unwrap_or(0).min(now + 10 * SECOND))
                 .max(now + SECOND);

@@ -28,7 +28,7 @@ pub enum Wait {
     Coordinator,
 }
 
-/// The parts of one pause, the longest first.
+/// The waits that make up one pause, the longest first.
 pub struct Waits(pub Vec<(Wait, Micros)>);
 
 impl Wait {
@@ -47,7 +47,9 @@ impl Wait {
     /// A sentence that says what shortens this wait. Empty if no single setting does.
     fn remedy(self, settings: &Settings) -> String {
         match self {
-            Wait::Heartbeat if settings.modern() => "Lower the broker’s heartbeat interval.".into(),
+            Wait::Heartbeat if settings.uses_kip_848() => {
+                "Lower the broker’s heartbeat interval.".into()
+            }
             Wait::Heartbeat if settings.heartbeat_interval.0 <= 1 => {
                 "This model has no shorter interval.".into()
             }
@@ -100,7 +102,7 @@ impl Waits {
         .map(|words| words.trim_end().into())
     }
 
-    /// Such as “1.9 s for the next heartbeat, 0.4 s for a batch to end”. Leaves out parts below a
+    /// Such as “1.9 s for the next heartbeat, 0.4 s for a batch to end”. Leaves out waits below a
     /// twentieth of the pause.
     pub fn listed(&self) -> String {
         let whole: Micros = self.0.iter().map(|(_, time)| time).sum();
@@ -133,21 +135,22 @@ impl ConsumerHistory {
 }
 
 impl World {
-    /// The parts of the longest pause between two moments. `None` if there is no pause, or the
-    /// longest is not over.
+    /// The waits that make up the longest pause between two moments. `None` if there is no pause,
+    /// or the longest is not over.
     pub fn longest_pause_waits(&self, from: Micros, to: Micros) -> Option<Waits> {
-        let read = self.partitions().filter(|part| self.cluster().is_read(part.partition));
-        let pauses = read.flat_map(|part| {
-            part.history.each_pause(from, to).map(move |pause| (part.history, pause))
+        let read =
+            self.partitions().filter(|partition| self.cluster().is_read(partition.partition));
+        let pauses = read.flat_map(|partition| {
+            partition.history.each_pause(from, to).map(move |pause| (partition.history, pause))
         });
-        let (part, pause) = pauses.max_by_key(|(_, pause)| pause.end - pause.start)?;
-        let next_reader = self.consumer(holder_at(part, pause.end).0.reader()?)?;
+        let (partition, pause) = pauses.max_by_key(|(_, pause)| pause.end - pause.start)?;
+        let next_reader = self.consumer(holder_at(partition, pause.end).0.reader()?)?;
         // A new reader ends the pause with a request for the committed offsets.
         let assigned = pause.end.saturating_sub(2 * self.settings().latency()).max(pause.start);
         let mut waits = vec![(Wait::Coordinator, pause.end - assigned)];
         let mut at = pause.start;
         while at < assigned {
-            let (wait, until) = self.wait_at(part, next_reader, at..assigned);
+            let (wait, until) = self.wait_at(partition, next_reader, at..assigned);
             match waits.iter_mut().find(|(known, _)| *known == wait) {
                 Some((_, time)) => *time += until - at,
                 None => waits.push((wait, until - at)),
@@ -161,15 +164,15 @@ impl World {
     /// What the rest of a pause waits for first, and until when.
     fn wait_at(
         &self,
-        part: &PartitionHistory,
+        partition: &PartitionHistory,
         next_reader: &Consumer,
         rest: Range<Micros>,
     ) -> (Wait, Micros) {
         let at = rest.start;
-        let (holder, hold_end) = holder_at(part, at);
+        let (holder, hold_end) = holder_at(partition, at);
         let earliest =
             |ends: &[Option<Micros>]| ends.iter().flatten().copied().fold(rest.end, Micros::min);
-        if let Some(owner) = last_owner(part, at).and_then(|who| self.consumer(who)) {
+        if let Some(owner) = last_owner(partition, at).and_then(|who| self.consumer(who)) {
             let (phase, phase_end) = self.history_of(owner).phase_at(at);
             // With KIP-848, the old owner confirms its revocation only after the batch that it
             // began right then.
@@ -177,7 +180,7 @@ impl World {
                 .observer
                 .late_polls
                 .from(self.observer.late_polls.partition_point(|poll| poll.until <= at));
-            if self.settings().modern()
+            if self.settings().uses_kip_848()
                 && let Some(poll) = polls.find(|poll| poll.who == owner.id && poll.from == at)
             {
                 return (Wait::Batch, earliest(&[Some(poll.until)]));
@@ -242,12 +245,13 @@ impl World {
 }
 
 /// A partition's holder at a moment, and the end of that hold if it is over.
-fn holder_at(part: &PartitionHistory, at: Micros) -> (Holder, Option<Micros>) {
-    let next = part.holds.partition_point(|hold| hold.from <= at);
-    let holder = part.holds.get(next.saturating_sub(1)).map_or(Holder::Nobody, |hold| hold.holder);
-    (holder, part.holds.get(next).map(|hold| hold.from))
+fn holder_at(partition: &PartitionHistory, at: Micros) -> (Holder, Option<Micros>) {
+    let next = partition.holds.partition_point(|hold| hold.from <= at);
+    let holder =
+        partition.holds.get(next.saturating_sub(1)).map_or(Holder::Nobody, |hold| hold.holder);
+    (holder, partition.holds.get(next).map(|hold| hold.from))
 }
 
-fn last_owner(part: &PartitionHistory, at: Micros) -> Option<ConsumerId> {
-    part.holds.iter().rev().filter(|hold| hold.from <= at).find_map(|hold| hold.holder.owner())
+fn last_owner(partition: &PartitionHistory, at: Micros) -> Option<ConsumerId> {
+    partition.holds.iter().rev().filter(|hold| hold.from <= at).find_map(|hold| hold.holder.owner())
 }

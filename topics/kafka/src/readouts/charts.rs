@@ -35,27 +35,32 @@ pub fn lag(world: &World) -> Chart {
     let mut series = vec![whole];
     // Plot the partitions with the largest lag summed over time. Consumer colours are not used,
     // since one consumer may read several partitions.
-    let parts: Vec<PartId> = world.cluster().read_rows().collect();
-    let area = |part: &PartId| -> u64 {
+    let partitions: Vec<PartitionId> = world.cluster().consumed_partitions().collect();
+    let area = |partition: &PartitionId| -> u64 {
         let of = |sample: &std::rc::Rc<[u32]>| {
-            u64::from(sample.get(usize::from(*part)).copied().unwrap_or(0))
+            u64::from(sample.get(partition.index()).copied().unwrap_or(0))
         };
         u64::MAX - stats.lags.iter().map(of).sum::<u64>()
     };
-    let few = parts.len() > 1 && stats.lags.last().is_some_and(|last| !last.is_empty());
+    let few = partitions.len() > 1 && stats.lags.last().is_some_and(|last| !last.is_empty());
     let worst = if few { MAX_CURVES } else { 0 };
-    let order = order::sorted_indices(&parts.iter().map(area).collect::<Vec<_>>());
-    let mut chosen: Vec<PartId> =
-        order.into_iter().take(worst).filter_map(|i| parts.get(i as usize).copied()).collect();
+    let order = order::sorted_indices(&partitions.iter().map(area).collect::<Vec<_>>());
+    let mut chosen: Vec<PartitionId> =
+        order.into_iter().take(worst).filter_map(|i| partitions.get(i as usize).copied()).collect();
     chosen.sort_unstable();
-    for (part, ink) in chosen.into_iter().zip(Token::HUES) {
+    for (partition, ink) in chosen.into_iter().zip(Token::HUES) {
         let value = |sample: &std::rc::Rc<[u32]>| {
-            f64::from(sample.get(usize::from(part)).copied().unwrap_or(0))
+            f64::from(sample.get(partition.index()).copied().unwrap_or(0))
         };
         let both = stats.lag.iter().zip(stats.lags.iter()).step_by(every);
         let points: Vec<(f64, f64)> =
             both.map(|((at, _), sample)| (secs(*at), value(sample))).collect();
-        series.push(Series { name: world.naming().part_name(part), ink, dashed: false, points });
+        series.push(Series {
+            name: world.naming().partition_name(partition),
+            ink,
+            dashed: false,
+            points,
+        });
     }
     Chart {
         key: "lag",
@@ -76,7 +81,7 @@ fn latest(world: &World) -> impl Iterator<Item = (String, &Rebalance)> {
 }
 
 fn epoch_name(world: &World) -> &'static str {
-    if world.settings().modern() { "group epoch" } else { "generation" }
+    if world.settings().uses_kip_848() { "group epoch" } else { "generation" }
 }
 
 /// How long partitions had no reader in each rebalance, in partition-seconds.

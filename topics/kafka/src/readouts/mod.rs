@@ -37,7 +37,8 @@ impl Readouts for World {
 
     fn key_results(&self) -> Vec<KeyResult> {
         let readouts = self.readouts();
-        let ranking = if self.rivals.is_empty() { Self::RANKING } else { ranking::SIDE_BY_SIDE };
+        let ranking =
+            if self.compared_runs.is_empty() { Self::RANKING } else { ranking::SIDE_BY_SIDE };
         explainer::summary::ranked(&ranking::damage_first(ranking, &readouts), &readouts)
     }
 
@@ -117,7 +118,7 @@ impl World {
             let name = format!(
                 "{}{}",
                 variant.name,
-                if run.rollout.is_under_way() { ", unfinished" } else { "" }
+                if run.deploy.is_under_way() { ", unfinished" } else { "" }
             );
             let (value, text) = seconds(pauses.longest);
             add(longest, value, text, "s", format!("longest pause of a partition: {name}"));
@@ -166,12 +167,12 @@ impl World {
         add("lag", value, text, "", label);
         let worst = self
             .cluster()
-            .read_rows()
-            .filter_map(|id| Some((self.part(id)?.lag(), id)))
+            .consumed_partitions()
+            .filter_map(|id| Some((self.partition(id)?.lag(), id)))
             .max_by_key(|it| it.0);
         let (most_lag, id) = worst.unwrap_or_default();
         let (value, text) = whole(most_lag);
-        let label = format!("records of that lag are in {}", self.naming().part_name(id));
+        let label = format!("records of that lag are in {}", self.naming().partition_name(id));
         add("lag-most", value, text, "", if most_lag > 0 { label } else { String::new() });
         if self.settings().second_group_start().is_some() {
             let progress = self.second_progress();
@@ -202,7 +203,7 @@ impl World {
             if peak == 1 { "record" } else { "records" },
             "of lag at its peak".into(),
         );
-        let took = self.rollout.ended.map(|ended| ended - self.rollout.began);
+        let took = self.deploy.ended.map(|ended| ended - self.deploy.began);
         let (value, text) = seconds(took.unwrap_or(0));
         add(
             "deploy-time",
@@ -225,7 +226,7 @@ impl World {
         add("leaderless", value, text, "s", label.into());
         let keyless = self.keyless().len();
         let (value, text) = whole(keyless as u64);
-        let all = count(self.cluster().sources(), "partition");
+        let all = count(self.cluster().source_partition_count(), "partition");
         let keys = count(self.settings().keys, "key");
         let label = format!("of {all} cannot get records: with {keys}, no key goes there");
         add("keyless", value, text, "", if keyless > 0 { label } else { String::new() });
@@ -238,13 +239,13 @@ impl World {
         let text = last.map_or(String::new(), |it| it.moved.to_string());
         let had =
             last.map_or(String::new(), |it| format!("; {}", necessary_moves(it.moved, it.least)));
-        let parts = if last.is_some_and(|it| it.moved == 1) { "partition" } else { "partitions" };
+        let noun = if last.is_some_and(|it| it.moved == 1) { "partition" } else { "partitions" };
         add(
             "moved",
             moved,
             text,
             "",
-            format!("{parts} got another consumer in the last rebalance{had}"),
+            format!("{noun} got another consumer in the last rebalance{had}"),
         );
         add("least", last.map(|it| f64::from(it.least)), least.to_string(), "", String::new());
         let restart = self.restart_outcome();
@@ -266,7 +267,7 @@ impl World {
         add("unread-last", last.and(value), text, "s", String::new());
         let (value, text) = whole(u64::from(last.map_or(0, |it| it.stopped)));
         let label = last.filter(|it| it.stopped > 0).map_or(String::new(), |it| {
-            let all = count(self.cluster().read_rows().count(), "partition");
+            let all = count(self.cluster().consumed_partitions().count(), "partition");
             format!(
                 "of {all} had no consumer during the last rebalance; the longest pause was {}",
                 length(it.longest)
@@ -370,7 +371,7 @@ impl World {
     }
 
     fn add_key_spread(&self, add: &mut AddReadout) {
-        let sizes = || self.partitions().map(|part| part.log.len() as u64);
+        let sizes = || self.partitions().map(|partition| partition.log.len() as u64);
         let (value, text) = whole(sizes().filter(|size| *size > 0).count() as u64);
         add("used", value, text, "", String::new());
         // The share comes with its base, because the first few records say little about the run.
@@ -409,8 +410,8 @@ impl World {
         );
         let waiting = self
             .cluster()
-            .read_rows()
-            .map(|part| self.waiting_in(part))
+            .consumed_partitions()
+            .map(|partition| self.waiting_in(partition))
             .fold(0, u64::saturating_add);
         let readers = self.shares().iter().filter(|share| **share > 0).count() as u64;
         for (key, n) in [
@@ -445,13 +446,13 @@ impl World {
 
     /// How many partitions each running consumer owns.
     pub fn shares(&self) -> Vec<usize> {
-        self.consumers().iter().filter(|it| it.up()).map(|it| it.claims.len()).collect()
+        self.consumers().iter().filter(|it| it.is_running()).map(|it| it.claims.len()).collect()
     }
 
     /// The number of keys that map to a different partition of the first topic than at the start of
     /// the run.
     fn rekeyed(&self) -> u64 {
-        let now = self.cluster().topics.first().map_or(1, |topic| topic.parts.len() as u32);
+        let now = self.cluster().topics.first().map_or(1, |topic| topic.partitions.len() as u32);
         let before = self.settings().partitions_per_topic().min(now);
         let moved = |key: &u32| {
             self.settings().partition_for(*key, before) != self.settings().partition_for(*key, now)
@@ -461,8 +462,8 @@ impl World {
 
     /// The number of the consumer that reads the first partition.
     fn latest_owner(&self) -> Option<u32> {
-        match self.part(self.cluster().rows().next()?)?.holder() {
-            Holder::Reads(who) => Some(u32::from(who) + 1),
+        match self.partition(self.cluster().partitions_by_topic().next()?)?.holder() {
+            Holder::Reads(who) => Some(who.number()),
             _ => None,
         }
     }

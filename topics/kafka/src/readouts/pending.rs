@@ -2,14 +2,14 @@
 
 use crate::observer::invariants::Invariant;
 use crate::observer::records::RecordStatus;
-use crate::types::PartId;
+use crate::types::PartitionId;
 use crate::world::World;
 use explainer::words::count;
 
 pub fn reason(world: &World, check: Invariant) -> Option<String> {
     match check {
         Invariant::Processed
-            if world.cluster().rows().any(|id| world.refuses_writes(id))
+            if world.cluster().partitions_by_topic().any(|id| world.refuses_writes(id))
                 && world.unacknowledged() > 0 =>
         {
             Some(format!(
@@ -24,7 +24,10 @@ pub fn reason(world: &World, check: Invariant) -> Option<String> {
             records => Some(format!("The group has yet to process {}.", count(records, "record"))),
         },
         Invariant::Acked
-            if world.cluster().rows().any(|id| world.cluster().leader(id).is_none()) =>
+            if world
+                .cluster()
+                .partitions_by_topic()
+                .any(|id| world.cluster().leader(id).is_none()) =>
         {
             Some("A partition has no leader, and its next one may lack records.".into())
         }
@@ -32,17 +35,17 @@ pub fn reason(world: &World, check: Invariant) -> Option<String> {
             "Producers have not written to the new partitions, so no key has moved yet.".into(),
         ),
         Invariant::Recovers => {
-            let is_read = |id: PartId| {
+            let is_read = |id: PartitionId| {
                 world
                     .cluster()
                     .leader(id)
-                    .and(world.part(id))
+                    .and(world.partition(id))
                     .is_some_and(|it| it.holder().reader().is_some())
             };
-            let unread = world.cluster().read_rows().find(|id| !is_read(*id))?;
-            Some(format!("Nobody reads {} at the moment.", world.naming().part_name(unread)))
+            let unread = world.cluster().consumed_partitions().find(|id| !is_read(*id))?;
+            Some(format!("Nobody reads {} at the moment.", world.naming().partition_name(unread)))
         }
-        Invariant::LeastMoves if world.system.in_progress() => {
+        Invariant::LeastMoves if world.system.is_rebalancing() => {
             Some("A rebalance is under way.".into())
         }
         _ => None,
@@ -56,11 +59,12 @@ impl World {
         let waits = |fate: &&RecordStatus| {
             fate.processed == 0 && !fate.set_aside && !fate.lost && !fate.given_up
         };
-        let backlog = |id: PartId| {
-            self.part(id).map_or(0, |part| part.base.saturating_sub(self.read_head(id)))
+        let backlog = |id: PartitionId| {
+            self.partition(id)
+                .map_or(0, |partition| partition.base.saturating_sub(self.read_head(id)))
         };
         self.cluster()
-            .read_rows()
+            .consumed_partitions()
             .map(backlog)
             .fold(self.observer.fates.iter().filter(waits).count() as u64, u64::saturating_add)
     }
@@ -71,9 +75,10 @@ impl World {
     }
 
     fn are_new_partitions_unused(&self) -> bool {
-        let sources = self.partitions().filter(|part| self.cluster().is_source(part.partition));
-        let added =
-            sources.filter(|part| part.history.holds.get(0).is_some_and(|first| first.from > 0));
-        added.map(|part| part.log.len()).max() == Some(0)
+        let sources =
+            self.partitions().filter(|partition| self.cluster().is_source(partition.partition));
+        let added = sources
+            .filter(|partition| partition.history.holds.get(0).is_some_and(|first| first.from > 0));
+        added.map(|partition| partition.log.len()).max() == Some(0)
     }
 }

@@ -1,11 +1,12 @@
-//! Questions about several parts at once, for those who watch the system from outside.
+//! Read-only questions that span several components of the system, such as “is a rebalance under
+//! way?”. The observer, the picture and the deploy ask them; Kafka's own components never do.
 
 use super::System;
 use super::consumer::{Consumer, ConsumerMessage, Step};
 use super::coordinator::{Group, GroupState};
 use super::network::Message;
 use crate::group::types::{ClassicView, ModernView};
-use crate::types::{ConsumerId, PartId, Phase};
+use crate::types::{ConsumerId, PartitionId, Phase};
 use sim::Micros;
 
 /// The group as its coordinator sees it.
@@ -25,113 +26,120 @@ pub struct MemberView {
     pub who: Option<ConsumerId>,
     /// Whether the member's process has died, and the consumer's new process cannot take its place.
     pub is_replaced: bool,
+    /// The group's generation, or the member's own epoch with KIP-848.
     pub epoch: i32,
+    /// When the member is removed unless it sends a heartbeat.
     pub session_ends: Option<Micros>,
 }
 
 impl System {
     pub fn group_view(&self) -> GroupView {
         let status = self.coordinator.group.status();
-        let target_epoch = match &self.coordinator.group {
-            Group::Classic(_) => None,
-            Group::Modern(group) => Some(group.assignment_epoch()),
-        };
-        let members = match &self.coordinator.group {
-            Group::Classic(group) => group
-                .members()
-                .map(|it: ClassicView| MemberView {
-                    who: self.owners.consumer_of(it.member),
-                    is_replaced: self
-                        .successor_of(it.member)
-                        .is_some_and(|new| new.instance.is_none()),
-                    epoch: status.epoch,
-                    session_ends: it.session_ends,
-                })
-                .collect::<Vec<_>>(),
+        let (target_epoch, members) = match &self.coordinator.group {
+            Group::Classic(group) => {
+                let view = |member| self.classic_member_view(member, status.epoch);
+                (None, group.members().map(view).collect())
+            }
             Group::Modern(group) => {
-                group
-                    .members()
-                    .map(|it: ModernView| MemberView {
-                        who: self.owners.consumer_of(it.member),
-                        // A static member that has closed has a negative epoch, and frees its
-                        // place.
-                        is_replaced: it.epoch >= 0 && self.successor_of(it.member).is_some(),
-                        epoch: it.epoch,
-                        session_ends: it.session_ends,
-                    })
-                    .collect::<Vec<_>>()
+                let view = |member| self.modern_member_view(member);
+                (Some(group.assignment_epoch()), group.members().map(view).collect())
             }
         };
         GroupView { state: status.state, epoch: status.epoch, target_epoch, members }
     }
 
+    fn classic_member_view(&self, view: ClassicView, generation: i32) -> MemberView {
+        // The new process of a static member takes the old one's place.
+        let restarted = self.restarted_consumer(view.member);
+        MemberView {
+            who: self.owners.consumer_of(view.member),
+            is_replaced: restarted.is_some_and(|consumer| consumer.instance.is_none()),
+            epoch: generation,
+            session_ends: view.session_ends,
+        }
+    }
+
+    fn modern_member_view(&self, view: ModernView) -> MemberView {
+        // A static member that has closed has a negative epoch, and frees its place.
+        let blocks_its_place = view.epoch >= 0;
+        MemberView {
+            who: self.owners.consumer_of(view.member),
+            is_replaced: blocks_its_place && self.restarted_consumer(view.member).is_some(),
+            epoch: view.epoch,
+            session_ends: view.session_ends,
+        }
+    }
+
+    /// The consumer that has or had a member id.
     fn consumer_of_member(&self, member: &str) -> Option<&Consumer> {
         self.consumer(self.owners.consumer_of(member)?)
     }
 
-    /// The consumer that had a member id before it restarted.
-    fn successor_of(&self, member: &str) -> Option<&Consumer> {
-        self.consumer_of_member(member)
-            .filter(|it| it.life > 0 && it.member.as_deref() != Some(member))
+    /// The consumer that had a member id before it restarted; `None` if it has not restarted.
+    fn restarted_consumer(&self, member: &str) -> Option<&Consumer> {
+        let consumer = self.consumer_of_member(member)?;
+        let has_restarted = consumer.incarnation > 0 && !consumer.has_member_id(member);
+        if has_restarted { Some(consumer) } else { None }
     }
 
     /// Whether the group has a member whose id no running consumer uses.
     pub fn has_absent_member(&self) -> bool {
         self.coordinator.group.has_member(&|member| {
-            let consumer = self.consumer_of_member(member);
-            consumer.is_none_or(|it| {
-                !it.up() || it.topics.is_empty() || it.member.as_deref() != Some(member)
-            })
+            let Some(consumer) = self.consumer_of_member(member) else { return true };
+            !consumer.is_running() || consumer.topics.is_empty() || !consumer.has_member_id(member)
         })
     }
 
-    /// Whether a rebalance is under way.
-    pub fn in_progress(&self) -> bool {
+    /// Whether a rebalance is under way, for the coordinator or for any consumer.
+    pub fn is_rebalancing(&self) -> bool {
         !self.coordinator.group.status().state.is_settled()
-            || self.consumers.iter().any(|it| it.is_rebalancing())
-            || self.awaits_assignment()
+            || self.consumers.iter().any(|consumer| consumer.is_rebalancing())
+            || self.has_unapplied_assignment()
     }
 
-    /// KIP-848: whether a member has not applied its current assignment yet.
-    fn awaits_assignment(&self) -> bool {
+    /// KIP-848: whether a live member has not applied its current assignment yet.
+    fn has_unapplied_assignment(&self) -> bool {
         let Group::Modern(group) = &self.coordinator.group else { return false };
-        group.assigned_counts().any(|(member, assigned)| {
-            let is_alive = |it: &&Consumer| {
-                it.up() && it.hangs.is_none() && it.member.as_ref() == Some(member)
-            };
-            self.consumer_of_member(member)
-                .filter(is_alive)
-                .is_some_and(|it| it.claims.len() != assigned)
+        group.assigned_counts().any(|(member, assigned_count)| {
+            let Some(consumer) = self.consumer_of_member(member) else { return false };
+            let is_alive =
+                consumer.is_running() && consumer.hangs.is_none() && consumer.has_member_id(member);
+            is_alive && consumer.claims.len() != assigned_count
         })
     }
 
     /// Whether a round of joining begins because cooperative members have given up partitions, and
     /// join again.
     pub fn is_second_round(&self) -> bool {
-        self.settings.cooperative()
-            && self.consumers.iter().any(|it| it.phase == Phase::Joining && it.epoch > 0)
+        let is_rejoining =
+            |consumer: &Consumer| consumer.phase == Phase::Joining && consumer.epoch > 0;
+        self.settings.is_cooperative()
+            && self.consumers.iter().any(|consumer| is_rejoining(consumer))
     }
 
-    /// When a consumer's process will start, if that is scheduled.
-    pub fn start_time(&self, who: ConsumerId) -> Option<Micros> {
-        let present_life = self.consumer(who).filter(|it| !it.up())?.life;
-        self.net.queue.iter().find_map(|(at, message)| match message {
-            Message::Consumer(to, ConsumerMessage::Step { life, step: Step::Start })
-                if *to == who && *life == present_life =>
-            {
-                Some(at)
+    /// When a stopped consumer's process will start, if that is scheduled.
+    pub fn start_time(&self, id: ConsumerId) -> Option<Micros> {
+        let consumer = self.consumer(id)?;
+        if consumer.is_running() {
+            return None;
+        }
+        let is_its_start = |message: &Message| match message {
+            Message::Consumer(to, ConsumerMessage::Step { incarnation, step: Step::Start }) => {
+                *to == id && *incarnation == consumer.incarnation
             }
-            _ => None,
-        })
+            _ => false,
+        };
+        self.net.queue.iter().find(|(_, message)| is_its_start(message)).map(|(at, _)| at)
     }
 
     /// The number of a partition's records that the group has not committed.
-    pub fn lag_of(&self, part: PartId) -> u64 {
-        self.coordinator.offsets.of(part).lag(self.cluster.partition(part))
+    pub fn lag_of(&self, partition: PartitionId) -> u64 {
+        self.coordinator.offsets.of(partition).lag(self.cluster.partition(partition))
     }
 
     /// The same for all partitions that the group reads.
     pub fn lag(&self) -> u64 {
-        self.cluster.read_rows().map(|part| self.lag_of(part)).fold(0, u64::saturating_add)
+        let lags = self.cluster.consumed_partitions().map(|partition| self.lag_of(partition));
+        lags.fold(0, u64::saturating_add)
     }
 }

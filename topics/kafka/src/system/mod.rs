@@ -1,8 +1,11 @@
-//! Kafka itself, divided as Kafka is: brokers, the group coordinator, consumers and producers.
+//! The simulated Kafka, divided into the same components as the real one: the brokers (`cluster`),
+//! the group `coordinator`, consumers and producers.
 //!
-//! Each part changes only its own state, and reaches the others by messages. `System` delivers
-//! these, and hands on the parts' reports. It has no observer, so nothing that only the picture or
-//! the readouts need can affect the protocol.
+//! This is a discrete-event simulation. Each component changes only its own state, and reaches the
+//! others by messages, which `System` delivers one at a time. `network` explains their order.
+//! Components also emit *reports* of what they have done, which `System` returns to its caller. It
+//! knows no observer, so nothing that only the picture or the readouts need can affect the
+//! protocol.
 
 pub mod cluster;
 pub mod consumer;
@@ -17,13 +20,13 @@ pub mod second_group;
 mod start;
 
 use crate::settings::Settings;
-use crate::types::{ConsumerId, PartId};
+use crate::types::{ConsumerId, PartitionId};
 use cluster::Cluster;
 use consumer::{Consumer, ConsumerMessage, Step};
 use coordinator::{Connection, Coordinator, CoordinatorReply, Offsets};
 use derive_where::derive_where;
 use explainer::impossible;
-use network::{Message, Network, News, Next};
+use network::{Immediate, Message, Network, News};
 use owners::Owners;
 use producer::Producers;
 use random::RandomStreams;
@@ -44,6 +47,7 @@ pub struct System {
     pub settings: Rc<Settings>,
     pub cluster: Cluster,
     pub coordinator: Coordinator,
+    /// Indexed by `ConsumerId`. A consumer stays in this list when its process ends.
     pub consumers: Vec<Rc<Consumer>>,
     pub producers: Producers,
     pub second_group: SecondGroup,
@@ -52,19 +56,19 @@ pub struct System {
     pub random: RandomStreams,
 }
 
-/// What a client has while it handles a message. It may read the brokers' state, which stands for
-/// metadata requests and for the contents of fetch responses, and the committed offsets, to leave
-/// out commits that change nothing.
+/// What a client can use while it handles a message.
 pub struct Context<'a> {
     pub now: Micros,
     pub settings: &'a Settings,
+    /// Reading the brokers' state replaces metadata requests and the contents of fetch responses.
     pub cluster: &'a Cluster,
+    /// Reading the committed offsets lets a consumer leave out commits that change nothing.
     pub offsets: &'a Offsets,
     pub random: &'a mut RandomStreams,
     pub net: &'a mut Network,
 }
 
-/// The parts that get a `Context`.
+/// The components that get a `Context`, borrowed apart from it.
 struct Clients<'a> {
     consumers: &'a mut [Rc<Consumer>],
     producers: &'a mut Producers,
@@ -72,50 +76,57 @@ struct Clients<'a> {
 }
 
 impl System {
-    /// Runs until a part has something to report. `None`: the time `to` is reached.
+    /// Runs until a component has something to report. Returns `None` when the time `to` is
+    /// reached.
     pub fn run_until(&mut self, to: Micros) -> Option<Report> {
         loop {
-            match self.net.next() {
-                Some(Next::Report(report)) => return Some(report),
-                Some(Next::Message(message)) => self.deliver(message),
-                None if self.start_next(to) => {}
-                None => return None,
+            if let Some(report) = self.finish_effects() {
+                return Some(report);
+            }
+            if !self.handle_next_event(to) {
+                return None;
             }
         }
     }
 
-    /// The same for what the parts have been told. No time passes, and the queue stays as it is.
+    /// Handles the messages that were sent with `Network::deliver_now`, until a component has
+    /// something to report. Returns `None` when none is left. No time passes.
     pub fn finish_effects(&mut self) -> Option<Report> {
         loop {
-            match self.net.next()? {
-                Next::Report(report) => return Some(report),
-                Next::Message(message) => self.deliver(message),
+            match self.net.next_immediate()? {
+                Immediate::Report(report) => return Some(report),
+                Immediate::Message(message) => self.deliver(message),
             }
         }
     }
 
-    /// When the coordinator's next timer is due; `None` without a coordinator.
+    /// When the coordinator's next timer is due; `None` while no broker is the coordinator.
     pub fn next_group_timer(&self) -> Option<Micros> {
-        self.cluster.coordinator.and_then(|_| self.coordinator.group.due())
+        self.cluster.coordinator?;
+        self.coordinator.group.due()
     }
 
-    /// Moves on to the next message or timer, and handles it. Returns `false` if there is none
-    /// until `to`.
-    fn start_next(&mut self, to: Micros) -> bool {
+    /// Moves the clock to the next message or timer, and handles it. If there is none until `to`,
+    /// moves the clock there and returns `false`.
+    fn handle_next_event(&mut self, to: Micros) -> bool {
         // If a message and a timer of the coordinator are due at the same moment, the timer comes
         // first. A real heartbeat is always a little late, and so learns of a session that has just
         // ended.
         let limit = self.net.queue.next_at().map_or(to, |next| next.min(to));
-        if let Some(due) = self.next_group_timer().filter(|due| *due <= limit) {
+        if let Some(due) = self.next_group_timer()
+            && due <= limit
+        {
             self.net.set_time(due);
             self.coordinator.fire_timer(&mut self.net);
-        } else if let Some((at, message)) = self.net.queue.pop(to) {
-            self.net.set_time(at);
-            self.deliver(message);
-        } else {
+            return true;
+        }
+
+        let Some((at, message)) = self.net.queue.pop(to) else {
             self.net.set_time(to);
             return false;
-        }
+        };
+        self.net.set_time(at);
+        self.deliver(message);
         true
     }
 
@@ -125,9 +136,9 @@ impl System {
             Message::Coordinator(message) => {
                 self.coordinator.handle(message, &self.cluster, &mut self.net)
             }
-            Message::Consumer(who, message) => {
+            Message::Consumer(id, message) => {
                 let (clients, mut cx) = self.clients();
-                match clients.consumers.get_mut(usize::from(who)) {
+                match clients.consumers.get_mut(id.index()) {
                     Some(consumer) => Rc::make_mut(consumer).handle(message, &mut cx),
                     None => impossible!("a message is for a consumer that exists"),
                 }
@@ -137,89 +148,85 @@ impl System {
                 clients.producers.handle(message, &mut cx);
             }
             Message::SecondGroup(message) => {
-                let rate = self.producers.rate;
                 let (clients, mut cx) = self.clients();
-                clients.second_group.handle(message, rate, &mut cx);
+                clients.second_group.handle(message, clients.producers.rate, &mut cx);
             }
             Message::Owners(message) => {
-                self.owners.handle(
-                    message,
-                    &self.consumers,
-                    &self.coordinator.group,
-                    &mut self.net,
-                );
+                let group = &self.coordinator.group;
+                self.owners.handle(message, &self.consumers, group, &mut self.net);
             }
-            Message::Reply(to, reply, generation) => self.send_reply(to, reply, generation),
-            Message::News(news) => self.announce(news),
+            Message::Reply { to, reply, generation } => self.send_reply(to, reply, generation),
+            Message::News(news) => self.broadcast(news),
             Message::Alarm(alarm) => self.net.report(Report::Alarm(alarm)),
         }
     }
 
+    /// Puts the coordinator's reply on its way, unless the process that asked has ended.
     fn send_reply(&mut self, to: Connection, reply: Rc<CoordinatorReply>, generation: Option<i32>) {
-        let is_open =
-            self.consumer(to.who).is_some_and(|consumer| consumer.life == to.life && consumer.up());
+        let Connection { consumer: id, incarnation } = to;
+        let is_open = self
+            .consumer(id)
+            .is_some_and(|consumer| consumer.incarnation == incarnation && consumer.is_running());
         if is_open {
-            self.net.report(Report::Consumer(to.who, ConsumerReport::Reply(reply.clone())));
-            let step = Step::Reply(reply, generation);
-            self.net.send(Message::Consumer(to.who, ConsumerMessage::Step { life: to.life, step }));
+            self.net.report(Report::Consumer(id, ConsumerReport::Reply(reply.clone())));
+            let step = Step::Reply { reply, generation };
+            self.net.send(Message::Consumer(id, ConsumerMessage::Step { incarnation, step }));
         }
     }
 
-    /// Passes news to each part that it concerns.
-    fn announce(&mut self, news: News) {
+    /// Passes news to each component that it concerns.
+    fn broadcast(&mut self, news: News) {
         match news {
-            News::Replicated(part) => {
+            News::Replicated(partition) => {
                 let (clients, mut cx) = self.clients();
-                clients.producers.acknowledge_replicated(part, &mut cx);
-                self.wake_readers(part);
+                clients.producers.acknowledge_replicated(partition, &mut cx);
+                self.wake_readers(partition);
             }
-            News::Readable(part) => self.wake_readers(part),
-            News::Truncated { part, fork } => {
-                self.coordinator.offsets.note_truncation(part, fork);
-                self.second_group.rewind(part, fork);
-                self.tell_consumers(&ConsumerMessage::Rewind { part, fork }, &|it| {
-                    it.claim(part).is_some()
-                });
+            News::Readable(partition) => self.wake_readers(partition),
+            News::Truncated { partition, offset } => {
+                self.coordinator.offsets.note_truncation(partition, offset);
+                self.second_group.rewind(partition, offset);
+                let message = ConsumerMessage::Rewind { partition, offset };
+                self.notify_consumers(&message, &|consumer| consumer.claim(partition).is_some());
             }
             News::BrokerDown { broker, was_coordinator } => {
-                self.tell_consumers(
-                    &ConsumerMessage::BrokerDown { broker, was_coordinator },
-                    &Consumer::up,
-                );
+                let message = ConsumerMessage::BrokerDown { broker, was_coordinator };
+                self.notify_consumers(&message, &Consumer::is_running);
             }
             News::TopicsGrew => {
                 let (clients, mut cx) = self.clients();
                 clients.producers.schedule_metadata_refresh(&mut cx);
-                for consumer in clients.consumers.iter().filter(|it| it.up()) {
+                for consumer in clients.consumers.iter().filter(|consumer| consumer.is_running()) {
                     consumer.schedule_metadata_refresh(&mut cx);
                 }
                 SecondGroup::schedule_assignment(&mut cx);
                 self.coordinator.update_topics(&self.cluster, &mut self.net);
             }
-            News::TransactionCommitted { who, part, offsets } => {
-                let message = ConsumerMessage::TransactionCommitted { by: who, part, offsets };
-                self.tell_consumers(&message, &Consumer::has_open_results);
+            News::TransactionCommitted { by, partition, offsets } => {
+                let message = ConsumerMessage::TransactionCommitted { by, partition, offsets };
+                self.notify_consumers(&message, &Consumer::has_open_results);
             }
         }
     }
 
-    /// Stands for the fetches that wait at a partition's leader.
-    fn wake_readers(&mut self, part: PartId) {
+    /// Lets the readers of a partition know that it may have new records. In Kafka, their fetches
+    /// would be waiting at the partition's leader.
+    fn wake_readers(&mut self, partition: PartitionId) {
         self.second_group.wake(&mut self.net);
-        if let Some(broker) = self.cluster.leader(part)
-            && let Some(who) = self.owners.holder(part).owner()
+        if let Some(leader) = self.cluster.leader(partition)
+            && let Some(owner) = self.owners.holder(partition).owner()
         {
-            self.deliver(Message::Consumer(who, ConsumerMessage::RecordsReady(broker)));
+            self.deliver(Message::Consumer(owner, ConsumerMessage::RecordsReady(leader)));
         }
     }
 
-    fn tell_consumers(
+    fn notify_consumers(
         &mut self,
         message: &ConsumerMessage,
         is_concerned: &dyn Fn(&Consumer) -> bool,
     ) {
-        for consumer in self.consumers.iter().filter(|it| is_concerned(it)) {
-            self.net.tell(Message::Consumer(consumer.id, message.clone()));
+        for consumer in self.consumers.iter().filter(|consumer| is_concerned(consumer)) {
+            self.net.deliver_now(Message::Consumer(consumer.id, message.clone()));
         }
     }
 
@@ -240,7 +247,7 @@ impl System {
         (clients, context)
     }
 
-    pub fn consumer(&self, who: ConsumerId) -> Option<&Consumer> {
-        self.consumers.get(usize::from(who)).map(|consumer| &**consumer)
+    pub fn consumer(&self, id: ConsumerId) -> Option<&Consumer> {
+        self.consumers.get(id.index()).map(Rc::as_ref)
     }
 }

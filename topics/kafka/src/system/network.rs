@@ -1,5 +1,17 @@
-//! The network between the parts: the messages that they exchange, and the order in which these
-//! arrive.
+//! The messages between the components of the simulated Kafka, and the order in which they arrive.
+//!
+//! A component that handles a message can pass on further ones in three ways:
+//!
+//! - [`Network::send`] crosses the network, so the message arrives one latency later.
+//! - [`Network::schedule`] sets a timer, so the message arrives at a chosen time.
+//! - [`Network::deliver_now`] takes no time. It replaces a function call from one component to
+//!   another, which the borrow checker would not allow in the middle of a handler. It is used
+//!   within one machine, and where the simulation takes a shortcut.
+//!
+//! The effects of a handler keep the order that they would have with real calls, which is depth
+//! first. If a handler calls `deliver_now(a)` and then `send(b)`, then `a` is handled, with all
+//! that it causes at once, before `b` enters the queue. The only difference from a call is that the
+//! handler of `a` sees the state in which the first handler has ended.
 
 use super::cluster::ClusterMessage;
 use super::consumer::ConsumerMessage;
@@ -8,13 +20,13 @@ use super::owners::OwnersMessage;
 use super::producer::ProducerMessage;
 use super::report::Report;
 use super::second_group::SecondGroupMessage;
-use crate::types::{BrokerId, ConsumerId, PartId};
+use crate::types::{BrokerId, ConsumerId, PartitionId};
 use sim::{Micros, Queue};
 use std::hash::{Hash, Hasher};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// A message, with the part that it is for. A timer is a message from a part to itself.
+/// A message, with the component that it is for. A timer is a message from a component to itself.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     Cluster(ClusterMessage),
@@ -23,28 +35,32 @@ pub enum Message {
     Producers(ProducerMessage),
     SecondGroup(SecondGroupMessage),
     Owners(OwnersMessage),
-    /// Leaves the coordinator, unless the connection is closed. The number is the generation in the
-    /// request, if any.
-    Reply(Connection, Rc<CoordinatorReply>, Option<i32>),
+    /// A reply that is about to leave the coordinator. It is dropped if the connection has closed.
+    Reply {
+        to: Connection,
+        reply: Rc<CoordinatorReply>,
+        /// The generation in the request, if it had one.
+        generation: Option<i32>,
+    },
     News(News),
     Alarm(Alarm),
 }
 
-/// A change that concerns several parts.
+/// A change that concerns several components. `System` passes it on to each of them.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum News {
-    /// A partition's high watermark has risen.
-    Replicated(PartId),
+    /// A partition's high watermark, the offset up to which consumers may read, has risen.
+    Replicated(PartitionId),
     /// A partition may have records for a waiting consumer, because it has a new leader or reader.
-    Readable(PartId),
-    /// A partition's log differs from the former one, from the offset `fork` on (KIP-320).
-    Truncated { part: PartId, fork: u64 },
+    Readable(PartitionId),
+    /// A partition's log differs from the former one, from this offset on (KIP-320).
+    Truncated { partition: PartitionId, offset: u64 },
     /// The connections to a broker have closed.
     BrokerDown { broker: BrokerId, was_coordinator: bool },
     /// A topic has more partitions.
     TopicsGrew,
     /// The coordinator has accepted a consumer's transaction for these offsets.
-    TransactionCommitted { who: ConsumerId, part: PartId, offsets: Range<u64> },
+    TransactionCommitted { by: ConsumerId, partition: PartitionId, offsets: Range<u64> },
 }
 
 /// A timer of something outside Kafka. It is in the queue so that it has a fixed place among
@@ -55,16 +71,16 @@ pub enum Alarm {
     ContinueDeploy,
 }
 
-/// What a part has done while it handled a message.
+/// What a component has done while it handled a message.
 #[derive(Clone, Debug)]
 enum Effect {
-    Later(Micros, Message),
-    Now(Message),
+    Schedule(Micros, Message),
+    DeliverNow(Message),
     Report(Report),
 }
 
 /// What has to be handled before any more time passes.
-pub(super) enum Next {
+pub(super) enum Immediate {
     Message(Message),
     Report(Report),
 }
@@ -72,19 +88,20 @@ pub(super) enum Next {
 #[derive(Clone, Debug)]
 pub struct Network {
     now: Micros,
+    /// The time that a message takes in one direction.
     latency: Micros,
     /// Messages on their way, and timers.
     pub queue: Queue<Message>,
     /// The effects of the latest handler, in order.
     outbox: Vec<Effect>,
-    /// Whether that handler has called `tell`. Until then, its messages can skip the outbox and
-    /// keep their order.
-    has_told: bool,
-    /// The remaining effects of earlier handlers, with the next one last.
+    /// Whether that handler has called `deliver_now`. Until then, what it schedules can go straight
+    /// into the queue, and still keep its order.
+    has_immediate_message: bool,
+    /// A stack of the remaining effects of earlier handlers, with the next one on top.
     pending: Vec<Effect>,
 }
 
-/// Between two moments, only the queue is left.
+/// The state is hashed only when all effects have been handled, so only the queue is left.
 impl Hash for Network {
     fn hash<H: Hasher>(&self, state: &mut H) {
         debug_assert!(
@@ -102,7 +119,7 @@ impl Network {
             latency,
             queue: Queue::default(),
             outbox: Vec::new(),
-            has_told: false,
+            has_immediate_message: false,
             pending: Vec::new(),
         }
     }
@@ -111,8 +128,14 @@ impl Network {
         self.now
     }
 
+    /// The time that a message takes in one direction.
     pub fn latency(&self) -> Micros {
         self.latency
+    }
+
+    /// The time from a request to its response.
+    pub fn round_trip(&self) -> Micros {
+        2 * self.latency
     }
 
     /// Sends a message to another machine.
@@ -122,22 +145,22 @@ impl Network {
 
     /// Delivers a message at the time `at`, after those that are scheduled for that time already.
     pub fn schedule(&mut self, at: Micros, message: Message) {
-        if self.has_told {
-            // Those who were told may schedule messages, too, and theirs come first.
-            self.outbox.push(Effect::Later(at, message));
+        if self.has_immediate_message {
+            // The handler of that message may schedule messages, too, and those come first.
+            self.outbox.push(Effect::Schedule(at, message));
         } else {
             self.queue.schedule(at, message);
         }
     }
 
-    /// Delivers a message as soon as the present handler has returned, and before that handler's
+    /// Delivers a message as soon as the current handler has returned, and before that handler's
     /// later effects.
-    pub fn tell(&mut self, message: Message) {
-        self.has_told = true;
-        self.outbox.push(Effect::Now(message));
+    pub fn deliver_now(&mut self, message: Message) {
+        self.has_immediate_message = true;
+        self.outbox.push(Effect::DeliverNow(message));
     }
 
-    /// Lets the observer know. It sees the system as the present handler leaves it.
+    /// Passes a report to the observer, which sees the system as the current handler leaves it.
     pub(super) fn report(&mut self, report: Report) {
         self.outbox.push(Effect::Report(report));
     }
@@ -146,16 +169,19 @@ impl Network {
         self.now = now;
     }
 
-    pub(super) fn next(&mut self) -> Option<Next> {
-        self.has_told = false;
+    /// The next message or report to handle at the current time; `None` if time may move on.
+    pub(super) fn next_immediate(&mut self) -> Option<Immediate> {
+        // The latest handler's effects go on top of the stack, with its first one uppermost.
+        self.has_immediate_message = false;
         while let Some(effect) = self.outbox.pop() {
             self.pending.push(effect);
         }
+
         loop {
             match self.pending.pop()? {
-                Effect::Later(at, message) => self.queue.schedule(at, message),
-                Effect::Now(message) => return Some(Next::Message(message)),
-                Effect::Report(report) => return Some(Next::Report(report)),
+                Effect::Schedule(at, message) => self.queue.schedule(at, message),
+                Effect::DeliverNow(message) => return Some(Immediate::Message(message)),
+                Effect::Report(report) => return Some(Immediate::Report(report)),
             }
         }
     }

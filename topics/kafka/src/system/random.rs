@@ -6,10 +6,15 @@ use std::hash::{Hash, Hasher};
 /// One random stream per purpose, so that drawing from one stream does not affect the others.
 #[derive(Clone, Debug)]
 pub struct RandomStreams {
+    /// The times at which producers make records.
     pub arrivals: Stream,
+    /// The topic and the key of each record.
     pub keys: Stream,
+    /// How long a consumer takes for each record.
     pub processing: Stream,
+    /// The partitions for records without a key, and the member ids of KIP-848 consumers.
     pub sticky: Stream,
+    /// Which records can never be processed.
     pub poison: Stream,
 }
 
@@ -17,7 +22,9 @@ pub struct RandomStreams {
 impl Hash for RandomStreams {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let streams = [&self.arrivals, &self.keys, &self.processing, &self.sticky, &self.poison];
-        streams.into_iter().for_each(|stream| stream.clone().next_u64().hash(state));
+        for stream in streams {
+            stream.clone().next_u64().hash(state);
+        }
     }
 }
 

@@ -1,4 +1,7 @@
-//! What the parts tell the observer. A report has facts, and no words.
+//! What the components of the simulated Kafka report to the observer, which turns that into
+//! histories, checks and captions. A report has only facts, and no text for the user.
+//!
+//! ISR stands for a partition's in-sync replicas.
 
 use super::consumer::{Exception, Work};
 use super::coordinator::{CoordinatorReply, CoordinatorRequest, GroupStatus};
@@ -16,8 +19,9 @@ pub enum Report {
     /// The producers have noticed that a broker is down.
     ConnectionsClosed(BrokerId),
     /// The second group has begun to read these partitions.
-    SecondGroupBegan(Vec<PartId>),
-    NewHolder(PartId, Holder),
+    SecondGroupBegan(Vec<PartitionId>),
+    /// A partition has another reader, or none.
+    NewHolder(PartitionId, Holder),
     /// An action has started a timer that is due at this time. The run has to last beyond it.
     AwaitedTimer(sim::Micros),
     Alarm(Alarm),
@@ -35,52 +39,62 @@ pub enum ClusterReport {
     DiskReplaced(BrokerId),
     /// The records that the replica with this index had on a lost disk.
     Erased {
-        part: PartId,
+        partition: PartitionId,
         replica: usize,
         records: Rc<[RecordId]>,
     },
     /// The election is clean if the new leader was in sync, or eligible.
     Elected {
-        part: PartId,
+        partition: PartitionId,
         leader: BrokerId,
         is_clean: bool,
     },
-    Offline(PartId),
+    /// A partition has no replica that may lead.
+    Offline(PartitionId),
     /// A partition's log has lost the records `gone`, and gained the new leader's own.
     LogReplaced {
-        part: PartId,
+        partition: PartitionId,
         gone: Rc<[Record]>,
         gained: Rc<[Record]>,
     },
     /// A returning follower cuts off this many records that its leader does not have.
     CutOff(usize),
     /// A partition has just dropped below `min.insync.replicas`.
-    BelowMinIsr(PartId),
+    BelowMinIsr(PartitionId),
     JoinedIsr(BrokerId),
     PartitionsAdded,
-    /// This and the next three follow the reports on single partitions. `coordinator` is the
-    /// group's new one.
+
+    // Each of the remaining reports ends a series of reports on single partitions.
+    /// The controller considers a broker dead.
     Fenced {
         broker: BrokerId,
+        /// The group's new coordinator, if it has just got one.
         coordinator: Option<BrokerId>,
     },
+    /// A restarted broker serves again.
     Registered {
         broker: BrokerId,
+        /// Whether it has come back with an empty disk.
         was_empty: bool,
+        /// The group's new coordinator, if it has just got one.
         coordinator: Option<BrokerId>,
     },
+    /// The leaders have checked whether a silent follower lags.
     FollowerChecked,
+    /// The records that only this broker's lost disk had are gone from the logs.
     ErasedDropped(BrokerId),
 }
 
-/// `before` is the group's status before the change.
+/// What the group coordinator has done. `before` is the group's status before the change.
 #[derive(Clone, Debug)]
 pub enum GroupReport {
+    /// It has handled a consumer's request.
     Handled {
         who: ConsumerId,
         request: Rc<CoordinatorRequest>,
         before: GroupStatus,
     },
+    /// One of its timers has fired, and has removed the members with these ids.
     TimerFired {
         timer: Timer,
         removed: Rc<[Id]>,
@@ -89,9 +103,10 @@ pub enum GroupReport {
     TopicsChanged {
         before: GroupStatus,
     },
+    /// A consumer has committed a lower offset than the one that was stored.
     CommitWentBack {
         who: ConsumerId,
-        part: PartId,
+        partition: PartitionId,
         from: u64,
         to: u64,
     },
@@ -99,21 +114,28 @@ pub enum GroupReport {
     Progress,
 }
 
+/// What a consumer has done.
 #[derive(Clone, Debug)]
 pub enum ConsumerReport {
     Started,
     NewPhase(Phase),
+    /// Its hang has ended.
     Woke,
     /// It runs `onPartitionsRevoked` for the last time.
-    Closing(Vec<PartId>),
+    Closing(Vec<PartitionId>),
+    /// It has shut down properly. `Exited` follows.
     Closed,
+    /// Its process has ended, in whatever way.
     Exited,
 
+    /// It asks this broker for the coordinator.
     FindsCoordinator(BrokerId),
+    /// It sends a request to the coordinator, while it has this generation or epoch.
     Request {
         request: Rc<CoordinatorRequest>,
         epoch: i32,
     },
+    /// The coordinator's reply is on its way to it.
     Reply(Rc<CoordinatorReply>),
     HeardOfRebalance,
     SawNewPartitions,
@@ -124,16 +146,21 @@ pub enum ConsumerReport {
         least: usize,
         most: usize,
     },
-    Revoked(Vec<PartId>),
+    Revoked(Vec<PartitionId>),
     /// The partitions that it begins to read, each with its first offset.
-    Began(Vec<(PartId, u64)>),
+    Began(Vec<(PartitionId, u64)>),
+    /// It has exceeded `max.poll.interval.ms`, and leaves the group.
     PollTimeout,
+    /// The coordinator has refused its member id or epoch.
     Rejected(Error),
+    /// It stops, because another process has its instance id.
     Fenced(Error),
     /// It has dropped its partitions without a revocation.
     LostPartitions,
 
+    /// It sends a fetch to this broker.
     Fetch(BrokerId),
+    /// The response to a fetch is on its way, with this many records.
     Fetched {
         broker: BrokerId,
         records: u64,
@@ -152,9 +179,10 @@ pub enum ConsumerReport {
     /// The result of a transaction counts now.
     ResultCommitted(Work),
     /// It had read past the end of a partition's new log.
-    Rewound(PartId),
+    Rewound(PartitionId),
     CommitRefused(Error),
     CommitAccepted,
+    /// The application has got an exception from a commit.
     CommitThrew(Exception),
 }
 
@@ -167,23 +195,23 @@ pub enum Outcome {
     /// The consumer will try the same record again.
     Blocked,
     /// The record goes to this partition of the retry or dead-letter topic, or else is skipped.
-    Failed(Option<PartId>),
+    Failed(Option<PartitionId>),
 }
 
 #[derive(Clone, Debug)]
 pub enum ProducerReport {
     Made {
         record: Record,
-        topic: u16,
+        topic: TopicId,
     },
     /// A request, with the first of its records.
     Request {
-        part: PartId,
+        partition: PartitionId,
         record: RecordId,
     },
     /// The leader's response, with Kafka's name of the error or an empty one.
     Response {
-        part: PartId,
+        partition: PartitionId,
         record: RecordId,
         error: &'static str,
     },
@@ -192,20 +220,23 @@ pub enum ProducerReport {
     Acknowledged(RecordId),
     /// With acks=0, these records were on their way to a dead broker.
     NeverArrived {
-        part: PartId,
+        partition: PartitionId,
         records: Vec<RecordId>,
     },
-    TooFewInSync(PartId),
+    /// The leader has refused records, because the ISR is below `min.insync.replicas`.
+    TooFewInSync(PartitionId),
+    /// The producer has sent one record again.
     Retried,
     /// Retries of records that were in the log already: appended again, or recognised by their
     /// sequence numbers.
     RetriesArrived {
-        part: PartId,
+        partition: PartitionId,
         copies: u64,
         recognised: usize,
     },
+    /// The producer has dropped a record after `delivery.timeout.ms`.
     GaveUp {
-        part: PartId,
+        partition: PartitionId,
         record: RecordId,
     },
 }

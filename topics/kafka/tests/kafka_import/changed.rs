@@ -65,8 +65,11 @@ fn tables_that_other_tools_have_changed() {
         assert_eq!(canonical(&found), canonical(&whole), "{changed}");
     }
     let lag = group("TOPIC PARTITION LAG\norders 3 12\n");
-    let part = &lag.topics[0].partitions[0];
-    assert_eq!((part.committed, part.end, lag.state, part.number), (Some(0), Some(12), None, 3));
+    let partition = &lag.topics[0].partitions[0];
+    assert_eq!(
+        (partition.committed, partition.end, lag.state, partition.number),
+        (Some(0), Some(12), None, 3)
+    );
 }
 
 /// A narrow terminal wraps long lines, even in the middle of a word.
@@ -176,7 +179,7 @@ fn members_and_partitions_over_the_limits_are_left_out_with_a_message() {
     assert!(imported.words.contains("leaves out 30 members"), "{}", imported.words);
     assert!(imported.words.contains("members and 3 partitions"), "{}", imported.words);
     let group = group_of(imported);
-    assert_eq!((group.members.len(), group.parts()), (500, 2_000));
+    assert_eq!((group.members.len(), group.partition_count()), (500, 2_000));
     assert!(group.topics[0].partitions[510].owner.is_none());
     assert!(
         read("Topic: orders\tPartitionCount: 4000000000\n")

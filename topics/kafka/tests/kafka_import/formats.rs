@@ -55,7 +55,10 @@ my-other-topic                 1          7901            8652            751   
     );
     let group = group_of(imported);
     assert_eq!((&*group.group, group.members.len(), group.topics.len()), ("shop", 3, 2));
-    assert_eq!(group.topics[1].partitions.iter().map(|part| part.number).collect::<Vec<_>>(), [1]);
+    assert_eq!(
+        group.topics[1].partitions.iter().map(|partition| partition.number).collect::<Vec<_>>(),
+        [1]
+    );
     // Nobody reads my-other-topic, so the import assumes that nobody subscribes to it.
     assert!(group.members.iter().all(|member| member.topics == [0]));
     assert_eq!(group.names(), ["consumer1", "consumer2", "consumer8"]);

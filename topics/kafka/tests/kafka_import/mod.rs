@@ -170,7 +170,7 @@ fn groups_without_members_and_groups_in_a_rebalance() {
     );
     assert!(imported.words.contains("2 topics, and no consumer group."));
     let group = group_of(imported);
-    assert_eq!((group.parts(), group.state), (3, None));
+    assert_eq!((group.partition_count(), group.state), (3, None));
     assert!(!Data { group: Some(group) }.replaces(knob(Setting::Consumers)));
 }
 
@@ -196,14 +196,14 @@ fn topics_that_the_group_does_not_read_are_left_out() {
     );
     assert!(imported.words.contains("leaves out 1 other topic"), "{}", imported.words);
     let group = group_of(imported);
-    let parts = &group.topics[0].partitions;
-    assert_eq!((group.topics.len(), parts.len()), (1, 3));
-    assert_eq!((parts[0].leader, &*parts[0].isr), (Some(1), &[1][..]));
+    let partitions = &group.topics[0].partitions;
+    assert_eq!((group.topics.len(), partitions.len()), (1, 3));
+    assert_eq!((partitions[0].leader, &*partitions[0].isr), (Some(1), &[1][..]));
     assert_eq!(
-        (parts[1].leader, &*parts[1].replicas, &*parts[1].isr),
+        (partitions[1].leader, &*partitions[1].replicas, &*partitions[1].isr),
         (None, &[2, 1][..], &[][..])
     );
-    assert!(parts[2].replicas.is_empty());
+    assert!(partitions[2].replicas.is_empty());
 }
 
 #[test]
@@ -303,22 +303,22 @@ fn members_that_share_no_topic_may_subscribe_to_different_ones() {
 /// The whole group as sorted text, so that the order of the paste does not matter.
 fn canonical(group: &Described) -> Vec<String> {
     let name = |owner: Option<usize>| owner.map(|owner| group.members[owner].id.clone());
-    let part = |(topic, i, part): (&str, usize, &DescribedPartition)| {
-        let at = part.committed;
-        let end = part.end;
+    let partition = |(topic, i, partition): (&str, usize, &DescribedPartition)| {
+        let at = partition.committed;
+        let end = partition.end;
         format!(
             "{topic}-{i} {at:?} {end:?} {:?} {:?} {:?} {:?}",
-            name(part.owner),
-            part.leader,
-            part.replicas,
-            part.isr
+            name(partition.owner),
+            partition.leader,
+            partition.replicas,
+            partition.isr
         )
     };
     let member = |one: &DescribedMember| {
         format!("{} {:?} {} {} {:?}", one.id, one.instance, one.client, one.host, one.epoch)
     };
     let mut all: Vec<String> =
-        print::all(group).map(part).chain(group.members.iter().map(member)).collect();
+        print::all(group).map(partition).chain(group.members.iter().map(member)).collect();
     all.push(format!(
         "{} {:?} {:?} {:?} {:?}",
         group.group, group.strategy, group.coordinator, group.state, group.epoch
@@ -339,7 +339,7 @@ prop_compose! {
     }
 }
 
-fn part(members: usize) -> impl Strategy<Value = DescribedPartition> {
+fn partition(members: usize) -> impl Strategy<Value = DescribedPartition> {
     let brokers = prop::sample::subsequence(vec![3, 1, 4, 1001], 0..=4).prop_shuffle();
     let owner =
         prop::option::of(0..members.max(1)).prop_map(move |owner| owner.filter(|_| members > 0));
@@ -360,8 +360,8 @@ fn part(members: usize) -> impl Strategy<Value = DescribedPartition> {
 fn described() -> impl Strategy<Value = Described> {
     let members = (0usize..7).prop_flat_map(|n| (0..n).map(member).collect::<Vec<_>>());
     members.prop_flat_map(|members| {
-        let parts = prop::collection::vec(part(members.len()), 1..9);
-        let topics = prop::collection::vec(parts, 1..4);
+        let partitions = prop::collection::vec(partition(members.len()), 1..9);
+        let topics = prop::collection::vec(partitions, 1..4);
         let state = if members.is_empty() {
             vec![GroupState::Empty]
         } else {
@@ -384,7 +384,10 @@ fn described() -> impl Strategy<Value = Described> {
             move |(name, topics, state, strategy, coordinator, epoch)| {
                 let names = ["orders", "payments.eu", "a_rather-long_name.of_a_topic"];
                 let topic = |(name, mut partitions): (&str, Vec<DescribedPartition>)| {
-                    partitions.iter_mut().zip(0..).for_each(|(part, number)| part.number = number);
+                    partitions
+                        .iter_mut()
+                        .zip(0..)
+                        .for_each(|(partition, number)| partition.number = number);
                     DescribedTopic { name: name.into(), partitions }
                 };
                 Described {
@@ -410,10 +413,9 @@ fn readable_part(group: &Described, kafka: Kafka) -> Described {
     }
     // Topics without offsets and consumers are left out, unless all topics are without them.
     let touched = |topic: &DescribedTopic| {
-        topic
-            .partitions
-            .iter()
-            .any(|part| part.committed.or(part.end).is_some() || part.owner.is_some())
+        topic.partitions.iter().any(|partition| {
+            partition.committed.or(partition.end).is_some() || partition.owner.is_some()
+        })
     };
     if readable.topics.iter().any(touched) {
         readable.topics.retain(touched);
@@ -511,8 +513,8 @@ proptest! {
     fn a_link_carries_a_group_exactly(mut group in described(), topics in prop::collection::vec(prop::collection::vec(0u16..3, 0..3), 7),
                                       odd in "[a-z!~,*%:=./ é-]{1,8}", gap in 0u32..40) {
         // A pasted text may have only some partitions of a topic.
-        for part in group.topics.iter_mut().flat_map(|topic| topic.partitions.iter_mut().skip(1)) {
-            part.number += gap;
+        for partition in group.topics.iter_mut().flat_map(|topic| topic.partitions.iter_mut().skip(1)) {
+            partition.number += gap;
         }
         for (member, topics) in group.members.iter_mut().zip(topics) {
             member.topics = topics.into_iter().filter(|topic| usize::from(*topic) < group.topics.len()).collect();
@@ -547,8 +549,8 @@ proptest! {
             // A group parsed from a link is valid and survives another round trip through a link.
             Some(Ok(())) => {
                 let group = data.group.clone().expect("a group");
-                prop_assert!(group.parts() <= 2_000 && group.members.len() <= 500 && group.brokers().len() <= 60);
-                prop_assert!(print::all(&group).all(|(_, _, part)| part.owner.is_none_or(|owner| owner < group.members.len())));
+                prop_assert!(group.partition_count() <= 2_000 && group.members.len() <= 500 && group.brokers().len() <= 60);
+                prop_assert!(print::all(&group).all(|(_, _, partition)| partition.owner.is_none_or(|owner| owner < group.members.len())));
                 let (again, _) = data.to_link();
                 let mut copy = Data::default();
                 if let Some((key, text)) = again.first() {
@@ -579,7 +581,7 @@ proptest! {
         if whole.found.data.is_some() {
             let group = group_of(whole);
             prop_assert_eq!(&group, &group_of(pieced));
-            prop_assert!(group.parts() > 0 && group.names().len() == group.members.len());
+            prop_assert!(group.partition_count() > 0 && group.names().len() == group.members.len());
             let (parts, out) = Data { group: Some(group.clone()) }.to_link();
             if out.is_none() {
                 let mut copy = Data::default();

@@ -67,5 +67,5 @@ fn listings_that_agree_add_up() {
         imported.words
     );
     let group = group_of(imported);
-    assert_eq!((group.members.len(), group.parts()), (3, 3));
+    assert_eq!((group.members.len(), group.partition_count()), (3, 3));
 }

@@ -36,11 +36,11 @@ fn or_dash(value: Option<impl ToString>) -> String {
 
 /// Every partition of the group with its topic and number.
 pub fn all(group: &Described) -> impl Iterator<Item = (&str, usize, &DescribedPartition)> {
-    let parts = group
+    let partitions = group
         .topics
         .iter()
-        .flat_map(|topic| topic.partitions.iter().map(|part| (&*topic.name, part)));
-    parts.map(|(topic, part)| (topic, part.number as usize, part))
+        .flat_map(|topic| topic.partitions.iter().map(|partition| (&*topic.name, partition)));
+    partitions.map(|(topic, partition)| (topic, partition.number as usize, partition))
 }
 
 /// Prints a table. The first row is the header, and the last column is not padded.
@@ -69,16 +69,18 @@ pub fn offsets(group: &Described, kafka: Kafka, verbose: bool) -> String {
         client: "-".into(),
         ..DescribedMember::default()
     };
-    let of = |part: &DescribedPartition| part.owner.map_or(&nobody, |owner| &group.members[owner]);
+    let of = |partition: &DescribedPartition| {
+        partition.owner.map_or(&nobody, |owner| &group.members[owner])
+    };
     // Rows with a consumer come first, sorted by consumer.
-    let mut parts: Vec<_> = all(group)
-        .filter(|(_, _, part)| part.committed.is_some() || part.owner.is_some())
+    let mut partitions: Vec<_> = all(group)
+        .filter(|(_, _, partition)| partition.committed.is_some() || partition.owner.is_some())
         .collect();
-    parts.sort_by_key(|(_, _, part)| part.owner.unwrap_or(usize::MAX));
-    let topic = longest(15, parts.iter().map(|part| part.0));
-    let id = longest(15, parts.iter().map(|part| &*of(part.2).id));
-    let host = longest(15, parts.iter().map(|part| &*of(part.2).host));
-    let client = longest(15, parts.iter().map(|part| &*of(part.2).client));
+    partitions.sort_by_key(|(_, _, partition)| partition.owner.unwrap_or(usize::MAX));
+    let topic = longest(15, partitions.iter().map(|partition| partition.0));
+    let id = longest(15, partitions.iter().map(|partition| &*of(partition.2).id));
+    let host = longest(15, partitions.iter().map(|partition| &*of(partition.2).host));
+    let client = longest(15, partitions.iter().map(|partition| &*of(partition.2).client));
     let verbose = verbose && kafka == Kafka::V4;
     let mut header = strings(&[
         "TOPIC",
@@ -96,14 +98,14 @@ pub fn offsets(group: &Described, kafka: Kafka, verbose: bool) -> String {
         widths.insert(2, 15);
     }
     let mut rows = vec![header];
-    for (topic, i, part) in parts {
-        let lag = part.committed.zip(part.end).map(|(at, end)| end as i64 - at as i64);
-        let owner = of(part);
+    for (topic, i, partition) in partitions {
+        let lag = partition.committed.zip(partition.end).map(|(at, end)| end as i64 - at as i64);
+        let owner = of(partition);
         let mut row = vec![
             topic.to_string(),
             i.to_string(),
-            or_dash(part.committed),
-            or_dash(part.end),
+            or_dash(partition.committed),
+            or_dash(partition.end),
             or_dash(lag),
         ];
         if verbose {
@@ -145,8 +147,11 @@ fn with_group(
 fn assignment(group: &Described, place: usize, kafka: Kafka) -> String {
     let mut by_topic: Vec<String> = Vec::new();
     for topic in &group.topics {
-        let owned =
-            topic.partitions.iter().enumerate().filter(|(_, part)| part.owner == Some(place));
+        let owned = topic
+            .partitions
+            .iter()
+            .enumerate()
+            .filter(|(_, partition)| partition.owner == Some(place));
         let numbers: Vec<String> = owned.map(|(i, _)| i.to_string()).collect();
         if !numbers.is_empty() {
             let list = numbers.join(",");
@@ -195,7 +200,7 @@ pub fn members(group: &Described, kafka: Kafka, verbose: bool) -> String {
     }
     let mut rows = vec![header];
     for (place, one) in group.members.iter().enumerate() {
-        let has = all(group).filter(|part| part.2.owner == Some(place)).count();
+        let has = all(group).filter(|partition| partition.2.owner == Some(place)).count();
         let mut row = vec![one.id.clone(), one.host.clone(), one.client.clone(), has.to_string()];
         if instances {
             // The instance id of a dynamic member is blank.
@@ -298,12 +303,20 @@ pub fn topics(group: &Described, kafka: Kafka) -> String {
                  retention.ms=1,follower.replication.throttled.replicas=0:1,Partition: 7"
             ),
         };
-        for (i, part) in
-            topic.partitions.iter().enumerate().filter(|(_, part)| !part.replicas.is_empty())
+        for (i, partition) in topic
+            .partitions
+            .iter()
+            .enumerate()
+            .filter(|(_, partition)| !partition.replicas.is_empty())
         {
-            let leader = part.leader.map_or("none".into(), |id| id.to_string());
+            let leader = partition.leader.map_or("none".into(), |id| id.to_string());
             let _ = write!(out, "\tTopic: {name}\tPartition: {i}\tLeader: {leader}");
-            let _ = write!(out, "\tReplicas: {}\tIsr: {}", ids(&part.replicas), ids(&part.isr));
+            let _ = write!(
+                out,
+                "\tReplicas: {}\tIsr: {}",
+                ids(&partition.replicas),
+                ids(&partition.isr)
+            );
             if i % 3 == 1 && !matches!(kafka, Kafka::V2_0 | Kafka::V2_2) {
                 out.push_str("\tAdding Replicas: 8\tRemoving Replicas: ");
             }

@@ -4,6 +4,7 @@ use super::*;
 use crate::import::answer::Answer;
 use crate::import::whatif::CASES;
 use crate::settings::{Action, AssignorChoice};
+use crate::types::{ConsumerId, PartitionId};
 use crate::world::World;
 use explainer::player::*;
 use explainer::settings::Choice;
@@ -114,26 +115,32 @@ fn a_run_begins_with_the_pasted_readers_and_offsets() {
     let data = Data { group: Some(group(&text)) };
     for assignor in AssignorChoice::all() {
         let mut world = World::new(&Settings { assignor, ..Settings::new() }, 7, &data);
-        let readers: Vec<Holder> = world.partitions().map(|part| part.holder()).collect();
-        let [a, b] = [0, 1].map(Holder::Reads);
+        let readers: Vec<Holder> = world.partitions().map(|partition| partition.holder()).collect();
+        let [a, b] = [ConsumerId(0), ConsumerId(1)].map(Holder::Reads);
         assert_eq!(readers, [a, a, a, b], "{assignor:?}");
         let committed: Vec<Option<u64>> =
-            world.partitions().map(|part| part.offset.committed).collect();
+            world.partitions().map(|partition| partition.offset.committed).collect();
         assert_eq!(committed, [Some(500), Some(7), None, None]);
-        assert_eq!((world.part(0).unwrap().lag(), world.part(1).unwrap().lag()), (9, 2));
+        assert_eq!(
+            (
+                world.partition(PartitionId(0)).unwrap().lag(),
+                world.partition(PartitionId(1)).unwrap().lag()
+            ),
+            (9, 2)
+        );
         // While nothing happens, the consumers keep their partitions and work off the lag.
         world.advance(20_000_000);
         assert_eq!(world.observer.rebalances.len(), 0, "{assignor:?}");
         assert!(
-            world.part(0).unwrap().offset.committed >= Some(509),
+            world.partition(PartitionId(0)).unwrap().offset.committed >= Some(509),
             "{:?}",
-            world.part(0).unwrap().offset.committed
+            world.partition(PartitionId(0)).unwrap().offset.committed
         );
         // When a third consumer joins, the sticky assignors balance the group by moving one
         // partition.
         world.act(20_000_000, &Action::Join).expect("a third one");
         world.advance(60_000_000);
-        let after: Vec<Holder> = world.partitions().map(|part| part.holder()).collect();
+        let after: Vec<Holder> = world.partitions().map(|partition| partition.holder()).collect();
         assert!(
             after.iter().all(|holder| matches!(holder, Holder::Reads(_))),
             "{assignor:?}: {after:?}"
@@ -162,7 +169,10 @@ fn an_empty_group_has_no_consumers_until_one_joins() {
         world.advance(1_000_000);
         world.act(1_000_000, &Action::Join).expect("the first");
         world.advance(20_000_000);
-        assert!(world.partitions().all(|part| part.holder() == Holder::Reads(0)), "{assignor:?}");
+        assert!(
+            world.partitions().all(|partition| partition.holder() == Holder::Reads(ConsumerId(0))),
+            "{assignor:?}"
+        );
     }
 }
 
@@ -276,14 +286,14 @@ proptest! {
         let settings = Settings { assignor, production_time: Seconds(5), ..Settings::new() };
         let world = World::new(&settings, 7, &Data { group: Some(group.clone()) });
         prop_assert_eq!(world.consumers().len(), group.members.len());
-        for ((_, _, told), part) in print::all(&group).zip(world.partitions()) {
+        for ((_, _, told), partition) in print::all(&group).zip(world.partitions()) {
             // A run ignores a committed offset beyond the end of the log.
             let end = told.end.or(told.committed).unwrap_or(0);
-            prop_assert_eq!((part.offset.committed, part.base), (told.committed.filter(|at| *at <= end), end));
+            prop_assert_eq!((partition.offset.committed, partition.base), (told.committed.filter(|at| *at <= end), end));
             if let Some(owner) = told.owner {
                 let steady = world.consumers()[owner].phase == Phase::Steady;
-                let subscribed = world.consumers()[owner].topics.contains(&part.tp.topic);
-                prop_assert!(!steady || !subscribed || part.holder() == Holder::Reads(owner as u16), "{:?}", part.holder());
+                let subscribed = world.consumers()[owner].topics.contains(&partition.tp.topic);
+                prop_assert!(!steady || !subscribed || partition.holder() == Holder::Reads(ConsumerId::from_index(owner)), "{:?}", partition.holder());
             }
         }
         run.seek(1_000_000);

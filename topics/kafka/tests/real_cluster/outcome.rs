@@ -12,8 +12,8 @@ use testkit::comparison::Comparison;
 /// Consumers and brokers count from 1, and 0 is nobody.
 #[derive(Deserialize)]
 pub struct Outcome {
-    running: Vec<u16>,
-    owners: Vec<u16>,
+    running: Vec<u32>,
+    owners: Vec<u32>,
     evictions: u64,
     poll_timeouts: u64,
     errors: Vec<String>,
@@ -26,7 +26,7 @@ pub struct Outcome {
     longest_pause_ms: u64,
     total_pause_ms: u64,
     median_delay_ms: u64,
-    leaders: Vec<u8>,
+    leaders: Vec<u32>,
     in_sync: Vec<usize>,
 }
 
@@ -64,15 +64,23 @@ impl Tolerance {
 
 impl Outcome {
     pub fn of(world: &World) -> Outcome {
-        let partitions = || world.cluster().rows().filter_map(|id| world.part(id));
+        let partitions =
+            || world.cluster().partitions_by_topic().filter_map(|id| world.partition(id));
         let stats = &world.observer.stats;
         let pauses = world.pauses(0, world.now);
         let delays = quantile::sorted_latest(&stats.delays, usize::MAX);
         let errors: Vec<_> =
             world.observer.exceptions.iter().map(|it| it.name().to_string()).collect();
         Outcome {
-            running: world.consumers().iter().filter(|it| it.up()).map(|it| it.id + 1).collect(),
-            owners: partitions().map(|it| it.holder().reader().map_or(0, |who| who + 1)).collect(),
+            running: world
+                .consumers()
+                .iter()
+                .filter(|it| it.is_running())
+                .map(|it| it.id.number())
+                .collect(),
+            owners: partitions()
+                .map(|it| it.holder().reader().map_or(0, |who| who.number()))
+                .collect(),
             evictions: world.observer.stats.evictions.into(),
             poll_timeouts: world.observer.poll_timeouts.into(),
             errors,
@@ -85,7 +93,7 @@ impl Outcome {
             longest_pause_ms: pauses.longest / MS,
             total_pause_ms: pauses.total / MS,
             median_delay_ms: quantile::of_sorted(&delays, 0.5).unwrap_or(0),
-            leaders: partitions().map(|it| it.leader.map_or(0, |id| id + 1)).collect(),
+            leaders: partitions().map(|it| it.leader.map_or(0, |id| id.number())).collect(),
             in_sync: partitions().map(|it| it.isr.len()).collect(),
         }
     }
@@ -103,7 +111,7 @@ impl Outcome {
     }
 
     fn shares(&self) -> Vec<usize> {
-        let share = |who: &u16| self.owners.iter().filter(|owner| *owner == who).count();
+        let share = |who: &u32| self.owners.iter().filter(|owner| *owner == who).count();
         let mut shares: Vec<_> = self.running.iter().map(share).collect();
         shares.sort_unstable();
         shares

@@ -48,7 +48,7 @@ pub fn run(script: &Script, number: u64) -> Option<World> {
     let own = RandomStreams::new(script.inputs.seed);
     world.system.random.arrivals = own.arrivals;
     world.system.random.keys = own.keys;
-    world.tell(Message::Producers(ProducerMessage::Start));
+    world.inject(Message::Producers(ProducerMessage::Start));
 
     let longest_delays = (0..MAX_CONSUMERS)
         .map(|_| Micros::from(random.below(CLIENT_DELAY as u32) * random.below(2)))
@@ -93,7 +93,7 @@ impl Sample {
             }
             _ => return None,
         };
-        let longest = self.longest_delays[usize::from(who)];
+        let longest = self.longest_delays[who.index()];
         match step {
             Step::Heartbeat(_) | Step::PollToCommit | Step::FetchArrived(_) => Some(longest),
             Step::CoordinatorFound(Some(_)) if self.world.consumer(who)?.epoch > 0 => {
@@ -111,7 +111,7 @@ impl Sample {
                 task
                 && self.random.below(RACE_ODDS) == 0
             {
-                Rc::make_mut(&mut self.world.system.consumers[usize::from(who)])
+                Rc::make_mut(&mut self.world.system.consumers[who.index()])
                     .process
                     .may_bypass_thread = false;
             }

@@ -2,7 +2,7 @@
 
 use crate::client::Client;
 
-// A list of signs has ` | ` between them. A sign with ` & ` needs all its parts. Case matters.
+// A list of signs has ` | ` between them. A sign with ` & ` needs all its fragments. Case matters.
 
 /// Libraries and frameworks with defaults of their own. Many are built on a known client, and would
 /// pass for it.
@@ -58,7 +58,7 @@ const CONSTRUCTORS: &str = "sarama.New | kgo.NewClient( | new Kafka({ | kafka.co
                             bootstrap_servers | BootstrapServers | BOOTSTRAP_SERVERS";
 
 fn shows(text: &str, signs: &str) -> bool {
-    signs.split(" | ").any(|sign| sign.split(" & ").all(|part| text.contains(part)))
+    signs.split(" | ").any(|sign| sign.split(" & ").all(|fragment| text.contains(fragment)))
 }
 
 /// `None` unless the text shows exactly one of the known clients.

@@ -7,7 +7,7 @@ use crate::observer::outages::Outage;
 use crate::settings::Acks;
 use crate::subjects::{broker, partition};
 use crate::system::cluster::Partition;
-use crate::types::{BrokerId, PartId};
+use crate::types::{BrokerId, PartitionId};
 use crate::wording::length;
 use explainer::Tone;
 use explainer::words::count;
@@ -61,23 +61,23 @@ impl Observation<'_> {
         self.add_event(head, text, Tone::Bad, Some(broker(id)));
     }
 
-    pub(in crate::observer) fn caption_rewound(&mut self, parts: &[PartId]) {
-        if let Some(first) = parts.first() {
+    pub(in crate::observer) fn caption_rewound(&mut self, partitions: &[PartitionId]) {
+        if let Some(first) = partitions.first() {
             let text = format!(
                 "They had read more of {} than the new leader has. They go on where its log \
                  begins to differ (KIP-320).",
-                self.naming().parts_named(parts)
+                self.naming().partitions_named(partitions)
             );
             self.add_event("Consumers go back".into(), text, Tone::Warn, Some(partition(*first)));
         }
     }
 
     pub(in crate::observer) fn caption_failed_broker(&mut self, id: BrokerId, coordinated: bool) {
-        let led: Vec<PartId> = self
+        let led: Vec<PartitionId> = self
             .system
             .cluster
-            .rows()
-            .filter(|part| self.system.cluster.partition(*part).leader == Some(id))
+            .partitions_by_topic()
+            .filter(|partition| self.system.cluster.partition(*partition).leader == Some(id))
             .collect();
         let detect = self.system.settings.broker_session_timeout.0;
         let mut text = match led.len() {
@@ -88,7 +88,7 @@ impl Observation<'_> {
             _ => format!(
                 "It led {}. Nobody can write or read there until the controller notices the \
                  crash, after {detect} s.",
-                self.naming().parts_named(&led)
+                self.naming().partitions_named(&led)
             ),
         };
         if coordinated {
@@ -104,8 +104,8 @@ impl Observation<'_> {
             [(true, clean), (false, "Led by a replica that may lack records (unclean election)")]
         {
             let led: Vec<_> = out.led.iter().filter(|it| it.2 == sync).collect();
-            let one = |it: &&(PartId, BrokerId, bool)| {
-                format!("{} by {}", self.naming().part_name(it.0), broker_name(it.1))
+            let one = |it: &&(PartitionId, BrokerId, bool)| {
+                format!("{} by {}", self.naming().partition_name(it.0), broker_name(it.1))
             };
             match led.len() {
                 0 => {}
@@ -147,8 +147,8 @@ impl Observation<'_> {
             ));
         }
         if !out.offline.is_empty() {
-            let parts = self.naming().parts_named(&out.offline);
-            text.push(format!("Offline, since no other replica was in sync: {parts}."));
+            let partitions = self.naming().partitions_named(&out.offline);
+            text.push(format!("Offline, since no other replica was in sync: {partitions}."));
         }
         match (coordinator, self.system.cluster.coordinator) {
             (Some(found), _) => {
@@ -168,12 +168,12 @@ impl Observation<'_> {
 
     pub(in crate::observer) fn caption_lost_records(
         &mut self,
-        first: PartId,
-        parts: &[PartId],
+        first: PartitionId,
+        partitions: &[PartitionId],
         lost: u64,
         cause: LossCause,
     ) {
-        let text = format!("In {}, {}.", self.naming().parts_named(parts), cause.words());
+        let text = format!("In {}, {}.", self.naming().partitions_named(partitions), cause.words());
         let (n, verb) = if lost == 1 {
             ("1 record".to_string(), "is")
         } else {
@@ -198,16 +198,16 @@ impl Observation<'_> {
             let waits = |it: &Partition| {
                 it.leader.is_none() && it.replicas.contains(&id) && it.elr.is_empty() != eligible
             };
-            let parts: Vec<PartId> = self
+            let partitions: Vec<PartitionId> = self
                 .system
                 .cluster
-                .rows()
-                .filter(|part| waits(self.system.cluster.partition(*part)))
+                .partitions_by_topic()
+                .filter(|partition| waits(self.system.cluster.partition(*partition)))
                 .collect();
-            if !parts.is_empty() {
+            if !partitions.is_empty() {
                 text.push(format!(
                     "Still offline, since {why}: {}.",
-                    self.naming().parts_named(&parts)
+                    self.naming().partitions_named(&partitions)
                 ));
                 offline = true;
             }
@@ -243,14 +243,15 @@ impl Observation<'_> {
     /// Reports partitions whose new records are unreadable because fewer than `min.insync.replicas`
     /// are in sync. With acks=all, leaders reject such records instead; see
     /// `caption_too_few_in_sync`.
-    pub(in crate::observer) fn caption_held_up(&mut self, parts: &[PartId]) {
-        let Some(first) = parts.first().filter(|_| self.system.settings.acks != Acks::All) else {
+    pub(in crate::observer) fn caption_held_up(&mut self, partitions: &[PartitionId]) {
+        let Some(first) = partitions.first().filter(|_| self.system.settings.acks != Acks::All)
+        else {
             return;
         };
         let text = format!(
             "Too few replicas of {} are in sync. Leaders still take records, but consumers cannot \
              read them: the high watermark stands still (KIP-966).",
-            self.naming().parts_named(parts)
+            self.naming().partitions_named(partitions)
         );
         self.add_event("Nothing new can be read".into(), text, Tone::Bad, Some(partition(*first)));
     }

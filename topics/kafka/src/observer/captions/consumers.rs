@@ -8,7 +8,7 @@ use crate::settings::Commit;
 use crate::subjects::consumer;
 use crate::system::consumer::Exception;
 use crate::system::coordinator::{GroupState, GroupStatus};
-use crate::types::{ConsumerId, PartId};
+use crate::types::{ConsumerId, PartitionId};
 use crate::wording::{length, secs};
 use explainer::Tone;
 use explainer::words::count;
@@ -17,16 +17,16 @@ use sim::Micros;
 const NEW_GROUP: GroupStatus = GroupStatus { state: GroupState::PreparingRebalance, epoch: 0 };
 
 impl Observation<'_> {
-    fn holding_of(&self, who: ConsumerId) -> Vec<PartId> {
+    fn holding_of(&self, who: ConsumerId) -> Vec<PartitionId> {
         self.system
             .cluster
-            .rows()
-            .filter(|part| self.system.owners.holder(*part).owner() == Some(who))
+            .partitions_by_topic()
+            .filter(|partition| self.system.owners.holder(*partition).owner() == Some(who))
             .collect()
     }
 
-    pub(in crate::observer) fn has_no_commit(&self, part: PartId) -> bool {
-        self.system.coordinator.offsets.of(part).committed.is_none()
+    pub(in crate::observer) fn has_no_commit(&self, partition: PartitionId) -> bool {
+        self.system.coordinator.offsets.of(partition).committed.is_none()
     }
 
     pub(in crate::observer) fn caption_start(&mut self, who: ConsumerId) {
@@ -45,42 +45,44 @@ impl Observation<'_> {
                 "It looks for the group’s coordinator, and will ask to join the group.".to_string()
             }
         };
-        self.add_event(format!("C{} starts", who + 1), text, Tone::Plain, Some(consumer(who)));
+        self.add_event(format!("C{} starts", who.number()), text, Tone::Plain, Some(consumer(who)));
     }
 
     pub fn caption_crash(&mut self, who: ConsumerId) {
-        let parts = self.holding_of(who);
+        let partitions = self.holding_of(who);
         let session = self.system.settings.session_timeout.0;
-        let eager = self.system.settings.eager();
-        let text = if parts.is_empty() && eager {
+        let eager = self.system.settings.is_eager();
+        let text = if partitions.is_empty() && eager {
             format!(
                 "It read no partition, so nothing stops until its session ends, {session} s after \
                  its last heartbeat. Then the whole group stops for a rebalance."
             )
-        } else if parts.is_empty() {
+        } else if partitions.is_empty() {
             "It read no partition, so nothing stops.".to_string()
         } else {
             format!(
                 "Nobody reads {} now. The coordinator does not know that yet: it waits {session} \
                  s for a heartbeat from C{}.",
-                self.naming().parts_named(&parts),
-                who + 1
+                self.naming().partitions_named(&partitions),
+                who.number()
             )
         };
-        self.add_event(format!("C{} crashes", who + 1), text, Tone::Bad, Some(consumer(who)));
+        self.add_event(format!("C{} crashes", who.number()), text, Tone::Bad, Some(consumer(who)));
     }
 
     pub fn caption_hang(&mut self, who: ConsumerId, until: Micros) {
-        let parts = self.holding_of(who);
-        let stops = match parts.is_empty() {
+        let partitions = self.holding_of(who);
+        let stops = match partitions.is_empty() {
             true => "It read no partition".into(),
-            false => format!("Meanwhile, nobody reads {}", self.naming().parts_named(&parts)),
+            false => {
+                format!("Meanwhile, nobody reads {}", self.naming().partitions_named(&partitions))
+            }
         };
         let text = format!(
             "None of its threads runs until {}, so it sends no heartbeats. {stops}.",
             secs(until)
         );
-        self.add_event(format!("C{} hangs", who + 1), text, Tone::Warn, Some(consumer(who)));
+        self.add_event(format!("C{} hangs", who.number()), text, Tone::Warn, Some(consumer(who)));
     }
 
     pub(in crate::observer) fn caption_wake(&mut self, who: ConsumerId) {
@@ -93,19 +95,28 @@ impl Observation<'_> {
             "It does not know yet that the group has removed it and given its partitions to others."
         };
         let tone = if fine { Tone::Plain } else { Tone::Warn };
-        self.add_event(format!("C{} wakes up", who + 1), text.into(), tone, Some(consumer(who)));
+        self.add_event(
+            format!("C{} wakes up", who.number()),
+            text.into(),
+            tone,
+            Some(consumer(who)),
+        );
     }
 
     /// Reports that a closing consumer is running `onPartitionsRevoked`, which can delay its exit.
-    pub(in crate::observer) fn caption_closing(&mut self, who: ConsumerId, parts: &[PartId]) {
+    pub(in crate::observer) fn caption_closing(
+        &mut self,
+        who: ConsumerId,
+        partitions: &[PartitionId],
+    ) {
         let text = format!(
             "It calls onPartitionsRevoked first, which takes {}. Until it has left the group, \
              nobody else gets {}.",
             length(self.system.settings.revoke_time.micros()),
-            self.naming().parts_named(parts)
+            self.naming().partitions_named(partitions)
         );
         self.add_event(
-            format!("C{} begins to close", who + 1),
+            format!("C{} begins to close", who.number()),
             text,
             Tone::Warn,
             Some(consumer(who)),
@@ -113,9 +124,9 @@ impl Observation<'_> {
     }
 
     pub(in crate::observer) fn caption_closed(&mut self, who: ConsumerId) {
-        let it = &self.system.consumers[usize::from(who)];
+        let it = &self.system.consumers[who.index()];
         let text = match (it.instance.is_some(), it.epoch < 0) {
-            (true, _) if self.system.settings.modern() => {
+            (true, _) if self.system.settings.uses_kip_848() => {
                 "Its last heartbeat, with epoch −2, says that it will be back: its partitions wait \
                  for it until its session ends."
             }
@@ -133,7 +144,7 @@ impl Observation<'_> {
             }
         };
         self.add_event(
-            format!("C{} closes", who + 1),
+            format!("C{} closes", who.number()),
             text.into(),
             Tone::Plain,
             Some(consumer(who)),
@@ -143,7 +154,7 @@ impl Observation<'_> {
     pub(in crate::observer) fn caption_poll_timeout(&mut self, who: ConsumerId) {
         let poll = self.system.settings.max_poll_interval.0;
         let fixed = self.system.consumer(who).is_some_and(|it| it.instance.is_some());
-        let (head, what) = match (fixed, self.system.settings.modern()) {
+        let (head, what) = match (fixed, self.system.settings.uses_kip_848()) {
             (false, _) => ("has to leave", "so its heartbeat thread leaves the group"),
             (true, false) => (
                 "sends no more heartbeats",
@@ -164,7 +175,7 @@ impl Observation<'_> {
             };
         let text =
             format!("{cause} {poll} s (max.poll.interval): the poll timeout has expired, {what}.");
-        self.add_event(format!("C{} {head}", who + 1), text, Tone::Bad, Some(consumer(who)));
+        self.add_event(format!("C{} {head}", who.number()), text, Tone::Bad, Some(consumer(who)));
     }
 
     pub(in crate::observer) fn caption_rebalance_notice(&mut self, who: ConsumerId) {
@@ -173,7 +184,7 @@ impl Observation<'_> {
         }
         let busy = self.system.settings.processes_in_poll_loop()
             && self.system.consumer(who).is_some_and(|it| it.busy.is_some());
-        let eager = !self.system.settings.cooperative();
+        let eager = !self.system.settings.is_cooperative();
         let text = match (busy, eager) {
             (true, _) => {
                 "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It finishes its batch, then \
@@ -189,45 +200,50 @@ impl Observation<'_> {
             }
         };
         self.add_event(
-            format!("C{} learns of the rebalance", who + 1),
+            format!("C{} learns of the rebalance", who.number()),
             text.into(),
             Tone::Plain,
             Some(consumer(who)),
         );
     }
 
-    pub(in crate::observer) fn caption_revoked(&mut self, who: ConsumerId, parts: &[PartId]) {
+    pub(in crate::observer) fn caption_revoked(
+        &mut self,
+        who: ConsumerId,
+        partitions: &[PartitionId],
+    ) {
         if !self.is_group_small() {
             return;
         }
-        let others = |id: &PartId| {
+        let others = |id: &PartitionId| {
             self.system.owners.holder(*id).reader().is_some_and(|reader| reader != who)
         };
-        let (taken, free): (Vec<PartId>, Vec<PartId>) = parts.iter().partition(|id| others(id));
+        let (taken, free): (Vec<PartitionId>, Vec<PartitionId>) =
+            partitions.iter().partition(|id| others(id));
         let mut text = Vec::new();
         if !free.is_empty() {
             let them = if free.len() == 1 { "it" } else { "them" };
             text.push(format!(
                 "Nobody reads {} until the group has assigned {them} again.",
-                self.naming().parts_named(&free)
+                self.naming().partitions_named(&free)
             ));
         }
         if !taken.is_empty() {
-            let parts = self.naming().parts_named(&taken);
-            let number = who + 1;
+            let partitions = self.naming().partitions_named(&taken);
+            let number = who.number();
             text.push(format!(
-                "Other members read {parts} already, since the group had removed C{number}."
+                "Other members read {partitions} already, since the group had removed C{number}."
             ));
         }
         let text = text.join(" ");
-        let head = format!("C{} gives up {}", who + 1, count(parts.len(), "partition"));
+        let head = format!("C{} gives up {}", who.number(), count(partitions.len(), "partition"));
         self.add_event(head, text, Tone::Warn, Some(consumer(who)));
     }
 
     pub(in crate::observer) fn caption_reading(
         &mut self,
         who: ConsumerId,
-        begun: &[(PartId, u64)],
+        begun: &[(PartitionId, u64)],
     ) {
         if begun.is_empty() || !self.is_group_small() {
             return;
@@ -235,7 +251,9 @@ impl Observation<'_> {
         let list: Vec<String> = begun
             .iter()
             .take(MAX_NAMED)
-            .map(|(part, from)| format!("{} from {from}", self.naming().part_name(*part)))
+            .map(|(partition, from)| {
+                format!("{} from {from}", self.naming().partition_name(*partition))
+            })
             .collect();
         let more = if begun.len() > MAX_NAMED {
             format!(" and {} more", begun.len() - MAX_NAMED)
@@ -243,15 +261,16 @@ impl Observation<'_> {
             String::new()
         };
         let list = list.join(", ");
-        let text = match begun.iter().filter(|(part, _)| self.has_no_commit(*part)).count() {
-            0 => format!("It begins at the committed offsets: {list}{more}."),
-            new => format!(
-                "It has no committed offset for {}. {} It reads {list}{more}.",
-                count(new, "partition"),
-                self.system.settings.reset.effect()
-            ),
-        };
-        let head = format!("C{} starts reading {}", who + 1, count(begun.len(), "partition"));
+        let text =
+            match begun.iter().filter(|(partition, _)| self.has_no_commit(*partition)).count() {
+                0 => format!("It begins at the committed offsets: {list}{more}."),
+                new => format!(
+                    "It has no committed offset for {}. {} It reads {list}{more}.",
+                    count(new, "partition"),
+                    self.system.settings.reset.effect()
+                ),
+            };
+        let head = format!("C{} starts reading {}", who.number(), count(begun.len(), "partition"));
         self.add_event(head, text, Tone::Plain, Some(consumer(who)));
     }
 
@@ -268,7 +287,7 @@ impl Observation<'_> {
         let text = format!(
             "All members have joined. C{}, the group’s leader, runs the {word} assignor for {}: \
              {each} partitions each.",
-            who + 1,
+            who.number(),
             count(members, "member")
         );
         self.add_event(format!("Generation {generation}"), text, Tone::Plain, Some(consumer(who)));
@@ -288,7 +307,7 @@ impl Observation<'_> {
             _ => "The group has a newer epoch than this member.",
         };
         self.add_event(
-            format!("C{}: {}", who + 1, error.name()),
+            format!("C{}: {}", who.number(), error.name()),
             text.into(),
             Tone::Warn,
             Some(consumer(who)),
@@ -308,13 +327,18 @@ impl Observation<'_> {
                  with an error.",
             ),
         };
-        self.add_event(format!("C{} {head}", who + 1), text.into(), Tone::Bad, Some(consumer(who)));
+        self.add_event(
+            format!("C{} {head}", who.number()),
+            text.into(),
+            Tone::Bad,
+            Some(consumer(who)),
+        );
     }
 
     pub(in crate::observer) fn caption_commit_refused(&mut self, who: ConsumerId, error: Error) {
         let text = "The committed offsets stay where they were, and a partition’s next consumer \
                     begins there.";
-        let head = format!("C{}’s commit is refused: {}", who + 1, error.name());
+        let head = format!("C{}’s commit is refused: {}", who.number(), error.name());
         self.add_event(head, text.into(), Tone::Warn, Some(consumer(who)));
     }
 
@@ -335,11 +359,11 @@ impl Observation<'_> {
             }
             _ => "The batch stays uncommitted, and may be processed again.",
         };
-        let head = format!("C{}: {}", who + 1, exception.name());
+        let head = format!("C{}: {}", who.number(), exception.name());
         self.add_event(head, format!("{cause} {effect}"), Tone::Warn, Some(consumer(who)));
     }
 
-    pub(in crate::observer) fn caption_second_group(&mut self, added: &[PartId]) {
+    pub(in crate::observer) fn caption_second_group(&mut self, added: &[PartitionId]) {
         let name = self.naming().group_title(SECOND_GROUP);
         let head = if self.system.second_group.bookmarks.len() == added.len() {
             format!("{name} starts, as a second group")
@@ -347,9 +371,11 @@ impl Observation<'_> {
             format!("{name} finds {}", count(added.len(), "new partition"))
         };
         let reset = self.system.settings.second_reset;
-        let parts = || added.iter().map(|part| self.system.cluster.partition(*part));
-        let older: u64 = parts().map(|part| part.high_watermark.saturating_sub(part.base)).sum();
-        let skips = parts().any(|part| part.reset_offset(reset) > part.base);
+        let partitions = || added.iter().map(|partition| self.system.cluster.partition(*partition));
+        let older: u64 = partitions()
+            .map(|partition| partition.high_watermark.saturating_sub(partition.base))
+            .sum();
+        let skips = partitions().any(|partition| partition.reset_offset(reset) > partition.base);
         let (does, tone) = if skips { ("skips", Tone::Warn) } else { ("reads", Tone::Plain) };
         let text = format!(
             "It has no committed offsets there. {} It {does} {}.",

@@ -15,7 +15,7 @@ impl Observation<'_> {
         let consumers = self.system.consumers.len();
         let head = format!(
             "{} and {}",
-            count(self.system.cluster.sources(), "partition"),
+            count(self.system.cluster.source_partition_count(), "partition"),
             count(consumers, "consumer")
         );
         let rate = self.system.settings.rate;
@@ -37,7 +37,7 @@ impl Observation<'_> {
         // A timer may also end a wait without removing anybody.
         let Some(first) = gone.first() else { return };
         let head = if gone.len() == 1 {
-            format!("C{} is removed", first + 1)
+            format!("C{} is removed", first.number())
         } else {
             format!("{} are removed", count(gone.len(), "member"))
         };
@@ -140,7 +140,7 @@ impl Observation<'_> {
         if self.system.coordinator.group.status().state == GroupState::Empty {
             return;
         }
-        let all = self.system.cluster.read_rows().count();
+        let all = self.system.cluster.consumed_partitions().count();
         // `moved` can be less than the minimum for a balanced assignment (`least`): a partition
         // does not count as moved if its new consumer dies during the rebalance.
         let moved = match (it.moved, it.least) {
@@ -171,11 +171,11 @@ impl Observation<'_> {
             let has = |who: &ConsumerId| {
                 self.system
                     .cluster
-                    .rows()
-                    .any(|part| self.system.owners.holder(part).reader() == Some(*who))
+                    .partitions_by_topic()
+                    .any(|partition| self.system.owners.holder(partition).reader() == Some(*who))
             };
             let members = self.system.consumers.len();
-            let readers = (0..members as ConsumerId).filter(has).count();
+            let readers = ConsumerId::all(members).filter(has).count();
             format!(
                 "{readers} of {} read the group’s {}.",
                 count(members, "consumer"),

@@ -1,9 +1,9 @@
 //! What goes wrong with records, at producers and at consumers.
 
 use crate::observer::Observation;
-use crate::subjects::{partition, producer};
+use crate::subjects;
 use crate::system::consumer::MAX_ATTEMPTS;
-use crate::types::{ConsumerId, FetchedRecord, PartId, ProducerId};
+use crate::types::{ConsumerId, FetchedRecord, PartitionId, ProducerId};
 use explainer::words::count;
 use explainer::{Percent, Tone};
 
@@ -17,33 +17,33 @@ impl Observation<'_> {
         let text = format!(
             "It begins at offset {} of {}: {why}.",
             first.offset,
-            self.naming().part_name(first.part)
+            self.naming().partition_name(first.partition)
         );
-        let head = format!("C{} processes records again", who + 1);
-        self.add_event(head, text, Tone::Warn, Some(partition(first.part)));
+        let head = format!("C{} processes records again", who.number());
+        self.add_event(head, text, Tone::Warn, Some(subjects::partition(first.partition)));
     }
 
     pub(in crate::observer) fn caption_skipped(
         &mut self,
         who: ConsumerId,
-        part: PartId,
+        partition: PartitionId,
         first: u64,
         n: usize,
     ) {
-        let why = match self.has_no_commit(part) {
+        let why = match self.has_no_commit(partition) {
             true => "The group has no committed offset there, auto.offset.reset is latest",
             false => "They were committed before they were processed",
         };
         let text = format!(
             "They are in {}, from offset {first} on. {why}, and C{} begins after them.",
-            self.naming().part_name(part),
-            who + 1
+            self.naming().partition_name(partition),
+            who.number()
         );
         self.add_event(
             format!("{} will never be processed", count(n, "record")),
             text,
             Tone::Bad,
-            Some(partition(part)),
+            Some(subjects::partition(partition)),
         );
     }
 
@@ -51,15 +51,15 @@ impl Observation<'_> {
         let text = format!(
             "It tries this record again every second, and processes no other record of {} or of \
              its other partitions.",
-            self.naming().part_name(next.part)
+            self.naming().partition_name(next.partition)
         );
         let head = format!(
             "C{} cannot process offset {} of {}",
-            who + 1,
+            who.number(),
             next.offset,
-            self.naming().part_name(next.part)
+            self.naming().partition_name(next.partition)
         );
-        self.add_event(head, text, Tone::Bad, Some(partition(next.part)));
+        self.add_event(head, text, Tone::Bad, Some(subjects::partition(next.partition)));
     }
 
     pub(in crate::observer) fn caption_failed(
@@ -67,25 +67,25 @@ impl Observation<'_> {
         who: ConsumerId,
         next: FetchedRecord,
         failed: u8,
-        to: Option<PartId>,
+        to: Option<PartitionId>,
     ) {
         if !self.is_group_small() || self.system.settings.poison_share > Percent(10) {
             return;
         }
-        let number = who + 1;
+        let number = who.number();
         let text = match to {
             Some(to) if failed < MAX_ATTEMPTS => {
                 format!(
                     "The record goes to {} to be tried again, and C{number} goes on with the next \
                      one.",
-                    self.naming().part_name(to)
+                    self.naming().partition_name(to)
                 )
             }
             Some(to) => {
                 format!(
                     "The record has failed {failed} times. It goes to {}, where a person has to \
                      look at it.",
-                    self.naming().part_name(to)
+                    self.naming().partition_name(to)
                 )
             }
             None => format!("C{number} skips this record, and goes on with the next one."),
@@ -93,26 +93,30 @@ impl Observation<'_> {
         let head = format!(
             "C{number} cannot process offset {} of {}",
             next.offset,
-            self.naming().part_name(next.part)
+            self.naming().partition_name(next.partition)
         );
-        self.add_event(head, text, Tone::Warn, Some(partition(next.part)));
+        self.add_event(head, text, Tone::Warn, Some(subjects::partition(next.partition)));
     }
 
     /// Reports that a partition has too few in-sync replicas.
-    pub(in crate::observer) fn caption_too_few_in_sync(&mut self, id: ProducerId, part: PartId) {
-        let it = self.system.cluster.partition(part);
+    pub(in crate::observer) fn caption_too_few_in_sync(
+        &mut self,
+        id: ProducerId,
+        partition: PartitionId,
+    ) {
+        let it = self.system.cluster.partition(partition);
         let text = format!(
             "{} has {} in sync, and min.insync.replicas is {}: NOT_ENOUGH_REPLICAS. The producer \
              tries again for 120 s.",
-            self.naming().part_name(part),
+            self.naming().partition_name(partition),
             count(it.isr.len(), "replica"),
             it.min_isr,
         );
         self.add_event(
-            format!("P{}’s records are refused", u32::from(id) + 1),
+            format!("P{}’s records are refused", id.number()),
             text,
             Tone::Warn,
-            Some(partition(part)),
+            Some(subjects::partition(partition)),
         );
     }
 
@@ -120,12 +124,12 @@ impl Observation<'_> {
     pub(in crate::observer) fn caption_retried(
         &mut self,
         id: ProducerId,
-        part: PartId,
+        partition: PartitionId,
         copies: u64,
         known: usize,
     ) {
-        let name = self.naming().part_name(part);
-        let number = u32::from(id) + 1;
+        let name = self.naming().partition_name(partition);
+        let number = id.number();
         let (head, text, tone) = match copies {
             0 => (
                 format!("P{number}’s retries are recognised"),
@@ -148,20 +152,20 @@ impl Observation<'_> {
                 Tone::Bad,
             ),
         };
-        self.add_event(head, text, tone, Some(partition(part)));
+        self.add_event(head, text, tone, Some(subjects::partition(partition)));
     }
 
-    pub(in crate::observer) fn caption_given_up(&mut self, id: ProducerId, part: PartId) {
+    pub(in crate::observer) fn caption_given_up(&mut self, id: ProducerId, partition: PartitionId) {
         let text = format!(
             "A record for {} was not acknowledged within 120 s (delivery.timeout), so the \
              producer drops it with a TimeoutException.",
-            self.naming().part_name(part)
+            self.naming().partition_name(partition)
         );
         self.add_event(
-            format!("P{} gives records up", u32::from(id) + 1),
+            format!("P{} gives records up", id.number()),
             text,
             Tone::Bad,
-            Some(producer(id)),
+            Some(subjects::producer(id)),
         );
     }
 }

@@ -10,7 +10,7 @@ use crate::picture::notes::note_text;
 use crate::queries::PartitionView;
 use crate::settings::Commit;
 use crate::system::consumer::Consumer;
-use crate::types::PartId;
+use crate::types::PartitionId;
 use draw::scene::Token;
 use explainer::words::{capitalised, count};
 use sketch::sizes::{CARD_CORNER, LINE_HEIGHT, MEDIUM, THICK, THIN};
@@ -47,15 +47,15 @@ impl Picture<'_> {
     pub(super) fn fits_commits(&self) -> bool {
         let world = self.world;
         world.consumers().len() == 2
-            && world.consumers().iter().all(|it| it.life == u32::from(!it.up()))
+            && world.consumers().iter().all(|it| it.incarnation == u32::from(!it.is_running()))
             && world.settings().poison_share.0 == 0
     }
 
-    fn handover(&self, part: PartitionView) -> Handover {
+    fn handover(&self, partition: PartitionView) -> Handover {
         let journal = &self.world.observer.journal;
         let first = journal.batches.first().map(|it| it.who);
         let has_passed =
-            first.is_some() && part.holder().reader().is_some_and(|who| Some(who) != first);
+            first.is_some() && partition.holder().reader().is_some_and(|who| Some(who) != first);
         let resumed = journal.batches.iter().find(|it| Some(it.who) != first).map(|it| it.start);
         Handover {
             batch: journal.batches.iter().rfind(|it| Some(it.who) == first).copied(),
@@ -63,8 +63,8 @@ impl Picture<'_> {
                 .attempts
                 .iter()
                 .rfind(|it| Some(it.who) == first)
-                .map_or(0, |it| it.job.offset + 1),
-            resumed: resumed.or(Some(part.done_to()).filter(|_| has_passed)),
+                .map_or(0, |it| it.fetched.offset + 1),
+            resumed: resumed.or(Some(partition.done_to()).filter(|_| has_passed)),
         }
     }
 
@@ -72,7 +72,12 @@ impl Picture<'_> {
         self.world.settings().commit == Commit::Transaction
     }
 
-    pub(super) fn draw_commits(&self, sketch: &mut Sketch, id: PartId, part: PartitionView) {
+    pub(super) fn draw_commits(
+        &self,
+        sketch: &mut Sketch,
+        id: PartitionId,
+        partition: PartitionView,
+    ) {
         let lane = Track::share(1.5).at_most(HIGHEST_LANE * sketch.em);
         let line = sketch.lines(1);
         let heading = sketch.lines(2).only_if(sketch.size != Size::Phone);
@@ -82,8 +87,8 @@ impl Picture<'_> {
             [heading, line, line, log, lane, lane, line, sketch.note_row(2)],
         );
         let (names, room) = log.split_left(self.names_width(sketch));
-        let cells = Cells::new(room, part.end().max(FEWEST_CELLS));
-        let handover = self.handover(part);
+        let cells = Cells::new(room, partition.end().max(FEWEST_CELLS));
+        let handover = self.handover(partition);
         let (guarantee, rule) = match self.world.settings().commit {
             Commit::Auto => ("Automatic commits", "commit every few seconds"),
             Commit::AfterBatch => ("At least once", "process, then commit"),
@@ -111,9 +116,9 @@ impl Picture<'_> {
             );
             sketch.label(warning(words).ink(colour), Place::at(span.in_row(verdict).middle()));
         }
-        self.partition_thing(sketch, log, id, part);
-        sketch.label(Text::soft(&self.part_label(id)).or("log"), Place::inside(names));
-        for (offset, record) in (0..).zip(part.log.iter()) {
+        self.partition_thing(sketch, log, id, partition);
+        sketch.label(Text::soft(&self.partition_label(id)).or("log"), Place::inside(names));
+        for (offset, record) in (0..).zip(partition.log.iter()) {
             let is_plain = self.fate(record.id).processed > 0 && !offsets.contains(&offset);
             self.draw_record(
                 sketch,
@@ -130,7 +135,7 @@ impl Picture<'_> {
             for offset in
                 handover.hole().filter(|_| handover.batch.is_some_and(|it| it.who != who.id))
             {
-                let Some(record) = part.record(offset) else { continue };
+                let Some(record) = partition.record(offset) else { continue };
                 self.draw_record(sketch, results.at(offset).scaled(0.8), record.id, Shade::Missing);
             }
         }
@@ -150,7 +155,7 @@ impl Picture<'_> {
                 Place::at(span.middle()).within(span.w),
             );
         }
-        let foot = cells.at(handover.resumed.unwrap_or(part.done_to())).bottom_left();
+        let foot = cells.at(handover.resumed.unwrap_or(partition.done_to())).bottom_left();
         let top = Point::new(foot.x, flag.y);
         sketch.line(top, foot, Style::line(Token::Ink, THICK));
         let ribbon = draw_ribbon(sketch, top, sketch.em, Token::Ink);
@@ -182,7 +187,7 @@ impl Picture<'_> {
         let is_first = handover.batch.is_some_and(|it| it.who == who.id);
         let Some(start) = (if is_first { Some(0) } else { handover.resumed }) else { return };
         let from = cells.at(start).left_middle();
-        let next = cells.at(attempts().next_back().map_or(start, |it| it.job.offset + 1));
+        let next = cells.at(attempts().next_back().map_or(start, |it| it.fetched.offset + 1));
         let origin = if is_first { from } else { Point::new(from.x, log_y) };
         sketch.path(
             &Path::through([origin, from, next.left_middle()]),
@@ -190,13 +195,13 @@ impl Picture<'_> {
         );
         let has_aborted = is_first && self.is_transactional() && !handover.overlap().is_empty();
         for attempt in attempts() {
-            let cell = cells.at(attempt.job.offset);
-            let is_aborted = has_aborted && handover.overlap().contains(&attempt.job.offset);
-            let counts = !is_aborted && self.fate(attempt.job.record).processed > 0;
+            let cell = cells.at(attempt.fetched.offset);
+            let is_aborted = has_aborted && handover.overlap().contains(&attempt.fetched.offset);
+            let counts = !is_aborted && self.fate(attempt.fetched.record).processed > 0;
             self.draw_result(
                 sketch,
                 cell,
-                attempt.job.record,
+                attempt.fetched.record,
                 who.id,
                 if counts { Shade::Fresh } else { Shade::Done },
             );
@@ -208,7 +213,7 @@ impl Picture<'_> {
                 );
             }
         }
-        if !who.up() && !self.world.has_closed(who.id) {
+        if !who.is_running() && !self.world.has_closed(who.id) {
             let radius = (LINE_HEIGHT * sketch.em).min(next.w / 4.0);
             let badge = sketch.inside(Area::of_disc(next.left_middle().right(radius), radius));
             sketch.failure_badge(badge.middle(), radius);
@@ -243,7 +248,7 @@ impl Picture<'_> {
                 &format!("{name}’s transaction is aborted."),
                 &format!("Only committed {result}s count."),
             )
-        } else if first.up() {
+        } else if first.is_running() {
             note_text(
                 &format!("{name} makes a {result} for each {record}."),
                 "Kafka knows only the committed offset.",

@@ -25,10 +25,11 @@ impl Picture<'_> {
             [Track::fixed(sized(sketch, NAMES_WIDTH)), narrow, narrow, Track::rest()],
         );
         let lowest = LINE_HEIGHT * sketch.em;
-        let height = |part: PartitionView, across: usize| {
-            (part.log.len().div_ceil(across) as f32 * logs.w / across as f32).max(lowest)
+        let height = |partition: PartitionView, across: usize| {
+            (partition.log.len().div_ceil(across) as f32 * logs.w / across as f32).max(lowest)
         };
-        let needed = |across| self.rows.iter().map(|(_, part)| height(*part, across)).sum::<f32>();
+        let needed =
+            |across| self.rows.iter().map(|(_, partition)| height(*partition, across)).sum::<f32>();
         let row_count = self.rows.len() as f32;
         let Some(across) =
             RECORDS_PER_LINE.into_iter().find(|it| needed(*it) + gap * row_count <= logs.h)
@@ -36,27 +37,30 @@ impl Picture<'_> {
             return self.draw(sketch);
         };
         let size = logs.w / across as f32;
-        let tracks =
-            self.rows.iter().map(|(_, part)| Track::fixed(height(*part, across))).collect();
+        let tracks = self
+            .rows
+            .iter()
+            .map(|(_, partition)| Track::fixed(height(*partition, across)))
+            .collect();
         let rows = logs.rows_of((logs.h - needed(across)) / row_count, tracks);
         let seats = self.seats(sketch, consumers);
-        for (&(id, part), row) in self.rows.iter().zip(rows) {
+        for (&(id, partition), row) in self.rows.iter().zip(rows) {
             let name = names.in_row(row);
-            self.partition_thing(sketch, row, id, part);
-            sketch.label(Text::soft(&number(part.number)), Place::at(name.middle()));
-            let paper = row.left_part(size * part.log.len().max(1) as f32);
+            self.partition_thing(sketch, row, id, partition);
+            sketch.label(Text::soft(&number(partition.number)), Place::at(name.middle()));
+            let paper = row.left_part(size * partition.log.len().max(1) as f32);
             let outline = Style::filled(Token::Card).outlined(WIRE, HAIRLINE);
             sketch.rect(
                 paper,
                 CELL_CORNER * sketch.em,
-                if part.log.is_empty() { outline.dashed() } else { outline },
+                if partition.log.is_empty() { outline.dashed() } else { outline },
             );
-            let lines = part.log.len().div_ceil(across);
+            let lines = partition.log.len().div_ceil(across);
             let cell = |index: usize| -> Area {
                 row.row(index / across, lines).column(index % across, across)
             };
             let head = self.world.read_head(id) as usize;
-            for (index, record) in part.log.iter().enumerate() {
+            for (index, record) in partition.log.iter().enumerate() {
                 self.draw_sign(
                     sketch,
                     cell(index).scaled(1.1),
@@ -64,20 +68,22 @@ impl Picture<'_> {
                     if index < head { Shade::Done } else { Shade::Fresh },
                 );
             }
-            let Some(who) = part.holder().reader() else { continue };
+            let Some(who) = partition.holder().reader() else { continue };
             let style = Style::line(colour_of(who), MEDIUM);
-            if head < part.log.len() {
+            if head < partition.log.len() {
                 sketch.rect(cell(head), CELL_CORNER * sketch.em, style);
             }
-            if let Some(socket) = seats.get(usize::from(who)).and_then(Seat::socket) {
+            if let Some(socket) = seats.get(who.index()).and_then(Seat::socket) {
                 sketch.path(&Path::at(name.left_middle()).sweep_to(socket), style);
             }
         }
         self.draw_consumers(sketch, &seats);
         if let Some(action) = self.note_on_actions() {
             sketch.label(action.text, Place::inside(note));
-        } else if let Some((id, _)) = self.rows.iter().max_by_key(|(_, part)| part.log.len()) {
-            let name = self.part_label(*id);
+        } else if let Some((id, _)) =
+            self.rows.iter().max_by_key(|(_, partition)| partition.log.len())
+        {
+            let name = self.partition_label(*id);
             let head = format!(
                 "{} gets the most.",
                 if self.world.cluster().topics.len() == 1 { capitalised(&name) } else { name }

@@ -6,7 +6,7 @@ use crate::names::{colour_of, key_colour};
 use crate::picture::notes::note_text;
 use crate::picture::{Picture, previous_owner};
 use crate::queries::PartitionView;
-use crate::types::{KeyId, PartId, RecordId};
+use crate::types::{KeyId, PartitionId, RecordId};
 use draw::scene::Token;
 use explainer::words::{capitalised, number};
 use sim::Micros;
@@ -73,7 +73,7 @@ impl Picture<'_> {
                 .journal
                 .attempts
                 .iter()
-                .find(|it| it.job.record == id)
+                .find(|it| it.fetched.record == id)
                 .map(|it| it.at);
             let overtaken = processed
                 .and_then(|at| all.iter().find(|it| it.processed.is_none_or(|older| at < older)));
@@ -96,23 +96,26 @@ impl Picture<'_> {
         let settings = self.world.settings();
         let [old, new] = [settings.partitions, self.rows.len() as u32]
             .map(|all| (all, settings.partition_for(KEY, all)));
-        let has_key =
-            |part: PartitionView| part.number == new.1 || part.log.iter().any(|it| it.key == KEY);
+        let has_key = |partition: PartitionView| {
+            partition.number == new.1 || partition.log.iter().any(|it| it.key == KEY)
+        };
         let shows_all = sketch.size != Size::Phone || self.rows.len() <= 2;
         let shown: Vec<_> =
-            self.rows.iter().filter(|(_, part)| shows_all || has_key(*part)).collect();
-        let places = shown.iter().map(|(_, part)| part.end() + 1).fold(FEWEST_CELLS, u64::max);
+            self.rows.iter().filter(|(_, partition)| shows_all || has_key(*partition)).collect();
+        let places =
+            shown.iter().map(|(_, partition)| partition.end() + 1).fold(FEWEST_CELLS, u64::max);
         let switch = producer.fitted(1.0);
-        for (index, &&(id, part)) in shown.iter().enumerate() {
+        for (index, &&(id, partition)) in shown.iter().enumerate() {
             let row = logs.row(index, shown.len());
             let cells =
                 Cells::new(row.padded(0.0, LINE_HEIGHT * sketch.em + sketch.space.small), places);
-            self.draw_numbered_log(sketch, seats.in_row(row), cells, (id, part), &records);
-            let Some((all, home)) = [new, old].into_iter().find(|(_, home)| *home == part.number)
+            self.draw_numbered_log(sketch, seats.in_row(row), cells, (id, partition), &records);
+            let Some((all, home)) =
+                [new, old].into_iter().find(|(_, home)| *home == partition.number)
             else {
                 continue;
             };
-            let tip = cells.at(part.end()).right_middle().right(2.0 * THICK);
+            let tip = cells.at(partition.end()).right_middle().right(2.0 * THICK);
             let is_level = (tip.y - switch.middle().y).abs() < THICK;
             let bend = Point::new(switch.middle().x, tip.y);
             let route = if is_level {
@@ -175,13 +178,13 @@ impl Picture<'_> {
         sketch: &mut Sketch,
         seat: Area,
         cells: Cells,
-        (id, part): (PartId, PartitionView),
+        (id, partition): (PartitionId, PartitionView),
         records: &[Numbered],
     ) {
-        let all = cells.span(0, part.end() + 1);
-        self.partition_thing(sketch, all, id, part);
-        let is_new = part.number >= self.world.settings().partitions;
-        let name = self.part_label(id) + if is_new { " is new" } else { "" };
+        let all = cells.span(0, partition.end() + 1);
+        self.partition_thing(sketch, all, id, partition);
+        let is_new = partition.number >= self.world.settings().partitions;
+        let name = self.partition_label(id) + if is_new { " is new" } else { "" };
         let wire_y = all.bottom() + sketch.space.medium + THICK;
         let under = Point::new(all.x, wire_y + LINE_HEIGHT * sketch.em / 2.0);
         let rise = LINE_HEIGHT * sketch.em / 2.0 + THICK;
@@ -193,8 +196,8 @@ impl Picture<'_> {
             _ => Place::starting_at(all.top_left().up(rise).left(sketch.space.large)),
         };
         sketch.label(Text::soft(&name), place);
-        draw_slot(sketch, cells.at(part.end()));
-        for (offset, record) in (0..).zip(part.log.iter()) {
+        draw_slot(sketch, cells.at(partition.end()));
+        for (offset, record) in (0..).zip(partition.log.iter()) {
             let cell = cells.at(offset);
             let Some(it) = records.iter().find(|it| it.id == record.id) else {
                 self.draw_record(sketch, cell, record.id, Shade::Done);
@@ -221,9 +224,9 @@ impl Picture<'_> {
             sketch
                 .label(Text::name(it.event).small().ink(it.colour()).optional(), place.or(shifted));
         }
-        let Some(who) = part.holder().owner().or(previous_owner(part)) else { return };
+        let Some(who) = partition.holder().owner().or(previous_owner(partition)) else { return };
         let socket = self.draw_seated(sketch, seat, who).flank();
-        if let Some(head) = self.draw_head(sketch, cells, id, part) {
+        if let Some(head) = self.draw_head(sketch, cells, id, partition) {
             let corners = [
                 head.bottom_middle(),
                 Point::new(head.middle().x, wire_y),

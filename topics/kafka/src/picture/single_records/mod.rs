@@ -16,7 +16,7 @@ use crate::names::{TOPICS, colour_of};
 use crate::observer::records::RecordStatus;
 use crate::queries::PartitionView;
 use crate::subjects;
-use crate::types::{ConsumerId, PartId, RecordId};
+use crate::types::{ConsumerId, PartitionId, RecordId};
 use draw::scene::{Ink, Token};
 use sketch::sizes::{CELL_CORNER, HAIRLINE, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Path, Place, Size, Sketch, Style, Text, WIRE, faded, tint};
@@ -90,20 +90,20 @@ impl Picture<'_> {
     /// Draws the whole cluster instead if the run is too large for the story.
     pub(super) fn draw_story(&self, sketch: &mut Sketch, story: Story) {
         let world = self.world;
-        let Some(&(id, part)) = self.rows.first().filter(|_| !world.setup.is_pasted) else {
+        let Some(&(id, partition)) = self.rows.first().filter(|_| !world.setup.is_pasted) else {
             return self.draw(sketch);
         };
         let is_short =
             world.observer.fates.len() <= MOST_RECORDS && world.observer.journal.is_complete();
-        let is_one_log = is_short && world.cluster().sources() == 1;
+        let is_one_log = is_short && world.cluster().source_partition_count() == 1;
         match story {
-            Story::Replicas if is_one_log => self.draw_replicas(sketch, id, part),
+            Story::Replicas if is_one_log => self.draw_replicas(sketch, id, partition),
             Story::Commits if is_one_log && self.fits_commits() => {
-                self.draw_commits(sketch, id, part)
+                self.draw_commits(sketch, id, partition)
             }
             Story::KeyOrder if is_short && self.fits_key_order() => self.draw_key_order(sketch),
             Story::Poison if is_one_log && world.consumers().len() == 1 => {
-                self.draw_poison(sketch, id, part)
+                self.draw_poison(sketch, id, partition)
             }
             Story::HotKey if sketch.size == Size::Phone => self.draw_hot_key(sketch),
             _ => self.draw(sketch),
@@ -199,10 +199,10 @@ impl Picture<'_> {
         &self,
         sketch: &mut Sketch,
         cells: Cells,
-        id: PartId,
-        part: PartitionView,
+        id: PartitionId,
+        partition: PartitionView,
     ) -> Option<Area> {
-        let who = part.holder().reader()?;
+        let who = partition.holder().reader()?;
         let frame = cells.at(self.world.read_head(id)).grown(THICK);
         sketch.rect(frame, frame.h / 7.0, Style::line(colour_of(who), THICK));
         Some(frame)

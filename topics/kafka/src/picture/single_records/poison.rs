@@ -6,7 +6,7 @@ use crate::picture::Picture;
 use crate::picture::notes::note_text;
 use crate::queries::PartitionView;
 use crate::settings::OnFailure;
-use crate::types::{PartId, RecordId};
+use crate::types::{ConsumerId, PartitionId, RecordId};
 use draw::scene::Token;
 use explainer::words::{count, number};
 use sketch::sizes::{BADGE_RADIUS, MEDIUM, THICK, THIN};
@@ -18,7 +18,12 @@ const ARROW_CELLS: u64 = 2;
 const HIGHEST_ROW: Em = Em(6.5);
 
 impl Picture<'_> {
-    pub(super) fn draw_poison(&self, sketch: &mut Sketch, id: PartId, part: PartitionView) {
+    pub(super) fn draw_poison(
+        &self,
+        sketch: &mut Sketch,
+        id: PartitionId,
+        partition: PartitionView,
+    ) {
         let world = self.world;
         let further = self.rows.get(1).zip(self.rows.last());
         let row = Track::rest().at_most(HIGHEST_ROW * sketch.em);
@@ -41,32 +46,34 @@ impl Picture<'_> {
         let (names, room) = log.split_left(self.names_width(sketch));
         let further_cells = further
             .map_or(0, |(retry, dead)| retry.1.end().max(2) + ARROW_CELLS + dead.1.end() + 2);
-        let places = (part.end() + 1).max(further_cells).max(FEWEST_CELLS);
+        let places = (partition.end() + 1).max(further_cells).max(FEWEST_CELLS);
         let cells = Cells::new(room, places);
 
-        self.draw_seated(sketch, names.in_row(title.union(above)), 0);
+        self.draw_seated(sketch, names.in_row(title.union(above)), ConsumerId(0));
         self.draw_attempts(
             sketch,
             room.in_row(title),
             Cells::new(room.in_row(attempts), places),
             places,
         );
-        sketch
-            .label(self.topic_label(sketch, part.tp.topic, names.w).small(), Place::inside(names));
-        self.draw_poisoned_log(sketch, cells, id, part);
+        sketch.label(
+            self.topic_label(sketch, partition.tp.topic, names.w).small(),
+            Place::inside(names),
+        );
+        self.draw_poisoned_log(sketch, cells, id, partition);
         let poison = (0..)
-            .zip(part.log.iter())
+            .zip(partition.log.iter())
             .find(|(_, it)| self.fate(it.id).poison)
             .map(|(at, it)| (at, it.id));
         if let Some((&(retry_id, retry), &(dead_id, dead))) = further {
             let row = Cells::new(room.in_row(topics), places);
             let retry_cells = Cells { first: row.at((places - further_cells).min(1)) };
             let dead_cells = Cells { first: retry_cells.at(retry.end().max(2) + 1 + ARROW_CELLS) };
-            for (cells, id, part, name) in [
+            for (cells, id, partition, name) in [
                 (retry_cells, retry_id, retry, "retry topic"),
                 (dead_cells, dead_id, dead, "dead letters"),
             ] {
-                self.draw_poisoned_log(sketch, cells, id, part);
+                self.draw_poisoned_log(sketch, cells, id, partition);
                 sketch.label(
                     Text::name(name).small(),
                     Place::starting_at(cells.first.in_row(captions).left_middle()),
@@ -84,17 +91,17 @@ impl Picture<'_> {
             let words = if self.fate(record).set_aside { "skipped" } else { "poison" };
             sketch.label(warning(words), Place::below(cells.at(offset).grown(THICK)));
             if world.observer.consumers.iter().any(|it| it.blocked_by.is_some())
-                && offset + 1 < part.end()
+                && offset + 1 < partition.end()
             {
                 let span = cells
-                    .span(offset + 1, part.end())
+                    .span(offset + 1, partition.end())
                     .in_row(below.top_part(below.h / 4.0))
                     .padded(sketch.em, 0.0);
                 let bracket =
                     Path::in_area(span, &[(0.0, 0.0), (0.0, 1.0), (1.0, 1.0), (1.0, 0.0)]);
                 sketch.path(&bracket, Style::line(Token::Soft, THIN));
                 sketch.label(
-                    Text::soft(&format!("{} waiting", number(part.end() - offset - 1))),
+                    Text::soft(&format!("{} waiting", number(partition.end() - offset - 1))),
                     Place::below(span),
                 );
             }
@@ -106,11 +113,11 @@ impl Picture<'_> {
         &self,
         sketch: &mut Sketch,
         cells: Cells,
-        id: PartId,
-        part: PartitionView,
+        id: PartitionId,
+        partition: PartitionView,
     ) {
-        self.partition_thing(sketch, cells.span(0, part.end() + 1), id, part);
-        for (offset, record) in (0..).zip(part.log.iter()) {
+        self.partition_thing(sketch, cells.span(0, partition.end() + 1), id, partition);
+        for (offset, record) in (0..).zip(partition.log.iter()) {
             match self.fate(record.id) {
                 fate if fate.poison => {
                     self.draw_record(sketch, cells.at(offset).inset(THIN), record.id, Shade::Faulty)
@@ -121,9 +128,9 @@ impl Picture<'_> {
                 _ => self.draw_record(sketch, cells.at(offset), record.id, Shade::Fresh),
             }
         }
-        draw_slot(sketch, cells.at(part.end()));
+        draw_slot(sketch, cells.at(partition.end()));
         if self.world.waiting_in(id) > 0 {
-            self.draw_head(sketch, cells, id, part);
+            self.draw_head(sketch, cells, id, partition);
         }
     }
 
@@ -137,11 +144,11 @@ impl Picture<'_> {
             (0..).zip(attempts.iter().skip(attempts.len().saturating_sub(places as usize)))
         {
             let cell = cells.at(index);
-            if self.fate(attempt.job.record).poison {
-                self.draw_record(sketch, cell.scaled(0.8), attempt.job.record, Shade::Missing);
+            if self.fate(attempt.fetched.record).poison {
+                self.draw_record(sketch, cell.scaled(0.8), attempt.fetched.record, Shade::Missing);
                 sketch.failure_badge(cell.point(0.75, 0.85), BADGE_RADIUS * sketch.em);
             } else {
-                self.draw_result(sketch, cell, attempt.job.record, attempt.who, Shade::Fresh);
+                self.draw_result(sketch, cell, attempt.fetched.record, attempt.who, Shade::Fresh);
             }
         }
     }
@@ -155,7 +162,7 @@ impl Picture<'_> {
             .journal
             .attempts
             .iter()
-            .filter(|it| it.job.record == record)
+            .filter(|it| it.fetched.record == record)
             .count();
         let detail = match self.world.settings().on_failure {
             _ if failures == 0 => {
@@ -191,8 +198,8 @@ fn draw_moves(
     record: RecordId,
     logs: [(Cells, PartitionView); 2],
 ) {
-    for (cells, part) in logs {
-        for (offset, _) in (0..).zip(part.log.iter()).filter(|(_, it)| it.id == record) {
+    for (cells, partition) in logs {
+        for (offset, _) in (0..).zip(partition.log.iter()).filter(|(_, it)| it.id == record) {
             let to = cells.at(offset);
             let tip = to.point(0.3, 0.0).up(THIN);
             let neck = tip.up(sketch.em / 2.0);

@@ -12,7 +12,7 @@ use crate::system::cluster::Disk;
 use crate::system::cluster::{ClusterMessage, LinkId};
 use crate::system::network::Message;
 use crate::system::producer::{PendingRecord, SendState};
-use crate::types::{BrokerId, PartId, RecordId};
+use crate::types::{BrokerId, PartitionId, RecordId};
 use draw::motion::between;
 use draw::scene::{Ink, Token};
 use explainer::words::{count, number};
@@ -48,12 +48,17 @@ impl Replica {
 }
 
 impl Picture<'_> {
-    pub(super) fn draw_replicas(&self, sketch: &mut Sketch, id: PartId, part: PartitionView) {
+    pub(super) fn draw_replicas(
+        &self,
+        sketch: &mut Sketch,
+        id: PartitionId,
+        partition: PartitionView,
+    ) {
         let is_wide = sketch.size != Size::Phone;
         let pill = Track::fixed(PILL_HEIGHT * sketch.em);
         let rows = Track::rest().at_most(HIGHEST_ROWS * sketch.em);
         let rows = if is_wide { rows.at_least(LOWEST_ROWS * sketch.em) } else { rows };
-        let is_about_waits = self.world.settings().idempotent && part.min_isr == 1;
+        let is_about_waits = self.world.settings().idempotent && partition.min_isr == 1;
         let waits =
             Track::fixed(WAITS_HEIGHT * sketch.em).optional().only_if(is_wide && is_about_waits);
         let [heading, rows, foot, note, waits] = sketch.stage().rows(
@@ -66,11 +71,12 @@ impl Picture<'_> {
             [fixed(BROKERS_WIDTH), Track::rest(), fixed(ROAD_WIDTH), fixed(PRODUCER_WIDTH)],
         );
 
-        let places = (part.end() + 1).max(self.world.observer.fates.len() as u64).max(FEWEST_CELLS);
+        let places =
+            (partition.end() + 1).max(self.world.observer.fates.len() as u64).max(FEWEST_CELLS);
         let mut replicas = Vec::new();
-        for (index, &broker) in part.replicas.iter().enumerate() {
-            let row = logs.row(index, part.replicas.len());
-            if part.isr.contains(&broker) {
+        for (index, &broker) in partition.replicas.iter().enumerate() {
+            let row = logs.row(index, partition.replicas.len());
+            if partition.isr.contains(&broker) {
                 let ground = brokers.union(road).in_row(row).padded(0.0, HAIRLINE);
                 sketch.rect(
                     ground,
@@ -81,27 +87,33 @@ impl Picture<'_> {
             let line = LINE_HEIGHT * sketch.em;
             let cells = Cells::new(row.split_top(line).1.padded(0.0, sketch.space.small), places);
             let marks = Area { y: cells.first.y - line - sketch.space.tiny, h: line, ..row };
-            self.draw_broker(sketch, brokers.in_row(marks.union(cells.first)), part, broker);
-            replicas.push(Replica { broker, records: part.stored_records(index), cells, marks });
+            self.draw_broker(sketch, brokers.in_row(marks.union(cells.first)), partition, broker);
+            replicas.push(Replica {
+                broker,
+                records: partition.stored_records(index),
+                cells,
+                marks,
+            });
         }
-        let in_sync = format!("{} of {}", part.isr.len(), part.replicas.len());
+        let in_sync = format!("{} of {}", partition.isr.len(), partition.replicas.len());
         let title =
             Text::name(if is_wide { "In sync (ISR):" } else { "ISR:" }).then(Text::new(&in_sync));
         sketch.label(title, Place::left_in(heading));
         for replica in &replicas {
-            self.draw_replica(sketch, part, replica);
+            self.draw_replica(sketch, partition, replica);
         }
         if self.world.settings().acks == Acks::None {
             self.draw_dropped(sketch, &replicas);
         }
         if let Some(leader) =
-            replicas.iter().find(|it| Some(it.broker) == part.leader).or(replicas.first())
+            replicas.iter().find(|it| Some(it.broker) == partition.leader).or(replicas.first())
         {
-            let x = leader.cells.at(part.high_watermark).x;
-            let live = replicas.iter().find(|it| part.isr.contains(&it.broker)).unwrap_or(leader);
+            let x = leader.cells.at(partition.high_watermark).x;
+            let live =
+                replicas.iter().find(|it| partition.isr.contains(&it.broker)).unwrap_or(leader);
             draw_watermark(sketch, Point::new(x, live.cells.first.y - THICK), foot);
             self.draw_fetches(sketch, leader, &replicas, road.point(0.7, 0.0).x);
-            let is_on_top = part.replicas.first() == Some(&leader.broker);
+            let is_on_top = partition.replicas.first() == Some(&leader.broker);
             self.draw_sender(
                 sketch,
                 producer,
@@ -109,22 +121,22 @@ impl Picture<'_> {
                 if is_on_top { heading } else { leader.marks },
             );
         }
-        sketch.label(self.replicas_note(id, part), Place::inside(note));
+        sketch.label(self.replicas_note(id, partition), Place::inside(note));
         if !waits.is_empty() {
             draw_waits(sketch, waits, self.world.settings().acks);
         }
     }
 
-    fn draw_broker(&self, sketch: &mut Sketch, area: Area, part: PartitionView, id: BrokerId) {
-        let is_up = self.world.cluster().brokers.get(usize::from(id)).is_some_and(|it| it.up);
-        let leads = part.leader == Some(id);
+    fn draw_broker(&self, sketch: &mut Sketch, area: Area, partition: PartitionView, id: BrokerId) {
+        let is_up = self.world.cluster().brokers.get(id.index()).is_some_and(|it| it.up);
+        let leads = partition.leader == Some(id);
         let role = match (is_up, leads) {
             _ if self.world.cluster().broker(id).disk == Disk::Lost => warning("no disk"),
             (false, _) => warning("crashed"),
             (true, true) => Text::name("leader"),
             (true, false) => Text::soft("follower"),
         };
-        let name = format!("broker {}", id + 1);
+        let name = format!("broker {}", id.number());
         let line = LINE_HEIGHT * sketch.em;
         let ((rack, caption), text) = match sketch.size {
             Size::Phone => (area.split_bottom(line), role),
@@ -143,15 +155,16 @@ impl Picture<'_> {
         sketch.label(text, Place::inside(caption));
     }
 
-    fn draw_replica(&self, sketch: &mut Sketch, part: PartitionView, replica: &Replica) {
+    fn draw_replica(&self, sketch: &mut Sketch, partition: PartitionView, replica: &Replica) {
         let is_up = self.world.cluster().serves(replica.broker);
-        let leads = part.leader == Some(replica.broker);
+        let leads = partition.leader == Some(replica.broker);
         let lost =
             if self.world.settings().acks == Acks::None { "lost" } else { "acked, but lost" };
         let has_acks = leads && self.world.settings().acks != Acks::None;
         let mut faulty: Option<(Area, &str)> = None;
-        let erased =
-            part.replica(replica.broker).map_or(&[][..], |place| part.history.erased(place));
+        let erased = partition
+            .replica(replica.broker)
+            .map_or(&[][..], |place| partition.history.erased(place));
         for (index, &record) in replica.records.iter().chain(erased).enumerate() {
             let cell = replica.cells.at(index as u64);
             let fate = self.fate(record);
@@ -351,11 +364,12 @@ impl Picture<'_> {
         }
     }
 
-    fn replicas_note(&self, id: PartId, part: PartitionView) -> Text {
+    fn replicas_note(&self, id: PartitionId, partition: PartitionView) -> Text {
         let world = self.world;
-        let least = part.min_isr;
+        let least = partition.min_isr;
         let acks = world.settings().acks;
-        let newest_safe = part.high_watermark.checked_sub(1).and_then(|offset| part.record(offset));
+        let newest_safe =
+            partition.high_watermark.checked_sub(1).and_then(|offset| partition.record(offset));
         let (head, detail) = if world.observer.stats.lost > 0 {
             (
                 format!("The crash has cost {}.", count(world.observer.stats.lost, "record")),
@@ -372,16 +386,16 @@ impl Picture<'_> {
                 format!("Retries have left {}.", count(world.observer.stats.copies, "duplicate")),
                 "Only the acks were missing.",
             )
-        } else if part.isr.len() < least {
+        } else if partition.isr.len() < least {
             let detail = if acks == Acks::All {
                 "The leader refuses new records."
             } else {
                 "Nothing new can be read."
             };
             (format!("Fewer than {} replicas are in sync.", number(least)), detail)
-        } else if part.isr.len() == 1 {
+        } else if partition.isr.len() == 1 {
             ("Only the leader is in sync.".into(), "New records are on a single disk.")
-        } else if part.leader_epoch > 0 && acks != Acks::None {
+        } else if partition.leader_epoch > 0 && acks != Acks::None {
             ("No acknowledged record is lost.".into(), "Records without an ack are sent again.")
         } else {
             match (acks, newest_safe) {

@@ -1,4 +1,7 @@
 //! A partition with its log and its replicas.
+//!
+//! An *offset* is a record's position in the log. A *replica* is one broker's copy of the log. One
+//! replica is the *leader*, and the others are *followers*, which fetch its records.
 
 use crate::model::Tp;
 use crate::settings::OffsetReset;
@@ -9,6 +12,7 @@ use sim::cow_vec::CowVec;
 /// possibly followed by divergent records.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Partition {
+    /// The partition's topic, and its index there.
     pub tp: Tp,
     /// The partition's number in Kafka. Differs from `tp.index`, its index in the simulated topic,
     /// if a pasted group lists only some of the topic's partitions.
@@ -59,7 +63,8 @@ pub struct Follower {
 }
 
 impl Partition {
-    /// Creates an empty partition. The first replica of `isr` is the leader.
+    /// Creates an empty partition, whose first record will get the offset `base`. The first replica
+    /// of `isr` is the leader.
     pub(super) fn empty(
         tp: Tp,
         replicas: Vec<BrokerId>,
@@ -96,33 +101,33 @@ impl Partition {
         self.base + self.log.len() as u64
     }
 
-    /// The record at an offset.
+    /// The record at an offset; `None` beyond the end. Records from before the run are
+    /// placeholders.
     pub fn record(&self, offset: u64) -> Option<Record> {
         match offset.checked_sub(self.base) {
-            Some(place) => self.log.get(place as usize).copied(),
+            Some(index) => self.log.get(index as usize).copied(),
             None => Some(Record::BEFORE_THE_RUN),
         }
     }
 
     /// The broker's index in the partition's list of replicas; `None` if the broker has no replica.
     pub fn replica(&self, broker: BrokerId) -> Option<usize> {
-        self.replicas.iter().position(|it| *it == broker)
+        self.replicas.iter().position(|&other| other == broker)
     }
 
     pub fn follower(&self, broker: BrokerId) -> Option<&Follower> {
         self.followers.get(self.replica(broker)?)
     }
 
-    /// The records of the replica with this index.
-    pub fn stored_records(&self, index: usize) -> Vec<RecordId> {
-        let shared = self
-            .log
-            .iter()
-            .take(self.ends.get(index).map_or(0, |end| end.saturating_sub(self.base) as usize));
-        shared
-            .chain(self.followers.get(index).into_iter().flat_map(|it| &it.divergent))
-            .map(|it| it.id)
-            .collect()
+    /// The records of the replica with this index: those that it shares with the leader, and then
+    /// its divergent ones.
+    pub fn stored_records(&self, replica: usize) -> Vec<RecordId> {
+        let (Some(end), Some(follower)) = (self.ends.get(replica), self.followers.get(replica))
+        else {
+            return Vec::new();
+        };
+        let shared = self.log.iter().take(end.saturating_sub(self.base) as usize);
+        shared.chain(&follower.divergent).map(|record| record.id).collect()
     }
 
     /// The offset at which a group without a committed offset begins.
@@ -137,16 +142,18 @@ impl Partition {
         self.isr.len() < self.min_isr
     }
 
+    /// After a replica has left the ISR: whether that has just taken it below the minimum.
+    pub(super) fn is_one_short_of_min_isr(&self) -> bool {
+        self.isr.len() + 1 == self.min_isr
+    }
+
     /// The replicas for which the high watermark waits, besides the leader's own.
     pub(super) fn awaited_followers(&self) -> impl Iterator<Item = &Follower> {
-        let others = self
-            .replicas
-            .iter()
-            .zip(&self.followers)
-            .filter(|(broker, _)| self.leader != Some(**broker));
-        others
-            .filter(|(broker, follower)| follower.caught_up || self.isr.contains(broker))
-            .map(|(_, it)| it)
+        self.replicas.iter().zip(&self.followers).filter_map(|(broker, follower)| {
+            let is_leader = self.leader == Some(*broker);
+            let is_awaited = !is_leader && (follower.caught_up || self.isr.contains(broker));
+            if is_awaited { Some(follower) } else { None }
+        })
     }
 
     /// Whether a record counts as replicated as soon as the leader has it.

@@ -1,26 +1,33 @@
 //! Replication: followers fetch records from leaders, and the high watermark rises.
 //!
+//! The *high watermark* is the offset up to which all *in-sync replicas* (ISR) have a partition's
+//! records. Consumers may read only up to there.
+//!
 //! As in Kafka, a follower has one pending fetch at each leader, for all partitions of that leader.
-//! The fetch waits while there are no new records. With its next fetch, the follower tells the
-//! leader that it has stored the last answer.
+//! Such a pair of brokers is a *link*, and it goes round in a cycle:
+//!
+//! 1. The fetch waits at the leader until there are new records (`wake_followers`).
+//! 2. The leader sends them (`respond`), and the follower stores them (`follower_received`).
+//! 3. The next fetch tells the leader how far the follower has come (`follower_fetched_again`).
 
 use super::{Cluster, ClusterMessage, report};
 use crate::system::network::{Message, Network, News};
 use crate::system::producer::ProducerMessage;
 use crate::system::report::ClusterReport;
-use crate::types::{BrokerId, PartId, Record};
+use crate::types::{BrokerId, PartitionId, Record};
 use explainer::impossible;
 use sim::{Micros, SECOND};
 use std::rc::Rc;
 
-/// How many records of one partition a leader sends in one answer to a fetch, at most. Kafka's
+/// How many records of one partition a leader sends in one response to a fetch, at most. Kafka's
 /// limit is `replica.fetch.max.bytes`, 1 MiB, and a simulated record has 1 KiB.
 const MAX_FETCH_RECORDS: u64 = 1_024;
-/// `replica.lag.time.max.ms`: a follower that lags for longer is removed from the in-sync replicas
-/// (ISR).
+/// `replica.lag.time.max.ms`: a follower that lags for longer is removed from the ISR.
 const MAX_FOLLOWER_LAG: Micros = 30 * SECOND;
 /// Leaders look for such followers twice in that time.
 const LAG_CHECK_INTERVAL: Micros = MAX_FOLLOWER_LAG / 2;
+/// The time between two calls of `Cluster::check`.
+const CHECK_INTERVAL: Micros = SECOND;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct LinkId {
@@ -34,67 +41,72 @@ pub(super) struct Link {
     id: LinkId,
     /// Whether a fetch request or response is in flight. If `false`, the fetch is waiting at the
     /// leader for new records.
-    busy: bool,
-    /// The partitions whose new records the leader sends with its next answer.
-    queued_parts: Vec<PartId>,
-    answer: Vec<AnswerPart>,
+    is_busy: bool,
+    /// The partitions whose new records the leader sends with its next response.
+    queued_partitions: Vec<PartitionId>,
+    /// The leader's latest response.
+    response: Vec<PartitionResponse>,
 }
 
+/// What the response to a fetch says about one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct AnswerPart {
-    part: PartId,
-    epoch: u32,
+struct PartitionResponse {
+    partition: PartitionId,
+    leader_epoch: u32,
     /// The index of the follower's replica.
     replica: u8,
     /// The end offset of the follower's log once the fetched records have arrived.
     end: u64,
-    /// Whether the answer brings the follower to the end of the leader's log.
-    all: bool,
+    /// Whether the response brings the follower to the end of the leader's log.
+    reaches_log_end: bool,
 }
 
 impl Cluster {
+    /// The link with this id. It is created when it is first needed.
     fn link(&mut self, id: LinkId) -> &mut Link {
-        let place = self.links.partition_point(|link| link.id < id);
-        if self.links.get(place).is_none_or(|link| link.id != id) {
-            self.links.insert(place, Link { id, ..Link::default() });
+        let index = self.links.partition_point(|link| link.id < id);
+        if self.links.get(index).is_none_or(|link| link.id != id) {
+            self.links.insert(index, Link { id, ..Link::default() });
         }
-        &mut self.links[place]
+        &mut self.links[index]
     }
 
-    pub(super) fn append(&mut self, part: PartId, record: Record, net: &mut Network) {
-        let Some(leader) = self.leader(part) else {
+    /// Appends a record to the log of a partition's leader.
+    pub(super) fn append(&mut self, id: PartitionId, record: Record, net: &mut Network) {
+        let Some(leader) = self.leader(id) else {
             return impossible!("only a leader accepts records");
         };
-        let partition = self.partition_mut(part);
-        let Some(own) = partition.replica(leader) else {
+        let partition = self.partition_mut(id);
+        let Some(leader_replica) = partition.replica(leader) else {
             return impossible!("a leader has a replica");
         };
         partition.log.push(Record { at: net.now(), ..record });
-        partition.ends[own] = partition.end();
-        let is_alone = partition.isr.len() == 1;
-        self.wake_followers(part, leader, net);
-        if is_alone {
-            self.raise_high_watermark(part, net);
+        partition.ends[leader_replica] = partition.end();
+
+        let is_only_leader_in_sync = partition.isr.len() == 1;
+        self.wake_followers(id, leader, net);
+        if is_only_leader_in_sync {
+            self.raise_high_watermark(id, net);
         }
     }
 
-    /// Tells the followers of a partition that its leader has new records.
-    fn wake_followers(&mut self, part: PartId, leader: BrokerId, net: &mut Network) {
-        for replica in 0..self.partition(part).replicas.len() {
-            let follower = self.partition(part).replicas[replica];
-            if follower == leader
-                || !self.serves(follower)
-                || self.partition(part).followers[replica].is_queued
-            {
+    /// Queues a partition's new records for each of its followers, and answers the fetches that are
+    /// waiting.
+    fn wake_followers(&mut self, id: PartitionId, leader: BrokerId, net: &mut Network) {
+        for replica in 0..self.partition(id).replicas.len() {
+            let follower = self.partition(id).replicas[replica];
+            let is_queued = self.partition(id).followers[replica].is_queued;
+            if follower == leader || !self.serves(follower) || is_queued {
                 continue;
             }
-            self.partition_mut(part).followers[replica].is_queued = true;
-            let id = LinkId { leader, follower };
-            let link = self.link(id);
-            link.queued_parts.push(part);
-            if !link.busy {
-                link.busy = true;
-                self.respond_soon(id, net);
+
+            self.partition_mut(id).followers[replica].is_queued = true;
+            let link_id = LinkId { leader, follower };
+            let link = self.link(link_id);
+            link.queued_partitions.push(id);
+            if !link.is_busy {
+                link.is_busy = true;
+                self.respond_soon(link_id, net);
             }
         }
     }
@@ -112,50 +124,54 @@ impl Cluster {
         if !self.serves(id.leader) || !self.serves(id.follower) {
             return self.stop_link(id);
         }
-        let mut answer = std::mem::take(&mut self.link(id).answer);
-        answer.clear();
-        self.drain_queued_parts(id, &mut answer);
+
+        // The list of the previous response is reused, to save an allocation.
+        let mut response = std::mem::take(&mut self.link(id).response);
+        response.clear();
+        self.drain_queued_partitions(id, &mut response);
+
         let link = self.link(id);
-        link.busy = !answer.is_empty();
-        link.answer = answer;
-        if link.busy {
+        link.is_busy = !response.is_empty();
+        link.response = response;
+        if link.is_busy {
             net.send(Message::Cluster(ClusterMessage::Fetched(id)));
         }
     }
 
     /// Drops the pending fetch between a leader and a follower, because one of them is down.
     fn stop_link(&mut self, id: LinkId) {
-        self.drain_queued_parts(id, &mut Vec::new());
+        self.drain_queued_partitions(id, &mut Vec::new());
         let link = self.link(id);
-        link.busy = false;
-        link.answer.clear();
+        link.is_busy = false;
+        link.response.clear();
     }
 
-    /// Moves what the leader has for the follower into `answer`.
-    fn drain_queued_parts(&mut self, id: LinkId, answer: &mut Vec<AnswerPart>) {
-        let mut queued = std::mem::take(&mut self.link(id).queued_parts);
-        for part in queued.drain(..) {
-            let partition = self.partition_mut(part);
+    /// Moves what the leader has for the follower into `response`.
+    fn drain_queued_partitions(&mut self, link_id: LinkId, response: &mut Vec<PartitionResponse>) {
+        let mut queued = std::mem::take(&mut self.link(link_id).queued_partitions);
+        for id in queued.drain(..) {
+            let partition = self.partition_mut(id);
             // It may have another leader by now.
-            if partition.leader != Some(id.leader) {
+            if partition.leader != Some(link_id.leader) {
                 continue;
             }
-            let Some(replica) = partition.replica(id.follower) else {
+            let Some(replica) = partition.replica(link_id.follower) else {
                 return impossible!("a follower has a replica");
             };
             partition.followers[replica].is_queued = false;
-            let end =
-                partition.end().min(partition.ends[replica].saturating_add(MAX_FETCH_RECORDS));
-            let all = end == partition.end();
-            answer.push(AnswerPart {
-                part,
-                epoch: partition.leader_epoch,
+
+            let fetch_limit = partition.ends[replica].saturating_add(MAX_FETCH_RECORDS);
+            let end = partition.end().min(fetch_limit);
+            response.push(PartitionResponse {
+                partition: id,
+                leader_epoch: partition.leader_epoch,
                 replica: replica as u8,
                 end,
-                all,
+                reaches_log_end: end == partition.end(),
             });
         }
-        self.link(id).queued_parts = queued;
+        // The list is empty now, but keeps its allocation.
+        self.link(link_id).queued_partitions = queued;
     }
 
     /// The leader's records have reached the follower, which fetches again.
@@ -163,16 +179,18 @@ impl Cluster {
         if !self.serves(id.follower) {
             return self.stop_link(id);
         }
-        let answer = std::mem::take(&mut self.link(id).answer);
-        for carried in &answer {
-            let partition = self.partition_mut(carried.part);
+
+        let response = std::mem::take(&mut self.link(id).response);
+        for fetched in &response {
+            let partition = self.partition_mut(fetched.partition);
             // Records from a former leader are refused.
-            if partition.leader_epoch == carried.epoch {
-                let end = &mut partition.ends[usize::from(carried.replica)];
-                *end = carried.end.max(*end);
+            if partition.leader_epoch == fetched.leader_epoch {
+                let end = &mut partition.ends[usize::from(fetched.replica)];
+                *end = fetched.end.max(*end);
             }
         }
-        self.link(id).answer = answer;
+        self.link(id).response = response;
+
         if self.serves(id.leader) {
             net.send(Message::Cluster(ClusterMessage::FetchedAgain(id, 0)));
         } else {
@@ -180,128 +198,151 @@ impl Cluster {
         }
     }
 
-    /// The follower's next fetch tells the leader how far it has stored the partition at place
-    /// `next` of the answer.
-    pub(super) fn follower_fetched_again(&mut self, id: LinkId, next: u16, net: &mut Network) {
+    /// The follower's next fetch confirms the leader's last response. This handles the partition at
+    /// `position` in that response, and leaves the next one to another message.
+    pub(super) fn follower_fetched_again(&mut self, id: LinkId, position: u16, net: &mut Network) {
         if !self.serves(id.leader) {
             return self.stop_link(id);
         }
-        // A link that was stopped meanwhile has no answer.
-        if let Some(carried) = self.link(id).answer.get(usize::from(next)).copied() {
-            self.follower_has(id, carried, net);
+        // A link that was stopped meanwhile has no response.
+        if let Some(&stored) = self.link(id).response.get(usize::from(position)) {
+            self.record_follower_progress(id, stored, net);
         }
+
         let link = self.link(id);
-        if usize::from(next) + 1 < link.answer.len() {
-            return net.tell(Message::Cluster(ClusterMessage::FetchedAgain(id, next + 1)));
+        if usize::from(position) + 1 < link.response.len() {
+            let next_partition = ClusterMessage::FetchedAgain(id, position + 1);
+            return net.deliver_now(Message::Cluster(next_partition));
         }
-        link.busy = !link.queued_parts.is_empty();
-        if link.busy {
+        link.is_busy = !link.queued_partitions.is_empty();
+        if link.is_busy {
             self.respond_soon(id, net);
         }
     }
 
-    fn follower_has(&mut self, id: LinkId, carried: AnswerPart, net: &mut Network) {
+    /// The leader learns that the follower has stored the records of one partition.
+    fn record_follower_progress(
+        &mut self,
+        id: LinkId,
+        stored: PartitionResponse,
+        net: &mut Network,
+    ) {
         let is_registered = self.broker(id.follower).registered;
-        let partition = self.partition_mut(carried.part);
-        if partition.leader_epoch != carried.epoch {
+        let partition = self.partition_mut(stored.partition);
+        if partition.leader_epoch != stored.leader_epoch {
             return;
         }
-        let is_behind = carried.end < partition.end();
-        let follower = &mut partition.followers[usize::from(carried.replica)];
-        follower.fetch_offset = carried.end.max(follower.fetch_offset);
-        follower.caught_up = carried.all && is_registered;
-        let needs_more = is_behind && !follower.is_queued;
-        follower.is_queued |= needs_more;
+
+        let is_behind = stored.end < partition.end();
+        let follower = &mut partition.followers[usize::from(stored.replica)];
+        follower.fetch_offset = stored.end.max(follower.fetch_offset);
+        follower.caught_up = stored.reaches_log_end && is_registered;
+        let must_be_queued = is_behind && !follower.is_queued;
+        follower.is_queued |= must_be_queued;
 
         let is_in_sync =
-            carried.end >= partition.high_watermark && carried.end >= partition.epoch_start;
+            stored.end >= partition.high_watermark && stored.end >= partition.epoch_start;
         if is_in_sync && is_registered && !partition.isr.contains(&id.follower) {
             partition.join_isr(id.follower);
             report(net, ClusterReport::JoinedIsr(id.follower));
         }
-        if needs_more {
-            self.link(id).queued_parts.push(carried.part);
+
+        if must_be_queued {
+            self.link(id).queued_partitions.push(stored.partition);
         }
-        self.raise_high_watermark(carried.part, net);
+        self.raise_high_watermark(stored.partition, net);
     }
 
-    /// Advances the high watermark (the limit for consumer reads) to the offset that all in-sync
-    /// replicas have reached. Since KIP-966, it does not advance while fewer than
-    /// `min.insync.replicas` are in sync.
-    pub(super) fn raise_high_watermark(&mut self, part: PartId, net: &mut Network) {
-        let partition = self.partition(part);
-        if self.leader(part).is_none() || partition.is_under_min_isr() {
+    /// Advances the high watermark to the offset that all in-sync replicas have reached. Since
+    /// KIP-966, it does not advance while fewer than `min.insync.replicas` are in sync.
+    pub(super) fn raise_high_watermark(&mut self, id: PartitionId, net: &mut Network) {
+        let partition = self.partition(id);
+        if self.leader(id).is_none() || partition.is_under_min_isr() {
             return;
         }
-        let replicated =
-            partition.awaited_followers().map(|it| it.fetch_offset).fold(partition.end(), u64::min);
+        let follower_ends = partition.awaited_followers().map(|follower| follower.fetch_offset);
+        let replicated = follower_ends.fold(partition.end(), u64::min);
         if replicated > partition.high_watermark {
-            self.partition_mut(part).high_watermark = replicated;
-            net.tell(Message::News(News::Replicated(part)));
+            self.partition_mut(id).high_watermark = replicated;
+            net.deliver_now(Message::News(News::Replicated(id)));
         }
     }
 
     /// After an election, or when a follower is back: followers truncate their logs to match the
     /// leader's log, and fetch again.
-    pub(super) fn restart_followers(&mut self, part: PartId, net: &mut Network) {
+    pub(super) fn restart_followers(&mut self, id: PartitionId, net: &mut Network) {
         // Without a leader, there is nobody to follow.
-        let Some(leader) = self.leader(part) else { return };
-        let partition = Rc::make_mut(&mut self.partitions[usize::from(part)]);
+        let Some(leader) = self.leader(id) else { return };
+
+        let partition = Rc::make_mut(&mut self.partitions[id.index()]);
         let end = partition.end();
         let mut is_any_behind = false;
         for (broker, follower) in partition.replicas.iter().zip(&mut partition.followers) {
-            if self.brokers[usize::from(*broker)].serving && *broker != leader {
+            if self.brokers[broker.index()].serving && *broker != leader {
                 follower.divergent = Vec::new();
                 is_any_behind |= !partition.isr.contains(broker) || follower.fetch_offset < end;
             }
         }
+
         if is_any_behind {
-            self.wake_followers(part, leader, net);
+            self.wake_followers(id, leader, net);
         }
-        self.raise_high_watermark(part, net);
+        self.raise_high_watermark(id, net);
     }
 
-    /// Checks the cluster once per second while a broker is down or a request waits.
+    /// Looks for lagging followers and overdue produce requests. It runs once per second while a
+    /// broker is down or a request waits.
     pub(super) fn check(&mut self, net: &mut Network) {
         self.is_check_scheduled = false;
-        let now = net.now();
-        let is_lag_check_due =
-            now / LAG_CHECK_INTERVAL != now.saturating_sub(SECOND) / LAG_CHECK_INTERVAL;
-        for (id, broker) in (0..).zip(&self.brokers) {
-            if is_lag_check_due
-                && broker.registered
-                && !broker.serving
-                && now >= broker.since + MAX_FOLLOWER_LAG
-            {
-                for part in self.partition_ids() {
-                    net.tell(Message::Cluster(ClusterMessage::CheckFollower(part, id)));
-                }
-                report(net, ClusterReport::FollowerChecked);
-            }
+
+        let lag_period = |time: Micros| time / LAG_CHECK_INTERVAL;
+        let previous_check = net.now().saturating_sub(CHECK_INTERVAL);
+        if lag_period(net.now()) != lag_period(previous_check) {
+            self.check_silent_brokers(net);
         }
-        net.tell(Message::Producers(ProducerMessage::ExpireRequests));
+        net.deliver_now(Message::Producers(ProducerMessage::ExpireRequests));
+
         if self.brokers.iter().any(|broker| !broker.serving) {
             self.schedule_check(net);
         }
     }
 
-    pub(super) fn check_follower(&mut self, part: PartId, broker: BrokerId, net: &mut Network) {
-        let partition = self.partition(part);
-        let lags = partition.follower(broker).is_some_and(|it| it.fetch_offset < partition.end());
-        if lags && partition.isr.contains(&broker) && self.leader(part).is_some() {
-            let partition = self.partition_mut(part);
-            partition.leave_isr(broker);
-            if partition.isr.len() + 1 == partition.min_isr {
-                report(net, ClusterReport::BelowMinIsr(part));
+    /// Lets the leaders check followers that crashed long ago, but that the controller still
+    /// considers alive.
+    fn check_silent_brokers(&self, net: &mut Network) {
+        for id in self.broker_ids() {
+            let broker = self.broker(id);
+            let is_unnoticed_crash = broker.registered && !broker.serving;
+            if is_unnoticed_crash && net.now() >= broker.since + MAX_FOLLOWER_LAG {
+                for partition in self.partition_ids() {
+                    net.deliver_now(Message::Cluster(ClusterMessage::CheckFollower(partition, id)));
+                }
+                report(net, ClusterReport::FollowerChecked);
             }
-            self.raise_high_watermark(part, net);
         }
+    }
+
+    /// A partition's leader removes a silent follower from the ISR if it lacks records.
+    pub(super) fn check_follower(&mut self, id: PartitionId, broker: BrokerId, net: &mut Network) {
+        let partition = self.partition(id);
+        let follower = partition.follower(broker);
+        let lags = follower.is_some_and(|follower| follower.fetch_offset < partition.end());
+        if !lags || !partition.isr.contains(&broker) || self.leader(id).is_none() {
+            return;
+        }
+
+        let partition = self.partition_mut(id);
+        partition.leave_isr(broker);
+        if partition.is_one_short_of_min_isr() {
+            report(net, ClusterReport::BelowMinIsr(id));
+        }
+        self.raise_high_watermark(id, net);
     }
 
     pub(super) fn schedule_check(&mut self, net: &mut Network) {
         if !self.is_check_scheduled {
             self.is_check_scheduled = true;
-            net.schedule(net.now() + SECOND, Message::Cluster(ClusterMessage::Check));
+            net.schedule(net.now() + CHECK_INTERVAL, Message::Cluster(ClusterMessage::Check));
         }
     }
 }

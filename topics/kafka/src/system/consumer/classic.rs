@@ -1,14 +1,20 @@
 //! The consumer's side of the classic protocol: JoinGroup, SyncGroup, Heartbeat and LeaveGroup.
+//!
+//! In a rebalance, each member sends a JoinGroup, and gets the number of the new *generation*. One
+//! member, the *leader*, then runs the assignor, and all get their shares by SyncGroup. An *eager*
+//! member gives up all its partitions before it joins. A *cooperative* one keeps them, and
+//! afterwards gives up only those that move.
 
 use super::commits::CommitCall;
 use super::connection::BACKOFF;
-use super::{Consumer, Step};
+use super::state::NO_EPOCH;
+use super::{Claim, Consumer, Step, report_group_progress};
 use crate::group::types::*;
 use crate::model::assign::{self, Assignor};
 use crate::system::Context;
 use crate::system::network::Message;
 use crate::system::owners::OwnersMessage;
-use crate::system::report::{ConsumerReport, GroupReport, Report};
+use crate::system::report::ConsumerReport;
 use crate::types::Phase;
 use explainer::impossible;
 use std::rc::Rc;
@@ -24,49 +30,69 @@ impl Consumer {
         self.process.must_join = false;
         // A consumer sends no heartbeats while its JoinGroup request is pending.
         self.stop_heartbeats();
-        let is_kept = |part| {
-            cx.settings.cooperative() && self.topics.contains(&cx.cluster.partition(part).tp.topic)
+
+        let is_kept = |claim: &Claim| {
+            let topic = cx.cluster.partition(claim.partition).tp.topic;
+            cx.settings.is_cooperative() && self.topics.contains(&topic)
         };
-        self.revoke(self.claimed(&|claim| !is_kept(claim.part)), cx);
+        let to_revoke = self.claimed_where(&|claim| !is_kept(claim));
+        self.revoke(to_revoke, cx);
     }
 
-    /// Returns whether the consumer may join now. A cooperative member polls on until its commit is
-    /// answered.
+    /// Makes the automatic commit that precedes a JoinGroup. Returns whether the consumer may join
+    /// now: a cooperative member goes on polling until its commit is answered.
     fn commit_before_join(&mut self, cx: &mut Context) -> bool {
-        if self.process.may_join_at.is_some() {
-            return self.process.may_join_at.take_if(|due| *due <= cx.now).is_some();
+        if let Some(answered_at) = self.process.may_join_at {
+            let is_answered = answered_at <= cx.now;
+            if is_answered {
+                self.process.may_join_at = None;
+            }
+            return is_answered;
         }
-        let polls_on = cx.settings.cooperative() && !self.claims.is_empty();
-        if polls_on {
-            let answered = cx.now + 2 * cx.net.latency();
-            self.process.may_join_at = Some(answered);
-            self.schedule(answered, Step::Poll, cx);
+
+        let must_wait = cx.settings.is_cooperative() && !self.claims.is_empty();
+        if must_wait {
+            let answered_at = cx.now + cx.net.round_trip();
+            self.process.may_join_at = Some(answered_at);
+            self.schedule(answered_at, Step::Poll, cx);
         }
         self.commit(CommitCall::Async, cx);
-        !polls_on
+        !must_wait
     }
 
     pub(super) fn send_join(&mut self, cx: &mut Context) {
         let assignor = Assignor::from(cx.settings.assignor);
-        let (owned, generation) = match (assignor, &self.process.last_assignment) {
-            (Assignor::Sticky, Some((generation, parts))) => (parts.clone(), Some(*generation)),
-            (Assignor::Sticky, None) => (Partitions::from([]), None),
-            _ => (self.owned(cx.cluster), Some(self.epoch).filter(|epoch| *epoch >= 0)),
+        let protocol = Protocol {
+            name: Id::from(assignor.word()),
+            subscription: Rc::new(self.subscription(assignor, cx)),
         };
-        let subscription = Subscription { topics: self.topics.clone().into(), owned, generation };
         let request = JoinGroup {
             member: self.member.clone().unwrap_or_default(),
             client: self.name.clone(),
             instance: self.instance.clone(),
-            protocols: Rc::from([Protocol {
-                name: Id::from(assignor.word()),
-                subscription: Rc::new(subscription),
-            }]),
+            protocols: Rc::from([protocol]),
             session_timeout: cx.settings.session_timeout.micros(),
             rebalance_timeout: cx.settings.max_poll_interval.micros(),
         };
         self.set_phase(Phase::Joining, cx);
         self.send_to_group(Request::JoinGroup(request), cx);
+    }
+
+    /// The consumer's input for the leader's assignor.
+    fn subscription(&self, assignor: Assignor, cx: &Context) -> Subscription {
+        let topics = self.topics.clone().into();
+        if assignor != Assignor::Sticky {
+            let generation = if self.epoch >= 0 { Some(self.epoch) } else { None };
+            return Subscription { topics, owned: self.owned(cx.cluster), generation };
+        }
+
+        // The sticky assignor is eager, so the consumer owns nothing now. It reports what it had.
+        match &self.process.last_assignment {
+            Some((generation, partitions)) => {
+                Subscription { topics, owned: partitions.clone(), generation: Some(*generation) }
+            }
+            None => Subscription { topics, owned: Partitions::from([]), generation: None },
+        }
     }
 
     /// Only a poll reads the response. It is dropped if the consumer has given up that JoinGroup.
@@ -77,6 +103,7 @@ impl Consumer {
         }
     }
 
+    /// A poll has read the response to the JoinGroup.
     pub(super) fn join_answered(&mut self, answer: &JoinAnswer, cx: &mut Context) {
         match answer.error {
             Error::None => self.send_sync(answer, cx),
@@ -86,6 +113,7 @@ impl Consumer {
             }
             Error::FencedInstanceId => self.fenced(answer.error, cx),
             Error::UnknownMemberId => self.membership_rejected(answer.error, cx),
+            // After any other error, the consumer tries again a little later.
             _ => {
                 self.process.awaits_join = false;
                 self.process.must_join = true;
@@ -100,55 +128,43 @@ impl Consumer {
         self.epoch = joined.generation;
         self.leads = joined.leader == joined.member;
         self.stop_heartbeats();
-        let first_heartbeat = Step::Heartbeat(self.process.heartbeat_no);
         self.set_phase(Phase::Syncing, cx);
+
+        let must_assign = self.leads && !joined.skip_assignment;
         let request = SyncGroup {
             member: joined.member.clone(),
             instance: self.instance.clone(),
             generation: joined.generation,
             protocol: joined.protocol.clone(),
-            assignments: if self.leads && !joined.skip_assignment {
-                self.assign(joined, cx)
-            } else {
-                Vec::new()
-            },
+            assignments: if must_assign { self.run_assignor(joined, cx) } else { Vec::new() },
         };
+
+        // If the request finds no coordinator, that cancels the timer with this number.
+        let first_heartbeat = Step::Heartbeat(self.process.heartbeat_timer);
         self.send_to_group(Request::SyncGroup(request), cx);
         self.schedule(cx.now + cx.settings.heartbeat_interval.micros(), first_heartbeat, cx);
     }
 
     /// The leader runs the assignor, on the partitions that it knows of.
-    fn assign(&self, joined: &JoinAnswer, cx: &mut Context) -> Vec<(Id, Partitions)> {
+    fn run_assignor(&self, joined: &JoinAnswer, cx: &mut Context) -> Vec<(Id, Partitions)> {
         let mut topics = cx.cluster.topics_to_assign();
-        for (topic, known) in topics.iter_mut().zip(&self.process.known_partitions) {
-            topic.partitions = *known;
+        for (topic, &known_count) in topics.iter_mut().zip(&self.process.known_partitions) {
+            topic.partitions = known_count;
             topic.id = None;
         }
-        let members: Vec<_> = joined
-            .members
-            .iter()
-            .map(|it| assign::Member {
-                id: it.member.to_string(),
-                instance: it.instance.as_ref().map(|id| id.to_string()),
-                topics: it.subscription.topics.to_vec(),
-                owned: it.subscription.owned.to_vec(),
-                generation: it.subscription.generation.unwrap_or(-1),
-            })
-            .collect();
-        let plan = assign::assign(cx.settings.assignor.into(), &topics, &members);
+        let members: Vec<_> = joined.members.iter().map(assignor_input).collect();
+        let shares = assign::assign(cx.settings.assignor.into(), &topics, &members);
+
         let report = ConsumerReport::Assigned {
             generation: joined.generation,
-            members: plan.len(),
-            least: plan.iter().map(Vec::len).min().unwrap_or(0),
-            most: plan.iter().map(Vec::len).max().unwrap_or(0),
+            members: shares.len(),
+            least: shares.iter().map(Vec::len).min().unwrap_or(0),
+            most: shares.iter().map(Vec::len).max().unwrap_or(0),
         };
         self.report(report, cx);
-        joined
-            .members
-            .iter()
-            .zip(plan)
-            .map(|(it, parts)| (it.member.clone(), parts.into()))
-            .collect()
+
+        let ids = joined.members.iter().map(|entry| entry.member.clone());
+        ids.zip(shares.into_iter().map(Partitions::from)).collect()
     }
 
     pub(super) fn sync_answered(&mut self, answer: &SyncAnswer, cx: &mut Context) {
@@ -170,17 +186,18 @@ impl Consumer {
 
     /// Applies the assignment from SyncGroup. A cooperative member revokes the partitions that are
     /// not in it, and joins again.
-    pub(super) fn apply_assignment(&mut self, given: &Partitions, cx: &mut Context) {
+    pub(super) fn apply_assignment(&mut self, assignment: &Partitions, cx: &mut Context) {
         self.restart_commit_interval(cx);
         self.process.applied_generation = self.epoch;
         self.set_phase(Phase::Steady, cx);
-        let gone = self.claim_assigned(given, cx.cluster);
-        if !gone.is_empty() {
+
+        let to_revoke = self.claim_assigned(assignment, cx.cluster);
+        if !to_revoke.is_empty() {
             self.process.must_join = true;
-            self.revoke(gone, cx);
+            self.revoke(to_revoke, cx);
         }
         self.fetch_offsets(cx);
-        cx.net.report(Report::Group(GroupReport::Progress));
+        report_group_progress(cx);
     }
 
     pub(super) fn send_classic_heartbeat(&mut self, cx: &mut Context) {
@@ -196,7 +213,8 @@ impl Consumer {
         match error {
             // It has left the group since it sent this heartbeat.
             Error::None if self.process.lost_membership => {}
-            Error::None => cx.net.tell(Message::Owners(OwnersMessage::Confirmed(self.id))),
+            Error::None => cx.net.deliver_now(Message::Owners(OwnersMessage::Confirmed(self.id))),
+            // It knows of the rebalance already.
             Error::RebalanceInProgress if self.process.awaits_join || self.process.must_join => {}
             Error::RebalanceInProgress => {
                 self.process.must_join = true;
@@ -210,8 +228,20 @@ impl Consumer {
 
     /// A static member sends no LeaveGroup, and stays a member until its session ends.
     pub(super) fn send_leave(&mut self, cx: &mut Context) {
-        if let Some(member) = self.member.clone().filter(|_| self.instance.is_none()) {
+        if self.instance.is_none()
+            && let Some(member) = self.member.clone()
+        {
             self.send_to_group(Request::LeaveGroup(vec![Leaving { member, instance: None }]), cx);
         }
+    }
+}
+
+fn assignor_input(joined: &Joined) -> assign::Member {
+    assign::Member {
+        id: joined.member.to_string(),
+        instance: joined.instance.as_ref().map(|id| id.to_string()),
+        topics: joined.subscription.topics.to_vec(),
+        owned: joined.subscription.owned.to_vec(),
+        generation: joined.subscription.generation.unwrap_or(NO_EPOCH),
     }
 }

@@ -1,14 +1,17 @@
-//! A consumer's connection to the coordinator, and its metadata.
+//! A consumer's connection to the *coordinator*, the broker that manages its group: finding it,
+//! sending requests, and passing on the replies. Also the consumer's *metadata*, which here is the
+//! number of partitions of each topic.
 
 use super::commits::CommitCall;
-use super::{Claim, Consumer, Step};
+use super::{Claim, Consumer, Step, report_group_progress};
+use crate::group::modern::JOIN;
 use crate::group::types::{Error, Request, Response};
 use crate::system::Context;
 use crate::system::coordinator::{
     Connection, CoordinatorMessage, CoordinatorReply, CoordinatorRequest,
 };
 use crate::system::network::Message;
-use crate::system::report::{ConsumerReport, GroupReport, Report};
+use crate::system::report::{ConsumerReport, Report};
 use crate::types::{BrokerId, Phase};
 use explainer::impossible;
 use sim::{MS, Micros, SECOND};
@@ -21,31 +24,30 @@ const BACKOFF_MAX: Micros = SECOND;
 impl Consumer {
     /// Sends a FindCoordinator request to any broker.
     pub(super) fn find_coordinator(&mut self, cx: &mut Context) {
-        match cx.cluster.brokers.iter().position(|broker| broker.up) {
-            Some(any) => {
-                self.report(ConsumerReport::FindsCoordinator(any as BrokerId), cx);
-                self.schedule(
-                    cx.now + 2 * cx.net.latency(),
-                    Step::CoordinatorFound(cx.cluster.coordinator),
-                    cx,
-                );
-            }
-            None => self.schedule(cx.now + BACKOFF_MAX, Step::FindCoordinator, cx),
-        }
+        let Some(broker) = cx.cluster.broker_ids().find(|&id| cx.cluster.broker(id).up) else {
+            return self.schedule(cx.now + BACKOFF_MAX, Step::FindCoordinator, cx);
+        };
+        self.report(ConsumerReport::FindsCoordinator(broker), cx);
+        let response = Step::CoordinatorFound(cx.cluster.coordinator);
+        self.schedule(cx.now + cx.net.round_trip(), response, cx);
     }
 
-    pub(super) fn coordinator_found(&mut self, found: Option<BrokerId>, cx: &mut Context) {
-        if found.is_none() {
+    /// Handles the response to FindCoordinator.
+    pub(super) fn coordinator_found(&mut self, coordinator: Option<BrokerId>, cx: &mut Context) {
+        if coordinator.is_none() {
+            // The wait doubles with each attempt.
             let wait = self.process.backoff.max(BACKOFF);
             self.process.backoff = (2 * wait).min(BACKOFF_MAX);
             return self.schedule(cx.now + wait, Step::FindCoordinator, cx);
         }
+
         self.process.connected = true;
         self.process.backoff = BACKOFF;
         let awaited_commit = std::mem::take(&mut self.process.awaits_commit);
         if self.epoch > 0 && !self.process.lost_membership {
             self.send_heartbeat(cx);
         }
+
         // The requests that the old coordinator has left unanswered are sent again.
         if awaited_commit {
             self.commit(CommitCall::Sync, cx);
@@ -61,9 +63,10 @@ impl Consumer {
             return;
         }
         self.process.connected = false;
+        // A pending join is lost, and has to be repeated.
         self.process.must_join |= std::mem::take(&mut self.process.awaits_join);
         self.process.unread_join = None;
-        self.process.send_all = true;
+        self.process.must_send_all_fields = true;
         self.stop_heartbeats();
         self.schedule(cx.now, Step::FindCoordinator, cx);
     }
@@ -77,28 +80,29 @@ impl Consumer {
         let request = Rc::new(request);
         self.report(ConsumerReport::Request { request: request.clone(), epoch: self.epoch }, cx);
         if cx.cluster.is_coordinator_up() {
-            let from = Connection { who: self.id, life: self.life };
+            let from = Connection { consumer: self.id, incarnation: self.incarnation };
             cx.net.send(Message::Coordinator(CoordinatorMessage::Request(from, request)));
         } else {
             self.lose_coordinator(cx);
         }
     }
 
-    /// `generation` is the one in the request. Errors about an older generation are ignored.
+    /// Handles a reply of the coordinator. `generation` is the one in the request. Errors about an
+    /// older generation are ignored.
     pub(super) fn reply_arrived(
         &mut self,
         reply: &CoordinatorReply,
         generation: Option<i32>,
         cx: &mut Context,
     ) {
-        let is_joining_again = !cx.settings.modern() && self.phase == Phase::Joining;
+        let is_joining_again = !cx.settings.uses_kip_848() && self.phase == Phase::Joining;
         let is_outdated = generation.is_some_and(|sent| sent != self.epoch || is_joining_again);
         match reply {
             CoordinatorReply::Group(response) => self.group_answered(response, is_outdated, cx),
             CoordinatorReply::Commit(error) => self.commit_answered(*error, is_outdated, cx),
             CoordinatorReply::Offsets(offsets) => self.start_at_offsets(offsets, cx),
         }
-        cx.net.report(Report::Group(GroupReport::Progress));
+        report_group_progress(cx);
     }
 
     fn group_answered(&mut self, response: &Response, is_outdated: bool, cx: &mut Context) {
@@ -107,9 +111,14 @@ impl Consumer {
             Response::SyncGroup(answer) => self.sync_answered(answer, cx),
             Response::Heartbeat(_) if is_outdated => {}
             Response::Heartbeat(error) => self.heartbeat_answered(*error, cx),
-            Response::ConsumerGroupHeartbeat(it)
-                if is_outdated && (self.epoch == 0 || it.error != Error::None) => {}
-            Response::ConsumerGroupHeartbeat(answer) => self.group_heartbeat_answered(answer, cx),
+            Response::ConsumerGroupHeartbeat(answer) => {
+                // An outdated answer still counts if it is no error, unless the consumer is joining
+                // anew.
+                let is_still_useful = answer.error == Error::None && self.epoch != JOIN;
+                if !is_outdated || is_still_useful {
+                    self.group_heartbeat_answered(answer, cx);
+                }
+            }
             // Nobody waits for it.
             Response::LeaveGroup(..) => {}
             Response::OffsetCommit(_) => impossible!("a commit has a reply of its own"),
@@ -123,10 +132,13 @@ impl Consumer {
         was_coordinator: bool,
         cx: &mut Context,
     ) {
-        let reads_there = |claim: &Claim| cx.cluster.partition(claim.part).leader == Some(broker);
+        let reads_there =
+            |claim: &Claim| cx.cluster.partition(claim.partition).leader == Some(broker);
         let was_connected = was_coordinator || self.claims.iter().any(reads_there);
         if was_connected && self.process.known_partitions != cx.cluster.partition_counts() {
-            self.schedule(cx.now + 3 * cx.net.latency(), Step::RefreshMetadata, cx);
+            // The closing of the connection reaches the consumer, which then makes one request.
+            let refreshed_at = cx.now + cx.net.latency() + cx.net.round_trip();
+            self.schedule(refreshed_at, Step::RefreshMetadata, cx);
         }
         if was_coordinator {
             self.lose_coordinator(cx);
@@ -135,9 +147,9 @@ impl Consumer {
 
     /// The periodic refresh is simulated only when it will find new partitions.
     pub(in crate::system) fn schedule_metadata_refresh(&self, cx: &mut Context) {
-        let age = cx.settings.metadata_max_age.micros();
-        let running = cx.now.saturating_sub(self.process.started);
-        let next = self.process.started + running.div_ceil(age).max(1) * age;
+        let interval = cx.settings.metadata_max_age.micros();
+        let uptime = cx.now.saturating_sub(self.process.started);
+        let next = self.process.started + uptime.div_ceil(interval).max(1) * interval;
         cx.net.report(Report::AwaitedTimer(next));
         self.schedule(next, Step::RefreshMetadata, cx);
     }

@@ -1,13 +1,16 @@
 //! How records reach a consumer. As in Kafka's Java client, it has at most one fetch at each
 //! broker, and keeps the responses in a buffer. `max.poll.records` limits only what a poll takes
 //! from that buffer.
+//!
+//! A *claim* is a partition that the consumer considers its own. Its *position* is the offset of
+//! the next record that a poll will return.
 
 use super::{Claim, Consumer, Step};
 use crate::settings::Settings;
 use crate::system::Context;
 use crate::system::cluster::Cluster;
 use crate::system::report::ConsumerReport;
-use crate::types::{BrokerId, FetchedRecord, PartId};
+use crate::types::{BrokerId, FetchedRecord, PartitionId, Record};
 use explainer::impossible;
 use sim::{MS, Micros};
 use std::collections::VecDeque;
@@ -22,7 +25,7 @@ const MAX_WAIT: Micros = 500 * MS;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct FetchedRange {
     broker: BrokerId,
-    part: PartId,
+    partition: PartitionId,
     leader_epoch: u32,
     offsets: Range<u64>,
 }
@@ -54,6 +57,8 @@ impl Fetcher {
 }
 
 impl Consumer {
+    /// Fetches from each broker that leads one of the consumer's partitions, unless an earlier
+    /// fetch is still unanswered or unread.
     pub(super) fn send_fetches(&mut self, cx: &mut Context) {
         for broker in cx.cluster.broker_ids() {
             if self.process.fetcher.may_fetch_from(broker)
@@ -66,6 +71,7 @@ impl Consumer {
         }
     }
 
+    /// The claims that are ready to be read, and whose partitions this broker leads.
     fn claims_at<'a>(
         &'a self,
         broker: BrokerId,
@@ -73,9 +79,11 @@ impl Consumer {
     ) -> impl Iterator<Item = &'a Claim> {
         self.claims
             .iter()
-            .filter(move |claim| claim.ready && cluster.leader(claim.part) == Some(broker))
+            .filter(move |claim| claim.ready && cluster.leader(claim.partition) == Some(broker))
     }
 
+    /// Whether the consumer sends no heartbeats while it processes a record.
+    ///
     /// KafkaJS has a fetcher for each broker, which sends heartbeats between its fetches. All wait
     /// for the handler, except that of a broker which leads none of the consumer's partitions.
     pub fn is_silent_at_work(&self, settings: &Settings, cluster: &Cluster) -> bool {
@@ -89,20 +97,21 @@ impl Consumer {
     pub(super) fn answer_fetch(&mut self, broker: BrokerId, cx: &mut Context) {
         let mut ranges = Vec::new();
         for claim in self.claims_at(broker, cx.cluster) {
-            let part = cx.cluster.partition(claim.part);
-            let offsets = claim.position
-                ..part.high_watermark.min(claim.position.saturating_add(MAX_PARTITION_RECORDS));
+            let partition = cx.cluster.partition(claim.partition);
+            let limit = claim.position.saturating_add(MAX_PARTITION_RECORDS);
+            let offsets = claim.position..partition.high_watermark.min(limit);
             if !offsets.is_empty() {
                 ranges.push(FetchedRange {
                     broker,
-                    part: claim.part,
-                    leader_epoch: part.leader_epoch,
+                    partition: claim.partition,
+                    leader_epoch: partition.leader_epoch,
                     offsets,
                 });
             }
         }
+
         let fetcher = &mut self.process.fetcher;
-        fetcher.in_flight.retain(|it| *it != broker);
+        fetcher.in_flight.retain(|&other| other != broker);
         if ranges.is_empty() {
             return fetcher.waiting.push(broker);
         }
@@ -112,6 +121,7 @@ impl Consumer {
         self.schedule(cx.now + cx.net.latency(), Step::Fetched(broker, ranges.into()), cx);
     }
 
+    /// A broker has new records for one of the consumer's partitions.
     pub(super) fn records_ready(&mut self, broker: BrokerId, cx: &mut Context) {
         if self.process.fetcher.may_fetch_from(broker) && self.hangs.is_none() {
             return self.poll_soon(cx);
@@ -120,23 +130,28 @@ impl Consumer {
             // A later fetch will find them.
             return;
         }
+
         // A consumer renews an expired fetch at once if it polls, so those fetches are not
-        // simulated.
-        let last_poll = match self.hangs {
-            _ if self.is_poll_thread_busy(cx.settings) => self.process.batch_polled,
-            Some((since, _)) => since,
-            None => cx.now,
+        // simulated. The fetch has really expired only if the consumer has not polled for long.
+        self.process.fetcher.waiting.retain(|&other| other != broker);
+        let last_poll = if self.is_poll_thread_busy(cx.settings) {
+            self.process.batch_polled
+        } else if let Some((hang_began, _)) = self.hangs {
+            hang_began
+        } else {
+            cx.now
         };
-        self.process.fetcher.waiting.retain(|it| *it != broker);
-        if cx.now <= last_poll + cx.net.latency() + MAX_WAIT {
+        let fetch_expires = last_poll + cx.net.latency() + MAX_WAIT;
+        if cx.now <= fetch_expires {
             self.answer_fetch(broker, cx);
         }
     }
 
+    /// The response to a fetch reaches the consumer.
     pub(super) fn fetched(&mut self, broker: BrokerId, ranges: &[FetchedRange], cx: &mut Context) {
         let fetcher = &mut self.process.fetcher;
         debug_assert!(fetcher.in_flight.contains(&broker), "a response belongs to a fetch");
-        fetcher.in_flight.retain(|it| *it != broker);
+        fetcher.in_flight.retain(|&other| other != broker);
         fetcher.buffer.extend(ranges.iter().cloned());
         self.poll_soon(cx);
     }
@@ -144,53 +159,52 @@ impl Consumer {
     /// Takes up to `max.poll.records` from the buffer, and moves the consumer's positions past
     /// them.
     pub(super) fn take_batch(&mut self, cx: &Context) -> Vec<FetchedRecord> {
-        let most = cx.settings.max_poll_records;
+        let max_records = cx.settings.max_poll_records;
         let mut batch = Vec::new();
-        while batch.len() < most
+        while batch.len() < max_records
             && let Some(range) = self.process.fetcher.buffer.pop_front()
         {
-            let part = cx.cluster.partition(range.part);
+            let partition = cx.cluster.partition(range.partition);
             let Range { start, end } = range.offsets;
-            let is_current = |it: &&mut Claim| {
-                it.ready && it.position == start && part.leader_epoch == range.leader_epoch
-            };
+
             // The partition's owner, position or leader may have changed since the fetch.
-            let Some(claim) = self.claim_mut(range.part).filter(is_current) else { continue };
-            let position = end.min(start.saturating_add((most - batch.len()) as u64));
-            claim.position = position;
-            if position < end {
-                self.process
-                    .fetcher
-                    .buffer
-                    .push_front(FetchedRange { offsets: position..end, ..range });
+            let Some(claim) = self.claim_mut(range.partition) else { continue };
+            let has_same_leader = partition.leader_epoch == range.leader_epoch;
+            if !claim.ready || claim.position != start || !has_same_leader {
+                continue;
             }
-            for offset in start..position {
-                match part.record(offset) {
-                    Some(it) => {
-                        batch.push(FetchedRecord {
-                            part: range.part,
-                            offset,
-                            record: it.id,
-                            key: it.key,
-                            poison: it.poison,
-                        });
-                    }
-                    None => impossible!("a log is cut only in a new leader epoch"),
-                }
+
+            // What does not fit into the batch goes back into the buffer.
+            let room = (max_records - batch.len()) as u64;
+            let taken_end = end.min(start.saturating_add(room));
+            claim.position = taken_end;
+            if taken_end < end {
+                let rest = FetchedRange { offsets: taken_end..end, ..range };
+                self.process.fetcher.buffer.push_front(rest);
+            }
+
+            for offset in start..taken_end {
+                let Some(Record { id, key, poison, .. }) = partition.record(offset) else {
+                    impossible!("a log is cut only in a new leader epoch");
+                    continue;
+                };
+                let partition = range.partition;
+                batch.push(FetchedRecord { partition, offset, record: id, key, poison });
             }
         }
         batch
     }
 
-    /// Goes back if the consumer has read past `fork`, where the new leader's log diverges from the
-    /// old one's (KIP-320).
-    pub(super) fn rewind(&mut self, part: PartId, fork: u64, cx: &mut Context) {
-        if let Some(claim) =
-            self.claim_mut(part).filter(|claim| claim.ready && claim.position > fork)
+    /// Goes back if the consumer has read past `offset`, where the new leader's log diverges from
+    /// the old one's (KIP-320).
+    pub(super) fn rewind(&mut self, partition: PartitionId, offset: u64, cx: &mut Context) {
+        if let Some(claim) = self.claim_mut(partition)
+            && claim.ready
+            && claim.position > offset
         {
-            claim.position = fork;
-            claim.done = claim.done.min(fork);
-            self.report(ConsumerReport::Rewound(part), cx);
+            claim.position = offset;
+            claim.done = claim.done.min(offset);
+            self.report(ConsumerReport::Rewound(partition), cx);
         }
     }
 }

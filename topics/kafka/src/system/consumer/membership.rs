@@ -1,109 +1,141 @@
 //! What both group protocols share on the consumer's side: gaining, revoking and losing partitions,
 //! and heartbeats.
+//!
+//! A *claim* is a partition that the consumer considers its own. It is *ready* once the consumer
+//! knows the offset at which to begin. To *revoke* a partition is to give it up in an orderly way,
+//! with the application's callback `onPartitionsRevoked`. A consumer that the group has removed
+//! *loses* its partitions instead.
 
 use super::commits::CommitCall;
 use super::state::NO_EPOCH;
-use super::{Claim, Consumer, Step, await_session_end};
+use super::{Claim, Consumer, Step, report_group_progress, report_session_timer};
+use crate::group::modern::JOIN;
 use crate::group::types::{Error, Partitions};
 use crate::model::Tp;
 use crate::system::Context;
 use crate::system::cluster::Cluster;
 use crate::system::coordinator::CoordinatorRequest;
 use crate::system::owners::Change;
-use crate::system::report::{ConsumerReport, GroupReport, Report};
-use crate::types::{PartId, Phase};
+use crate::system::report::ConsumerReport;
+use crate::types::{PartitionId, Phase, TopicId};
 use sim::Micros;
 
 impl Consumer {
-    /// The part of a poll that applies a pending assignment, and joins the group if necessary.
+    /// The step of a poll that applies a pending assignment, and joins the group if necessary.
     /// Returns whether the consumer may fetch.
     pub(super) fn update_membership(&mut self, cx: &mut Context) -> bool {
         if let Some(answer) = self.process.unread_join.take() {
             self.join_answered(&answer, cx);
         }
-        if !self.up() || self.process.lost_membership {
+        if !self.is_running() || self.process.lost_membership {
             return false;
         }
         if self.topics.is_empty() && !self.process.awaits_join {
             self.unsubscribe(cx);
             return false;
         }
-        if let Some(given) = self.process.new_assignment.take() {
-            if cx.settings.modern() {
-                self.reconcile(&given, cx)
+
+        if let Some(assignment) = self.process.new_assignment.take() {
+            if cx.settings.uses_kip_848() {
+                self.reconcile(&assignment, cx)
             } else {
-                self.apply_assignment(&given, cx)
+                self.apply_assignment(&assignment, cx)
             }
         }
         if self.process.revoking {
             return false;
         }
+
         if self.process.must_join && !self.process.awaits_join && self.process.connected {
-            if cx.settings.modern() {
+            if cx.settings.uses_kip_848() {
                 self.join_consumer_group(cx)
             } else {
                 self.revoke_before_join(cx)
             }
         }
-        let has_stopped_to_join = cx.settings.eager() && self.process.awaits_join;
+        let has_stopped_to_join = cx.settings.is_eager() && self.process.awaits_join;
         !self.process.revoking && !has_stopped_to_join
     }
 
     /// The partitions that the consumer owns, sorted.
     pub(super) fn owned(&self, cluster: &Cluster) -> Partitions {
         let mut owned: Vec<Tp> =
-            self.claims.iter().map(|claim| cluster.partition(claim.part).tp).collect();
+            self.claims.iter().map(|claim| cluster.partition(claim.partition).tp).collect();
         owned.sort_unstable();
         owned.into()
     }
 
     /// Claims the new partitions of an assignment. Returns the claimed ones that are not in it.
-    pub(super) fn claim_assigned(&mut self, given: &Partitions, cluster: &Cluster) -> Vec<PartId> {
-        let mut parts: Vec<PartId> = given.iter().filter_map(|tp| cluster.part_of(*tp)).collect();
-        debug_assert_eq!(parts.len(), given.len(), "only partitions that exist are assigned");
-        parts.sort_unstable();
-        for &part in &parts {
-            if let Err(place) = self.claims.binary_search_by_key(&part, |claim| claim.part) {
-                self.claims.insert(place, Claim { ready: false, ..Claim::starting_at(part, 0) });
+    pub(super) fn claim_assigned(
+        &mut self,
+        assignment: &Partitions,
+        cluster: &Cluster,
+    ) -> Vec<PartitionId> {
+        let mut partitions: Vec<PartitionId> =
+            assignment.iter().filter_map(|tp| cluster.partition_id_of(*tp)).collect();
+        debug_assert_eq!(
+            partitions.len(),
+            assignment.len(),
+            "only partitions that exist are assigned"
+        );
+        partitions.sort_unstable();
+        for &partition in &partitions {
+            if let Err(index) = self.find_claim(partition) {
+                let claim = Claim { ready: false, ..Claim::starting_at(partition, 0) };
+                self.claims.insert(index, claim);
             }
         }
-        self.claimed(&|claim| parts.binary_search(&claim.part).is_err())
+        self.claimed_where(&|claim| partitions.binary_search(&claim.partition).is_err())
     }
 
     /// Asks for the committed offsets of the new partitions.
     pub(super) fn fetch_offsets(&mut self, cx: &mut Context) {
-        let parts = self.claimed(&|claim| !claim.ready);
-        if !parts.is_empty() && self.process.connected {
-            self.send_request(CoordinatorRequest::Offsets(parts), cx);
+        let partitions = self.claimed_where(&|claim| !claim.ready);
+        if !partitions.is_empty() && self.process.connected {
+            self.send_request(CoordinatorRequest::Offsets(partitions), cx);
         }
     }
 
     /// The committed offsets become the consumer's positions.
-    pub(super) fn start_at_offsets(&mut self, offsets: &[(PartId, Option<u64>)], cx: &mut Context) {
+    pub(super) fn start_at_offsets(
+        &mut self,
+        offsets: &[(PartitionId, Option<u64>)],
+        cx: &mut Context,
+    ) {
         self.process.fetcher.cancel_waiting();
         let mut begun = Vec::new();
-        for &(part, committed) in offsets {
+        for &(partition, committed) in offsets {
             let start = match committed {
-                Some(offset) => offset.min(cx.offsets.of(part).truncated_at.unwrap_or(offset)),
-                None => cx.cluster.partition(part).reset_offset(cx.settings.reset),
+                // The log may have been truncated below the committed offset.
+                Some(offset) => offset.min(cx.offsets.of(partition).truncated_at.unwrap_or(offset)),
+                None => cx.cluster.partition(partition).reset_offset(cx.settings.reset),
             };
-            // Meanwhile, the partition may have been revoked, or another response may have begun
-            // it.
-            if let Some(claim) = self.claim_mut(part).filter(|claim| !claim.ready) {
-                *claim = Claim::starting_at(part, start);
-                begun.push((part, start));
+            // Meanwhile, the partition may have been revoked, or another response may have made it
+            // ready.
+            if let Some(claim) = self.claim_mut(partition)
+                && !claim.ready
+            {
+                *claim = Claim::starting_at(partition, start);
+                begun.push((partition, start));
             }
         }
-        self.announce(Change::Begins, begun.iter().map(|(part, _)| *part).collect(), cx);
+
+        let partitions = begun.iter().map(|&(partition, _)| partition).collect();
+        self.notify_owners(Change::Begins, partitions, cx);
         self.report(ConsumerReport::Began(begun), cx);
         self.poll_soon(cx);
     }
 
-    /// Takes over a pasted assignment when the run begins, and returns it as the coordinator has
-    /// it.
-    pub(in crate::system) fn adopt(&mut self, parts: &[PartId], cx: &mut Context) -> Partitions {
-        let start = |part: PartId| cx.offsets.of(part).done_to(cx.cluster.partition(part));
-        self.claims = parts.iter().map(|part| Claim::starting_at(*part, start(*part))).collect();
+    /// Takes over the assignment that the user has pasted, when the run begins. Returns it in the
+    /// form in which the coordinator keeps it.
+    pub(in crate::system) fn adopt(
+        &mut self,
+        partitions: &[PartitionId],
+        cx: &mut Context,
+    ) -> Partitions {
+        let start_of = |id: PartitionId| cx.offsets.of(id).done_to(cx.cluster.partition(id));
+        self.claims = partitions.iter().map(|&id| Claim::starting_at(id, start_of(id))).collect();
+
         let owned = self.owned(cx.cluster);
         self.process.last_assignment = Some((self.epoch, owned.clone()));
         self.process.fetcher.cancel_waiting();
@@ -111,20 +143,20 @@ impl Consumer {
         owned
     }
 
-    /// Revokes `parts`: runs `onPartitionsRevoked` (skipped if `parts` is empty), then calls
-    /// `revocation_done`.
-    pub(super) fn revoke(&mut self, parts: Vec<PartId>, cx: &mut Context) {
-        if parts.is_empty() {
+    /// Revokes `partitions`: runs `onPartitionsRevoked` (skipped if `partitions` is empty), then
+    /// calls `revocation_done`.
+    pub(super) fn revoke(&mut self, partitions: Vec<PartitionId>, cx: &mut Context) {
+        if partitions.is_empty() {
             return self.revocation_done(cx);
         }
         if cx.settings.commits_in_callback() {
             self.commit(CommitCall::Async, cx);
         }
-        self.claims.retain(|claim| !parts.contains(&claim.part));
+        self.claims.retain(|claim| !partitions.contains(&claim.partition));
         self.process.revoking = true;
         self.drop_unclaimed_records();
-        self.announce(Change::Revokes, parts.clone(), cx);
-        self.report(ConsumerReport::Revoked(parts), cx);
+        self.notify_owners(Change::Revokes, partitions.clone(), cx);
+        self.report(ConsumerReport::Revoked(partitions), cx);
 
         let revoke_time = cx.settings.revoke_time.micros();
         if revoke_time == 0 {
@@ -135,15 +167,18 @@ impl Consumer {
         self.schedule(cx.now + revoke_time, Step::RevocationDone, cx);
     }
 
+    /// Continues with whatever the revocation was for: closing, confirming it, or joining.
     pub(super) fn revocation_done(&mut self, cx: &mut Context) {
-        if self.process.leaving {
+        if self.process.is_in_final_revocation {
             return self.finish_closing(cx);
         }
         let has_revoked = std::mem::take(&mut self.process.revoking);
         if has_revoked && self.phase == Phase::Revoking {
             self.set_phase(Phase::Steady, cx);
         }
-        if cx.settings.modern() {
+
+        if cx.settings.uses_kip_848() {
+            // After a callback, it is the next poll that confirms the new assignment.
             self.process.must_confirm = has_revoked;
             if has_revoked { self.poll_soon(cx) } else { self.confirm_assignment(cx) }
         } else if self.process.awaits_join {
@@ -153,19 +188,22 @@ impl Consumer {
         }
     }
 
-    pub(super) fn heartbeat_due(&mut self, no: u32, cx: &mut Context) {
+    pub(super) fn heartbeat_due(&mut self, timer: u32, cx: &mut Context) {
         // The timer was cancelled, or there is no connection to send it on.
-        if no != self.process.heartbeat_no || !self.process.connected {
+        if timer != self.process.heartbeat_timer || !self.process.connected {
             return;
         }
-        if let Some((from, until)) = self.busy
-            && from < cx.now
-            && cx.now < until
+
+        // A client without a heartbeat thread sends it when it has finished its record.
+        if let Some((work_began, work_ends)) = self.busy
+            && work_began < cx.now
+            && cx.now < work_ends
             && self.is_silent_at_work(cx.settings, cx.cluster)
         {
-            return self.schedule(until, Step::Heartbeat(no), cx);
+            return self.schedule(work_ends, Step::Heartbeat(timer), cx);
         }
-        if cx.settings.modern() {
+
+        if cx.settings.uses_kip_848() {
             self.check_poll_interval(cx);
         }
         if !self.process.lost_membership {
@@ -175,7 +213,7 @@ impl Consumer {
 
     /// Sends a heartbeat and schedules the next one.
     pub(super) fn send_heartbeat(&mut self, cx: &mut Context) {
-        if cx.settings.modern() {
+        if cx.settings.uses_kip_848() {
             self.send_group_heartbeat(cx)
         } else {
             self.send_classic_heartbeat(cx)
@@ -184,11 +222,12 @@ impl Consumer {
 
     pub(super) fn schedule_heartbeat(&mut self, at: Micros, cx: &mut Context) {
         self.stop_heartbeats();
-        self.schedule(at, Step::Heartbeat(self.process.heartbeat_no), cx);
+        self.schedule(at, Step::Heartbeat(self.process.heartbeat_timer), cx);
     }
 
+    /// Cancels the heartbeat timer, by making its number outdated.
     pub(super) fn stop_heartbeats(&mut self) {
-        self.process.heartbeat_no += 1;
+        self.process.heartbeat_timer += 1;
     }
 
     /// The coordinator has rejected the consumer's member id or epoch, so the consumer has lost its
@@ -199,15 +238,18 @@ impl Consumer {
             // Its next heartbeat brings it the new epoch.
             return;
         }
-        if cx.settings.modern() {
-            self.epoch = 0;
-            self.process.send_all = true;
+        if cx.settings.uses_kip_848() {
+            self.epoch = JOIN;
+            self.process.must_send_all_fields = true;
         } else {
             self.epoch = NO_EPOCH;
+            // After ILLEGAL_GENERATION, the member id is still valid.
             if error != Error::IllegalGeneration {
                 self.member = None;
             }
         }
+
+        // The next poll drops the partitions, and joins again.
         self.stop_heartbeats();
         self.leads = false;
         self.process.new_assignment = None;
@@ -225,17 +267,18 @@ impl Consumer {
     pub(super) fn lose_all_partitions(&mut self, cx: &mut Context) {
         self.process.lost_membership = false;
         self.process.must_join = true;
-        self.process.send_all = true;
+        self.process.must_send_all_fields = true;
         self.process.new_assignment = None;
         self.process.revoking = false;
-        if cx.settings.modern() {
-            self.epoch = 0;
+        if cx.settings.uses_kip_848() {
+            self.epoch = JOIN;
         } else if self.epoch >= 0 {
             // The consumer has left the group by itself, so its member id is no longer valid.
             self.epoch = NO_EPOCH;
             self.member = None;
         }
-        self.announce(Change::Drops, self.all_claimed(), cx);
+
+        self.notify_owners(Change::Drops, self.all_claimed(), cx);
         self.claims.clear();
         self.drop_unclaimed_records();
         self.report(ConsumerReport::LostPartitions, cx);
@@ -245,38 +288,48 @@ impl Consumer {
     pub(super) fn fenced(&mut self, error: Error, cx: &mut Context) {
         self.report(ConsumerReport::Fenced(error), cx);
         self.exit(Change::Drops, cx);
-        cx.net.report(Report::Group(GroupReport::Progress));
+        report_group_progress(cx);
     }
 
     pub(super) fn leave_group(&mut self, cx: &mut Context) {
-        if cx.settings.modern() { self.send_leaving_epoch(cx) } else { self.send_leave(cx) }
+        if cx.settings.uses_kip_848() { self.send_leaving_epoch(cx) } else { self.send_leave(cx) }
     }
 
     /// Subscribes to a topic, or ends the subscription.
-    pub(super) fn subscribe(&mut self, topic: u16, wants: bool, cx: &mut Context) {
-        debug_assert!(self.up(), "only a running process subscribes");
-        self.topics.retain(|known| *known != topic);
-        if wants {
+    pub(super) fn set_subscription(
+        &mut self,
+        topic: TopicId,
+        is_subscribed: bool,
+        cx: &mut Context,
+    ) {
+        debug_assert!(self.is_running(), "only a running process subscribes");
+        self.topics.retain(|&other| other != topic);
+        if is_subscribed {
             self.topics.push(topic);
             self.topics.sort_unstable();
         }
-        self.process.send_all = true;
-        let is_modern = cx.settings.modern();
-        if is_modern && self.epoch > 0 && !self.topics.is_empty() {
+        self.process.must_send_all_fields = true;
+
+        // A classic member has to join again. With KIP-848, a member only sends a heartbeat.
+        if !cx.settings.uses_kip_848() {
+            self.process.must_join = true;
+        } else if self.epoch > JOIN && !self.topics.is_empty() {
             return self.send_group_heartbeat(cx);
+        } else if self.epoch == JOIN && !self.process.awaits_join {
+            self.process.must_join = true;
         }
-        self.process.must_join |= !is_modern || (self.epoch == 0 && !self.process.awaits_join);
         self.poll_soon(cx);
     }
 
     /// A consumer without a topic leaves the group. Unlike a close, that makes no automatic commit.
     fn unsubscribe(&mut self, cx: &mut Context) {
-        if self.epoch > 0 {
+        let is_member = self.epoch > 0;
+        if is_member {
             if cx.settings.commits_in_callback() {
                 self.commit(CommitCall::Async, cx);
             }
             if cx.settings.static_membership {
-                await_session_end(cx);
+                report_session_timer(cx);
             }
             self.leave_group(cx);
             self.lose_all_partitions(cx);

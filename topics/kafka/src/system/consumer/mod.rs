@@ -1,4 +1,9 @@
 //! A consumer: its messages, and the life of its process from start to crash, hang or close.
+//!
+//! It imitates Kafka's Java client inside an application that calls `poll` in a loop (`polling`). A
+//! poll joins the group if necessary (`membership`, with `classic` and `modern` for the two
+//! protocols), and returns a batch of records (`fetching`). The application works through them
+//! (`processing`), and stores its progress at the group's coordinator (`commits`).
 
 mod classic;
 mod commits;
@@ -19,8 +24,9 @@ use super::Context;
 use super::coordinator::CoordinatorReply;
 use super::network::Message;
 use super::owners::{Change, OwnersMessage};
-use super::report::{ConsumerReport, Report};
-use crate::types::{BrokerId, ConsumerId, PartId, Phase};
+use super::report::{ConsumerReport, GroupReport, Report};
+use crate::group::modern::JOIN;
+use crate::types::{BrokerId, ConsumerId, PartitionId, Phase, TopicId};
 use commits::CommitCall;
 use explainer::impossible;
 use fetching::FetchedRange;
@@ -31,10 +37,10 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ConsumerMessage {
-    /// A timer or a response. It is dropped if the process `life` has ended, and waits while that
-    /// hangs.
+    /// A timer or a response for one process of the consumer. It is dropped if that process has
+    /// ended, and waits while it hangs.
     Step {
-        life: u32,
+        incarnation: u32,
         step: Step,
     },
 
@@ -46,11 +52,12 @@ pub enum ConsumerMessage {
     Close {
         restart_after: Option<Micros>,
     },
-    /// The record in hand, or else the next one, takes this much longer.
+    /// The record that is being processed, or else the next one, takes this much longer.
     SlowDown(Micros),
-    Subscribe {
-        topic: u16,
-        wants: bool,
+    /// The consumer subscribes to a topic, or ends that subscription.
+    SetSubscription {
+        topic: TopicId,
+        is_subscribed: bool,
     },
 
     /// This broker has records for one of the consumer's partitions.
@@ -59,18 +66,20 @@ pub enum ConsumerMessage {
         broker: BrokerId,
         was_coordinator: bool,
     },
-    /// A partition's log differs from the former one, from the offset `fork` on.
+    /// A partition's log differs from the former one, from this offset on.
     Rewind {
-        part: PartId,
-        fork: u64,
+        partition: PartitionId,
+        offset: u64,
     },
+    /// The coordinator has accepted a transaction of this or another consumer.
     TransactionCommitted {
         by: ConsumerId,
-        part: PartId,
+        partition: PartitionId,
         offsets: Range<u64>,
     },
 }
 
+/// The timers of a consumer's process, and the responses that it gets.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Step {
     Start,
@@ -81,15 +90,21 @@ pub enum Step {
     FetchArrived(BrokerId),
     /// Fetched records reach the consumer.
     Fetched(BrokerId, Rc<[FetchedRange]>),
-    /// The consumer has finished the record that it was processing.
+    /// The consumer has finished the record that it was processing. The number identifies the
+    /// timer.
     RecordDone(u32),
     /// The consumer's callback `onPartitionsRevoked` returns.
     RevocationDone,
     FindCoordinator,
     /// The consumer learns which broker is the coordinator; `None`: there is none.
     CoordinatorFound(Option<BrokerId>),
-    /// The number is the generation in the consumer's request, if the request had one.
-    Reply(Rc<CoordinatorReply>, Option<i32>),
+    /// The coordinator's reply to a request.
+    Reply {
+        reply: Rc<CoordinatorReply>,
+        /// The generation in the request, if it had one.
+        generation: Option<i32>,
+    },
+    /// The next heartbeat is due. The number identifies the timer.
     Heartbeat(u32),
     /// Checks whether the consumer has polled within `max.poll.interval.ms`.
     CheckPollInterval,
@@ -100,66 +115,69 @@ pub enum Step {
 impl Consumer {
     pub(super) fn handle(&mut self, message: ConsumerMessage, cx: &mut Context) {
         match message {
-            ConsumerMessage::Step { life, step } => self.receive_step(life, step, cx),
+            ConsumerMessage::Step { incarnation, step } => self.receive_step(incarnation, step, cx),
             ConsumerMessage::Crash => self.crash(cx),
             ConsumerMessage::Hang(until) => self.hang(until, cx),
             ConsumerMessage::Close { restart_after } => self.close(restart_after, cx),
             ConsumerMessage::SlowDown(more) => self.slow_down(more, cx),
-            ConsumerMessage::Subscribe { topic, wants } => self.subscribe(topic, wants, cx),
+            ConsumerMessage::SetSubscription { topic, is_subscribed } => {
+                self.set_subscription(topic, is_subscribed, cx)
+            }
             ConsumerMessage::RecordsReady(broker) => self.records_ready(broker, cx),
             ConsumerMessage::BrokerDown { broker, was_coordinator } => {
                 self.broker_down(broker, was_coordinator, cx)
             }
-            ConsumerMessage::Rewind { part, fork } => self.rewind(part, fork, cx),
-            ConsumerMessage::TransactionCommitted { by, part, offsets } => {
-                self.settle_results(by, part, offsets, cx)
+            ConsumerMessage::Rewind { partition, offset } => self.rewind(partition, offset, cx),
+            ConsumerMessage::TransactionCommitted { by, partition, offsets } => {
+                self.settle_results(by, partition, offsets, cx)
             }
         }
     }
 
-    fn receive_step(&mut self, life: u32, step: Step, cx: &mut Context) {
-        if life != self.life {
+    fn receive_step(&mut self, incarnation: u32, step: Step, cx: &mut Context) {
+        if incarnation != self.incarnation {
             return;
         }
-        debug_assert!(self.up() || step == Step::Start, "a process begins with its start");
-        if let Some((_, until)) = self.hangs
+        debug_assert!(self.is_running() || step == Step::Start, "a process begins with its start");
+        if let Some((_, hang_ends)) = self.hangs
             && !matches!(step, Step::HangEnds | Step::Start)
         {
-            return self.schedule(until, step, cx);
+            return self.schedule(hang_ends, step, cx);
         }
+
         match step {
             // The user may have started the process before its restart was due.
-            Step::Start if self.up() => {}
+            Step::Start if self.is_running() => {}
             Step::Start => self.start(cx),
             Step::Poll => self.poll(cx),
             Step::PollToCommit => self.poll_to_commit(cx),
             Step::FetchArrived(broker) => self.answer_fetch(broker, cx),
             Step::Fetched(broker, ranges) => self.fetched(broker, &ranges, cx),
-            Step::RecordDone(no) => self.finish_record(no, cx),
+            Step::RecordDone(timer) => self.finish_record(timer, cx),
             Step::RevocationDone => self.revocation_done(cx),
             Step::FindCoordinator => self.find_coordinator(cx),
             Step::CoordinatorFound(found) => self.coordinator_found(found, cx),
-            Step::Reply(reply, generation) => self.reply_arrived(&reply, generation, cx),
-            Step::Heartbeat(no) => self.heartbeat_due(no, cx),
+            Step::Reply { reply, generation } => self.reply_arrived(&reply, generation, cx),
+            Step::Heartbeat(timer) => self.heartbeat_due(timer, cx),
             Step::CheckPollInterval => self.check_poll_interval(cx),
             Step::RefreshMetadata => self.refresh_metadata(cx),
             Step::HangEnds => self.wake_up(cx),
         }
     }
 
+    /// Sets a timer for the current process.
     fn schedule(&self, at: Micros, step: Step, cx: &mut Context) {
-        cx.net.schedule(
-            at,
-            Message::Consumer(self.id, ConsumerMessage::Step { life: self.life, step }),
-        );
+        let message = ConsumerMessage::Step { incarnation: self.incarnation, step };
+        cx.net.schedule(at, Message::Consumer(self.id, message));
     }
 
     fn report(&self, report: ConsumerReport, cx: &mut Context) {
         cx.net.report(Report::Consumer(self.id, report));
     }
 
-    fn announce(&self, change: Change, parts: Vec<PartId>, cx: &mut Context) {
-        cx.net.tell(Message::Owners(OwnersMessage::Change(self.id, change, parts)));
+    /// Updates the simulation's record of who reads which partition.
+    fn notify_owners(&self, change: Change, partitions: Vec<PartitionId>, cx: &mut Context) {
+        cx.net.deliver_now(Message::Owners(OwnersMessage::Change(self.id, change, partitions)));
     }
 
     fn set_phase(&mut self, phase: Phase, cx: &mut Context) {
@@ -170,9 +188,9 @@ impl Consumer {
     }
 
     fn start(&mut self, cx: &mut Context) {
-        if cx.settings.modern() {
+        if cx.settings.uses_kip_848() {
             self.member = Some(self.generate_member_id(cx));
-            self.epoch = 0;
+            self.epoch = JOIN;
         } else {
             self.member = None;
             self.epoch = NO_EPOCH;
@@ -182,65 +200,69 @@ impl Consumer {
             must_join: true,
             started: cx.now,
             known_partitions: cx.cluster.partition_counts(),
-            send_all: true,
+            must_send_all_fields: true,
             next_commit: cx.now + cx.settings.commit_interval.micros(),
             ..Process::default()
         };
+
         self.set_phase(Phase::Finding, cx);
         self.report(ConsumerReport::Started, cx);
         self.find_coordinator(cx);
     }
 
     fn crash(&mut self, cx: &mut Context) {
-        await_session_end(cx);
+        report_session_timer(cx);
         self.exit(Change::FallsSilent, cx);
     }
 
     /// Ends the process. `change` says whether the group goes on counting on it.
     fn exit(&mut self, change: Change, cx: &mut Context) {
-        debug_assert!(self.up(), "only a running process exits");
-        self.announce(change, self.all_claimed(), cx);
-        self.life += 1;
+        debug_assert!(self.is_running(), "only a running process exits");
+        self.notify_owners(change, self.all_claimed(), cx);
+
+        self.incarnation += 1;
         self.claims.clear();
         self.unprocessed.clear();
         self.busy = None;
         self.hangs = None;
         self.leads = false;
         self.process = Process::default();
+
         self.set_phase(Phase::Down, cx);
         self.report(ConsumerReport::Exited, cx);
     }
 
     fn hang(&mut self, until: Micros, cx: &mut Context) {
-        debug_assert!(self.up() && self.hangs.is_none(), "only a running process freezes");
+        debug_assert!(self.is_running() && self.hangs.is_none(), "only a running process freezes");
         self.hangs = Some((cx.now, until));
-        self.process.before_hang = Some(self.phase);
-        self.announce(Change::FallsSilent, self.all_claimed(), cx);
+        self.process.phase_before_hang = Some(self.phase);
+        self.notify_owners(Change::FallsSilent, self.all_claimed(), cx);
         self.set_phase(Phase::Hung, cx);
         cx.net.report(Report::AwaitedTimer(until));
         self.schedule(until, Step::HangEnds, cx);
     }
 
     fn wake_up(&mut self, cx: &mut Context) {
-        let Some(((since, _), phase)) = self.hangs.take().zip(self.process.before_hang.take())
+        let (Some((hang_began, _)), Some(phase)) =
+            (self.hangs.take(), self.process.phase_before_hang.take())
         else {
             return impossible!("only a hang ends");
         };
         self.process.fetcher.cancel_waiting();
-        self.announce(Change::Resumes, self.claimed(&|claim| claim.ready), cx);
+        self.notify_owners(Change::Resumes, self.claimed_where(&|claim| claim.ready), cx);
         self.set_phase(phase, cx);
         self.report(ConsumerReport::Woke, cx);
+
         // After a whole session without a response, a classic consumer suspects the coordinator,
         // and reads on.
-        if phase == Phase::Steady
-            && !cx.settings.modern()
-            && cx.now >= since + cx.settings.session_timeout.micros()
-        {
+        let has_missed_session = cx.now >= hang_began + cx.settings.session_timeout.micros();
+        if has_missed_session && phase == Phase::Steady && !cx.settings.uses_kip_848() {
             self.lose_coordinator(cx);
         }
         self.poll_soon(cx);
     }
 
+    /// Asks the consumer to shut down. Its next poll calls `begin_closing`.
     fn close(&mut self, restart_after: Option<Micros>, cx: &mut Context) {
         self.process.closing = true;
         self.process.restarts_after = restart_after;
@@ -256,12 +278,14 @@ impl Consumer {
         if revoke_time == 0 || self.claims.is_empty() {
             return self.finish_closing(cx);
         }
-        self.process.leaving = true;
+
+        // The callback takes a while, during which nobody reads the partitions.
+        self.process.is_in_final_revocation = true;
         self.process.revoking = true;
-        if !cx.settings.modern() {
+        if !cx.settings.uses_kip_848() {
             self.stop_heartbeats();
         }
-        self.announce(Change::FallsSilent, self.all_claimed(), cx);
+        self.notify_owners(Change::FallsSilent, self.all_claimed(), cx);
         self.report(ConsumerReport::Closing(self.all_claimed()), cx);
         self.set_phase(Phase::Revoking, cx);
         self.schedule(cx.now + revoke_time, Step::RevocationDone, cx);
@@ -275,10 +299,11 @@ impl Consumer {
             // The group considers a static member the owner of its partitions until its session
             // ends.
             self.exit(Change::FallsSilent, cx);
-            await_session_end(cx);
+            report_session_timer(cx);
         } else {
             self.exit(Change::Drops, cx);
         }
+
         if let Some(delay) = restart_after {
             cx.net.report(Report::AwaitedTimer(cx.now + delay));
             self.schedule(cx.now + delay, Step::Start, cx);
@@ -291,17 +316,24 @@ impl Consumer {
         self.last_poll = self.last_poll.saturating_sub(by);
         self.busy = self.busy.map(|(from, to)| (from.saturating_sub(by), to.saturating_sub(by)));
         self.process.started = self.process.started.saturating_sub(by);
-        self.process.polls_to_commit_at = None;
+        self.process.commit_poll_at = None;
         // Spreads the consumers' automatic commits over the commit interval, so that they do not
         // all commit at once.
-        self.process.next_commit =
-            cx.settings.commit_interval.micros() * (1 + Micros::from(self.id) % 8) / 8;
-        if self.up() {
+        const COMMIT_SLOTS: Micros = 8;
+        let slot = 1 + self.id.index() as Micros % COMMIT_SLOTS;
+        self.process.next_commit = cx.settings.commit_interval.micros() * slot / COMMIT_SLOTS;
+        if self.is_running() {
             self.schedule_auto_commit(cx);
         }
     }
 }
 
-fn await_session_end(cx: &mut Context) {
+/// Lets the observer check whether a rebalance has begun or ended.
+fn report_group_progress(cx: &mut Context) {
+    cx.net.report(Report::Group(GroupReport::Progress));
+}
+
+/// Makes the run last until the session of a consumer that falls silent now has timed out.
+fn report_session_timer(cx: &mut Context) {
     cx.net.report(Report::AwaitedTimer(cx.now + cx.settings.session_timeout.micros()));
 }

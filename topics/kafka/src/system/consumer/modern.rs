@@ -1,26 +1,32 @@
 //! The consumer's side of KIP-848, in which heartbeats join, leave and carry the assignment.
+//!
+//! When a response brings a new assignment, the consumer *reconciles*: it revokes the partitions
+//! that it has to give up, and confirms that with another heartbeat. Its *epoch* is the version of
+//! the assignment that the coordinator considers it to have reached.
 
 use super::commits::CommitCall;
 use super::connection::BACKOFF;
-use super::{Consumer, Step};
+use super::{Consumer, Step, report_group_progress};
+use crate::group::modern::{JOIN, LEAVE, LEAVE_TEMPORARILY, server_name};
 use crate::group::types::*;
-use crate::model::assign::Assignor;
 use crate::system::Context;
-use crate::system::report::{GroupReport, Report};
 use crate::types::Phase;
 
-/// The epochs with which a member leaves: for good, or as a static member that will be back.
-const LEAVING: i32 = -1;
-const LEAVING_FOR_A_WHILE: i32 = -2;
-
 impl Consumer {
+    /// A member id: the client id plus a random version 4 UUID.
     pub(super) fn generate_member_id(&self, cx: &mut Context) -> Id {
         let high = cx.random.sticky.next_u64();
         let low = cx.random.sticky.next_u64();
-        let uuid =
-            format!("{:08x}-{:04x}-4{:03x}", high >> 32, (high >> 16) & 0xffff, high & 0xfff);
-        let rest = format!("{:04x}-{:012x}", 0x8000 | (low >> 50), low & 0xffff_ffff_ffff);
-        format!("{}-{uuid}-{rest}", self.name).into()
+
+        // A UUID has five groups of digits. The third begins with the version, and the fourth with
+        // the bits 10.
+        let first = high >> 32;
+        let second = (high >> 16) & 0xffff;
+        let third = 0x4000 | (high & 0xfff);
+        let fourth = 0x8000 | (low >> 50);
+        let fifth = low & 0xffff_ffff_ffff;
+        let client_id = &self.name;
+        format!("{client_id}-{first:08x}-{second:04x}-{third:04x}-{fourth:04x}-{fifth:012x}").into()
     }
 
     /// A heartbeat with only the fields that each one has.
@@ -38,14 +44,11 @@ impl Consumer {
         }
     }
 
+    /// Leaves the group, if the consumer is a member. A static member says that it will be back.
     pub(super) fn send_leaving_epoch(&mut self, cx: &mut Context) {
-        if self.epoch > 0 {
-            let request = self.bare_heartbeat(if self.instance.is_some() {
-                LEAVING_FOR_A_WHILE
-            } else {
-                LEAVING
-            });
-            self.send_to_group(Request::ConsumerGroupHeartbeat(request), cx);
+        if self.epoch > JOIN {
+            let epoch = if self.instance.is_some() { LEAVE_TEMPORARILY } else { LEAVE };
+            self.send_to_group(Request::ConsumerGroupHeartbeat(self.bare_heartbeat(epoch)), cx);
         }
     }
 
@@ -53,28 +56,32 @@ impl Consumer {
     pub(super) fn join_consumer_group(&mut self, cx: &mut Context) {
         self.process.must_join = false;
         self.process.awaits_join = true;
-        self.process.send_all = true;
-        self.epoch = 0;
+        self.process.must_send_all_fields = true;
+        self.epoch = JOIN;
         self.set_phase(Phase::Joining, cx);
         self.send_group_heartbeat(cx);
     }
 
+    /// Sends a heartbeat and schedules the next one.
     pub(super) fn send_group_heartbeat(&mut self, cx: &mut Context) {
         let mut request = self.bare_heartbeat(self.epoch);
-        if std::mem::take(&mut self.process.send_all) {
-            let is_range = Assignor::from(cx.settings.assignor) == Assignor::ServerRange;
+        if std::mem::take(&mut self.process.must_send_all_fields) {
             request.rebalance_timeout = Some(cx.settings.max_poll_interval.micros());
             request.subscribed = Some(self.topics.clone().into());
-            request.assignor = Some(Id::from(if is_range { "range" } else { "uniform" }));
+            request.assignor = Some(Id::from(server_name(cx.settings.assignor.into())));
         }
+
+        // The list of owned partitions confirms an assignment, so it has to wait until that is
+        // applied.
         let is_reconciling = self.process.revoking
             || self.process.must_confirm
             || self.process.new_assignment.is_some();
-        if self.epoch == 0 {
+        if self.epoch == JOIN {
             request.owned = Some(Partitions::from([]));
         } else if !is_reconciling {
             request.owned = Some(self.owned(cx.cluster));
         }
+
         self.schedule_heartbeat(cx.now + Config::default().consumer_heartbeat_interval, cx);
         self.send_to_group(Request::ConsumerGroupHeartbeat(request), cx);
     }
@@ -83,11 +90,11 @@ impl Consumer {
         let was_joining = std::mem::take(&mut self.process.awaits_join);
         match answer.error {
             // It confirms that the consumer has left.
-            Error::None if answer.epoch < 0 => {}
+            Error::None if answer.epoch < JOIN => {}
             Error::None => {
                 self.epoch = answer.epoch;
-                if let Some(given) = &answer.assignment {
-                    self.process.new_assignment = Some(given.clone());
+                if let Some(assignment) = &answer.assignment {
+                    self.process.new_assignment = Some(assignment.clone());
                 }
                 if was_joining {
                     self.set_phase(Phase::Steady, cx);
@@ -100,6 +107,7 @@ impl Consumer {
             Error::FencedMemberEpoch | Error::UnknownMemberId => {
                 self.membership_rejected(answer.error, cx)
             }
+            // After any other error, the consumer tries again a little later.
             _ => {
                 self.process.must_join |= was_joining;
                 self.schedule(cx.now + BACKOFF, Step::Poll, cx);
@@ -108,21 +116,23 @@ impl Consumer {
     }
 
     /// Applies an assignment, revoking partitions first.
-    pub(super) fn reconcile(&mut self, given: &Partitions, cx: &mut Context) {
+    pub(super) fn reconcile(&mut self, assignment: &Partitions, cx: &mut Context) {
         if cx.settings.commit.has_timer() {
             self.commit(CommitCall::Async, cx);
         }
-        let gone = self.claim_assigned(given, cx.cluster);
-        self.revoke(gone, cx);
+        let to_revoke = self.claim_assigned(assignment, cx.cluster);
+        self.revoke(to_revoke, cx);
     }
 
+    /// Starts on the new partitions, and lets the coordinator know which ones the consumer owns
+    /// now.
     pub(super) fn confirm_assignment(&mut self, cx: &mut Context) {
         self.restart_commit_interval(cx);
         self.fetch_offsets(cx);
-        if self.epoch > 0 {
+        if self.epoch > JOIN {
             self.send_group_heartbeat(cx);
         }
-        cx.net.report(Report::Group(GroupReport::Progress));
+        report_group_progress(cx);
         self.poll_soon(cx);
     }
 }

@@ -1,4 +1,8 @@
 //! The poll loop of a consumer, and its deadline.
+//!
+//! An application calls `poll` over and over. Each call handles rebalances, makes automatic
+//! commits, and returns a batch of records. Polls that would find nothing to do are not simulated:
+//! whatever gives the consumer something to do calls `poll_soon`.
 
 use super::commits::CommitCall;
 use super::{Consumer, Step};
@@ -6,7 +10,7 @@ use crate::settings::{Commit, Settings};
 use crate::system::Context;
 use crate::system::owners::Change;
 use crate::system::report::ConsumerReport;
-use crate::types::Phase;
+use crate::types::{FetchedRecord, Phase};
 
 impl Consumer {
     /// Whether the consumer's polling thread is busy with something other than polling.
@@ -17,15 +21,19 @@ impl Consumer {
 
     /// Polls now. If its polling thread is busy, the consumer polls as soon as the thread is free.
     pub(super) fn poll_soon(&mut self, cx: &mut Context) {
-        let has_news = self.process.must_join
+        // The group may still count on a dead owner, and try to wake it.
+        if !self.is_running() {
+            return;
+        }
+        if !self.is_poll_thread_busy(cx.settings) {
+            return self.schedule(cx.now, Step::Poll, cx);
+        }
+
+        let delays_rebalance = self.process.must_join
             || self.process.new_assignment.is_some()
             || self.process.unread_join.is_some()
             || self.process.must_confirm;
-        if !self.up() {
-            // The group may still count on a dead owner.
-        } else if !self.is_poll_thread_busy(cx.settings) {
-            self.schedule(cx.now, Step::Poll, cx);
-        } else if has_news {
+        if delays_rebalance {
             self.report(ConsumerReport::Late, cx);
         }
     }
@@ -36,19 +44,22 @@ impl Consumer {
             return;
         }
         self.report(ConsumerReport::Polled, cx);
-        let bypasses_thread = std::mem::take(&mut self.process.may_bypass_thread)
+
+        // With KIP-848 in Kafka 4.3, every second poll of a backlog only empties the buffer. It
+        // restarts no timer, and starts neither an automatic commit nor a reconciliation.
+        let only_empties_buffer = std::mem::take(&mut self.process.may_bypass_thread)
             && self.process.fetcher.has_records()
             && !self.process.closing
             && !self.process.lost_membership;
-        if std::mem::take(&mut self.process.must_confirm) && !self.process.lost_membership {
+        let must_confirm = std::mem::take(&mut self.process.must_confirm);
+        if must_confirm && !self.process.lost_membership {
             self.confirm_assignment(cx);
         }
-        // In Kafka 4.3, every second poll of a backlog only empties the buffer. It restarts no
-        // timer, and starts neither an automatic commit nor a reconciliation.
-        if bypasses_thread {
+        if only_empties_buffer {
             self.poll_records(cx);
             return self.poll_soon(cx);
         }
+
         self.last_poll = cx.now;
         if self.process.lost_membership {
             self.lose_all_partitions(cx);
@@ -56,6 +67,7 @@ impl Consumer {
         if self.process.closing {
             return self.begin_closing(cx);
         }
+
         // Assignments, revocations and joining come before fetching.
         if !self.update_membership(cx) {
             return;
@@ -63,44 +75,55 @@ impl Consumer {
         self.commit_if_due(cx);
         self.retry_transaction(cx);
         self.poll_records(cx);
-        if cx.settings.modern() && cx.settings.processes_in_poll_loop() {
+        if cx.settings.uses_kip_848() && cx.settings.processes_in_poll_loop() {
             self.process.may_bypass_thread = !self.unprocessed.is_empty();
         }
     }
 
     /// Hands the application its next batch. The next fetch is sent before the work begins.
     fn poll_records(&mut self, cx: &mut Context) {
+        // With a worker thread, the application pauses its partitions while too many records wait.
         let is_paused = !cx.settings.processes_in_poll_loop()
             && self.unprocessed.len() >= cx.settings.pause_limit;
-        self.claims.iter_mut().for_each(|claim| claim.paused = is_paused);
+        for claim in &mut self.claims {
+            claim.paused = is_paused;
+        }
         if is_paused {
             return;
         }
+
         let commits_first = cx.settings.commit == Commit::BeforeBatch;
         if commits_first
             && self.process.fetcher.has_records()
-            && let Some(exception) = self.commit_obstacle(cx.settings)
+            && let Some(exception) = self.local_commit_error(cx.settings)
         {
             // The application would seek back after each poll, until its commit succeeds.
             return self.report(ConsumerReport::CommitThrew(exception), cx);
         }
+
         let batch = self.take_batch(cx);
         self.send_fetches(cx);
-        // The poll has found nothing.
-        let Some((first, last)) = batch.first().zip(batch.last()) else { return };
-        self.report(
-            ConsumerReport::Batch { first: *first, end: last.offset + 1, records: batch.len() },
-            cx,
-        );
+        // The poll may have found nothing.
+        let (Some(&first), Some(last)) = (batch.first(), batch.last()) else { return };
+
+        let report = ConsumerReport::Batch { first, end: last.offset + 1, records: batch.len() };
+        self.report(report, cx);
         self.unprocessed.extend(&batch);
         self.process.batch_polled = cx.now;
-        let partitions = batch.chunk_by(|one, next| one.part == next.part);
-        self.process.batch_starts =
-            partitions.filter_map(<[_]>::first).map(|it| (it.part, it.offset)).collect();
+        self.remember_batch_starts(&batch);
+
         if commits_first {
             self.commit(CommitCall::Sync, cx);
         }
         self.process_next(cx);
+    }
+
+    /// Notes where the batch begins in each partition, in case the application has to seek back.
+    fn remember_batch_starts(&mut self, batch: &[FetchedRecord]) {
+        let by_partition = batch.chunk_by(|record, next| record.partition == next.partition);
+        let first_records = by_partition.filter_map(|records| records.first());
+        self.process.batch_starts =
+            first_records.map(|record| (record.partition, record.offset)).collect();
     }
 
     /// If a consumer does not poll within `max.poll.interval.ms`, it leaves the group by itself.
@@ -115,10 +138,15 @@ impl Consumer {
         if cx.now < self.last_poll + cx.settings.max_poll_interval.micros() {
             return self.schedule_poll_check(cx);
         }
+
         // The heartbeat thread makes this check, and it does not run while a JoinGroup is pending.
-        if self.process.lost_membership || self.process.leaving || self.phase == Phase::Joining {
+        if self.process.lost_membership
+            || self.process.is_in_final_revocation
+            || self.phase == Phase::Joining
+        {
             return;
         }
+
         self.process.lost_membership = true;
         self.leads = false;
         self.stop_heartbeats();
@@ -127,14 +155,14 @@ impl Consumer {
         // The group can now reassign the consumer's partitions (for a static member, only once its
         // session expires). The consumer notices the loss at its next poll.
         let change = if self.instance.is_some() { Change::FallsSilent } else { Change::Revokes };
-        self.announce(change, self.all_claimed(), cx);
+        self.notify_owners(change, self.all_claimed(), cx);
     }
 
     /// Schedules a check of `max.poll.interval.ms`, unless one is scheduled already. The client of
     /// KIP-848 has no such timer: it checks when a heartbeat or the end of a batch wakes its
     /// background thread.
     pub(super) fn schedule_poll_check(&mut self, cx: &mut Context) {
-        if !cx.settings.modern() && !self.process.poll_check_scheduled {
+        if !cx.settings.uses_kip_848() && !self.process.poll_check_scheduled {
             self.process.poll_check_scheduled = true;
             let deadline = self.last_poll + cx.settings.max_poll_interval.micros();
             self.schedule(cx.now.max(deadline), Step::CheckPollInterval, cx);

@@ -1,4 +1,8 @@
 //! The application's work on each record, and what it does with one that fails.
+//!
+//! The work happens either in the poll loop, so that the next poll waits for the whole batch, or on
+//! a worker thread. A *poison* record fails every time. Depending on the settings, the application
+//! skips it, tries it for ever, or forwards it to a retry topic and at last to a dead-letter topic.
 
 use super::commits::CommitCall;
 use super::{Consumer, Step};
@@ -7,8 +11,8 @@ use crate::system::Context;
 use crate::system::cluster::{Cluster, ClusterMessage};
 use crate::system::network::Message;
 use crate::system::report::{ConsumerReport, Outcome, Report};
-use crate::types::{FetchedRecord, PartId, Record, Role};
-use explainer::impossible;
+use crate::types::{FetchedRecord, PartitionId, Record, Role};
+use explainer::{Percent, impossible};
 use sim::{MS, Micros, SECOND};
 
 /// The delay before a consumer retries a record that it failed to process.
@@ -19,7 +23,7 @@ pub const MAX_ATTEMPTS: u8 = 3;
 /// A fetched record, with what its log says about it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Work {
-    pub job: FetchedRecord,
+    pub fetched: FetchedRecord,
     /// When it was appended; `None` if the log no longer has it.
     pub appended: Option<Micros>,
     /// How often processing it has failed before.
@@ -27,10 +31,14 @@ pub struct Work {
 }
 
 impl Work {
-    fn of(job: FetchedRecord, cluster: &Cluster) -> Work {
-        let stored =
-            cluster.partition(job.part).record(job.offset).filter(|record| record.id == job.record);
-        Work { job, appended: stored.map(|it| it.at), failed: stored.map_or(0, |it| it.failed) }
+    fn of(fetched: FetchedRecord, cluster: &Cluster) -> Work {
+        match cluster.partition(fetched.partition).record(fetched.offset) {
+            Some(stored) if stored.id == fetched.record => {
+                Work { fetched, appended: Some(stored.at), failed: stored.failed }
+            }
+            // An election has replaced the log since the fetch.
+            _ => Work { fetched, appended: None, failed: 0 },
+        }
     }
 }
 
@@ -39,81 +47,87 @@ impl Consumer {
     /// polling thread is free.
     pub(super) fn process_next(&mut self, cx: &mut Context) {
         let is_inline = cx.settings.processes_in_poll_loop();
-        let must_wait = self.process.leaving
+        let must_wait = self.process.is_in_final_revocation
             || (is_inline && (self.process.revoking || self.process.awaits_commit));
         if self.busy.is_none() && !must_wait {
-            if let Some(job) = self.unprocessed.front().copied() {
-                self.begin_record(job, cx);
-            } else if is_inline
-                && cx.settings.commit.follows_batch()
-                && self.process.uncommitted > 0
-            {
+            let commits_after_batch = is_inline && cx.settings.commit.follows_batch();
+            if let Some(&next) = self.unprocessed.front() {
+                self.begin_record(next, cx);
+            } else if commits_after_batch && self.process.uncommitted > 0 {
                 self.commit(CommitCall::Sync, cx);
             }
         }
         self.poll_soon(cx);
     }
 
-    fn begin_record(&mut self, job: FetchedRecord, cx: &mut Context) {
-        const CHANCE_BITS: u32 = 20;
-        let mean = cx.settings.processing_time.micros();
-        let width = mean * cx.settings.processing_spread.0 / 100;
-        let chance = u64::from(cx.random.processing.below(1 << CHANCE_BITS));
+    fn begin_record(&mut self, fetched: FetchedRecord, cx: &mut Context) {
         let extra_time = std::mem::take(&mut self.process.extra_time);
-        let mut takes = mean - width + ((2 * width * chance) >> CHANCE_BITS) + extra_time;
-        if Work::of(job, cx.cluster).failed > 0 {
-            takes = takes.max(MS);
+        let mut duration = random_processing_time(cx) + extra_time;
+        let is_retry = Work::of(fetched, cx.cluster).failed > 0;
+        if is_retry {
+            duration = duration.max(MS);
         }
+
         if extra_time > 0 {
-            cx.net.report(Report::AwaitedTimer(cx.now + takes));
+            cx.net.report(Report::AwaitedTimer(cx.now + duration));
         }
         self.schedule_poll_check(cx);
-        self.work(cx.now, cx.now + takes, cx);
+        self.set_record_timer(cx.now, cx.now + duration, cx);
     }
 
-    fn work(&mut self, from: Micros, until: Micros, cx: &mut Context) {
+    /// Sets the time span of the work on the current record. This cancels an earlier timer.
+    fn set_record_timer(&mut self, from: Micros, until: Micros, cx: &mut Context) {
         self.busy = Some((from, until));
-        self.process.work_no += 1;
-        self.schedule(until, Step::RecordDone(self.process.work_no), cx);
+        self.process.record_timer += 1;
+        self.schedule(until, Step::RecordDone(self.process.record_timer), cx);
     }
 
+    /// Makes the current record, or else the next one, take `more` time.
     pub(super) fn slow_down(&mut self, more: Micros, cx: &mut Context) {
         match self.busy {
             Some((from, until)) => {
                 cx.net.report(Report::AwaitedTimer(until + more));
-                self.work(from, until + more, cx);
+                self.set_record_timer(from, until + more, cx);
             }
             None => self.process.extra_time += more,
         }
     }
 
-    pub(super) fn finish_record(&mut self, no: u32, cx: &mut Context) {
-        if let Some(slow) = self.slow_record().filter(|it| it.until <= cx.now) {
+    pub(super) fn finish_record(&mut self, timer: u32, cx: &mut Context) {
+        if let Some(slow) = self.slow_record().filter(|slow| slow.until <= cx.now) {
             self.report(ConsumerReport::SlowRecordDone(slow), cx);
         }
-        if no != self.process.work_no {
+        if timer != self.process.record_timer {
             // The record has been slowed down, and has a later timer.
             return;
         }
-        let Some(job) = self.unprocessed.front().copied().filter(|_| self.busy.is_some()) else {
+        let (Some(_), Some(&fetched)) = (self.busy, self.unprocessed.front()) else {
             return impossible!("a busy consumer has a record in hand");
         };
-        if cx.settings.modern() && self.unprocessed.len() == 1 {
+
+        // With KIP-848, the end of a batch wakes the thread that checks the time since the last
+        // poll.
+        let is_end_of_batch = self.unprocessed.len() == 1;
+        if cx.settings.uses_kip_848() && is_end_of_batch {
             self.check_poll_interval(cx);
         }
-        let work = Work::of(job, cx.cluster);
-        if job.poison && cx.settings.on_failure == OnFailure::Block {
+
+        let work = Work::of(fetched, cx.cluster);
+        if fetched.poison && cx.settings.on_failure == OnFailure::Block {
             // The consumer tries the same record again, and the records behind it wait.
             self.report(ConsumerReport::Attempted(work, Outcome::Blocked), cx);
-            return self.work(cx.now, cx.now + RETRY_INTERVAL, cx);
+            return self.set_record_timer(cx.now, cx.now + RETRY_INTERVAL, cx);
         }
+
         self.busy = None;
         self.unprocessed.pop_front();
         self.process.uncommitted += 1;
-        if let Some(claim) = self.claim_mut(job.part).filter(|_| work.appended.is_some()) {
-            claim.done = claim.done.max(job.offset + 1);
+        let is_still_in_log = work.appended.is_some();
+        if is_still_in_log && let Some(claim) = self.claim_mut(fetched.partition) {
+            claim.done = claim.done.max(fetched.offset + 1);
         }
-        let outcome = if job.poison {
+
+        let outcome = if fetched.poison {
             Outcome::Failed(forward_failed(work, cx))
         } else if cx.settings.commit == Commit::Transaction {
             self.add_to_transaction(work, cx.now);
@@ -126,30 +140,46 @@ impl Consumer {
         self.process_next(cx);
     }
 
-    /// Drops fetched records of partitions that the consumer no longer owns, except the one in
-    /// hand.
+    /// Drops fetched records of partitions that the consumer no longer owns, except the one that is
+    /// being processed.
     pub(super) fn drop_unclaimed_records(&mut self) {
         let mut unprocessed = std::mem::take(&mut self.unprocessed);
-        let mut is_in_hand = self.busy.is_some();
-        unprocessed.retain(|job| std::mem::take(&mut is_in_hand) || self.claim(job.part).is_some());
+        let in_progress = if self.busy.is_some() { unprocessed.pop_front() } else { None };
+        unprocessed.retain(|fetched| self.claim(fetched.partition).is_some());
+        if let Some(fetched) = in_progress {
+            unprocessed.push_front(fetched);
+        }
         self.unprocessed = unprocessed;
     }
 }
 
+/// A time that is uniformly distributed around the mean in the settings.
+fn random_processing_time(cx: &mut Context) -> Micros {
+    let mean = cx.settings.processing_time.micros();
+    let Percent(spread) = cx.settings.processing_spread;
+    let max_deviation = mean * spread / 100;
+
+    // This is a random fraction from 0 to 1, in fixed point.
+    const FRACTION_BITS: u32 = 20;
+    let fraction = u64::from(cx.random.processing.below(1 << FRACTION_BITS));
+    mean - max_deviation + ((2 * max_deviation * fraction) >> FRACTION_BITS)
+}
+
 /// Sends a failed record to the retry or dead-letter topic, if there is one, and returns its
 /// partition there.
-fn forward_failed(work: Work, cx: &mut Context) -> Option<PartId> {
+fn forward_failed(work: Work, cx: &mut Context) -> Option<PartitionId> {
     if cx.settings.on_failure != OnFailure::RetryTopic {
         return None;
     }
     let failed = work.failed.saturating_add(1);
     let role = if failed < MAX_ATTEMPTS { Role::Retry } else { Role::DeadLetter };
-    // A pasted group has no such topics.
-    let parts = &cx.cluster.topics.iter().find(|topic| topic.role == role)?.parts;
-    let to =
-        *parts.get(cx.cluster.partition(work.job.part).tp.index as usize % parts.len().max(1))?;
-    let record =
-        Record { id: work.job.record, key: work.job.key, poison: true, at: cx.now, failed };
-    cx.net.send(Message::Cluster(ClusterMessage::Forward(to, record)));
-    Some(to)
+    // A group that the user has pasted has no such topics.
+    let topic = cx.cluster.topics.iter().find(|topic| topic.role == role)?;
+    let source_index = cx.cluster.partition(work.fetched.partition).tp.index as usize;
+    let destination = *topic.partitions.get(source_index % topic.partitions.len().max(1))?;
+
+    let FetchedRecord { record: id, key, .. } = work.fetched;
+    let record = Record { id, key, poison: true, at: cx.now, failed };
+    cx.net.send(Message::Cluster(ClusterMessage::Forward(destination, record)));
+    Some(destination)
 }

@@ -1,10 +1,14 @@
-//! What a consumer knows.
+//! The state of a consumer. This is its own view, which can differ from the coordinator's: it may
+//! still read partitions although the group has removed it.
+//!
+//! A group uses either the *classic* protocol or the newer one of *KIP-848*. Some fields matter
+//! only for one of them.
 
 use super::fetching::Fetcher;
 use super::transactions::OpenResult;
 use crate::group::types::{Id, JoinAnswer, Partitions};
 use crate::settings::Settings;
-use crate::types::{ConsumerId, FetchedRecord, PartId, Phase, SlowRecord};
+use crate::types::{ConsumerId, FetchedRecord, PartitionId, Phase, SlowRecord, TopicId};
 use sim::{Micros, SECOND};
 use std::collections::VecDeque;
 
@@ -21,7 +25,7 @@ pub struct Consumer {
     pub instance: Option<Id>,
     /// How many times this consumer's process has exited. Used to discard messages for an earlier
     /// process.
-    pub life: u32,
+    pub incarnation: u32,
     pub phase: Phase,
     /// The consumer's member id, once it has one.
     pub member: Option<Id>,
@@ -31,7 +35,7 @@ pub struct Consumer {
     /// Whether the consumer is the leader of a classic group, which computes the assignment.
     pub leads: bool,
     /// The indices of the topics that the consumer subscribes to.
-    pub topics: Vec<u16>,
+    pub topics: Vec<TopicId>,
     /// The partitions that the consumer considers its own, sorted.
     pub claims: Vec<Claim>,
     /// Fetched records that are not processed yet, in order. While `busy` is set, the first one is
@@ -40,11 +44,12 @@ pub struct Consumer {
     /// When the processing of the first record in `unprocessed` began, and when it ends. `None`:
     /// the consumer processes no record now.
     pub busy: Option<(Micros, Micros)>,
+    /// The time from which `max.poll.interval.ms` counts.
     pub last_poll: Micros,
     /// The start and end time of the consumer's current hang, if any.
     pub hangs: Option<(Micros, Micros)>,
-    /// In the order in which they were written. They outlast the process, as its commit may be on
-    /// its way.
+    /// The results in transactions that are not committed, in the order in which they were written.
+    /// They outlast the process, as its commit may be on its way.
     pub(super) open_results: Vec<OpenResult>,
     pub process: Process,
 }
@@ -52,7 +57,7 @@ pub struct Consumer {
 /// A consumer's progress in a partition that it owns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Claim {
-    pub part: PartId,
+    pub partition: PartitionId,
     /// The offset of the next record that a poll returns.
     pub position: u64,
     /// The offset of the next record to process.
@@ -73,12 +78,14 @@ pub struct Process {
     pub known_partitions: Vec<u32>,
     /// Whether the consumer knows the coordinator and has a connection to it.
     pub(super) connected: bool,
+    /// The wait before the next attempt to find the coordinator.
     pub(super) backoff: Micros,
     /// The phase that the consumer was in when it began to hang.
-    pub(super) before_hang: Option<Phase>,
+    pub(super) phase_before_hang: Option<Phase>,
+    /// Whether the consumer has been asked to shut down.
     pub closing: bool,
     /// Whether the consumer is closing and runs `onPartitionsRevoked` for the last time.
-    pub(super) leaving: bool,
+    pub(super) is_in_final_revocation: bool,
     /// The delay between the process exiting and restarting; `None` if it does not restart.
     pub(super) restarts_after: Option<Micros>,
 
@@ -106,41 +113,42 @@ pub struct Process {
     /// poll.
     pub(super) must_confirm: bool,
     /// KIP-848: whether the consumer's next heartbeat has to contain all fields.
-    pub(super) send_all: bool,
+    pub(super) must_send_all_fields: bool,
     /// Whether the consumer has lost its membership (it did not poll in time, or the group removed
     /// it) and still has its old partitions.
     pub lost_membership: bool,
     /// The number of the latest heartbeat timer. Raising it cancels that timer.
-    pub(super) heartbeat_no: u32,
+    pub(super) heartbeat_timer: u32,
 
     pub(super) fetcher: Fetcher,
     /// When a poll has returned the latest batch.
     pub batch_polled: Micros,
     /// The first offset of each partition in the latest batch.
-    pub(super) batch_starts: Vec<(PartId, u64)>,
+    pub(super) batch_starts: Vec<(PartitionId, u64)>,
     /// KIP-848: whether the next poll will bypass the client's background thread if it finds
     /// records in the buffer.
     pub may_bypass_thread: bool,
     /// Whether the next check of `max.poll.interval.ms` is scheduled.
     pub(super) poll_check_scheduled: bool,
-    /// The number of the latest timer for the record in hand. Raising it cancels that timer.
-    pub(super) work_no: u32,
+    /// The number of the latest timer for the record in progress. Raising it cancels that timer.
+    pub(super) record_timer: u32,
     /// How much longer than usual the consumer takes for its next record.
     pub(super) extra_time: Micros,
 
     /// Whether the consumer is blocked waiting for a commit response.
     pub(super) awaits_commit: bool,
+    /// When the next automatic commit is due.
     pub next_commit: Micros,
     /// The time of the next poll scheduled for an auto-commit, which happens even if no records
     /// arrive.
-    pub(super) polls_to_commit_at: Option<Micros>,
+    pub(super) commit_poll_at: Option<Micros>,
     /// The number of records that the consumer has processed since its last commit.
     pub(super) uncommitted: u32,
 }
 
 impl Claim {
-    pub(super) fn starting_at(part: PartId, offset: u64) -> Claim {
-        Claim { part, position: offset, done: offset, paused: false, ready: true }
+    pub(super) fn starting_at(partition: PartitionId, offset: u64) -> Claim {
+        Claim { partition, position: offset, done: offset, paused: false, ready: true }
     }
 }
 
@@ -149,13 +157,13 @@ impl Consumer {
         id: ConsumerId,
         name: Id,
         instance: Option<Id>,
-        topics: Vec<u16>,
+        topics: Vec<TopicId>,
     ) -> Consumer {
         Consumer {
             id,
             name,
             instance,
-            life: 0,
+            incarnation: 0,
             phase: Phase::Down,
             member: None,
             epoch: NO_EPOCH,
@@ -171,58 +179,73 @@ impl Consumer {
         }
     }
 
-    pub fn up(&self) -> bool {
+    /// Whether the consumer's process exists, even if it hangs.
+    pub fn is_running(&self) -> bool {
         self.phase != Phase::Down
     }
 
+    pub fn has_member_id(&self, id: &str) -> bool {
+        self.member.as_deref() == Some(id)
+    }
+
+    /// Whether the consumer is past joining, but has no partitions.
     pub fn is_idle(&self) -> bool {
         self.phase == Phase::Steady && self.claims.is_empty()
     }
 
     /// Whether the consumer has lost its membership and still processes a batch. It will notice the
     /// loss at its next poll.
-    pub fn is_out(&self) -> bool {
+    pub fn works_without_membership(&self) -> bool {
         self.process.lost_membership && self.phase == Phase::Steady
     }
 
-    /// A consumer that has lost its membership takes no part in the current rebalance. It will
-    /// cause another one.
+    /// Whether the consumer has still to finish its steps of a rebalance.
     pub fn is_rebalancing(&self) -> bool {
-        let takes_part = self.up() && self.hangs.is_none() && !self.process.lost_membership;
-        takes_part
-            && (self.phase != Phase::Steady
-                || self.process.must_join
-                || self.process.new_assignment.is_some()
-                || self.claims.iter().any(|claim| !claim.ready))
+        // A consumer that has lost its membership is not involved in the current rebalance. It will
+        // cause another one.
+        if !self.is_running() || self.hangs.is_some() || self.process.lost_membership {
+            return false;
+        }
+        self.phase != Phase::Steady
+            || self.process.must_join
+            || self.process.new_assignment.is_some()
+            || self.claims.iter().any(|claim| !claim.ready)
     }
 
     /// Whether a cooperative member's work keeps it from reading the response to its JoinGroup.
     pub fn is_stuck_in_join(&self, settings: &Settings) -> bool {
-        settings.cooperative() && settings.processes_in_poll_loop() && self.phase == Phase::Joining
+        settings.is_cooperative()
+            && settings.processes_in_poll_loop()
+            && self.phase == Phase::Joining
     }
 
+    /// The record in progress, if it takes long enough to be worth showing.
     pub fn slow_record(&self) -> Option<SlowRecord> {
         const SLOW: Micros = 2 * SECOND;
         let (from, until) = self.busy?;
         if until >= from + SLOW { Some(SlowRecord { who: self.id, from, until }) } else { None }
     }
 
-    pub fn claim(&self, part: PartId) -> Option<&Claim> {
-        let place = self.claims.binary_search_by_key(&part, |claim| claim.part).ok()?;
-        self.claims.get(place)
+    /// The index of a partition's claim, or the index at which it would be inserted.
+    pub(super) fn find_claim(&self, partition: PartitionId) -> Result<usize, usize> {
+        self.claims.binary_search_by_key(&partition, |claim| claim.partition)
     }
 
-    pub(super) fn claim_mut(&mut self, part: PartId) -> Option<&mut Claim> {
-        let place = self.claims.binary_search_by_key(&part, |claim| claim.part).ok()?;
-        self.claims.get_mut(place)
+    pub fn claim(&self, partition: PartitionId) -> Option<&Claim> {
+        self.claims.get(self.find_claim(partition).ok()?)
     }
 
-    /// The partitions of the claims that fit.
-    pub(super) fn claimed(&self, fits: &dyn Fn(&Claim) -> bool) -> Vec<PartId> {
-        self.claims.iter().filter(|claim| fits(claim)).map(|claim| claim.part).collect()
+    pub(super) fn claim_mut(&mut self, partition: PartitionId) -> Option<&mut Claim> {
+        let index = self.find_claim(partition).ok()?;
+        self.claims.get_mut(index)
     }
 
-    pub(super) fn all_claimed(&self) -> Vec<PartId> {
-        self.claimed(&|_| true)
+    /// The partitions of the claims that satisfy the predicate.
+    pub(super) fn claimed_where(&self, is_wanted: &dyn Fn(&Claim) -> bool) -> Vec<PartitionId> {
+        self.claims.iter().filter(|claim| is_wanted(claim)).map(|claim| claim.partition).collect()
+    }
+
+    pub(super) fn all_claimed(&self) -> Vec<PartitionId> {
+        self.claimed_where(&|_| true)
     }
 }

@@ -1,11 +1,12 @@
 //! Transactions: the result of a record counts only when the coordinator accepts the commit of its
-//! offset.
+//! offset. Until then the result is *open*. If the consumer crashes and another one processes the
+//! record again, only one of the two results ever counts.
 
 use super::commits::CommitCall;
 use super::{Consumer, Work};
 use crate::system::Context;
 use crate::system::report::ConsumerReport;
-use crate::types::{ConsumerId, PartId};
+use crate::types::{ConsumerId, PartitionId};
 use sim::{Micros, SECOND};
 use std::ops::Range;
 
@@ -16,7 +17,7 @@ const TIMEOUT: Micros = 60 * SECOND;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct OpenResult {
     work: Work,
-    written: Micros,
+    written_at: Micros,
 }
 
 impl Consumer {
@@ -27,15 +28,19 @@ impl Consumer {
     pub(super) fn add_to_transaction(&mut self, work: Work, now: Micros) {
         // A consumer that reads an offset again has aborted the transaction in which it read that
         // offset before.
-        self.open_results
-            .retain(|it| it.work.job.part != work.job.part || it.work.job.offset < work.job.offset);
-        self.open_results.push(OpenResult { work, written: now });
+        self.open_results.retain(|result| {
+            let earlier = result.work.fetched;
+            earlier.partition != work.fetched.partition || earlier.offset < work.fetched.offset
+        });
+        self.open_results.push(OpenResult { work, written_at: now });
     }
 
+    /// Whether the transaction of the latest batch has been open for too long.
     pub(super) fn has_transaction_expired(&self, now: Micros) -> bool {
-        self.open_results
-            .iter()
-            .any(|it| it.written > self.process.batch_polled && it.written + TIMEOUT < now)
+        self.open_results.iter().any(|result| {
+            let is_of_latest_batch = result.written_at > self.process.batch_polled;
+            is_of_latest_batch && result.written_at + TIMEOUT < now
+        })
     }
 
     /// Commits a worker thread's finished batch again, because a rebalance may have made its commit
@@ -49,20 +54,20 @@ impl Consumer {
         }
     }
 
-    /// The results of the consumer `by` for these offsets count now. Any other results up to their
-    /// end are aborted.
+    /// The consumer `by` has committed these offsets, so its results for them count now. All other
+    /// open results up to the end of `offsets` are aborted.
     pub(super) fn settle_results(
         &mut self,
         by: ConsumerId,
-        part: PartId,
+        partition: PartitionId,
         offsets: Range<u64>,
         cx: &mut Context,
     ) {
         for result in std::mem::take(&mut self.open_results) {
-            let job = result.work.job;
-            if job.part != part || job.offset >= offsets.end {
+            let fetched = result.work.fetched;
+            if fetched.partition != partition || fetched.offset >= offsets.end {
                 self.open_results.push(result);
-            } else if by == self.id && offsets.contains(&job.offset) {
+            } else if by == self.id && offsets.contains(&fetched.offset) {
                 self.report(ConsumerReport::ResultCommitted(result.work), cx);
             }
         }
@@ -71,30 +76,35 @@ impl Consumer {
 
 #[cfg(test)]
 mod tests {
+    use crate::observer::records::Stats;
     use crate::picture::tests::world;
     use crate::settings::Action;
 
+    /// The totals of a run in which one consumer crashes, and another hangs beyond its session.
+    fn stats_with_faults(commit: &str, assignor: &str, work: &str) -> Stats {
+        let settings = [
+            ("rate", "30"),
+            ("span", "8"),
+            ("session", "6"),
+            ("commit", commit),
+            ("assignor", assignor),
+            ("work", work),
+        ];
+        let faults =
+            [(4.3, Action::Crash(1)), (5.1, Action::Hang(2, 12)), (14.0, Action::Start(1))];
+        world(&settings, &faults, 70.0).observer.stats
+    }
+
     #[test]
-    fn each_result_counts_once_where_plain_commits_repeat_some() {
+    fn transactions_count_each_result_once_where_plain_commits_repeat_some() {
         for assignor in ["range", "cooperative-sticky", "uniform"] {
             for work in ["inline", "worker"] {
-                let stats = |commit| {
-                    let load = [("rate", "30"), ("span", "8"), ("session", "6")];
-                    let chosen = [("commit", commit), ("assignor", assignor), ("work", work)];
-                    let faults = [
-                        (4.3, Action::Crash(1)),
-                        (5.1, Action::Hang(2, 12)),
-                        (14.0, Action::Start(1)),
-                    ];
-                    world(&[load, chosen].concat(), &faults, 70.0).observer.stats
-                };
-                assert!(stats("after").again > 0, "{assignor}, {work}");
-                let stats = stats("transaction");
-                assert_eq!(
-                    (stats.processed, stats.again, stats.skipped),
-                    (stats.produced, 0, 0),
-                    "{assignor}, {work}"
-                );
+                let plain = stats_with_faults("after", assignor, work);
+                assert!(plain.again > 0, "{assignor}, {work}");
+
+                let stats = stats_with_faults("transaction", assignor, work);
+                assert_eq!(stats.processed, stats.produced, "{assignor}, {work}");
+                assert_eq!((stats.again, stats.skipped), (0, 0), "{assignor}, {work}");
             }
         }
     }

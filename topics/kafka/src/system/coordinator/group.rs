@@ -7,6 +7,7 @@ use sim::Micros;
 #[derive(Clone, Debug, Hash)]
 pub enum Group {
     Classic(Classic),
+    /// A group that uses KIP-848.
     Modern(Modern),
 }
 
@@ -17,7 +18,8 @@ pub struct GroupStatus {
     pub epoch: i32,
 }
 
-/// The states of both protocols.
+/// The states of both protocols. `PreparingRebalance` and `CompletingRebalance` occur only in
+/// classic groups, `Assigning` and `Reconciling` only with KIP-848.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GroupState {
     Empty,
@@ -42,6 +44,7 @@ impl GroupState {
         }
     }
 
+    /// Whether the group is not in a rebalance.
     pub fn is_settled(self) -> bool {
         matches!(self, GroupState::Stable | GroupState::Empty)
     }
@@ -73,10 +76,11 @@ impl Group {
         }
     }
 
-    pub fn has_member(&self, fits: &dyn Fn(&str) -> bool) -> bool {
+    /// Whether any member's id satisfies the predicate.
+    pub fn has_member(&self, is_wanted: &dyn Fn(&str) -> bool) -> bool {
         match self {
-            Group::Classic(group) => group.members().any(|it| fits(it.member)),
-            Group::Modern(group) => group.members().any(|it| fits(it.member)),
+            Group::Classic(group) => group.members().any(|view| is_wanted(view.member)),
+            Group::Modern(group) => group.members().any(|view| is_wanted(view.member)),
         }
     }
 
@@ -88,6 +92,7 @@ impl Group {
         }
     }
 
+    /// Handles a request, and returns all responses that are ready now.
     pub(super) fn handle(&mut self, at: Micros, from: Token, request: Request) -> Vec<Answer> {
         match self {
             Group::Classic(group) => group.handle(at, from, request),
@@ -95,6 +100,7 @@ impl Group {
         }
     }
 
+    /// Fires the next timer, if it is due.
     pub(super) fn fire(&mut self, at: Micros) -> Option<Fired> {
         match self {
             Group::Classic(group) => group.fire(at),
@@ -102,6 +108,7 @@ impl Group {
         }
     }
 
+    /// Restores the group on another broker.
     pub(super) fn failover(&mut self, at: Micros) {
         match self {
             Group::Classic(group) => group.failover(at),
@@ -109,6 +116,7 @@ impl Group {
         }
     }
 
+    /// Shifts all timers back by `by`.
     pub(in crate::system) fn rebase(&mut self, by: Micros) {
         match self {
             Group::Classic(group) => group.rebase(by),
@@ -116,10 +124,11 @@ impl Group {
         }
     }
 
-    pub(in crate::system) fn set_assignments(&mut self, given: &[(Id, Partitions)]) {
+    /// Overwrites the assignments of the members with these ids.
+    pub(in crate::system) fn set_assignments(&mut self, assignments: &[(Id, Partitions)]) {
         match self {
-            Group::Classic(group) => group.set_assignments(given),
-            Group::Modern(group) => group.set_assignments(given),
+            Group::Classic(group) => group.set_assignments(assignments),
+            Group::Modern(group) => group.set_assignments(assignments),
         }
     }
 }

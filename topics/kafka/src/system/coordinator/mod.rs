@@ -1,5 +1,5 @@
-//! The group coordinator: it passes the members' requests to the group's state machine, fires its
-//! timers, and keeps the committed offsets.
+//! The group coordinator as a component of the system. It passes the consumers' requests to the
+//! group's state machine in `crate::group`, fires its timers, and keeps the committed offsets.
 
 mod group;
 mod offsets;
@@ -14,7 +14,7 @@ use super::report::{GroupReport, Report};
 use crate::group::types::{Config, Error, Id, OffsetCommit, Request, Response, Token};
 use crate::group::{Classic, Modern};
 use crate::settings::Settings;
-use crate::types::{ConsumerId, PartId};
+use crate::types::{ConsumerId, PartitionId};
 use explainer::impossible;
 use sim::SECOND;
 use std::rc::Rc;
@@ -27,7 +27,7 @@ pub struct Coordinator {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum CoordinatorMessage {
-    /// It arrives even if its sender has died since.
+    /// A consumer's request arrives, even if its sender has died since.
     Request(Connection, Rc<CoordinatorRequest>),
     /// Another broker loads the group from the log: pending requests are lost, and session timers
     /// restart.
@@ -37,22 +37,25 @@ pub enum CoordinatorMessage {
 /// The connection of one process of a consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Connection {
-    pub who: ConsumerId,
-    pub life: u32,
+    pub consumer: ConsumerId,
+    /// Tells the process from the consumer's earlier and later ones.
+    pub incarnation: u32,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum CoordinatorRequest {
+    /// A request about membership: to join, sync, stay or leave.
     Group(Request),
     Commit(CommitRequest),
     /// Asks for the committed offsets of some partitions.
-    Offsets(Vec<PartId>),
+    Offsets(Vec<PartitionId>),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CommitRequest {
+    /// What the group's state machine needs in order to decide whether the sender may commit.
     pub sender: OffsetCommit,
-    pub offsets: Vec<(PartId, u64)>,
+    pub offsets: Vec<(PartitionId, u64)>,
     pub is_transactional: bool,
 }
 
@@ -60,22 +63,29 @@ pub struct CommitRequest {
 pub enum CoordinatorReply {
     Group(Response),
     Commit(Error),
-    Offsets(Vec<(PartId, Option<u64>)>),
+    /// The committed offset of each requested partition, if it has one.
+    Offsets(Vec<(PartitionId, Option<u64>)>),
 }
 
 impl Connection {
-    fn token(self) -> Token {
-        (u64::from(self.who) << 32) | u64::from(self.life)
+    /// The state machine identifies senders by one number, so both fields are packed into it.
+    fn to_token(self) -> Token {
+        ((self.consumer.index() as u64) << 32) | u64::from(self.incarnation)
     }
 
-    fn of(token: Token) -> Connection {
-        Connection { who: (token >> 32) as ConsumerId, life: token as u32 }
+    fn from_token(token: Token) -> Connection {
+        let consumer = ConsumerId::from_index((token >> 32) as usize);
+        Connection { consumer, incarnation: token as u32 }
     }
 
     /// `generation` is the one in the request that this answers, if it had one.
     fn reply(self, reply: CoordinatorReply, generation: Option<i32>, net: &mut Network) {
-        net.tell(Message::Reply(self, Rc::new(reply), generation));
+        net.deliver_now(Message::Reply { to: self, reply: Rc::new(reply), generation });
     }
+}
+
+fn report(net: &mut Network, report: GroupReport) {
+    net.report(Report::Group(report));
 }
 
 impl Coordinator {
@@ -89,7 +99,7 @@ impl Coordinator {
             seed,
             ..Config::default()
         });
-        let group = if settings.modern() {
+        let group = if settings.uses_kip_848() {
             Group::Modern(Modern::new(config, cluster.topics_to_assign().into()))
         } else {
             Group::Classic(Classic::new(config))
@@ -106,27 +116,10 @@ impl Coordinator {
         match message {
             // The broker has died while the request was on its way.
             CoordinatorMessage::Request(..) if !cluster.is_coordinator_up() => return,
-            CoordinatorMessage::Request(from, request) => match &*request {
-                CoordinatorRequest::Group(of_member) => {
-                    let before = self.group.status();
-                    net.tell(Message::Owners(OwnersMessage::Identify(from.who)));
-                    net.report(Report::Group(GroupReport::Handled {
-                        who: from.who,
-                        request: request.clone(),
-                        before,
-                    }));
-                    self.answer_member(from, of_member, net);
-                }
-                CoordinatorRequest::Commit(commit) => self.commit(from, commit, cluster, net),
-                CoordinatorRequest::Offsets(parts) => {
-                    let offsets =
-                        parts.iter().map(|part| (*part, self.offsets.of(*part).committed));
-                    from.reply(CoordinatorReply::Offsets(offsets.collect()), None, net);
-                }
-            },
+            CoordinatorMessage::Request(from, request) => self.answer(from, &request, cluster, net),
             CoordinatorMessage::TakeOver => self.group.failover(net.now()),
         }
-        net.report(Report::Group(GroupReport::Progress));
+        report(net, GroupReport::Progress);
     }
 
     /// Fires the timer that is due now: a session times out, or the wait for members to join, sync
@@ -134,13 +127,14 @@ impl Coordinator {
     pub(super) fn fire_timer(&mut self, net: &mut Network) {
         let before = self.group.status();
         let Some(fired) = self.group.fire(net.now()) else { return impossible!("a timer is due") };
+
         let removed: Rc<[Id]> = fired.removed.into();
-        net.tell(Message::Owners(OwnersMessage::Evicted(removed.clone())));
-        net.report(Report::Group(GroupReport::TimerFired { timer: fired.timer, removed, before }));
-        for (to, response) in fired.answers {
-            Connection::of(to).reply(CoordinatorReply::Group(response), None, net);
+        net.deliver_now(Message::Owners(OwnersMessage::Evicted(removed.clone())));
+        report(net, GroupReport::TimerFired { timer: fired.timer, removed, before });
+        for (token, response) in fired.answers {
+            Connection::from_token(token).reply(CoordinatorReply::Group(response), None, net);
         }
-        net.report(Report::Group(GroupReport::Progress));
+        report(net, GroupReport::Progress);
     }
 
     /// With KIP-848, the coordinator notices new partitions. In a classic group, the leader has to.
@@ -148,24 +142,50 @@ impl Coordinator {
         let before = self.group.status();
         if let Group::Modern(group) = &mut self.group {
             group.set_topics(cluster.topics_to_assign().into());
-            net.report(Report::Group(GroupReport::TopicsChanged { before }));
+            report(net, GroupReport::TopicsChanged { before });
         }
     }
 
-    /// A request can also release the responses for which other members wait.
-    fn answer_member(&mut self, from: Connection, request: &Request, net: &mut Network) {
-        let generation = match request {
-            Request::Heartbeat(it) => Some(it.generation),
-            Request::SyncGroup(it) => Some(it.generation),
-            Request::ConsumerGroupHeartbeat(it) => Some(it.epoch),
+    fn answer(
+        &mut self,
+        from: Connection,
+        request: &Rc<CoordinatorRequest>,
+        cluster: &Cluster,
+        net: &mut Network,
+    ) {
+        match &**request {
+            CoordinatorRequest::Group(group_request) => {
+                let who = from.consumer;
+                let before = self.group.status();
+                net.deliver_now(Message::Owners(OwnersMessage::RegisterMemberId(who)));
+                report(net, GroupReport::Handled { who, request: request.clone(), before });
+                self.answer_group_request(from, group_request, net);
+            }
+            CoordinatorRequest::Commit(commit) => self.commit(from, commit, cluster, net),
+            CoordinatorRequest::Offsets(partitions) => {
+                let offsets = partitions.iter().map(|&id| (id, self.offsets.of(id).committed));
+                from.reply(CoordinatorReply::Offsets(offsets.collect()), None, net);
+            }
+        }
+    }
+
+    fn answer_group_request(&mut self, from: Connection, request: &Request, net: &mut Network) {
+        let request_generation = match request {
+            Request::Heartbeat(heartbeat) => Some(heartbeat.generation),
+            Request::SyncGroup(sync) => Some(sync.generation),
+            Request::ConsumerGroupHeartbeat(heartbeat) => Some(heartbeat.epoch),
             _ => None,
         };
-        for (to, response) in self.group.handle(net.now(), from.token(), request.clone()) {
-            let to = Connection::of(to);
-            to.reply(CoordinatorReply::Group(response), generation.filter(|_| to == from), net);
+
+        // A request can also release the responses for which other members wait.
+        for (token, response) in self.group.handle(net.now(), from.to_token(), request.clone()) {
+            let to = Connection::from_token(token);
+            let generation = if to == from { request_generation } else { None };
+            to.reply(CoordinatorReply::Group(response), generation, net);
         }
     }
 
+    /// Stores offsets, if the group's state machine allows their sender to commit.
     fn commit(
         &mut self,
         from: Connection,
@@ -173,16 +193,13 @@ impl Coordinator {
         cluster: &Cluster,
         net: &mut Network,
     ) {
-        let answers = self.group.handle(
-            net.now(),
-            from.token(),
-            Request::OffsetCommit(request.sender.clone()),
-        );
+        let question = Request::OffsetCommit(request.sender.clone());
+        let answers = self.group.handle(net.now(), from.to_token(), question);
         let [(_, Response::OffsetCommit(error))] = answers[..] else {
             return impossible!("a commit has one response");
         };
         if error == Error::None {
-            self.store_offsets(from.who, request, cluster, net);
+            self.store_offsets(from.consumer, request, cluster, net);
         }
         from.reply(CoordinatorReply::Commit(error), Some(request.sender.generation), net);
     }
@@ -194,23 +211,17 @@ impl Coordinator {
         cluster: &Cluster,
         net: &mut Network,
     ) {
-        for &(part, offset) in &request.offsets {
-            let former = self.offsets.commit(part, offset, cluster.partition(part).end());
+        for &(partition, offset) in &request.offsets {
+            let former = self.offsets.commit(partition, offset, cluster.partition(partition).end());
+            // A partition's first commit covers all records from the start.
             let from = former.truncated_at.or(former.committed).unwrap_or(0);
+
             if former.truncated_at.is_none() && from > offset {
-                net.report(Report::Group(GroupReport::CommitWentBack {
-                    who,
-                    part,
-                    from,
-                    to: offset,
-                }));
+                report(net, GroupReport::CommitWentBack { who, partition, from, to: offset });
             }
             if request.is_transactional {
-                net.tell(Message::News(News::TransactionCommitted {
-                    who,
-                    part,
-                    offsets: from..offset,
-                }));
+                let news = News::TransactionCommitted { by: who, partition, offsets: from..offset };
+                net.deliver_now(Message::News(news));
             }
         }
     }

@@ -1,56 +1,67 @@
 //! Producers: when they create records, and how they choose each record's key and partition.
+//!
+//! Records are made at random moments, as a Poisson process. `sending` takes each one to its
+//! partition's leader, and `retries` deals with failures.
 
+mod queue;
 mod retries;
 mod sending;
 
+pub use queue::{PendingRecord, SendState};
 pub use retries::DELIVERY_TIMEOUT;
-pub use sending::{PendingRecord, SendState};
 
 use super::Context;
 use super::network::Message;
 use super::report::{ProducerReport, Report};
 use crate::model::murmur2::partition_for_key;
 use crate::settings::{MAX_RECORDS, Settings};
-use crate::types::{BrokerId, KeyId, PartId, ProducerId, Record, RecordId, Role};
+use crate::types::{BrokerId, KeyId, PartitionId, ProducerId, Record, RecordId, TopicId};
 use explainer::{Percent, impossible};
-use sending::SendQueue;
+use queue::SendQueue;
 use sim::{Micros, SECOND};
 
 /// How many records without a key go to one partition before the producer picks another (KIP-794).
 /// Kafka switches after `batch.size`, which is 16 KiB, and a simulated record has 1 KiB.
 const UNKEYED_BATCH: u8 = 16;
 
+const NO_KEY: KeyId = 0;
+/// The key that can be made more frequent than all others.
+pub const HOT_KEY: KeyId = 1;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ProducerMessage {
     Start,
+    /// All producers together make this many records per second.
     SetRate(u32),
     /// This percentage of the records gets the hot key.
     SetHotShare(u32),
     /// The producer makes a record.
     Make(ProducerId),
     /// The records that a producer sent at this time reach the partition's leader.
-    Arrive(ProducerId, PartId, Micros),
+    Arrive(ProducerId, PartitionId, Micros),
     /// Acknowledgements for records of a partition reach all producers that wait for them.
-    Acked(PartId),
-    Refused(ProducerId, PartId),
+    Acked(PartitionId),
+    /// The leader's refusal of some records reaches their producer.
+    Refused(ProducerId, PartitionId),
     /// The producer tries again to send the records that wait in its queues.
     Retry(ProducerId),
     /// Leaders refuse the records that are not replicated in time.
     ExpireRequests,
     /// All producers close their connections to a dead broker.
     CloseConnections(BrokerId),
+    /// The producer learns how many partitions each topic has now.
     RefreshMetadata(ProducerId),
 }
 
 /// All producers, with the workload that they share.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Producers {
-    /// Empty until they start.
+    /// Indexed by `ProducerId`. Empty until they start.
     pub all: Vec<Producer>,
     /// The total number of records per second.
     pub rate: u32,
-    /// The percentage of records that have the hot key.
-    pub hot: u32,
+    /// The percentage of records that have the hot key. With 0, all keys are equally frequent.
+    pub hot_key_percent: u32,
     /// The time at which the producers stop.
     pub until: Micros,
     next_record: RecordId,
@@ -59,21 +70,24 @@ pub struct Producers {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Producer {
     id: ProducerId,
-    /// The records without an acknowledgement, by partition. Partitions without such records are
-    /// left out.
+    /// The records without an acknowledgement, sorted by partition. Partitions without such records
+    /// are left out.
     pub queues: Vec<SendQueue>,
+    /// Indexed by `TopicId`.
     topics: Vec<KnownTopic>,
     /// When the producer tries again to send the records that wait in its queues.
     pub next_retry: Option<Micros>,
 }
 
+/// What one producer knows about a topic.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct KnownTopic {
     /// As of the producer's latest metadata.
-    partitions: u32,
-    /// The partition for records without a key, and how many more of them go there.
-    sticky_part: PartId,
-    sticky_left: u8,
+    partition_count: u32,
+    /// The partition that currently gets the records without a key.
+    sticky_partition: PartitionId,
+    /// How many more of them go there.
+    sticky_records_left: u8,
 }
 
 /// The text of a key: `k1`, `k2` ….
@@ -81,29 +95,30 @@ pub fn key_text(key: KeyId) -> String {
     format!("k{key}")
 }
 
-/// The partition of a key in a topic with `partitions` partitions.
-pub fn partition_of_key(key: KeyId, partitions: u32) -> u32 {
-    partition_for_key(key_text(key).as_bytes(), partitions)
+/// The index of a key's partition under Kafka's default partitioner.
+pub fn partition_of_key(key: KeyId, partition_count: u32) -> u32 {
+    partition_for_key(key_text(key).as_bytes(), partition_count)
 }
 
 impl Settings {
-    /// The partition of a key under the chosen partitioner.
-    pub fn partition_for(&self, key: KeyId, partitions: u32) -> u32 {
+    /// The index of a key's partition under the chosen partitioner.
+    pub fn partition_for(&self, key: KeyId, partition_count: u32) -> u32 {
         if self.spreads_keys_evenly {
-            key.saturating_sub(1) % partitions.max(1)
+            key.saturating_sub(1) % partition_count.max(1)
         } else {
-            partition_of_key(key, partitions)
+            partition_of_key(key, partition_count)
         }
     }
 }
 
 impl Producers {
     pub(super) fn new(settings: &Settings) -> Producers {
+        let Percent(hot_key_percent) = settings.hot_key_share;
         Producers {
             all: Vec::new(),
             rate: settings.rate,
-            hot: settings.hot_key_share.0 as u32,
-            until: settings.lasts(),
+            hot_key_percent: hot_key_percent as u32,
+            until: settings.production_duration(),
             next_record: 0,
         }
     }
@@ -112,15 +127,19 @@ impl Producers {
         match message {
             ProducerMessage::Start => self.start(cx),
             ProducerMessage::SetRate(rate) => self.set_rate(rate, cx),
-            ProducerMessage::SetHotShare(share) => self.hot = share,
+            ProducerMessage::SetHotShare(percent) => self.hot_key_percent = percent,
             ProducerMessage::Make(id) => self.make_record(id, cx),
-            ProducerMessage::Arrive(id, part, sent) => {
-                self.producer(id).records_arrived(part, sent, cx)
+            ProducerMessage::Arrive(id, partition, sent_at) => {
+                self.producer(id).records_arrived(partition, sent_at, cx)
             }
-            ProducerMessage::Acked(part) => {
-                self.all.iter_mut().for_each(|it| it.acks_arrived(part, cx))
+            ProducerMessage::Acked(partition) => {
+                for producer in &mut self.all {
+                    producer.acks_arrived(partition, cx);
+                }
             }
-            ProducerMessage::Refused(id, part) => self.producer(id).refusals_arrived(part, cx),
+            ProducerMessage::Refused(id, partition) => {
+                self.producer(id).refusals_arrived(partition, cx)
+            }
             ProducerMessage::Retry(id) => self.producer(id).send_retries(cx),
             ProducerMessage::ExpireRequests => self.refuse_overdue(cx),
             ProducerMessage::CloseConnections(broker) => self.close_connections(broker, cx),
@@ -129,32 +148,33 @@ impl Producers {
     }
 
     fn producer(&mut self, id: ProducerId) -> &mut Producer {
-        &mut self.all[usize::from(id)]
+        &mut self.all[id.index()]
     }
 
     fn start(&mut self, cx: &mut Context) {
-        self.all = (0..cx.settings.producers as ProducerId)
-            .map(|id| Producer { id, ..Producer::default() })
-            .collect();
-        self.all.iter_mut().for_each(|producer| producer.refresh_metadata(cx));
-        self.restart_arrivals(cx);
+        let ids = ProducerId::all(cx.settings.producers);
+        self.all = ids.map(|id| Producer { id, ..Producer::default() }).collect();
+        for producer in &mut self.all {
+            producer.refresh_metadata(cx);
+        }
+        self.reschedule_records(cx);
     }
 
     fn set_rate(&mut self, rate: u32, cx: &mut Context) {
-        let left = (MAX_RECORDS as u64).saturating_sub(self.next_record.into());
         self.rate = rate;
-        self.until = cx
-            .settings
-            .production_time
-            .micros()
-            .min(cx.now + left * SECOND / u64::from(rate.max(1)));
-        self.restart_arrivals(cx);
+
+        // At a high rate, the limit of records comes before the end of the production time.
+        let records_left = (MAX_RECORDS as u64).saturating_sub(self.next_record.into());
+        let limit_reached = cx.now + records_left * SECOND / u64::from(rate.max(1));
+        self.until = cx.settings.production_time.micros().min(limit_reached);
+        self.reschedule_records(cx);
     }
 
-    fn restart_arrivals(&mut self, cx: &mut Context) {
-        cx.net
-            .queue
-            .retain(|_, message| !matches!(message, Message::Producers(ProducerMessage::Make(_))));
+    /// Draws the time of each producer's next record anew, for the current rate.
+    fn reschedule_records(&mut self, cx: &mut Context) {
+        let is_next_record =
+            |message: &Message| matches!(message, Message::Producers(ProducerMessage::Make(_)));
+        cx.net.queue.retain(|_, message| !is_next_record(message));
         for producer in &self.all {
             self.schedule_next_record(producer.id, cx);
         }
@@ -165,8 +185,10 @@ impl Producers {
     }
 
     fn schedule_next_record(&self, id: ProducerId, cx: &mut Context) {
-        let mean = SECOND as f64 * self.all.len() as f64 / f64::from(self.rate.max(1));
-        let next = cx.now + (-libm::log(cx.random.arrivals.unit()) * mean) as Micros;
+        // The gaps are exponentially distributed, and each producer has an equal share of the rate.
+        let mean_gap = SECOND as f64 * self.all.len() as f64 / f64::from(self.rate.max(1));
+        let gap = -libm::log(cx.random.arrivals.unit()) * mean_gap;
+        let next = cx.now + gap as Micros;
         if self.rate > 0 && next < self.until && self.may_make_more() {
             cx.net.schedule(next, Message::Producers(ProducerMessage::Make(id)));
         }
@@ -178,56 +200,80 @@ impl Producers {
             return;
         }
         self.schedule_next_record(id, cx);
-        let Some(topic) = draw_topic(cx) else {
+
+        let Some(topic) = random_topic(cx) else {
             return impossible!("there is a topic to write to");
         };
-        let key = self.draw_key(cx);
-        let Some(part) = self.producer(id).choose_partition(topic, key, cx) else {
+        let key = self.random_key(cx);
+        let Some(partition) = self.producer(id).choose_partition(topic, key, cx) else {
             return impossible!("a topic has a partition");
         };
         let Percent(poison_share) = cx.settings.poison_share;
         let poison = poison_share > 0 && u64::from(cx.random.poison.below(100)) < poison_share;
+
         let record = Record { id: self.next_record, key, poison, at: cx.now, failed: 0 };
         self.next_record += 1;
         cx.net.report(Report::Producer(id, ProducerReport::Made { record, topic }));
-        self.producer(id).enqueue(part, record, cx);
+        self.producer(id).enqueue(partition, record, cx);
     }
 
-    fn draw_key(&self, cx: &mut Context) -> KeyId {
-        match cx.settings.keys {
-            0 => 0,
-            1 => 1,
-            keys if self.hot == 0 => 1 + cx.random.keys.below(keys),
-            _ if cx.random.keys.below(100) < self.hot => 1,
-            keys => 2 + cx.random.keys.below(keys - 1),
+    /// Keys are numbered from 1.
+    fn random_key(&self, cx: &mut Context) -> KeyId {
+        let key_count = cx.settings.keys;
+        let random = &mut cx.random.keys;
+        if key_count == 0 {
+            NO_KEY
+        } else if key_count == 1 {
+            1
+        } else if self.hot_key_percent == 0 {
+            1 + random.below(key_count)
+        } else if random.below(100) < self.hot_key_percent {
+            HOT_KEY
+        } else {
+            HOT_KEY + 1 + random.below(key_count - 1)
         }
     }
 
     /// When each producer next refreshes its metadata (`metadata.max.age`). They started at
-    /// different times.
+    /// different times, so their refreshes are spread evenly over that interval.
     pub fn metadata_refreshes(
         &self,
         now: Micros,
         settings: &Settings,
     ) -> impl Iterator<Item = Micros> + use<> {
-        let age = settings.metadata_max_age.micros();
+        let interval = settings.metadata_max_age.micros();
         let count = self.all.len() as Micros;
-        (0..count).map(move |index| now + age - (now + age - age * index / count) % age)
+        (0..count).map(move |index| {
+            let phase = interval * index / count;
+            let since_last_refresh = (now + interval - phase) % interval;
+            now + interval - since_last_refresh
+        })
     }
 
     /// The periodic refresh is simulated only when it will find new partitions.
     pub(super) fn schedule_metadata_refresh(&self, cx: &mut Context) {
-        for (id, at) in (0..).zip(self.metadata_refreshes(cx.now, cx.settings)) {
-            cx.net.schedule(at, Message::Producers(ProducerMessage::RefreshMetadata(id)));
+        for (producer, at) in self.all.iter().zip(self.metadata_refreshes(cx.now, cx.settings)) {
+            cx.net.schedule(at, Message::Producers(ProducerMessage::RefreshMetadata(producer.id)));
         }
     }
 }
 
-fn draw_topic(cx: &mut Context) -> Option<u16> {
-    let sources = || (0..).zip(cx.cluster.topics.iter()).filter(|(_, it)| it.role == Role::Source);
-    let count = sources().count() as u32;
-    let pick = if count > 1 { cx.random.keys.below(count) } else { 0 };
-    sources().nth(pick as usize).map(|(topic, _)| topic)
+fn random_topic(cx: &mut Context) -> Option<TopicId> {
+    let count = cx.cluster.source_topics().count() as u32;
+    let position = if count > 1 { cx.random.keys.below(count) } else { 0 };
+    cx.cluster.source_topics().nth(position as usize).map(|(id, _)| id)
+}
+
+/// Picks a partition that has a leader, or any partition if all are leaderless.
+fn random_partition(partitions: &[PartitionId], cx: &mut Context) -> Option<PartitionId> {
+    let has_leader = |id: &&PartitionId| cx.cluster.partition(**id).leader.is_some();
+    let led_count = partitions.iter().filter(has_leader).count();
+    if led_count == 0 {
+        let position = cx.random.sticky.below(partitions.len() as u32);
+        return partitions.get(position as usize).copied();
+    }
+    let position = cx.random.sticky.below(led_count as u32);
+    partitions.iter().filter(has_leader).nth(position as usize).copied()
 }
 
 impl Producer {
@@ -238,32 +284,30 @@ impl Producer {
     fn refresh_metadata(&mut self, cx: &Context) {
         self.topics.resize(cx.cluster.topics.len(), KnownTopic::default());
         for (topic, known) in cx.cluster.topics.iter().zip(&mut self.topics) {
-            known.partitions = topic.parts.len() as u32;
+            known.partition_count = topic.partitions.len() as u32;
         }
     }
 
     /// The partition for a record, among those that the producer knows.
-    fn choose_partition(&mut self, topic: u16, key: KeyId, cx: &mut Context) -> Option<PartId> {
+    fn choose_partition(
+        &mut self,
+        topic: TopicId,
+        key: KeyId,
+        cx: &mut Context,
+    ) -> Option<PartitionId> {
         let known = self.topics.get_mut(usize::from(topic))?;
-        let parts =
-            cx.cluster.topics.get(usize::from(topic))?.parts.get(..known.partitions as usize)?;
-        if key > 0 {
-            return parts.get(cx.settings.partition_for(key, known.partitions) as usize).copied();
+        let existing = &cx.cluster.topics.get(usize::from(topic))?.partitions;
+        let partitions = existing.get(..known.partition_count as usize)?;
+        if key != NO_KEY {
+            let index = cx.settings.partition_for(key, known.partition_count);
+            return partitions.get(index as usize).copied();
         }
-        if known.sticky_left == 0 {
-            // Unkeyed records go to a partition that has a leader, or to any partition if all are
-            // leaderless.
-            let has_leader = |part: &&PartId| cx.cluster.partition(**part).leader.is_some();
-            known.sticky_part = match parts.iter().filter(has_leader).count() {
-                0 => *parts.get(cx.random.sticky.below(parts.len() as u32) as usize)?,
-                led => *parts
-                    .iter()
-                    .filter(has_leader)
-                    .nth(cx.random.sticky.below(led as u32) as usize)?,
-            };
-            known.sticky_left = UNKEYED_BATCH;
+
+        if known.sticky_records_left == 0 {
+            known.sticky_partition = random_partition(partitions, cx)?;
+            known.sticky_records_left = UNKEYED_BATCH;
         }
-        known.sticky_left -= 1;
-        Some(known.sticky_part)
+        known.sticky_records_left -= 1;
+        Some(known.sticky_partition)
     }
 }

@@ -1,23 +1,40 @@
 //! Properties of the cluster that hold with any settings and crashes.
 
 use super::*;
-use crate::world::World;
-use explainer::Simulation;
 use explainer::settings::Choice;
+use proptest::collection::vec;
 use proptest::prelude::*;
 use sim::digest;
 
 prop_compose! {
-    fn settings()(acks in proptest::sample::select(Vec::from_iter(Acks::all())), min_in_sync in 1usize..4,
-                  idempotent in any::<bool>(), unclean_election in any::<bool>(), lag in 0usize..3, net in 0usize..3,
-                  replication_factor in 1usize..4, brokers in 1usize..5, detect in 0usize..3, keys in 0usize..2,
-                  partitions in 1u32..7, producers in 1usize..3) -> Settings {
+    /// Small clusters, each with a short, a usual or a long value for each of its delays.
+    fn any_settings()(
+        acks in proptest::sample::select(Acks::all().collect::<Vec<_>>()),
+        min_in_sync in 1usize..4,
+        idempotent in any::<bool>(),
+        unclean_election in any::<bool>(),
+        follower_delay_choice in 0usize..3,
+        latency_choice in 0usize..3,
+        replication_factor in 1usize..4,
+        brokers in 1usize..5,
+        session_choice in 0usize..3,
+        keys_choice in 0usize..2,
+        partitions in 1u32..7,
+        producers in 1usize..3,
+    ) -> Settings {
         Settings {
-            acks, min_in_sync, idempotent, unclean_election, replication_factor, brokers, partitions, producers,
-            follower_delay: Millis([0, 200, 2_000][lag]),
-            network_latency: Millis([1, 20, 500][net]),
-            broker_session_timeout: Seconds([1, 9, 60][detect]),
-            keys: [0, 8][keys],
+            acks,
+            min_in_sync,
+            idempotent,
+            unclean_election,
+            replication_factor,
+            brokers,
+            partitions,
+            producers,
+            follower_delay: Millis([0, 200, 2_000][follower_delay_choice]),
+            network_latency: Millis([1, 20, 500][latency_choice]),
+            broker_session_timeout: Seconds([1, 9, 60][session_choice]),
+            keys: [0, 8][keys_choice],
             consumers: 1,
             rate: 30,
             production_time: Seconds(60),
@@ -26,117 +43,166 @@ prop_compose! {
     }
 }
 
+/// Takes one of six random steps. A `choice` of 0 to 3 crashes or restarts that broker, if it
+/// exists. 4 changes the rate to one that depends on `entropy`, and 5 adds a partition.
+fn take_step(world: &mut World, at: Micros, choice: u8, entropy: u64) {
+    match choice {
+        4 => world.act(at, &Action::Rate(10 + entropy as u32 % 50)).unwrap(),
+        // This is refused while all brokers are down.
+        5 => world.act(at, &Action::Grow("orders".into(), 1)).unwrap_or_default(),
+        index => match world.cluster().brokers.get(usize::from(index)) {
+            Some(broker) if broker.up => crash(world, at, BrokerId(index)),
+            Some(_) => restart(world, at, BrokerId(index)),
+            None => {}
+        },
+    }
+}
+
+/// Asserts what the settings promise about the records of a finished run.
+fn assert_delivery_guarantees(world: &World) {
+    for producer in &world.system.producers.all {
+        assert!(producer.queues.is_empty() && producer.next_retry.is_none());
+    }
+    assert!(is_every_record_settled(world));
+
+    let settings = world.settings();
+    let stats = &world.observer.stats;
+    if settings.acks == Acks::All && !settings.unclean_election {
+        assert_eq!(stats.lost, 0);
+    }
+    if settings.is_idempotent() {
+        assert_eq!(stats.copies, 0);
+        assert!(times_in_logs(world).iter().all(|&times| times <= 1));
+        assert!(!is_any_log_out_of_order(world));
+    }
+    if settings.acks != Acks::All {
+        assert_eq!(stats.copies, 0);
+    }
+}
+
+/// Asserts that the running followers of each live leader have all its records, and that consumers
+/// may read these if enough replicas are in sync.
+fn assert_replication_has_caught_up(cluster: &Cluster) {
+    for (id, partition) in cluster.partitions_with_ids() {
+        if cluster.leader(id).is_none() {
+            continue;
+        }
+        for (&broker, &end) in partition.replicas.iter().zip(&partition.ends) {
+            if cluster.serves(broker) {
+                assert!(end == partition.end() && partition.isr.contains(&broker), "{partition:?}");
+            }
+        }
+        if !partition.is_under_min_isr() {
+            assert_eq!(partition.high_watermark, partition.end(), "{partition:?}");
+        }
+    }
+}
+
+/// The digest of a run after 60 s, in which a broker crashes at 10 s if it exists. The simulation
+/// is interrupted at each of the given times.
+fn digest_with_stops(mut world: World, broker: BrokerId, stops_ms: &[u64]) -> u64 {
+    let crash_time = 10 * SECOND;
+    let mut stops: Vec<Micros> = stops_ms.iter().map(|at| at * MS).collect();
+    stops.extend([crash_time, 60 * SECOND]);
+    stops.sort_unstable();
+
+    let has_consumers = world.consumers().iter().any(|consumer| consumer.is_running());
+    for at in stops {
+        if has_consumers {
+            world.advance(at);
+        } else {
+            run_until(&mut world, at);
+        }
+        let is_up = world.cluster().brokers.get(broker.index()).is_some_and(|broker| broker.up);
+        if at == crash_time && is_up {
+            crash(&mut world, at, broker);
+        }
+    }
+    digest(&world)
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(testkit::tier::count(160)))]
 
-    /// Checks rules that hold for any sequence of crashes and restarts.
+    /// Each step has the milliseconds since the previous one, and a choice for `take_step`.
     #[test]
-    fn what_always_holds(settings in settings(), seed in 0u64..1_000,
-                         steps in proptest::collection::vec((0u64..12_000, 0u8..6), 0..14)) {
-        let mut world = world(seed, |it| *it = settings.clone());
-        let (mut at, mut highs) = (0, vec![0; world.cluster().partitions.len()]);
-        for (gap, id) in steps {
+    fn any_sequence_of_crashes_and_restarts_keeps_the_invariants(
+        settings in any_settings(),
+        seed in 0u64..1_000,
+        steps in vec((0u64..12_000, 0u8..6), 0..14),
+    ) {
+        let mut world = world_without_consumers(&settings, seed, &Data::default());
+        let mut at = 0;
+        let mut high_watermarks = Vec::new();
+        for (gap, choice) in steps {
             at += gap * MS;
-            run(&mut world, at);
+            run_until(&mut world, at);
             assert_consistent(&world);
-            let n = world.cluster().brokers.len() as BrokerId;
-            match id {
-                4 => world.act(at, &Action::Rate(10 + gap as u32 % 50)).unwrap(),
-                5 => world.act(at, &Action::Grow("orders".into(), 1)).unwrap_or_default(),
-                _ if id >= n => {}
-                _ => {
-                    let up = world.cluster().brokers[usize::from(id)].up;
-                    if up { world.act(at, &Action::Fail(number(id))).unwrap() } else { world.act(at, &Action::Repair(number(id))).unwrap() }
-                }
-            }
+            take_step(&mut world, at, choice, gap);
             assert_consistent(&world);
-            highs.resize(world.cluster().partitions.len(), 0);
-            for (it, high) in world.partitions().zip(&mut highs) {
-                prop_assert!(it.high_watermark >= *high || settings.unclean_election);
-                *high = it.high_watermark;
+
+            // Only an unclean election lowers a high watermark.
+            high_watermarks.resize(world.cluster().partitions.len(), 0);
+            for (partition, previous) in world.partitions().zip(&mut high_watermarks) {
+                prop_assert!(partition.high_watermark >= *previous || settings.unclean_election);
+                *previous = partition.high_watermark;
             }
         }
-        let ends = world.cluster_settled().max(at);
-        run(&mut world, 600 * SECOND);
+        prop_assert!(world.cluster_settled().max(at) <= 300 * SECOND);
+
+        run_until(&mut world, 600 * SECOND);
         assert_consistent(&world);
-        prop_assert!(ends <= 300 * SECOND);
-        // Every record has been acknowledged, or dropped by its producer.
-        prop_assert!(world.system.producers.all.iter().all(|it| it.queues.is_empty() && it.next_retry.is_none()));
-        prop_assert!(world.observer.fates.iter().all(|fate| fate.acked != fate.given_up), "neither told nor given up");
-        if settings.acks == Acks::All && !settings.unclean_election {
-            prop_assert_eq!(world.observer.stats.lost, 0);
-        }
-        if world.settings().is_idempotent() {
-            prop_assert_eq!(world.observer.stats.copies, 0);
-            prop_assert!(times_in_logs(&world).iter().all(|times| *times <= 1));
-            prop_assert!(!disordered(&world));
-        }
-        prop_assert!(settings.acks == Acks::All || world.observer.stats.copies == 0);
-        // All running brokers are in sync, and a partition has a leader if an in-sync replica is
-        // left.
-        for it in &world.cluster().partitions {
-            let led = it.leader.is_some_and(|leader| world.cluster().serves(leader));
-            for (id, end) in it.replicas.iter().zip(&it.ends) {
-                prop_assert!(!led || !world.cluster().serves(*id) || (*end == it.end() && it.isr.contains(id)), "{:?}", it);
-            }
-            prop_assert!(!led || it.isr.len() < it.min_isr || it.high_watermark == it.end(), "{:?}", it);
-        }
+        assert_delivery_guarantees(&world);
+        assert_replication_has_caught_up(world.cluster());
     }
 
-    /// With one broker down at a time and min.insync.replicas=2, no record is lost, and no producer
-    /// drops one.
+    /// One broker is down at a time, and min.insync.replicas is 2. Each outage has the milliseconds
+    /// before it, its broker, and the milliseconds that it lasts.
     #[test]
-    fn acks_all_loses_nothing(seed in 0u64..1_000, idempotent in any::<bool>(), lag in 0u64..1_500,
-                              times in proptest::collection::vec((0u64..20_000, 0u8..3, 500u64..30_000), 1..5)) {
-        let mut world = world(seed, |it| {
-            it.min_in_sync = 2;
-            it.idempotent = idempotent;
-            it.follower_delay = Millis(lag);
-            it.rate = 40;
+    fn acks_all_loses_nothing(
+        seed in 0u64..1_000,
+        idempotent in any::<bool>(),
+        follower_delay in 0u64..1_500,
+        outages in vec((0u64..20_000, 0u8..3, 500u64..30_000), 1..5),
+    ) {
+        let mut world = world(seed, |settings| {
+            settings.min_in_sync = 2;
+            settings.idempotent = idempotent;
+            settings.follower_delay = Millis(follower_delay);
+            settings.rate = 40;
         });
         let mut at = 0;
-        for (gap, id, down) in times {
+        for (gap, broker, downtime) in outages {
             at += gap * MS;
-            run(&mut world, at);
-            world.act(at, &Action::Fail(number(id))).unwrap();
-            at += down * MS;
-            run(&mut world, at);
+            crash(&mut world, at, BrokerId(broker));
+            at += downtime * MS;
+            run_until(&mut world, at);
             assert_consistent(&world);
-            world.act(at, &Action::Repair(number(id))).unwrap();
+            restart(&mut world, at, BrokerId(broker));
             // Waits until the broker that has restarted is in sync again.
             at += 15 * SECOND;
         }
-        run(&mut world, 600 * SECOND);
+
+        run_until(&mut world, 600 * SECOND);
         assert_consistent(&world);
-        prop_assert_eq!((world.observer.stats.lost, world.observer.stats.acked), (0, world.observer.stats.produced));
+        prop_assert_eq!(world.observer.stats.lost, 0);
+        prop_assert!(is_everything_acknowledged(&world));
     }
 
-    /// A run that is paused several times ends in the same state as one without pauses, with
-    /// consumers or without.
     #[test]
-    fn in_one_go_or_two(all in any::<bool>(), settings in settings(), seed in 0u64..1_000, id in 0u8..4,
-                        stops in proptest::collection::vec(0u64..60_000, 0..6)) {
-        let fails = 10 * SECOND;
-        let mut ends = Vec::new();
-        for stops in [Vec::new(), stops] {
-            let mut world = match all {
-                true => World::new(&settings, seed, &Data::default()),
-                false => world(seed, |it| *it = settings.clone()),
-            };
-            let mut stops: Vec<Micros> = stops.into_iter().map(|at| at * MS).collect();
-            stops.extend([fails, 60 * SECOND]);
-            stops.sort_unstable();
-            for at in stops {
-                match all {
-                    true => world.advance(at),
-                    false => _ = run(&mut world, at),
-                }
-                if at == fails && world.cluster().brokers.get(usize::from(id)).is_some_and(|it| it.up) {
-                    world.act(at, &Action::Fail(number(id))).unwrap();
-                }
-            }
-            ends.push(digest(&world));
-        }
-        prop_assert_eq!(ends[0], ends[1]);
+    fn pausing_the_simulation_does_not_change_its_outcome(
+        has_consumers in any::<bool>(),
+        settings in any_settings(),
+        seed in 0u64..1_000,
+        broker in 0u8..4,
+        stops_ms in vec(0u64..60_000, 0..6),
+    ) {
+        let world = if has_consumers {
+            World::new(&settings, seed, &Data::default())
+        } else {
+            world_without_consumers(&settings, seed, &Data::default())
+        };
+        let in_one_go = digest_with_stops(world.clone(), BrokerId(broker), &[]);
+        prop_assert_eq!(in_one_go, digest_with_stops(world, BrokerId(broker), &stops_ms));
     }
 }

@@ -1,9 +1,12 @@
-//! Runs the same records and actions three times: under each rebalance protocol, or with each way
-//! to deploy.
+//! Runs the same records and actions three times, to show them side by side: under each rebalance
+//! protocol, or with each kind of deploy.
+//!
+//! The user's own run usually is one of the three *variants*. It keeps the others in
+//! `World::compared_runs`, and passes time and actions on to them.
 
 use crate::deploy::Deploy;
-use crate::import::Data;
 use crate::model::{Assignor, Protocol};
+use crate::pasted_group::Data;
 use crate::settings::{AssignorChoice, Settings, SideBySide};
 use crate::world::World;
 use explainer::Simulation;
@@ -12,7 +15,7 @@ use sim::{Micros, SECOND};
 /// The longest time for which three deploys go on, so that all can finish.
 const MAX_COMPARED_DEPLOY: Micros = 1_800 * SECOND;
 
-/// One of the runs that stand side by side.
+/// One of the runs that are shown side by side.
 pub struct Variant {
     pub name: &'static str,
     /// A few words that say what the name means, if it needs them.
@@ -22,6 +25,7 @@ pub struct Variant {
     change: Change,
 }
 
+/// How a variant changes the user's settings.
 enum Change {
     /// The protocol of this assignor.
     Protocol(AssignorChoice),
@@ -78,20 +82,21 @@ fn protocol(assignor: AssignorChoice) -> Protocol {
 }
 
 impl Variant {
-    fn fits(&self, settings: &Settings) -> bool {
+    /// Whether a run with these settings is this variant.
+    fn matches(&self, settings: &Settings) -> bool {
         match self.change {
             Change::Protocol(assignor) => protocol(assignor) == protocol(settings.assignor),
             Change::Deploy { surge, static_membership } => {
-                (surge, static_membership) == (settings.surge, settings.static_membership)
+                surge == settings.surge && static_membership == settings.static_membership
             }
         }
     }
 
     fn applied_to(&self, settings: &Settings) -> Settings {
         match self.change {
-            Change::Protocol(assignor) => Settings { assignor, ..settings.alone() },
+            Change::Protocol(assignor) => Settings { assignor, ..settings.for_single_run() },
             Change::Deploy { surge, static_membership } => {
-                Settings { surge, static_membership, ..settings.alone() }
+                Settings { surge, static_membership, ..settings.for_single_run() }
             }
         }
     }
@@ -106,18 +111,14 @@ impl World {
         }
     }
 
-    pub(super) fn new_rivals(&self, data: &Data) -> Vec<World> {
-        let others = self.variants().iter().filter(|variant| !variant.fits(self.settings()));
-        others
-            .map(|it| {
-                World::named(
-                    &it.applied_to(self.settings()),
-                    self.setup.seed,
-                    data,
-                    &self.setup.names,
-                )
-            })
-            .collect()
+    /// A new run for each variant other than this run's own.
+    pub(super) fn new_compared_runs(&self, data: &Data) -> Vec<World> {
+        let others = self.variants().iter().filter(|variant| !variant.matches(self.settings()));
+        let new_run = |variant: &Variant| {
+            let settings = variant.applied_to(self.settings());
+            World::named(&settings, self.setup.seed, data, &self.setup.names)
+        };
+        others.map(new_run).collect()
     }
 
     /// Whether deploys are compared, and the run has to go on because one of them is not done.
@@ -126,21 +127,25 @@ impl World {
             deploy.is_under_way() && self.now < deploy.began + MAX_COMPARED_DEPLOY
         };
         self.settings().side_by_side == SideBySide::Deploys
-            && self.side_by_side().iter().any(|(_, run)| is_awaited(&run.rollout))
+            && self.side_by_side().iter().any(|(_, run)| is_awaited(&run.deploy))
     }
 
-    /// The name of this run among those that stand side by side, if any do.
+    /// The name of the user's own run among the compared ones; `None` if nothing is compared.
     pub(super) fn own_run_name(&self) -> Option<&'static str> {
-        let own = self.variants().iter().find(|variant| variant.fits(self.settings()));
-        (!self.rivals.is_empty()).then(|| own.map_or("Static surge", |variant| variant.name))
+        if self.compared_runs.is_empty() {
+            return None;
+        }
+        // Only a surge deploy with static members is none of the variants.
+        let variant = self.variants().iter().find(|variant| variant.matches(self.settings()));
+        Some(variant.map_or("Static surge", |variant| variant.name))
     }
 
-    /// Each variant with its run, which is this one or a rival. Empty if nothing is side by side.
+    /// Each variant with its run, which may be this one. Empty if nothing is compared.
     pub(super) fn side_by_side(&self) -> Vec<(&'static Variant, &World)> {
-        let run = |variant: &Variant| {
-            self.rivals.iter().find(|it| variant.fits(it.settings())).unwrap_or(self)
+        let run_of = |variant: &Variant| {
+            self.compared_runs.iter().find(|run| variant.matches(run.settings())).unwrap_or(self)
         };
-        self.variants().iter().map(|variant| (variant, run(variant))).collect()
+        self.variants().iter().map(|variant| (variant, run_of(variant))).collect()
     }
 }
 
@@ -149,23 +154,24 @@ mod tests {
     use crate::picture::tests::world;
     use crate::settings::Action;
 
+    /// `beside` is the value of the setting that chooses the comparison. Each of the `variants` is
+    /// a setting with its value.
     fn assert_same_as_alone(beside: &str, variants: [(&str, &str); 3], actions: &[(f64, Action)]) {
-        let alone = variants.map(|it| sim::digest(&world(&[it], actions, 20.0).observer));
-        for chosen in variants {
-            let all = world(&[chosen, ("beside", beside)], actions, 20.0);
-            assert_eq!(
-                all.side_by_side()
-                    .iter()
-                    .map(|(_, run)| sim::digest(&run.observer))
-                    .collect::<Vec<_>>(),
-                alone
-            );
+        let alone = variants.map(|variant| sim::digest(&world(&[variant], actions, 20.0).observer));
+
+        // It must not matter which of the variants is the user's own run.
+        for own_variant in variants {
+            let own_run = world(&[own_variant, ("beside", beside)], actions, 20.0);
+            let runs = own_run.side_by_side();
+            let digests: Vec<u64> =
+                runs.iter().map(|(_, run)| sim::digest(&run.observer)).collect();
+            assert_eq!(digests, alone);
         }
     }
 
     #[test]
-    fn each_run_beside_the_others_is_the_run_alone() {
-        let assignors = ["range", "cooperative-sticky", "uniform"].map(|it| ("assignor", it));
+    fn a_compared_run_behaves_as_it_does_alone() {
+        let assignors = ["range", "cooperative-sticky", "uniform"].map(|name| ("assignor", name));
         assert_same_as_alone("on", assignors, &[(2.0, Action::Slow(1, 10)), (3.0, Action::Join)]);
         let deploys = [("surge", "off"), ("surge", "on"), ("static", "on")];
         assert_same_as_alone("deploys", deploys, &[(2.0, Action::Deploy)]);
