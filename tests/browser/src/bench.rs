@@ -18,16 +18,19 @@ const WINDOW: Duration = Duration::from_secs(4);
 /// A script that runs before the page's own scripts, and records the time at which the first
 /// picture appears.
 const NOTE_FIRST_PICTURE: &str = "const wait = () => {
-    const drawn = [...document.querySelectorAll('.stage canvas')].some((it) => it.width !== 300 || it.height !== 150);
-    if (drawn ) window.firstPicture ??= performance.now();
+    const hasBeenSized = (canvas) => canvas.width !== 300 || canvas.height !== 150;
+    const drawn = [...document.querySelectorAll('.stage canvas')].some(hasBeenSized);
+    if (drawn) window.firstPicture ??= performance.now();
     else requestAnimationFrame(wait);
 };
 requestAnimationFrame(wait);";
 
-/// An almost empty page for comparison, on which only a dot of 8 pixels moves.
+/// An almost empty page for comparison, on which only a dot of 8 pixels moves. `EVERY` is replaced
+/// by the number of frames between two moves.
 const DOT: &str = "data:text/html,<canvas width=860 height=560></canvas><script>
 const pen = document.querySelector('canvas').getContext('2d'); let at = 0, turn = 0;
-const go = () => { if (++turn % EVERY == 0) { pen.clearRect(at, 0, 8, 8); pen.fillRect(at = (at + 3) % 800, 0, 8, 8) } requestAnimationFrame(go) };
+const move = () => { pen.clearRect(at, 0, 8, 8); pen.fillRect(at = (at + 3) % 800, 0, 8, 8) };
+const go = () => { if (++turn % EVERY == 0) move(); requestAnimationFrame(go) };
 go();</script>";
 
 pub fn run(driver: &Driver, dist: &Path) -> Result<()> {
@@ -56,6 +59,7 @@ pub fn run(driver: &Driver, dist: &Path) -> Result<()> {
         let name = if query.is_empty() { "with its defaults" } else { query };
         row(format!("{slug}, {name}, playing: main thread"), main_thread_load(&page)?, "%");
     }
+    // The page's own benchmarks come in parts. After the last one, it answers with nothing.
     let page = Page::new(driver, dist)?;
     page.open("")?;
     page.wait_until("typeof window.movingParts?.bench === 'function'")
@@ -73,6 +77,7 @@ pub fn run(driver: &Driver, dist: &Path) -> Result<()> {
     Ok(())
 }
 
+/// The topics and settings whose playback is measured.
 const PLAYED: [(&str, &str); 7] = [
     ("hash-ring", ""),
     ("hash-ring", "do=0.1s:add;3s:crash(2);6s:add;9s:add;12s:add"),
@@ -95,11 +100,12 @@ fn first_picture(driver: &Driver, dist: &Path, slug: &str) -> Result<f64> {
 
 /// The load of the page's main thread in per cent of a core: the median of three measurements.
 fn main_thread_load(page: &Page) -> Result<f64> {
+    // The seconds that the thread has worked so far, and the current time.
     let busy = || -> Result<(f64, f64)> {
         let answer = page.devtools("Performance.getMetrics", json!({}))?;
         let metrics = answer["metrics"].as_array().context("no metrics")?;
         let value = |name: &str| {
-            metrics.iter().find(|it| it["name"] == name).and_then(|it| it["value"].as_f64())
+            metrics.iter().find(|metric| metric["name"] == name)?["value"].as_f64()
         };
         value("TaskDuration").zip(value("Timestamp")).context("no such metrics")
     };

@@ -94,14 +94,18 @@ fn chromium(programs: &Programs, profile: &Path, headed: bool) -> Value {
         ];
         arguments.extend(["--headless=new"].into_iter().chain(lean).map(String::from));
     }
-    let mut options = json!({ "args": arguments, "perfLoggingPrefs": { "enableNetwork": true, "enablePage": false } });
+    let mut options = json!({
+        "args": arguments,
+        "perfLoggingPrefs": { "enableNetwork": true, "enablePage": false },
+    });
     // The driver of a snap starts the snap's own browser. It cannot run the wrapper that is on the
     // PATH.
     if !programs.is_snap() {
         options["binary"] = json!(programs.browser);
     }
+    let name = if programs.is_headless_shell() { "chrome-headless-shell" } else { "chrome" };
     json!({
-        "browserName": if programs.is_headless_shell() { "chrome-headless-shell" } else { "chrome" },
+        "browserName": name,
         "goog:chromeOptions": options,
         "goog:loggingPrefs": { "browser": "ALL", "performance": "ALL" },
     })

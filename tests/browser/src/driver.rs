@@ -4,7 +4,7 @@ use std::fs;
 use std::io::{BufRead, BufReader};
 use std::net::TcpListener;
 use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, ChildStdout, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Mutex, mpsc};
 use std::thread;
@@ -78,7 +78,7 @@ impl Driver {
             .stderr(Stdio::null())
             .spawn()
             .with_context(|| format!("could not start {what}"))?;
-        let stdout = child.stdout.take();
+        let printed_port = watch_for_port(child.stdout.take());
         let config = ureq::Agent::config_builder().http_status_as_error(false).proxy(None);
         let mut driver = Driver {
             child,
@@ -91,23 +91,6 @@ impl Driver {
             sessions: AtomicU32::new(0),
             idle: Mutex::default(),
         };
-        let (send_port, printed_port) = mpsc::channel();
-        // The thread goes on reading the driver's output after the driver has printed its port.
-        // Otherwise the pipe would fill up and block the driver.
-        thread::spawn(move || {
-            for line in stdout
-                .into_iter()
-                .flat_map(|stdout| BufReader::new(stdout).lines())
-                .map_while(Result::ok)
-            {
-                // The drivers of Chromium and Firefox choose a free port themselves and print it at
-                // the end of a message.
-                let messages = ["started successfully on port ", "Listening on 127.0.0.1:"];
-                if let Some((_, port)) = messages.iter().find_map(|words| line.split_once(words)) {
-                    let _ = send_port.send(port.trim_end_matches('.').trim().to_string());
-                }
-            }
-        });
         let port = match port {
             0 => printed_port
                 .recv_timeout(PATIENCE)
@@ -202,6 +185,24 @@ impl Driver {
         let message = text("message");
         bail!("{}: {}", text("error"), message.lines().next().unwrap_or(""))
     }
+}
+
+/// The drivers of Chromium and Firefox choose a free port themselves, and print it at the end of a
+/// message.
+fn watch_for_port(stdout: Option<ChildStdout>) -> mpsc::Receiver<String> {
+    const MESSAGES: [&str; 2] = ["started successfully on port ", "Listening on 127.0.0.1:"];
+    let (sender, receiver) = mpsc::channel();
+    // The thread goes on reading after the port. Otherwise the pipe would fill up and block the
+    // driver.
+    thread::spawn(move || {
+        let Some(stdout) = stdout else { return };
+        for line in BufReader::new(stdout).lines().map_while(Result::ok) {
+            if let Some((_, port)) = MESSAGES.iter().find_map(|words| line.split_once(words)) {
+                let _ = sender.send(port.trim_end_matches('.').trim().to_string());
+            }
+        }
+    });
+    receiver
 }
 
 impl Drop for Driver {

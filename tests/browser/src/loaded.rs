@@ -44,6 +44,8 @@ pub fn record(test: &Test, topics: Option<Topics>) -> Result<()> {
     fs::write(record_of(test), text).with_context(|| format!("could not write to {FOLDER}"))
 }
 
+/// Whether a test may load one of the changed topics. A record counts only if it is newer than the
+/// test's source file.
 pub fn may_see(test: &Test, changed: &[String]) -> bool {
     let modified = |file: &Path| fs::metadata(file).and_then(|file| file.modified()).ok();
     let record = record_of(test);
@@ -56,7 +58,7 @@ pub fn may_see(test: &Test, changed: &[String]) -> bool {
 /// An empty record says nothing: the test may have opened the site from a disk, or from a server of
 /// its own.
 fn has_one_of(record: &str, changed: &[String]) -> bool {
-    record.is_empty() || record.lines().any(|topic| changed.iter().any(|it| it == topic))
+    record.is_empty() || record.lines().any(|topic| changed.iter().any(|slug| slug == topic))
 }
 
 #[cfg(test)]

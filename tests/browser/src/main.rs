@@ -1,12 +1,15 @@
 //! Tests of the built page in a real browser, over WebDriver.
 //!
-//! `cargo run -p browser-tests -- --dist dist [FILTER]` runs the tests whose name contains FILTER.
-//! `… -- --suite quick` runs only the tests that `suite.rs` lists.
-//! `… -- --topics raft,kafka` adds these topics' own tests, and leaves out those that never load
-//! them: see `loaded.rs`. `… -- --pictures` redraws the pictures in `assets/`.
-//! `… -- --dist dist bench` runs the page's benchmarks and prints JSON rows.
-//! `… -- --dist dist soak` runs each explainer for minutes and fails if its memory keeps growing:
-//! see `soak.rs`.
+//! Run it as `cargo run -p browser-tests -- ARGUMENTS`, with one of these:
+//!
+//! - `--dist dist [FILTER]` runs the tests whose name contains FILTER.
+//! - `--suite quick` runs only the tests that `suite.rs` lists.
+//! - `--topics raft,kafka` adds these topics' own tests, and leaves out those that never load them:
+//!   see `loaded.rs`.
+//! - `--pictures` redraws the pictures in `assets/`.
+//! - `--dist dist bench` runs the page's benchmarks and prints JSON rows.
+//! - `--dist dist soak` runs each explainer for minutes and fails if its memory keeps growing: see
+//!   `soak.rs`.
 
 mod bench;
 mod browser;
@@ -148,7 +151,8 @@ fn run(arguments: Arguments) -> Result<bool> {
         pictures::make(&Driver::start(arguments.browser, programs, false)?)?;
         return Ok(true);
     }
-    let [bench, soak] = ["bench", "soak"].map(|name| arguments.filter == name);
+    let bench = arguments.filter == "bench";
+    let soak = arguments.filter == "soak";
     ensure!(
         bench || soak || !named.is_empty(),
         "no test has \"{}\" in its name; --list shows them all",
@@ -204,8 +208,8 @@ fn run(arguments: Arguments) -> Result<bool> {
     }
     let browser = arguments.browser;
     println!(
-        "\n\
-         {passed} passed, {failed} failed, {skipped} skipped in {browser} ({others} are for other browsers)"
+        "\n{passed} passed, {failed} failed, {skipped} skipped in {browser} \
+         ({others} are for other browsers)"
     );
     Ok(failed == 0)
 }
@@ -247,7 +251,11 @@ fn run_all(
             outcomes.lock().unwrap_or_else(PoisonError::into_inner).push(outcome);
         }
     };
-    thread::scope(|scope| (0..at_once).for_each(|_| drop(scope.spawn(work))));
+    thread::scope(|scope| {
+        for _ in 0..at_once {
+            scope.spawn(work);
+        }
+    });
     outcomes.into_inner().unwrap_or_else(PoisonError::into_inner)
 }
 

@@ -24,28 +24,28 @@ pub fn folder() -> Result<PathBuf> {
     let to = crate::setup::in_target("npm");
     let modules = to.join("node_modules");
     let lock = fs::read(from.join("package-lock.json"))?;
-    if fs::read(to.join("package-lock.json")).ok() != Some(lock.clone()) || !modules.is_dir() {
-        fs::create_dir_all(&to)?;
-        fs::copy(from.join("package.json"), to.join("package.json"))?;
-        fs::write(to.join("package-lock.json"), lock)?;
-        let npm = command("npm")
-            .args(["ci", "--ignore-scripts", "--no-audit", "--no-fund"])
-            .current_dir(&to)
-            .stdin(Stdio::null())
-            .output();
-        let why = match npm {
-            Ok(output) if output.status.success() => return Ok(modules),
-            Ok(output) => String::from_utf8_lossy(&output.stderr).into_owned(),
-            Err(error) => error.to_string(),
-        };
-        // A lock file in target/ means that all packages were downloaded. This download has failed,
-        // so the lock file is removed.
-        let _ = fs::remove_file(to.join("package-lock.json"));
-        return Err(Skipped(format!(
-            "npm could not download the packages for this test: {}",
-            why.trim()
-        ))
-        .into());
+    let has_same_lock = fs::read(to.join("package-lock.json")).is_ok_and(|copy| copy == lock);
+    if has_same_lock && modules.is_dir() {
+        return Ok(modules);
     }
-    Ok(modules)
+
+    fs::create_dir_all(&to)?;
+    fs::copy(from.join("package.json"), to.join("package.json"))?;
+    fs::write(to.join("package-lock.json"), lock)?;
+    let npm = command("npm")
+        .args(["ci", "--ignore-scripts", "--no-audit", "--no-fund"])
+        .current_dir(&to)
+        .stdin(Stdio::null())
+        .output();
+    let why = match npm {
+        Ok(output) if output.status.success() => return Ok(modules),
+        Ok(output) => String::from_utf8_lossy(&output.stderr).into_owned(),
+        Err(error) => error.to_string(),
+    };
+
+    // A lock file in target/ means that all packages were downloaded. This download has failed, so
+    // the lock file is removed.
+    let _ = fs::remove_file(to.join("package-lock.json"));
+    let why = format!("npm could not download the packages for this test: {}", why.trim());
+    Err(Skipped(why).into())
 }

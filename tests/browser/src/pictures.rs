@@ -21,6 +21,7 @@ pub fn make(driver: &Driver) -> Result<()> {
     let icon = fs::read_to_string("assets/icon.svg")
         .context("assets/icon.svg is missing; run this in the root of the clone")?;
     let session = driver.session(Surroundings::default())?;
+    // The lines of each file with digests.
     let mut made: BTreeMap<String, String> = BTreeMap::new();
     for picture in previews::pictures(&icon) {
         let (width, height) = picture.size;

@@ -81,44 +81,50 @@ impl Shared {
     fn intercept(&self, dist: &Path) -> Intercept {
         let shared = self.clone();
         let dist = dist.to_path_buf();
-        Box::new(move |path| {
-            lock(&shared.topics).extend(loaded::topics_of(path));
-            if path == FIRST {
-                return Some(("text/javascript; charset=utf-8", lock(&shared.first).clone()));
-            }
-            if path == "service-worker.js" && !shared.works_offline.load(Ordering::Relaxed) {
-                // WebKit would take an empty script for a new version at every visit.
-                return Some((
-                    "text/javascript; charset=utf-8",
-                    "// This worker stores nothing.".into(),
-                ));
-            }
-            if let Some((kind, text)) =
-                path.strip_prefix("recorded/").and_then(|report| report.split_once('/'))
-            {
-                let text = String::from_utf8_lossy(&URL_SAFE.decode(text).unwrap_or_default())
-                    .into_owned();
-                lock(&shared.reports).push(Report { kind: kind.into(), text });
-                return Some(("text/plain", String::new()));
-            }
-            let name = if path.is_empty() { "index.html" } else { path };
-            // Only pages that are directly in the served folder are changed. Names with a slash are
-            // not read here, because they could lead to files outside the folder.
-            if !name.ends_with(".html")
-                || name.contains('/')
-                || (lock(&shared.first).is_empty() && lock(&shared.policy_origin).is_empty())
-            {
-                return None;
-            }
-            let page = fs::read_to_string(dist.join(name)).ok()?;
-            let page = page
-                .replace("'self'", format!("'self' {}", lock(&shared.policy_origin)).trim_end());
-            // The added script is loaded from the page's own origin, so that the page's security
-            // policy allows it.
-            let page =
-                page.replacen("<head>", &format!("<head><script src=\"{FIRST}\"></script>"), 1);
-            Some(("text/html; charset=utf-8", page))
-        })
+        Box::new(move |path| shared.answer(&dist, path))
+    }
+
+    /// The content type and body for a path. `None` if the file is to be served as it is.
+    fn answer(&self, dist: &Path, path: &str) -> Option<(&'static str, String)> {
+        const SCRIPT: &str = "text/javascript; charset=utf-8";
+        lock(&self.topics).extend(loaded::topics_of(path));
+
+        if path == FIRST {
+            return Some((SCRIPT, lock(&self.first).clone()));
+        }
+        if path == "service-worker.js" && !self.works_offline.load(Ordering::Relaxed) {
+            // WebKit would take an empty script for a new version at every visit.
+            return Some((SCRIPT, "// This worker stores nothing.".into()));
+        }
+        // `RECORDER` reports by requesting `recorded/KIND/TEXT_IN_BASE64`.
+        if let Some(report) = path.strip_prefix("recorded/")
+            && let Some((kind, encoded)) = report.split_once('/')
+        {
+            let bytes = URL_SAFE.decode(encoded).unwrap_or_default();
+            let text = String::from_utf8_lossy(&bytes).into_owned();
+            lock(&self.reports).push(Report { kind: kind.into(), text });
+            return Some(("text/plain", String::new()));
+        }
+
+        let page = self.changed_page(dist, if path.is_empty() { "index.html" } else { path })?;
+        Some(("text/html; charset=utf-8", page))
+    }
+
+    /// A page with the added script and origin. `None` if there is nothing to add.
+    fn changed_page(&self, dist: &Path, name: &str) -> Option<String> {
+        // Only pages that are directly in the served folder are changed. Names with a slash are not
+        // read here, because they could lead to files outside the folder.
+        let is_page = name.ends_with(".html") && !name.contains('/');
+        let origin = lock(&self.policy_origin).clone();
+        if !is_page || (lock(&self.first).is_empty() && origin.is_empty()) {
+            return None;
+        }
+
+        let page = fs::read_to_string(dist.join(name)).ok()?;
+        let page = page.replace("'self'", format!("'self' {origin}").trim_end());
+        // The added script is loaded from the page's own origin, so that the page's security policy
+        // allows it.
+        Some(page.replacen("<head>", &format!("<head><script src=\"{FIRST}\"></script>"), 1))
     }
 }
 

@@ -12,7 +12,7 @@ use std::time::Instant;
 use anyhow::{Context, Result, ensure};
 use moving_parts::explainers::{Entry, REGISTRY};
 use moving_parts::sim::random;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::driver::Driver;
 use crate::page::{Page, equal};
@@ -41,24 +41,49 @@ struct Held {
     listeners: f64,
 }
 
-/// A memory metric: name, getter, and the relative and absolute growth allowed for its median. The
-/// sum of both allowances limits the growth from the second repetition to the third.
-type Figure = (&'static str, fn(&Held) -> f64, f64, f64);
+/// A kind of memory. Its median may grow from the second repetition to the third by the sum of both
+/// allowances.
+struct Metric {
+    name: &'static str,
+    read: fn(&Held) -> f64,
+    allowed_share: f64,
+    allowed_amount: f64,
+}
 
-const FIGURES: [Figure; 4] = [
-    ("JS heap (MB)", |held| held.heap / 1e6, 0.03, 0.25),
+const METRICS: [Metric; 4] = [
+    Metric {
+        name: "JS heap (MB)",
+        read: |held| held.heap / 1e6,
+        allowed_share: 0.03,
+        allowed_amount: 0.25,
+    },
     // WebAssembly memory may grow a little, because it never shrinks, and because differences in
     // timing make each repetition need a little more or less of it.
-    ("wasm memory (MB)", |held| held.wasm / 1e6, 0.05, 1.0),
-    ("nodes", |held| held.nodes, 0.02, 20.0),
-    ("listeners", |held| held.listeners, 0.02, 10.0),
+    Metric {
+        name: "wasm memory (MB)",
+        read: |held| held.wasm / 1e6,
+        allowed_share: 0.05,
+        allowed_amount: 1.0,
+    },
+    Metric { name: "nodes", read: |held| held.nodes, allowed_share: 0.02, allowed_amount: 20.0 },
+    Metric {
+        name: "listeners",
+        read: |held| held.listeners,
+        allowed_share: 0.02,
+        allowed_amount: 10.0,
+    },
 ];
 
 /// A script that collects the WebAssembly memories that the page creates, so that the test can
 /// measure them.
 const MEMORY: &str = "
     window.memories = new Set();
-    const note = it => { for (const one of Object.values((it.instance ?? it).exports)) if (one instanceof WebAssembly.Memory) memories.add(one); return it; };
+    const note = result => {
+        for (const exported of Object.values((result.instance ?? result).exports)) {
+            if (exported instanceof WebAssembly.Memory) memories.add(exported);
+        }
+        return result;
+    };
     for (const name of ['instantiate', 'instantiateStreaming']) {
         const was = WebAssembly[name];
         WebAssembly[name] = (...all) => was.apply(WebAssembly, all).then(note);
@@ -141,13 +166,14 @@ pub fn run(driver: &Driver, dist: &std::path::Path, options: &Soak) -> Result<bo
     ensure!(!named.is_empty(), "the explainer \"{}\" does not exist", options.explainer);
     let mut flat = true;
     for entry in named {
-        flat &= one(driver, dist, entry, options)
+        flat &= stays_flat(driver, dist, entry, options)
             .with_context(|| format!("the soak of {}", entry.meta.slug))?;
     }
     Ok(flat)
 }
 
-fn one(driver: &Driver, dist: &std::path::Path, entry: &Entry, options: &Soak) -> Result<bool> {
+/// Soaks one explainer, and returns whether its memory has stayed level.
+fn stays_flat(driver: &Driver, dist: &std::path::Path, entry: &Entry, options: &Soak) -> Result<bool> {
     let page = Page::new(driver, dist)?;
     page.before_load(MEMORY);
     page.open(&format!("#/{}", entry.meta.slug))?;
@@ -155,6 +181,7 @@ fn one(driver: &Driver, dist: &std::path::Path, entry: &Entry, options: &Soak) -
     page.wait_for(".stage canvas[width]")?;
     page.devtools("Performance.enable", json!({}))?;
     page.run(HANDS, &[])?;
+    // The highest speed.
     page.keys("]", 3)?;
     println!("\n{}, {} minutes, seed {}", entry.meta.slug, options.minutes, options.seed);
     println!(
@@ -200,10 +227,8 @@ fn measure(page: &Page, begun: Instant) -> Result<Held> {
         wasm.as_f64().filter(|bytes| *bytes > 0.0).context("the page has no WebAssembly memory")?;
     let metrics = page.devtools("Performance.getMetrics", json!({}))?;
     let metric = |name: &str| {
-        let list = metrics["metrics"].as_array().into_iter().flatten();
-        list.clone()
-            .find(|it| it["name"] == json!(name))
-            .and_then(|it: &Value| it["value"].as_f64())
+        let list = metrics["metrics"].as_array()?;
+        list.iter().find(|metric| metric["name"] == name)?["value"].as_f64()
     };
     let nodes = metric("Nodes").context("no count of nodes")?;
     let listeners = metric("JSEventListeners").context("no count of listeners")?;
@@ -220,13 +245,14 @@ fn median(values: impl Iterator<Item = f64>) -> f64 {
 fn judge(all: &[Held]) -> Result<bool> {
     let rounds = all.len() / REPETITIONS;
     ensure!(rounds >= 2, "too short: there are only {rounds} measurements in each repetition");
-    let first = &all[rounds..2 * rounds];
-    let second = &all[2 * rounds..];
+    let second = &all[rounds..2 * rounds];
+    let third = &all[2 * rounds..];
+
     let mut flat = true;
-    for (name, read, share, amount) in FIGURES {
-        let before = median(first.iter().map(read));
-        let now = median(second.iter().map(read));
-        let grows = now > before * (1.0 + share) + amount;
+    for Metric { name, read, allowed_share, allowed_amount } in METRICS {
+        let before = median(second.iter().map(read));
+        let now = median(third.iter().map(read));
+        let grows = now > before * (1.0 + allowed_share) + allowed_amount;
         flat &= !grows;
         println!("{name}: {before:.2} then {now:.2}{}", if grows { ", GROWS" } else { "" });
     }

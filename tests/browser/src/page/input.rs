@@ -31,6 +31,7 @@ impl Page<'_> {
 
     /// Clicks the first visible button in `within` whose text contains `says`.
     pub fn press(&self, within: &str, says: &str) -> Result<()> {
+        // A script marks the button with `data-pressed`, so that the driver can find it.
         let find = format!(
             "[...document.querySelectorAll({})].find(it => it.textContent.includes({}) && \
              it.checkVisibility())",
@@ -105,15 +106,21 @@ impl Page<'_> {
     /// a minute.
     pub fn find(&self, picture: &str, names: &str) -> Result<(f64, f64)> {
         self.wait_for(picture)?;
-        let script = "const [picture, names] = arguments, box = document.querySelector(picture).getBoundingClientRect();
-            const tip = () => { const it = document.querySelector(`${picture} .tip`); return it.hidden ? '' : it.textContent; };
+        let script = "const [picture, names] = arguments;
+            const box = document.querySelector(picture).getBoundingClientRect();
+            const tooltip = () => {
+                const tip = document.querySelector(`${picture} .tip`);
+                return tip.hidden ? '' : tip.textContent;
+            };
             return (async () => {
                 for (let row = 1; row < 30; row++) for (let column = 1; column < 36; column++) {
-                    const [clientX, clientY] = [box.x + box.width * column / 36, box.y + box.height * row / 30];
-                    document.elementFromPoint(clientX, clientY)?.dispatchEvent(
-                        new PointerEvent('pointermove', { clientX, clientY, pointerType: 'mouse', bubbles: true }));
+                    const clientX = box.x + box.width * column / 36;
+                    const clientY = box.y + box.height * row / 30;
+                    const move = { clientX, clientY, pointerType: 'mouse', bubbles: true };
+                    document.elementFromPoint(clientX, clientY)
+                        ?.dispatchEvent(new PointerEvent('pointermove', move));
                     await new Promise(done => setTimeout(done));
-                    if (tip().includes(names)) return [clientX, clientY];
+                    if (tooltip().includes(names)) return [clientX, clientY];
                 }
             })();";
         let at: Option<(f64, f64)> =
@@ -165,5 +172,11 @@ impl Page<'_> {
 
 fn moved((x, y): (f64, f64), milliseconds: u32) -> Value {
     // Older drivers accept only whole pixels as the position of the pointer.
-    json!({ "type": "pointerMove", "duration": milliseconds, "x": x.round(), "y": y.round(), "origin": "viewport" })
+    json!({
+        "type": "pointerMove",
+        "duration": milliseconds,
+        "x": x.round(),
+        "y": y.round(),
+        "origin": "viewport",
+    })
 }

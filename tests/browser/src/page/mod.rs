@@ -333,14 +333,20 @@ impl<'a> Page<'a> {
     pub fn sized(&self, width: u32, height: u32, dots: u32) -> Result<()> {
         match self.browser() {
             Browser::Chromium => {
-                let metrics = json!({ "width": width, "height": height, "deviceScaleFactor": dots, "mobile": false });
+                let metrics = json!({
+                    "width": width,
+                    "height": height,
+                    "deviceScaleFactor": dots,
+                    "mobile": false,
+                });
                 self.session.cdp("Emulation.setDeviceMetricsOverride", metrics)?;
             }
             Browser::Firefox => {
                 // Firefox's window is made larger than any page in the tests. A script then gives
                 // the page inside it the wanted size.
                 self.session.post("window/rect", &json!({ "width": 1600, "height": 1400 }))?;
-                let resize = "const { style } = gBrowser.selectedBrowser; const [width, height, dots] = arguments;
+                let resize = "const { style } = gBrowser.selectedBrowser;
+                    const [width, height, dots] = arguments;
                     Services.prefs.setCharPref('layout.css.devPixelsPerPx', `${dots}.0`);
                     for (const side of ['', 'min-', 'max-']) {
                         style.setProperty(`${side}width`, `${width}px`);
@@ -377,7 +383,8 @@ impl<'a> Page<'a> {
             }
             Browser::Firefox => {
                 let script = "const [dark, reduced] = arguments;
-                    Services.prefs.setIntPref('layout.css.prefers-color-scheme.content-override', dark ? 0 : 1);
+                    const scheme = 'layout.css.prefers-color-scheme.content-override';
+                    Services.prefs.setIntPref(scheme, dark ? 0 : 1);
                     Services.prefs.setIntPref('ui.prefersReducedMotion', reduced ? 1 : 0);";
                 self.session.chrome(script, &[json!(set.dark), json!(set.reduced_motion)]).map(drop)
             }
@@ -417,7 +424,12 @@ impl<'a> Page<'a> {
         match self.browser() {
             Browser::Chromium => {
                 self.session.cdp("Network.enable", json!({}))?;
-                let conditions = json!({ "offline": offline, "latency": 0, "downloadThroughput": -1, "uploadThroughput": -1 });
+                let conditions = json!({
+                    "offline": offline,
+                    "latency": 0,
+                    "downloadThroughput": -1,
+                    "uploadThroughput": -1,
+                });
                 self.session.cdp("Network.emulateNetworkConditions", conditions).map(drop)
             }
             Browser::Firefox => {
@@ -477,6 +489,7 @@ impl<'a> Page<'a> {
         equal("paths the server did not have", self.not_found()?, vec![])
     }
 
+    /// Adds to `logs` what has happened since the last call.
     fn collect(&self) -> Result<()> {
         match self.browser() {
             Browser::Chromium => self.collect_logs()?,
@@ -484,12 +497,15 @@ impl<'a> Page<'a> {
         }
         let mut logs = self.logs.borrow_mut();
         for served in self.server.take_served() {
-            logs.not_found.extend((served.status == 404).then(|| served.path.clone()));
+            if served.status == 404 {
+                logs.not_found.push(served.path.clone());
+            }
             logs.served.push(served.path);
         }
         Ok(())
     }
 
+    /// Firefox and WebKit have no log for drivers, so an injected script reports to the server.
     fn collect_reports(&self) -> Result<()> {
         self.eval("window.recorderIsDone && window.recorderIsDone().then(() => true)")?;
         let mut logs = self.logs.borrow_mut();
@@ -540,9 +556,14 @@ impl<'a> Page<'a> {
 /// for a canvas with any kind of context.
 pub fn copied(css: &str) -> String {
     format!(
-        "(c => {{ const copy = document.createElement('canvas'); copy.width = c.width; \
-         copy.height = c.height; const context = copy.getContext('2d'); context.drawImage(c, 0, \
-         0); return context; }})(document.querySelector({}))",
+        "(canvas => {{
+            const copy = document.createElement('canvas');
+            copy.width = canvas.width;
+            copy.height = canvas.height;
+            const context = copy.getContext('2d');
+            context.drawImage(canvas, 0, 0);
+            return context;
+        }})(document.querySelector({}))",
         json!(css)
     )
 }

@@ -68,6 +68,7 @@ impl Downloads {
             return Ok(program);
         }
         ensure!(self.may_download, "{name} is missing");
+        // Look up the archive's address in Google's list of versions.
         let (list, version) = match milestone {
             Some(milestone) => {
                 ("latest-versions-per-milestone", format!("/milestones/{milestone}"))

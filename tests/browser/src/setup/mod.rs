@@ -43,18 +43,19 @@ impl Programs {
 pub fn find(browser: Browser, install_missing: bool) -> Result<Programs> {
     match browser {
         Browser::Chromium => chrome::find(install_missing).context(
-            "the browser tests need Chrome or Chromium, and a chromedriver of the same version. Install both:\n  \
+            "the browser tests need Chrome or Chromium, and a chromedriver of the same version. \
+             Install both:\n  \
              Debian: apt-get install chromium chromium-driver\n  \
              Ubuntu: snap install chromium\n  \
              Fedora: dnf install chromium chromedriver\n  \
              Arch:   pacman -S chromium\n  \
              others: https://googlechromelabs.github.io/chrome-for-testing/\n\
-             or name them in the variables CHROMIUM and CHROMEDRIVER. `cargo xtask test --no-browser` runs everything \
-             else.\nThe cause",
+             or name them in the variables CHROMIUM and CHROMEDRIVER. \
+             `cargo xtask test --no-browser` runs everything else.\nThe cause",
         ),
         Browser::Firefox => firefox().context(
-            "Firefox or its driver is missing. Install Firefox, and run `cargo install geckodriver`; or name them in \
-             the variables FIREFOX and GECKODRIVER",
+            "Firefox or its driver is missing. Install Firefox, and run \
+             `cargo install geckodriver`; or name them in the variables FIREFOX and GECKODRIVER",
         ),
         Browser::Webkit => webkit().context(
             "WebKitGTK’s MiniBrowser, its driver or a display is missing. To get them:\n  \

@@ -45,8 +45,12 @@ fn figures_have_names_and_begin_with_their_note(page: &mut Page) -> Result<()> {
 
 fn a_translated_page_shows_the_note_and_keeps_the_names(page: &mut Page) -> Result<()> {
     const HEIGHT: &str = "document.querySelector('.picture-note').offsetHeight";
-    const REWRITE_TEXTS: &str = "const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-        for (let it; it = texts.nextNode();) if (it.parentElement.translate) it.data = it.data.toUpperCase();";
+    // Imitates a browser's translation, by turning every translatable text into capitals.
+    const REWRITE_TEXTS: &str = "
+        const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+        for (let text; text = texts.nextNode();) {
+            if (text.parentElement.translate) text.data = text.data.toUpperCase();
+        }";
     page.reduced_motion()?;
     page.open(STEP)?;
     page.wait_for(&format!("canvas[aria-label^='{NOTE}']"))?;

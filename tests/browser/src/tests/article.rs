@@ -19,9 +19,11 @@ crate::tests::tests![
     the_single_file_has_articles,
 ];
 
+// Two steps of the article on rate limiting.
 const QUESTION: &str = "[data-step='bucket.2']";
 const TASK: &str = "[data-step='bucket.6']";
 
+/// Scrolls to a step's figure, and waits until it runs.
 fn go_to(page: &Page, step: &str) -> Result<()> {
     page.scroll_to(&format!("{step} .frame"))?;
     page.wait_for(&format!("{step} canvas[width]"))

@@ -21,8 +21,9 @@ const STILL: &str = "rate=0&warm=0&keys=8&capacity=8&clients=2";
 
 fn a_read_is_a_miss_and_then_a_hit(page: &mut Page) -> Result<()> {
     page.open("#/cache?follow=key-1")?;
-    let [line, lanes] = [page.rect(".scrub")?, page.rect(".lanes")?];
-    ensure!(lanes[1] >= line[1] && lanes[1] + lanes[3] <= 800.0, "{line:?} {lanes:?}");
+    let [_, timeline_top, ..] = page.rect(".scrub")?;
+    let [_, top, _, height] = page.rect(".lanes")?;
+    ensure!(top >= timeline_top && top + height <= 800.0, "the diagram is at {top} + {height}");
     page.open(&format!("#/cache?{STILL}&do=1ms:read(1,1)&t=0.0255"))?;
     page.wait_caption("Ann gets $8 for the mug. A miss: 24.0 ms.")?;
     page.open(&format!("#/cache?{STILL}&do=1ms:read(1,1);30ms:read(2,1)&t=0.04"))?;
@@ -33,6 +34,7 @@ fn a_read_is_a_miss_and_then_a_hit(page: &mut Page) -> Result<()> {
 }
 
 fn the_stale_set_is_seen_and_prevented(page: &mut Page) -> Result<()> {
+    // Ann's read stalls before it fills the cache, and meanwhile Ben writes and then reads.
     let race = "bound=50&do=1ms:read(1,1);10ms:pause(1,60);30ms:write(2,1);90ms:read(2,1)&t=0.14";
     page.open(&format!("#/cache?{STILL}&{race}"))?;
     page.numbers()?;

@@ -289,7 +289,10 @@ fn the_sheet_is_exported(page: &mut Page) -> Result<()> {
     page.before_load(
         "window.saved = [];
          const was = URL.createObjectURL;
-         URL.createObjectURL = blob => { blob.text().then(text => window.saved.push([blob.type, text])); return was.call(URL, blob); };",
+         URL.createObjectURL = blob => {
+             blob.text().then(text => window.saved.push([blob.type, text]));
+             return was.call(URL, blob);
+         };",
     );
     page.open(POSTS)?;
     put(page, "disk = 3 TB\nfull = disk × 70%")?;
@@ -372,7 +375,8 @@ fn a_long_text_survives_a_reload_without_storage(page: &mut Page) -> Result<()> 
     page.before_load(
         "const store = Storage.prototype.setItem;
          Storage.prototype.setItem = function (key, value) {
-             if (key.startsWith('moving-parts.')) throw new DOMException('full', 'QuotaExceededError');
+             const full = new DOMException('full', 'QuotaExceededError');
+             if (key.startsWith('moving-parts.')) throw full;
              store.call(this, key, value);
          };",
     );
@@ -433,12 +437,16 @@ fn any_text_is_accepted(page: &mut Page) -> Result<()> {
 /// place. No line of the copy may be cut off, except on a phone, where a line and its result are in
 /// two rows.
 fn every_letter_can_be_read(page: &mut Page) -> Result<()> {
-    let off = format!(
+    // Returns the lines that are cut off, and both heights if they differ.
+    let find_faults = format!(
         "(() => {{
-            const field = document.querySelector('{FIELD}'), lines = document.querySelector('.pad-lines');
-            const cut = [...lines.querySelectorAll('.code, .gives:not(:has(.wrong))')].filter(it => it.scrollWidth > it.clientWidth + 1);
-            const high = Math.abs(field.scrollHeight - lines.offsetHeight) > 1;
-            return cut.map(it => it.textContent).join('; ') + (high ? `${{field.scrollHeight}} and ${{lines.offsetHeight}} px` : '');
+            const field = document.querySelector('{FIELD}');
+            const copy = document.querySelector('.pad-lines');
+            const cut = [...copy.querySelectorAll('.code, .gives:not(:has(.wrong))')]
+                .filter(line => line.scrollWidth > line.clientWidth + 1);
+            const heights = `${{field.scrollHeight}} and ${{copy.offsetHeight}} px`;
+            const differ = Math.abs(field.scrollHeight - copy.offsetHeight) > 1;
+            return cut.map(line => line.textContent).join('; ') + (differ ? heights : '');
         }})()"
     );
     for fragment in [
@@ -452,8 +460,8 @@ fn every_letter_can_be_read(page: &mut Page) -> Result<()> {
         page.wait_for(&format!("{ROWS} .gives b"))?;
         for width in [1920, 1280, 1000, 700] {
             page.size(width, 900)?;
-            let off = page.eval(&off)?;
-            ensure!(off == "", "{fragment} at {width} px: {off}");
+            let faults = page.eval(&find_faults)?;
+            ensure!(faults == "", "{fragment} at {width} px: {faults}");
         }
     }
     // On a phone, too, the full message for a mistake is below the text.

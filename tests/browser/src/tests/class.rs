@@ -26,6 +26,7 @@ fn a_slide_clicker_drives_the_presentation(page: &mut Page) -> Result<()> {
     // The class says its answer aloud, and the teacher shows the right one with the clicker.
     page.key("PageDown")?;
     page.wait_for(".options .right")?;
+    // E shows the explanation, and N goes to the next slide.
     page.key("e")?;
     page.wait_text(".slide-prose", "On average a sixth moves")?;
     page.key("n")?;
@@ -40,12 +41,14 @@ fn a_slide_clicker_drives_the_presentation(page: &mut Page) -> Result<()> {
     page.wait_text(".slide h1", "A client with an outdated list")?;
     page.key("Home")?;
     page.wait_text(".slide h1", "A new server with one point")?;
+    // B and the full stop darken the screen, and light it again.
     page.key("b")?;
     page.wait_for(".blank")?;
     page.key(".")?;
     page.wait_gone(".blank")?;
     page.key("Control+b")?;
     equal("dark screens after Control+b", page.count(".blank")?, 0)?;
+    // The help, the QR code, and the way out.
     page.key("?")?;
     page.wait_text(".present-help", "darken the screen")?;
     page.key("Escape")?;
@@ -158,9 +161,9 @@ fn steps_have_their_charts(page: &mut Page) -> Result<()> {
             page.wait_for(".step-charts .panel:not([hidden]) canvas")?;
             // The chart and the step's picture fit on one screen.
             page.wait_until(
-                "[...document.querySelectorAll('.step-charts canvas, .pictures canvas')].every(it => {
-                    const box = it.getBoundingClientRect();
-                    return box.height > 60 && box.bottom <= innerHeight + 1; })",
+                "[...document.querySelectorAll('.step-charts canvas, .pictures canvas')]
+                    .map(canvas => canvas.getBoundingClientRect())
+                    .every(box => box.height > 60 && box.bottom <= innerHeight + 1)",
             )
             .with_context(|| format!("{step} is higher than a screen of {width} × {height}"))?;
         }
@@ -178,12 +181,13 @@ fn steps_have_their_charts(page: &mut Page) -> Result<()> {
     page.goto(&format!("{}?embed&controls=play,lesson#/quorum?lesson=tail.5", page.url()))?;
     page.wait_for(".step-charts canvas")?;
     // On the page for readers without scripts, the charts are SVG files.
-    let file = "fetch('quorum--one-answer.html').then((it) => it.text()).then((it) => \
-                it.match(/charts.quorum.one-answer.4-staleness.svg/)?.[0] ?? '').then((it) => \
-                fetch(it)).then((it) => it.text())";
-    let file = page.eval(file)?;
+    let fetch_chart = "fetch('quorum--one-answer.html')
+        .then(response => response.text())
+        .then(html => fetch(html.match(/charts.quorum.one-answer.4-staleness.svg/)?.[0] ?? ''))
+        .then(response => response.text())";
+    let file = page.eval(fetch_chart)?;
     ensure!(
-        file.as_str().is_some_and(|it| it.starts_with("<svg") && it.contains("W = 2")),
+        file.as_str().is_some_and(|svg| svg.starts_with("<svg") && svg.contains("W = 2")),
         "{file}"
     );
     page.assert_clean()

@@ -79,13 +79,10 @@ fn the_single_file_alone_gives_a_live_figure(page: &mut Page) -> Result<()> {
     page.click(".to-editor")?;
     page.wait_text(".editor-advice", "Publish this HTML file as /moving-parts.html")?;
     let advice = page.text(".editor-advice")?;
-    let stated: f64 = advice
-        .split(" MB")
-        .next()
-        .and_then(|it| it.rsplit(' ').next())
-        .context("no size")?
-        .parse()?;
+    let (before_unit, _) = advice.split_once(" MB").context("no size")?;
+    let stated: f64 = before_unit.rsplit(' ').next().unwrap_or_default().parse()?;
     ensure!((stated - file.metadata()?.len() as f64 / 1e6).abs() < 0.1, "{advice}");
+    // Follow the advice: publish the file beside a page with the editor's code.
     let blog = Host::new(page, &html("", &figure_editor::code(page)?))?;
     std::fs::copy(&file, blog.folder.join("moving-parts.html"))?;
     let serve = Serve::start(&blog.folder)?;

@@ -101,8 +101,12 @@ fn progress_is_saved_erased_and_opened(page: &mut Page) -> Result<()> {
     }
     page.follow("#/courses")?;
     page.wait_text("main", "You have finished 1 lesson.")?;
+    // Catches the file that would be downloaded.
     let watch = "const was = URL.createObjectURL;
-        URL.createObjectURL = blob => { blob.text().then(text => { window.saved = text; }); return was.call(URL, blob); };
+        URL.createObjectURL = blob => {
+            blob.text().then(text => { window.saved = text; });
+            return was.call(URL, blob);
+        };
         HTMLAnchorElement.prototype.click = () => {};";
     page.run(watch, &[])?;
     page.press("main", "Save as a file")?;
@@ -143,8 +147,10 @@ fn a_figure_stores_nothing(page: &mut Page) -> Result<()> {
 
 fn a_course_works_without_storage(page: &mut Page) -> Result<()> {
     page.before_load(
-        "for (const name of ['localStorage', 'sessionStorage'])
-            Object.defineProperty(window, name, { get() { throw new DOMException('no', 'SecurityError'); } });",
+        "const get = () => { throw new DOMException('no', 'SecurityError'); };
+        for (const name of ['localStorage', 'sessionStorage']) {
+            Object.defineProperty(window, name, { get });
+        }",
     );
     finish_the_first_lesson(page)?;
     page.follow("#/courses")?;

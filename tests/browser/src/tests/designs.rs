@@ -1,4 +1,4 @@
-//! Whole designs: their doors, their estimate, and what the reader types into them.
+//! Topics that show a whole system: their links to other explainers, their estimate, and what the reader types into them.
 
 use anyhow::Result;
 
@@ -6,11 +6,11 @@ use super::tour::looks_right;
 use crate::page::Page;
 
 crate::tests::tests![
-    a_door_opens_its_explainer_and_back_returns,
+    a_component_opens_its_explainer_and_back_returns,
     an_estimate_opens_as_a_sheet_from_its_lesson
 ];
 
-fn a_door_opens_its_explainer_and_back_returns(page: &mut Page) -> Result<()> {
+fn a_component_opens_its_explainer_and_back_returns(page: &mut Page) -> Result<()> {
     page.size(1280, 800)?;
     page.open("#/")?;
     page.wait_text(".shelves", "Whole designs")?;
