@@ -104,9 +104,8 @@ fn main_thread_load(page: &Page) -> Result<f64> {
     let busy = || -> Result<(f64, f64)> {
         let answer = page.devtools("Performance.getMetrics", json!({}))?;
         let metrics = answer["metrics"].as_array().context("no metrics")?;
-        let value = |name: &str| {
-            metrics.iter().find(|metric| metric["name"] == name)?["value"].as_f64()
-        };
+        let value =
+            |name: &str| metrics.iter().find(|metric| metric["name"] == name)?["value"].as_f64();
         value("TaskDuration").zip(value("Timestamp")).context("no such metrics")
     };
     page.devtools("Performance.enable", json!({}))?;

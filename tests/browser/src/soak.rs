@@ -94,44 +94,101 @@ const MEMORY: &str = "
 /// A script with three functions: `soak(n)` performs one user action, `act` performs several with
 /// pauses, and `rest` resets the page.
 const HANDS: &str =
-    "
-    const all = css => [...document.querySelectorAll(css)];
+    "const all = css => [...document.querySelectorAll(css)];
     const fire = (it, kind) => it.dispatchEvent(new Event(kind, { bubbles: true }));
-    const key = key => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+    const key = key =>
+        document.body.dispatchEvent(
+            new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true })
+        );
     const named = (css, part) => all(css).find(it => it.textContent.includes(part));
-    const set = (it, value) => { it.value = value; fire(it, 'input'); fire(it, 'change'); };
-    const start = Object.fromEntries(all('.knob input[id], .knob select[id]').map(it => [it.id, it.value]));
+    const set = (it, value) => {
+        it.value = value;
+        fire(it, 'input');
+        fire(it, 'change');
+    };
+    const start = Object.fromEntries(
+        all('.knob input[id], .knob select[id]').map(it => [it.id, it.value])
+    );
     const text = document.querySelector('.pad-paper textarea')?.value;
-    document.querySelectorAll('aside details').forEach(it => { it.open = true; });
+    document.querySelectorAll('aside details').forEach(it => {
+        it.open = true;
+    });
     window.soak = n => {
-        const pick = list => list.length ? list[(n >>> 8 & 0xffff) % list.length] : null;
-        const part = (n >>> 8 & 0xffff) / 0x10000;
+        const pick = list => (list.length ? list[((n >>> 8) & 0xffff) % list.length] : null);
+        const part = ((n >>> 8) & 0xffff) / 0x10000;
         const doing = n % 24;
         if (doing < 7) pick(all('.offers > .contents > button'))?.click();
-        else if (doing < 9) { const list = document.querySelector('.follow select'); if (list) { list.selectedIndex = part * list.options.length | 0; fire(list, 'change'); } }
-        else if (doing < 11) { const line = document.querySelector('.scrub input'); if (line) { line.value = part * line.max | 0; fire(line, 'input'); } }
-        else if (doing < 13) {
+        else if (doing < 9) {
+            const list = document.querySelector('.follow select');
+            if (list) {
+                list.selectedIndex = (part * list.options.length) | 0;
+                fire(list, 'change');
+            }
+        } else if (doing < 11) {
+            const line = document.querySelector('.scrub input');
+            if (line) {
+                line.value = (part * line.max) | 0;
+                fire(line, 'input');
+            }
+        } else if (doing < 13) {
             const it = pick(all('.knob input[type=range], .knob select'));
-            if (it?.tagName === 'SELECT') { it.selectedIndex = part * 7919 % 1 * it.options.length | 0; fire(it, 'change'); }
-            else if (it) { it.value = Number(it.min) + part * 7919 % 1 * (it.max - it.min) * 0.5 | 0; fire(it, 'input'); }
-        }
-        else if (doing === 13) key('u');
+            if (it?.tagName === 'SELECT') {
+                it.selectedIndex = (((part * 7919) % 1) * it.options.length) | 0;
+                fire(it, 'change');
+            } else if (it) {
+                it.value = (Number(it.min) + ((part * 7919) % 1) * (it.max - it.min) * 0.5) | 0;
+                fire(it, 'input');
+            }
+        } else if (doing === 13) key('u');
         else if (doing === 14) key(part < 0.5 ? 'Home' : 'ArrowRight');
         else if (doing === 15) named('header button', 'Compare')?.click();
-        else if (doing === 16) pick(all('.chapter, .steps .primary, .choices button, .leave button:first-child'))?.click();
-        else if (doing === 17) pick(all('header button.primary, header button[aria-label]'))?.click();
-        else if (doing === 18) pick(all('dialog[open] .seg button, dialog[open] summary'))?.click();
-        else if (doing === 19) { for (const it of all('dialog[open]')) it.close(); }
-        else if (doing === 20) { const it = pick(all('.stage .live')); const box = it?.getBoundingClientRect();
+        else if (doing === 16)
+            pick(
+                all('.chapter, .steps .primary, .choices button, .leave button:first-child')
+            )?.click();
+        else if (doing === 17)
+            pick(all('header button.primary, header button[aria-label]'))?.click();
+        else if (doing === 18)
+            pick(all('dialog[open] .seg button, dialog[open] summary'))?.click();
+        else if (doing === 19) {
+            for (const it of all('dialog[open]')) it.close();
+        } else if (doing === 20) {
+            const it = pick(all('.stage .live'));
+            const box = it?.getBoundingClientRect();
             for (const kind of ['pointermove', 'pointerdown', 'pointerup', 'pointerleave'])
-                it?.dispatchEvent(new PointerEvent(kind, { bubbles: true, clientX: box.x + part * box.width, clientY: box.y + part * 31 % 1 * box.height })); }
-        else if (doing === 21) { const form = document.querySelector('.ask'); if (form) { form.querySelector('input').value = 'AB' + (n >>> 8 & 15); form.requestSubmit(); } }
-        else if (doing === 22) { const pad = document.querySelector('.pad-paper textarea'); if (pad) { pad.value += `\\nx${n >>> 8 & 7} = ${n >>> 11 & 255} MB`; fire(pad, 'input'); } else pick(all('.run, .moment'))?.click(); }
-        else pick(['.charts-place', '.stage-card', 'footer'].map(css => document.querySelector(css)))?.scrollIntoView();
-        if (!document.querySelector('dialog[open]')) document.querySelector('.play[aria-label=Play]')?.click();
+                it?.dispatchEvent(
+                    new PointerEvent(kind, {
+                        bubbles: true,
+                        clientX: box.x + part * box.width,
+                        clientY: box.y + ((part * 31) % 1) * box.height
+                    })
+                );
+        } else if (doing === 21) {
+            const form = document.querySelector('.ask');
+            if (form) {
+                form.querySelector('input').value = 'AB' + ((n >>> 8) & 15);
+                form.requestSubmit();
+            }
+        } else if (doing === 22) {
+            const pad = document.querySelector('.pad-paper textarea');
+            if (pad) {
+                pad.value += `\\nx${(n >>> 8) & 7} = ${(n >>> 11) & 255} MB`;
+                fire(pad, 'input');
+            } else pick(all('.run, .moment'))?.click();
+        } else
+            pick(
+                ['.charts-place', '.stage-card', 'footer'].map(css =>
+                    document.querySelector(css)
+                )
+            )?.scrollIntoView();
+        if (!document.querySelector('dialog[open]'))
+            document.querySelector('.play[aria-label=Play]')?.click();
     };
     window.act = async (numbers, pause) => {
-        for (const n of numbers) { soak(n); await new Promise(done => setTimeout(done, pause)); }
+        for (const n of numbers) {
+            soak(n);
+            await new Promise(done => setTimeout(done, pause));
+        }
     };
     window.rest = async () => {
         const calm = () => new Promise(done => setTimeout(done, 150));
@@ -143,18 +200,33 @@ const HANDS: &str =
         // Restores all settings several times, because a setting may be hidden until another one has its old value
         // again.
         for (let turn = 0; turn < 4; turn++) {
-            for (const [id, value] of Object.entries(start)) { const it = document.getElementById(id); if (it && it.value !== value) { set(it, value); await calm(); } }
+            for (const [id, value] of Object.entries(start)) {
+                const it = document.getElementById(id);
+                if (it && it.value !== value) {
+                    set(it, value);
+                    await calm();
+                }
+            }
         }
         const pad = document.querySelector('.pad-paper textarea');
-        if (pad && pad.value !== text) { set(pad, text); await calm(); }
+        if (pad && pad.value !== text) {
+            set(pad, text);
+            await calm();
+        }
         const list = document.querySelector('.follow select');
-        if (list) { list.selectedIndex = 0; fire(list, 'change'); }
+        if (list) {
+            list.selectedIndex = 0;
+            fire(list, 'change');
+        }
         key('0');
         document.querySelector('.play[aria-label=Pause]')?.click();
         document.querySelector('.note > button')?.click();
         scrollTo(0, 0);
         await calm();
-        const other = Object.entries(start).filter(([id, value]) => document.getElementById(id) && document.getElementById(id).value !== value);
+        const other = Object.entries(start).filter(
+            ([id, value]) =>
+                document.getElementById(id) && document.getElementById(id).value !== value
+        );
         return other.join();
     };";
 
@@ -173,7 +245,12 @@ pub fn run(driver: &Driver, dist: &std::path::Path, options: &Soak) -> Result<bo
 }
 
 /// Soaks one explainer, and returns whether its memory has stayed level.
-fn stays_flat(driver: &Driver, dist: &std::path::Path, entry: &Entry, options: &Soak) -> Result<bool> {
+fn stays_flat(
+    driver: &Driver,
+    dist: &std::path::Path,
+    entry: &Entry,
+    options: &Soak,
+) -> Result<bool> {
     let page = Page::new(driver, dist)?;
     page.before_load(MEMORY);
     page.open(&format!("#/{}", entry.meta.slug))?;

@@ -6,12 +6,19 @@ use serde_json::{Value, json};
 use crate::page::Page;
 
 /// Lists each new caption from now on.
-const NOTE_CAPTIONS: &str = "const now = () => document.querySelector('.caption')?.textContent;
+const NOTE_CAPTIONS: &str = "\
+    const now = () => document.querySelector('.caption')?.textContent;
     let last = now();
     window.captions = [];
     window.captionObserver?.disconnect();
-    window.captionObserver = new MutationObserver(() => { if (now() !== last) captions.push(last = now()); });
-    captionObserver.observe(document.body, { subtree: true, childList: true, characterData: true });";
+    window.captionObserver = new MutationObserver(() => {
+        if (now() !== last) captions.push((last = now()));
+    });
+    captionObserver.observe(document.body, {
+        subtree: true,
+        childList: true,
+        characterData: true
+    });";
 
 impl Page<'_> {
     /// Chooses a line of the top bar's menu.

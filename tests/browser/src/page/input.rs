@@ -33,14 +33,16 @@ impl Page<'_> {
     pub fn press(&self, within: &str, says: &str) -> Result<()> {
         // A script marks the button with `data-pressed`, so that the driver can find it.
         let find = format!(
-            "[...document.querySelectorAll({})].find(it => it.textContent.includes({}) && \
-             it.checkVisibility())",
+            "[...document.querySelectorAll({})].find(
+                it => it.textContent.includes({}) && it.checkVisibility()
+            )",
             json!(format!("{within} button")),
             json!(says)
         );
         self.run(
-            "document.querySelectorAll('[data-pressed]').forEach(it => \
-             it.removeAttribute('data-pressed'))",
+            "document
+                .querySelectorAll('[data-pressed]')
+                .forEach(it => it.removeAttribute('data-pressed'))",
             &[],
         )?;
         self.wait_until(&format!("{find}?.toggleAttribute('data-pressed', true)"))

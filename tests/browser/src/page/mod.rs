@@ -199,8 +199,9 @@ impl<'a> Page<'a> {
         let id = match css {
             None => Value::Null,
             Some(css) => {
-                let script = "const it = document.querySelector(arguments[0]); return \
-                              it.shadowRoot?.querySelector('iframe') ?? it";
+                let script = "\
+                    const it = document.querySelector(arguments[0]);
+                    return it.shadowRoot?.querySelector('iframe') ?? it;";
                 self.session.execute(script, &[json!(css)])?
             }
         };
@@ -250,8 +251,9 @@ impl<'a> Page<'a> {
     }
 
     pub fn attribute(&self, css: &str, name: &str) -> Result<Option<String>> {
-        let script = "const found = document.querySelector(arguments[0]); return found && \
-                      found.getAttribute(arguments[1])";
+        let script = "\
+            const found = document.querySelector(arguments[0]);
+            return found && found.getAttribute(arguments[1]);";
         Ok(self.session.execute(script, &[json!(css), json!(name)])?.as_str().map(str::to_string))
     }
 
@@ -312,12 +314,20 @@ impl<'a> Page<'a> {
         // Wait several frames: a resize reaches the pictures after one frame, and their
         // descriptions after another.
         self.eval(
-            "new Promise(done => { let left = 4; const next = () => left-- ? \
-             requestAnimationFrame(next) : done(); next(); })",
+            "new Promise(done => {
+                let left = 4;
+                const next = () => (left-- ? requestAnimationFrame(next) : done());
+                next();
+            })",
         )?;
         self.wait_until(
-            "document.getAnimations().every(it => it.playState !== 'running' || \
-             it.effect.getTiming().iterations === Infinity)",
+            "document
+                .getAnimations()
+                .every(
+                    it =>
+                        it.playState !== 'running' ||
+                        it.effect.getTiming().iterations === Infinity
+                )",
         )
     }
 

@@ -89,8 +89,10 @@ fn the_curve_of_this_workload(page: &mut Page) -> Result<()> {
     page.open("#/cache?seed=7")?;
     page.charts()?;
     page.wait_text(".charts-place", "Bélády")?;
-    let descriptions = "[...document.querySelectorAll('.charts-place [aria-label]')].map(it => \
-                        it.ariaLabel).join(' ')";
+    let descriptions = "\
+        [...document.querySelectorAll('.charts-place [aria-label]')]
+            .map(it => it.ariaLabel)
+            .join(' ')";
     page.wait_until(&format!("{descriptions}.includes('S3-FIFO')"))?;
     page.assert_clean()
 }

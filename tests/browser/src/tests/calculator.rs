@@ -492,15 +492,17 @@ fn measured_on_this_machine(page: &mut Page) -> Result<()> {
     page.numbers()?;
     page.wait_text("main", "Measure here")?;
     page.run(
-        "[...document.querySelectorAll('main button')].find(button => button.textContent === \
-         'Measure here').click()",
+        "[...document.querySelectorAll('main button')]
+            .find(button => button.textContent === 'Measure here')
+            .click()",
         &[],
     )?;
     // The test stops the measurement of this machine after the first four results.
     page.wait_until("document.querySelectorAll('.here dt').length >= 4")?;
     page.run(
-        "[...document.querySelectorAll('main button')].find(button => button.textContent === \
-         'Stop').click()",
+        "[...document.querySelectorAll('main button')]
+            .find(button => button.textContent === 'Stop')
+            .click()",
         &[],
     )?;
     page.wait_text("main", "Measure again")?;

@@ -203,8 +203,10 @@ fn a_handout_has_all_steps_and_answers(page: &mut Page) -> Result<()> {
         let asked =
             lesson.steps.iter().filter(|step| step.ask.is_some() || step.task.is_some()).count();
         equal("answers", page.count(".paper-answers li")?, asked as u64)?;
-        let drawn = "[...document.querySelectorAll('.paper-picture')].every((it) => it.complete \
-                     && it.naturalWidth > 300)";
+        let drawn = "\
+            [...document.querySelectorAll('.paper-picture')].every(
+                it => it.complete && it.naturalWidth > 300
+            )";
         page.wait_until(drawn).with_context(|| format!("a picture of {slug} is missing"))?;
         let charts: usize = lesson.steps.iter().map(|step| step.charts.len()).sum();
         page.wait_until(&format!(

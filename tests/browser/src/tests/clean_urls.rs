@@ -7,8 +7,8 @@ use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 
-use super::embed::{Host, html, state};
 use super::figure_editor;
+use super::host::{Host, html, state};
 use crate::page::{Page, equal};
 use crate::{npm, setup};
 

@@ -7,7 +7,7 @@
 use anyhow::{Result, ensure};
 use serde_json::json;
 
-use super::embed::{Host, SCRIPT, html, state};
+use super::host::{Host, SCRIPT, html, state};
 use super::offline::wait_until_stored;
 use crate::page::{Page, equal};
 use crate::version::{BUILD, deploy};
@@ -30,8 +30,8 @@ fn share_opens_with_the_readers_run(page: &mut Page) -> Result<()> {
     let new_version = deploy(page, &["dialogs-", "export-"])?;
     // The press comes before the page has written the action into its address.
     page.run(
-        "dispatchEvent(new KeyboardEvent('keydown', { key: 'a' })); \
-         document.querySelector('.to-share').click()",
+        "dispatchEvent(new KeyboardEvent('keydown', { key: 'a' }));
+        document.querySelector('.to-share').click();",
         &[],
     )?;
     page.wait_for("dialog[open] .copy input")?;

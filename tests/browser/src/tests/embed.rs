@@ -2,7 +2,6 @@
 //! frames, in slides.
 
 use std::fs;
-use std::path::PathBuf;
 
 use anyhow::{Context, Result, ensure};
 use moving_parts::export::destinations::{DESTINATIONS, Form};
@@ -10,6 +9,7 @@ use serde_json::{Value, json};
 use static_server::{Server, Site};
 
 use super::figure_editor;
+use super::host::{Host, SCRIPT, assert_only, html, state, wait_painted};
 use crate::npm;
 use crate::page::{Page, equal};
 
@@ -21,8 +21,6 @@ crate::tests::tests![
     a_plain_iframe_reports_its_height,
     a_sandboxed_frame_with_scripts_only,
     a_sandboxed_frame_names_the_missing_header on [Chromium, Firefox],
-    messages_from_strangers_and_invalid_ones_change_nothing,
-    many_commands_are_painted_once_a_frame,
     a_slide_deck_keeps_its_keys on [Chromium, Firefox],
     a_figure_has_the_theme_of_the_page_around_it,
     a_plain_figure_loads_its_lessons_for_a_step,
@@ -33,79 +31,6 @@ crate::tests::tests![
     a_paused_figure_describes_its_moment,
     the_code_for_a_slide_fits_below_a_heading,
 ];
-
-/// A host page that embeds figures. It is served from a different port, so the figures are
-/// cross-origin.
-pub struct Host {
-    pub server: Server,
-    pub folder: PathBuf,
-}
-
-impl Drop for Host {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.folder);
-    }
-}
-
-impl Host {
-    pub fn new(page: &Page, html: &str) -> Result<Host> {
-        let name = format!(
-            "moving-parts-host-{}-{}",
-            std::process::id(),
-            page.url().replace(|c: char| !c.is_ascii_digit(), "")
-        );
-        let folder = std::env::temp_dir().join(name);
-        fs::create_dir_all(&folder)?;
-        let html = html.replace("FIGURES/", &page.url());
-        fs::write(folder.join("index.html"), html)?;
-        fs::write(folder.join("favicon.ico"), "")?;
-        let server =
-            Server::start(Site::new(&folder), 0).context("could not start the host's server")?;
-        // An earlier test’s service worker on this port would answer in place of the host.
-        page.forget_origin(&server)?;
-        Ok(Host { server, folder })
-    }
-
-    pub fn open(page: &Page, html: &str) -> Result<Host> {
-        let host = Host::new(page, html)?;
-        page.goto(&host.server.url())?;
-        Ok(host)
-    }
-}
-
-/// Waits until the figure is there, and returns its `state()`.
-pub fn state(page: &Page, css: &str) -> Result<Value> {
-    page.wait_until(&format!(
-        "customElements.get('moving-parts') && document.querySelector('{css}')"
-    ))?;
-    page.eval(&format!("document.querySelector('{css}').state()"))
-}
-
-/// Waits until a figure on the screen has replaced its poster, and so has its own height.
-pub fn wait_painted(page: &Page, css: &str) -> Result<()> {
-    page.wait_until(&format!(
-        "document.querySelector('{css}').shadowRoot?.querySelector('iframe.ready')"
-    ))
-}
-
-/// Checks that all requests went to the figures' server or to the host page's server, and that
-/// there were no errors.
-pub fn assert_only(page: &Page, host: &Host) -> Result<()> {
-    let foreign = page.foreign_requests()?;
-    let strange: Vec<_> =
-        foreign.iter().filter(|url| !url.starts_with(&host.server.origin())).collect();
-    ensure!(strange.is_empty(), "requests to other servers: {strange:?}");
-    equal("errors", page.errors()?, vec![])
-}
-
-const SHELL: &str = "<!doctype html><html lang=en><head><meta charset=utf-8><title>A \
-                     page</title>HEAD</head><body>BODY</body></html>";
-
-pub fn html(head: &str, body: &str) -> String {
-    SHELL.replace("HEAD", head).replace("BODY", body)
-}
-
-pub const SCRIPT: &str = "<script src=\"FIGURES/embed.js\"></script>";
 
 fn a_page_with_a_strict_policy(page: &mut Page) -> Result<()> {
     let origin = page.url();
@@ -142,18 +67,23 @@ fn a_page_with_a_strict_policy(page: &mut Page) -> Result<()> {
         json!(true),
     )?;
     page.run(
-        "window.heard = []; for (const kind of ['statechange', 'checkbroken'])
-            document.querySelector('#a').addEventListener(kind, (e) => heard.push([kind, e.detail]));
-         document.querySelector('#a').play()",
+        "window.heard = [];
+        for (const kind of ['statechange', 'checkbroken'])
+            document
+                .querySelector('#a')
+                .addEventListener(kind, e => heard.push([kind, e.detail]));
+        document.querySelector('#a').play();",
         &[],
     )?;
     page.wait_until(
-        "window.heard.some(([kind, it]) => kind === 'statechange' && it.playing && it.time > \
-         0.006)",
+        "window.heard.some(
+            ([kind, it]) => kind === 'statechange' && it.playing && it.time > 0.006
+        )",
     )?;
     page.wait_until(
-        "window.heard.some(([kind, it]) => kind === 'statechange' && !it.playing && it.time >= \
-         it.end)",
+        "window.heard.some(
+            ([kind, it]) => kind === 'statechange' && !it.playing && it.time >= it.end
+        )",
     )?;
     page.run("document.querySelector('#a').seek(0.012)", &[])?;
     page.wait_until("window.heard.at(-1)[1].time === 0.012")?;
@@ -177,8 +107,11 @@ fn two_figures_are_independent(page: &mut Page) -> Result<()> {
     let b = state(page, "#b")?;
     equal("first steps", (&a["step"], &b["step"]), (&json!(2), &json!(2)))?;
     page.run(
-        "window.heard = []; document.querySelector('#a').addEventListener('stepchange', (e) => heard.push(e.detail.step));
-              document.querySelector('#a').step('next')",
+        "window.heard = [];
+        document
+            .querySelector('#a')
+            .addEventListener('stepchange', e => heard.push(e.detail.step));
+        document.querySelector('#a').step('next');",
         &[],
     )?;
     page.wait_until("window.heard.at(-1) === 3")?;
@@ -218,13 +151,17 @@ fn properties_may_be_set_before_the_script_loads(page: &mut Page) -> Result<()> 
     equal("step", (&first["lesson"], &first["step"]), (&json!(slug), &json!(2)))?;
     equal("controls", page.attribute("#a", "controls")?, Some("caption".into()))?;
     page.run(
-        "document.querySelector('#a').explainer = 'hash-ring'; document.querySelector('#a').lesson = null;
-              document.querySelector('#a').steps = ''; document.querySelector('#a').step = null",
+        "document.querySelector('#a').explainer = 'hash-ring';
+        document.querySelector('#a').lesson = null;
+        document.querySelector('#a').steps = '';
+        document.querySelector('#a').step = null;",
         &[],
     )?;
     page.wait_until(
-        "document.querySelector('#a').state().then((it) => it && \
-         it.link.startsWith('#/hash-ring'))",
+        "document
+            .querySelector('#a')
+            .state()
+            .then(it => it && it.link.startsWith('#/hash-ring'))",
     )?;
     assert_only(page, &host)
 }
@@ -261,8 +198,8 @@ fn a_sandboxed_frame_with_scripts_only(page: &mut Page) -> Result<()> {
     page.wait_text(".caption", "1,000 keys on 5 servers")?;
     page.click(".transport .play")?;
     page.wait_until(
-        "document.querySelector('.transport .t').textContent.includes('10.0') && \
-         !document.querySelector('[aria-label=Pause]')",
+        "document.querySelector('.transport .t').textContent.includes('10.0') &&
+            !document.querySelector('[aria-label=Pause]')",
     )?;
     // The button that opens a lesson is below the visible part of the window, where not every
     // driver can click. So a script clicks it.
@@ -292,131 +229,6 @@ fn a_sandboxed_frame_names_the_missing_header(page: &mut Page) -> Result<()> {
     page.frame(Some("#f"))?;
     page.wait_text("#loading", "sends the header Access-Control-Allow-Origin")?;
     page.frame(None)
-}
-
-fn messages_from_strangers_and_invalid_ones_change_nothing(page: &mut Page) -> Result<()> {
-    let body = "<moving-parts id=a explainer=hash-ring params=\"do=1s:add\" loading=eager></moving-parts>
-        <iframe id=s srcdoc=\"<script>window.say = (to, what) => to.postMessage(what, '*')</script>\" title=s></iframe>";
-    let host = Host::open(page, &html(SCRIPT, body))?;
-    let before = state(page, "#a")?;
-    wait_painted(page, "#a")?;
-    let inner = "document.querySelector('#a').shadowRoot.querySelector('iframe').contentWindow";
-    page.run(
-        &format!(
-            "const to = {inner};
-        for (const call of ['play', 'seek', 'step', 'look']) document.querySelector('#s').contentWindow.say(to, {{ movingParts: 1, call, to: 3, theme: 'dark' }});
-        for (const it of [null, 7, 'play', [], {{ movingParts: 2, call: 'play' }}, {{ movingParts: 1 }}, {{ movingParts: 1, call: 'eval', to: 'alert(1)' }},
-            {{ movingParts: 1, call: 'seek', to: NaN }}, {{ movingParts: 1, call: 'seek', to: '5' }}, {{ movingParts: 1, call: 'step', to: -1 }},
-            {{ movingParts: 1, call: 'step', to: {{}} }}, {{ movingParts: 1, call: 'look', theme: '<b>', accent: 'red;}} body {{' }}]) to.postMessage(it, '*');"
-        ),
-        &[],
-    )?;
-    let after = state(page, "#a")?;
-    equal("state", after, before)?;
-    page.frame(Some("#a"))?;
-    let looks = page.eval(
-        "[document.documentElement.dataset.theme ?? null, \
-         document.documentElement.getAttribute('style') ?? '']",
-    )?;
-    equal("looks", looks, json!([null, ""]))?;
-    page.frame(None)?;
-    // Another frame sends messages that look like events of the figure. The host page must ignore
-    // them.
-    page.run(
-        "window.heard = 0; document.querySelector('#a').addEventListener('statechange', () => heard++);
-        document.querySelector('#s').contentWindow.say(window, { movingParts: 1, event: 'statechange', detail: {} });
-        document.querySelector('#s').contentWindow.say(window, { movingParts: 1, event: 'height', detail: 9 });",
-        &[],
-    )?;
-    let height = page.rect("#a")?[3];
-    equal(
-        "heard",
-        page.eval("new Promise((done) => setTimeout(() => done(heard), 300))")?,
-        json!(0),
-    )?;
-    ensure!(height > 300.0 && (page.rect("#a")?[3] - height).abs() < 1.0, "its height changed");
-    assert_only(page, &host)
-}
-
-fn many_commands_are_painted_once_a_frame(page: &mut Page) -> Result<()> {
-    // Counts how often each embedded figure is painted. One painting clears one or more areas of
-    // the canvas.
-    page.before_load(
-        "window.painted = 0; let isPainting = false; const { clearRect } = CanvasRenderingContext2D.prototype;
-         CanvasRenderingContext2D.prototype.clearRect = function (...all) {
-             if (!isPainting) queueMicrotask(() => { window.painted++; isPainting = false; });
-             isPainting = true;
-             return clearRect.apply(this, all);
-         };",
-    );
-    let body = "<moving-parts id=a explainer=hash-ring params=\"do=1s:add;5s:add;9s:leave(1)\" loading=eager></moving-parts>
-        <moving-parts id=b explainer=hash-ring lesson=join-leave loading=eager></moving-parts>";
-    let host = Host::open(page, &html(SCRIPT, body))?;
-    state(page, "#a")?;
-    state(page, "#b")?;
-    let painted = |page: &Page| -> Result<u64> {
-        page.frame(Some("#a"))?;
-        let painted = page.eval("painted")?.as_u64();
-        page.frame(None)?;
-        painted.context("the number of paintings is missing")
-    };
-    wait_painted(page, "#a")?;
-    let before = painted(page)?;
-    page.run("document.querySelector('#a').seek(1.2)", &[])?;
-    page.wait_until("document.querySelector('#a').state().then((it) => it.time === 1.2)")?;
-    let once = painted(page)? - before;
-    ensure!(once >= 1, "a seek painted nothing, or paintings are not counted");
-    // A host page may seek the figure on every scroll event. Do the same, but much faster.
-    page.run(
-        "window.heard = []; const a = document.querySelector('#a');
-         a.addEventListener('statechange', (e) => heard.push(e.detail.time));
-         for (let i = 1; i <= 400; i++) a.seek(i / 100);
-         a.seek(2.5)",
-        &[],
-    )?;
-    equal("what it says at once", state(page, "#a")?["time"].clone(), json!(2.5))?;
-    page.wait_until("window.heard.at(-1) === 2.5")?;
-    let all = painted(page)? - before - once;
-    let heard = page.eval("heard.length")?.as_u64().unwrap_or_default();
-    // On a slow machine, the commands are spread over more frames. Without batching, there would be
-    // 401 of each.
-    ensure!(
-        all <= 100 * once && heard <= 100,
-        "401 commands led to {all} paintings (one seek needs {once}) and {heard} events"
-    );
-    // Three steps forward and one back must lead to the same run time as two steps forward. This
-    // shows that the figure skips none of these commands.
-    page.run(
-        "const a = document.querySelector('#a'); a.seek(0); for (let i = 0; i < 3; i++) \
-         a.step('next'); a.step('back')",
-        &[],
-    )?;
-    let second = state(page, "#a")?["time"].clone();
-    page.run("document.querySelector('#a').seek(0)", &[])?;
-    for _ in 0..2 {
-        state(page, "#a")?;
-        page.run("document.querySelector('#a').step('next')", &[])?;
-    }
-    equal("three on and one back", second, state(page, "#a")?["time"].clone())?;
-    // In a lesson, too, the figure obeys the commands in their order and skips impossible ones.
-    page.run(
-        "const b = document.querySelector('#b'); b.step(2); b.step('next'); b.step(77); \
-         b.step('next'); b.seek(0)",
-        &[],
-    )?;
-    let there = state(page, "#b")?;
-    equal(
-        "the lesson’s step and moment",
-        (&there["step"], &there["time"]),
-        (&json!(4), &json!(0)),
-    )?;
-    page.run(
-        "const b = document.querySelector('#b'); b.seek(1); for (let i = 0; i < 50; i++) \
-         b.step('back'); b.play(); b.pause()",
-        &[],
-    )?;
-    equal("back at the start", state(page, "#b")?["step"].clone(), json!(1))?;
-    assert_only(page, &host)
 }
 
 fn a_slide_deck_keeps_its_keys(page: &mut Page) -> Result<()> {
@@ -473,8 +285,8 @@ fn a_slide_deck_keeps_its_keys(page: &mut Page) -> Result<()> {
     page.run("window.focus()", &[])?;
     page.key("End")?;
     page.wait_until(
-        "document.querySelector('input[aria-label=Moment]').value === \
-         document.querySelector('input[aria-label=Moment]').max",
+        "document.querySelector('input[aria-label=Moment]').value ===
+            document.querySelector('input[aria-label=Moment]').max",
     )?;
     page.key("Escape")?;
     page.frame(None)?;
@@ -655,11 +467,24 @@ pub fn code_from_share(page: &Page, content: &str, size: &str) -> Result<String>
 
 /// Fails if a figure hides a part of itself, or has to be scrolled.
 pub fn assert_whole(page: &Page, figure: &str) -> Result<()> {
-    const CUT_OFF: &str = "[document.documentElement, ...document.querySelectorAll('body, body *')].filter((it) => {
-            const clips = it === document.documentElement || getComputedStyle(it).overflow !== 'visible';
-            return clips && it.querySelector('canvas, button') && it.clientHeight > 1
-                && (it.scrollHeight > it.clientHeight + 1 || it.scrollWidth > it.clientWidth + 1);
-        }).map((it) => `${it.className || it.tagName}: ${it.scrollWidth} × ${it.scrollHeight} in ${it.clientWidth} × ${it.clientHeight}`)";
+    const CUT_OFF: &str = "\
+        [document.documentElement, ...document.querySelectorAll('body, body *')]
+            .filter(it => {
+                const clips =
+                    it === document.documentElement ||
+                    getComputedStyle(it).overflow !== 'visible';
+                return (
+                    clips &&
+                    it.querySelector('canvas, button') &&
+                    it.clientHeight > 1 &&
+                    (it.scrollHeight > it.clientHeight + 1 ||
+                        it.scrollWidth > it.clientWidth + 1)
+                );
+            })
+            .map(
+                it =>
+                    `${it.className || it.tagName}: ${it.scrollWidth} × ${it.scrollHeight} in ${it.clientWidth} × ${it.clientHeight}`
+            )";
     page.scroll_to(figure)?;
     state(page, figure)?;
     page.frame(Some(figure))?;

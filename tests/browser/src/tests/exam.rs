@@ -122,8 +122,12 @@ fn the_key_fits_the_sheets(page: &mut Page) -> Result<()> {
     page.wait_text(".exam-save-key", "Save the key before you print")?;
     page.press(".exam-save-key", "Save the key")?;
     // Parsing the file's head would violate the page's Content Security Policy.
-    let script = "const file = new DOMParser().parseFromString(arguments[0].split('</style>')[1], 'text/html');
-        return [...file.querySelectorAll('.exam-key a')].map(answer => +answer.textContent)";
+    let script = "\
+        const file = new DOMParser().parseFromString(
+            arguments[0].split('</style>')[1],
+            'text/html'
+        );
+        return [...file.querySelectorAll('.exam-key a')].map(answer => +answer.textContent);";
     let file = String::from_utf8(kept(page, 1)?.2)?;
     equal("the saved key", page.run(script, &[json!(file)])?, json!(answers))?;
     page.click(".exam-head [href*='show=key']")?;
@@ -169,9 +173,12 @@ fn only_the_teacher_s_address_leads_to_the_key(page: &mut Page) -> Result<()> {
 fn a_zip_is_marked_and_kept_until_it_is_erased(page: &mut Page) -> Result<()> {
     page.open("#/exam")?;
     page.wait_for(".exam-choice")?;
-    let script = "const dataTransfer = new DataTransfer();
+    let script = "\
+        const dataTransfer = new DataTransfer();
         dataTransfer.items.add(new File([new Uint8Array(arguments[0])], 'class.zip'));
-        document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));";
+        document.body.dispatchEvent(
+            new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true })
+        );";
     page.run(script, &[json!(ZIP)])?;
     page.wait_text(".exam-card h2", "1 student, 50% right")?;
     page.reload()?;

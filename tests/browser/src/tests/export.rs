@@ -26,14 +26,21 @@ crate::tests::tests![
 
 /// A script that keeps every file that the page offers for saving: its name, its type and its
 /// bytes.
-pub const KEEP: &str = "
+pub const KEEP: &str = "\
     window.kept = [];
-    const blobs = new Map(), was = URL.createObjectURL;
-    URL.createObjectURL = blob => { const url = was.call(URL, blob); blobs.set(url, blob); return url; };
+    const blobs = new Map(),
+        was = URL.createObjectURL;
+    URL.createObjectURL = blob => {
+        const url = was.call(URL, blob);
+        blobs.set(url, blob);
+        return url;
+    };
     HTMLAnchorElement.prototype.click = function () {
-        const name = this.download, blob = blobs.get(this.href);
+        const name = this.download,
+            blob = blobs.get(this.href);
         const reader = new FileReader();
-        reader.onload = () => window.kept.push([name, blob.type, reader.result.split(',')[1] ?? '']);
+        reader.onload = () =>
+            window.kept.push([name, blob.type, reader.result.split(',')[1] ?? '']);
         reader.readAsDataURL(blob);
     };";
 
@@ -142,26 +149,36 @@ fn a_picture_has_the_size_that_was_chosen(page: &mut Page) -> Result<()> {
 /// Returns a GIF's frame count and its duration in hundredths of a second.
 fn gif_frames(bytes: &[u8]) -> Result<(usize, usize)> {
     ensure!(bytes.starts_with(b"GIF89a"), "the file is not a GIF");
+    const EXTENSION: u8 = 0x21;
+    /// The extension with a frame's delay.
+    const GRAPHIC_CONTROL: u8 = 0xf9;
+    const IMAGE: u8 = 0x2c;
+    const TRAILER: u8 = 0x3b;
+
+    // The length of the colour table that follows a descriptor with these flags.
     let table = |flags: u8| if flags & 0x80 != 0 { 3usize << ((flags & 7) + 1) } else { 0 };
     let byte = |at: usize| bytes.get(at).copied().context("the file ends in the middle");
+
+    // The first block follows a header of 13 bytes and the global colour table.
     let mut at = 13 + table(byte(10)?);
     let mut frames = 0;
     let mut hundredths = 0;
     loop {
         match byte(at)? {
-            0x21 => {
-                if byte(at + 1)? == 0xf9 {
+            EXTENSION => {
+                if byte(at + 1)? == GRAPHIC_CONTROL {
                     hundredths += usize::from(byte(at + 4)?) + 256 * usize::from(byte(at + 5)?);
                 }
                 at += 2;
             }
-            0x2c => {
+            IMAGE => {
                 frames += 1;
                 at += 10 + table(byte(at + 9)?) + 1;
             }
-            0x3b => return Ok((frames, hundredths)),
+            TRAILER => return Ok((frames, hundredths)),
             other => anyhow::bail!("no block begins with {other:#x}"),
         }
+        // Skip the block's data: pieces that each begin with their length, up to an empty one.
         while byte(at)? != 0 {
             at += usize::from(byte(at)?) + 1;
         }
@@ -213,8 +230,13 @@ fn a_film_is_cancelled(page: &mut Page) -> Result<()> {
     choose(page, "Speed", "¼")?;
     page.wait_text("dialog", " seconds, ")?;
     page.run(
-        "window.worst = 0; let last = performance.now();
-         window.beat = setInterval(() => { const now = performance.now(); worst = Math.max(worst, now - last); last = now; }, 1);",
+        "window.worst = 0;
+        let last = performance.now();
+        window.beat = setInterval(() => {
+            const now = performance.now();
+            worst = Math.max(worst, now - last);
+            last = now;
+        }, 1);",
         &[],
     )?;
     press(page, "Make the film")?;
@@ -417,8 +439,10 @@ fn exported_figures_equal_those_on_the_page(page: &mut Page) -> Result<()> {
         ensure!(text.lines().all(|line| !line.starts_with(['=', '+', '-', '@'])), "{text}");
         if n == 0 {
             let shown: Vec<(String, String)> = serde_json::from_value(page.eval(
-                "[...document.querySelectorAll('.fig')].map(fig => \
-                 [fig.querySelector('.n').firstChild.data, fig.querySelector('.l').textContent])",
+                "[...document.querySelectorAll('.fig')].map(fig => [
+                    fig.querySelector('.n').firstChild.data,
+                    fig.querySelector('.l').textContent
+                ])",
             )?)?;
             ensure!(!shown.is_empty(), "no figures on the page");
             for (value, label) in shown {
@@ -449,7 +473,10 @@ fn an_export_frees_its_canvas(page: &mut Page) -> Result<()> {
     open(page, RUN, "Picture")?;
     page.run(
         "const toBlob = HTMLCanvasElement.prototype.toBlob;
-         HTMLCanvasElement.prototype.toBlob = function (done) { window.exported = this; toBlob.call(this, done); };",
+        HTMLCanvasElement.prototype.toBlob = function (done) {
+            window.exported = this;
+            toBlob.call(this, done);
+        };",
         &[],
     )?;
     press(page, "Save PNG")?;
@@ -477,8 +504,10 @@ fn the_link_as_a_qr_code(page: &mut Page) -> Result<()> {
 
 fn a_refusal_by_the_browser_has_a_message(page: &mut Page) -> Result<()> {
     page.before_load(
-        "HTMLCanvasElement.prototype.toBlob = function (done) { done(null); }; delete \
-         window.MediaRecorder;",
+        "HTMLCanvasElement.prototype.toBlob = function (done) {
+            done(null);
+        };
+        delete window.MediaRecorder;",
     );
     open(page, RUN, "Picture")?;
     press(page, "Save PNG")?;

@@ -8,8 +8,10 @@ use crate::page::{Page, equal};
 
 crate::tests::tests![other_fields_can_be_chosen,];
 
-const UNJUDGED: &str = "[...document.querySelectorAll('[data-line=\"2\"] .is-unjudged')].map(it \
-                        => it.textContent).join(' ')";
+const UNJUDGED: &str = "\
+    [...document.querySelectorAll('[data-line=\"2\"] .is-unjudged')]
+        .map(it => it.textContent)
+        .join(' ')";
 
 fn read(page: &Page, text: &str) -> Result<()> {
     page.run("document.querySelector('dialog textarea').value = arguments[0]", &[json!(text)])?;
@@ -17,8 +19,11 @@ fn read(page: &Page, text: &str) -> Result<()> {
 }
 
 fn choose(page: &Page, role: &str, option: &str) -> Result<()> {
-    let script = "const list = document.querySelector(`dialog select[name=${arguments[0]}]`);
-        list.focus(); list.value = arguments[1]; list.dispatchEvent(new Event('change', { bubbles: true }));";
+    let script = "\
+        const list = document.querySelector(`dialog select[name=${arguments[0]}]`);
+        list.focus();
+        list.value = arguments[1];
+        list.dispatchEvent(new Event('change', { bubbles: true }));";
     page.run(script, &[json!(role), json!(option)]).map(drop)
 }
 

@@ -148,8 +148,9 @@ fn an_interview_ends_in_a_report_of_what_was_done(page: &mut Page) -> Result<()>
         operate(page, key)?;
     }
     page.wait_until(
-        "(box => box.top >= -1 && box.bottom <= innerHeight + \
-         1)(document.querySelector('.pictures').getBoundingClientRect())",
+        "(box => box.top >= -1 && box.bottom <= innerHeight + 1)(
+            document.querySelector('.pictures').getBoundingClientRect()
+        )",
     )?;
     operate(page, "step/report")?;
     page.wait_text(".side .bench", "Right predictions: 1 of 4")?;

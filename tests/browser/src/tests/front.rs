@@ -7,7 +7,7 @@ use serde_json::json;
 use crate::page::{Page, equal};
 
 crate::tests::tests![
-    the_system_grows_and_its_parts_are_doors,
+    the_system_grows_and_its_parts_link_to_articles,
     the_first_screen_has_all_in_view_and_each_figure_answers,
     a_figure_rests_out_of_view,
     it_waits_for_a_reader_who_wants_no_motion,
@@ -37,7 +37,7 @@ fn is_moving(page: &Page) -> Result<bool> {
     Ok(page.eval(PIXELS)? != before)
 }
 
-fn the_system_grows_and_its_parts_are_doors(page: &mut Page) -> Result<()> {
+fn the_system_grows_and_its_parts_link_to_articles(page: &mut Page) -> Result<()> {
     const CACHE: &str = ".doors a[href='cache.html']";
     page.open("#/index/growth")?;
     page.wait_for(".growth canvas[width]")?;
@@ -149,9 +149,13 @@ fn the_search_works_by_keyboard_and_by_pointer(page: &mut Page) -> Result<()> {
     page.wait_text(".reading h1", "partition assignors")?;
     page.back()?;
     search_finds(page, "kafka", "Kafka")?;
-    let covered = "[...document.querySelectorAll('.matches a')].filter((it) => {
-        const box = it.getBoundingClientRect();
-        return !it.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2)); }).length";
+    let covered = "\
+        [...document.querySelectorAll('.matches a')].filter(it => {
+            const box = it.getBoundingClientRect();
+            return !it.contains(
+                document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2)
+            );
+        }).length";
     equal("results behind the figure", page.eval(covered)?, 0.into())?;
     page.clear(".search input")?;
     page.type_into(".search input", "<img src=zzz>")?;

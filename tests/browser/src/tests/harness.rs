@@ -16,10 +16,20 @@ crate::tests::tests![
 fn clicks_keys_and_drags(page: &mut Page) -> Result<()> {
     page.open("")?;
     page.run(
-        "document.body.innerHTML = '<button id=b title=t>press</button><input id=i value=old><p id=p></p>';
-         b.onclick = () => setTimeout(() => { p.textContent = 'pressed   once'; i.focus(); }, 200);
-         window.seen = []; for (const kind of ['keydown', 'pointerdown', 'pointermove', 'pointerup'])
-            addEventListener(kind, (e) => seen.push(e.key ?? `${kind} ${e.clientX},${e.clientY}`), true)",
+        "document.body.innerHTML =
+            '<button id=b title=t>press</button><input id=i value=old><p id=p></p>';
+        b.onclick = () =>
+            setTimeout(() => {
+                p.textContent = 'pressed   once';
+                i.focus();
+            }, 200);
+        window.seen = [];
+        for (const kind of ['keydown', 'pointerdown', 'pointermove', 'pointerup'])
+            addEventListener(
+                kind,
+                e => seen.push(e.key ?? `${kind} ${e.clientX},${e.clientY}`),
+                true
+            );",
         &[],
     )?;
     page.click("#b")?;

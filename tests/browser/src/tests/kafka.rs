@@ -20,13 +20,21 @@ crate::tests::tests![
 /// An empty picture has one.
 fn colours(selector: &str) -> String {
     format!(
-        "(() => {{ const all = [...document.querySelectorAll('{selector}')].filter(c => c.width \
-         && c.height); if (!all.length) return 0; const copy = document.createElement('canvas'); \
-         [copy.width, copy.height] = [all[0].width, all[0].height]; const on = \
-         copy.getContext('2d'); all.forEach(c => on.drawImage(c, 0, 0)); const d = \
-         on.getImageData(0, 0, copy.width, copy.height).data; const kinds = new Set(); for (let i \
-         = 0; i < d.length; i += 4) kinds.add(d[i] << 16 | d[i + 1] << 8 | d[i + 2]); return \
-         kinds.size; }})()"
+        "(() => {{
+            const all = [...document.querySelectorAll('{selector}')].filter(
+                c => c.width && c.height
+            );
+            if (!all.length) return 0;
+            const copy = document.createElement('canvas');
+            [copy.width, copy.height] = [all[0].width, all[0].height];
+            const on = copy.getContext('2d');
+            all.forEach(c => on.drawImage(c, 0, 0));
+            const d = on.getImageData(0, 0, copy.width, copy.height).data;
+            const kinds = new Set();
+            for (let i = 0; i < d.length; i += 4)
+                kinds.add((d[i] << 16) | (d[i + 1] << 8) | d[i + 2]);
+            return kinds.size;
+        }})()"
     )
 }
 
@@ -35,8 +43,9 @@ fn a_join_has_events_and_a_diagram(page: &mut Page) -> Result<()> {
     page.wait_caption("6 partitions and 3 consumers")?;
     // The diagram of partition ownership over time is below the play bar and visible without
     // scrolling.
-    let [line, lanes] = [page.rect(".scrub")?, page.rect(".lanes")?];
-    ensure!(lanes[1] >= line[1] && lanes[1] + lanes[3] <= 800.0, "{line:?} {lanes:?}");
+    let [_, timeline_top, ..] = page.rect(".scrub")?;
+    let [_, top, _, height] = page.rect(".lanes")?;
+    ensure!(top >= timeline_top && top + height <= 800.0, "the diagram is at {top} + {height}");
     page.click(".actions button")?;
     // The test reads the log of events and not the caption: an event stays in the log, while the
     // caption changes as the run goes on.

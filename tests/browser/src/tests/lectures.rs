@@ -82,9 +82,12 @@ fn a_semester_survives_a_reload_and_a_move_to_another_browser(page: &mut Page) -
 
 fn old_drafts_are_listed_renamed_duplicated_and_deleted_with_undo(page: &mut Page) -> Result<()> {
     page.open("#/")?;
-    let store = "const draft = (week, at) => `Moving Parts draft, format 1, saved at ${at}\\n# Week ${week}\\n`;
+    let store = "\
+        const draft = (week, at) =>
+            `Moving Parts draft, format 1, saved at ${at}\\n# Week ${week}\\n`;
         localStorage['moving-parts.draft.1'] = draft(6, 1000);
-        for (let n = 0; n < 5; n++) localStorage['moving-parts.earlier-draft.1.' + n] = draft(5 - n, 0);";
+        for (let n = 0; n < 5; n++)
+            localStorage['moving-parts.earlier-draft.1.' + n] = draft(5 - n, 0);";
     page.run(store, &[])?;
     page.follow("#/lecture")?;
     page.wait_until("document.querySelector('.lecture-title')?.value === 'Week 6'")?;

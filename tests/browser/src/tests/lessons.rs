@@ -43,8 +43,9 @@ fn an_answer_plays_the_step_to_its_end(page: &mut Page) -> Result<()> {
 
 fn a_retired_step_is_counted_only_while_it_is_open(page: &mut Page) -> Result<()> {
     let mut lessons = moving_parts::explainers::REGISTRY.iter().flat_map(|entry| (entry.lessons)());
-    let found = lessons
-        .find_map(|it| Some((it, it.steps.iter().position(|step| step.metadata.is_retired)?)));
+    let found = lessons.find_map(|lesson| {
+        Some((lesson, lesson.steps.iter().position(|step| step.metadata.is_retired)?))
+    });
     let (lesson, retired) = found.context("no step is retired")?;
     let offered = lesson.steps.iter().filter(|step| !step.metadata.is_retired).count();
     for (index, count) in [(retired, offered + 1), (lesson.first_step(), offered)] {
@@ -80,12 +81,25 @@ fn a_reload_asks_the_question_again(page: &mut Page) -> Result<()> {
 /// screen and on a phone. On a phone the picture takes the room that the words leave, so there the
 /// play bar moves with its lower edge.
 fn buttons_stay_in_their_places(page: &mut Page) -> Result<()> {
-    const PLACES: &str = "JSON.stringify(['.steps .back', '.steps .next', ...innerWidth > 860 ? ['.transport .try', '.play'] : []].map(css => {
-        const box = document.querySelector(css)?.getBoundingClientRect(); return box && [box.x, box.y].map(Math.round); }))";
+    const PLACES: &str = "\
+        JSON.stringify(
+            [
+                '.steps .back',
+                '.steps .next',
+                ...(innerWidth > 860 ? ['.transport .try', '.play'] : [])
+            ].map(css => {
+                const box = document.querySelector(css)?.getBoundingClientRect();
+                return box && [box.x, box.y].map(Math.round);
+            })
+        )";
     // On a phone, a step with controls scrolls below its buttons.
-    const WHOLE: &str = "(document.documentElement.scrollHeight <= innerHeight || innerWidth <= 860 && !!document.querySelector('.figure-bar'))
-        && ['.pictures', '.steps'].every(css => {
-        const box = document.querySelector(css).getBoundingClientRect(); return box.top >= 0 && box.bottom <= innerHeight + 1; })";
+    const WHOLE: &str = "\
+        (document.documentElement.scrollHeight <= innerHeight ||
+            (innerWidth <= 860 && !!document.querySelector('.figure-bar'))) &&
+            ['.pictures', '.steps'].every(css => {
+                const box = document.querySelector(css).getBoundingClientRect();
+                return box.top >= 0 && box.bottom <= innerHeight + 1;
+            })";
     for (width, height) in [(1280, 800), (390, 844)] {
         page.size(width, height)?;
         for entry in sample_explainers() {

@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result};
 
-use super::embed::{Host, SCRIPT, html, state, wait_painted};
+use super::host::{Host, SCRIPT, html, state, wait_painted};
 use crate::page::{Page, equal};
 
 crate::tests::tests![
@@ -101,9 +101,18 @@ fn with_a_missing_module(page: &mut Page) -> Result<()> {
 /// This test simulates the nesting in every browser.
 fn with_a_task_within_another(page: &mut Page) -> Result<()> {
     page.before_load(
-        "const was = window.queueMicrotask.bind(window); window.waiting = [];
-         window.queueMicrotask = task => { waiting.push(task); was(() => { if (waiting.includes(task)) begin(task); }); };
-         window.begin = task => { waiting.splice(waiting.indexOf(task), 1); task(); };",
+        "const was = window.queueMicrotask.bind(window);
+        window.waiting = [];
+        window.queueMicrotask = task => {
+            waiting.push(task);
+            was(() => {
+                if (waiting.includes(task)) begin(task);
+            });
+        };
+        window.begin = task => {
+            waiting.splice(waiting.indexOf(task), 1);
+            task();
+        };",
     );
     page.open("#/hash-ring?t=0")?;
     page.wait_caption("1,000 keys on 5 servers")?;
@@ -127,8 +136,13 @@ fn a_figure_in_a_post_loads_only_what_it_shows(page: &mut Page) -> Result<()> {
     page.before_load(
         "XMLHttpRequest.prototype.send = () => { throw new Error('a blocking request'); }",
     );
-    let modules = "performance.getEntriesByType('resource').map((it) => it.name.match(/(\\w+)-\\w+\\.wasm$/)?.[1])
-        .filter(Boolean).sort().join(' ')";
+    let modules = "\
+        performance
+            .getEntriesByType('resource')
+            .map(it => it.name.match(/(\\w+)-\\w+\\.wasm$/)?.[1])
+            .filter(Boolean)
+            .sort()
+            .join(' ')";
     for (attributes, expected) in [
         ("params='w=1&r=1&do=1ms:write(1,x);12ms:read(2,x)&t=5ms'", "app_bg figure quorum"),
         ("lesson=majority", "app_bg figure lesson quorum quorum_extras"),
@@ -150,8 +164,11 @@ fn a_figure_in_a_post_loads_only_what_it_shows(page: &mut Page) -> Result<()> {
 fn a_figure_keeps_its_poster_until_its_last_module_has_come(page: &mut Page) -> Result<()> {
     page.before_load(
         "const real = fetch;
-        const late = () => new Promise((done) => setTimeout(done, 2000));
-        window.fetch = (...given) => String(given[0]).includes('/calculator-') ? late().then(() => real(...given)) : real(...given);",
+        const late = () => new Promise(done => setTimeout(done, 2000));
+        window.fetch = (...given) =>
+            String(given[0]).includes('/calculator-')
+                ? late().then(() => real(...given))
+                : real(...given);",
     );
     let _host =
         Host::open(page, &html(SCRIPT, "<moving-parts id=a explainer=capacity></moving-parts>"))?;

@@ -10,17 +10,20 @@ mod clean_urls;
 mod courses;
 mod deploys;
 mod designs;
+mod drags;
 mod effects;
 mod embed;
+mod embed_commands;
 mod errors;
 mod exam;
 mod export;
-mod faces;
 mod fields;
 mod figure_editor;
+mod focus;
 mod forms;
 mod front;
 mod harness;
+mod host;
 mod kafka;
 mod keyboard;
 mod kits;
@@ -55,6 +58,7 @@ mod touching;
 mod tour;
 mod transactions;
 mod typing;
+mod views;
 mod what_if;
 
 use std::fmt;
@@ -96,7 +100,11 @@ macro_rules! tests {
     ($($run:ident $(on [$($browser:ident),*])?),* $(,)?) => {
         pub fn tests() -> Vec<crate::tests::Test> {
             vec![$(crate::tests::Test {
-                name: format!("{}::{}", module_path!().trim_start_matches("browser_tests::tests::"), stringify!($run)),
+                name: format!(
+                    "{}::{}",
+                    module_path!().trim_start_matches("browser_tests::tests::"),
+                    stringify!($run)
+                ),
                 source: file!(),
                 run: Box::new($run),
                 on: crate::tests::tests!(@on $([$($browser),*])?),
@@ -124,6 +132,7 @@ pub fn all() -> impl Iterator<Item = Test> {
         package::tests,
         places::tests,
         keyboard::tests,
+        drags::tests,
         offline::tests,
         deploys::tests,
         saved::tests,
@@ -163,6 +172,7 @@ pub fn all() -> impl Iterator<Item = Test> {
         cache::tests,
         kafka::tests,
         embed::tests,
+        embed_commands::tests,
         figure_editor::tests,
         front::tests,
         exam::tests,

@@ -52,8 +52,8 @@ fn keep(page: &Page) -> Result<()> {
     page.wait_text("keep-offline", " MB to download")?;
     page.press("keep-offline", "Keep")?;
     page.wait_until(
-        "document.querySelector('keep-offline progress').value > 0 || \
-         document.querySelector('[data-ready]')",
+        "document.querySelector('keep-offline progress').value > 0 ||
+            document.querySelector('[data-ready]')",
     )?;
     wait_until_kept(page)
 }
@@ -205,22 +205,24 @@ fn a_new_version_is_offered_and_loads_only_what_changed(page: &mut Page) -> Resu
     page.as_built();
     page.open("quorum.html#/quorum?lesson=majority.2")?;
     wait_until_stored(page)?;
-    let one = page.eval(BUILD)?;
-    let two = deploy(page, &["lessons/quorum-", "lessons/raft-"])?;
+    let old_build = page.eval(BUILD)?;
+    let new_version = deploy(page, &["lessons/quorum-", "lessons/raft-"])?;
     page.take_requested()?;
     // Firefox's driver would reload the page without the service worker.
     page.open("quorum.html#/quorum?lesson=majority.2")?;
     page.eval("navigator.serviceWorker.ready.then((it) => it.update()).then(() => true)")?;
-    let workers = "navigator.serviceWorker.ready.then((it) => [it.installing, it.waiting, \
-                   it.active].map((one) => one?.state))";
+    let workers = "\
+        navigator.serviceWorker.ready.then(it =>
+            [it.installing, it.waiting, it.active].map(one => one?.state)
+        )";
     let offered = page.wait_text(".new-version", "A new version is available.");
     offered
         .with_context(|| format!("the workers are {}", page.eval(workers).unwrap_or_default()))?;
-    equal("the version before the reader says so", page.eval(BUILD)?, one)?;
+    equal("the version before the reader says so", page.eval(BUILD)?, old_build)?;
     page.click(".new-version button")?;
     page.wait_until(&format!(
         "{BUILD} === '{}' && document.querySelector('.lesson h1')",
-        two.build
+        new_version.build
     ))?;
     page.wait_text(".lesson h1", "Stale reads and majorities")?;
     let mut loaded = page.take_requested()?;
@@ -228,14 +230,14 @@ fn a_new_version_is_offered_and_loads_only_what_changed(page: &mut Page) -> Resu
     equal(
         "downloads",
         loaded,
-        vec![format!("/{}", two.build), "/lessons/quorum-22222222.txt".into()],
+        vec![format!("/{}", new_version.build), "/lessons/quorum-22222222.txt".into()],
     )?;
     let builds = "caches.keys().then((names) => names.filter((it) => it.endsWith('.json')).length)";
     equal("stored builds", page.eval(builds)?, json!(1))?;
     let home = disconnect(page)?;
     page.goto(&format!("{home}quorum.html"))?;
     page.wait_for(".frame canvas[width]")?;
-    equal("the version without a network", page.eval(BUILD)?, json!(two.build))
+    equal("the version without a network", page.eval(BUILD)?, json!(new_version.build))
 }
 
 fn an_embedded_figure_installs_no_service_worker(page: &mut Page) -> Result<()> {
@@ -288,8 +290,9 @@ fn the_single_file_has_everything(page: &mut Page) -> Result<()> {
     page.wait_for(".tabs")?;
     page.charts()?;
     page.wait_until(
-        "[...document.querySelectorAll('.charts p')].some(it => /[1-9][0-9,]* \
-         trials/.test(it.textContent))",
+        "[...document.querySelectorAll('.charts p')].some(it =>
+            /[1-9][0-9,]* trials/.test(it.textContent)
+        )",
     )?;
     let asked = page.eval("performance.getEntriesByType('resource').map((it) => it.name)")?;
     let asked: Vec<&str> =

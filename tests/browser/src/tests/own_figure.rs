@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use serde_json::json;
 
-use super::embed::{Host, assert_only, html, state};
+use super::host::{Host, SCRIPT, assert_only, html, state};
 use crate::page::{Page, equal};
 
 crate::tests::tests![
@@ -16,10 +16,10 @@ crate::tests::tests![
     the_poster_is_the_caption_and_show_chooses_rows,
 ];
 
-const RING: &str = "servers=4&do=1s:add&t=6&picture.note=Our%20alert&figure=moment&figure.\
-                    caption=A%20fifth%20server.&figure.control=add&figure.label=One%20more&figure.\
-                    control=vnodes";
-const SCRIPT: &str = "<script src=\"FIGURES/embed.js\"></script>";
+/// The settings of a figure with a note, a caption, a labelled button and a slider.
+const RING: &str = "servers=4&do=1s:add&t=6&picture.note=Our%20alert&figure=moment&\
+                    figure.caption=A%20fifth%20server.&figure.control=add&\
+                    figure.label=One%20more&figure.control=vnodes";
 const DESCRIPTION: &str = "document.querySelector('canvas.live').ariaLabel";
 
 fn open_alone(page: &Page, fragment: &str) -> Result<()> {

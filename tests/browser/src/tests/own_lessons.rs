@@ -7,7 +7,7 @@ use moving_parts::explainers::lesson::own;
 use moving_parts::link;
 use serde_json::json;
 
-use super::embed::{Host, SCRIPT, assert_only, html, state};
+use super::host::{Host, SCRIPT, assert_only, html, state};
 use crate::page::{Page, equal};
 
 crate::tests::tests![
@@ -37,9 +37,14 @@ pub fn fragment(step: usize) -> String {
 /// Drops files on the page. Each has a name and a text.
 pub fn drop_files(page: &Page, files: &[(&str, &str)]) -> Result<()> {
     page.wait_for("main")?;
-    let script = "const dataTransfer = new DataTransfer();
+    let script = "\
+        const dataTransfer = new DataTransfer();
         for (const [name, text] of arguments[0]) dataTransfer.items.add(new File([text], name));
-        document.querySelector('main').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));";
+        document
+            .querySelector('main')
+            .dispatchEvent(
+                new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true })
+            );";
     page.run(script, &[json!(files)]).map(drop)
 }
 
@@ -129,8 +134,9 @@ fn a_lesson_is_written_beside_the_picture(page: &mut Page) -> Result<()> {
     write_step(page, "A sixth server", "Only {moved} move.")?;
     page.press(FORM, "Ask a question")?;
     page.run(
-        "const list = document.querySelector('#answer-figure'); list.value = 'moved'; \
-         list.dispatchEvent(new Event('change'))",
+        "const list = document.querySelector('#answer-figure');
+        list.value = 'moved';
+        list.dispatchEvent(new Event('change'));",
         &[],
     )?;
     page.wait_text(".to-do", "question has no words")?;
@@ -193,8 +199,10 @@ fn a_draft_survives_a_reload_another_tab_and_a_full_storage(page: &mut Page) -> 
     wait_markdown(page, "and second")?;
     page.run("other.close()", &[])?;
 
-    let fill = "for (let size = 1 << 22, key = 0; size; ) try { localStorage.setItem('k' + key++, \
-                'x'.repeat(size)); } catch { size >>= 1; }";
+    // Fills the storage with ever smaller values, until not even one character fits.
+    let fill = "for (let size = 1 << 22, key = 0; size; ) {
+        try { localStorage.setItem('k' + key++, 'x'.repeat(size)); } catch { size >>= 1; }
+    }";
     page.run(fill, &[])?;
     page.type_into(NOTES, "More words than there is room for.")?;
     page.wait_text(".lecture .warning:not([hidden])", "changes to 1 lecture end with this tab")?;
@@ -245,7 +253,7 @@ fn one_of_ours_is_taken_as_a_start(page: &mut Page) -> Result<()> {
     page.wait_step(1)?;
     let (start, _) = address
         .as_str()
-        .and_then(|it| it.split_once("&lesson=own.1"))
+        .and_then(|address| address.split_once("&lesson=own.1"))
         .context("a step in the link")?;
     ensure!(start.contains("lesson-text=z1."), "the link is not packed: {start}");
     page.goto("about:blank")?;
@@ -323,8 +331,9 @@ fn the_handout_has_every_explainers_picture(page: &mut Page) -> Result<()> {
     page.wait_text(".paper-answers", "“about 15%” is right")?;
     page.wait_text(".paper-answers a", "the paper")?;
     page.wait_until(
-        "/example.org.paper|attr.href/.test(getComputedStyle(document.querySelector('.\
-         paper-answers a'), '::after').content)",
+        "/example.org.paper|attr.href/.test(
+            getComputedStyle(document.querySelector('.paper-answers a'), '::after').content
+        )",
     )?;
     let pictures = page.eval(
         "new Set([...document.querySelectorAll('section.paper-step img')].map(it => it.alt)).size",
@@ -341,7 +350,8 @@ fn the_handout_has_every_explainers_picture(page: &mut Page) -> Result<()> {
 
 fn a_post_has_it_inline_or_from_a_file(page: &mut Page) -> Result<()> {
     let body = format!(
-        "<moving-parts id=inline loading=eager><script type=\"text/markdown\">\n{LESSON}</script></moving-parts>
+        "<moving-parts id=inline loading=eager>\
+         <script type=\"text/markdown\">\n{LESSON}</script></moving-parts>
          <moving-parts id=file loading=eager lesson-src=mine.md step=2></moving-parts>"
     );
     let host = Host::new(page, &html(SCRIPT, &body))?;
@@ -359,7 +369,9 @@ fn a_post_has_it_inline_or_from_a_file(page: &mut Page) -> Result<()> {
     assert_only(page, &host)?;
     page.run("document.querySelector('#file').lessonSrc = 'missing.md'", &[])?;
     page.wait_until(
-        "document.querySelector('#file').shadowRoot.querySelector('p')?.textContent.includes('\
-         answered 404')",
+        "document
+            .querySelector('#file')
+            .shadowRoot.querySelector('p')
+            ?.textContent.includes('answered 404')",
     )
 }

@@ -98,8 +98,11 @@ fn own_lines_outlast_a_question(page: &mut Page) -> Result<()> {
     // The driver's own clearing sends no input event, so the playing run would fill the field
     // again.
     page.wait_until(&format!("document.querySelector('{FIELD}')?.value.length > 0"))?;
-    let clear = "const field = document.querySelector(arguments[0]);
-        field.focus(); field.value = ''; field.dispatchEvent(new Event('input', { bubbles: true }));";
+    let clear = "\
+        const field = document.querySelector(arguments[0]);
+        field.focus();
+        field.value = '';
+        field.dispatchEvent(new Event('input', { bubbles: true }));";
     page.run(clear, &[FIELD.into()])?;
     page.type_into(FIELD, "mine: 7 ms")?;
     page.ask("distance")?;

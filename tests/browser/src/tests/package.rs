@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use anyhow::{Context, Result, ensure};
 
 use super::Skipped;
-use super::embed::{Host, state};
+use super::host::{Host, state};
 use super::poster::{assert_poster_gives_way, post_with, save_poster};
 use crate::npm;
 use crate::page::{Page, equal};
@@ -127,12 +127,13 @@ fn some_figures_can_be_copied(
     for name in files.iter().filter(|name| name.ends_with(".html")) {
         let text = fs::read_to_string(folder.join(name))?;
         let names_file = |value: &&str| value.contains('.') && !value.contains(' ');
+        // Every second piece between quotation marks is an attribute's value.
         let missing = text
             .split('"')
             .skip(1)
             .step_by(2)
             .filter(names_file)
-            .find(|it| !it.contains(':') && !folder.join(it).is_file());
+            .find(|value| !value.contains(':') && !folder.join(value).is_file());
         equal(&format!("a missing file in {name}"), missing, None)?;
     }
     let figures = "<moving-parts id=a explainer=kafka controls=all></moving-parts>

@@ -42,8 +42,13 @@ fn the_front_page_takes_any_data(page: &mut Page) -> Result<()> {
         json!(true),
     )?;
 
-    let paste = "const event = new ClipboardEvent('paste', { clipboardData: new DataTransfer(), bubbles: true });
-        event.clipboardData.setData('text', arguments[0]); document.body.dispatchEvent(event);";
+    let paste = "\
+        const event = new ClipboardEvent('paste', {
+            clipboardData: new DataTransfer(),
+            bubbles: true
+        });
+        event.clipboardData.setData('text', arguments[0]);
+        document.body.dispatchEvent(event);";
     page.run(paste, &[json!(HEADERS)])?;
     page.wait_until("document.activeElement.matches('.data-offers button')")?;
     page.key("Enter")?;

@@ -9,7 +9,7 @@ use anyhow::{Context, Result, ensure};
 use moving_parts::explainers::{Entry, REGISTRY};
 use serde_json::{Value, json};
 
-use super::faces::{FACES, open_dialog};
+use super::views::{VIEWS, open_dialog};
 use crate::browser::Browser;
 use crate::npm;
 use crate::page::Page;
@@ -27,68 +27,120 @@ crate::tests::tests![
 ];
 
 /// A JavaScript expression for a list of faults in the current layout.
-const LAYOUT: &str =
-    "(() => {
-    const wrong = new Set(), root = document.documentElement;
-    const say = (what, it) => wrong.add(`${what}: ${it.tagName.toLowerCase()}.${it.className.baseVal ?? it.className} “${(it.getAttribute('aria-label') ?? it.textContent).trim().slice(0, 40)}”`);
-    if (root.scrollWidth > innerWidth) wrong.add(`the page scrolls sideways by ${root.scrollWidth - innerWidth} px`);
-    const within = document.querySelector('dialog[open]') ?? document.body;
-    // Not checked: texts for screen readers only, tooltips, a calculator's lines (which scroll with their field and
-    // appear in full below it), and the fields of files, which are behind their labels.
-    const aside = '.heard, .to-content:not(:focus), .tip, .pad-paper, noscript, .marks';
-    const behindMore = it => it.closest('.offers:has(+ .more:not([hidden]))')?.getBoundingClientRect().bottom <= it.getBoundingClientRect().top + 1;
-    const seen = it => it.checkVisibility({ visibilityProperty: true }) && !it.closest(aside) && !behindMore(it);
-    const holders = it => { const all = []; for (let up = it; up && up !== document.body; up = up.parentElement) all.push(up); return all; };
-    for (const it of within.querySelectorAll('*')) {
-        if (!seen(it) || !['P', 'H1', 'H2', 'H3', 'SPAN', 'B', 'BUTTON', 'A', 'LI', 'DIV', 'LABEL', 'DT', 'DD', 'SMALL', 'SUMMARY', 'KBD', 'CODE'].includes(it.tagName)) continue;
-        for (const text of it.childNodes) {
-            if (text.nodeType !== 3 || !text.data.trim()) continue;
-            const range = document.createRange(); range.selectNodeContents(text);
-            for (const box of range.getClientRects()) {
-                if (box.width < 1) continue;
-                const around = holders(it).map(up => [up, getComputedStyle(up), up.getBoundingClientRect()]);
-                const scrolls = around.some(([, style]) => /auto|scroll/.test(style.overflowX + style.overflowY));
-                if (!scrolls && (box.left < -1 || box.right > innerWidth + 1)) say('text beyond the edge', it);
-                for (const [up, style, frame] of around) {
-                    // An element without a box clips nothing.
-                    if (style.display === 'contents') continue;
-                    if (/hidden|clip/.test(style.overflowX) && (box.right > frame.right + 1.5 || box.left < frame.left - 1.5)) say('text cut off', it);
-                    if (/auto|scroll/.test(style.overflowY)) break;
-                    if (/hidden|clip/.test(style.overflowY) && (box.bottom > frame.bottom + 2.5 || box.top < frame.top - 2.5)) say('text cut off below', it);
-                }
+const LAYOUT: &str = "(() => {
+        const wrong = new Set();
+        const labelOf = it => it.getAttribute('aria-label') ?? it.textContent;
+        const say = (what, it) => {
+            const name = `${it.tagName.toLowerCase()}.${it.className.baseVal ?? it.className}`;
+            wrong.add(`${what}: ${name} “${labelOf(it).trim().slice(0, 40)}”`);
+        };
+
+        const root = document.documentElement;
+        if (root.scrollWidth > innerWidth)
+            wrong.add(`the page scrolls sideways by ${root.scrollWidth - innerWidth} px`);
+
+        // Not checked: texts for screen readers only, tooltips, a calculator's lines (which scroll
+        // with their field and appear in full below it), and the fields of files, which are behind
+        // their labels.
+        const aside = '.heard, .to-content:not(:focus), .tip, .pad-paper, noscript, .marks';
+        const within = document.querySelector('dialog[open]') ?? document.body;
+        const behindMore = it =>
+            it.closest('.offers:has(+ .more:not([hidden]))')?.getBoundingClientRect().bottom <=
+            it.getBoundingClientRect().top + 1;
+        const seen = it =>
+            it.checkVisibility({ visibilityProperty: true }) &&
+            !it.closest(aside) &&
+            !behindMore(it);
+
+        // No line of text may leave the window, or be clipped by an element around it.
+        const holders = it => {
+            const all = [];
+            for (let up = it; up && up !== document.body; up = up.parentElement) all.push(up);
+            return all.map(up => [getComputedStyle(up), up.getBoundingClientRect()]);
+        };
+        const checkLine = (it, box) => {
+            const around = holders(it);
+            const scrolls = around.some(([style]) =>
+                /auto|scroll/.test(style.overflowX + style.overflowY)
+            );
+            if (!scrolls && (box.left < -1 || box.right > innerWidth + 1))
+                say('text beyond the edge', it);
+            for (const [style, frame] of around) {
+                // An element without a box clips nothing.
+                if (style.display === 'contents') continue;
+                const isTooWide = box.right > frame.right + 1.5 || box.left < frame.left - 1.5;
+                if (/hidden|clip/.test(style.overflowX) && isTooWide) say('text cut off', it);
+                if (/auto|scroll/.test(style.overflowY)) break;
+                const isTooHigh = box.bottom > frame.bottom + 2.5 || box.top < frame.top - 2.5;
+                if (/hidden|clip/.test(style.overflowY) && isTooHigh) say('text cut off below', it);
+            }
+        };
+        const textTags = 'P H1 H2 H3 SPAN B BUTTON A LI DIV LABEL DT DD SMALL SUMMARY KBD CODE';
+        for (const it of within.querySelectorAll('*')) {
+            if (!seen(it) || !textTags.split(' ').includes(it.tagName)) continue;
+            for (const text of it.childNodes) {
+                if (text.nodeType !== Node.TEXT_NODE || !text.data.trim()) continue;
+                const range = document.createRange();
+                range.selectNodeContents(text);
+                for (const box of range.getClientRects()) if (box.width >= 1) checkLine(it, box);
             }
         }
-    }
-    for (const it of within.querySelectorAll('input.text, select')) {
-        if (it.tagName === 'INPUT' && it.value && !it.readOnly && it.scrollWidth > it.clientWidth + 1 && seen(it)) say('a value wider than its field', it);
-    }
-    const targets = [...within.querySelectorAll('a[href], button, input, select, textarea, summary')].filter(it => seen(it) && !it.disabled && it.type !== 'file' && !it.closest('[inert]'));
-    const boxes = targets.map(it => it.getBoundingClientRect());
-    const stays = it => it !== null && (getComputedStyle(it).position === 'sticky' || stays(it.parentElement));
-    const bar = targets.map(stays);
-    const middle = box => [box.x + box.width / 2, box.y + box.height / 2];
-    targets.forEach((it, i) => {
-        const [a, [x, y]] = [boxes[i], middle(boxes[i])];
-        // Links within a sentence may be small, because they are as high as their line.
-        const inline = it.matches('p .about, p a, li a, span .about');
-        const small = a.width < 24 || a.height < 24;
-        boxes.forEach((b, j) => {
-            if (i === j || it.contains(targets[j]) || targets[j].contains(it)) return;
-            // A sticky bar may cover an element, because the reader can scroll the element out from under the bar.
-            if (bar[i] !== bar[j]) return;
-            // These scroll by themselves, so what reaches out of them is hidden.
-            const scrolling = '.tell, .log, .board-palette, .board-options .bench-rows, .picker-list, .lecture-slides > ol';
-            if (it.closest(scrolling) !== targets[j].closest(scrolling)) return;
-            const [across, down] = [Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)];
-            if (i < j && across > 1 && down > 1) say(`lies on “${(targets[j].getAttribute('aria-label') ?? targets[j].textContent).slice(0, 30)}”`, it);
-            if (!small || inline) return;
-            // A circle of 24 px around the middle of a small button must not touch another one.
-            const [dx, dy] = [Math.max(b.left - x, x - b.right, 0), Math.max(b.top - y, y - b.bottom, 0)];
-            if (dx * dx + dy * dy < 144) say(`too small (${a.width | 0} × ${a.height | 0}) beside another`, it);
+
+        for (const it of within.querySelectorAll('input.text, select')) {
+            if (
+                it.tagName === 'INPUT' &&
+                it.value &&
+                !it.readOnly &&
+                it.scrollWidth > it.clientWidth + 1 &&
+                seen(it)
+            )
+                say('a value wider than its field', it);
+        }
+        // No two controls may overlap, and a small one needs room around it.
+        const targets = [
+            ...within.querySelectorAll('a[href], button, input, select, textarea, summary')
+        ].filter(
+            it => seen(it) && !it.disabled && it.type !== 'file' && !it.closest('[inert]')
+        );
+        const boxes = targets.map(it => it.getBoundingClientRect());
+        const stays = it =>
+            it !== null &&
+            (getComputedStyle(it).position === 'sticky' || stays(it.parentElement));
+        const bar = targets.map(stays);
+        const middle = box => [box.x + box.width / 2, box.y + box.height / 2];
+        targets.forEach((it, i) => {
+            const [a, [x, y]] = [boxes[i], middle(boxes[i])];
+            // Links within a sentence may be small, because they are as high as their line.
+            const inline = it.matches('p .about, p a, li a, span .about');
+            const small = a.width < 24 || a.height < 24;
+            boxes.forEach((b, j) => {
+                if (i === j || it.contains(targets[j]) || targets[j].contains(it)) return;
+                // A sticky bar may cover an element, because the reader can scroll the element
+                // out from under the bar.
+                if (bar[i] !== bar[j]) return;
+                // These scroll by themselves, so what reaches out of them is hidden.
+                const scrolling =
+                    '.tell, .log, .board-palette, .board-options .bench-rows, .picker-list, ' +
+                    '.lecture-slides > ol';
+                if (it.closest(scrolling) !== targets[j].closest(scrolling)) return;
+                const [across, down] = [
+                    Math.min(a.right, b.right) - Math.max(a.left, b.left),
+                    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)
+                ];
+                if (i < j && across > 1 && down > 1)
+                    say(`lies on “${labelOf(targets[j]).slice(0, 30)}”`, it);
+                if (!small || inline) return;
+                // A circle of 24 px around the middle of a small button must not touch another one.
+                const [dx, dy] = [
+                    Math.max(b.left - x, x - b.right, 0),
+                    Math.max(b.top - y, y - b.bottom, 0)
+                ];
+                if (dx * dx + dy * dy < 144)
+                    say(`too small (${a.width | 0} × ${a.height | 0}) beside another`, it);
+            });
         });
-    });
-    return [...wrong];
-})()";
+        return [...wrong];
+    })()";
 
 /// The screens on which the layout is checked: width, height, and device pixel ratio. The second
 /// one is a screen of 1280 × 800 pixels at a zoom of 200%.
@@ -128,9 +180,10 @@ impl Checks {
             self.run_axe(page, &format!("{what}, dark"), except)?;
             page.light()?;
         }
-        for (width, height, dots) in
-            SCREENS.into_iter().take(if page.browser() == Browser::Chromium { 2 } else { 1 })
-        {
+        // Only Chromium is tried at a zoom.
+        let screens =
+            if page.browser() == Browser::Chromium { &SCREENS[..] } else { &SCREENS[..1] };
+        for &(width, height, dots) in screens {
             page.sized(width, height, dots)?;
             page.run("if (!document.querySelector('dialog[open]')) scrollTo(0, 0)", &[])?;
             page.settle()?;
@@ -147,11 +200,18 @@ impl Checks {
         page.settle()?;
         let found = page.run(
             "const dark = matchMedia('(prefers-color-scheme: dark)').matches;
-             const which = dark ? { runOnly: ['color-contrast'] }
-                 : { rules: arguments[0] ? { [arguments[0]]: { enabled: false } } : {} };
-             return axe.run(document, { resultTypes: ['violations'], ...which }).then(({ violations }) => violations.map(it =>
-                `${it.id} (${it.help}): ` + it.nodes.slice(0, 4).map(node =>
-                    node.target.join(' ') + ' — ' + (node.any[0] ?? node.all[0] ?? node.none[0])?.message).join('; ')))",
+            const which = dark
+                ? { runOnly: ['color-contrast'] }
+                : { rules: arguments[0] ? { [arguments[0]]: { enabled: false } } : {} };
+            const problem = node => {
+                const check = node.any[0] ?? node.all[0] ?? node.none[0];
+                return `${node.target.join(' ')} — ${check?.message}`;
+            };
+            const described = rule =>
+                `${rule.id} (${rule.help}): ${rule.nodes.slice(0, 4).map(problem).join('; ')}`;
+            return axe
+                .run(document, { resultTypes: ['violations'], ...which })
+                .then(({ violations }) => violations.map(described));",
             &[json!(except)],
         )?;
         self.add(what, found)
@@ -177,12 +237,36 @@ fn the_checks_find_planted_faults(page: &mut Page) -> Result<()> {
     page.wait_for(".card")?;
     page.run(
         "const [bare, faint] = [document.createElement('button'), document.createElement('p')];
-         faint.textContent = 'hardly to be seen'; faint.style.color = '#888888'; faint.style.background = '#999999';
-         document.querySelector('main').append(bare, faint);
-         document.querySelector('main').insertAdjacentHTML('beforeend', '<p class=planted>averylongwordthatfitsonnolineofanyphonethatanybodyhas</p>');
-         const box = document.querySelector('.planted'), put = (x, y) => { const it = document.createElement('button'); it.textContent = 'x';
-            for (const [name, value] of Object.entries({ position: 'absolute', left: `${x}px`, top: `${y}px`, width: '12px', height: '12px', minHeight: '12px', padding: '0' })) it.style[name] = value; box.append(it); };
-         put(10, 10); put(16, 10); put(40, 10); put(54, 10);",
+        faint.textContent = 'hardly to be seen';
+        faint.style.color = '#888888';
+        faint.style.background = '#999999';
+        document.querySelector('main').append(bare, faint);
+        document
+            .querySelector('main')
+            .insertAdjacentHTML(
+                'beforeend',
+                '<p class=planted>averylongwordthatfitsonnolineofanyphonethatanybodyhas</p>'
+            );
+        const box = document.querySelector('.planted'),
+            put = (x, y) => {
+                const it = document.createElement('button');
+                it.textContent = 'x';
+                for (const [name, value] of Object.entries({
+                    position: 'absolute',
+                    left: `${x}px`,
+                    top: `${y}px`,
+                    width: '12px',
+                    height: '12px',
+                    minHeight: '12px',
+                    padding: '0'
+                }))
+                    it.style[name] = value;
+                box.append(it);
+            };
+        put(10, 10);
+        put(16, 10);
+        put(40, 10);
+        put(54, 10);",
         &[],
     )?;
     let mut checks = Checks::new(page)?;
@@ -240,11 +324,11 @@ fn the_front_page_and_all_forms_of_the_page(page: &mut Page) -> Result<()> {
         page.press(".editor-tabs", pane)?;
         checks.look(page, &format!("the figure editor's pane “{pane}”"))?;
     }
-    for face in FACES {
-        let what = face.open(page, entry)?;
+    for view in VIEWS {
+        let what = view.open(page, entry)?;
         // An embedded figure has no background and no main heading, because the page around it has
         // them.
-        let figure = face.query.starts_with("embed");
+        let figure = view.query.starts_with("embed");
         if figure {
             page.run("document.documentElement.style.background = 'Canvas'", &[])?;
         }

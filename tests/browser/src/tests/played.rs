@@ -20,13 +20,13 @@ crate::tests::tests![
 
 /// A script that makes painting on the page slow on any machine, so that a worker takes over.
 /// `copyOf` returns the pixels of some canvases, laid on top of each other.
-const SLOW_PAINTING: &str = "
+const SLOW_PAINTING: &str = "\
     const cleared = CanvasRenderingContext2D.prototype.clearRect;
     CanvasRenderingContext2D.prototype.clearRect = function (...all) {
         for (const since = performance.now(); performance.now() - since < 2;);
         cleared.apply(this, all);
     };
-    window.copyOf = (canvases) => {
+    window.copyOf = canvases => {
         const copy = document.createElement('canvas');
         [copy.width, copy.height] = [canvases[0].width, canvases[0].height];
         const on = copy.getContext('2d', { willReadFrequently: true });
@@ -40,15 +40,21 @@ const SLOW_PAINTING: &str = "
 /// When a run ends, the page removes the worker's canvases, often before they show its last
 /// picture. This script holds the page's timers back while a worker paints, until `release()`, so
 /// that the page does not notice the end.
-const HELD_TIMERS: &str = "
-    const later = window.setTimeout, cancel = window.clearTimeout, held = new Map();
+const HELD_TIMERS: &str = "\
+    const later = window.setTimeout,
+        cancel = window.clearTimeout,
+        held = new Map();
     window.setTimeout = (run, ms, ...all) => {
         const isHeld = () => window.isHolding && document.querySelector('[data-covered]');
-        const id = later(() => isHeld() ? held.set(id, () => run(...all)) : run(...all), ms);
+        const id = later(() => (isHeld() ? held.set(id, () => run(...all)) : run(...all)), ms);
         return id;
     };
-    window.clearTimeout = (id) => (held.delete(id), cancel(id));
-    window.release = () => { window.isHolding = false; held.forEach(run => run()); held.clear(); };";
+    window.clearTimeout = id => (held.delete(id), cancel(id));
+    window.release = () => {
+        window.isHolding = false;
+        held.forEach(run => run());
+        held.clear();
+    };";
 
 /// `pictures(css)` copies the canvases that `css` finds in each picture. `apart(css)` counts, for
 /// each picture, the colour values that differ from those in `expected`.
@@ -74,8 +80,10 @@ fn play(page: &Page, link: &str) -> Result<()> {
 /// Waits until the canvases that `css` finds show another picture than now.
 fn wait_for_movement(page: &Page, css: &str) -> Result<()> {
     page.run(
-        "window.look = () => document.querySelector(arguments[0]) && \
-         copyOf([...document.querySelectorAll(arguments[0])]).data; window.before = look()",
+        "window.look = () =>
+            document.querySelector(arguments[0]) &&
+            copyOf([...document.querySelectorAll(arguments[0])]).data;
+        window.before = look();",
         &[json!(css)],
     )?;
     page.wait_until("look()?.some((value, i) => value !== before[i])").context("nothing moves")
@@ -170,8 +178,15 @@ fn painting_changes_sides_many_times(page: &mut Page) -> Result<()> {
 /// If the worker fails in the middle of a run, or if canvases cannot be handed over, the page
 /// paints.
 fn the_page_paints_on_without_the_worker(page: &mut Page) -> Result<()> {
-    let fails = "const workers = []; const made = window.Worker;
-        window.Worker = class extends made { constructor(...all) { super(...all); workers.push(this); } };
+    let fails = "\
+        const workers = [];
+        const made = window.Worker;
+        window.Worker = class extends made {
+            constructor(...all) {
+                super(...all);
+                workers.push(this);
+            }
+        };
         window.fail = () => workers.forEach(worker => worker.onerror?.(new Event('error')));";
     page.before_load(fails);
     page.before_load(SLOW_PAINTING);
@@ -205,9 +220,11 @@ fn the_tooltip_follows_the_run(page: &mut Page) -> Result<()> {
     // The right mouse button opens the browser's menu and must not follow anything.
     page.run(
         "const [clientX, clientY] = arguments;
-         const where = { clientX, clientY, bubbles: true, isPrimary: true, button: 2 };
-         for (const kind of ['pointerdown', 'pointerup'])
-             document.querySelector('.stage-side .stage .live').dispatchEvent(new PointerEvent(kind, where));",
+        const where = { clientX, clientY, bubbles: true, isPrimary: true, button: 2 };
+        for (const kind of ['pointerdown', 'pointerup'])
+            document
+                .querySelector('.stage-side .stage .live')
+                .dispatchEvent(new PointerEvent(kind, where));",
         &[json!(x), json!(y)],
     )?;
     equal("followed", page.eval("document.querySelector('.follow select').value")?, json!(""))?;

@@ -5,9 +5,9 @@ use std::fs;
 use anyhow::{Result, ensure};
 use serde_json::json;
 
-use super::embed::{Host, SCRIPT, html, state, wait_painted};
 use super::export::{KEEP, kept};
 use super::figure_editor;
+use super::host::{Host, SCRIPT, html, state, wait_painted};
 use crate::page::{Page, equal};
 
 crate::tests::tests![

@@ -5,7 +5,7 @@ use std::fs;
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
-use super::embed::{Host, assert_only, state};
+use super::host::{Host, assert_only, state};
 use crate::page::{Page, equal};
 
 crate::tests::tests![
@@ -89,8 +89,10 @@ fn a_server_is_chosen_in_the_picture(page: &mut Page) -> Result<()> {
     let single_file = crate::setup::file_url(&page.dist().join("moving-parts.html"))?;
     page.goto(&(single_file + "#/practice?exercise=hash-ring/next-server&seed=1"))?;
     page.wait_for(".exercise-frame svg")?;
-    let mark = "[...document.querySelectorAll('.exercise-frame text')].find(it => it.textContent \
-                === arguments[0]).id = 'it'";
+    let mark = "\
+        [...document.querySelectorAll('.exercise-frame text')].find(
+            it => it.textContent === arguments[0]
+        ).id = 'it'";
     page.run(mark, &[json!(server.context("no approved answer")?)])?;
     let [x, y, width, height] = page.rect("#it")?;
     page.click_at(x + width / 2.0, y + height / 2.0)?;
@@ -106,7 +108,7 @@ fn an_exercise_in_another_page(page: &mut Page) -> Result<()> {
     ensure!(
         state(page, "moving-parts")?["link"].as_str().is_some_and(|link| link.ends_with("seed=2"))
     );
-    super::embed::wait_painted(page, "moving-parts")?;
+    super::host::wait_painted(page, "moving-parts")?;
     page.wait_until("parseInt(document.querySelector('moving-parts').style.height) > 460")?;
     page.frame(Some("moving-parts"))?;
     page.click(FIELD)?;

@@ -35,8 +35,14 @@ const BALANCE: &str = "How evenly does a ring spread its keys?";
 const BALANCE_LINK: &str = "#/hash-ring?explore=balance";
 const COMPLETE: &str = ".chart-body[aria-busy=false]";
 /// The lines of a chart, and their text alternatives.
-const CURVES: &str = "[...document.querySelectorAll('.curve [role=img]')]
-    .map(it => it.getAttribute('aria-label') + it.querySelector('polyline')?.getAttribute('points')).join()";
+const CURVES: &str = "\
+    [...document.querySelectorAll('.curve [role=img]')]
+        .map(
+            it =>
+                it.getAttribute('aria-label') +
+                it.querySelector('polyline')?.getAttribute('points')
+        )
+        .join()";
 
 fn complete_curves(page: &Page) -> Result<Value> {
     page.wait_for(&format!("{COMPLETE} polyline"))?;
@@ -59,9 +65,14 @@ fn wait_servers(page: &Page, count: u32) -> Result<()> {
 
 /// Notes in `wasBusy` whether the chart shows progress from now on.
 fn watch_progress(page: &Page) -> Result<()> {
-    let script = "window.wasBusy = false;
-        new MutationObserver(() => { wasBusy ||= !document.querySelector('.chart-body progress').hidden; })
-            .observe(document.querySelector('.question-chart'), { subtree: true, attributes: true })";
+    let script = "\
+        window.wasBusy = false;
+        new MutationObserver(() => {
+            wasBusy ||= !document.querySelector('.chart-body progress').hidden;
+        }).observe(document.querySelector('.question-chart'), {
+            subtree: true,
+            attributes: true
+        });";
     page.run(script, &[]).map(drop)
 }
 
@@ -88,8 +99,11 @@ fn a_question_opens_before_its_story_and_the_main_button_plays_it(page: &mut Pag
 }
 
 fn the_charted_slider_moves_only_the_dot(page: &mut Page) -> Result<()> {
-    const PLACES: &str = "[...document.querySelectorAll('.pictures, main :is(button, input, summary)')]
-        .filter(it => it.checkVisibility()).map(it => it.getBoundingClientRect()).map(it => [it.x, it.y, it.width, it.height])";
+    const PLACES: &str = "\
+        [...document.querySelectorAll('.pictures, main :is(button, input, summary)')]
+            .filter(it => it.checkVisibility())
+            .map(it => it.getBoundingClientRect())
+            .map(it => [it.x, it.y, it.width, it.height])";
     page.open(BALANCE_LINK)?;
     let curves = complete_curves(page)?;
     page.wait_text(".question-chart h2", "More virtual nodes even the load")?;
@@ -186,8 +200,10 @@ fn a_choice_s_rows_are_radio_buttons(page: &mut Page) -> Result<()> {
     page.click(".chart-rows label:has([value=around])")?;
     page.wait_until("location.hash.includes('write=around')")?;
     page.wait_text(CHOSEN, "Write-around")?;
-    let has_dropdown = "document.querySelector('.asked[data-key=write] \
-                        select')?.checkVisibility({ visibilityProperty: true })";
+    let has_dropdown = "\
+        document
+            .querySelector('.asked[data-key=write] select')
+            ?.checkVisibility({ visibilityProperty: true })";
     equal("a dropdown repeats the rows", page.eval(has_dropdown)?, json!(false))?;
     // The second press needs the focus to have stayed.
     press_on(page, ".chart-rows :checked", "ArrowDown")?;

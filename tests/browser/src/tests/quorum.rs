@@ -43,9 +43,14 @@ fn paste_into_open_dialog(page: &Page, tab: u32, text: &str) -> Result<()> {
 /// picture has one.
 fn colours() -> String {
     format!(
-        "(context => {{ const {{ width, height }} = context.canvas; const all = new Set(); const \
-         d = context.getImageData(0, 0, width, height).data; for (let i = 0; i < d.length; i += \
-         4) all.add(d[i] << 16 | d[i + 1] << 8 | d[i + 2]); return all.size; }})({})",
+        "(context => {{
+            const {{ width, height }} = context.canvas;
+            const all = new Set();
+            const d = context.getImageData(0, 0, width, height).data;
+            for (let i = 0; i < d.length; i += 4)
+                all.add((d[i] << 16) | (d[i + 1] << 8) | d[i + 2]);
+            return all.size;
+        }})({})",
         copied("dialog .drawn canvas.live")
     )
 }
@@ -118,8 +123,9 @@ fn a_history_is_checked_and_drawn(page: &mut Page) -> Result<()> {
     // In the picture of the history, the tooltip of a bar names the bar's operation.
     page.run("document.querySelector('dialog .drawn').scrollIntoView({block: 'center'})", &[])?;
     let area = page.eval(
-        "(r => [r.left + r.width * 0.25, r.top + 72])(document.querySelector('dialog .drawn \
-         .live').getBoundingClientRect())",
+        "(r => [r.left + r.width * 0.25, r.top + 72])(
+            document.querySelector('dialog .drawn .live').getBoundingClientRect()
+        )",
     )?;
     for step in 0..12 {
         let x = area[0].as_f64().unwrap_or(0.0) - 90.0 + f64::from(step) * 20.0;
@@ -139,8 +145,8 @@ fn a_history_is_checked_and_drawn(page: &mut Page) -> Result<()> {
             "document.querySelector('dialog .drawn').getBoundingClientRect().right <= innerWidth",
         )?;
         page.wait_until(
-            "document.querySelector('dialog').scrollWidth <= \
-             document.querySelector('dialog').clientWidth",
+            "document.querySelector('dialog').scrollWidth <=
+                document.querySelector('dialog').clientWidth",
         )?;
     }
     // If the last read finds the new value, too, the history is linearizable.
@@ -229,7 +235,10 @@ fn a_fit_travels_in_the_link(page: &mut Page) -> Result<()> {
     page.menu("Your data")?;
     page.wait_for("dialog[open] textarea")?;
     page.click("dialog .seg button:nth-child(2)")?;
-    let fill = "value = Array.from({length: 4000}, (_, i) => (1 - 6 * Math.log((i + .5) / 4000)).toFixed(3)).join('\\n')";
+    let fill = "\
+        value = Array.from({ length: 4000 }, (_, i) =>
+            (1 - 6 * Math.log((i + 0.5) / 4000)).toFixed(3)
+        ).join('\\n')";
     page.run(&format!("{AREA}.{fill}"), &[])?;
     page.click("dialog .row .primary")?;
     page.wait_text("dialog .result", "4,000 delays; median 5.1")?;

@@ -42,10 +42,16 @@ fn paints(page: &Page) -> Result<u64> {
 fn nothing_is_painted_while_nothing_moves(page: &mut Page) -> Result<()> {
     page.before_load(
         "window.paints = 0;
-         for (const { prototype } of [CanvasRenderingContext2D, OffscreenCanvasRenderingContext2D]) {
-             const was = prototype.clearRect;
-             prototype.clearRect = function (...a) { window.paints++; return was.apply(this, a); };
-         }",
+        for (const { prototype } of [
+            CanvasRenderingContext2D,
+            OffscreenCanvasRenderingContext2D
+        ]) {
+            const was = prototype.clearRect;
+            prototype.clearRect = function (...a) {
+                window.paints++;
+                return was.apply(this, a);
+            };
+        }",
     );
     page.open(DEFAULT_RUN)?;
     page.wait_caption("1,000 keys on 5 servers")?;
@@ -122,8 +128,11 @@ fn compares_with_mod_n(page: &mut Page) -> Result<()> {
     page.wait_text(".pictures", "Hash mod N")?;
     page.wait_text(".strip", "moved")?;
     let shares = page.eval(
-        "[...[...document.querySelectorAll('.strip .fig')].find(it => /moved/.test(it.textContent)).querySelectorAll('.n')]
-            .map(it => parseFloat(it.childNodes[1].data))",
+        "[
+            ...[...document.querySelectorAll('.strip .fig')]
+                .find(it => /moved/.test(it.textContent))
+                .querySelectorAll('.n')
+        ].map(it => parseFloat(it.childNodes[1].data))",
     )?;
     let ring = shares[0].as_f64().unwrap_or(0.0);
     let mod_n = shares[1].as_f64().unwrap_or(0.0);
@@ -273,9 +282,16 @@ fn a_large_file_of_keys(page: &mut Page) -> Result<()> {
     page.menu("Your data")?;
     page.wait_for("dialog[open] textarea")?;
     page.run(
-        "const lines = []; for (let i = 0; i < 300000; i++) lines.push('key:' + i);
-         const file = new File([lines.join('\\n')], 'keys.txt'); const data = new DataTransfer(); data.items.add(file);
-         document.querySelector('dialog textarea').dispatchEvent(new DragEvent('drop', {dataTransfer: data, bubbles: true, cancelable: true}));",
+        "const lines = [];
+        for (let i = 0; i < 300000; i++) lines.push('key:' + i);
+        const file = new File([lines.join('\\n')], 'keys.txt');
+        const data = new DataTransfer();
+        data.items.add(file);
+        document
+            .querySelector('dialog textarea')
+            .dispatchEvent(
+                new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true })
+            );",
         &[],
     )?;
     page.wait_text("dialog .result", "300,000 keys")?;
@@ -311,8 +327,12 @@ fn a_followed_link_is_not_overwritten(page: &mut Page) -> Result<()> {
     page.open("#/hash-ring?lesson=join-leave.1")?;
     page.wait_step(1)?;
     for step in [2, 3, 1, 2] {
-        let follow = "document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'End', bubbles: true }));
-            const begun = performance.now(); while (performance.now() - begun < 330);
+        let follow = "\
+            document.body.dispatchEvent(
+                new KeyboardEvent('keydown', { key: 'End', bubbles: true })
+            );
+            const begun = performance.now();
+            while (performance.now() - begun < 330);
             location.hash = arguments[0];
             while (performance.now() - begun < 400);";
         page.run(follow, &[json!(format!("#/hash-ring?lesson=join-leave.{step}"))])?;
@@ -362,14 +382,17 @@ fn everything_by_keyboard(page: &mut Page) -> Result<()> {
     // The Tab key reaches every visible control, and none traps the focus. The tab list is a single
     // stop; arrow keys move within it.
     let all = page.eval(
-        "[...document.querySelectorAll('a[href], button:not(:disabled), input, \
-         select')].filter(it => it.checkVisibility() && it.tabIndex >= 0).length",
+        "[...document.querySelectorAll('a[href], button:not(:disabled), input, select')].filter(
+            it => it.checkVisibility() && it.tabIndex >= 0
+        ).length",
     )?;
     let mut seen = std::collections::BTreeSet::new();
     for _ in 0..all.as_u64().unwrap_or(0) + 5 {
         page.key("Tab")?;
-        let place = "[...document.querySelectorAll('a[href], button, input, \
-                     select')].indexOf(document.activeElement)";
+        let place = "\
+            [...document.querySelectorAll('a[href], button, input, select')].indexOf(
+                document.activeElement
+            )";
         seen.insert(page.eval(place)?.as_i64().unwrap_or(-1));
     }
     seen.remove(&-1);
@@ -481,8 +504,12 @@ fn a_trap_has_a_message_and_a_report(page: &mut Page) -> Result<()> {
         b"\0asm\x01\0\0\0\x01\x04\x01\x60\0\0\x03\x02\x01\0\x08\x01\0\x0a\x05\x01\x03\0\0\x0b"
     );
     page.before_load(&format!(
-        "const trap = () => new WebAssembly.Instance(new WebAssembly.Module(new Uint8Array({module})));
-        window.traps = {{ inTimer: () => setTimeout(trap), inPromise: () => setTimeout(async () => trap()) }};"
+        "const trap = () =>
+            new WebAssembly.Instance(new WebAssembly.Module(new Uint8Array({module})));
+        window.traps = {{
+            inTimer: () => setTimeout(trap),
+            inPromise: () => setTimeout(async () => trap())
+        }};"
     ));
     for way in ["inTimer", "inPromise"] {
         page.open("#/hash-ring?t=3")?;

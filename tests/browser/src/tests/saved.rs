@@ -5,9 +5,9 @@ use std::fs;
 use anyhow::{Result, ensure};
 use serde_json::json;
 
-use super::embed::{Host, html};
 use super::export::{KEEP, kept};
 use super::figure_editor;
+use super::host::{Host, html};
 use crate::page::{Page, equal};
 use crate::setup;
 
@@ -56,8 +56,8 @@ fn a_saved_lesson_fits_into_a_page(page: &mut Page) -> Result<()> {
     // The site's service worker would go on with requests of its own, and its cache could hide the
     // lesson's.
     page.before_load(
-        "if (navigator.serviceWorker) navigator.serviceWorker.register = () => new Promise(() => \
-         {});",
+        "if (navigator.serviceWorker)
+            navigator.serviceWorker.register = () => new Promise(() => {});",
     );
     let (name, content, code) = save(page, "#/quorum?lesson=majority.1", "Whole lesson")?;
     let style = "<style>[data-scheme=slate] { background: #15171c; color: #eee }</style>";
@@ -70,8 +70,8 @@ fn a_saved_lesson_fits_into_a_page(page: &mut Page) -> Result<()> {
     let theme = format!("{inside}.documentElement.dataset.theme");
     page.wait_until(&format!("{inside}.querySelector('.lesson h1')"))?;
     page.wait_until(&format!(
-        "{inside}.querySelector('main').offsetHeight === \
-         document.querySelector('iframe').offsetHeight"
+        "{inside}.querySelector('main').offsetHeight ===
+            document.querySelector('iframe').offsetHeight"
     ))?;
     equal("the first theme", page.eval(&theme)?, json!("light"))?;
     page.run("document.body.dataset.scheme = 'slate'", &[])?;

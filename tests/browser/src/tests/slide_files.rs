@@ -69,8 +69,9 @@ fn a_cancelled_powerpoint_file_is_not_saved_and_the_next_one_is(page: &mut Page)
     page.wait_for(".slide-downloads")?;
     // One script presses both buttons, so that the export cannot end between them.
     page.run(
-        "[...document.querySelectorAll('.slide-downloads button')].slice(1).forEach(it => \
-         it.click())",
+        "[...document.querySelectorAll('.slide-downloads button')]
+            .slice(1)
+            .forEach(it => it.click())",
         &[],
     )?;
     page.wait_text(".slide-downloads [role=status]", "Cancelled")?;

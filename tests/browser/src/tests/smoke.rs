@@ -48,8 +48,10 @@ fn survives_any_fragment(page: &mut Page) -> Result<()> {
 fn the_security_policy_holds(page: &mut Page) -> Result<()> {
     page.open("")?;
     page.run(
-        "document.body.insertAdjacentHTML('beforeend', '<img src=x onerror=\"window.injected = \
-         1\">')",
+        "document.body.insertAdjacentHTML(
+            'beforeend',
+            '<img src=x onerror=\"window.injected = 1\">'
+        )",
         &[],
     )?;
     page.wait_until("true")?;

@@ -177,13 +177,19 @@ fn pointing_highlights_in_both_pictures(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-const STUDIED: &str = "[...document.querySelectorAll('.charts p')].some(p => \
-                       p.textContent.includes('1,000,000 trials'))";
+const STUDIED: &str = "\
+    [...document.querySelectorAll('.charts p')].some(p =>
+        p.textContent.includes('1,000,000 trials')
+    )";
 
 fn a_computation_in_a_worker_can_be_stopped(page: &mut Page) -> Result<()> {
     page.before_load(
-        "const was = window.Worker; window.workers = 0; window.Worker = function (...a) { \
-         window.workers++; return new was(...a); }",
+        "const was = window.Worker;
+        window.workers = 0;
+        window.Worker = function (...a) {
+            window.workers++;
+            return new was(...a);
+        };",
     );
     page.open("#/quorum?w=1&r=1&load=100&span=5000&n=5")?;
     page.wait_for(".stage canvas[width]")?;
@@ -191,21 +197,25 @@ fn a_computation_in_a_worker_can_be_stopped(page: &mut Page) -> Result<()> {
     equal("workers while the charts are folded away", page.eval("window.workers")?, json!(0))?;
     page.charts()?;
     page.wait_until(
-        "[...document.querySelectorAll('.charts button')].some(b => b.textContent === 'Stop \
-         measuring')",
+        "[...document.querySelectorAll('.charts button')].some(
+            b => b.textContent === 'Stop measuring'
+        )",
     )?;
     page.run(
-        "[...document.querySelectorAll('.charts button')].find(b => b.textContent === 'Stop \
-         measuring').click()",
+        "[...document.querySelectorAll('.charts button')]
+            .find(b => b.textContent === 'Stop measuring')
+            .click()",
         &[],
     )?;
     page.wait_until(
-        "[...document.querySelectorAll('.charts button')].some(b => b.textContent === 'Continue \
-         measuring')",
+        "[...document.querySelectorAll('.charts button')].some(
+            b => b.textContent === 'Continue measuring'
+        )",
     )?;
     page.run(
-        "[...document.querySelectorAll('.charts button')].find(b => b.textContent === 'Continue \
-         measuring').click()",
+        "[...document.querySelectorAll('.charts button')]
+            .find(b => b.textContent === 'Continue measuring')
+            .click()",
         &[],
     )?;
     page.wait_until(STUDIED)?;
@@ -353,11 +363,16 @@ fn partial_painting_gives_the_whole_picture(page: &mut Page) -> Result<()> {
 
 fn slow_messages_are_painted_in_every_other_frame(page: &mut Page) -> Result<()> {
     page.before_load(
-        "window.paints = 0; window.painted = 0; const was = CanvasRenderingContext2D.prototype.clearRect;
-         CanvasRenderingContext2D.prototype.clearRect = function (x, y, w, h) {
-             if (this.canvas.closest('.stage-side')) { window.paints++; window.painted += w * h; }
-             return was.call(this, x, y, w, h);
-         };",
+        "window.paints = 0;
+        window.painted = 0;
+        const was = CanvasRenderingContext2D.prototype.clearRect;
+        CanvasRenderingContext2D.prototype.clearRect = function (x, y, w, h) {
+            if (this.canvas.closest('.stage-side')) {
+                window.paints++;
+                window.painted += w * h;
+            }
+            return was.call(this, x, y, w, h);
+        };",
     );
     page.before_load(NO_WORKER_PAINTING);
     // A message across the ocean takes 75 ms of the run's time, and the page plays them in 7.5 s.

@@ -43,16 +43,20 @@ fn a_picture_has_the_explainer_s_description(page: &mut Page) -> Result<()> {
 }
 
 /// A script that records announcements, which are changes of the text in a live region.
-const LISTEN: &str = "window.said = [];
+const LISTEN: &str = "\
+    window.said = [];
     new MutationObserver(changes => {
         const regions = new Set();
         for (const { target } of changes) {
-            const it = (target.nodeType === 1 ? target : target.parentElement)?.closest('[aria-live], [role=status], [role=alert]');
+            const it = (target.nodeType === 1 ? target : target.parentElement)?.closest(
+                '[aria-live], [role=status], [role=alert]'
+            );
             if (it && it.getAttribute('aria-live') !== 'off') regions.add(it);
         }
         for (const it of regions) {
             const text = it.textContent.trim();
-            if (text && text !== it.saidLast) said.push([performance.now() | 0, text.slice(0, 120)]);
+            if (text && text !== it.saidLast)
+                said.push([performance.now() | 0, text.slice(0, 120)]);
             it.saidLast = text;
         }
     }).observe(document.body, { subtree: true, childList: true, characterData: true });";
@@ -78,8 +82,11 @@ fn a_run_is_announced_at_a_calm_pace(page: &mut Page) -> Result<()> {
         page.keys("]", 3)?;
         if moves {
             page.run(
-                "document.querySelector('.play').click(); window.again = setInterval(() => \
-                 document.querySelector('.play[aria-label=Play]')?.click(), 50);",
+                "document.querySelector('.play').click();
+                window.again = setInterval(
+                    () => document.querySelector('.play[aria-label=Play]')?.click(),
+                    50
+                );",
                 &[],
             )?;
         }
@@ -95,8 +102,9 @@ fn a_run_is_announced_at_a_calm_pace(page: &mut Page) -> Result<()> {
             page.key("Home")?;
             // The last announcement may be of that very event.
             page.wait_until(
-                "[...document.querySelectorAll('.heard[role=status]')].every(it => \
-                 !it.textContent)",
+                "[...document.querySelectorAll('.heard[role=status]')].every(
+                    it => !it.textContent
+                )",
             )?;
             page.run("said.length = 0", &[])?;
             page.key("ArrowRight")?;
@@ -119,12 +127,24 @@ fn a_tab_in_the_background_rests(page: &mut Page) -> Result<()> {
         page.wait_for(".stage canvas[width]")?;
         page.run(
             "window.painted = 0;
-             for (const { prototype } of [CanvasRenderingContext2D, OffscreenCanvasRenderingContext2D]) {
-                 const was = prototype.clearRect; prototype.clearRect = function (...all) { painted++; return was.apply(this, all); }; }
-             // A script cannot put its own tab into the background, so the test only makes the page believe it.
-             window.away = false; Object.defineProperty(document, 'hidden', { get: () => away });
-             window.turn = on => { away = on; document.dispatchEvent(new Event('visibilitychange')); };
-             document.querySelector('.play').click();",
+            for (const { prototype } of [
+                CanvasRenderingContext2D,
+                OffscreenCanvasRenderingContext2D
+            ]) {
+                const was = prototype.clearRect;
+                prototype.clearRect = function (...all) {
+                    painted++;
+                    return was.apply(this, all);
+                };
+            }
+            // A script cannot put its own tab into the background, so the test only makes the page believe it.
+            window.away = false;
+            Object.defineProperty(document, 'hidden', { get: () => away });
+            window.turn = on => {
+                away = on;
+                document.dispatchEvent(new Event('visibilitychange'));
+            };
+            document.querySelector('.play').click();",
             &[],
         )?;
         page.wait_until(&format!("{moment} > 200"))?;
@@ -138,8 +158,10 @@ fn a_tab_in_the_background_rests(page: &mut Page) -> Result<()> {
         equal("pictures, and the moment, while nobody looks", away, (0.0, left))?;
         page.run(
             &format!(
-                "turn(false); const look = () => {moment} > {left} ? window.back = {moment} : \
-                 setTimeout(look); look()"
+                "turn(false);
+                const look = () =>
+                    {moment} > {left} ? (window.back = {moment}) : setTimeout(look);
+                look();"
             ),
             &[],
         )?;

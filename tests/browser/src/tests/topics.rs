@@ -8,15 +8,23 @@ use moving_parts::explainers::{Entry, REGISTRY, topic_folder};
 use serde_json::json;
 
 use super::Test;
-use super::embed::{Host, assert_only, assert_whole, code_from_share, html};
+use super::embed::{assert_whole, code_from_share};
+use super::host::{Host, assert_only, html};
 use super::tour::looks_right;
 use crate::browser;
 use crate::page::{Page, equal};
 
 /// A JavaScript expression for the descriptions of all pictures, and for the number of canvases
 /// that have no description but are not hidden from screen readers either.
-const DESCRIPTIONS: &str = "[[...document.querySelectorAll('canvas[role=img]')].map(it => it.getAttribute('aria-label') ?? ''),
-    [...document.querySelectorAll('canvas')].filter(it => it.getAttribute('role') !== 'img' && it.getAttribute('aria-hidden') !== 'true').length]";
+const DESCRIPTIONS: &str = "\
+    [
+        [...document.querySelectorAll('canvas[role=img]')].map(
+            it => it.getAttribute('aria-label') ?? ''
+        ),
+        [...document.querySelectorAll('canvas')].filter(
+            it => it.getAttribute('role') !== 'img' && it.getAttribute('aria-hidden') !== 'true'
+        ).length
+    ]";
 
 pub fn tests() -> Vec<Test> {
     let test = |entry: &'static Entry| {
@@ -112,8 +120,10 @@ fn its_runs_equal_native_ones(page: &Page, slug: &str) -> Result<()> {
         recorded.lines().filter_map(|line| line.rsplit_once(' ')).unzip();
     ensure!(!links.is_empty(), "digests.txt has no links");
     for (some, native) in links.chunks(10).zip(native.chunks(10)) {
-        let digests = "const all = []; for (const link of arguments[0]) all.push(await \
-                       movingParts.digest(link)); return all";
+        let digests = "\
+            const all = [];
+            for (const link of arguments[0]) all.push(await movingParts.digest(link));
+            return all;";
         let digests =
             page.run(&format!("return (async () => {{ {digests} }})()"), &[json!(some)])?;
         let digests: Vec<String> = serde_json::from_value(digests)?;

@@ -15,8 +15,10 @@ crate::tests::tests![
 
 fn slide(page: &Page, slider: &str, to: u32) -> Result<()> {
     page.wait_for(slider)?;
-    let script = "const it = document.querySelector(arguments[0]); it.value = arguments[1]; \
-                  it.dispatchEvent(new Event('input'))";
+    let script = "\
+        const it = document.querySelector(arguments[0]);
+        it.value = arguments[1];
+        it.dispatchEvent(new Event('input'));";
     page.run(script, &[json!(slider), json!(to)]).map(drop)
 }
 
@@ -83,8 +85,10 @@ fn the_search_leads_from_explore_to_an_article(page: &mut Page) -> Result<()> {
 fn a_heavy_change_shows_its_progress(page: &mut Page) -> Result<()> {
     page.open("#/queues?rate=133&span=200&do=199s:burst(100)&t=1")?;
     page.wait_for(".knob input[type=range]")?;
-    let watch = "new MutationObserver(() => { window.wasComputing ||= !!document.querySelector('.computing progress'); })
-        .observe(document.body, { childList: true, subtree: true })";
+    let watch = "\
+        new MutationObserver(() => {
+            window.wasComputing ||= !!document.querySelector('.computing progress');
+        }).observe(document.body, { childList: true, subtree: true })";
     page.run(watch, &[])?;
     slide(page, ".knob:has(#knob-workers) input[type=range]", 1)?;
     page.wait_until("window.wasComputing")?;

@@ -12,17 +12,27 @@ crate::tests::tests![the_front_page_shows_every_topic, a_lesson_from_start_to_en
 
 /// A JavaScript expression for the number of empty pictures: those whose canvases together have
 /// only one colour. A question folds away the diagram under the play bar, and does not paint it.
-const BLANK: &str = "[...document.querySelectorAll('.stage-card .stage')].filter(stage => {
-    if (stage.closest('.lanes') && stage.closest('[data-timeline=absent]') && !stage.offsetParent) return false;
-    const all = [...stage.querySelectorAll('canvas')].filter(canvas => canvas.width && canvas.height);
-    if (!all.length) return true;
-    const copy = document.createElement('canvas');
-    [copy.width, copy.height] = [all[0].width, all[0].height];
-    const context = copy.getContext('2d');
-    all.forEach(canvas => context.drawImage(canvas, 0, 0));
-    const pixels = new Uint32Array(context.getImageData(0, 0, copy.width, copy.height).data.buffer);
-    return pixels.every(pixel => pixel === pixels[0]);
-}).length";
+const BLANK: &str = "\
+    [...document.querySelectorAll('.stage-card .stage')].filter(stage => {
+        if (
+            stage.closest('.lanes') &&
+            stage.closest('[data-timeline=absent]') &&
+            !stage.offsetParent
+        )
+            return false;
+        const all = [...stage.querySelectorAll('canvas')].filter(
+            canvas => canvas.width && canvas.height
+        );
+        if (!all.length) return true;
+        const copy = document.createElement('canvas');
+        [copy.width, copy.height] = [all[0].width, all[0].height];
+        const context = copy.getContext('2d');
+        all.forEach(canvas => context.drawImage(canvas, 0, 0));
+        const pixels = new Uint32Array(
+            context.getImageData(0, 0, copy.width, copy.height).data.buffer
+        );
+        return pixels.every(pixel => pixel === pixels[0]);
+    }).length";
 
 pub fn looks_right(page: &Page, what: &str) -> Result<()> {
     page.wait_until("document.querySelectorAll('.stage-card .stage').length > 0")?;

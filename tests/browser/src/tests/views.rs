@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::page::Page;
 
 /// A view of the page, such as the presentation or the handout.
-pub struct Face {
+pub struct View {
     pub query: &'static str,
     /// The selector of an element that appears when this view is ready.
     pub shown_by: &'static str,
@@ -16,23 +16,25 @@ pub struct Face {
     pub more: Option<(&'static str, &'static str)>,
 }
 
-pub const FACES: &[Face] = &[
-    Face { query: "present", shown_by: ".present-bar", more: None },
-    Face { query: "present", shown_by: ".present-bar", more: Some(("?", ".present-help")) },
-    Face { query: "present", shown_by: ".present-bar", more: Some(("q", ".present-code svg")) },
-    Face { query: "speaker", shown_by: ".notes-page .where", more: None },
-    Face { query: "handout", shown_by: ".paper-step", more: None },
-    Face { query: "embed", shown_by: ".stage-card .live", more: None },
-    Face { query: "embed&controls=all", shown_by: ".stage-card .live", more: None },
+pub const VIEWS: &[View] = &[
+    View { query: "present", shown_by: ".present-bar", more: None },
+    View { query: "present", shown_by: ".present-bar", more: Some(("?", ".present-help")) },
+    View { query: "present", shown_by: ".present-bar", more: Some(("q", ".present-code svg")) },
+    View { query: "speaker", shown_by: ".notes-page .where", more: None },
+    View { query: "handout", shown_by: ".paper-step", more: None },
+    View { query: "embed", shown_by: ".stage-card .live", more: None },
+    View { query: "embed&controls=all", shown_by: ".stage-card .live", more: None },
 ];
 
 /// Opens the dialog of a button at the top of the page, and waits until it is loaded. `false` if
 /// this explainer has no such button.
 pub fn open_dialog(page: &Page, button: &str) -> Result<bool> {
     let pressed = page.run(
-        "const button = [...document.querySelectorAll('header button')].find(it => it.textContent.includes(arguments[0]));
-         button?.click();
-         return !!button",
+        "const button = [...document.querySelectorAll('header button')].find(it =>
+            it.textContent.includes(arguments[0])
+        );
+        button?.click();
+        return !!button;",
         &[button.into()],
     )?;
     if pressed == Value::Bool(false) {
@@ -42,7 +44,7 @@ pub fn open_dialog(page: &Page, button: &str) -> Result<bool> {
     Ok(true)
 }
 
-impl Face {
+impl View {
     /// Opens this view at a lesson's first question. Returns the URL suffix, which identifies the
     /// view in error messages.
     pub fn open(&self, page: &Page, entry: &Entry) -> Result<String> {
