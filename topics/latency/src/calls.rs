@@ -1,4 +1,5 @@
-//! The request that the settings describe: calls in series, and then a fan-out.
+//! The example request “Calls”, which the settings describe: some calls in series, and then a
+//! fan-out (many calls in parallel). It is drawn as a distributed trace, by `picture::trace`.
 
 use crate::legs::Leg;
 use crate::presets::Preset;
@@ -8,13 +9,13 @@ use explainer::SettingRules;
 use explainer::settings::{Millis, Value};
 use explainer::words::number;
 
-/// What the times of a whole request rest on, besides the median and p99 of each call.
+/// What the calculation assumes, besides the median and p99 of each call.
 pub const ASSUMPTIONS: &str =
     "Assumes that calls are slow independently of each other, with log-normal times.";
-/// A request with more steps than this is drawn as a waterfall.
+/// A request with more top-level steps than this is drawn as a waterfall, and not as a trace.
 const MOST_PARTS: usize = 4;
 
-/// The time of one call, as a line of a request has it.
+/// The time of one call in the syntax of a request, such as `10 ms p99 60 ms`.
 fn call_time(median: Millis, p99: Millis) -> String {
     let median = median.to_integer();
     let p99 = p99.to_integer();
@@ -49,7 +50,7 @@ impl Settings {
         text
     }
 
-    /// Each p99 in use that is set below its median: its setting, the median, and itself.
+    /// Each p99 in use that is set below its median, as (its setting, the median, the p99).
     pub(crate) fn low_p99s(&self) -> Vec<(Setting, Millis, Millis)> {
         let pairs = [
             (Setting::CallP99, self.call_median, self.call_p99),
@@ -63,18 +64,20 @@ impl Settings {
     }
 }
 
-/// Says that the request has another p99 than the reader has set. `None` if it has not, or if its
-/// steps are edited.
+/// A warning that a p99 below the median was raised to the median. `None` if no p99 was, or if the
+/// reader has edited the steps.
 pub fn raised_p99(setup: &Setup) -> Option<String> {
     let (_, median, p99) = setup.settings.low_p99s().into_iter().next()?;
+    let is_edited = *setup.text != setup.settings.example();
+    if is_edited {
+        return None;
+    }
     let median = number(median.to_integer());
     let p99 = number(p99.to_integer());
-    (*setup.text == setup.settings.example()).then(|| {
-        format!("A p99 of {p99} ms is below the median, so these calls always take {median} ms.")
-    })
+    Some(format!("A p99 of {p99} ms is below the median, so these calls always take {median} ms."))
 }
 
-/// The outermost steps of this example, also after the reader has edited it. Empty for the other
+/// The top-level steps of this example, also after the reader has edited it. Empty for the other
 /// examples, and if the steps cannot be drawn as a trace.
 pub fn parts(setup: &Setup) -> Vec<&Leg> {
     let outermost: Vec<_> = setup.legs.iter().filter(|leg| leg.depth == 0).collect();

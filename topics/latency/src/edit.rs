@@ -1,10 +1,12 @@
-//! Rewrites the text of a request when the reader presses a trip. All other lines stay as they were
-//! typed.
+//! Rewrites the text of a request when the reader presses a button, for example from `db 5 ms` to
+//! `2 × db 5 ms`. All other lines stay as they were typed.
+//!
+//! A *leg* is a step of the request, and a *trip* is one run of its operation.
 
 use crate::legs::Leg;
 use crate::model::numbers::NumberSet;
 use crate::model::path::{Distribution, MOST_TIMES};
-use crate::model::read::{self, Amount, around_amount};
+use crate::model::read::{self, Concurrency, around_amount};
 use crate::model::show::time;
 use crate::model::table::NUMBERS;
 use crate::settings::Action;
@@ -52,20 +54,22 @@ impl Change {
             Change::Parallel => ("In parallel: ", Action::Parallel(line)),
             Change::Remove => ("Remove: ", Action::Remove(line)),
         };
-        Some(([label, &leg.name()].concat(), act))
+        Some((format!("{label}{}", leg.name()), act))
     }
 
-    /// How the step runs afterwards, and how often. `None`: it is gone.
-    fn result(self, leg: &Leg) -> Result<Option<(Amount, u32)>, &'static str> {
+    /// Whether the step runs in series or in parallel after the change, and how often. `None` if
+    /// the change removes it, and an error if the step does not allow the change.
+    fn result(self, leg: &Leg) -> Result<Option<(Concurrency, u32)>, &'static str> {
+        if self != Change::Remove && !leg.is_countable {
+            return Err("this step is not a single trip: change it in the text");
+        }
+
         let mut counts = COUNTS.into_iter();
-        let (amount, count) = match self {
+        let (concurrency, count) = match self {
             Change::Remove if leg.depth > 0 => {
                 return Err("this step belongs to another: take that one away");
             }
             Change::Remove => return Ok(None),
-            _ if !leg.is_countable => {
-                return Err("this step is not a single trip: change it in the text");
-            }
             Change::Vary if leg.route.is_some() => {
                 return Err("the distance sets this time: change it in the text");
             }
@@ -75,24 +79,27 @@ impl Change {
             Change::Vary if leg.count > MOST_SAMPLED => {
                 return Err("at most 1,000 trips of a step can vary");
             }
-            Change::Vary => (leg.amount, leg.count),
-            Change::Fewer => {
-                (leg.amount, counts.rfind(|it| *it < leg.count).ok_or("only one is left")?)
-            }
+            Change::Vary => (leg.concurrency, leg.count),
+            Change::Fewer => (
+                leg.concurrency,
+                counts.rfind(|count| *count < leg.count).ok_or("only one is left")?,
+            ),
             Change::More => (
-                leg.amount,
-                counts.find(|it| *it > leg.count).ok_or("a step runs 100,000 times at most")?,
+                leg.concurrency,
+                counts
+                    .find(|count| *count > leg.count)
+                    .ok_or("a step runs 100,000 times at most")?,
             ),
             Change::Parallel if leg.count == 1 => {
                 return Err("one trip cannot run in parallel: add more first");
             }
-            Change::Parallel if leg.is_parallel() => (Amount::Once, leg.count),
-            Change::Parallel => (Amount::Fan { need: None, of: None }, leg.count),
+            Change::Parallel if leg.is_parallel() => (Concurrency::Serial, leg.count),
+            Change::Parallel => (Concurrency::Parallel { need: None, of: None }, leg.count),
         };
-        if amount != Amount::Once && count > MOST_SAMPLED {
+        if concurrency != Concurrency::Serial && count > MOST_SAMPLED {
             return Err("at most 1,000 trips run in parallel");
         }
-        Ok(Some((amount, count)))
+        Ok(Some((concurrency, count)))
     }
 }
 
@@ -100,17 +107,28 @@ impl Change {
 pub fn changed(setup: &Setup, leg: &Leg, change: Change) -> Result<String, String> {
     let result = change.result(leg)?;
     let numbers = setup.settings.number_set();
-    let later = setup.legs.iter().filter(|other| other.line > leg.line);
-    let last = later.take_while(|other| other.depth > leg.depth).last().unwrap_or(leg).line;
-    let lines = setup.text.lines().enumerate().filter_map(|(index, line)| match result {
-        _ if !(leg.line..=last).contains(&index) => Some(line.to_string()),
-        Some(_) if change == Change::Vary => Some(with_tail(line, leg, numbers)),
-        Some((amount, count)) => Some(with_amount(line, amount, count, numbers)),
-        None => None,
-    });
-    Ok(lines.into_iter().collect::<Vec<_>>().join("\n"))
+    let later_legs = setup.legs.iter().filter(|other| other.line > leg.line);
+    let nested_legs = later_legs.take_while(|other| other.depth > leg.depth);
+    let lines_of_step = leg.line..=nested_legs.last().unwrap_or(leg).line;
+
+    let mut lines = Vec::new();
+    for (index, line) in setup.text.lines().enumerate() {
+        if !lines_of_step.contains(&index) {
+            lines.push(line.to_string());
+            continue;
+        }
+        match result {
+            Some(_) if change == Change::Vary => lines.push(with_tail(line, leg, numbers)),
+            Some((concurrency, count)) => {
+                lines.push(with_amount(line, concurrency, count, numbers))
+            }
+            None => {}
+        }
+    }
+    Ok(lines.join("\n"))
 }
 
+/// The time of one run, if that is always the same and above zero.
 fn fixed_ns(leg: &Leg) -> Option<f64> {
     match leg.time {
         Some(Distribution::Fixed(ns)) if ns > 0.0 => Some(ns),
@@ -118,36 +136,39 @@ fn fixed_ns(leg: &Leg) -> Option<f64> {
     }
 }
 
+/// The line with a p99 of `TAIL` times its fixed time.
 fn with_tail(line: &str, leg: &Leg, numbers: NumberSet) -> String {
     let ns = fixed_ns(leg).unwrap_or(0.0);
     let p99 = time(ns * f64::from(TAIL));
     let tail = format!(" p99 {p99}");
-    let appended = [line.trim_end(), &tail].concat();
+    let appended = format!("{}{tail}", line.trim_end());
     if let Some(step) = read::step(without_bullet(appended.trim()), numbers)
         && step.delays == [Distribution::LogNormal(ns, read::time_ns(&p99).unwrap_or(0.0))]
     {
         return appended;
     }
+
     // A calculation or a name from the table takes no p99, so its time is written out.
     let indent = line.strip_suffix(line.trim_start()).unwrap_or_default();
     with_amount(
         &format!("{indent}{}: {}{tail}", leg.written_name, time(ns)),
-        leg.amount,
+        leg.concurrency,
         leg.count,
         numbers,
     )
 }
 
-fn with_amount(line: &str, amount: Amount, count: u32, numbers: NumberSet) -> String {
+/// The line with another count, such as `3 × ` or `all of 3 × `.
+fn with_amount(line: &str, concurrency: Concurrency, count: u32, numbers: NumberSet) -> String {
     let step = without_bullet(line.trim());
     let indent = line.trim_end().strip_suffix(step).unwrap_or_default();
     let (before, after) = around_amount(step, numbers);
-    let awaited = match amount {
-        Amount::Once if count == 1 => return [indent, &before, &after].concat(),
-        Amount::Once => String::new(),
-        Amount::Fan { need: None, .. } => "all of ".into(),
-        Amount::Fan { need: Some(1), .. } => "first of ".into(),
-        Amount::Fan { need: Some(need), .. } => number(need.min(count)) + " of ",
+    let awaited = match concurrency {
+        Concurrency::Serial if count == 1 => return format!("{indent}{before}{after}"),
+        Concurrency::Serial => String::new(),
+        Concurrency::Parallel { need: None, .. } => "all of ".into(),
+        Concurrency::Parallel { need: Some(1), .. } => "first of ".into(),
+        Concurrency::Parallel { need: Some(need), .. } => number(need.min(count)) + " of ",
     };
     format!("{indent}{before}{awaited}{} × {after}", number(count))
 }
@@ -155,42 +176,38 @@ fn with_amount(line: &str, amount: Amount, count: u32, numbers: NumberSet) -> St
 /// The text with the trip of the latency number `id`, counted from 1, or with more of it if it is
 /// there already.
 pub fn added(setup: &Setup, id: u32) -> Result<String, String> {
-    let place = (id as usize).wrapping_sub(1);
-    let trip = trip_line(setup, place).ok_or_else(|| no_such("operation", id, NUMBERS.len()))?;
-    match (step_with_trip(setup, place), setup.text.trim_end()) {
+    let number_index = (id as usize).wrapping_sub(1);
+    let trip =
+        trip_line(setup, number_index).ok_or_else(|| no_such("operation", id, NUMBERS.len()))?;
+    match (step_with_trip(setup, number_index), setup.text.trim_end()) {
         (Some(leg), _) => changed(setup, leg, Change::More),
         (None, "") => Ok(trip),
         (None, text) => Ok(format!("{text}\n{trip}")),
     }
 }
 
-/// The line of text that makes the trip of `NUMBERS[place]`.
-fn trip_line(setup: &Setup, place: usize) -> Option<String> {
-    Some(match place {
+/// The line of text that makes the trip of `NUMBERS[number_index]`.
+fn trip_line(setup: &Setup, number_index: usize) -> Option<String> {
+    Some(match number_index {
         OCEAN => setup.settings.user.line(),
         DATACENTER => "datacenter round trip".into(),
-        _ => NUMBERS.get(place)?.names.first().copied().unwrap_or_default().into(),
+        _ => NUMBERS.get(number_index)?.names.first().copied().unwrap_or_default().into(),
     })
 }
 
-/// The step whose count rises when the trip of `NUMBERS[place]` is added.
-pub fn step_with_trip(setup: &Setup, place: usize) -> Option<&Leg> {
-    let trip = trip_line(setup, place)?;
+/// The step whose count rises when the trip of `NUMBERS[number_index]` is added.
+pub fn step_with_trip(setup: &Setup, number_index: usize) -> Option<&Leg> {
+    let trip = trip_line(setup, number_index)?;
     setup.legs.iter().find(|leg| {
         let has_line = setup.text.lines().nth(leg.line).is_some_and(|line| line.ends_with(&trip));
-        leg.depth == 0
-            && leg.is_countable
-            && (has_line || (place != OCEAN && leg.number == Some(place)))
+        // The ocean trip depends on the user's city, so only its exact line identifies it.
+        let has_number = number_index != OCEAN && leg.number == Some(number_index);
+        leg.depth == 0 && leg.is_countable && (has_line || has_number)
     })
 }
 
 /// The text without its steps. The budget stays.
 pub fn cleared(setup: &Setup) -> String {
-    setup
-        .path
-        .budget
-        .and_then(|(_, line)| setup.text.lines().nth(line))
-        .unwrap_or_default()
-        .trim()
-        .into()
+    let budget_line = setup.path.budget.and_then(|(_, line)| setup.text.lines().nth(line));
+    budget_line.unwrap_or_default().trim().into()
 }

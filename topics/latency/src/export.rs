@@ -6,12 +6,13 @@ use crate::model::show::{humanised, time};
 use crate::model::table::{NUMBERS, PUBLICATIONS};
 use crate::picture::ViewCache;
 use crate::world::World;
-use crate::{costs, probes, sheet};
+use crate::{probes, request_times, sheet};
 use explainer::Table;
 
 const HEAD: [&str; 7] =
     ["Operation", "Conditions", "Source", "ns", "Time", "If 1 ns were 1 s", "Remark"];
 const SOURCES_TSV: &str = include_str!("../data/sources.tsv");
+/// The source of the rows that describe the reader's request.
 const OWN: &str = "your path";
 const WHOLE: &str = "The whole request";
 const MEDIAN: &str = "median";
@@ -20,20 +21,29 @@ const P99: &str = "99th percentile";
 pub fn table(world: &World, view_cache: &ViewCache) -> Table {
     let mut rows = Vec::new();
     for number in NUMBERS {
-        for said in number.said {
+        for figure in number.said {
             let source =
-                PUBLICATIONS.get(usize::from(said.by)).map_or("", |publication| publication.name);
-            let conditions = if said.derived { "computed from a rate" } else { number.conditions };
-            rows.push(row([number.name, conditions, source], Some(said.ns), &time(said.ns), ""));
+                PUBLICATIONS.get(usize::from(figure.by)).map_or("", |publication| publication.name);
+            let conditions =
+                if figure.derived { "computed from a rate" } else { number.conditions };
+            rows.push(row(
+                [number.name, conditions, source],
+                Some(figure.ns),
+                &time(figure.ns),
+                "",
+            ));
         }
     }
-    for it in MEASUREMENTS.iter().filter(|_| world.number_set() == NumberSet::Today) {
-        let name = NUMBERS.get(it.row).map_or(it.name, |number| number.name);
-        let source = NumberSet::Today.citation(it.row).unwrap_or_default();
-        let url = source_url(it.source, it.year).unwrap_or_default();
-        rows.push(row([name, it.conditions, &source], Some(it.ns), &time(it.ns), url));
+    if world.number_set() == NumberSet::Today {
+        for today in MEASUREMENTS.iter() {
+            let name = NUMBERS.get(today.row).map_or(today.name, |number| number.name);
+            let source = NumberSet::Today.citation(today.row).unwrap_or_default();
+            let url = source_url(today.source, today.year).unwrap_or_default();
+            rows.push(row([name, today.conditions, &source], Some(today.ns), &time(today.ns), url));
+        }
     }
     for (key, found) in &view_cache.found {
+        // The cost of a misprediction is derived from two benchmarks, and has no title of its own.
         let what = probes::title(key).map_or("Branch mispredict", |(_, title)| title);
         rows.push(row(
             [what, "median of several rounds", "measured here"],
@@ -46,10 +56,12 @@ pub fn table(world: &World, view_cache: &ViewCache) -> Table {
     Table { head: HEAD.map(String::from).to_vec(), rows, numeric_columns: &["ns"] }
 }
 
+/// Looks up the address of a source in `data/sources.tsv`.
 pub fn source_url(source: &str, year: &str) -> Option<&'static str> {
     SOURCES_TSV.lines().find_map(|line| line.strip_prefix(&format!("{source}\t{year}\t")))
 }
 
+/// One row with the columns of `HEAD`. `shown` is the time as text.
 fn row(
     [what, conditions, source]: [&str; 3],
     ns: Option<f64>,
@@ -61,31 +73,35 @@ fn row(
     [what, conditions, source, &number, shown, &scaled, remark].map(String::from).to_vec()
 }
 
+/// Two rows for each step (median and p99), one for any other line with a result or a remark, and
+/// two for the whole request.
 fn request_rows(world: &World) -> Vec<Vec<String>> {
     let page = sheet::page(world);
     let outcome = world.setup.outcome();
-    let steps: Vec<_> = costs::steps(world).collect();
+    let steps: Vec<_> = request_times::steps(world).collect();
     let mut rows = Vec::new();
     for (line, (text, note)) in page.text.lines().zip(page.notes).enumerate() {
         let problem = note.error.map(|error| error.why).or(note.doubt).unwrap_or_default();
         let remarks =
             [note.reading, note.range, problem].into_iter().filter(|remark| !remark.is_empty());
         let remark = remarks.into_iter().collect::<Vec<_>>().join("; ");
-        if let Some(took) =
-            outcome.rows.get(line).filter(|took| steps.contains(&line) && took.ran > 0.0)
+        if let Some(times) =
+            outcome.rows.get(line).filter(|times| steps.contains(&line) && times.ran > 0.0)
         {
             let label = &world.setup.path.lines[line].label;
-            let [_, p99] = costs::step_times(took);
-            let p99 = if took.p99 == took.median { &note.result } else { &p99 };
-            rows.push(row([label, MEDIAN, OWN], Some(took.median), &note.result, &remark));
-            rows.push(row([label, P99, OWN], Some(took.p99), p99, ""));
+            let [_, p99] = request_times::step_times(times);
+            let p99 = if times.p99 == times.median { &note.result } else { &p99 };
+            rows.push(row([label, MEDIAN, OWN], Some(times.median), &note.result, &remark));
+            rows.push(row([label, P99, OWN], Some(times.p99), p99, ""));
         } else if !note.result.is_empty() || !remark.is_empty() {
             rows.push(row([text.trim(), "", OWN], None, &note.result, &remark));
         }
     }
-    if let Some(total) = page.total.filter(|_| !steps.is_empty()) {
+    if let Some(total) = page.total
+        && !steps.is_empty()
+    {
         let ([median_ns, p99_ns], p99) = if world.setup.path.varies() {
-            (costs::shown_times(&world.setup), costs::p99(world))
+            (request_times::shown_times(&world.setup), request_times::p99(world))
         } else {
             ([outcome.median; 2], total.value.clone())
         };
@@ -111,13 +127,16 @@ mod tests {
             let page = player.annotated_text();
             let mut rows = player.table().unwrap().rows;
             rows.retain(|row| row[2] == super::OWN);
+
             for note in page.notes {
-                let said = [note.result, note.range, note.error.unwrap_or_default().why];
+                let stated = [note.result, note.range, note.error.unwrap_or_default().why];
                 assert!(
-                    rows.iter().any(|row| said.iter().all(|it| row.concat().contains(it))),
-                    "{query}: {said:?}"
+                    rows.iter().any(|row| stated.iter().all(|text| row.concat().contains(text))),
+                    "{query}: {stated:?}"
                 );
             }
+
+            // The last two rows are the total. Column 4 is “Time”, and column 6 is “Remark”.
             let total = page.total.unwrap();
             let [.., median, p99] = &rows[..] else { panic!("{query}") };
             assert_eq!((&median[4], &median[6]), (&total.value, &total.left_out), "{query}");

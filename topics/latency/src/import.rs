@@ -1,7 +1,8 @@
-//! The reader's own data.
+//! The reader's own request text: how it is recognised in a paste and stored in a link. This also
+//! remembers what the reader is adjusting, so that the picture can show the request from before.
 
-use crate::draws::RequestSamples;
 use crate::presets::Preset;
+use crate::sampling::RequestSamples;
 use crate::settings::{Setting, Settings};
 use estimate::TextLimit;
 use explainer::settings::SettingKey;
@@ -29,7 +30,7 @@ pub struct Data {
     pub baseline_samples: Rc<RefCell<Option<Rc<RequestSamples>>>>,
 }
 
-/// A series of changes, during which the picture keeps its scale.
+/// What the reader is changing step by step. Meanwhile the picture keeps its scale.
 #[derive(Clone)]
 pub enum Adjustment {
     Setting(Setting),
@@ -42,16 +43,16 @@ impl Data {
     pub fn track_typing(&mut self, old: &str, new: &str) {
         let is_same = |(old, new): &(&str, &str)| old == new;
         let line = old.lines().zip(new.lines()).take_while(is_same).count();
-        let below = old.lines().rev().zip(new.lines().rev()).take_while(is_same).count();
-        let changed = old.lines().count().max(new.lines().count()).saturating_sub(line + below);
-        match self.adjustment {
-            _ if changed == 0 => {}
-            _ if changed > 1 => self.adjustment = None,
-            Some(Adjustment::Line(known, _)) if known == line => {}
-            _ => {
-                self.adjustment = Some(Adjustment::Line(line, old.into()));
-                self.baseline_samples = Rc::new(RefCell::clone(&self.samples));
-            }
+        let same_lines_below = old.lines().rev().zip(new.lines().rev()).take_while(is_same).count();
+        let changed =
+            old.lines().count().max(new.lines().count()).saturating_sub(line + same_lines_below);
+        let is_same_line =
+            matches!(self.adjustment, Some(Adjustment::Line(tracked, _)) if tracked == line);
+        if changed > 1 {
+            self.adjustment = None;
+        } else if changed == 1 && !is_same_line {
+            self.adjustment = Some(Adjustment::Line(line, old.into()));
+            self.baseline_samples = Rc::new(RefCell::clone(&self.samples));
         }
     }
 
@@ -66,21 +67,24 @@ impl Data {
         } else {
             self.adjustment.as_ref()?
         };
+
         match adjustment {
             Adjustment::Line(_, text) => Some((text.clone(), "earlier")),
             Adjustment::Setting(setting) => {
                 let index = Settings::SCHEMA.iter().position(|spec| spec.is(*setting))?;
-                let mut usual = settings.clone();
-                usual.set(index, Settings::SCHEMA[index].default);
+                let mut at_default = settings.clone();
+                at_default.set(index, Settings::SCHEMA[index].default);
                 let label =
                     if *setting == Setting::User { "from Amsterdam" } else { "at the default" };
-                Some((usual.example().into(), label))
+                Some((at_default.example().into(), label))
             }
         }
     }
 }
 
-/// The reports of ab, wrk and hey, or lines that mostly end in a time which is not a setting.
+/// How well a pasted text suits this topic. It certainly does if it is a report of the load
+/// generators ab, wrk or hey. It may if most lines look like `db: 5 ms`, and are no timeouts or
+/// other configuration.
 fn fit(text: &str) -> Fit {
     const HEADINGS: [&str; 3] =
         ["percentage of the requests served", "latency distribution", "thread stats"];
@@ -92,14 +96,16 @@ fn fit(text: &str) -> Fit {
     {
         return Fit::Certain;
     }
+
     let is_step = |line: &&str| {
         let number = ["ms", "us"].iter().find_map(|unit| line.trim_end().strip_suffix(unit));
         let label = line.split([':', '=']).next().unwrap_or_default();
         !SETTINGS.iter().any(|word| label.contains(word))
-            && number.is_some_and(|it| {
-                it.trim_end().ends_with(char::is_numeric) && it.contains([':', '=', '%'])
+            && number.is_some_and(|start| {
+                start.trim_end().ends_with(char::is_numeric) && start.contains([':', '=', '%'])
             })
     };
+
     Fit::Possible.only_if(2 * text.lines().filter(is_step).count() > text.lines().count())
 }
 
@@ -116,14 +122,16 @@ impl OwnData for Data {
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "path").then(|| {
-            self.path = Some(LIMIT.clip(value).as_ref().into());
-            LIMIT.check(value)
-        })
+        if key != "path" {
+            return None;
+        }
+        self.path = Some(LIMIT.clip(value).as_ref().into());
+        Some(LIMIT.check(value))
     }
 
-    fn setting_chosen(&mut self, knob: &SettingSpec) {
-        let Some(&setting) = Setting::ALL.iter().find(|setting| knob.is(**setting)) else { return };
+    /// A setting of an example request brings that example back, in place of the reader's text.
+    fn setting_chosen(&mut self, spec: &SettingSpec) {
+        let Some(&setting) = Setting::ALL.iter().find(|setting| spec.is(**setting)) else { return };
         if setting == Setting::Preset || !Preset::of_setting(setting).is_empty() {
             self.path = None;
         }

@@ -1,28 +1,30 @@
-//! The steps of a request as the picture and the buttons see them: which trip each makes, and how
-//! often.
+//! A *leg* is one step of a request, with all that the picture and the buttons need to know about
+//! it: which operation (*trip*) it makes, how often, and where. It is derived from the parsed
+//! `Path`.
 
-use crate::costs::{Copies, copies};
 use crate::model::attempts::Attempts;
 use crate::model::cities::{self, CITIES, City};
 use crate::model::light::mentions;
 use crate::model::numbers::NumberSet;
 use crate::model::path::{Distribution, Kind, Line, Path};
-use crate::model::read::{self, Amount};
+use crate::model::read::{self, Concurrency};
 use crate::model::script::{self, Entry};
 use crate::model::table::{NUMBERS, named};
+use crate::request_times::{Copies, copies};
 use crate::trips::{COASTS, OCEAN, Site, Trip};
 use draw::scene::Token;
 use explainer::words;
 
-/// The city that stands for California.
+/// The city whose position is used for California.
 pub const CALIFORNIA: &str = "San Francisco";
 
 pub struct Leg {
     /// The index of its line in the text.
     pub line: usize,
+    /// How many levels deep it is nested. A top-level step has 0.
     pub depth: usize,
     pub label: String,
-    /// Its `name` according to the text, whatever an author calls it.
+    /// Its `name` according to the text, before a link renames it.
     pub written_name: String,
     /// The latency number that gives its time, as an index into `NUMBERS`.
     pub number: Option<usize>,
@@ -32,16 +34,19 @@ pub struct Leg {
     pub is_unnamed: bool,
     /// How often it runs, in series or in parallel.
     pub count: u32,
-    pub amount: Amount,
+    pub concurrency: Concurrency,
     /// The time of one run, unless that is a sum of several times.
     pub time: Option<Distribution>,
     /// Whether its count can be rewritten: it has no lines under it, and needs no other line.
     pub is_countable: bool,
     /// The cities between which it travels.
     pub route: Option<[&'static City; 2]>,
+    /// For a cache, the share of hits, from 0 to 1.
     pub hit_ratio: Option<f64>,
     pub attempts: Option<Attempts>,
+    /// The times of its parallel copies, if it is a fan-out.
     pub copies: Option<Copies>,
+    /// Whether it would be faster than light in a fibre.
     pub is_too_fast: bool,
     /// If each of its parallel copies does nothing but take the first answer of several replicas:
     /// how many those are.
@@ -58,38 +63,45 @@ impl Leg {
     fn new(path: &Path, index: usize, line: &Line, entry: &Entry) -> Leg {
         let text = &entry.source.typed;
         let step = entry.step();
+
+        // A line stands alone if it means the same without the other lines.
         let stands_alone = entry.source.start.is_some()
             && read::step(&entry.source.text, entry.source.numbers).as_ref() == step;
-        let (amount, times) =
-            step.as_ref().map_or((Amount::Once, 1), |step| (step.many, step.times));
+        let (concurrency, times) =
+            step.as_ref().map_or((Concurrency::Serial, 1), |step| (step.concurrency, step.times));
         let number = NUMBERS.iter().position(|number| line.working.contains(number.name));
+        let measurement =
+            step.and_then(|step| entry.source.numbers.measurement(step.reading.known?));
+        let measured_site = match measurement.map(|measurement| measurement.place) {
+            Some("ssd") => Some(Site::Ssd),
+            Some("datacenter") => Some(Site::Datacenter),
+            _ => None,
+        };
+
         let leg = Leg {
             written_name: String::new(),
             line: index,
             depth: line.depth,
             label: line.label.clone(),
             number,
-            measured_site: match step
-                .and_then(|it| entry.source.numbers.measurement(it.reading.known?))
-                .map(|it| it.place)
-            {
-                Some("ssd") => Some(Site::Ssd),
-                Some("datacenter") => Some(Site::Datacenter),
-                _ => None,
-            },
+            measured_site,
             is_unnamed: named(&line.label).is_some_and(|named| number == Some(named)),
-            count: if let Amount::Fan { of: Some(of), .. } = amount { of } else { times },
-            amount,
+            count: if let Concurrency::Parallel { of: Some(of), .. } = concurrency {
+                of
+            } else {
+                times
+            },
+            concurrency,
             time: step
                 .as_ref()
                 .filter(|step| step.delays.len() == 1)
                 .and_then(|step| step.delays.first().cloned()),
             is_countable: step
                 .as_ref()
-                .is_some_and(|step| !step.head && stands_alone && step.attempts.is_none()),
+                .is_some_and(|step| !step.opens_group && stands_alone && step.attempts.is_none()),
             attempts: step.and_then(|step| step.attempts.clone()),
             route: route(number, text),
-            hit_ratio: step.and_then(|step| step.share),
+            hit_ratio: step.and_then(|step| step.hit_ratio),
             copies: copies(path, index),
             is_too_fast: line.too_fast,
             replicas: None,
@@ -97,23 +109,25 @@ impl Leg {
         Leg { written_name: leg.name(), ..leg }
     }
 
+    /// Whether a link has given it another name than the text does.
     pub fn is_renamed(&self) -> bool {
         self.name() != self.written_name
     }
 
     pub fn has_retries(&self) -> bool {
-        self.attempts.as_ref().is_some_and(|it| !it.backoffs.is_empty())
+        self.attempts.as_ref().is_some_and(|attempts| !attempts.backoffs.is_empty())
     }
 
     pub fn is_parallel(&self) -> bool {
-        self.amount != Amount::Once
+        self.concurrency != Concurrency::Serial
     }
 
+    /// The hardware that it waits for, if that is known.
     pub fn site(&self) -> Option<Site> {
-        self.route
-            .map(|_| Site::Earth)
-            .or(self.number.map(|number| Trip::of(number).site))
-            .or(self.measured_site)
+        if self.route.is_some() {
+            return Some(Site::Earth);
+        }
+        self.number.map(|number| Trip::of(number).site).or(self.measured_site)
     }
 
     pub fn colour(&self) -> Token {
@@ -133,7 +147,7 @@ impl Leg {
 
     /// Its trip, if the text has no name of its own for it.
     pub fn plain_trip(&self) -> Option<Trip> {
-        self.number.filter(|_| self.is_unnamed).map(Trip::of)
+        if self.is_unnamed { self.number.map(Trip::of) } else { None }
     }
 
     /// Such as “shards × 100”, for its label or a short form of it.
@@ -167,16 +181,20 @@ impl Leg {
     }
 }
 
+/// One leg for each step of the request, in the order of their lines.
 pub fn legs(text: &str, path: &Path, numbers: NumberSet) -> Vec<Leg> {
-    let steps = script::read(text, numbers)
-        .into_iter()
-        .zip(&path.lines)
-        .enumerate()
-        .filter(|(_, (_, line))| line.kind == Kind::Step);
-    let mut legs: Vec<_> =
-        steps.map(|(index, (entry, line))| Leg::new(path, index, line, &entry)).collect();
+    let entries = script::read(text, numbers);
+    let mut legs = Vec::new();
+    for (index, (entry, line)) in entries.iter().zip(&path.lines).enumerate() {
+        if line.kind == Kind::Step {
+            legs.push(Leg::new(path, index, line, entry));
+        }
+    }
+
     let replicas: Vec<_> = (0..legs.len()).map(|index| replicas(legs.get(index..)?)).collect();
-    legs.iter_mut().zip(replicas).for_each(|(leg, replicas)| leg.replicas = replicas);
+    for (leg, replicas) in legs.iter_mut().zip(replicas) {
+        leg.replicas = replicas;
+    }
     legs
 }
 
@@ -185,15 +203,17 @@ fn replicas(legs: &[Leg]) -> Option<u32> {
     let [outer, inner, later @ ..] = legs else { return None };
     let has_one_step =
         inner.depth > outer.depth && later.first().is_none_or(|next| next.depth <= outer.depth);
-    match (outer.amount, inner.amount) {
-        (Amount::Fan { of: Some(_), .. }, Amount::Fan { need: Some(1), of }) if has_one_step => {
-            of.filter(|of| *of > 1)
-        }
+    match (outer.concurrency, inner.concurrency) {
+        (
+            Concurrency::Parallel { of: Some(_), .. },
+            Concurrency::Parallel { need: Some(1), of },
+        ) if has_one_step => of.filter(|of| *of > 1),
         _ => None,
     }
 }
 
-/// The two cities of a line, in the order in which it names them last.
+/// The start and the destination of a step that travels between two cities. Two cities in `text`
+/// are ordered by their last mention.
 fn route(number: Option<usize>, text: &str) -> Option<[&'static City; 2]> {
     let to_california = |from: &str| Some([cities::find(from)?, cities::find(CALIFORNIA)?]);
     let found: Vec<_> = CITIES.iter().filter(|city| mentions(text, city.name)).collect();
@@ -201,8 +221,10 @@ fn route(number: Option<usize>, text: &str) -> Option<[&'static City; 2]> {
         (Some(OCEAN), _) => to_california("Amsterdam"),
         (Some(COASTS), _) => to_california("New York"),
         (_, [from]) if text.contains("to California") => to_california(from.name),
-        (_, [one, other]) if text.rfind(one.name) < text.rfind(other.name) => Some([one, other]),
-        (_, [one, other]) => Some([other, one]),
+        (_, [first, second]) if text.rfind(first.name) < text.rfind(second.name) => {
+            Some([first, second])
+        }
+        (_, [first, second]) => Some([second, first]),
         _ => None,
     }
 }

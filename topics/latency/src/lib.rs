@@ -1,10 +1,10 @@
-//! The latency explainer: the latency numbers, and the time of a request that consists of steps.
+//! The latency explainer: the well-known latency numbers, and the time of a request that consists
+//! of steps. `model` parses and samples the request. The README has a map of the code.
 
 mod actions;
 mod budget;
 mod calls;
-mod costs;
-mod draws;
+mod captions;
 mod edit;
 mod export;
 mod guess;
@@ -17,10 +17,11 @@ mod picture;
 mod presets;
 mod probes;
 mod readouts;
+mod request_times;
+mod sampling;
 mod settings;
 mod sheet;
 mod sliders;
-mod story;
 mod study;
 mod subjects;
 mod suggestions;
@@ -42,17 +43,20 @@ impl Explainer for World {
         slug: "latency",
         title: "Latency numbers",
         question: "How long does each operation take, and how long does a whole request take?",
-        claim: "An L1 cache hit and a round trip across an ocean are eight orders of magnitude apart. A request that waits for many servers is as slow as the slowest.",
+        claim: "An L1 cache hit and a round trip across an ocean are eight orders of magnitude \
+                apart. A request that waits for many servers is as slow as the slowest.",
         pace: SECOND,
         first: "request=trips&show=journey&numbers=today&play=1",
         opening: "request=trips&show=journey&numbers=today&t=0.5",
         sources: &[
             Source {
-                what: "Dean, Software Engineering Advice from Building Large-Scale Distributed Systems, about 2007",
+                what: "Dean, Software Engineering Advice from Building Large-Scale Distributed \
+                       Systems, about 2007",
                 url: "https://static.googleusercontent.com/media/research.google.com/en//people/jeff/stanford-295-talk.pdf",
             },
             Source {
-                what: "Dean, Building Software Systems at Google and Lessons Learned, Stanford 2010",
+                what: "Dean, Building Software Systems at Google and Lessons Learned, Stanford \
+                       2010",
                 url: "https://static.googleusercontent.com/media/research.google.com/en//people/jeff/Stanford-DL-Nov-2010.pdf",
             },
             Source {
@@ -89,13 +93,21 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "Each quoted number is from one machine on one day. Most of Dean’s are from the 2000s; “All sources” shows later measurements.",
-            "Today’s numbers are mostly from fast cloud machines without load. A line shows its source’s range, but calculates with the typical time.",
+            "Each quoted number is from one machine on one day. Most of Dean’s are from the 2000s; \
+             “All sources” shows later measurements.",
+            "Today’s numbers are mostly from fast cloud machines without load. A line shows its \
+             source’s range, but calculates with the typical time.",
             "No trend is extrapolated to years without measurements.",
-            "The times of steps are independent of each other. In real systems, slow steps come together because they share a cause: a pause, a full queue, a busy neighbour.",
-            "A time such as “10 ms p99 60 ms” is log-normal. Real latencies have longer tails, and often several peaks. That matters most for a fan-out, whose p99 depends on calls far beyond their own p99.",
-            "A trip from the table always takes the same time, so many in parallel take as long as one. “Vary” gives it a p99 of five times its median, which is an example and no measurement.",
-            "Trips in parallel do not slow each other down. A real drive or server does only so much at once.",
+            "The times of steps are independent of each other. In real systems, slow steps come \
+             together because they share a cause: a pause, a full queue, a busy neighbour.",
+            "A time such as “10 ms p99 60 ms” is log-normal. Real latencies have longer tails, and \
+             often several peaks. That matters most for a fan-out, whose p99 depends on calls far \
+             beyond their own p99.",
+            "A trip from the table always takes the same time, so many in parallel take as long as \
+             one. “Vary” gives it a p99 of five times its median, which is an example and no \
+             measurement.",
+            "Trips in parallel do not slow each other down. A real drive or server does only so \
+             much at once.",
             "There are no queues: a request takes as long under load as without.",
         ],
         agreement: include_str!("../agreement.txt"),
@@ -105,11 +117,13 @@ impl Explainer for World {
                 touches: &["path"],
             },
             Correction {
-                what: "budgets, timeouts, totals, variables and restated times are not added as steps, and 1000,000 is a million",
+                what: "budgets, timeouts, totals, variables and restated times are not added as \
+                       steps, and 1000,000 is a million",
                 touches: &["path"],
             },
             Correction {
-                what: "“S3 GET” is its median and no longer its p99, more names are known and match only whole, and a sum’s stated result is checked",
+                what: "“S3 GET” is its median and no longer its p99, more names are known and \
+                       match only whole, and a sum’s stated result is checked",
                 touches: &["path"],
             },
             Correction {
@@ -117,7 +131,8 @@ impl Explainer for World {
                 touches: &["numbers=today"],
             },
             Correction {
-                what: "a round trip takes 42 ms over 4G and 31 ms over 5G, instead of 21 ms and 19 ms",
+                what: "a round trip takes 42 ms over 4G and 31 ms over 5G, instead of 21 ms and 19 \
+                       ms",
                 touches: &["path~4g", "path~5g", "path~lte", "path~mobile"],
             },
         ],

@@ -1,5 +1,6 @@
-//! An author's names for the steps of a request. Each stays with its step when the reader adds or
-//! removes others.
+//! Custom names for the steps of a request, which a link gives as `names.steps=auth,depots`. The
+//! nth name belongs to the nth step that the run has ever had, so it stays with its step when the
+//! reader adds or removes others.
 
 use crate::legs::{Leg, legs};
 use crate::model::numbers::NumberSet;
@@ -11,8 +12,9 @@ pub const STEPS: &str = "steps";
 
 #[derive(Clone)]
 pub struct StepNames {
+    /// The names from the link.
     own: Names,
-    /// Every step that the run has had, in the order of the author's list.
+    /// Every step that the run has had, in the order of the link's names.
     known: Vec<KnownStep>,
 }
 
@@ -28,10 +30,14 @@ impl StepNames {
     /// by default.
     pub fn new(own: &Names, settings: &Settings, text: &str, steps: &[Leg]) -> StepNames {
         let mut names = StepNames { own: own.clone(), known: Vec::new() };
-        let usual =
+        let default_text =
             Settings { preset: settings.preset, ..<Settings as SettingsSchema>::new() }.example();
-        if usual != text && usual.lines().next() == text.lines().next() {
-            names.learn(&legs(&usual, &Path::read(&usual), NumberSet::Classic));
+
+        // The same first line means that the text is a variant of the example.
+        if default_text != text && default_text.lines().next() == text.lines().next() {
+            names.learn(&legs(&default_text, &Path::read(&default_text), NumberSet::Classic));
+
+            // With other top-level steps, it is another request after all.
             if steps.iter().any(|leg| leg.depth == 0 && names.index_of(leg).is_none()) {
                 names.forget_steps();
             }
@@ -47,6 +53,7 @@ impl StepNames {
         self.known.iter().position(|step| step.name == leg.written_name)
     }
 
+    /// Appends the steps that are not known yet.
     fn learn(&mut self, steps: &[Leg]) {
         for leg in steps {
             if self.index_of(leg).is_none() {
@@ -56,7 +63,7 @@ impl StepNames {
         }
     }
 
-    /// Steps after the end of the author's list keep their names.
+    /// Gives each step its name from the link. Steps beyond the end of that list keep their own.
     pub fn rename(&mut self, path: &mut Path, steps: &mut [Leg]) {
         self.learn(steps);
         for leg in steps {
@@ -71,6 +78,7 @@ impl StepNames {
         }
     }
 
+    /// The steps that can be renamed, with their default names.
     pub fn group(&self) -> NameGroup {
         // Commas separate the names in the author's list.
         let defaults = self.known.iter().map(|step| step.label.replace(',', "")).collect();

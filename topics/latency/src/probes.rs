@@ -6,6 +6,7 @@ use crate::picture::{self, ViewCache};
 use crate::world::World;
 use explainer::{Kernel, Measured, Probe, Probes};
 
+/// Implements the page's trait `Kernel` for the model's benchmarks.
 macro_rules! kernels {
     ($($name:ty),*) => {
         $(impl Kernel for $name {
@@ -93,7 +94,7 @@ const OTHERS: [(&str, &str); 2] = [
 /// Looks up a measurement by key. Returns its index among all measurements, and its title.
 pub fn title(key: &str) -> Option<(usize, &'static str)> {
     let all = PROBES.iter().map(|probe| (probe.key, probe.title)).chain(OTHERS);
-    all.enumerate().find(|(_, (known, _))| *known == key).map(|(i, (_, title))| (i, title))
+    all.enumerate().find(|(_, (stored, _))| *stored == key).map(|(i, (_, title))| (i, title))
 }
 
 /// Maps the key of a latency number to the key of the benchmark that measures it.
@@ -113,8 +114,8 @@ pub fn measurement_key(key: &str) -> Option<&'static str> {
 }
 
 fn store(view_cache: &mut ViewCache, key: &str, found: Measured) {
-    match view_cache.found.iter_mut().find(|(known, _)| known == key) {
-        Some(known) => known.1 = found,
+    match view_cache.found.iter_mut().find(|(stored, _)| stored == key) {
+        Some(stored) => stored.1 = found,
         None => view_cache.found.push((key.to_string(), found)),
     }
 }
@@ -136,7 +137,7 @@ impl Probes<World> for MachineProbes {
         }
         store(view_cache, key, found);
         let measured = |key: &str| {
-            view_cache.found.iter().find(|(known, _)| known == key).map(|(_, found)| *found)
+            view_cache.found.iter().find(|(stored, _)| stored == key).map(|(_, found)| *found)
         };
         if let (Some(sorted), Some(shuffled)) = (measured("sorted"), measured("shuffled")) {
             // With shuffled data, half of the branches are mispredicted. So one misprediction costs

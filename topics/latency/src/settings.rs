@@ -232,7 +232,7 @@ impl SettingRules for Settings {
 
     fn matters(&self, setting: Setting) -> bool {
         match setting {
-            Setting::AxisStart | Setting::AxisEnd | Setting::Hidden => self.numbers(),
+            Setting::AxisStart | Setting::AxisEnd | Setting::Hidden => self.shows_numbers(),
             Setting::User => {
                 self.preset == Preset::Trips
                     || self.pictures == Pictures::Journey
@@ -296,14 +296,14 @@ impl Settings {
     }
 
     /// Whether the picture shows the latency numbers.
-    pub fn numbers(&self) -> bool {
+    pub fn shows_numbers(&self) -> bool {
         !matches!(self.pictures, Pictures::Request | Pictures::Sheet)
     }
 
-    /// Whether the numbers stand in a table. Only that has an axis, so a shortened axis asks for
-    /// it, too.
-    pub fn table(&self) -> bool {
-        self.pictures == Pictures::Table || (self.numbers() && *self != self.whole())
+    /// Whether the numbers are shown as a table. Only the table has an axis, so zooming the axis
+    /// selects it, too.
+    pub fn shows_table(&self) -> bool {
+        self.pictures == Pictures::Table || (self.shows_numbers() && *self != self.zoomed_out())
     }
 
     /// The ends of the axis that the settings ask for, in ns.
@@ -332,7 +332,7 @@ impl Settings {
     }
 
     /// The same settings, but the axis has its full length.
-    pub fn whole(&self) -> Settings {
+    pub fn zoomed_out(&self) -> Settings {
         Settings { axis_start: AxisStart::Picos300, axis_end: AxisEnd::Seconds1, ..self.clone() }
     }
 
@@ -341,13 +341,13 @@ impl Settings {
     pub fn axis_extension_note(&self) -> Option<String> {
         let (from, chosen) = self.chosen_ends();
         let (_, to) = self.axis();
-        let why = [
-            "The axis begins at ",
-            &time(from),
-            ", so it ends at ",
-            &time(to),
-            ": its end is at least 100 times its beginning.",
-        ];
-        (chosen < to).then(|| why.concat())
+        if chosen >= to {
+            return None;
+        }
+        Some(format!(
+            "The axis begins at {}, so it ends at {}: its end is at least 100 times its beginning.",
+            time(from),
+            time(to)
+        ))
     }
 }

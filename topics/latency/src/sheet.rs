@@ -1,12 +1,13 @@
-//! Builds the editable request description, with a note beside each line.
+//! The worksheet: an editor for the request's text. Beside each line it shows a *note*, with the
+//! line's result and how it was read, and below all lines the total.
 
-use crate::budget::{Budget, Standing};
-use crate::costs::{self, slow_phrase, step_times};
+use crate::budget::{Budget, BudgetStatus};
 use crate::import::{Data, LIMIT};
 use crate::model::path::{Kind, Line};
 use crate::model::reading::Question;
 use crate::model::show::{exact_time, part, time};
 use crate::picture;
+use crate::request_times::{self, slow_phrase, step_times};
 use crate::settings::{Pictures, Setting, Settings};
 use crate::subjects::step;
 use crate::suggestions::{self, EXAMPLES};
@@ -37,6 +38,7 @@ pub fn page(world: &World) -> Page {
     }
 }
 
+/// The note beside the line with this index.
 fn note(world: &World, index: usize, text: &str, line: &Line) -> Note {
     let reading = &world.setup.readings[index];
     let note = match &line.kind {
@@ -53,12 +55,14 @@ fn note(world: &World, index: usize, text: &str, line: &Line) -> Note {
         Kind::Budget(ns) => budget(world, *ns),
         Kind::Step => Note { subject: Some(step(index)), ..step_note(world, index) },
     };
-    let working = Some(Piece { text: line.working.clone(), struck: false })
-        .filter(|piece| !piece.text.is_empty());
+    let mut working = Vec::new();
+    if !line.working.is_empty() {
+        working.push(Piece { text: line.working.clone(), struck: false });
+    }
     Note {
         // Latency ranges need no abbreviation.
         short: note.range.clone(),
-        working: working.into_iter().collect(),
+        working,
         reading: if line.kind == Kind::Step && reading.words.is_empty() {
             "step".into()
         } else {
@@ -71,27 +75,29 @@ fn note(world: &World, index: usize, text: &str, line: &Line) -> Note {
     }
 }
 
+/// The question about an ambiguous line, with a rewritten line for each answer.
 fn clarification(question: &Question) -> Clarification {
     let choices = question
         .choices
         .iter()
-        .map(|it| Rewrite { label: it.label.clone(), line: it.line.clone() });
+        .map(|choice| Rewrite { label: choice.label.clone(), line: choice.line.clone() });
     Clarification { question: question.text.into(), choices: choices.collect() }
 }
 
-/// A calculated time. Beside the journey it has the picture's digits, so that both give it one
-/// value.
+/// Formats a time that does not vary. Beside the journey picture it is rounded as it is there, so
+/// that both show the same value.
 fn calculated(world: &World, ns: f64) -> String {
-    if world.is_journey() { time(ns) } else { costs::calculated(ns) }
+    if world.is_journey() { time(ns) } else { request_times::calculated(ns) }
 }
 
+/// The total below the lines. It names the lines that it leaves out because of errors.
 fn total(world: &World) -> Total {
     let setup = &world.setup;
     let unread: Vec<_> =
         setup.path.faults().filter_map(|(line, _)| setup.text.lines().nth(line)).collect();
     let left_out = match unread.as_slice() {
         [line] => format!("without “{}”", shortened(line.trim(), MOST_QUOTED)),
-        _ => costs::unread_lines(world).unwrap_or_default(),
+        _ => request_times::unread_lines(world).unwrap_or_default(),
     };
     let value = if setup.legs.is_empty() {
         "–".into()
@@ -99,8 +105,13 @@ fn total(world: &World) -> Total {
         calculated(world, setup.outcome().median)
     };
     if setup.path.varies() {
-        let detail = format!("p99 {}", costs::p99(world));
-        return Total { label: "Total (median)", value: costs::median(world), detail, left_out };
+        let detail = format!("p99 {}", request_times::p99(world));
+        return Total {
+            label: "Total (median)",
+            value: request_times::median(world),
+            detail,
+            left_out,
+        };
     }
     Total { label: "Total", value, detail: String::new(), left_out }
 }
@@ -111,10 +122,10 @@ fn budget(world: &World, ns: f64) -> Note {
     let Some(budget) = Budget::of(&world.setup) else {
         return Note { result: exact_time(ns), ..Note::default() };
     };
-    let result = match budget.standing {
-        Standing::TooClose => "too close to call".to_string(),
-        Standing::Kept => budget.margin() + " to spare",
-        Standing::Missed => format!("over by {}", budget.margin()),
+    let result = match budget.status {
+        BudgetStatus::TooClose => "too close to call".to_string(),
+        BudgetStatus::Kept => budget.margin() + " to spare",
+        BudgetStatus::Missed => format!("over by {}", budget.margin()),
     };
     let range = format!("{}% in time", part(world.setup.outcome().within.unwrap_or(0.0)));
     Note { result, range, ..Note::default() }
@@ -122,9 +133,9 @@ fn budget(world: &World, ns: f64) -> Note {
 
 /// The note beside a step: its median, its 99th percentile, and its share of the time of slow
 /// requests.
-fn step_note(world: &World, i: usize) -> Note {
+fn step_note(world: &World, line: usize) -> Note {
     let outcome = world.setup.outcome();
-    let Some(row) = outcome.rows.get(i) else { return Note::default() };
+    let Some(row) = outcome.rows.get(line) else { return Note::default() };
     if row.ran == 0.0 {
         return Note { result: "never runs".into(), ..Note::default() };
     }

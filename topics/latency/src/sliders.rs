@@ -14,9 +14,10 @@ const ROUND_VALUES: [f64; 8] = [1.0, 1.5, 2.0, 3.0, 4.0, 5.0, 6.0, 8.0];
 const REACH: f64 = 10.0;
 const MOST_DECIMALS: u32 = 6;
 
+/// A number in the request's text, such as `70 ms`.
 struct Number<'a> {
     line: usize,
-    /// Where it stands in its line, with its unit.
+    /// Its position in its line, with its unit.
     bytes: Range<usize>,
     text: &'a str,
     value: f64,
@@ -45,10 +46,15 @@ impl<'a> Number<'a> {
             .and_then(|line| line.get(..self.bytes.start))
             .unwrap_or("");
         let word_before = before.split_whitespace().next_back().unwrap_or("");
-        let kind = match self.unit.trim() {
-            _ if is_percentile(word_before) => word_before,
+        if is_percentile(word_before) {
+            return format!("{step}: {word_before}");
+        }
+        let unit = self.unit.trim();
+        if is_alone && !unit.is_empty() {
+            return step.into();
+        }
+        let kind = match unit {
             "" => "count",
-            _ if is_alone => return step.into(),
             "%" => "share",
             unit if unit.ends_with("ps") || unit.contains('/') => "speed",
             unit if unit.ends_with(['B', 'b']) || unit.ends_with("bytes") => "size",
@@ -58,10 +64,11 @@ impl<'a> Number<'a> {
         format!("{step}: {kind}")
     }
 
+    /// The round values that its slider can take. A count gets only whole ones.
     fn round_values(&self) -> Vec<f64> {
         let magnitude = number::magnitude(self.value);
         let all = (magnitude - 1..=magnitude + 1)
-            .flat_map(|power| ROUND_VALUES.map(|it| it * number::ten(power)));
+            .flat_map(|power| ROUND_VALUES.map(|value| value * number::ten(power)));
         let is_count = self.unit.is_empty() && libm::floor(self.value) == self.value;
         let reach = self.value / REACH..=self.value * REACH;
         all.filter(|value| reach.contains(value) && (!is_count || libm::floor(*value) == *value))
@@ -85,6 +92,7 @@ impl<'a> Number<'a> {
     }
 }
 
+/// Whether a word is like `p99`.
 fn is_percentile(word: &str) -> bool {
     word.strip_prefix(['p', 'P']).and_then(decimal::parse).is_some()
 }
@@ -106,7 +114,7 @@ fn between_percentiles(line: &str, operand: Range<usize>) -> Vec<Range<usize>> {
     spans
 }
 
-/// Empty while the picture has only the latency numbers, and no request.
+/// All numbers that get a slider. Empty while the picture shows no request.
 fn numbers(world: &World) -> Vec<Number<'_>> {
     let mut all = Vec::new();
     if world.shows_numbers() && !world.is_journey() {
@@ -126,10 +134,13 @@ pub struct RequestSliders;
 
 impl Sliders<World> for RequestSliders {
     fn sliders(&self, world: &World) -> Vec<Slider> {
-        let all = numbers(world);
+        let numbers = numbers(world);
+
+        // A slider is identified by the step's name in the text, but labelled with the name that a
+        // link may have given it.
         let written = world.read_path(&world.setup.text);
         let slider = |number: &Number| {
-            let is_alone = all.iter().filter(|other| other.line == number.line).count() == 1;
+            let is_alone = numbers.iter().filter(|other| other.line == number.line).count() == 1;
             let label = |path: &Path| number.label(world, path, is_alone);
             Slider {
                 name: label(&written),
@@ -137,9 +148,10 @@ impl Sliders<World> for RequestSliders {
                 value: number.text.into(),
             }
         };
-        all.iter().map(slider).collect()
+        numbers.iter().map(slider).collect()
     }
 
+    /// The positions of the `nth` slider in ascending order, as text.
     fn stops(&self, world: &World, nth: usize) -> Vec<String> {
         const SAME: f64 = 1e-9;
         let Some(number) = numbers(world).into_iter().nth(nth) else { return Vec::new() };

@@ -22,7 +22,7 @@ const BINS: usize = 10 * BINS_PER_DECADE + 2;
 pub struct LatencyDistribution {
     world: World,
     /// The number of requests to sample in all.
-    all: u32,
+    total: u32,
     /// The number of requests sampled per batch.
     slice: u32,
     /// The number of requests that are sampled so far.
@@ -32,19 +32,44 @@ pub struct LatencyDistribution {
 }
 
 impl LatencyDistribution {
+    /// `None` if all requests take the same time, so that there is no distribution to draw.
     pub fn new(run: &Run<World>) -> Option<LatencyDistribution> {
         let mut world = World::new(run.settings, run.seed, run.data);
         for (at, action) in run.actions {
             // A refused action leaves the request as it is, here as in the run.
             let _ = world.act(*at, action);
         }
+
         let waits = world.setup.path.waits();
         if !world.setup.path.varies() || world.setup.outcome().p99 <= 0.0 {
             return None;
         }
-        let all = (MOST_WAITS / waits).min(f64::from(MOST_REQUESTS)) as u32;
-        let slice = ((WAITS_PER_SLICE / waits) as u32).clamp(1, all.max(1));
-        Some(LatencyDistribution { world, all, slice, done: 0, bins: vec![0; BINS] })
+        let total = (MOST_WAITS / waits).min(f64::from(MOST_REQUESTS)) as u32;
+        let slice = ((WAITS_PER_SLICE / waits) as u32).clamp(1, total.max(1));
+        Some(LatencyDistribution { world, total, slice, done: 0, bins: vec![0; BINS] })
+    }
+
+    /// The points of the chart: a time in ms, and the percentage of requests that take longer. They
+    /// reach from the fastest request to the slowest.
+    fn curve(&self) -> Vec<(f64, f64)> {
+        let mut points = Vec::new();
+        let mut longer = f64::from(self.done);
+        for (bin, count) in self.bins.iter().enumerate() {
+            let is_before_fastest = points.is_empty() && *count == 0;
+            if is_before_fastest {
+                continue;
+            }
+            if points.is_empty() && self.done > 0 {
+                points.push((LatencyDistribution::edge(bin.saturating_sub(1)) / MS, 100.0));
+            }
+            longer -= f64::from(*count);
+            let percent = longer / f64::from(self.done.max(1)) * 100.0;
+            points.push((LatencyDistribution::edge(bin) / MS, percent));
+            if longer <= 0.0 {
+                break;
+            }
+        }
+        points
     }
 
     /// The upper end of a bin in ns.
@@ -55,7 +80,7 @@ impl LatencyDistribution {
 
 impl Study for LatencyDistribution {
     fn step(&mut self) -> bool {
-        let slice = self.slice.min(self.all - self.done);
+        let slice = self.slice.min(self.total - self.done);
         // Seed each batch separately, so that it does not depend on earlier batches.
         let mut requests = Requests::new(
             self.world.setup.path.clone(),
@@ -71,17 +96,18 @@ impl Study for LatencyDistribution {
             }
         }
         self.done += slice;
-        self.done < self.all
+        self.done < self.total
     }
 
     fn progress(&self) -> f64 {
-        f64::from(self.done) / f64::from(self.all.max(1))
+        f64::from(self.done) / f64::from(self.total.max(1))
     }
 
     fn key(&self) -> u32 {
         digest(&("spread", &self.world.setup.text, self.world.setup.seed)) as u32
     }
 
+    /// The progress so far, for `resume`: the number of sampled requests, and then the bins.
     fn found(&self) -> Vec<f64> {
         std::iter::once(self.done).chain(self.bins.iter().copied()).map(f64::from).collect()
     }
@@ -89,37 +115,19 @@ impl Study for LatencyDistribution {
     fn resume(&mut self, found: &[f64]) {
         let Some((done, rest)) = found.split_first() else { return };
         self.done = *done as u32;
-        for (mine, found) in self.bins.iter_mut().zip(rest) {
-            *mine = *found as u32;
+        for (bin, found) in self.bins.iter_mut().zip(rest) {
+            *bin = *found as u32;
         }
     }
 
     fn chart(&self) -> Chart {
         let setup = &self.world.setup;
-        let mut points: Vec<(f64, f64)> = Vec::new();
-        let mut longer = f64::from(self.done);
-        // Only bins between the fastest and the slowest request are drawn.
-        for (bin, count) in self.bins.iter().enumerate() {
-            let before = longer;
-            longer -= f64::from(*count);
-            if before == f64::from(self.done) && longer == before {
-                continue;
-            }
-            if points.is_empty() && self.done > 0 {
-                points.push((LatencyDistribution::edge(bin.saturating_sub(1)) / MS, 100.0));
-            }
-            points.push((
-                LatencyDistribution::edge(bin) / MS,
-                longer / f64::from(self.done.max(1)) * 100.0,
-            ));
-            if longer <= 0.0 {
-                break;
-            }
-        }
+        let points = self.curve();
         let (low, high) = match (points.first(), points.last()) {
             (Some(first), Some(last)) => (first.0, last.0.max(first.0 * 1.5)),
             _ => (setup.outcome().median / MS / 2.0, setup.outcome().p99 / MS * 2.0),
         };
+
         let mut marks = Vec::new();
         let mut note = "sampled in your browser".to_string();
         if self.done > 0 {
@@ -128,12 +136,15 @@ impl Study for LatencyDistribution {
                 // Take the over-budget share from `outcome` so that it matches the rest of the
                 // page. The histogram bins would give a slightly different value.
                 let share = (1.0 - setup.outcome().within.unwrap_or(0.0)) * 100.0;
-                let said =
-                    if share <= 0.0 { "0".to_string() } else { percent_number(share / 100.0) };
-                let said =
-                    if share > 0.0 && share < 0.01 { "fewer than 0.01".to_string() } else { said };
+                let percent = if share <= 0.0 {
+                    "0".to_string()
+                } else if share < 0.01 {
+                    "fewer than 0.01".to_string()
+                } else {
+                    percent_number(share / 100.0)
+                };
                 note = format!(
-                    "{note}; {said}% take longer than the budget of {}",
+                    "{note}; {percent}% take longer than the budget of {}",
                     exact_time(budget)
                 );
                 if budget / MS >= low && budget / MS <= high {
@@ -149,6 +160,7 @@ impl Study for LatencyDistribution {
                 }
             }
         }
+
         let axis = |label: &str, log: bool, min: f64, max: f64| Axis {
             label: label.into(),
             log,

@@ -1,11 +1,12 @@
-//! The things that the reader can follow, and the picture in words.
+//! Names and descriptions of the objects in the picture (*subjects*): latency numbers, steps of the
+//! request, and checks. They are for tooltips, the event log and screen readers.
 
 use crate::calls;
-use crate::costs::{self, median_and_p99, slow_phrase, verdict as total};
+use crate::captions;
 use crate::model::show::time;
 use crate::model::table::NUMBERS;
 use crate::names::STEPS;
-use crate::story;
+use crate::request_times::{self, median_and_p99, slow_phrase, verdict as total};
 use crate::trips::Trip;
 use crate::world::World;
 use draw::scene::{Subject, Token};
@@ -31,9 +32,9 @@ impl Subjects for World {
     }
 
     fn followable(&self) -> Vec<Subject> {
-        let order = if self.shows_numbers() { self.setup.order.len() } else { 0 };
-        let numbers = (0..order).filter_map(|index| self.subject_of(index));
-        costs::steps(self).map(step).chain(numbers).collect()
+        let number_count = if self.shows_numbers() { self.setup.order.len() } else { 0 };
+        let numbers = (0..number_count).filter_map(|index| self.subject_of(index));
+        request_times::steps(self).map(step).chain(numbers).collect()
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
@@ -47,25 +48,27 @@ impl Subjects for World {
                 .map(|check| check.claim.to_string());
         }
         number_of(subject)
-            .and_then(|place| NUMBERS.get(place))
+            .and_then(|number_index| NUMBERS.get(number_index))
             .map(|number| number.name.to_string())
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
         if let Some(line) = step_of(self, subject) {
-            return Some(format!("median / p99: {}", costs::median_and_p99(self, line)));
+            return Some(format!("median / p99: {}", request_times::median_and_p99(self, line)));
         }
-        let place = number_of(subject)?;
-        let number = self.number(place)?;
-        if !self.shown(place) {
+
+        let number_index = number_of(subject)?;
+        let number = self.number(number_index)?;
+        if !self.is_revealed(number_index) {
             return Some("not shown yet".into());
         }
         // A tooltip with the sources would cover the neighbouring places.
-        if !self.is_table_open && !self.setup.settings.table() {
+        if !self.is_table_open && !self.setup.settings.shows_table() {
             return Some(time(number.ns));
         }
-        let role = if self.current_number() == place { "current number" } else { "in the table" };
-        Some(format!("{role}: {}; {}", time(number.ns), story::sources_text(self, place)))
+        let role =
+            if self.current_number() == number_index { "current number" } else { "in the table" };
+        Some(format!("{role}: {}; {}", time(number.ns), captions::sources_text(self, number_index)))
     }
 
     /// Describes the picture for screen readers.
@@ -83,18 +86,19 @@ impl Subjects for World {
         if !self.shows_numbers() {
             return format!("{WATERFALL} {}", total(self));
         }
-        if self.is_named_journey() && !self.is_table_open && !self.setup.settings.table() {
+        if self.is_named_journey() && !self.is_table_open && !self.setup.settings.shows_table() {
             let mut sentences = vec![WATERFALL.into(), total(self)];
-            sentences.extend(costs::steps(self).filter_map(|line| self.about(step(line))));
+            sentences.extend(request_times::steps(self).filter_map(|line| self.about(step(line))));
             return sentences.join(" ");
         }
-        let Some(it) = self.number(self.current_number()) else { return String::new() };
-        let current = story::moved_trip(self).unwrap_or_else(|| {
+
+        let Some(entry) = self.number(self.current_number()) else { return String::new() };
+        let current = captions::trip_from_other_city(self).unwrap_or_else(|| {
             format!(
                 "{}, {} ({})",
-                it.name,
-                time(it.ns),
-                story::sources_text(self, self.current_number())
+                entry.name,
+                time(entry.ns),
+                captions::sources_text(self, self.current_number())
             )
         });
         let trips =
@@ -109,7 +113,7 @@ impl Subjects for World {
             }
             return Some(if self.setup.path.varies() { Token::Blue } else { leg.colour() });
         }
-        number_of(subject).map(|place| Trip::of(place).site.colour())
+        number_of(subject).map(|number_index| Trip::of(number_index).site.colour())
     }
 
     /// A sentence about a latency number with its sources, or about a step with its share of the
@@ -119,22 +123,24 @@ impl Subjects for World {
             let outcome = self.setup.outcome();
             let row = outcome.rows.get(line)?;
             let label = &self.setup.path.lines.get(line)?.label;
-            let most =
+            let slow_share =
                 slow_phrase(&outcome, row).map(|phrase| format!("; {phrase}")).unwrap_or_default();
             return Some(format!(
-                "Step {label}: median / p99 {}{most}.",
+                "Step {label}: median / p99 {}{slow_share}.",
                 median_and_p99(self, line)
             ));
         }
-        let place = number_of(subject).filter(|place| self.shown(*place))?;
-        let it = self.number(place)?;
-        let why = if it.why.is_empty() { String::new() } else { format!(" {}", it.why) };
+
+        let number_index =
+            number_of(subject).filter(|number_index| self.is_revealed(*number_index))?;
+        let entry = self.number(number_index)?;
+        let why = if entry.why.is_empty() { String::new() } else { format!(" {}", entry.why) };
         Some(format!(
             "{}: {}{}; {}.{why}",
-            it.name,
-            time(it.ns),
-            story::conditions(&it),
-            story::sources_text(self, place)
+            entry.name,
+            time(entry.ns),
+            captions::conditions(&entry),
+            captions::sources_text(self, number_index)
         ))
     }
 }
@@ -142,13 +148,13 @@ impl Subjects for World {
 impl World {
     /// The `Subject` (highlightable element) for the latency number at `index` in `Setup::order`.
     pub fn subject_of(&self, index: usize) -> Option<draw::scene::Subject> {
-        self.setup.order.get(index).map(|place| number(*place))
+        self.setup.order.get(index).map(|number_index| number(*number_index))
     }
 }
 
-/// The `Subject` (highlightable element) for `NUMBERS[place]`.
-pub fn number(place: usize) -> Subject {
-    SubjectKind::Number.subject(place as u32 + 1)
+/// The `Subject` (highlightable element) for `NUMBERS[number_index]`.
+pub fn number(number_index: usize) -> Subject {
+    SubjectKind::Number.subject(number_index as u32 + 1)
 }
 
 /// The `Subject` (highlightable element) for a 0-based line of the request description.
@@ -158,13 +164,18 @@ pub fn step(line: usize) -> Subject {
 
 /// The index in `NUMBERS` that `subject` refers to, if it is a latency number.
 pub fn number_of(subject: Subject) -> Option<usize> {
-    let place =
-        subject.id.checked_sub(1).filter(|_| SubjectKind::Number.includes(subject))? as usize;
-    (place < NUMBERS.len()).then_some(place)
+    if !SubjectKind::Number.includes(subject) {
+        return None;
+    }
+    let number_index = subject.id.checked_sub(1)? as usize;
+    (number_index < NUMBERS.len()).then_some(number_index)
 }
 
 /// The line index that `subject` refers to, if it is a step of the request.
 pub fn step_of(world: &World, subject: Subject) -> Option<usize> {
-    let line = subject.id.checked_sub(1).filter(|_| SubjectKind::Step.includes(subject))? as usize;
-    costs::steps(world).find(|step| *step == line)
+    if !SubjectKind::Step.includes(subject) {
+        return None;
+    }
+    let line = subject.id.checked_sub(1)? as usize;
+    request_times::steps(world).find(|step| *step == line)
 }

@@ -41,10 +41,12 @@ const TODAY_BUTTONS: [Button; 5] = [
 ];
 const ICON_PX: f32 = 54.0;
 
+/// The time that a line with only this name has, as text.
 fn value_of(name: &str, numbers: NumberSet) -> Option<String> {
     Some(read::step(name, numbers)?.value?.result())
 }
 
+/// The buttons that add a well-known latency number to the worksheet, each with an icon.
 pub fn known_numbers(numbers: NumberSet) -> Vec<KnownNumber> {
     let button = |(name, line, site)| {
         let view = View::sized(ICON_PX, ICON_PX);
@@ -60,30 +62,36 @@ pub fn known_numbers(numbers: NumberSet) -> Vec<KnownNumber> {
 
 /// The names that the lines above `line` define, the nearest first, and then the known numbers.
 pub fn known_names(text: &str, line: usize, numbers: NumberSet) -> Vec<KnownName> {
-    let mut all: Vec<KnownName> = Vec::new();
-    let mut offer = |name: &str, value: Option<String>| {
-        let is_new = !all.iter().any(|it| it.name.eq_ignore_ascii_case(name));
-        all.extend(value.filter(|_| is_new).map(|value| KnownName { name: name.into(), value }));
+    let mut names: Vec<KnownName> = Vec::new();
+    let mut suggest = |name: &str, value: Option<String>| {
+        let is_new = !names.iter().any(|known| known.name.eq_ignore_ascii_case(name));
+        if is_new && let Some(value) = value {
+            names.push(KnownName { name: name.into(), value });
+        }
     };
+
     let mut above = script::read(text, numbers);
     above.truncate(line);
     for entry in above.iter().rev() {
-        let is_plain = entry.name.chars().all(|it| it.is_alphanumeric() || " _".contains(it));
+        let is_plain =
+            entry.name.chars().all(|letter| letter.is_alphanumeric() || " _".contains(letter));
         if is_plain && entry.name.starts_with(char::is_alphabetic) {
-            offer(&entry.name, entry.value.as_ref().map(read::Value::result));
+            suggest(&entry.name, entry.value.as_ref().map(read::Value::result));
         }
     }
-    let renewed = MEASUREMENTS.iter().map(|it| it.name);
-    let others =
+
+    let measured = MEASUREMENTS.iter().map(|measurement| measurement.name);
+    let classic_only =
         NUMBERS.iter().enumerate().filter(|(row, _)| NumberSet::Today.measurement(*row).is_none());
-    for name in renewed.chain(others.filter_map(|(_, number)| number.names.first().copied())) {
+    for name in measured.chain(classic_only.filter_map(|(_, number)| number.names.first().copied()))
+    {
         // After `disk = 7 ms`, “disk seek” means that variable.
-        let is_shadowed = above.iter().any(|it| {
-            it.source.is_assignment() && mentions(&name.lowercase(), &it.name.lowercase())
+        let is_shadowed = above.iter().any(|entry| {
+            entry.source.is_assignment() && mentions(&name.lowercase(), &entry.name.lowercase())
         });
         if !is_shadowed {
-            offer(name, value_of(name, numbers));
+            suggest(name, value_of(name, numbers));
         }
     }
-    all
+    names
 }

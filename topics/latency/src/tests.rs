@@ -1,4 +1,5 @@
-//! Latency tests beyond the shared laws: editor notes, benchmarks, and custom requests in links.
+//! Unit tests of the topic, beyond those that `testkit` runs for every topic: editor notes,
+//! zooming, sampling, benchmarks, and custom requests in links. The submodules share the helpers.
 
 use crate::settings::{AxisEnd, AxisStart, Setting};
 use explainer::{Drawing, Readouts, Simulation};
@@ -23,20 +24,32 @@ use link::Link;
 use proptest::prelude::*;
 
 /// The position of a setting in the schema.
-fn knob(setting: Setting) -> usize {
-    Settings::SCHEMA.iter().position(|knob| knob.is(setting)).unwrap()
+fn setting_index(setting: Setting) -> usize {
+    Settings::SCHEMA.iter().position(|spec| spec.is(setting)).unwrap()
 }
 
 fn open(query: &str) -> Session<World> {
-    let (session, bad) = Session::<World>::open(&link::parse(&format!("#/latency?{query}")).0);
-    assert!(bad.is_empty(), "{bad:?}");
+    let (session, complaints) =
+        Session::<World>::open(&link::parse(&format!("#/latency?{query}")).0);
+    assert!(complaints.is_empty(), "{complaints:?}");
     session
 }
 
-fn value(session: &Session<World>, key: &str) -> f64 {
-    session.readouts().iter().find(|it| it.key == key).and_then(|it| it.value).expect(key)
+fn open_default() -> Session<World> {
+    Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() }).0
 }
 
+/// The value of the readout with this key.
+fn value(session: &Session<World>, key: &str) -> f64 {
+    session
+        .readouts()
+        .iter()
+        .find(|readout| readout.key == key)
+        .and_then(|readout| readout.value)
+        .expect(key)
+}
+
+/// A world whose request is `text`.
 fn world(text: &str) -> World {
     World::new(&Settings::new(), 7, &Data { path: Some(text.into()), ..Data::default() })
 }
@@ -71,7 +84,7 @@ fn a_time_that_cannot_be_read_is_not_taken_for_a_name() {
 /// despite sampling noise.
 #[test]
 fn only_a_step_that_takes_most_of_the_time_is_named() {
-    let said = |text: &str| {
+    let why_broken = |text: &str| {
         let world = world(text);
         let broken = world.checks().into_iter().find_map(|check| match check.verdict {
             explainer::Verdict::Broken(_, why) => Some(why),
@@ -81,23 +94,24 @@ fn only_a_step_that_takes_most_of_the_time_is_named() {
     };
     for time in ["25 ms", "10 ms p99 60 ms"] {
         let text = ["a", "b", "c", "d"].map(|name| format!("{name} {time}")).join("\n");
-        let why = said(&format!("budget 40 ms\n{text}"));
+        let why = why_broken(&format!("budget 40 ms\n{text}"));
         assert!(!why.contains("most of their time"), "{why}");
     }
     for text in ["budget 40 ms\na 1 ms\nb 60 ms", "budget 40 ms\na 1 ms\nb 10 ms p99 60 ms"] {
-        assert!(said(text).contains("most of their time in [b]"), "{}", said(text));
+        assert!(why_broken(text).contains("most of their time in [b]"), "{}", why_broken(text));
     }
 }
 
 #[test]
 fn choosing_an_example_replaces_the_own_path() {
-    let (mut session, _) =
-        Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() });
+    let mut session = open_default();
     let preset = session.annotated_text().text;
     session.set_text("query\n5 ms");
     assert!(session.has_own_data() && session.annotated_text().text == "query\n5 ms");
-    session.set_setting(knob(Setting::Preset), 1);
+    session.set_setting(setting_index(Setting::Preset), 1);
     assert!(!session.has_own_data() && session.annotated_text().text != preset);
+
+    // This text is too long for a link.
     session.set_text(&"# long\n".repeat(400));
     assert!(session.data_missing_from_link().is_some());
 }
@@ -105,11 +119,12 @@ fn choosing_an_example_replaces_the_own_path() {
 /// Dragging right along the axis zooms in on that range. Dragging left resets the zoom.
 #[test]
 fn a_line_along_the_axis_zooms() {
-    let (mut session, _) =
-        Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() });
-    session.set_setting(knob(Setting::Pictures), 3);
+    let mut session = open_default();
+
+    // Choice 3 is `Pictures::Table`.
+    session.set_setting(setting_index(Setting::Pictures), 3);
     let view = View::sized(1_000.0, 700.0);
-    let at = |session: &Session<World>, ns: f64| {
+    let x_of = |session: &Session<World>, ns: f64| {
         let mut settings = Settings::new();
         for i in 0..Settings::SCHEMA.len() {
             settings.set(i, session.setting_value(i));
@@ -120,8 +135,9 @@ fn a_line_along_the_axis_zooms() {
         picture::table::Table::new(&sketch, frame.bands(&sketch, sketch.stage()).numbers, frame)
             .x(ns)
     };
-    let micro = at(&session, 1e3);
-    let milli = at(&session, 1e6);
+
+    let micro = x_of(&session, 1e3);
+    let milli = x_of(&session, 1e6);
     for (from, to, wanted) in [
         (micro, milli, Ok((AxisStart::Micros1, AxisEnd::Millis1))),
         (milli, micro, Err("the whole axis is shown already: draw a line to the right to zoom in")),
@@ -135,10 +151,12 @@ fn a_line_along_the_axis_zooms() {
             ]))
         );
     }
-    session.set_setting(knob(Setting::AxisStart), 2);
-    session.set_setting(knob(Setting::AxisEnd), 2);
-    let micro = at(&session, 1e3);
-    let milli = at(&session, 1e6);
+
+    // Zoom in to 1 µs and 1 ms, which are choice 2 of each setting.
+    session.set_setting(setting_index(Setting::AxisStart), 2);
+    session.set_setting(setting_index(Setting::AxisEnd), 2);
+    let micro = x_of(&session, 1e3);
+    let milli = x_of(&session, 1e6);
     assert!(milli - micro > 500.0, "1 µs to 1 ms is all of it now");
     assert!(session.stroke(&view, (micro, 0.0), (milli, 0.0)).is_err());
     assert_eq!(
@@ -148,7 +166,9 @@ fn a_line_along_the_axis_zooms() {
             Setting::AxisEnd.to(AxisEnd::Seconds1)
         ]))
     );
-    session.set_setting(knob(Setting::Pictures), 2);
+
+    // Choice 2 is `Pictures::Request`.
+    session.set_setting(setting_index(Setting::Pictures), 2);
     assert_eq!(session.stroke_hint(), "", "there is no axis to draw on");
 }
 
@@ -156,21 +176,21 @@ fn a_line_along_the_axis_zooms() {
 /// The final results match opening the same request from a link.
 #[test]
 fn a_typed_path_is_sampled_in_slices() {
-    let (mut session, _) =
-        Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() });
+    let mut session = open_default();
     session.set_text("budget 90 ms\na 1..30 ms\nb 10 ms p99 60 ms\nc 1..9 ms");
     let sample_count = |session: &Session<World>| {
         let label = session
             .readouts()
             .into_iter()
             .find(|readout| readout.key == "median")
-            .map(|it| it.label);
+            .map(|readout| readout.label);
         let digits =
             label.unwrap_or_default().chars().filter(char::is_ascii_digit).collect::<String>();
         digits.parse::<usize>().unwrap_or(0)
     };
     let first = sample_count(&session);
     assert!((1..2_000).contains(&first), "{first}");
+
     let slices = std::iter::from_fn(|| session.refine().then_some(())).count();
     let (copy, _) = Session::<World>::open(&link::parse(&link::write(&session.link())).0);
     assert!(slices > 5 && sample_count(&session) > 50_000, "{slices}: {}", sample_count(&session));
@@ -190,25 +210,23 @@ fn check_list_of_measurements(found: &[(&str, f64)], width: f32) {
     let world = world("query");
     let view = View::sized(width, 640.0);
     let picture = world.scene(0, &view, &mut view_cache);
-    assert!(
-        picture
-            .shapes()
-            .any(|it| matches!(it, Shape::Text { text, .. } if text == "Measured on this machine"))
-    );
+    assert!(picture.shapes().any(
+        |shape| matches!(shape, Shape::Text { text, .. } if text == "Measured on this machine")
+    ));
     let boxes: Vec<_> = picture
         .shapes()
         .filter(|shape| matches!(shape, Shape::Text { .. }))
         .map(Shape::bounds)
         .collect();
-    for (i, a) in boxes.iter().enumerate() {
-        assert!(
-            a.0 >= -1.0 && a.2 <= picture.width + 1.0 && a.3 <= picture.height + 1.0,
-            "{width}: {a:?}"
-        );
-        for b in &boxes[..i] {
-            let across = a.2.min(b.2) - a.0.max(b.0);
-            let down = a.3.min(b.3) - a.1.max(b.1);
-            assert!(across < 1.5 || down < 3.0, "{width}: {a:?} on {b:?}");
+    for (index, &(left, top, right, bottom)) in boxes.iter().enumerate() {
+        let label = boxes[index];
+        let is_inside =
+            left >= -1.0 && right <= picture.width + 1.0 && bottom <= picture.height + 1.0;
+        assert!(is_inside, "{width}: {label:?}");
+        for other @ &(other_left, other_top, other_right, other_bottom) in &boxes[..index] {
+            let overlap_x = right.min(other_right) - left.max(other_left);
+            let overlap_y = bottom.min(other_bottom) - top.max(other_top);
+            assert!(overlap_x < 1.5 || overlap_y < 3.0, "{width}: {label:?} on {other:?}");
         }
     }
 }
@@ -221,6 +239,7 @@ fn measurements_are_in_the_picture_and_in_the_table() {
     for width in [320.0, 360.0, 700.0, 1_200.0] {
         check_list_of_measurements(&all, width);
     }
+
     let mut view_cache = ViewCache::default();
     for (key, ns) in [("sorted", 1.0), ("shuffled", 4.0), ("chase-64m", 90.0)] {
         probes::MachineProbes.measured(
@@ -241,6 +260,7 @@ fn measurements_are_in_the_picture_and_in_the_table() {
         (number("mispredict"), number("memory"), number("l1")),
         (Some(6.0), Some(90.0), None)
     );
+
     let table = crate::export::table(&world("query"), &view_cache);
     assert!(table.rows.iter().all(|row| row.len() == table.head.len()));
     assert!(table.rows.iter().any(|row| row[2] == "measured here"));
@@ -262,20 +282,23 @@ proptest! {
 
     #[test]
     fn any_path_goes_through_a_link(text in "(\\PC|\n|[&;#%\"=+ ]){0,60}") {
-        let (mut session, _) = Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() });
+        let mut session = open_default();
         session.set_text(&text);
         while session.refine() {}
         let written = link::write(&session.link());
-        let (parsed, bad) = link::parse(&written);
-        prop_assert!(bad.is_empty(), "{} {:?}", written, bad);
-        let (copy, bad) = Session::<World>::open(&parsed);
-        prop_assert!(bad.is_empty(), "{:?}", bad);
+        let (parsed, complaints) = link::parse(&written);
+        prop_assert!(complaints.is_empty(), "{} {:?}", written, complaints);
+        let (copy, complaints) = Session::<World>::open(&parsed);
+        prop_assert!(complaints.is_empty(), "{:?}", complaints);
         prop_assert_eq!(copy.annotated_text(), session.annotated_text());
         prop_assert_eq!(copy.digest(), session.digest());
+        // Nothing that the page asks for may panic.
         for width in [320.0, 800.0] {
-            let _ = (session.scene(&View::sized(width, 600.0)), session.diagram(&View::sized(width, 600.0)));
+            let view = View::sized(width, 600.0);
+            let _ = (session.scene(&view), session.diagram(&view));
         }
-        let _ = (session.checks(), session.readouts(), session.describe(), session.followable(), session.table());
+        let _ = (session.checks(), session.readouts(), session.describe());
+        let _ = (session.followable(), session.table());
     }
 }
 
@@ -298,25 +321,25 @@ fn a_hundred_requests_represent_all() {
 }
 
 #[test]
-fn the_misses_among_a_hundred_requests_stand_where_their_times_are() {
+fn cache_misses_are_ranked_by_their_time_among_a_hundred_requests() {
     let misses = |text| world(text).setup.misses().unwrap();
     let slow = misses("cache 1 ms, hit 90%, else:\n  database 50..60 ms");
     assert!(!slow[..85].contains(&true) && !slow[92..].contains(&false));
     let hidden = misses("service 1..100 ms\ncache 1 ms, hit 90%, else:\n  database 0.01 ms");
     assert!(hidden[..50].contains(&true));
-    assert_eq!([slow, hidden].map(|all| all.iter().filter(|it| **it).count()), [10, 10]);
+    assert_eq!([slow, hidden].map(|all| all.iter().filter(|is_miss| **is_miss).count()), [10, 10]);
 }
 
 /// In a fan-out, the bar of the last required response ends at the request's median latency.
 #[test]
-fn copies_end_with_the_request() {
+fn the_awaited_copy_of_a_fan_out_ends_at_the_median() {
     for (text, need) in [
         ("all of 100 × 10 ms p99 60 ms", 100),
         ("first of 5 × 10 ms p99 60 ms", 1),
         ("all of 1,500 × 1..9 ms", 100),
     ] {
         let world = world(text);
-        let copies = crate::costs::copies(&world.setup.path, 0).expect(text);
+        let copies = crate::request_times::copies(&world.setup.path, 0).expect(text);
         assert_eq!(copies.need, need, "{text}");
         let end = copies.ns[need - 1];
         let median = world.setup.outcome().median;
@@ -325,15 +348,16 @@ fn copies_end_with_the_request() {
             "{text}: {end} and {median}"
         );
     }
-    assert!(crate::costs::copies(&world("5 ms").setup.path, 0).is_none());
+    assert!(crate::request_times::copies(&world("5 ms").setup.path, 0).is_none());
 }
 
 /// A latency that the reader must guess does not appear anywhere in the picture.
 #[test]
 fn a_hidden_time_is_not_in_the_picture() {
+    // Number 9 is a memory read of 100 ns. It is revealed at 1 s.
     let link = "#/latency?show=numbers&hide=others&follow=number-9&do=1s:look(9)&t=0.9";
-    let (mut session, bad) = Session::<World>::open(&link::parse(link).0);
-    assert!(bad.is_empty(), "{bad:?}");
+    let (mut session, complaints) = Session::<World>::open(&link::parse(link).0);
+    assert!(complaints.is_empty(), "{complaints:?}");
     let mut is_shown = |at: u64| {
         session.seek(at);
         let view = View {

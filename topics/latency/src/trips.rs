@@ -1,4 +1,6 @@
-//! The latency numbers as trips: where each one goes, and what a reader calls it.
+//! A *trip* is the operation of a latency number, seen as a round trip from the processor to some
+//! hardware (its *site*) and back. The *journey* is the picture of five such trips, from the L1
+//! cache to the other side of an ocean.
 
 use crate::model::table::NUMBERS;
 use draw::scene::Token;
@@ -52,7 +54,7 @@ pub struct Trip {
 impl Trip {
     /// The trip of `NUMBERS[number]`.
     pub fn of(number: usize) -> Trip {
-        let (site, name, phrase) = match NUMBERS.get(number).map_or("", |it| it.key) {
+        let (site, name, phrase) = match NUMBERS.get(number).map_or("", |entry| entry.key) {
             "l1" => (Site::Core, "L1 cache", "read~ from the L1 cache"),
             "l2" => (Site::Core, "L2 cache", "read~ from the L2 cache"),
             "mispredict" => (Site::Work, "Mispredict", "branch misprediction~"),
@@ -86,6 +88,7 @@ impl Trip {
         self.phrase.replace('~', "")
     }
 
+    /// Such as “reads from memory”.
     pub fn many(self) -> String {
         self.phrase.replace('~', if self.phrase.contains("h~") { "es" } else { "s" })
     }

@@ -1,7 +1,11 @@
 //! The latency explainer's state: the selected latency number, and the request with its sampled
 //! latencies.
+//!
+//! Nothing is simulated over time here. Time only moves the selection from one latency number to
+//! the next: through the whole table, or through the five numbers of the *journey* picture (see
+//! `trips`). The *baseline* is an earlier request, which is drawn dashed for comparison.
 
-use crate::draws::RequestSamples;
+use crate::captions;
 use crate::import::{Adjustment, Data};
 use crate::legs::{Leg, legs};
 use crate::model::numbers::NumberSet;
@@ -10,8 +14,8 @@ use crate::model::reading::Reading;
 use crate::model::sample::Outcome;
 use crate::model::table::Number;
 use crate::names::StepNames;
+use crate::sampling::RequestSamples;
 use crate::settings::{Action, Hidden, KnownNumbers, Pictures, Setting, Settings};
-use crate::story;
 use crate::trips::{JOURNEY, OCEAN};
 use explainer::settings::Value;
 use explainer::words::shortened;
@@ -28,7 +32,7 @@ pub const GROWTH_TIME: Micros = SECOND * 9 / 10;
 const TIME_PER_STOP: Micros = 4 * SECOND;
 /// How long the journey goes on after the reader's latest action.
 const JOURNEY_TIME: Micros = 60 * SECOND;
-/// The note on a change of the request stays until the first stop after this time.
+/// The note on a change of the request stays until the first selection after this time.
 const ANSWER_TIME: Micros = 10 * SECOND;
 /// How long it takes to watch a request that has just been changed.
 const WATCH_TIME: Micros = 2 * SECOND;
@@ -57,20 +61,20 @@ impl Setup {
         self.legs.iter().map(|leg| leg.label.clone()).collect()
     }
 
-    /// A step's label with at most so many letters, which tells it from similar ones.
+    /// A step's label with at most so many letters, shortened so that it still differs from similar
+    /// labels.
     pub fn short_label(&self, label: &str, letters: usize) -> String {
-        shortened(
-            &ShortNames::among_alike(label, &self.labels(), &|form| {
-                form.chars().count() <= letters
-            }),
-            letters,
-        )
+        let fits = |form: &str| form.chars().count() <= letters;
+        shortened(&ShortNames::among_alike(label, &self.labels(), &fits), letters)
     }
 
     /// The name of the request's step, if it has only one.
     pub fn title(&self) -> Option<&str> {
         let mut outermost = self.legs.iter().filter(|leg| leg.depth == 0);
-        outermost.next().filter(|_| outermost.next().is_none()).map(|leg| leg.label.as_str())
+        match (outermost.next(), outermost.next()) {
+            (Some(only), None) => Some(&only.label),
+            _ => None,
+        }
     }
 
     /// The median, p99 and per-step latencies of the samples so far. Sampling may be incomplete
@@ -99,7 +103,7 @@ pub struct World {
     /// The current latency number, as an index into `Setup::order`.
     pub current_index: usize,
     /// When the current latency number was selected.
-    pub since: Micros,
+    pub selected_at: Micros,
     /// The previously selected latency number, as an index into `NUMBERS`.
     previous_number: Option<usize>,
     /// A bit set of the latency numbers visited so far, indexed like `NUMBERS`.
@@ -113,9 +117,9 @@ pub struct World {
     /// Whether the latest action was a button that changes the request.
     pub is_edited: bool,
     /// When the steps of the request were last changed.
-    pub changed: Micros,
+    pub changed_at: Micros,
     /// When the reader last did something.
-    pub acted: Micros,
+    pub acted_at: Micros,
     /// Whether the reader has opened the table in place of the journey.
     pub is_table_open: bool,
     pub events: Rc<Vec<Event>>,
@@ -126,8 +130,9 @@ impl Hash for World {
         // All requests are used, so that the hash does not depend on sampling progress.
         self.setup.samples.use_all();
         let outcome = self.setup.outcome();
-        (self.current_index, self.since, &self.events, &self.setup.text, self.setup.seed)
+        (self.current_index, self.selected_at, &self.events, &self.setup.text, self.setup.seed)
             .hash(state);
+
         // The other settings reach the run only through the text of its request.
         let Settings { preset, axis_start, axis_end, hidden, pictures, .. } = self.setup.settings;
         let chosen = [
@@ -141,6 +146,36 @@ impl Hash for World {
         (outcome.requests, outcome.median.to_bits(), outcome.p99.to_bits(), outcome.mean.to_bits())
             .hash(state);
     }
+}
+
+/// The request with which `text` is compared while the reader adjusts it, and a label for that.
+fn baseline_setup(
+    settings: &Settings,
+    seed: u64,
+    data: &Data,
+    text: &Rc<str>,
+) -> Option<(Rc<Setup>, &'static str)> {
+    let mut baseline_settings = settings.clone();
+    let switches_numbers =
+        matches!(data.adjustment, Some(Adjustment::Setting(Setting::KnownNumbers)));
+    let (baseline_text, label) = if switches_numbers {
+        // The same text is read with the other set of numbers.
+        let (other_set, label) = match settings.known_numbers {
+            KnownNumbers::Classic => (KnownNumbers::Today, "today"),
+            KnownNumbers::Today => (KnownNumbers::Classic, "classic"),
+        };
+        baseline_settings.known_numbers = other_set;
+        (text.clone(), label)
+    } else {
+        data.baseline(settings).filter(|(baseline_text, _)| baseline_text != text)?
+    };
+
+    let data = Data {
+        path: Some(baseline_text),
+        samples: data.baseline_samples.clone(),
+        ..Data::default()
+    };
+    Some((World::new(&baseline_settings, seed, &data).setup, label))
 }
 
 impl Simulation for World {
@@ -157,40 +192,25 @@ impl Simulation for World {
             Some(own) => own.clone(),
             None => settings.example().into(),
         };
-        let mut compared = settings.clone();
-        let other = if matches!(data.adjustment, Some(Adjustment::Setting(Setting::KnownNumbers))) {
-            let (set, label) = match settings.known_numbers {
-                KnownNumbers::Classic => (KnownNumbers::Today, "today"),
-                KnownNumbers::Today => (KnownNumbers::Classic, "classic"),
-            };
-            compared.known_numbers = set;
-            Some((text.clone(), label))
-        } else {
-            data.baseline(settings).filter(|(other, _)| *other != text)
-        };
-        let baseline = other.map(|(other, label)| {
-            let data = Data {
-                path: Some(other),
-                samples: data.baseline_samples.clone(),
-                ..Data::default()
-            };
-            (World::new(&compared, seed, &data).setup, label)
-        });
+        let baseline = baseline_setup(settings, seed, data, &text);
+
         let numbers = settings.number_set();
         let (mut path, readings) = Path::with_numbers(&text, numbers);
         let mut legs = legs(&text, &path, numbers);
         let mut names = StepNames::new(names, settings, &text, &legs);
         names.rename(&mut path, &mut legs);
         let path = Rc::new(path);
+
         // The same text and seed always give the same samples, so reuse them across sessions.
-        let known =
+        let cached =
             data.samples.borrow().clone().filter(|samples| samples.belong_to(&text, numbers, seed));
-        let samples = known
+        let samples = cached
             .unwrap_or_else(|| Rc::new(RequestSamples::new(text.clone(), numbers, &path, seed)));
         if !data.typed {
             samples.use_all();
         }
         *data.samples.borrow_mut() = Some(samples.clone());
+
         let legs = Rc::new(legs);
         let setup = Setup {
             settings: settings.clone(),
@@ -206,15 +226,15 @@ impl Simulation for World {
         let mut world = World {
             setup: Rc::new(setup),
             current_index: 0,
-            since: 0,
+            selected_at: 0,
             previous_number: None,
             seen: 0,
             previous: None,
             baseline,
             is_adjusted: matches!(data.adjustment, Some(Adjustment::Setting(_))),
             is_edited: false,
-            changed: 0,
-            acted: 0,
+            changed_at: 0,
+            acted_at: 0,
             is_table_open: false,
             events: Rc::default(),
         };
@@ -233,12 +253,12 @@ impl Simulation for World {
 
     fn settled(&self) -> Micros {
         if !self.shows_numbers() {
-            return self.acted.max(self.watched_until());
+            return self.acted_at.max(self.watched_until());
         }
         if self.is_journey() {
-            return self.acted + JOURNEY_TIME;
+            return self.acted_at + JOURNEY_TIME;
         }
-        self.since
+        self.selected_at
             + TIME_PER_NUMBER * (self.last_index().saturating_sub(self.current_index)) as Micros
             + GROWTH_TIME
     }
@@ -249,7 +269,8 @@ impl Simulation for World {
 
     /// When the current trip is almost over. `None` if the picture shows no latency numbers.
     fn played_until(&self) -> Option<Micros> {
-        self.shows_numbers().then(|| (self.since + 2 * GROWTH_TIME).max(self.changed + GROWTH_TIME))
+        self.shows_numbers()
+            .then(|| (self.selected_at + 2 * GROWTH_TIME).max(self.changed_at + GROWTH_TIME))
     }
 
     /// Checkpoints share the path and its samples. The default would hash the world, which draws
@@ -264,9 +285,9 @@ impl World {
         self.setup.settings.number_set()
     }
 
-    /// `NUMBERS[place]`, with its time in the chosen set.
-    pub fn number(&self, place: usize) -> Option<Number> {
-        self.number_set().number(place)
+    /// `NUMBERS[number_index]`, with its time in the chosen set.
+    pub fn number(&self, number_index: usize) -> Option<Number> {
+        self.number_set().number(number_index)
     }
 
     /// Reads a request with the chosen set of numbers.
@@ -274,6 +295,7 @@ impl World {
         Path::with_numbers(text, self.number_set()).0
     }
 
+    /// Whether the picture shows trips that the reader can press to build a request.
     pub fn is_journey(&self) -> bool {
         self.setup.settings.pictures == Pictures::Journey
     }
@@ -284,49 +306,54 @@ impl World {
         is_chosen && self.setup.path.lines.len() <= MOST_LINES
     }
 
-    /// Whether the journey stands above a request that the reader has written or changed.
+    /// Whether the journey is drawn above a request that the reader has written or changed.
     pub(crate) fn is_own_journey(&self) -> bool {
         self.is_journey() && *self.setup.text != self.setup.settings.example()
     }
 
-    /// Whether an author has named steps of the journey's request, which then replaces the places.
+    /// Whether a link has renamed steps of the journey's request, which then fills the picture.
     pub(crate) fn is_named_journey(&self) -> bool {
         self.is_journey() && self.setup.legs.iter().any(Leg::is_renamed)
     }
 
-    /// The index in `Setup::order` of `NUMBERS[place]`.
-    pub fn index_of(&self, place: usize) -> Option<usize> {
-        self.setup.order.iter().position(|other| *other == place)
+    /// The index in `Setup::order` of `NUMBERS[number_index]`.
+    pub fn index_of(&self, number_index: usize) -> Option<usize> {
+        self.setup.order.iter().position(|other| *other == number_index)
     }
 
-    /// When the run goes on to another latency number, and its index in `Setup::order`. The journey
-    /// leads inwards from the ocean, again and again.
+    /// When the run selects another latency number, and its index in `Setup::order`. The journey
+    /// cycles from the longest trip to the shortest.
     fn next_stop(&self) -> Option<(Micros, usize)> {
         if !self.is_journey() {
             let goes_on = self.shows_numbers() && self.current_index < self.last_index();
-            return goes_on.then_some((self.since + TIME_PER_NUMBER, self.current_index + 1));
+            return goes_on.then_some((self.selected_at + TIME_PER_NUMBER, self.current_index + 1));
         }
         let nearer = JOURNEY
             .iter()
-            .filter_map(|place| self.index_of(*place))
-            .rfind(|it| *it < self.current_index);
-        let at = self.since + TIME_PER_STOP;
-        (!self.is_table_open && at <= self.settled())
-            .then_some((at, nearer.or(self.index_of(OCEAN))?))
+            .filter_map(|number_index| self.index_of(*number_index))
+            .rfind(|index| *index < self.current_index);
+        let at = self.selected_at + TIME_PER_STOP;
+        if self.is_table_open || at > self.settled() {
+            return None;
+        }
+        Some((at, nearer.or(self.index_of(OCEAN))?))
     }
 
     /// The step that the latest change of the request added or rewrote.
     pub(crate) fn edited_leg(&self) -> Option<&Leg> {
         let setup = &self.setup;
         let previous = self.previous.as_ref()?;
+        if setup.legs.len() < previous.legs.len() {
+            return None;
+        }
         let is_new =
             |leg: &&Leg| setup.text.lines().nth(leg.line) != previous.text.lines().nth(leg.line);
-        setup.legs.iter().find(is_new).filter(|_| setup.legs.len() >= previous.legs.len())
+        setup.legs.iter().find(is_new)
     }
 
     /// Whether the picture's note is about the reader's change of the request.
-    pub(crate) fn answers_edit(&self) -> bool {
-        self.is_edited && self.since < self.changed + ANSWER_TIME
+    pub(crate) fn has_recent_edit(&self) -> bool {
+        self.is_edited && self.selected_at < self.changed_at + ANSWER_TIME
     }
 
     /// The request that is drawn dashed on the same scale, and its label.
@@ -344,7 +371,7 @@ impl World {
 
     /// When the picture has played the request to its end.
     pub fn watched_until(&self) -> Micros {
-        self.changed + if self.previous.is_some() { WATCH_TIME } else { GROWTH_TIME }
+        self.changed_at + if self.previous.is_some() { WATCH_TIME } else { GROWTH_TIME }
     }
 
     /// The current latency number, as an index into `NUMBERS`.
@@ -352,20 +379,24 @@ impl World {
         self.setup.order.get(self.current_index).copied().unwrap_or(0)
     }
 
-    /// The index of the next faster latency number after `NUMBERS[place]`.
-    fn next_shorter(&self, place: usize) -> Option<usize> {
-        let index = self.index_of(place)?;
+    /// The index of the next faster latency number after `NUMBERS[number_index]`.
+    fn next_shorter(&self, number_index: usize) -> Option<usize> {
+        let index = self.index_of(number_index)?;
         self.setup.order.get(index.checked_sub(1)?).copied()
     }
 
     /// Whether the time of a latency number is shown, and not hidden for the reader to guess.
-    pub fn shown(&self, place: usize) -> bool {
-        let index = self.index_of(place);
+    pub fn is_revealed(&self, number_index: usize) -> bool {
+        if self.is_table_open {
+            return true;
+        }
+        let index = self.index_of(number_index);
         match self.setup.settings.hidden {
-            _ if self.is_table_open => true,
             Hidden::Nothing => true,
             Hidden::Longer => index.is_some_and(|index| index <= self.current_index),
-            Hidden::Unseen => index == Some(self.current_index) || self.seen >> place & 1 == 1,
+            Hidden::Unseen => {
+                index == Some(self.current_index) || self.seen & (1 << number_index) != 0
+            }
         }
     }
 
@@ -374,7 +405,7 @@ impl World {
     pub fn compared_with(&self) -> Option<usize> {
         let current = self.current_number();
         let other = self.previous_number.or_else(|| self.next_shorter(current));
-        other.filter(|place| *place != current && self.shown(*place))
+        other.filter(|number_index| *number_index != current && self.is_revealed(*number_index))
     }
 
     /// The index in `Setup::order` of the latency number with the longest time.
@@ -388,27 +419,28 @@ impl World {
         let is_about_request =
             !self.shows_numbers() || (self.events.is_empty() && self.is_own_journey());
         let event = if is_about_request {
-            story::path_given(&self.setup, at)
+            captions::initial_request(&self.setup, at)
         } else {
-            story::number_caption(self, at)
+            captions::number_caption(self, at)
         };
         Rc::make_mut(&mut self.events).push(event);
     }
 
+    /// Selects the latency number at `current_index` in `Setup::order`.
     pub fn select_number(&mut self, at: Micros, current_index: usize) {
         // A number that is selected and deselected at the same timestamp does not count as seen.
-        if at > self.since && current_index != self.current_index {
+        if at > self.selected_at && current_index != self.current_index {
             self.previous_number = Some(self.current_number());
             self.seen |= 1 << self.current_number();
         }
         self.current_index = current_index;
-        self.since = at;
+        self.selected_at = at;
         self.announce(at);
     }
 
     /// Whether the picture shows the latency numbers, so that the run goes from one number to the
     /// next.
     pub fn shows_numbers(&self) -> bool {
-        self.setup.settings.numbers()
+        self.setup.settings.shows_numbers()
     }
 }

@@ -6,6 +6,7 @@ use crate::model::table::{NUMBERS, PUBLICATIONS, by_length, named};
 use serde_json::Value;
 use testkit::Json;
 
+/// The published lists and measurements, as they were transcribed from their sources.
 fn truth() -> Value {
     serde_json::from_str(include_str!("truth/latency.json")).expect("a file of truth")
 }
@@ -25,42 +26,47 @@ fn every_number_is_what_its_source_says() {
     assert_eq!(lists.len() + measured.len(), PUBLICATIONS.len());
     let mut used = 0;
     for number in NUMBERS {
-        for said in number.said {
-            let at = format!("{}: {}", number.name, said.name);
-            let by = usize::from(said.by);
-            let list = lists
-                .get(by)
-                .map_or_else(|| &truth[measured[by - lists.len()]]["rows"], |list| &truth[*list]);
-            let row = list.items().iter().find(|row| row["name"] == said.name);
-            let row = row.unwrap_or_else(|| panic!("{at}: not in the published list"));
-            if said.derived {
+        for figure in number.said {
+            let context = format!("{}: {}", number.name, figure.name);
+            let source_index = usize::from(figure.by);
+
+            // `PUBLICATIONS` has the lists first, and then the measurements.
+            let list = lists.get(source_index).map_or_else(
+                || &truth[measured[source_index - lists.len()]]["rows"],
+                |list| &truth[*list],
+            );
+            let row = list.items().iter().find(|row| row["name"] == figure.name);
+            let row = row.unwrap_or_else(|| panic!("{context}: not in the published list"));
+
+            if figure.derived {
                 let bytes_per_ns = row.f64("throughput_GiB_s") * f64::from(1 << 30) / 1e9;
                 let bytes = if number.name.contains("1 MB") { 1e6 } else { 1e3 };
-                assert!((said.ns * bytes_per_ns / bytes - 1.0).abs() < 1e-9, "{at}");
-            } else if number.name.contains("1 MB") && lists.get(usize::from(said.by)).is_none() {
-                assert_eq!(row.f64("per_1MiB_ns"), said.ns, "{at}");
+                assert!((figure.ns * bytes_per_ns / bytes - 1.0).abs() < 1e-9, "{context}");
+            } else if number.name.contains("1 MB") && lists.get(usize::from(figure.by)).is_none() {
+                assert_eq!(row.f64("per_1MiB_ns"), figure.ns, "{context}");
             } else {
                 let key =
-                    if lists.get(usize::from(said.by)).is_some() { "ns" } else { "latency_ns" };
-                assert_eq!(row.f64(key), said.ns, "{at}");
+                    if lists.get(usize::from(figure.by)).is_some() { "ns" } else { "latency_ns" };
+                assert_eq!(row.f64(key), figure.ns, "{context}");
             }
             used += 1;
         }
     }
     assert!(used > 70, "{used}");
+
     // The explainer's table uses all rows of the published lists, except for two that are not
     // latencies of their own: sending 1 kB, and executing an instruction.
-    for (by, list) in lists.iter().enumerate() {
+    for (source_index, list) in lists.iter().enumerate() {
         for row in truth.list(*list) {
             let name = row.text("name");
-            let there = NUMBERS
+            let is_quoted = NUMBERS
                 .iter()
                 .flat_map(|n| n.said)
-                .any(|said| usize::from(said.by) == by && said.name == name);
-            let left = name.contains("1K bytes over")
+                .any(|figure| usize::from(figure.by) == source_index && figure.name == name);
+            let is_left_out = name.contains("1K bytes over")
                 || name.contains("1 KB bytes over")
                 || name.contains("instruction");
-            assert!(there != left, "{list}: {name}");
+            assert!(is_quoted != is_left_out, "{list}: {name}");
         }
     }
     runs::agrees(
@@ -71,9 +77,11 @@ fn every_number_is_what_its_source_says() {
 }
 
 #[test]
-fn dean_s_latest_number_is_quoted_and_large_differences_have_a_reason() {
+fn deans_latest_number_is_quoted_and_large_differences_have_a_reason() {
     for number in NUMBERS {
-        let by = |voice: u8| number.said.iter().find(|said| said.by == voice);
+        let by = |publication: u8| number.said.iter().find(|figure| figure.by == publication);
+
+        // Publication 1 is Dean's talk of 2010, and 0 is that of 2007.
         let first = by(1).or(by(0)).or(number.said.first()).expect("a source");
         assert_eq!(first.ns, number.ns, "{}", number.name);
         let (low, high) = number.range();
@@ -82,6 +90,7 @@ fn dean_s_latest_number_is_quoted_and_large_differences_have_a_reason() {
             number.names.iter().all(|name| *name == name.to_lowercase() && named(name).is_some())
         );
     }
+
     let order = by_length();
     assert!(order.windows(2).all(|pair| NUMBERS[pair[0]].ns <= NUMBERS[pair[1]].ns));
     assert_eq!((NUMBERS[order[0]].key, NUMBERS[order[order.len() - 1]].key), ("l1", "ocean"));

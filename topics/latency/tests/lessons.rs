@@ -1,4 +1,4 @@
-//! What the lessons of this topic must keep to, besides the laws.
+//! Checks that the lessons of this topic do not give away their answers.
 
 use draw::scene::Shape;
 use explainer::Player;
@@ -16,21 +16,22 @@ fn no_request_tells_an_answer_before_the_question() {
         shown.map(|readout| (readout.text, readout.unit))
     };
     let mut before: Option<Box<dyn Player>> = None;
-    for at in steps(&crate::REGISTRATION) {
-        let ended = at.ended();
-        if let Some(ask) = &at.step.ask
+    for lesson_step in steps(&crate::REGISTRATION) {
+        let ended = lesson_step.ended();
+        if let Some(ask) = &lesson_step.step.ask
             && let Some(answer) = shown_value(&*ended, ask.readout)
         {
-            let earlier = before
-                .filter(|_| at.number > 1)
-                .and_then(|player| shown_value(&*player, ask.readout));
+            let earlier = match before {
+                Some(player) if lesson_step.number > 1 => shown_value(&*player, ask.readout),
+                _ => None,
+            };
             assert_ne!(
-                shown_value(&*at.begun(), ask.readout),
+                shown_value(&*lesson_step.begun(), ask.readout),
                 Some(answer.clone()),
                 "{}: with the question",
-                at.place
+                lesson_step.place
             );
-            assert_ne!(earlier, Some(answer), "{}: before the question", at.place);
+            assert_ne!(earlier, Some(answer), "{}: before the question", lesson_step.place);
         }
         before = Some(ended);
     }
@@ -39,24 +40,37 @@ fn no_request_tells_an_answer_before_the_question() {
 #[test]
 fn the_ruler_keeps_every_earlier_answer_and_hides_the_open_one() {
     let mut answers = Vec::new();
-    for at in steps(&crate::REGISTRATION) {
-        let Some(ask) = at.step.ask.as_ref().filter(|_| at.step.parts.contains(&"ruler")) else {
+    for lesson_step in steps(&crate::REGISTRATION) {
+        let Some(ask) =
+            lesson_step.step.ask.as_ref().filter(|_| lesson_step.step.parts.contains(&"ruler"))
+        else {
             continue;
         };
+
+        // How many of the answers are drawn on the ruler.
         let flagged = |mut player: Box<dyn Player>, answers: &[String]| {
-            let view = at.view(&*player, (802.0, 586.0, 14.0));
+            let view = lesson_step.view(&*player, (802.0, 586.0, 14.0));
             let scene = player.scene(&view);
             let shows = |time: &str| {
                 scene
                     .shapes()
-                    .any(|it| matches!(it, Shape::Text { text, .. } if text.ends_with(time)))
+                    .any(|shape| matches!(shape, Shape::Text { text, .. } if text.ends_with(time)))
             };
             answers.iter().filter(|time| shows(time)).count()
         };
-        answers
-            .push(ask.correct_answer(&at.ended().readouts()).unwrap().shown.replace('\u{a0}', " "));
-        assert_eq!(flagged(at.begun(), &answers), answers.len() - 1, "{}", at.place);
-        assert_eq!(flagged(at.ended(), &answers), answers.len(), "{}", at.place);
+        answers.push(
+            ask.correct_answer(&lesson_step.ended().readouts())
+                .unwrap()
+                .shown
+                .replace('\u{a0}', " "),
+        );
+        assert_eq!(
+            flagged(lesson_step.begun(), &answers),
+            answers.len() - 1,
+            "{}",
+            lesson_step.place
+        );
+        assert_eq!(flagged(lesson_step.ended(), &answers), answers.len(), "{}", lesson_step.place);
     }
     assert_eq!(answers.len(), crate::guess::ASKED.len());
 }

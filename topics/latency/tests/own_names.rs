@@ -1,4 +1,5 @@
-//! An author's names, where the laws do not look.
+//! Custom step names from a link (`names.steps=…`), in cases that the tests for every topic do not
+//! cover.
 
 use draw::scene::Shape;
 use explainer::{Player, View};
@@ -15,7 +16,7 @@ fn drawn(query: &str) -> String {
     let scene = player.scene(&View { parts: player.first_parts(), ..View::sized(358.0, 360.0) });
     let texts = scene
         .shapes()
-        .filter_map(|it| if let Shape::Text { text, .. } = it { Some(text) } else { None });
+        .filter_map(|shape| if let Shape::Text { text, .. } = shape { Some(text) } else { None });
     texts.fold("|".into(), |all: String, text| all + text + "|")
 }
 
@@ -23,7 +24,8 @@ fn drawn(query: &str) -> String {
 fn a_name_stays_with_its_step_when_another_goes() {
     for change in ["calls=0", "do=1s:remove(2)"] {
         let player = open(&format!("request=calls&{change}&t=1&names.steps=auth,depots"));
-        let labels: String = player.action_buttons().into_iter().map(|offer| offer.label).collect();
+        let labels: String =
+            player.action_buttons().into_iter().map(|button| button.label).collect();
         assert!(labels.contains("depots") && !labels.contains("auth"), "{labels}");
     }
 }
@@ -42,6 +44,7 @@ const NAMES: [&str; 4] = [
     "token-cache lookup",
 ];
 
+/// The query of a journey whose steps have `NAMES`. `actions` is appended to it.
 fn named_journey(actions: &str) -> String {
     format!(
         "request=trips&show=journey&t=2{actions}&names.steps={}",
@@ -50,7 +53,7 @@ fn named_journey(actions: &str) -> String {
 }
 
 #[test]
-fn a_named_request_replaces_the_places() {
+fn a_request_with_named_steps_replaces_the_journey_picture() {
     for (actions, share) in [("", "90%"), ("&do=1s:more(2)", "82%"), ("&do=1s:add(20)", "95%")] {
         let query = named_journey(actions);
         let mut player = open(&query);

@@ -12,26 +12,33 @@ use NumberSet::{Classic, Today};
 use explainer::page::KnownName;
 use explainer::{Explainer, OwnData, SettingsSchema, Simulation, revision};
 
+/// The median of a request. `None` if a line is not understood.
 fn ns(text: &str, numbers: NumberSet) -> Option<f64> {
     let path = Path::with_numbers(text, numbers).0;
-    path.at(0.5).filter(|_| path.faults().next().is_none())
+    if path.faults().next().is_some() { None } else { path.at(0.5) }
 }
 
 #[test]
 fn every_row_is_complete_and_has_a_source() {
     for line in TODAY_TSV.lines().skip(1) {
-        let it = Measurement::parse(line, 0)
+        let measurement = Measurement::parse(line, 0)
             .unwrap_or_else(|| panic!("needs 11 cells and a time: {line}"));
-        assert!(source_url(it.source, it.year).is_some(), "not in sources.tsv: {line}");
         assert!(
-            ["measured", "calculated", "second-hand"].contains(&it.basis),
+            source_url(measurement.source, measurement.year).is_some(),
+            "not in sources.tsv: {line}"
+        );
+        assert!(
+            ["measured", "calculated", "second-hand"].contains(&measurement.basis),
             "unknown basis: {line}"
         );
-        assert!(["", "ssd", "datacenter"].contains(&it.place), "unknown place: {line}");
-        let is_in_range = time_ns(it.low)
-            .zip(time_ns(it.high))
-            .is_some_and(|(low, high)| (low..=high).contains(&it.ns));
-        assert!(is_in_range || [it.low, it.high] == ["", ""], "bad range: {line}");
+        assert!(["", "ssd", "datacenter"].contains(&measurement.place), "unknown place: {line}");
+        let is_in_range = time_ns(measurement.low)
+            .zip(time_ns(measurement.high))
+            .is_some_and(|(low, high)| (low..=high).contains(&measurement.ns));
+        assert!(
+            is_in_range || [measurement.low, measurement.high] == ["", ""],
+            "bad range: {line}"
+        );
         let is_amount =
             |cell: &str| cell.is_empty() || cell.parse::<f64>().is_ok_and(|amount| amount > 0.0);
         assert!(line.split('\t').skip(4).take(2).all(is_amount), "bad size or rate: {line}");
@@ -41,11 +48,12 @@ fn every_row_is_complete_and_has_a_source() {
 #[test]
 fn every_spelling_means_its_row() {
     let mut wrong = Vec::new();
-    for it in MEASUREMENTS.iter() {
+    for measurement in MEASUREMENTS.iter() {
         wrong.extend(
-            it.names
+            measurement
+                .names
                 .split(';')
-                .filter(|name| ns(&format!("3 × {name}"), Today) != Some(3.0 * it.ns)),
+                .filter(|name| ns(&format!("3 × {name}"), Today) != Some(3.0 * measurement.ns)),
         );
     }
     assert!(wrong.is_empty(), "{wrong:?}");
@@ -113,17 +121,22 @@ fn only_links_with_a_corrected_number_get_a_notice() {
     let notice = |query: &str| {
         revision::opened(&World::META, &link::parse(&format!("#/latency?rev=4&{query}")).0).1
     };
-    let mobile = MEASUREMENTS.iter().filter(|it| it.name.ends_with("G round trip"));
-    for name in mobile.flat_map(|it| it.names.split(';')).chain(["LTE ping"]) {
+    let mobile =
+        MEASUREMENTS.iter().filter(|measurement| measurement.name.ends_with("G round trip"));
+    for name in mobile.flat_map(|notice| notice.names.split(';')).chain(["LTE ping"]) {
         let text = link::encode(&format!("3 × {name}"));
         for query in [format!("path={text}"), format!("do=1s:path({text})")] {
             assert!(
-                notice(&query).is_some_and(|it| it.contains("over 4G") && !it.contains("blob")),
+                notice(&query)
+                    .is_some_and(|notice| notice.contains("over 4G") && !notice.contains("blob")),
                 "{query}"
             );
         }
     }
-    assert!(notice("numbers=today").is_some_and(|it| it.contains("blob") && !it.contains("4G")));
+    assert!(
+        notice("numbers=today")
+            .is_some_and(|suggestion| suggestion.contains("blob") && !suggestion.contains("4G"))
+    );
     for query in ["request=cache", "path=slow%20blob%20get", "path=filter%204GB%205%20ms"] {
         assert_eq!(notice(query), None, "{query}");
     }
@@ -161,10 +174,14 @@ fn every_offered_name_is_understood_with_its_value() {
         let names = known_names(&format!("{ABOVE}\nlater = 1 s"), 4, numbers);
         assert_eq!([&names[0].name, &names[3].name], ["disk", "rtt"]);
         assert!(
-            names.iter().any(|it| it.name == "cross-AZ round trip")
-                && names.iter().all(|it| it.name != "later")
+            names.iter().any(|suggestion| suggestion.name == "cross-AZ round trip")
+                && names.iter().all(|button| button.name != "later")
         );
-        assert!(known_numbers(numbers).iter().all(|it| ns(it.line, numbers) == time_ns(&it.value)));
+        assert!(
+            known_numbers(numbers)
+                .iter()
+                .all(|button| ns(button.line, numbers) == time_ns(&button.value))
+        );
         for KnownName { name, value } in names {
             let path = Path::with_numbers(&format!("{ABOVE}step: 2 × {name}"), numbers).0;
             if path.own(4).map(|(median, _)| median / 2.0) != time_ns(&value) {

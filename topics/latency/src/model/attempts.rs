@@ -1,4 +1,6 @@
-//! A step with a timeout or retries, attempt by attempt. All times are in ns.
+//! A step with a timeout and perhaps retries, such as `db 1..900 ms, timeout 100 ms, 2 retries`. An
+//! attempt either succeeds within the timeout, or is followed by a backoff and the next attempt.
+//! All times are in ns.
 
 use super::path::Distribution;
 use super::show::time;
@@ -16,6 +18,7 @@ pub struct Attempts {
 
 impl Attempts {
     pub fn new(each: Distribution, timeout: f64, backoffs: Vec<f64>) -> Attempts {
+        // Binary search for the quantile of one attempt at which it reaches the timeout.
         let mut success = 0.0;
         let mut step = 0.5;
         for _ in 0..50 {
@@ -27,6 +30,7 @@ impl Attempts {
         Attempts { each, timeout, backoffs, success }
     }
 
+    /// The worst case, in which every attempt times out.
     pub fn all_failing(timeout: f64, backoffs: Vec<f64>) -> Attempts {
         Attempts { each: Distribution::Fixed(timeout), timeout, backoffs, success: 0.0 }
     }
@@ -39,6 +43,8 @@ impl Attempts {
             if p < self.success {
                 break;
             }
+
+            // This attempt times out. Rescale `p` to a quantile among the runs that get this far.
             p = (p - self.success) / (1.0 - self.success);
             waited += self.timeout + backoff;
         }
@@ -48,16 +54,17 @@ impl Attempts {
     /// The start and the length of each attempt in a run that took this long.
     pub fn within(&self, took: f64) -> Vec<(f64, f64)> {
         let mut start = 0.0;
-        let mut all = Vec::new();
+        let mut attempts = Vec::new();
         for backoff in self.backoffs.iter().chain(&[0.0]) {
             if start < took {
-                all.push((start, self.timeout.min(took - start)));
+                attempts.push((start, self.timeout.min(took - start)));
             }
             start += self.timeout + backoff;
         }
-        all
+        attempts
     }
 
+    /// The same attempts, with every time multiplied by `factor`.
     pub fn scaled(&self, factor: f64) -> Attempts {
         let backoffs = self.backoffs.iter().map(|ns| ns * factor).collect();
         Attempts {
@@ -68,6 +75,7 @@ impl Attempts {
         }
     }
 
+    /// A description for the user, such as “3 attempts of 1 s + 2 s of backoff”.
     pub fn words(&self) -> String {
         let timeout = time(self.timeout);
         let count = self.backoffs.len() + 1;

@@ -73,12 +73,16 @@ const RADIUS_KM: f64 = 6_371.008_8;
 
 /// The distance along a great circle, in km (haversine formula).
 pub fn distance_km(a: &City, b: &City) -> f64 {
-    let turn = std::f64::consts::PI / 180.0;
-    let half = |from: f64, to: f64| libm::sin((to - from) * turn / 2.0);
-    let up = half(a.north, b.north);
-    let over = half(a.east, b.east);
-    let h = up * up + libm::cos(a.north * turn) * libm::cos(b.north * turn) * over * over;
-    2.0 * RADIUS_KM * libm::asin(libm::sqrt(h.min(1.0)))
+    let radians_per_degree = std::f64::consts::PI / 180.0;
+    let sine_of_half = |from: f64, to: f64| libm::sin((to - from) * radians_per_degree / 2.0);
+    let north_south = sine_of_half(a.north, b.north);
+    let east_west = sine_of_half(a.east, b.east);
+    let haversine = north_south * north_south
+        + libm::cos(a.north * radians_per_degree)
+            * libm::cos(b.north * radians_per_degree)
+            * east_west
+            * east_west;
+    2.0 * RADIUS_KM * libm::asin(libm::sqrt(haversine.min(1.0)))
 }
 
 /// The speed of light in a fibre, in km/s: the speed in a vacuum, divided by the group index of
@@ -94,30 +98,32 @@ pub fn light_ns(km: f64) -> f64 {
 /// A measured round trip between the regions of two cities, in ns, with its source.
 pub fn measured(a: &City, b: &City) -> Option<(f64, &'static str)> {
     use Region::*;
-    let is =
+    let connects =
         |x: Region, y: Region| (a.region, b.region) == (x, y) || (a.region, b.region) == (y, x);
-    let california = |city: &City| matches!(city.name, "San Francisco" | "Los Angeles");
-    if (california(a) && b.name == "Amsterdam") || (california(b) && a.name == "Amsterdam") {
+    let is_in_california = |city: &City| matches!(city.name, "San Francisco" | "Los Angeles");
+    if (is_in_california(a) && b.name == "Amsterdam")
+        || (is_in_california(b) && a.name == "Amsterdam")
+    {
         return Some((150.0 * MS, "California – Netherlands, Dean 2010"));
     }
-    let ms = if is(East, West) {
+    let (millis, source) = if connects(East, West) {
         (60.0, "North America East – West, napkin-math March 2026")
-    } else if is(Central, East) {
+    } else if connects(Central, East) {
         (25.0, "North America Central – East, napkin-math March 2026")
-    } else if is(Central, West) {
+    } else if connects(Central, West) {
         (40.0, "North America Central – West, napkin-math March 2026")
-    } else if is(Europe, East) {
+    } else if connects(Europe, East) {
         (80.0, "Europe West – North America East, napkin-math March 2026")
-    } else if is(Europe, Central) {
+    } else if connects(Europe, Central) {
         (100.0, "Europe West – North America Central, napkin-math March 2026")
-    } else if is(West, Singapore) {
+    } else if connects(West, Singapore) {
         (180.0, "North America West – Singapore, napkin-math March 2026")
-    } else if is(Europe, Singapore) {
+    } else if connects(Europe, Singapore) {
         (160.0, "Europe West – Singapore, napkin-math March 2026")
     } else {
         return None;
     };
-    Some((ms.0 * MS, ms.1))
+    Some((millis * MS, source))
 }
 
 #[cfg(test)]

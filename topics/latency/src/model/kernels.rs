@@ -1,5 +1,6 @@
-//! Microbenchmarks that run on the user's machine; the caller times them. Each returns a number
-//! that depends on all of its work, so that the compiler cannot optimise the work away.
+//! Microbenchmarks that run on the user's machine; the caller times them. Each `run` repeats one
+//! operation `times` times. It returns a number that depends on all of its work, so that the
+//! compiler cannot optimise the work away.
 
 use sim::random::{Stream, stream};
 use std::hint::black_box;
@@ -19,9 +20,9 @@ impl Chase {
     pub fn new(bytes: usize) -> Chase {
         let n = (bytes / LINE).max(2) as u32;
         let mut order: Vec<u32> = (0..n).collect();
-        let mut chance = stream(1, "pointer chase");
+        let mut random = stream(1, "pointer chase");
         for i in (1..n).rev() {
-            order.swap(i as usize, chance.below(i) as usize);
+            order.swap(i as usize, random.below(i) as usize);
         }
         let mut lines = vec![[0; LINE / 4]; n as usize];
         for (line, next) in lines.iter_mut().zip(&order) {
@@ -44,10 +45,12 @@ impl Chase {
 /// Reads a buffer that is larger than most caches, one mebibyte at a time.
 pub struct Sweep {
     words: Vec<u64>,
+    /// The mebibyte that is read next.
     part: usize,
 }
 
 impl Sweep {
+    /// The number of words in a mebibyte.
     const PART: usize = (1 << 20) / 8;
 
     pub fn new() -> Sweep {
@@ -61,7 +64,7 @@ impl Sweep {
             sum = words.iter().fold(sum, |sum, word| sum.wrapping_add(*word));
             self.part = (self.part + 1) % 64;
         }
-        (sum ^ sum >> 32) as u32
+        (sum ^ (sum >> 32)) as u32
     }
 }
 
@@ -84,8 +87,8 @@ impl Branches {
     const BYTES: usize = 1 << 16;
 
     pub fn new(shuffled: bool) -> Branches {
-        let mut chance = stream(2, "branches");
-        let mut bytes: Vec<u8> = (0..Branches::BYTES).map(|_| chance.below(256) as u8).collect();
+        let mut random = stream(2, "branches");
+        let mut bytes: Vec<u8> = (0..Branches::BYTES).map(|_| random.below(256) as u8).collect();
         if !shuffled {
             bytes = (0..=255u8)
                 .flat_map(|b| vec![b; bytes.iter().filter(|other| **other == b).count()])
@@ -147,19 +150,23 @@ fn text(bytes: usize) -> Vec<u8> {
         "retry",
         "ok",
     ];
-    let mut chance: Stream = stream(3, "text");
+    let mut random: Stream = stream(3, "text");
     let mut out = Vec::with_capacity(bytes + 16);
     while out.len() < bytes {
-        let word = WORDS.get(chance.below(12) as usize).copied().unwrap_or("ok");
+        let word = WORDS.get(random.below(12) as usize).copied().unwrap_or("ok");
         out.extend(word.bytes());
         if word.ends_with(['/', '=']) {
-            out.extend(chance.below(10_000).to_string().bytes());
+            out.extend(random.below(10_000).to_string().bytes());
         }
         out.push(b' ');
     }
     out.truncate(bytes);
     out
 }
+
+/// A match has at least four bytes. Adding this to its length gives a tag byte of 128 or more.
+const MATCH_TAG_OFFSET: usize = 124;
+const LONGEST_MATCH: usize = u8::MAX as usize - MATCH_TAG_OFFSET;
 
 /// A small compressor like Snappy and LZ4 (Lempel and Ziv 1977): repeated bytes become references.
 pub struct Compress {
@@ -177,6 +184,7 @@ impl Compress {
     pub fn run(&mut self, times: u32) -> u32 {
         let mut sum = 0u32;
         for time in 0..times {
+            // Change the input, so that no run can reuse the result of the one before.
             if let Some(first) = self.bytes.first_mut() {
                 *first = b'A' + (time % 26) as u8;
             }
@@ -196,36 +204,40 @@ impl Compress {
         let out = &mut self.out;
         self.seen.fill(0);
         out.clear();
-        let four =
+        let word_at =
             |at: usize| bytes.get(at..at + 4).map(|b| u32::from_le_bytes([b[0], b[1], b[2], b[3]]));
+
         let mut at = 0;
-        let mut plain = 0;
-        while let Some(word) = four(at) {
+        let mut literal_start = 0;
+        while let Some(word) = word_at(at) {
+            // Fibonacci hashing: the top ten bits of the product index the table.
             let slot = (word.wrapping_mul(0x9e37_79b1) >> 22) as usize;
-            let before =
+            let seen_at =
                 self.seen.get_mut(slot).map_or(0, |seen| std::mem::replace(seen, at as u16 + 1));
-            let from = usize::from(before).wrapping_sub(1);
-            if before == 0 || four(from) != Some(word) {
+            let match_start = usize::from(seen_at).wrapping_sub(1);
+            if seen_at == 0 || word_at(match_start) != Some(word) {
                 at += 1;
                 continue;
             }
-            let same = bytes
+
+            let match_length = bytes
                 .iter()
-                .skip(from)
+                .skip(match_start)
                 .zip(bytes.iter().skip(at))
-                .take(131)
+                .take(LONGEST_MATCH)
                 .take_while(|(a, b)| a == b)
                 .count();
-            literal(out, bytes.get(plain..at).unwrap_or_default());
-            out.push((same + 124) as u8);
-            out.extend(((at - from) as u16).to_le_bytes());
-            at += same;
-            plain = at;
+            literal(out, bytes.get(literal_start..at).unwrap_or_default());
+            out.push((match_length + MATCH_TAG_OFFSET) as u8);
+            out.extend(((at - match_start) as u16).to_le_bytes());
+            at += match_length;
+            literal_start = at;
         }
-        literal(out, bytes.get(plain..).unwrap_or_default());
+        literal(out, bytes.get(literal_start..).unwrap_or_default());
     }
 }
 
+/// Appends bytes uncompressed, in pieces that each begin with their length.
 fn literal(out: &mut Vec<u8>, bytes: &[u8]) {
     for piece in bytes.chunks(127) {
         out.push(piece.len() as u8);
@@ -267,36 +279,38 @@ impl Default for Sort {
     }
 }
 
-fn sort(mut of: &mut [u32]) {
-    while of.len() > 16 {
+/// Quicksort with Hoare's partition scheme, and insertion sort for short slices.
+fn sort(mut numbers: &mut [u32]) {
+    while numbers.len() > 16 {
         let mut i = 0;
-        let mut j = of.len() - 1;
-        let pivot = of[j / 2];
+        let mut j = numbers.len() - 1;
+        let pivot = numbers[j / 2];
         loop {
-            while of[i] < pivot {
+            while numbers[i] < pivot {
                 i += 1;
             }
-            while of[j] > pivot {
+            while numbers[j] > pivot {
                 j -= 1;
             }
             if i >= j {
                 break;
             }
-            of.swap(i, j);
+            numbers.swap(i, j);
             i += 1;
             j -= 1;
         }
-        let (low, high) = of.split_at_mut(j + 1);
+        let (low, high) = numbers.split_at_mut(j + 1);
         // The smaller part is sorted by recursion and the larger one by this loop, so the stack
         // stays small.
-        let (few, many) = if low.len() < high.len() { (low, high) } else { (high, low) };
-        sort(few);
-        of = many;
+        let (smaller, larger) = if low.len() < high.len() { (low, high) } else { (high, low) };
+        sort(smaller);
+        numbers = larger;
     }
-    for i in 1..of.len() {
+
+    for i in 1..numbers.len() {
         let mut j = i;
-        while j > 0 && of[j - 1] > of[j] {
-            of.swap(j - 1, j);
+        while j > 0 && numbers[j - 1] > numbers[j] {
+            numbers.swap(j - 1, j);
             j -= 1;
         }
     }
@@ -305,6 +319,7 @@ fn sort(mut of: &mut [u32]) {
 /// Parses a kilobyte of JSON and serialises it again.
 pub struct Json {
     text: String,
+    /// The objects in the text, as (id, name, on).
     values: Vec<(u32, String, bool)>,
 }
 
@@ -364,10 +379,11 @@ impl Json {
                         .position(|b| *b == b'"')
                         .map_or(bytes.len(), |n| at + 1 + n);
                     let word = self.text.get(at + 1..end).unwrap_or_default();
-                    match bytes.get(end + 1) {
-                        Some(b':') => key = word,
-                        _ if key == "name" => name = word,
-                        _ => {}
+                    let is_key = bytes.get(end + 1) == Some(&b':');
+                    if is_key {
+                        key = word;
+                    } else if key == "name" {
+                        name = word;
                     }
                     at = end;
                 }
@@ -384,6 +400,8 @@ impl Json {
                 }
                 b't' | b'f' => {
                     on = *byte == b't';
+
+                    // Skip to the last letter of `true` or `false`.
                     at += if on { 3 } else { 4 };
                 }
                 b'}' => self.values.push((id, name.to_string(), on)),
@@ -416,38 +434,40 @@ mod tests {
     }
 
     #[test]
-    fn what_is_compressed_can_be_had_back() {
-        let mut it = Compress::new(1_000);
-        it.run(3);
-        let mut back: Vec<u8> = Vec::new();
+    fn compressed_bytes_can_be_decompressed() {
+        let mut kernel = Compress::new(1_000);
+        kernel.run(3);
+        let mut restored: Vec<u8> = Vec::new();
         let mut at = 0;
-        while at < it.out.len() {
-            let tag = usize::from(it.out[at]);
+        while at < kernel.out.len() {
+            let tag = usize::from(kernel.out[at]);
             if tag < 128 {
-                back.extend(&it.out[at + 1..at + 1 + tag]);
+                restored.extend(&kernel.out[at + 1..at + 1 + tag]);
                 at += 1 + tag;
             } else {
-                let far = usize::from(u16::from_le_bytes([it.out[at + 1], it.out[at + 2]]));
+                let distance =
+                    usize::from(u16::from_le_bytes([kernel.out[at + 1], kernel.out[at + 2]]));
                 for _ in 0..tag - 124 {
-                    back.push(back[back.len() - far]);
+                    restored.push(restored[restored.len() - distance]);
                 }
                 at += 3;
             }
         }
-        assert_eq!(back, it.bytes);
-        assert!(it.out.len() < 800, "{} of 1,000", it.out.len());
+        assert_eq!(restored, kernel.bytes);
+        assert!(kernel.out.len() < 800, "{} of 1,000", kernel.out.len());
     }
 
     #[test]
-    fn sorted_and_read_back() {
-        let mut it = Sort::new();
-        it.run(5);
-        assert!(it.numbers.is_sorted());
+    fn sorting_sorts_and_json_survives_a_round_trip() {
+        let mut kernel = Sort::new();
+        kernel.run(5);
+        assert!(kernel.numbers.is_sorted());
         for n in 0..40u32 {
             let mut few: Vec<u32> = (0..n).map(|i| i * 7 % 5).collect();
             sort(&mut few);
             assert!(few.is_sorted() && few.len() == n as usize);
         }
+
         let mut json = Json::new();
         let before = json.values.clone();
         let bytes = json.text().len();

@@ -14,34 +14,35 @@ pub fn plausibility_warning(step: &Step) -> (Option<String>, bool) {
     if let [a, b] = found.as_slice()
         && !step.delays.is_empty()
     {
-        let back =
+        let is_round_trip =
             ["↔", "round trip", "and back", "RTT"].iter().any(|word| step.label.contains(word));
-        let ways = if back { 2.0 } else { 1.0 };
+        let ways = if is_round_trip { 2.0 } else { 1.0 };
         let km = distance_km(a, b);
-        let least = ways * light_ns(distance_km(a, b));
-        let least_said: f64 = step
+        let light_time = ways * light_ns(distance_km(a, b));
+
+        // A log-normal time has no minimum, so its median is judged.
+        let stated_time: f64 = step
             .delays
             .iter()
-            .map(|delay| if let Distribution::LogNormal(m, _) = delay { *m } else { delay.least() })
+            .map(|delay| {
+                if let Distribution::LogNormal(median, _) = delay { *median } else { delay.least() }
+            })
             .sum();
-        if least_said < least * 0.999 {
-            let way = if back { " there and back." } else { " one way." };
-            let why = [
-                "Faster than light: ",
+        if stated_time < light_time * 0.999 {
+            let way = if is_round_trip { " there and back." } else { " one way." };
+            let why = format!(
+                "Faster than light: {} – {} is {} km. Light in a fibre needs {}{way}",
                 a.name,
-                " – ",
                 b.name,
-                " is ",
-                &two(km),
-                " km. Light in a fibre needs ",
-                &time(least),
-                way,
-            ];
-            return (Some(why.concat()), true);
+                two(km),
+                time(light_time)
+            );
+            return (Some(why), true);
         }
     }
-    let long = step.delays.iter().map(|delay| delay.quantile(0.99)).sum::<f64>();
-    if long > 10.0 * SECOND && step.attempts.is_none() {
+
+    let p99 = step.delays.iter().map(|delay| delay.quantile(0.99)).sum::<f64>();
+    if p99 > 10.0 * SECOND && step.attempts.is_none() {
         return (
             Some("More than 10 s for one step: most clients stop waiting before that.".into()),
             false,
@@ -60,16 +61,18 @@ pub fn mentions(text: &str, name: &str) -> bool {
 }
 
 /// Reads the two cities that a fibre connects, such as `Amsterdam – San Francisco, round trip`.
+/// Returns the time of light, and an explanation of it for the user.
 pub fn fibre(text: &str) -> Result<(Distribution, String), String> {
     let text = text.trim().trim_start_matches(':').trim();
-    let back = ["round trip", "there and back", "and back"]
+    let without_round_trip = ["round trip", "there and back", "and back"]
         .into_iter()
         .find_map(|word| text.strip_suffix(word));
-    let (ways, text) = match back {
+    let (ways, text) = match without_round_trip {
         Some(text) => (2.0, text),
         None => (1.0, text.strip_suffix("one way").unwrap_or(text)),
     };
     let text = text.trim_end().trim_end_matches(',');
+
     let ends = [" – ", " - ", " to ", "–", " → ", " ↔ "]
         .into_iter()
         .find_map(|dash| text.split_once(dash));
@@ -84,16 +87,20 @@ pub fn fibre(text: &str) -> Result<(Distribution, String), String> {
     };
     let a = city(a)?;
     let b = city(b)?;
+
     let km = distance_km(a, b);
     let ns = ways * light_ns(km);
-    let mut said = format!("{} km along the globe, light at 204,000 km/s", two(km));
+    let mut explanation = format!("{} km along the globe, light at 204,000 km/s", two(km));
     if ways > 1.0 {
-        said.push_str(", there and back");
+        explanation.push_str(", there and back");
     }
-    if let Some((round, who)) = cities::measured(a, b) {
-        let times = round / (2.0 * light_ns(km));
-        said =
-            format!("{said}; measured round trip {} ({who}), {} × light", time(round), two(times));
+    if let Some((measured_ns, source)) = cities::measured(a, b) {
+        let times = measured_ns / (2.0 * light_ns(km));
+        explanation = format!(
+            "{explanation}; measured round trip {} ({source}), {} × light",
+            time(measured_ns),
+            two(times)
+        );
     }
-    Ok((Distribution::Fixed(ns), said))
+    Ok((Distribution::Fixed(ns), explanation))
 }

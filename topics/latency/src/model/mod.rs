@@ -1,5 +1,24 @@
-//! Latency: the well-known numbers with their sources, the time of a request that is made of steps,
-//! and the speed of light in a fibre.
+//! The latency model: how long a request takes, given how long each of its steps takes.
+//!
+//! Medians and percentiles do not add up: a request that waits for 100 servers is as slow as the
+//! slowest of them. So a request is described as a tree of steps in series and in parallel, each
+//! with a distribution of times. Where a quantile of the whole has a formula, it is exact.
+//! Otherwise it is estimated by sampling many requests, and comes with its sampling error.
+//!
+//! - `path` has that tree and its formulas, and documents the text from which it is read.
+//! - `read` parses one line of the text, and `script` relates the lines to each other.
+//! - `sample` samples requests, and finds the steps in which they spend their time.
+//! - `table` and `numbers` have the published latency numbers, which a line can use by name.
+//! - `cities` and `light` give the time of light in a fibre between two cities.
+//! - `kernels` has benchmarks for the reader's machine, and `show` formats times.
+//!
+//! Invariants: every line of the text gets exactly one `path::Line`, and a line that is not
+//! understood is reported and left out. The same text and seed give the same samples. The times on
+//! a request's critical path add up to its total. Times are in ns unless stated otherwise.
+//!
+//! Unlike in real systems, the times of steps are independent of each other, parallel steps do not
+//! slow each other down, and there are no queues. A median with a p99 is taken as log-normal,
+//! although real latencies have longer tails.
 
 pub(crate) mod attempts;
 pub mod cities;

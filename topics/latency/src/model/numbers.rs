@@ -13,8 +13,8 @@ use std::sync::LazyLock;
 pub(crate) const TODAY_TSV: &str = include_str!("../../data/today.tsv");
 const KIB: f64 = 1024.0;
 
-/// Where both sets have a number, this chooses its time. A number that only one set has is known in
-/// both.
+/// A set of latency numbers. Where both sets have a number, this chooses its time. A number that
+/// only one set has is known in both.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum NumberSet {
     #[default]
@@ -29,6 +29,7 @@ pub(crate) struct Measurement {
     /// All spellings, with `;` between them.
     pub names: &'static str,
     pub ns: f64,
+    /// The ends of the source's range, as written in the file. Empty if it gives none.
     pub low: &'static str,
     pub high: &'static str,
     /// The largest size for which the time holds.
@@ -52,7 +53,8 @@ pub(crate) static MEASUREMENTS: LazyLock<Vec<Measurement>> = LazyLock::new(|| {
 });
 
 impl Measurement {
-    /// It gets `new_row` unless its first name is that of a classic number.
+    /// Parses one line of the file. It gets `new_row` unless its first name is that of a classic
+    /// number. `None` for the header, or any other line without a valid time.
     pub fn parse(line: &'static str, new_row: usize) -> Option<Measurement> {
         let cells: Vec<_> = line.split('\t').collect();
         let [names, typical, low, high, kib, rate, place, source, year, basis, conditions] =
@@ -78,7 +80,7 @@ impl Measurement {
         })
     }
 
-    /// `None` if the source does not cover this size.
+    /// The time for this many bytes. `None` if the source does not cover this size.
     pub fn ns_for(&self, bytes: f64) -> Option<f64> {
         let more_kib = bytes / KIB - self.kib?;
         Some(if more_kib > 0.0 {
@@ -90,11 +92,12 @@ impl Measurement {
 }
 
 impl NumberSet {
-    /// `None` if the classic table gives the row's time.
+    /// Today's measurement for a row. `None` if this set takes the row's time from the classic
+    /// table.
     pub(crate) fn measurement(self, row: usize) -> Option<&'static Measurement> {
         MEASUREMENTS
             .iter()
-            .find(|it| it.row == row && (self == NumberSet::Today || row >= NUMBERS.len()))
+            .find(|today| today.row == row && (self == NumberSet::Today || row >= NUMBERS.len()))
     }
 
     /// A row of the table, with this set's time.
@@ -112,7 +115,9 @@ impl NumberSet {
 
     /// The rows of the table, the fastest first. On a tie, the row with more sources comes first.
     pub(crate) fn by_length(self) -> Vec<usize> {
-        let key = |row: usize| self.number(row).map(|it| (it.ns, std::cmp::Reverse(it.said.len())));
+        let key = |row: usize| {
+            self.number(row).map(|number| (number.ns, std::cmp::Reverse(number.said.len())))
+        };
         let mut rows = Vec::new();
         for row in 0..NUMBERS.len() {
             rows.insert(rows.partition_point(|other| key(*other) <= key(row)), row);
@@ -120,16 +125,17 @@ impl NumberSet {
         rows
     }
 
+    /// The year of the source from which this set takes the row's time.
     pub(crate) fn year(self, row: usize) -> Option<u16> {
-        self.measurement(row).map_or(NUMBERS.get(row)?.year(), |it| it.year.parse().ok())
+        self.measurement(row).map_or(NUMBERS.get(row)?.year(), |number| number.year.parse().ok())
     }
 
     /// As `Number::values`. Today's time is compared with the classic one.
     pub(crate) fn values(self, row: usize) -> Vec<(f64, bool, Vec<&'static str>)> {
         let Some(classic) = NUMBERS.get(row) else { return Vec::new() };
         match self.measurement(row) {
-            Some(it) => vec![
-                (it.ns, false, vec![it.source, it.year]),
+            Some(today) => vec![
+                (today.ns, false, vec![today.source, today.year]),
                 (classic.ns, false, vec!["the classic number"]),
             ],
             None => classic.values(),
@@ -138,17 +144,20 @@ impl NumberSet {
 
     /// Such as “Ookla 2024, second-hand, 29 ms to 33 ms, in the UK”.
     pub(crate) fn citation(self, row: usize) -> Option<String> {
-        let Some(it) = self.measurement(row) else {
+        let Some(today) = self.measurement(row) else {
             let number = NUMBERS.get(row)?;
             let figure = number.said.iter().find(|said| said.ns == number.ns)?;
             return Some(PUBLICATIONS.get(usize::from(figure.by))?.name.into());
         };
-        let range =
-            if it.low.is_empty() { String::new() } else { format!("{} to {}", it.low, it.high) };
-        let basis = if it.basis == "measured" { "" } else { it.basis };
+        let range = if today.low.is_empty() {
+            String::new()
+        } else {
+            format!("{} to {}", today.low, today.high)
+        };
+        let basis = if today.basis == "measured" { "" } else { today.basis };
         let set = if self == NumberSet::Classic { "from today’s numbers" } else { "" };
-        let mut words = format!("{} {}", it.source, it.year);
-        for part in [basis, &range, it.conditions, set] {
+        let mut words = format!("{} {}", today.source, today.year);
+        for part in [basis, &range, today.conditions, set] {
             if !part.is_empty() {
                 words.extend([", ", part]);
             }
@@ -160,7 +169,7 @@ impl NumberSet {
     pub(crate) fn time(self, row: usize) -> Option<(f64, String)> {
         let (name, ns) = match self.number(row) {
             Some(number) => (number.name, number.ns),
-            None => self.measurement(row).map(|it| (it.name, it.ns))?,
+            None => self.measurement(row).map(|number| (number.name, number.ns))?,
         };
         Some((ns, format!("{name}, {}", time(ns))))
     }

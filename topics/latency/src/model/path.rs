@@ -21,7 +21,7 @@
 use super::numbers::NumberSet;
 use super::percentiles::Percentiles;
 pub use super::read::time_ns;
-use super::read::{self, Amount};
+use super::read::{self, Concurrency};
 use super::reading::Reading;
 use super::script::{self, Entry, Role};
 use sim::order::sorted_floats;
@@ -108,6 +108,7 @@ impl Distribution {
 /// The `p` quantile of the standard normal distribution, with a relative error below 2 · 10⁻⁹
 /// (Acklam 2003).
 pub fn normal(p: f64) -> f64 {
+    // The coefficients of two rational functions: A / B for the centre, and C / D for the tails.
     const A: [f64; 6] = [
         -39.696_830_286_653_76,
         220.946_098_424_520_5,
@@ -139,11 +140,13 @@ pub fn normal(p: f64) -> f64 {
         3.754_408_661_907_416,
         1.0,
     ];
-    let of = |all: &[f64], x: f64| all.iter().fold(0.0, |sum, c| sum * x + c);
+
+    let polynomial =
+        |coefficients: &[f64], x: f64| coefficients.iter().fold(0.0, |sum, c| sum * x + c);
     let p = p.clamp(1e-300, 1.0 - f64::EPSILON / 2.0);
     let tail = |p: f64| {
         let x = libm::sqrt(-2.0 * libm::log(p));
-        of(&C, x) / of(&D, x)
+        polynomial(&C, x) / polynomial(&D, x)
     };
     if p < 0.024_25 {
         tail(p)
@@ -152,39 +155,24 @@ pub fn normal(p: f64) -> f64 {
     } else {
         let x = p - 0.5;
         let square = (p - 0.5) * (p - 0.5);
-        x * of(&A, square) / of(&B, square)
+        x * polynomial(&A, square) / polynomial(&B, square)
     }
 }
 
+/// A part of the tree of a request's steps. `line` is the index of its line in the text.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Node {
     /// One or more delays in series. `line` is `None` for a parallel copy, whose source line
     /// belongs to the enclosing `Fan`.
-    Wait {
-        line: Option<usize>,
-        times: u32,
-        delays: Vec<Distribution>,
-    },
-    Hit {
-        line: usize,
-        times: u32,
-        delays: Vec<Distribution>,
-        share: f64,
-        miss: Vec<Node>,
-    },
+    Wait { line: Option<usize>, times: u32, delays: Vec<Distribution> },
+    /// `times` look-ups in a cache. Each takes `delays`, hits with the probability `share`, and
+    /// otherwise runs the steps of `miss`.
+    Hit { line: usize, times: u32, delays: Vec<Distribution>, share: f64, miss: Vec<Node> },
     /// Copies of one branch, or different branches, in parallel. The request goes on when `need` of
     /// them have ended.
-    Fan {
-        line: usize,
-        need: u32,
-        of: u32,
-        branches: Vec<Vec<Node>>,
-    },
-    Repeat {
-        line: usize,
-        times: u32,
-        body: Vec<Node>,
-    },
+    Fan { line: usize, need: u32, of: u32, branches: Vec<Vec<Node>> },
+    /// Steps that run `times` times in series.
+    Repeat { line: usize, times: u32, body: Vec<Node> },
 }
 
 /// A parse error: its message and its byte range in the line.
@@ -213,6 +201,7 @@ pub struct Line {
     pub label: String,
     /// A description of the step's duration and repeat count, for display.
     pub working: String,
+    /// A warning that the line may not mean what it was read as.
     pub doubt: Option<String>,
     /// Whether the step would be faster than light in a fibre.
     pub too_fast: bool,
@@ -231,6 +220,7 @@ impl Line {
     }
 }
 
+/// A parsed request: one `Line` for each line of its text, and the tree of its steps in `body`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Path {
     pub lines: Vec<Line>,
@@ -241,6 +231,7 @@ pub struct Path {
 }
 
 impl Path {
+    /// Parses a request. Lines with errors are left out, and `faults` lists them.
     pub fn read(text: &str) -> Path {
         Path::with_readings(text).0
     }
@@ -255,60 +246,62 @@ impl Path {
         Path::of_entries(&script::read(text, numbers))
     }
 
+    /// Builds the tree of steps from the lines' indentation.
     pub(super) fn of_entries(entries: &[Entry]) -> (Path, Vec<Reading>) {
         let mut path = Path::default();
         let mut readings = Vec::new();
-        let mut heads: Vec<OpenLine> = Vec::new();
+        let mut open_blocks: Vec<OpenLine> = Vec::new();
         for (line, entry) in entries.iter().enumerate() {
             let indent = entry.source.indent;
-            let (mut kept, reading) = entry.described();
+            let (mut described, reading) = entry.described();
             readings.push(reading);
             if let Role::Budget(ns) = entry.role {
                 path.budget = Some((ns, line));
             }
+
             if matches!(entry.role, Role::Step(_) | Role::Faulty(_)) && line < MOST_LINES {
-                while let Some(head) = heads.pop_if(|head| head.indent >= indent) {
-                    path.close(&mut heads, head);
+                while let Some(head) = open_blocks.pop_if(|head| head.indent >= indent) {
+                    path.close(&mut open_blocks, head);
                 }
-                kept.depth = heads.len();
-                let parent = entries[..line].iter().rfind(|it| {
-                    it.source.indent < indent && matches!(it.role, Role::Step(_) | Role::Faulty(_))
-                });
-                if let Some(head) = heads.last_mut() {
-                    head.under += 1;
-                } else if let Some(parent) = parent {
-                    let why = match parent.role {
-                        Role::Faulty(_) if parent.source.text.ends_with(':') => {
-                            "the line above, to which this one belongs, is not understood"
-                        }
-                        _ => {
-                            "an indented line belongs to a line that ends with “:”, and none above \
-                             does"
-                        }
-                    };
-                    kept =
+                described.depth = open_blocks.len();
+                if let Some(head) = open_blocks.last_mut() {
+                    head.nested_lines += 1;
+                } else if let Some(why) = why_indent_is_wrong(&entries[..line], indent) {
+                    described =
                         Line { kind: entry.fault(0..entry.source.text.len(), why), ..Line::note() };
                     readings[line] = Reading::default();
                 }
             }
-            match entry.step().filter(|_| kept.kind == Kind::Step).cloned() {
-                Some(step) if step.head => {
+
+            if described.kind == Kind::Step
+                && let Some(step) = entry.step().cloned()
+            {
+                if step.opens_group {
                     let text = &entry.source.typed;
-                    let at = (text.len() - text.trim_start().len(), text.trim_end().len());
-                    heads.push(OpenLine { indent, line, step, body: Vec::new(), under: 0, at });
+                    let span = text.len() - text.trim_start().len()..text.trim_end().len();
+                    open_blocks.push(OpenLine {
+                        indent,
+                        line,
+                        step,
+                        body: Vec::new(),
+                        nested_lines: 0,
+                        span,
+                    });
+                } else {
+                    path.put(&mut open_blocks, step.node(line));
                 }
-                Some(step) => path.put(&mut heads, step.node(line)),
-                None => {}
             }
-            path.lines.push(kept);
+            path.lines.push(described);
         }
-        while let Some(head) = heads.pop() {
-            path.close(&mut heads, head);
+
+        while let Some(head) = open_blocks.pop() {
+            path.close(&mut open_blocks, head);
         }
         path.limit();
         (path, readings)
     }
 
+    /// Adds a node to the innermost open block, or else to the top level.
     fn put(&mut self, heads: &mut [OpenLine], node: Node) {
         match heads.last_mut() {
             Some(head) => head.body.push(node),
@@ -318,31 +311,34 @@ impl Path {
 
     /// Closes the block that `head` opened, and adds it to the path with its nested steps.
     fn close(&mut self, heads: &mut [OpenLine], head: OpenLine) {
-        let OpenLine { line, step, body, under, at, .. } = head;
+        let OpenLine { line, step, body, nested_lines, span, .. } = head;
         if body.is_empty() {
             if let Some(line) = self.lines.get_mut(line) {
                 let why = "the steps under this line are missing: write them on the next lines, \
                            with spaces before them"
                     .into();
-                line.kind = Kind::Faulty(Fault { from: at.0, to: at.1, why });
+                line.kind = Kind::Faulty(Fault { from: span.start, to: span.end, why });
             }
             return;
         }
-        let node = match (step.share, step.many) {
+
+        let node = match (step.hit_ratio, step.concurrency) {
             (Some(share), _) => {
                 Node::Hit { line, times: step.times, delays: step.delays, share, miss: body }
             }
             // If there are three lines under `2 of 3:`, each line is a branch. With any other
             // number of lines, all of them together are one branch, which is copied.
-            (None, Amount::Fan { need, of: Some(of) }) if of == 1 || of != under => {
+            (None, Concurrency::Parallel { need, of: Some(of) })
+                if of == 1 || of != nested_lines =>
+            {
                 Node::Fan { line, need: need.unwrap_or(of).min(of), of, branches: vec![body] }
             }
-            (None, Amount::Fan { need, .. }) => {
+            (None, Concurrency::Parallel { need, .. }) => {
                 let of = body.len() as u32;
                 let branches = body.into_iter().map(|node| vec![node]).collect();
                 Node::Fan { line, need: need.unwrap_or(of).min(of), of, branches }
             }
-            (None, Amount::Once) => Node::Repeat { line, times: step.times, body },
+            (None, Concurrency::Serial) => Node::Repeat { line, times: step.times, body },
         };
         self.put(heads, node);
     }
@@ -350,12 +346,12 @@ impl Path {
     /// Drops the steps that would take a request over `MOST_WAITS`, and marks their lines as
     /// faulty.
     fn limit(&mut self) {
-        let mut all = 0.0;
+        let mut total = 0.0;
         let mut kept = Vec::new();
         for node in std::mem::take(&mut self.body) {
-            let more = node.waits();
-            if all + more <= MOST_WAITS {
-                all += more;
+            let waits = node.waits();
+            if total + waits <= MOST_WAITS {
+                total += waits;
                 kept.push(node);
             } else if let Some(line) = node.line().and_then(|line| self.lines.get_mut(line)) {
                 let why = "one request has 2,000 waits at most: this step is left out".to_string();
@@ -396,6 +392,7 @@ impl Path {
         self.body.iter().any(Node::varies)
     }
 
+    /// The errors, each with the index of its line.
     pub fn faults(&self) -> impl Iterator<Item = (usize, &Fault)> {
         self.lines.iter().enumerate().filter_map(|(i, line)| match &line.kind {
             Kind::Faulty(fault) => Some((i, fault)),
@@ -411,10 +408,25 @@ struct OpenLine {
     step: read::Step,
     body: Vec<Node>,
     /// The number of lines directly under the line that ends with “:”, faulty ones included.
-    under: u32,
-    at: (usize, usize),
+    nested_lines: u32,
+    /// The bytes of the line without surrounding spaces, for an error message.
+    span: std::ops::Range<usize>,
 }
 
+/// Checks a line that is in no open block. It is wrong if a step above it is indented less.
+fn why_indent_is_wrong(above: &[Entry], indent: usize) -> Option<&'static str> {
+    let parent = above.iter().rfind(|entry| {
+        entry.source.indent < indent && matches!(entry.role, Role::Step(_) | Role::Faulty(_))
+    })?;
+    if matches!(parent.role, Role::Faulty(_)) && parent.source.text.ends_with(':') {
+        Some("the line above, to which this one belongs, is not understood")
+    } else {
+        Some("an indented line belongs to a line that ends with “:”, and none above does")
+    }
+}
+
+/// Implements `Path::runs_often`. `often` says whether these nodes are themselves repeated or
+/// copied. `None` if the line is not among them.
 fn runs_often(nodes: &[Node], line: usize, often: bool) -> Option<bool> {
     nodes.iter().find_map(|node| {
         if node.line() == Some(line) {
@@ -444,13 +456,13 @@ impl Node {
     }
 
     fn varies(&self) -> bool {
-        let chance = |delays: &[Distribution]| {
+        let is_random = |delays: &[Distribution]| {
             delays.iter().any(|delay| !matches!(delay, Distribution::Fixed(_)))
         };
         match self {
-            Node::Wait { delays, .. } => chance(delays),
+            Node::Wait { delays, .. } => is_random(delays),
             Node::Hit { delays, share, miss, .. } => {
-                chance(delays) || (*share > 0.0 && *share < 1.0) || miss.iter().any(Node::varies)
+                is_random(delays) || (*share > 0.0 && *share < 1.0) || miss.iter().any(Node::varies)
             }
             Node::Fan { branches, .. } => branches.iter().flatten().any(Node::varies),
             Node::Repeat { body, .. } => body.iter().any(Node::varies),
@@ -463,7 +475,8 @@ impl Node {
         match self {
             Node::Wait { times, delays, .. } => delays_at(*times, delays, p),
             Node::Hit { times, delays, share, .. } => {
-                (*share >= 1.0).then(|| delays_at(*times, delays, p))?
+                let always_hits = *share >= 1.0;
+                if always_hits { delays_at(*times, delays, p) } else { None }
             }
             Node::Repeat { times, body, .. } if *times == 1 || !self.varies() => {
                 Some(body_at(body, p)? * f64::from(*times))
@@ -523,18 +536,20 @@ impl Node {
     }
 }
 
+/// Implements `Path::own`: finds the line `wanted`, and returns its median and p99.
 fn find(body: &[Node], wanted: usize) -> Option<(f64, f64)> {
     let own = |at: &dyn Fn(f64) -> Option<f64>| Some((at(0.5)?, at(0.99)?));
     body.iter().find_map(|node| match node {
         // The time of the cache look-up itself, without the steps that follow a miss.
         Node::Hit { line, delays, .. } if *line == wanted => own(&|p| delays_at(1, delays, p)),
-        _ if node.line() == Some(wanted) => own(&|p| node.at(p)),
+        node if node.line() == Some(wanted) => own(&|p| node.at(p)),
         Node::Wait { .. } => None,
         Node::Hit { miss: body, .. } | Node::Repeat { body, .. } => find(body, wanted),
         Node::Fan { branches, .. } => branches.iter().find_map(|branch| find(branch, wanted)),
     })
 }
 
+/// The `p` quantile of delays in series. `None` if more than one random time is added.
 fn delays_at(times: u32, delays: &[Distribution], p: f64) -> Option<f64> {
     let varies = delays.iter().filter(|delay| !matches!(delay, Distribution::Fixed(_))).count();
     if varies > 1 || (varies == 1 && times > 1) {
@@ -543,6 +558,7 @@ fn delays_at(times: u32, delays: &[Distribution], p: f64) -> Option<f64> {
     Some(delays.iter().map(|delay| delay.at(p)).sum::<f64>() * f64::from(times))
 }
 
+/// The `p` quantile of nodes in series. `None` if more than one of them varies.
 fn body_at(body: &[Node], p: f64) -> Option<f64> {
     if body.iter().filter(|node| node.varies()).count() > 1 {
         return None;

@@ -38,7 +38,11 @@ impl Percentiles {
             .iter()
             .map(|(deviations, ln)| (*deviations, ln + libm::log(factor)))
             .collect();
-        Percentiles { points, curve, attempts: self.attempts.as_ref().map(|it| it.scaled(factor)) }
+        Percentiles {
+            points,
+            curve,
+            attempts: self.attempts.as_ref().map(|attempts| attempts.scaled(factor)),
+        }
     }
 
     pub(super) fn of_attempts(attempts: Attempts) -> Percentiles {
@@ -52,13 +56,16 @@ impl Percentiles {
                 attempts.at(libm::erfc(-deviations / std::f64::consts::SQRT_2) / 2.0),
             );
         }
+        // Interpolate along the segment that contains the point. Beyond the ends, extend the first
+        // or the last segment.
         let above =
             self.curve.iter().position(|(known, _)| *known > deviations).unwrap_or(usize::MAX);
         let from = above.clamp(1, self.curve.len().saturating_sub(1).max(1)) - 1;
-        let (Some(a), Some(b)) = (self.curve.get(from), self.curve.get(from + 1)) else {
+        let (Some((z0, ln0)), Some((z1, ln1))) = (self.curve.get(from), self.curve.get(from + 1))
+        else {
             return 0.0;
         };
-        a.1 + (b.1 - a.1) * (deviations - a.0) / (b.0 - a.0)
+        ln0 + (ln1 - ln0) * (deviations - z0) / (z1 - z0)
     }
 
     /// The latency in ns at the quantile `share` (0 to 1).
@@ -77,19 +84,20 @@ impl Percentiles {
         if self.attempts.is_some() {
             return [time(self.at(0.5)), time(self.at(0.99))].join(" p99 ");
         }
-        let one = |(share, ns): &(f64, f64)| {
+        let format_point = |(share, ns): &(f64, f64)| {
             format!("p{} {}", sim::decimal::trimmed(share * 100.0, 6), time(*ns))
         };
-        self.points.iter().map(one).collect::<Vec<_>>().join(" ")
+        self.points.iter().map(format_point).collect::<Vec<_>>().join(" ")
     }
 
+    /// A description for the user, such as “measured: 50% 10 ms, 99% 60 ms”.
     pub fn words(&self) -> String {
         if let Some(attempts) = &self.attempts {
             return attempts.words();
         }
-        let one =
+        let format_point =
             |(share, ns): &(f64, f64)| format!("{}% {}", two_or_more(share * 100.0), time(*ns));
-        format!("measured: {}", self.points.iter().map(one).collect::<Vec<_>>().join(", "))
+        format!("measured: {}", self.points.iter().map(format_point).collect::<Vec<_>>().join(", "))
     }
 }
 
@@ -125,33 +133,33 @@ const TITLES: [&str; 5] = [
 pub fn roles(text: &str, most_lines: usize) -> Vec<Option<Role>> {
     let lines: Vec<&str> = text.lines().take(most_lines).collect();
     let has = |words: &str| lines.iter().any(|line| line.to_ascii_lowercase().contains(words));
-    let printed = TITLES.iter().any(|title| has(title));
+    let is_report = TITLES.iter().any(|title| has(title));
     // The load generator ab names the unit above its table, and not in each row.
-    let bare = has("certain time (ms)").then_some(MS);
+    let default_unit = has("certain time (ms)").then_some(MS);
+
     let mut roles: Vec<Option<Role>> = vec![None; lines.len()];
     let mut found = false;
     let mut from = 0;
     while from < lines.len() {
-        let mut rows: Vec<(usize, (f64, f64))> = Vec::new();
-        for (i, line) in lines.iter().enumerate().skip(from) {
-            match row(line, bare) {
-                Some(point) if rows.last().is_none_or(|(_, last)| last.0 < point.0) => {
-                    rows.push((i, point))
-                }
-                None if line.trim().is_empty() && !rows.is_empty() => {}
-                _ => break,
-            }
-        }
+        let rows = table_rows(&lines, from, default_unit);
         if let Some(table) = Percentiles::new(rows.iter().map(|(_, point)| *point).collect()) {
-            rows.iter().for_each(|(i, _)| roles[*i] = Some(Role::LaterRow));
-            roles[rows[0].0] = Some(Role::Table(table));
+            for (line, _) in &rows {
+                roles[*line] = Some(Role::LaterRow);
+            }
+            let (first_line, _) = rows[0];
+            roles[first_line] = Some(Role::Table(table));
             found = true;
         }
-        from = rows.last().map_or(from, |(i, _)| *i) + 1;
+        from = rows.last().map_or(from, |(line, _)| *line) + 1;
     }
-    if found && printed {
-        roles.iter_mut().for_each(|role| *role = role.take().or(Some(Role::Skipped)));
+
+    if found && is_report {
+        // The rest of a load generator's report describes no steps.
+        for role in &mut roles {
+            role.get_or_insert(Role::Skipped);
+        }
     } else if !found && has("thread stats") {
+        // This is the report of wrk without `--latency`.
         let summary = |line: &str| {
             if line.trim().starts_with("Latency") { Role::Summary } else { Role::Skipped }
         };
@@ -162,11 +170,27 @@ pub fn roles(text: &str, most_lines: usize) -> Vec<Option<Role>> {
     roles
 }
 
-/// Parses a row such as `50% 264us`, `99% in 0.0432 secs` or `p99: 60 ms`. `bare` is the default
-/// unit, in ns, for times without a unit.
-fn row(line: &str, bare: Option<f64>) -> Option<(f64, f64)> {
+/// The rows with rising percentiles that begin at the line `from`, as (line, (share, ns)). Empty
+/// lines between them are skipped.
+fn table_rows(lines: &[&str], from: usize, default_unit: Option<f64>) -> Vec<(usize, (f64, f64))> {
+    let mut rows: Vec<(usize, (f64, f64))> = Vec::new();
+    for (index, line) in lines.iter().enumerate().skip(from) {
+        match row(line, default_unit) {
+            Some((share, ns)) if rows.last().is_none_or(|(_, (earlier, _))| *earlier < share) => {
+                rows.push((index, (share, ns)))
+            }
+            None if line.trim().is_empty() && !rows.is_empty() => {}
+            _ => break,
+        }
+    }
+    rows
+}
+
+/// Parses a row such as `50% 264us`, `99% in 0.0432 secs` or `p99: 60 ms`. `default_unit` is the
+/// default unit, in ns, for times without a unit.
+fn row(line: &str, default_unit: Option<f64>) -> Option<(f64, f64)> {
     let (share, rest) = percentile(line.trim().trim_start_matches(['|', '-', '*', ' ']))?;
-    let (ns, rest) = amount(rest, bare)?;
+    let (ns, rest) = amount(rest, default_unit)?;
     let rest = rest.trim();
     (rest.is_empty() || rest.starts_with(['(', '|'])).then_some((share, ns))
 }
@@ -183,34 +207,37 @@ pub(super) fn percentile(text: &str) -> Option<(f64, &str)> {
             return Some((0.5, rest));
         }
     }
-    let short = text.strip_prefix(['p', 'P']);
-    let bracketed = short.and_then(|short| short.strip_prefix('('));
-    let digits = bracketed.or(short).unwrap_or(text);
-    let (number, rest) = Number::at_start(digits, Separators::Printed)
-        .ok()
-        .filter(|_| digits.starts_with(char::is_numeric))?;
+
+    let after_p = text.strip_prefix(['p', 'P']);
+    let bracketed = after_p.and_then(|after_p| after_p.strip_prefix('('));
+    let digits = bracketed.or(after_p).unwrap_or(text);
+    if !digits.starts_with(char::is_numeric) {
+        return None;
+    }
+    let (number, rest) = Number::at_start(digits, Separators::Printed).ok()?;
     let rest = if bracketed.is_some() { rest.strip_prefix(')')? } else { rest };
     // `p999` is the 99.9th percentile.
-    let has_no_point = short.is_some() && digits.starts_with("99") && number.value > 100.0;
+    let has_no_point = after_p.is_some() && digits.starts_with("99") && number.value > 100.0;
     let percent =
         if has_no_point { number.value / ten(magnitude(number.value) - 1) } else { number.value };
-    let marked = ["th percentile", "th %ile", "th", "%"]
+    let after_suffix = ["th percentile", "th %ile", "th", "%"]
         .into_iter()
         .find_map(|mark| rest.strip_prefix(mark));
-    let rest = marked.or(short.map(|_| rest))?;
+    // Without a `p` before it, a number needs a suffix to be a percentile.
+    let rest = if after_p.is_some() { after_suffix.unwrap_or(rest) } else { after_suffix? };
     (!rest.starts_with(char::is_alphanumeric) && percent <= 100.0)
         .then_some((percent / 100.0, rest))
 }
 
 /// Reads a time after `in`, `<=`, `:` and the like. Returns the time in ns, and the text after it.
-fn amount(text: &str, bare: Option<f64>) -> Option<(f64, &str)> {
+fn amount(text: &str, default_unit: Option<f64>) -> Option<(f64, &str)> {
     let text =
         text.trim_start_matches(|letter: char| letter.is_whitespace() || "<=:~≤|".contains(letter));
     let text = text.strip_prefix("in ").unwrap_or(text).trim_start();
     let (time, rest) = Notation::printed(&[]).at_start(text).ok()?;
     let ns = match time.unit {
         Some(unit) => unit.convert(time.number.value, Unit::NANOSECOND)?,
-        None => time.number.value * bare?,
+        None => time.number.value * default_unit?,
     };
     if ns < 0.0 { None } else { Some((ns, rest)) }
 }
@@ -222,13 +249,14 @@ pub fn in_one_line(text: &str) -> Option<(&str, Percentiles)> {
         std::iter::once(0).chain(text.match_indices([' ', ',', '\t']).map(|(at, _)| at + 1));
     let begins = |at: &usize| text.get(*at..).is_some_and(|rest| percentile(rest).is_some());
     let from = starts.into_iter().find(begins)?;
+
     let mut rest = text.get(from..)?;
     let mut points = Vec::new();
     while !rest.is_empty() {
-        let (share, behind) = percentile(rest)?;
-        let (ns, behind) = amount(behind, None)?;
+        let (share, after) = percentile(rest)?;
+        let (ns, after) = amount(after, None)?;
         points.push((share, ns));
-        rest = behind.trim_start_matches([' ', ',', ';', '/', '|']);
+        rest = after.trim_start_matches([' ', ',', ';', '/', '|']);
     }
     Some((text.get(..from)?.trim_end_matches([' ', ',', ':', '=']), Percentiles::new(points)?))
 }

@@ -1,10 +1,15 @@
-//! Random requests along a path: how long they take, and which steps take the time.
+//! Samples random requests along a path: how long they take, and which steps take the time.
+//!
+//! `Requests` samples one request at a time. `Sampler` collects many, and sums them up in an
+//! `Outcome`. For the first few thousand (the *inspected* requests), it also keeps the timing of
+//! every step. A step is on the *critical path* if the request waits for it.
 
 use super::path::{Distribution, MOST_LINES, Node, Path, Z99};
 use sim::latency::fast::Tables;
 use sim::order::{self, sorted_floats};
 use sim::quantile::rank;
 use sim::random::{Stream, stream};
+use std::ops::Range;
 use std::rc::Rc;
 
 /// The maximum number of samples kept for per-step quantiles, over all steps together.
@@ -20,11 +25,25 @@ struct StepRun {
     counts: bool,
 }
 
+/// A sampled branch or copy of a parallel step.
+struct Branch {
+    /// When it ends, in ns.
+    end: f64,
+    /// Its entries in `Requests::runs`.
+    runs: Range<usize>,
+}
+
+/// The index of the branch that ends after `rank` others.
+fn nth_to_end(branches: &[Branch], rank: usize) -> Option<usize> {
+    let keys: Vec<u64> = branches.iter().map(|branch| order::sort_key(branch.end)).collect();
+    order::sorted_indices(&keys).get(rank).map(|index| *index as usize)
+}
+
 /// Samples requests one by one.
 pub struct Requests {
     path: Rc<Path>,
     tables: Rc<Tables>,
-    chance: Stream,
+    random: Stream,
     /// Normal random numbers are generated in pairs. This caches the second one for the next call.
     spare: Option<f64>,
     /// All runs of steps in the latest request.
@@ -33,7 +52,7 @@ pub struct Requests {
     own: Vec<(usize, Vec<f64>)>,
     /// Whether only the total time of a request is needed. Parallel copies are then replaced by a
     /// formula, if there is one.
-    quick: bool,
+    needs_only_total: bool,
 }
 
 impl Requests {
@@ -45,8 +64,16 @@ impl Requests {
         let each = KEPT / drawn.iter().filter(|drawn| **drawn).count().max(1);
         let own = drawn.iter().map(|drawn| (if *drawn { each } else { 0 }, Vec::new())).collect();
         let tables = Tables::new();
-        let chance = stream(seed, "requests");
-        Requests { path, tables, chance, spare: None, runs: Vec::new(), own, quick: false }
+        let random = stream(seed, "requests");
+        Requests {
+            path,
+            tables,
+            random,
+            spare: None,
+            runs: Vec::new(),
+            own,
+            needs_only_total: false,
+        }
     }
 
     /// Samples a request and returns its time in ns.
@@ -56,6 +83,7 @@ impl Requests {
         self.body(&path.body, 0.0)
     }
 
+    /// Samples nodes in series, and returns their end time.
     fn body(&mut self, body: &[Node], start: f64) -> f64 {
         body.iter().fold(start, |at, node| self.node(node, at))
     }
@@ -79,10 +107,8 @@ impl Requests {
                     self.count_last_run(*line, at, took);
                     // If the hit ratio is 0 or 100%, the result of the look-up is certain, and no
                     // random number is drawn.
-                    match *share < 1.0 && (*share <= 0.0 || self.chance.unit() >= *share) {
-                        true => self.body(miss, at + took),
-                        false => at + took,
-                    }
+                    let misses = *share < 1.0 && (*share <= 0.0 || self.random.unit() >= *share);
+                    if misses { self.body(miss, at + took) } else { at + took }
                 })
             }
             Node::Repeat { line, times, body } => {
@@ -91,8 +117,8 @@ impl Requests {
                 end
             }
             Node::Fan { line, need, of, branches } => {
-                if self.quick && branches.len() == 1 {
-                    let p = self.chance.unit();
+                if self.needs_only_total && branches.len() == 1 {
+                    let p = self.random.unit();
                     if let Some(took) = node.at(p) {
                         return start + took;
                     }
@@ -102,8 +128,11 @@ impl Requests {
                     all => self.branches(all, *need, start),
                 };
                 self.add_run(*line, start, end - start);
-                let bare = matches!(branches.as_slice(), [one] if matches!(one.as_slice(), [Node::Wait { line: None, .. }]));
-                if bare {
+                // In `all of 3 × 5 ms`, the copies have no line of their own, so their waiting time
+                // belongs to this line.
+                if let [branch] = branches.as_slice()
+                    && let [Node::Wait { line: None, .. }] = branch.as_slice()
+                {
                     self.count_last_run(*line, start, end - start);
                 }
                 end
@@ -115,65 +144,69 @@ impl Requests {
     /// the critical path.
     fn copies(&mut self, body: &[Node], need: u32, of: u32, start: f64) -> f64 {
         let from = self.runs.len();
-        // For each copy, the time at which it ends, and the range of its runs in `self.runs`.
-        let mut ends: Vec<(f64, usize, usize)> = Vec::new();
-        // To find the slowest or the fastest copy, a running maximum or minimum is enough. Any
-        // other rank needs the end times of all copies.
-        let last = need == of;
-        let first = need == 1;
+        // To find the slowest or the fastest copy, it is enough to keep the best one so far. Any
+        // other rank needs all copies.
+        let wants_slowest = need == of;
+        let keeps_only_best = wants_slowest || need == 1;
+        let mut kept: Vec<Branch> = Vec::new();
         for _ in 0..of {
-            let here = self.runs.len();
-            let end = self.body(body, start);
-            let memory = (end, here, self.runs.len());
-            match ends.first().copied() {
-                Some(best) if last || first => {
-                    if if last { end > best.0 } else { end < best.0 } {
-                        self.runs.copy_within(here.., from);
-                        self.runs.truncate(from + memory.2 - here);
-                        ends = vec![(end, from, self.runs.len())];
+            let copy = self.branch(body, start);
+            match kept.first() {
+                Some(best) if keeps_only_best => {
+                    let is_better =
+                        if wants_slowest { copy.end > best.end } else { copy.end < best.end };
+                    if is_better {
+                        self.keep_only_runs(copy.runs, from);
+                        kept = vec![Branch { end: copy.end, runs: from..self.runs.len() }];
                     } else {
-                        self.runs.truncate(here);
+                        self.runs.truncate(copy.runs.start);
                     }
                 }
-                _ => ends.push(memory),
+                _ => kept.push(copy),
             }
         }
-        let ranks: Vec<u64> = ends.iter().map(|end| order::sort_key(end.0)).collect();
-        let place = if last || first { 0 } else { (need as usize).saturating_sub(1) };
-        let chosen =
-            order::sorted_indices(&ranks).get(place).and_then(|i| ends.get(*i as usize)).copied();
-        let Some((end, a, b)) = chosen else { return start };
-        self.runs.copy_within(a..b, from);
-        self.runs.truncate(from + b - a);
-        end
+
+        let rank = if keeps_only_best { 0 } else { (need as usize).saturating_sub(1) };
+        let Some(awaited) = nth_to_end(&kept, rank).and_then(|index| kept.get(index)) else {
+            return start;
+        };
+        self.keep_only_runs(awaited.runs.clone(), from);
+        awaited.end
+    }
+
+    /// Samples one of several parallel branches.
+    fn branch(&mut self, body: &[Node], start: f64) -> Branch {
+        let first_run = self.runs.len();
+        let end = self.body(body, start);
+        Branch { end, runs: first_run..self.runs.len() }
+    }
+
+    /// Of the runs from the index `from` on, drops all but `kept`.
+    fn keep_only_runs(&mut self, kept: Range<usize>, from: usize) {
+        let count = kept.len();
+        self.runs.copy_within(kept, from);
+        self.runs.truncate(from + count);
     }
 
     /// Runs different branches in parallel until `need` have finished. Records all branches, but
     /// only the last one needed is on the critical path.
     fn branches(&mut self, all: &[Vec<Node>], need: u32, start: f64) -> f64 {
-        let mut ends = Vec::with_capacity(all.len());
-        for branch in all {
-            let here = self.runs.len();
-            let end = self.body(branch, start);
-            ends.push((end, here, self.runs.len()));
-        }
-        let ranks: Vec<u64> = ends.iter().map(|end| order::sort_key(end.0)).collect();
-        let place = order::sorted_indices(&ranks)
-            .get((need as usize).saturating_sub(1))
-            .copied()
-            .unwrap_or(0) as usize;
-        let Some(&(over, ..)) = ends.get(place) else { return start };
-        for (i, (_, from, to)) in ends.iter().enumerate() {
-            for run in self.runs.get_mut(*from..*to).into_iter().flatten() {
-                run.counts &= i == place;
+        let branches: Vec<_> = all.iter().map(|body| self.branch(body, start)).collect();
+        let awaited = nth_to_end(&branches, (need as usize).saturating_sub(1)).unwrap_or(0);
+        let Some(&Branch { end: end_of_wait, .. }) = branches.get(awaited) else { return start };
+
+        for (index, branch) in branches.into_iter().enumerate() {
+            for run in self.runs.get_mut(branch.runs).into_iter().flatten() {
+                run.counts &= index == awaited;
                 // The request does not wait for slower branches, so their runs are cut at the end
                 // of the wait.
-                run.took = run.took.min((over - run.start).max(0.0));
+                run.took = run.took.min((end_of_wait - run.start).max(0.0));
             }
         }
-        over
+        end_of_wait
     }
 
+    /// Records that the step on `line` has run.
     fn add_run(&mut self, line: usize, start: f64, took: f64) {
         if let Some((_, own)) = self.own.get_mut(line).filter(|(most, own)| own.len() < *most) {
             own.push(took);
@@ -183,12 +216,14 @@ impl Requests {
         self.runs.push(StepRun { line: line as u32, start, took, counts: false });
     }
 
+    /// Marks the latest run as a part of the critical path.
     fn count_last_run(&mut self, line: usize, start: f64, took: f64) {
         if let Some(run) = self.runs.last_mut() {
             *run = StepRun { line: line as u32, start, took, counts: true };
         }
     }
 
+    /// Samples the sum of the delays, `times` times over.
     fn wait(&mut self, times: u32, delays: &[Distribution]) -> f64 {
         let mut sum = 0.0;
         for delay in delays {
@@ -204,7 +239,7 @@ impl Requests {
         match *delay {
             Distribution::Fixed(ns) => ns,
             Distribution::LogUniform(from, to) => {
-                let u = self.chance.unit();
+                let u = self.random.unit();
                 from * self.tables.exp(u * self.tables.ln(to / from))
             }
             Distribution::LogNormal(median, p99) => {
@@ -222,7 +257,7 @@ impl Requests {
     /// A standard normal draw.
     fn normal(&mut self) -> f64 {
         self.spare.take().unwrap_or_else(|| {
-            let (first, second) = self.chance.normal_pair(|v| self.tables.ln(v));
+            let (first, second) = self.random.normal_pair(|v| self.tables.ln(v));
             self.spare = Some(second);
             first
         })
@@ -240,6 +275,7 @@ pub struct Share {
     pub ran: f64,
 }
 
+/// The sampled times of one line of the path, in ns.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Row {
     /// The share of all requests in which the line ran, 0 to 1.
@@ -351,7 +387,7 @@ pub struct Sampler {
     totals: Vec<f64>,
     /// One entry per inspected request and line: (start, duration, time on the critical path). The
     /// start is negative if the line did not run.
-    all: Vec<[f32; 3]>,
+    timings: Vec<[f32; 3]>,
 }
 
 impl Sampler {
@@ -359,8 +395,8 @@ impl Sampler {
         let lines = path.lines.len().min(MOST_LINES);
         let inspected = requests.min(inspected_requests(&path));
         let draw = Requests::new(path, seed);
-        let all = Vec::with_capacity(inspected * lines);
-        Sampler { draw, lines, requests, inspected, totals: Vec::with_capacity(requests), all }
+        let timings = Vec::with_capacity(inspected * lines);
+        Sampler { draw, lines, requests, inspected, totals: Vec::with_capacity(requests), timings }
     }
 
     /// The number of requests that have been sampled so far.
@@ -373,20 +409,20 @@ impl Sampler {
         let to = self.totals.len().saturating_add(more).min(self.requests);
         while self.totals.len() < to.min(self.inspected) {
             self.totals.push(self.draw.next_ns());
-            let from = self.all.len();
-            self.all.resize(from + self.lines, [-1.0, 0.0, 0.0]);
-            let row = self.all.get_mut(from..).unwrap_or_default();
+            let from = self.timings.len();
+            self.timings.resize(from + self.lines, [-1.0, 0.0, 0.0]);
+            let row = self.timings.get_mut(from..).unwrap_or_default();
             for run in &self.draw.runs {
-                let Some(cell) = row.get_mut(run.line as usize) else { continue };
-                if cell[0] < 0.0 {
-                    cell[0] = run.start as f32;
+                let Some([start, took, counts]) = row.get_mut(run.line as usize) else { continue };
+                if *start < 0.0 {
+                    *start = run.start as f32;
                 }
-                cell[1] += run.took as f32;
-                cell[2] += if run.counts { run.took as f32 } else { 0.0 };
+                *took += run.took as f32;
+                *counts += if run.counts { run.took as f32 } else { 0.0 };
             }
         }
         // Once enough requests have per-step timings, only total latencies are sampled.
-        self.draw.quick = self.totals.len() >= self.inspected;
+        self.draw.needs_only_total = self.totals.len() >= self.inspected;
         while self.totals.len() < to {
             self.totals.push(self.draw.next_ns());
         }
@@ -405,7 +441,8 @@ impl Sampler {
                 .map(|([_, _, counts], ns)| (f64::from(*counts) - ns).abs());
             WEIGHT_OF_TOTAL * (total - total_ns).abs() + lines.sum::<f64>()
         };
-        let distances = self.totals.iter().zip(self.all.chunks(self.lines.max(1))).map(distance);
+        let distances =
+            self.totals.iter().zip(self.timings.chunks(self.lines.max(1))).map(distance);
         (0..).zip(distances).min_by(|a, b| a.1.total_cmp(&b.1)).map(|(index, _)| index)
     }
 
@@ -422,7 +459,7 @@ impl Sampler {
         let mut runs = [0; 100];
         for (rank, index) in by_time.iter().enumerate() {
             let has_run = self
-                .all
+                .timings
                 .get(*index as usize * self.lines + line)
                 .is_some_and(|[start, ..]| *start >= 0.0);
             runs[rank * 100 / by_time.len()] += u32::from(has_run);
@@ -430,17 +467,40 @@ impl Sampler {
         runs
     }
 
+    /// The average timing of a line in a group of inspected requests, given by their indices.
+    fn average_share(&self, group: &[u32], line: usize) -> Share {
+        let timings = group
+            .iter()
+            .filter_map(|request| self.timings.get(*request as usize * self.lines + line));
+        let mut sum = Share::default();
+        let mut ran = 0.0;
+        for [start, took, counts] in timings {
+            sum.took += f64::from(*took);
+            sum.counts += f64::from(*counts);
+            if *start >= 0.0 {
+                sum.start += f64::from(*start);
+                ran += 1.0;
+            }
+        }
+
+        let size = group.len().max(1) as f64;
+        let start = sum.start / f64::max(ran, 1.0);
+        Share { start, took: sum.took / size, counts: sum.counts / size, ran: ran / size }
+    }
+
     /// The result for the requests that were sampled so far.
     pub fn outcome(&self) -> Outcome {
         let path = &self.draw.path;
-        let n = self.lines;
+        let lines = self.lines;
         let totals = &self.totals;
         if totals.is_empty() {
             return Outcome::default();
         }
+
+        // Find the typical and the slow requests: those ranked around the median and around p99.
         let inspected = totals.len().min(self.inspected);
         let by_time = self.inspected_by_time();
-        let band = |from: f64, to: f64| {
+        let requests_between = |from: f64, to: f64| {
             let a = rank(inspected, from).unwrap_or(0);
             let b = rank(inspected, to).unwrap_or(0);
             by_time.get(a..=b).unwrap_or_default().to_vec()
@@ -448,52 +508,44 @@ impl Sampler {
         let mean = |of: &[u32]| {
             of.iter().filter_map(|i| totals.get(*i as usize)).sum::<f64>() / of.len().max(1) as f64
         };
-        let middle = band(0.45, 0.55);
-        let slow = band(0.987_5, 0.992_5);
+        let middle = requests_between(0.45, 0.55);
+        let slow = requests_between(0.987_5, 0.992_5);
         let middle_mean = mean(&middle);
         let slow_mean = mean(&slow);
+
         let ascending = sorted_floats(totals);
         let quantile =
             |p: f64| rank(totals.len(), p).and_then(|i| ascending.get(i)).copied().unwrap_or(0.0);
         // Estimates a quantile and its error. The error is half the gap between the samples ranked
         // two standard errors below and above the quantile.
-        let drawn = |p: f64| {
+        let estimate = |p: f64| {
             let off = 2.0 * libm::sqrt(p * (1.0 - p) / totals.len() as f64);
             (quantile(p), (quantile((p + off).min(1.0)) - quantile((p - off).max(0.0))) / 2.0)
         };
-        let found = |p: f64| path.at(p).map_or_else(|| drawn(p), |ns| (ns, 0.0));
-        let (median, median_error) = found(0.5);
-        let (p99, p99_error) = found(0.99);
-        let share = |of: &[u32], line: usize| {
-            let cells = of.iter().filter_map(|i| self.all.get(*i as usize * n + line));
-            let mut sum = Share::default();
-            let mut ran = 0.0;
-            for [start, took, counts] in cells {
-                sum.took += f64::from(*took);
-                sum.counts += f64::from(*counts);
-                if *start >= 0.0 {
-                    sum.start += f64::from(*start);
-                    ran += 1.0;
-                }
-            }
-            let many = of.len().max(1) as f64;
-            let start = sum.start / f64::max(ran, 1.0);
-            Share { start, took: sum.took / many, counts: sum.counts / many, ran: ran / many }
-        };
+        let exact_or_estimate = |p: f64| path.at(p).map_or_else(|| estimate(p), |ns| (ns, 0.0));
+        let (median, median_error) = exact_or_estimate(0.5);
+        let (p99, p99_error) = exact_or_estimate(0.99);
+        let share = |group: &[u32], line: usize| self.average_share(group, line);
         let example_of = |group: &[u32], wanted: f64| {
-            let averages: Vec<_> = (0..n).map(|line| share(group, line).counts).collect();
+            let averages: Vec<_> = (0..lines).map(|line| share(group, line).counts).collect();
             self.most_like(wanted, &averages).into_iter().collect::<Vec<_>>()
         };
         let usual = example_of(&middle, median);
         let tail = example_of(&slow, p99);
-        let rows = (0..n).map(|line| {
+
+        let rows = (0..lines).map(|line| {
             let own =
                 self.draw.own.get(line).map(|(_, own)| sorted_floats(own)).unwrap_or_default();
             let of = |p: f64| rank(own.len(), p).and_then(|i| own.get(i)).copied().unwrap_or(0.0);
             let known = path.own(line);
             let (median, p99) = known.unwrap_or_else(|| (of(0.5), of(0.99)));
-            let ran =
-                self.all.iter().skip(line).step_by(n.max(1)).filter(|cell| cell[0] >= 0.0).count();
+            let ran = self
+                .timings
+                .iter()
+                .skip(line)
+                .step_by(lines.max(1))
+                .filter(|cell| cell[0] >= 0.0)
+                .count();
             Row {
                 ran: ran as f64 / inspected as f64,
                 median,
@@ -506,6 +558,7 @@ impl Sampler {
             }
         });
         let rows = rows.collect();
+
         let within = |budget: f64| {
             let kept =
                 || totals.iter().filter(|ns| **ns <= budget).count() as f64 / totals.len() as f64;

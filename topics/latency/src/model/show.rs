@@ -27,10 +27,13 @@ pub fn round_to_uncertainty(ns: f64, slack: f64) -> f64 {
 /// How many digits of a duration mean something, given its uncertainty `slack` (in ns): one to
 /// three.
 pub(crate) fn certain_figures(ns: f64, slack: f64) -> u32 {
-    match slack / ns.max(1e-9) {
-        off if off < 0.005 => 3,
-        off if off < 0.1 => 2,
-        _ => 1,
+    let relative_error = slack / ns.max(1e-9);
+    if relative_error < 0.005 {
+        3
+    } else if relative_error < 0.1 {
+        2
+    } else {
+        1
     }
 }
 
@@ -52,44 +55,52 @@ pub fn format_sampled_duration(ns: f64) -> String {
 /// budget.
 pub fn part(share: f64) -> String {
     let tenths = libm::round(share * 1_000.0);
-    match share {
-        s if s >= 1.0 => "100".into(),
-        s if tenths == 990.0 && s < 0.99 - 1e-9 => digits(libm::floor(s * 10_000.0) / 100.0),
-        _ if tenths < 1_000.0 => digits(tenths / 10.0),
-        s if s < 0.999_9 => digits(libm::floor(s * 10_000.0) / 100.0),
-        _ => "over 99.99".into(),
+    let rounded_down_to_hundredths = || digits(libm::floor(share * 10_000.0) / 100.0);
+    let would_round_up_to_99 = tenths == 990.0 && share < 0.99 - 1e-9;
+    if share >= 1.0 {
+        "100".into()
+    } else if would_round_up_to_99 {
+        rounded_down_to_hundredths()
+    } else if tenths < 1_000.0 {
+        digits(tenths / 10.0)
+    } else if share < 0.999_9 {
+        rounded_down_to_hundredths()
+    } else {
+        "over 99.99".into()
     }
 }
 
+/// Formats a duration with this many significant digits, in the largest unit up to seconds that it
+/// reaches.
 pub(crate) fn rounded(ns: f64, figures: u32) -> String {
     let ns = significant(ns, figures);
     let (unit, size) = match ns {
-        v if v < US => (" ns", 1.0),
-        v if v < MS => (" µs", US),
-        v if v < SECOND => (" ms", MS),
+        value if value < US => (" ns", 1.0),
+        value if value < MS => (" µs", US),
+        value if value < SECOND => (" ms", MS),
         _ => (" s", SECOND),
     };
-    [&digits(ns / size), unit].concat()
+    digits(ns / size) + unit
 }
 
 /// Rounds a value to the given number of significant digits.
-pub(crate) fn significant(v: f64, figures: u32) -> f64 {
-    if !(v.is_finite() && v > 0.0) {
+pub(crate) fn significant(value: f64, figures: u32) -> f64 {
+    if !(value.is_finite() && value > 0.0) {
         return 0.0;
     }
-    let power = libm::floor(libm::log10(v)) + 1.0 - f64::from(figures);
+    let power = libm::floor(libm::log10(value)) + 1.0 - f64::from(figures);
     let unit = libm::pow(10.0, libm::fabs(power));
     // Dividing by a whole power of ten rounds once; multiplying by its inverse would round twice.
-    if power < 0.0 { libm::round(v * unit) / unit } else { libm::round(v / unit) * unit }
+    if power < 0.0 { libm::round(value * unit) / unit } else { libm::round(value / unit) * unit }
 }
 
 /// A number with two significant digits: `8.7`, `43`, `1,200`.
-pub fn two(v: f64) -> String {
-    if !(v.is_finite() && v > 0.0) {
+pub fn two(value: f64) -> String {
+    if !(value.is_finite() && value > 0.0) {
         return "0".into();
     }
-    let unit = libm::pow(10.0, libm::floor(libm::log10(v)) - 1.0);
-    digits(libm::round(v / unit) * unit)
+    let unit = libm::pow(10.0, libm::floor(libm::log10(value)) - 1.0);
+    digits(libm::round(value / unit) * unit)
 }
 
 /// A day, an average month and an average year of 365.25 days, in seconds.

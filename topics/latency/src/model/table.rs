@@ -46,7 +46,8 @@ impl Publication {
 pub const PUBLICATIONS: &[Publication] = &[
     Publication {
         name: "Dean 2007",
-        what: "Jeff Dean, Software Engineering Advice from Building Large-Scale Distributed Systems, about 2007",
+        what: "Jeff Dean, Software Engineering Advice from Building Large-Scale Distributed \
+               Systems, about 2007",
         url: "https://static.googleusercontent.com/media/research.google.com/en//people/jeff/stanford-295-talk.pdf",
     },
     Publication {
@@ -76,24 +77,27 @@ pub const PUBLICATIONS: &[Publication] = &[
     },
     Publication {
         name: "napkin-math March 2026",
-        what: "Simon Eskildsen, napkin-math as it stood on 21 March 2026; later versions have other figures",
+        what: "Simon Eskildsen, napkin-math as it stood on 21 March 2026; later versions have \
+               other figures",
         url: "https://github.com/sirupsen/napkin-math/blob/aae5832/README.md",
     },
     Publication {
         name: "napkin-math Nov 2026",
-        what: "napkin-math as it stood in November 2026, measured anew on machines of Google Cloud and AWS",
+        what: "napkin-math as it stood in November 2026, measured anew on machines of Google Cloud \
+               and AWS",
         url: "https://github.com/sirupsen/napkin-math/blob/0089ec8/README.md",
     },
 ];
 
-const D07: u8 = 0;
-const D10: u8 = 1;
-const NV: u8 = 2;
-const GI: u8 = 3;
-const SP: u8 = 4;
-const BB: u8 = 5;
-const NM: u8 = 6;
-const NN: u8 = 7;
+// Indices into `PUBLICATIONS`.
+const DEAN_2007: u8 = 0;
+const DEAN_2010: u8 = 1;
+const NORVIG: u8 = 2;
+const BONER: u8 = 3;
+const PRIMER: u8 = 4;
+const BYTEBYTEGO: u8 = 5;
+const NAPKIN_MARCH: u8 = 6;
+const NAPKIN_NOVEMBER: u8 = 7;
 
 /// The time that one source gives for an operation.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -107,7 +111,7 @@ pub struct Figure {
     pub derived: bool,
 }
 
-const fn published_figure(by: u8, ns: f64, name: &'static str) -> Figure {
+const fn quoted(by: u8, ns: f64, name: &'static str) -> Figure {
     Figure { by, ns, name, derived: false }
 }
 
@@ -130,6 +134,7 @@ pub struct Number {
     pub ns: f64,
     /// The lower-case aliases by which a request path can refer to this entry.
     pub names: &'static [&'static str],
+    /// The times that the sources give for it.
     pub said: &'static [Figure],
     /// Why the sources differ, if they differ by more than a factor of 2.
     pub why: &'static str,
@@ -184,12 +189,17 @@ pub fn named(text: &str) -> Option<usize> {
 /// unambiguous and have at least three letters.
 pub fn begins(text: &str) -> Option<usize> {
     let text = text.trim().lowercase();
-    let with = |name: &str| name.lowercase().starts_with(&text);
-    let mut all = (0..NUMBERS.len()).filter(|i| {
-        NUMBERS.get(*i).is_some_and(|it| with(it.name) || it.names.iter().any(|name| with(name)))
+    if text.chars().count() < 3 {
+        return None;
+    }
+    let has_prefix = |name: &str| name.lowercase().starts_with(&text);
+    let mut matches = NUMBERS.iter().enumerate().filter(|(_, number)| {
+        has_prefix(number.name) || number.names.iter().any(|name| has_prefix(name))
     });
-    let first = all.next().filter(|_| text.chars().count() >= 3);
-    first.filter(|_| all.next().is_none())
+    match (matches.next(), matches.next()) {
+        (Some((index, _)), None) => Some(index),
+        _ => None,
+    }
 }
 
 /// The indexes of `NUMBERS`, sorted by ascending latency. On a tie, the entry with more sources
@@ -208,11 +218,11 @@ pub static NUMBERS: &[Number] = &[
         ns: 5.0,
         names: &["branch mispredict", "mispredict"],
         said: &[
-            published_figure(D07, 5.0, "Branch mispredict"),
-            published_figure(D10, 5.0, "Branch mispredict"),
-            published_figure(NV, 5.0, "branch misprediction"),
-            published_figure(GI, 5.0, "Branch mispredict"),
-            published_figure(SP, 5.0, "Branch mispredict"),
+            quoted(DEAN_2007, 5.0, "Branch mispredict"),
+            quoted(DEAN_2010, 5.0, "Branch mispredict"),
+            quoted(NORVIG, 5.0, "branch misprediction"),
+            quoted(BONER, 5.0, "Branch mispredict"),
+            quoted(PRIMER, 5.0, "Branch mispredict"),
         ],
         why: "",
         note: "The processor guessed wrong which way a branch goes, and throws away the work that \
@@ -225,7 +235,7 @@ pub static NUMBERS: &[Number] = &[
         conditions: "not for cryptography",
         ns: 10.0,
         names: &["hash"],
-        said: &[published_figure(NM, 10.0, "Hashing, not crypto-safe (64 bytes)")],
+        said: &[quoted(NAPKIN_MARCH, 10.0, "Hashing, not crypto-safe (64 bytes)")],
         why: "",
         note: "A fast hash function reads one cache line. By napkin-math’s figures, a \
                cryptographic one takes about 100 ns.",
@@ -238,12 +248,12 @@ pub static NUMBERS: &[Number] = &[
         ns: 25.0,
         names: &["mutex", "mutex lock/unlock"],
         said: &[
-            published_figure(D07, 100.0, "Mutex lock/unlock"),
-            published_figure(D10, 25.0, "Mutex lock/unlock"),
-            published_figure(NV, 25.0, "Mutex lock/unlock"),
-            published_figure(GI, 25.0, "Mutex lock/unlock"),
-            published_figure(SP, 25.0, "Mutex lock/unlock"),
-            published_figure(NN, 10.0, "CPU Mutex Lock + Unlock"),
+            quoted(DEAN_2007, 100.0, "Mutex lock/unlock"),
+            quoted(DEAN_2010, 25.0, "Mutex lock/unlock"),
+            quoted(NORVIG, 25.0, "Mutex lock/unlock"),
+            quoted(BONER, 25.0, "Mutex lock/unlock"),
+            quoted(PRIMER, 25.0, "Mutex lock/unlock"),
+            quoted(NAPKIN_NOVEMBER, 10.0, "CPU Mutex Lock + Unlock"),
         ],
         why: "Dean changed his own slide from 100 to 25 ns between 2007 and 2010, and 10 ns were \
               measured in 2026: atomic instructions have become faster.",
@@ -258,8 +268,8 @@ pub static NUMBERS: &[Number] = &[
         ns: 100.0,
         names: &["system call", "syscall"],
         said: &[
-            published_figure(NN, 100.0, "CPU System Call"),
-            published_figure(NM, 300.0, "System Call"),
+            quoted(NAPKIN_NOVEMBER, 100.0, "CPU System Call"),
+            quoted(NAPKIN_MARCH, 300.0, "System Call"),
         ],
         why: "100 ns is the simplest call, which returns a number that the kernel has at hand. \
               Calls that look something up took 200 ns to 1 µs on the same machines.",
@@ -273,12 +283,12 @@ pub static NUMBERS: &[Number] = &[
         ns: 3_000.0,
         names: &["compress 1 kb", "compress"],
         said: &[
-            published_figure(D07, 10_000.0, "Compress 1K bytes with Zippy"),
-            published_figure(D10, 3_000.0, "Compress 1K bytes w/ cheap algorithm"),
-            published_figure(GI, 3_000.0, "Compress 1K bytes with Zippy"),
-            published_figure(SP, 10_000.0, "Compress 1K bytes with Zippy"),
-            derived(NM, 1_907.348_632_812_5, "Compression"),
-            published_figure(NN, 3_000.0, "CPU Compress (lz4, zstd -1, 1 KiB), 1 thread"),
+            quoted(DEAN_2007, 10_000.0, "Compress 1K bytes with Zippy"),
+            quoted(DEAN_2010, 3_000.0, "Compress 1K bytes w/ cheap algorithm"),
+            quoted(BONER, 3_000.0, "Compress 1K bytes with Zippy"),
+            quoted(PRIMER, 10_000.0, "Compress 1K bytes with Zippy"),
+            derived(NAPKIN_MARCH, 1_907.348_632_812_5, "Compression"),
+            quoted(NAPKIN_NOVEMBER, 3_000.0, "CPU Compress (lz4, zstd -1, 1 KiB), 1 thread"),
         ],
         why: "Dean’s slides say 10 µs in 2007 and 3 µs in 2010, and later lists copied one or the \
               other; 1.9 µs follows from napkin-math’s 500 MiB/s.",
@@ -293,8 +303,8 @@ pub static NUMBERS: &[Number] = &[
         ns: 1_000.0,
         names: &["context switch"],
         said: &[
-            published_figure(NN, 1_000.0, "CPU Context Switch"),
-            published_figure(NM, 10_000.0, "Context Switch"),
+            quoted(NAPKIN_NOVEMBER, 1_000.0, "CPU Context Switch"),
+            quoted(NAPKIN_MARCH, 10_000.0, "Context Switch"),
         ],
         why: "1 µs was measured between two threads that wake each other on one core. The 10 µs \
               were taken over from articles of 2010 and 2018.",
@@ -309,13 +319,13 @@ pub static NUMBERS: &[Number] = &[
         ns: 0.5,
         names: &["l1 cache", "l1", "l1 cache reference"],
         said: &[
-            published_figure(D07, 0.5, "L1 cache reference"),
-            published_figure(D10, 0.5, "L1 cache reference"),
-            published_figure(NV, 0.5, "fetch from L1 cache memory"),
-            published_figure(GI, 0.5, "L1 cache reference"),
-            published_figure(SP, 0.5, "L1 cache reference"),
-            published_figure(BB, 1.0, "L1 cache"),
-            published_figure(NN, 2.0, "L1 Cache Read (64 B), 1 thread"),
+            quoted(DEAN_2007, 0.5, "L1 cache reference"),
+            quoted(DEAN_2010, 0.5, "L1 cache reference"),
+            quoted(NORVIG, 0.5, "fetch from L1 cache memory"),
+            quoted(BONER, 0.5, "L1 cache reference"),
+            quoted(PRIMER, 0.5, "L1 cache reference"),
+            quoted(BYTEBYTEGO, 1.0, "L1 cache"),
+            quoted(NAPKIN_NOVEMBER, 2.0, "L1 Cache Read (64 B), 1 thread"),
         ],
         why: "A core of today takes 4 or 5 cycles for an L1 hit, which is 1.3 to 1.7 ns at 3 GHz. \
               The 0.5 ns have been copied since the lists of the 2000s.",
@@ -329,13 +339,13 @@ pub static NUMBERS: &[Number] = &[
         ns: 7.0,
         names: &["l2 cache", "l2", "l2 cache reference"],
         said: &[
-            published_figure(D07, 7.0, "L2 cache reference"),
-            published_figure(D10, 7.0, "L2 cache reference"),
-            published_figure(NV, 7.0, "fetch from L2 cache memory"),
-            published_figure(GI, 7.0, "L2 cache reference"),
-            published_figure(SP, 7.0, "L2 cache reference"),
-            published_figure(BB, 10.0, "L2 cache"),
-            published_figure(NN, 5.0, "L2 Cache Read (64 B), 1 thread"),
+            quoted(DEAN_2007, 7.0, "L2 cache reference"),
+            quoted(DEAN_2010, 7.0, "L2 cache reference"),
+            quoted(NORVIG, 7.0, "fetch from L2 cache memory"),
+            quoted(BONER, 7.0, "L2 cache reference"),
+            quoted(PRIMER, 7.0, "L2 cache reference"),
+            quoted(BYTEBYTEGO, 10.0, "L2 cache"),
+            quoted(NAPKIN_NOVEMBER, 5.0, "L2 Cache Read (64 B), 1 thread"),
         ],
         why: "",
         note: "Reads a word from the second-level cache.",
@@ -354,14 +364,14 @@ pub static NUMBERS: &[Number] = &[
             "ram",
         ],
         said: &[
-            published_figure(D07, 100.0, "Main memory reference"),
-            published_figure(D10, 100.0, "Main memory reference"),
-            published_figure(NV, 100.0, "fetch from main memory"),
-            published_figure(GI, 100.0, "Main memory reference"),
-            published_figure(SP, 100.0, "Main memory reference"),
-            published_figure(BB, 100.0, "RAM access"),
-            published_figure(NM, 20.0, "Random Memory R/W (64 bytes)"),
-            published_figure(NN, 100.0, "Memory Random Read (64 B), 1 thread"),
+            quoted(DEAN_2007, 100.0, "Main memory reference"),
+            quoted(DEAN_2010, 100.0, "Main memory reference"),
+            quoted(NORVIG, 100.0, "fetch from main memory"),
+            quoted(BONER, 100.0, "Main memory reference"),
+            quoted(PRIMER, 100.0, "Main memory reference"),
+            quoted(BYTEBYTEGO, 100.0, "RAM access"),
+            quoted(NAPKIN_MARCH, 20.0, "Random Memory R/W (64 bytes)"),
+            quoted(NAPKIN_NOVEMBER, 100.0, "Memory Random Read (64 B), 1 thread"),
         ],
         why: "napkin-math’s 20 ns of March 2026 follow from a rate of 3 GiB/s, with several reads \
               under way at once. 100 ns is a single read that the next one has to wait for.",
@@ -375,13 +385,17 @@ pub static NUMBERS: &[Number] = &[
         ns: 250_000.0,
         names: &["read 1 mb from memory"],
         said: &[
-            published_figure(D07, 250_000.0, "Read 1 MB sequentially from memory"),
-            published_figure(D10, 250_000.0, "Read 1 MB sequentially from memory"),
-            published_figure(NV, 250_000.0, "read 1MB sequentially from memory"),
-            published_figure(GI, 250_000.0, "Read 1 MB sequentially from memory"),
-            published_figure(SP, 250_000.0, "Read 1 MB sequentially from memory"),
-            published_figure(NM, 50_000.0, "Sequential memory, single thread"),
-            derived(NN, 31_044.085_820_515_946, "Memory Sequential Read (64 B), 1 thread"),
+            quoted(DEAN_2007, 250_000.0, "Read 1 MB sequentially from memory"),
+            quoted(DEAN_2010, 250_000.0, "Read 1 MB sequentially from memory"),
+            quoted(NORVIG, 250_000.0, "read 1MB sequentially from memory"),
+            quoted(BONER, 250_000.0, "Read 1 MB sequentially from memory"),
+            quoted(PRIMER, 250_000.0, "Read 1 MB sequentially from memory"),
+            quoted(NAPKIN_MARCH, 50_000.0, "Sequential memory, single thread"),
+            derived(
+                NAPKIN_NOVEMBER,
+                31_044.085_820_515_946,
+                "Memory Sequential Read (64 B), 1 thread",
+            ),
         ],
         why: "250 µs for 1 MB is 4 GB/s, the speed of a machine of the 2000s. In 2026, one thread \
               read 20 to 30 GiB/s.",
@@ -396,11 +410,11 @@ pub static NUMBERS: &[Number] = &[
         ns: 150_000.0,
         names: &["ssd random read", "ssd read"],
         said: &[
-            published_figure(GI, 150_000.0, "Read 4K randomly from SSD*"),
-            published_figure(SP, 150_000.0, "Read 4 KB randomly from SSD*"),
-            published_figure(BB, 100_000.0, "Read from SSD"),
-            published_figure(NM, 100_000.0, "Random SSD Read (8 KiB)"),
-            published_figure(NN, 100_000.0, "SSD Random Read (64 KiB), 1 thread"),
+            quoted(BONER, 150_000.0, "Read 4K randomly from SSD*"),
+            quoted(PRIMER, 150_000.0, "Read 4 KB randomly from SSD*"),
+            quoted(BYTEBYTEGO, 100_000.0, "Read from SSD"),
+            quoted(NAPKIN_MARCH, 100_000.0, "Random SSD Read (8 KiB)"),
+            quoted(NAPKIN_NOVEMBER, 100_000.0, "SSD Random Read (64 KiB), 1 thread"),
         ],
         why: "",
         note: "napkin-math reads 8 KiB, and later found that 64 KiB take no longer; ByteByteGo \
@@ -414,8 +428,8 @@ pub static NUMBERS: &[Number] = &[
         ns: 50_000.0,
         names: &["ssd write", "fsync"],
         said: &[
-            published_figure(NN, 50_000.0, "SSD Sequential Durable Write (64 KiB), 1 thread"),
-            published_figure(NM, 300_000.0, "Sequential SSD write, +fsync (8KiB)"),
+            quoted(NAPKIN_NOVEMBER, 50_000.0, "SSD Sequential Durable Write (64 KiB), 1 thread"),
+            quoted(NAPKIN_MARCH, 300_000.0, "Sequential SSD write, +fsync (8KiB)"),
         ],
         why: "50 µs is a write into a file that has its space already. A file that grows has to \
               store its new length, too. On the SSDs of these clouds, a sync has no buffered data \
@@ -431,10 +445,14 @@ pub static NUMBERS: &[Number] = &[
         ns: 1_000_000.0,
         names: &["read 1 mb from ssd"],
         said: &[
-            published_figure(GI, 1_000_000.0, "Read 1 MB sequentially from SSD*"),
-            published_figure(SP, 1_000_000.0, "Read 1 MB sequentially from SSD*"),
-            published_figure(NM, 100_000.0, "Sequential SSD read (8 KiB)"),
-            derived(NN, 186_264.514_923_095_7, "SSD Sequential Read (8 KiB), 1 thread"),
+            quoted(BONER, 1_000_000.0, "Read 1 MB sequentially from SSD*"),
+            quoted(PRIMER, 1_000_000.0, "Read 1 MB sequentially from SSD*"),
+            quoted(NAPKIN_MARCH, 100_000.0, "Sequential SSD read (8 KiB)"),
+            derived(
+                NAPKIN_NOVEMBER,
+                186_264.514_923_095_7,
+                "SSD Sequential Read (8 KiB), 1 thread",
+            ),
         ],
         why: "The list of 2012 assumes an SSD of about 1 GB/s; the local SSDs that napkin-math \
               measured read 5 to 8 GiB/s.",
@@ -448,13 +466,13 @@ pub static NUMBERS: &[Number] = &[
         ns: 10_000_000.0,
         names: &["disk seek", "hdd seek", "disk read"],
         said: &[
-            published_figure(D07, 10_000_000.0, "Disk seek"),
-            published_figure(D10, 10_000_000.0, "Disk seek"),
-            published_figure(NV, 8_000_000.0, "fetch from new disk location (seek)"),
-            published_figure(GI, 10_000_000.0, "Disk seek"),
-            published_figure(SP, 10_000_000.0, "HDD seek"),
-            published_figure(NM, 10_000_000.0, "Random HDD Read (8 KiB)"),
-            published_figure(NN, 10_000_000.0, "HDD Random Read (256 KiB), 1 thread"),
+            quoted(DEAN_2007, 10_000_000.0, "Disk seek"),
+            quoted(DEAN_2010, 10_000_000.0, "Disk seek"),
+            quoted(NORVIG, 8_000_000.0, "fetch from new disk location (seek)"),
+            quoted(BONER, 10_000_000.0, "Disk seek"),
+            quoted(PRIMER, 10_000_000.0, "HDD seek"),
+            quoted(NAPKIN_MARCH, 10_000_000.0, "Random HDD Read (8 KiB)"),
+            quoted(NAPKIN_NOVEMBER, 10_000_000.0, "HDD Random Read (256 KiB), 1 thread"),
         ],
         why: "",
         note: "The head moves and the disk turns. These mechanics have hardly become faster in \
@@ -468,13 +486,17 @@ pub static NUMBERS: &[Number] = &[
         ns: 20_000_000.0,
         names: &["read 1 mb from disk"],
         said: &[
-            published_figure(D07, 30_000_000.0, "Read 1 MB sequentially from disk"),
-            published_figure(D10, 20_000_000.0, "Read 1 MB sequentially from disk"),
-            published_figure(NV, 20_000_000.0, "read 1MB sequentially from disk"),
-            published_figure(GI, 20_000_000.0, "Read 1 MB sequentially from disk"),
-            published_figure(SP, 30_000_000.0, "Read 1 MB sequentially from HDD"),
-            published_figure(NM, 2_000_000.0, "Sequential HDD Read (8 KiB)"),
-            derived(NN, 4_768_371.582_031_25, "HDD Sequential Read (16 KiB), 1 thread"),
+            quoted(DEAN_2007, 30_000_000.0, "Read 1 MB sequentially from disk"),
+            quoted(DEAN_2010, 20_000_000.0, "Read 1 MB sequentially from disk"),
+            quoted(NORVIG, 20_000_000.0, "read 1MB sequentially from disk"),
+            quoted(BONER, 20_000_000.0, "Read 1 MB sequentially from disk"),
+            quoted(PRIMER, 30_000_000.0, "Read 1 MB sequentially from HDD"),
+            quoted(NAPKIN_MARCH, 2_000_000.0, "Sequential HDD Read (8 KiB)"),
+            derived(
+                NAPKIN_NOVEMBER,
+                4_768_371.582_031_25,
+                "HDD Sequential Read (16 KiB), 1 thread",
+            ),
         ],
         why: "20 and 30 ms are for disks that read 50 and 33 MB/s. Disks of today read about 200 \
               MB/s, or 1 MB in 5 ms. napkin-math rounded its 2 ms of March 2026 to be easy to \
@@ -489,9 +511,9 @@ pub static NUMBERS: &[Number] = &[
         ns: 20_000.0,
         names: &["send 2 kb"],
         said: &[
-            published_figure(D07, 20_000.0, "Send 2K bytes over 1 Gbps network"),
-            published_figure(D10, 20_000.0, "Send 2K bytes over 1 Gbps network"),
-            published_figure(NV, 20_000.0, "send 2K bytes over 1Gbps network"),
+            quoted(DEAN_2007, 20_000.0, "Send 2K bytes over 1 Gbps network"),
+            quoted(DEAN_2010, 20_000.0, "Send 2K bytes over 1 Gbps network"),
+            quoted(NORVIG, 20_000.0, "send 2K bytes over 1Gbps network"),
         ],
         why: "",
         note: "Sending the bits takes 16 µs of this. Later lists have 10 µs for 1 kB, which is \
@@ -505,12 +527,12 @@ pub static NUMBERS: &[Number] = &[
         ns: 500_000.0,
         names: &["same datacenter", "datacenter round trip", "round trip within same datacenter"],
         said: &[
-            published_figure(D07, 500_000.0, "Round trip within same datacenter"),
-            published_figure(D10, 500_000.0, "Round trip within same datacenter"),
-            published_figure(GI, 500_000.0, "Round trip within same datacenter"),
-            published_figure(SP, 500_000.0, "Round trip within same datacenter"),
-            published_figure(NM, 250_000.0, "Network within same region"),
-            published_figure(NN, 100_000.0, "Network Same-Zone (16 KiB)"),
+            quoted(DEAN_2007, 500_000.0, "Round trip within same datacenter"),
+            quoted(DEAN_2010, 500_000.0, "Round trip within same datacenter"),
+            quoted(BONER, 500_000.0, "Round trip within same datacenter"),
+            quoted(PRIMER, 500_000.0, "Round trip within same datacenter"),
+            quoted(NAPKIN_MARCH, 250_000.0, "Network within same region"),
+            quoted(NAPKIN_NOVEMBER, 100_000.0, "Network Same-Zone (16 KiB)"),
         ],
         why: "500 µs is typical of a network of the 2000s. In 2026, 100 µs were measured within a \
               zone of a cloud and 500 µs between two zones of a region, which are different \
@@ -526,8 +548,8 @@ pub static NUMBERS: &[Number] = &[
         ns: 10_000_000.0,
         names: &["receive 1 mb"],
         said: &[
-            published_figure(D07, 10_000_000.0, "Read 1 MB sequentially from network"),
-            published_figure(SP, 10_000_000.0, "Read 1 MB sequentially from 1 Gbps"),
+            quoted(DEAN_2007, 10_000_000.0, "Read 1 MB sequentially from network"),
+            quoted(PRIMER, 10_000_000.0, "Read 1 MB sequentially from 1 Gbps"),
         ],
         why: "",
         note: "Receiving the bits takes 8 ms of this. Links in a datacenter of today are 10 to \
@@ -540,7 +562,7 @@ pub static NUMBERS: &[Number] = &[
         conditions: "round trip",
         ns: 60_000_000.0,
         names: &["us east to west"],
-        said: &[published_figure(NM, 60_000_000.0, "Network NA East <-> West")],
+        said: &[quoted(NAPKIN_MARCH, 60_000_000.0, "Network NA East <-> West")],
         why: "",
         note: "Between cloud regions on the two coasts, there and back.",
     },
@@ -552,12 +574,12 @@ pub static NUMBERS: &[Number] = &[
         ns: 150_000_000.0,
         names: &["california to netherlands", "ocean"],
         said: &[
-            published_figure(D07, 150_000_000.0, "Send packet CA->Netherlands->CA"),
-            published_figure(D10, 150_000_000.0, "Send packet CA->Netherlands->CA"),
-            published_figure(NV, 150_000_000.0, "send packet US to Europe and back"),
-            published_figure(GI, 150_000_000.0, "Send packet CA->Netherlands->CA"),
-            published_figure(SP, 150_000_000.0, "Send packet CA->Netherlands->CA"),
-            published_figure(BB, 100_000_000.0, "Send packet CA->Netherlands->CA"),
+            quoted(DEAN_2007, 150_000_000.0, "Send packet CA->Netherlands->CA"),
+            quoted(DEAN_2010, 150_000_000.0, "Send packet CA->Netherlands->CA"),
+            quoted(NORVIG, 150_000_000.0, "send packet US to Europe and back"),
+            quoted(BONER, 150_000_000.0, "Send packet CA->Netherlands->CA"),
+            quoted(PRIMER, 150_000_000.0, "Send packet CA->Netherlands->CA"),
+            quoted(BYTEBYTEGO, 100_000_000.0, "Send packet CA->Netherlands->CA"),
         ],
         why: "",
         note: "There and back. Light in a fibre along the great circle needs 86 ms: no solid \
@@ -572,8 +594,8 @@ pub static NUMBERS: &[Number] = &[
         ns: 20_000.0,
         names: &["proxy"],
         said: &[
-            published_figure(NN, 20_000.0, "Proxy Request (HAProxy, Nginx) (+1 RTT)"),
-            published_figure(NM, 50_000.0, "Proxy: Envoy/ProxySQL/Nginx/HAProxy"),
+            quoted(NAPKIN_NOVEMBER, 20_000.0, "Proxy Request (HAProxy, Nginx) (+1 RTT)"),
+            quoted(NAPKIN_MARCH, 50_000.0, "Proxy: Envoy/ProxySQL/Nginx/HAProxy"),
         ],
         why: "20 µs is the proxy alone, measured within one machine. The time on the network \
               comes on top.",
@@ -587,8 +609,8 @@ pub static NUMBERS: &[Number] = &[
         ns: 500_000.0,
         names: &["query", "redis query", "redis", "memcached", "cache query"],
         said: &[
-            published_figure(NM, 500_000.0, "{MySQL, Memcached, Redis, ..} Query"),
-            published_figure(BB, 100.0, "Redis read"),
+            quoted(NAPKIN_MARCH, 500_000.0, "{MySQL, Memcached, Redis, ..} Query"),
+            quoted(BYTEBYTEGO, 100.0, "Redis read"),
         ],
         why: "ByteByteGo’s 100 ns for a read from Redis is the memory access inside Redis alone. \
               A client waits for the network and for two kernels too, and that is nearly all of \
@@ -603,7 +625,7 @@ pub static NUMBERS: &[Number] = &[
         conditions: "",
         ns: 1_000_000.0,
         names: &["database insert", "commit"],
-        said: &[published_figure(BB, 1_000_000.0, "Database insert operation")],
+        said: &[quoted(BYTEBYTEGO, 1_000_000.0, "Database insert operation")],
         why: "",
         note: "ByteByteGo’s figure for a commit in PostgreSQL: the row, the index, and the log \
                flushed to disk.",
@@ -616,12 +638,12 @@ pub static NUMBERS: &[Number] = &[
         ns: 100_000_000.0,
         names: &["slow blob get"],
         said: &[
-            published_figure(
-                NN,
+            quoted(
+                NAPKIN_NOVEMBER,
                 100_000_000.0,
                 "Blob Storage, Regional Read (128 KiB), 1 connection",
             ),
-            published_figure(NM, 80_000_000.0, "Blob Storage GET, 1 conn (128KiB)"),
+            quoted(NAPKIN_MARCH, 80_000_000.0, "Blob Storage GET, 1 conn (128KiB)"),
         ],
         why: "",
         note: "A slow read from S3 or a similar service. For the median, write “S3 GET”.",

@@ -6,52 +6,65 @@ use super::show::MS;
 use proptest::prelude::*;
 use std::rc::Rc;
 
-const ALL: usize = 20_000;
+const SAMPLES: usize = 20_000;
 
-fn of(text: &str) -> super::sample::Outcome {
+/// Samples a request that must have no errors.
+fn outcome_of(text: &str) -> super::sample::Outcome {
     let path = Rc::new(Path::read(text));
     assert_eq!(path.faults().next(), None, "{text}");
-    run(&path, ALL, 7)
+    run(&path, SAMPLES, 7)
 }
 
 /// Asserts that the fraction of requests taking at most `most` ns is within 4.5 standard errors of
 /// `expected`.
-fn part(text: &str, most: f64, expected: f64) {
+fn assert_share_within(text: &str, most: f64, expected: f64) {
     let path = Rc::new(Path::read(text));
     let mut draw = Requests::new(path.clone(), 11);
-    let up_to = (0..ALL).filter(|_| draw.next_ns() <= most).count() as f64 / ALL as f64;
-    let slack = 4.5 * f64::sqrt(expected * (1.0 - expected) / ALL as f64) + 1e-9;
+    let up_to = (0..SAMPLES).filter(|_| draw.next_ns() <= most).count() as f64 / SAMPLES as f64;
+    let slack = 4.5 * f64::sqrt(expected * (1.0 - expected) / SAMPLES as f64) + 1e-9;
     assert!((up_to - expected).abs() <= slack, "{text}: {up_to}, expected {expected} ± {slack}");
 }
 
 #[test]
-fn the_slowest_of_many_follows_its_law() {
+fn parallel_copies_follow_their_order_statistics() {
     for n in [1, 2, 10, 100] {
         // One server answers within its 99th percentile with a probability of 0.99. All of n
         // servers do so with a probability of 0.99^n, which is 37% for 100 servers.
         let all = libm::pow(0.99, f64::from(n));
-        part(&format!("all of {n} × 10 ms p99 100 ms"), 100.0 * MS, all);
-        part(&format!("all of {n}:\n  shard 10 ms p99 100 ms"), 100.0 * MS, all);
-        part(&format!("all of {n} × 1..100 ms"), 10.0 * MS, libm::pow(0.5, f64::from(n)));
-        part(
+        assert_share_within(&format!("all of {n} × 10 ms p99 100 ms"), 100.0 * MS, all);
+        assert_share_within(&format!("all of {n}:\n  shard 10 ms p99 100 ms"), 100.0 * MS, all);
+        assert_share_within(
+            &format!("all of {n} × 1..100 ms"),
+            10.0 * MS,
+            libm::pow(0.5, f64::from(n)),
+        );
+        assert_share_within(
             &format!("first of {n} × 10 ms p99 100 ms"),
             10.0 * MS,
             1.0 - libm::pow(0.5, f64::from(n)),
         );
     }
     // The probability that at least two of three servers are faster than their median: 3 · ⅛ + ⅛.
-    part("2 of 3 × 10 ms p99 100 ms", 10.0 * MS, 0.5);
-    part("2 of 3:\n\tcopy 10 ms p99 100 ms", 10.0 * MS, 0.5);
+    assert_share_within("2 of 3 × 10 ms p99 100 ms", 10.0 * MS, 0.5);
+    assert_share_within("2 of 3:\n\tcopy 10 ms p99 100 ms", 10.0 * MS, 0.5);
     // A server with log-uniform latency from 1 to 16 ms answers within 2 ms with probability ¼. So
     // at least four of five do with probability 5 · ¼⁴ · ¾ + ¼⁵.
-    part("4 of 5 × 1..16 ms", 2.0 * MS, 5.0 * 0.75 / 256.0 + 1.0 / 1_024.0);
-    part("all of:\n a 10 ms p99 100 ms\n b 10 ms p99 100 ms\n c 1 ms", 10.0 * MS, 0.25);
-    part("first of:\n a 10 ms p99 100 ms\n b 10 ms p99 100 ms\n c 900 ms", 10.0 * MS, 0.75);
+    assert_share_within("4 of 5 × 1..16 ms", 2.0 * MS, 5.0 * 0.75 / 256.0 + 1.0 / 1_024.0);
+    assert_share_within(
+        "all of:\n a 10 ms p99 100 ms\n b 10 ms p99 100 ms\n c 1 ms",
+        10.0 * MS,
+        0.25,
+    );
+    assert_share_within(
+        "first of:\n a 10 ms p99 100 ms\n b 10 ms p99 100 ms\n c 900 ms",
+        10.0 * MS,
+        0.75,
+    );
 }
 
 /// If there is a formula for a quantile, sampling gives the same value.
 #[test]
-fn what_is_known_is_what_is_drawn() {
+fn formulas_agree_with_samples() {
     for (text, p99) in [
         // The p99 of the slowest of 100 calls is the 0.99^(1/100) quantile of a single call. This
         // is 3.7178 standard deviations above the median: 10 · 6^(3.7178 / 2.3263) ms.
@@ -65,7 +78,7 @@ fn what_is_known_is_what_is_drawn() {
         assert!((known / p99 - 1.0).abs() < 0.006, "{text}: {known}");
         for p in [0.1, 0.5, 0.9] {
             let ns = path.at(p).expect("known");
-            part(text, ns * (1.0 + 1e-9), if ns == 42.0 * MS { 1.0 } else { p });
+            assert_share_within(text, ns * (1.0 + 1e-9), if ns == 42.0 * MS { 1.0 } else { p });
         }
     }
     for p in [1e-9, 0.001, 0.02, 0.3, 0.5, 0.9, 0.98, 0.999_999] {
@@ -76,7 +89,7 @@ fn what_is_known_is_what_is_drawn() {
 
 /// Total latency has the same distribution with and without per-step timings.
 #[test]
-fn many_more_are_of_the_same_kind() {
+fn sampling_only_totals_gives_the_same_distribution() {
     let text =
         "budget 60 ms\na 5 ms p99 20 ms\nb: all of 50 × 10 ms p99 60 ms\nc: first of 3 × 1..90 ms";
     let path = Rc::new(Path::read(text));
@@ -91,21 +104,22 @@ fn many_more_are_of_the_same_kind() {
     );
     assert!((few.within.unwrap() - many.within.unwrap()).abs() < 0.025);
     assert!(many.p99_error < few.p99_error && many.p99_error < 0.03 * many.p99);
-    let single = of("budget 60 ms\nall of 100 × 10 ms p99 60 ms");
+    let single = outcome_of("budget 60 ms\nall of 100 × 10 ms p99 60 ms");
     assert!((single.within.unwrap() - 0.366_03).abs() < 1e-4, "{:?}", single.within);
 }
 
 #[test]
 fn hits_and_misses() {
-    part("cache 1 ms, hit 90%, else:\n  db 10 ms", 1.0 * MS, 0.9);
-    part("cache 1 ms, hit 90%, else:\n  db 10 ms p99 50 ms", 51.0 * MS, 0.999);
-    let out =
-        of("cache 1 ms, hit 80%, else:\n  second 2 ms, hit 50%, else:\n    db 10 ms\nend 1 ms");
-    assert!((out.mean / MS - (1.0 + 0.2 * 2.0 + 0.1 * 10.0 + 1.0)).abs() < 0.1);
-    assert!((out.rows[2].ran - 0.1).abs() < 0.01);
-    assert_eq!((out.median, out.rows[2].median), (2.0 * MS, 10.0 * MS));
-    assert_eq!(of("c 1 ms, hit 100%, else:\n d 1 s").p99, MS);
-    assert_eq!(of("c 1 ms, hit 0%, else:\n d 1 s").median, 1_001.0 * MS);
+    assert_share_within("cache 1 ms, hit 90%, else:\n  db 10 ms", 1.0 * MS, 0.9);
+    assert_share_within("cache 1 ms, hit 90%, else:\n  db 10 ms p99 50 ms", 51.0 * MS, 0.999);
+    let outcome = outcome_of(
+        "cache 1 ms, hit 80%, else:\n  second 2 ms, hit 50%, else:\n    db 10 ms\nend 1 ms",
+    );
+    assert!((outcome.mean / MS - (1.0 + 0.2 * 2.0 + 0.1 * 10.0 + 1.0)).abs() < 0.1);
+    assert!((outcome.rows[2].ran - 0.1).abs() < 0.01);
+    assert_eq!((outcome.median, outcome.rows[2].median), (2.0 * MS, 10.0 * MS));
+    assert_eq!(outcome_of("c 1 ms, hit 100%, else:\n d 1 s").p99, MS);
+    assert_eq!(outcome_of("c 1 ms, hit 0%, else:\n d 1 s").median, 1_001.0 * MS);
 }
 
 #[test]
@@ -131,13 +145,14 @@ fn times_as_written() {
         ("", 0.0),
         ("# nothing\n\n", 0.0),
     ] {
-        let out = of(text);
-        assert!((out.median - ns).abs() <= ns * 1e-9, "{text}: {}", out.median);
+        let outcome = outcome_of(text);
+        assert!((outcome.median - ns).abs() <= ns * 1e-9, "{text}: {}", outcome.median);
     }
-    let light = of("fibre Amsterdam – San Francisco").median;
+    let light = outcome_of("fibre Amsterdam – San Francisco").median;
     assert!((light / MS - 43.0).abs() < 0.5, "{light}");
     assert!(
-        (of("cable: fibre amsterdam - san francisco, round trip").median / light - 2.0).abs()
+        (outcome_of("cable: fibre amsterdam - san francisco, round trip").median / light - 2.0)
+            .abs()
             < 1e-12
     );
     for text in [
@@ -145,13 +160,18 @@ fn times_as_written() {
         "fibre Paris - Tokyo there and back",
         "fibre Paris – Tokyo, round trip",
     ] {
-        assert_eq!(of(text).median, 2.0 * of("fibre Tokyo to Paris").median, "{text}");
+        assert_eq!(
+            outcome_of(text).median,
+            2.0 * outcome_of("fibre Tokyo to Paris").median,
+            "{text}"
+        );
     }
     let path = Rc::new(Path::read("db 5 ms p99 40 ms\nbudget 20 ms"));
     assert_eq!(path.budget, Some((20.0 * MS, 1)));
-    assert!(
-        matches!(path.body.as_slice(), [super::path::Node::Wait { delays, .. }] if *delays == [Distribution::LogNormal(5.0 * MS, 40.0 * MS)])
-    );
+    let [super::path::Node::Wait { delays, .. }] = path.body.as_slice() else {
+        panic!("expected one step: {:?}", path.body);
+    };
+    assert_eq!(*delays, [Distribution::LogNormal(5.0 * MS, 40.0 * MS)]);
 }
 
 /// A time is never read as a part of a step's name, however the time is written.
@@ -183,9 +203,13 @@ fn no_time_is_swallowed_by_a_name() {
     ] {
         let path = Rc::new(Path::read(text));
         assert_eq!(path.faults().next(), None, "{text}");
-        let out = run(&path, ALL, 7);
-        assert!((out.median / MS / median - 1.0).abs() < 1e-3, "{text}: {}", out.median / MS);
-        assert!((out.p99 / MS / p99 - 1.0).abs() < 1e-3, "{text}: {}", out.p99 / MS);
+        let outcome = run(&path, SAMPLES, 7);
+        assert!(
+            (outcome.median / MS / median - 1.0).abs() < 1e-3,
+            "{text}: {}",
+            outcome.median / MS
+        );
+        assert!((outcome.p99 / MS / p99 - 1.0).abs() < 1e-3, "{text}: {}", outcome.p99 / MS);
     }
     for text in [
         "service 5 ms:\n  db 20 ms",
@@ -202,7 +226,7 @@ fn no_time_is_swallowed_by_a_name() {
 }
 
 #[test]
-fn what_is_under_a_line_that_is_not_understood_says_so() {
+fn lines_under_a_faulty_line_are_faulty_too() {
     let path = Path::read("a 1 ms\nservice 5 ms:\n  b 1 ms\n  c 1 ms\nd 1 ms\n  e 1 ms");
     let faults: Vec<(usize, &str)> =
         path.faults().map(|(line, fault)| (line, fault.why.as_str())).collect();
@@ -222,7 +246,7 @@ fn lines_that_are_counted_are_branches() {
         ("all of 100:\n  a 10 ms", 10.0),
         ("first of 1:\n  a 10 ms", 10.0),
     ] {
-        assert_eq!(of(text).median, ms * MS, "{text}");
+        assert_eq!(outcome_of(text).median, ms * MS, "{text}");
     }
 }
 
@@ -230,30 +254,31 @@ fn lines_that_are_counted_are_branches() {
 #[test]
 fn every_look_up_has_a_chance_of_its_own() {
     let text = "3 × cache 1 ms, hit 90%, else:\n  db 10 ms";
-    part(text, 3.0 * MS, 0.9 * 0.9 * 0.9);
-    part(text, 13.0 * MS, 0.9 * 0.9 * 0.9 + 3.0 * 0.9 * 0.9 * 0.1);
-    assert!((of(text).mean / MS - 6.0).abs() < 0.1);
+    assert_share_within(text, 3.0 * MS, 0.9 * 0.9 * 0.9);
+    assert_share_within(text, 13.0 * MS, 0.9 * 0.9 * 0.9 + 3.0 * 0.9 * 0.9 * 0.1);
+    assert!((outcome_of(text).mean / MS - 6.0).abs() < 0.1);
 }
 
 #[test]
-fn laws_have_their_quantiles() {
+fn distributions_have_their_quantiles() {
     for (text, p, ns) in [
         ("1..100 ms", 0.5, 10.0),
         ("1..100 ms", 0.25, 3.1623),
         ("10 ms p99 60 ms", 0.99, 60.0),
         ("10 ms p99 60 ms", 0.5, 10.0),
     ] {
-        part(text, ns * MS, p);
+        assert_share_within(text, ns * MS, p);
     }
-    let out = of("1..100 ms");
+    let outcome = outcome_of("1..100 ms");
     assert!(
-        (out.rows[0].median / MS - 10.0).abs() < 1e-9
-            && (out.rows[0].p99 / MS - 95.499).abs() < 0.01
+        (outcome.rows[0].median / MS - 10.0).abs() < 1e-9
+            && (outcome.rows[0].p99 / MS - 95.499).abs() < 0.01
     );
 }
 
 #[test]
-fn faults_are_at_their_place() {
+fn errors_mark_the_offending_text() {
+    // (request, line with the error, text that is marked, part of the message)
     for (text, line, what, why) in [
         ("a 1 ms\ndb soon", 1, "db soon", "a time is missing"),
         ("db 9..2 ms", 0, "9..2 ms", "backwards"),
@@ -283,8 +308,8 @@ fn faults_are_at_their_place() {
             panic!("{text}: no fault");
         };
         let source = text.lines().nth(at).unwrap_or_default();
-        let part = source.get(fault.from..fault.to.min(source.len()));
-        assert_eq!((at, part), (line, Some(what)), "{text}: {}", fault.why);
+        let marked = source.get(fault.from..fault.to.min(source.len()));
+        assert_eq!((at, marked), (line, Some(what)), "{text}: {}", fault.why);
         assert!(fault.why.contains(why), "{text}: {}", fault.why);
     }
 }
@@ -321,7 +346,10 @@ fn any_line() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: ::testkit::tier::count(200), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: ::testkit::tier::count(200),
+        ..ProptestConfig::default()
+    })]
 
     /// Any input can be parsed and sampled, and the times on a request's critical path add up to
     /// its total latency.
@@ -332,14 +360,16 @@ proptest! {
         prop_assert_eq!(path.lines.len(), text.lines().count());
         for (line, fault) in path.faults() {
             let source = text.lines().nth(line).unwrap_or_default();
-            prop_assert!(source.get(fault.from..fault.to.min(source.len())).is_some(), "{}", source);
+            let marked = source.get(fault.from..fault.to.min(source.len()));
+            prop_assert!(marked.is_some(), "{}", source);
         }
-        let out = run(&path, 250.min(request_count(&path)), 3);
-        prop_assert!(out.median.is_finite() && out.median <= out.p99);
-        let counts: f64 = out.rows.iter().map(|row| row.middle.counts).sum();
-        prop_assert!((counts - out.middle).abs() <= 1e-4 * out.middle.max(1.0), "{} {}", counts, out.middle);
-        let counts: f64 = out.rows.iter().map(|row| row.slow.counts).sum();
-        prop_assert!((counts - out.slow).abs() <= 1e-4 * out.slow.max(1.0), "{} {}", counts, out.slow);
+        let outcome = run(&path, 250.min(request_count(&path)), 3);
+        prop_assert!(outcome.median.is_finite() && outcome.median <= outcome.p99);
+        let typical: f64 = outcome.rows.iter().map(|row| row.middle.counts).sum();
+        let slow: f64 = outcome.rows.iter().map(|row| row.slow.counts).sum();
+        for (sum, total) in [(typical, outcome.middle), (slow, outcome.slow)] {
+            prop_assert!((sum - total).abs() <= 1e-4 * total.max(1.0), "{} {}", sum, total);
+        }
         prop_assert_eq!(run(&path, 100, 3), run(&path, 100, 3));
     }
 
@@ -347,11 +377,18 @@ proptest! {
     /// maximum or minimum.
     #[test]
     fn fixed_times_are_exact(a in 1u32..1_000, b in 1u32..1_000, n in 1u32..50) {
-        let near = |text: String, wanted: f64| (run(&Rc::new(Path::read(&text)), 3, 1).median / MS - wanted).abs() <= 1e-9 * wanted;
-        let (x, y) = (f64::from(a), f64::from(b));
-        let (sum, many) = (format!("{a} ms\n{b} ms"), format!("{n} × ({a} ms + {b} ms)"));
+        let near = |text: String, wanted_ms: f64| {
+            let median_ms = run(&Rc::new(Path::read(&text)), 3, 1).median / MS;
+            (median_ms - wanted_ms).abs() <= 1e-9 * wanted_ms
+        };
+        let x = f64::from(a);
+        let y = f64::from(b);
+        let sum = format!("{a} ms\n{b} ms");
+        let many = format!("{n} × ({a} ms + {b} ms)");
         let block = format!("{n} ×:\n {a} ms\n {b} ms");
-        let (all, first) = (format!("all of:\n {a} ms\n {b} ms"), format!("first of:\n {a} ms\n {b} ms"));
+        let all = format!("all of:\n {a} ms\n {b} ms");
+        let first = format!("first of:\n {a} ms\n {b} ms");
+
         prop_assert!(near(sum, x + y));
         prop_assert!(near(many, f64::from(n) * (x + y)));
         prop_assert!(near(block, f64::from(n) * (x + y)));
@@ -363,9 +400,9 @@ proptest! {
 #[test]
 fn a_text_of_any_length_is_read() {
     let path = Rc::new(Path::read(&"a 1..2 ms\n".repeat(50_000)));
-    let out = run(&path, request_count(&path), 1);
-    assert_eq!((path.lines.len(), out.rows.len(), out.requests), (50_000, 60, 10_000));
-    assert!((out.median / MS / 60.0 - 1.44).abs() < 0.02);
+    let outcome = run(&path, request_count(&path), 1);
+    assert_eq!((path.lines.len(), outcome.rows.len(), outcome.requests), (50_000, 60, 10_000));
+    assert!((outcome.median / MS / 60.0 - 1.44).abs() < 0.02);
 }
 
 #[test]
@@ -418,7 +455,7 @@ fn steps_beside_a_typed_table_of_percentiles_are_kept() {
 }
 
 #[test]
-fn percentiles_in_one_line_keep_their_name_and_are_told_back() {
+fn percentiles_in_one_line_keep_their_name_and_are_described() {
     let line = "db p50 10 ms, p95 40 ms, p99 60 ms";
     assert_eq!(labels(line), ["db"]);
     let working = &Path::read(line).lines[0].working;

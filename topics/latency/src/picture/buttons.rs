@@ -1,4 +1,5 @@
-//! The buttons in the picture.
+//! The buttons inside the picture: the plus that adds a trip, and the rounded buttons (*pills*)
+//! that change a step. Pills are placed from the right end of a row to the left.
 
 use crate::edit::Change;
 use crate::legs::Leg;
@@ -10,8 +11,8 @@ use sketch::{Area, Em, Path, Place, Point, Size, Sketch, Style, Text};
 const PLUS_RADIUS: Em = Em(0.64);
 const NARROWEST_PILL: Em = Em(2.0);
 
-/// A handle reaches beyond its area. This is the area whose handle fills a cell and leaves its
-/// neighbours alone.
+/// Shrinks a cell for use as a pointer target. The page enlarges every target by a few pixels, and
+/// it would otherwise cover its neighbours.
 pub fn touchable(cell: Area) -> Area {
     const REACH_PX: f32 = 5.0;
     cell.inset(REACH_PX)
@@ -64,14 +65,17 @@ fn draw_pill(
     button: Option<(String, Action)>,
     is_on: bool,
 ) -> Area {
-    let (style, ink) = match button {
-        _ if is_on => (Style::filled(Token::Blue), Token::Blue.text_on()),
-        Some(_) => (Style::line(Token::Blue, HAIRLINE), Token::Blue),
-        None => (Style::line(Token::Line, HAIRLINE), Token::Soft),
+    let (style, ink) = if is_on {
+        (Style::filled(Token::Blue), Token::Blue.text_on())
+    } else if button.is_some() {
+        (Style::line(Token::Blue, HAIRLINE), Token::Blue)
+    } else {
+        (Style::line(Token::Line, HAIRLINE), Token::Soft)
     };
     let text = Text::new(words).small().ink(ink);
     let width = (sketch.width_of(&text) + sketch.em).max(NARROWEST_PILL * sketch.em);
     let area = row.right_part(width).flattened_to(PILL_HEIGHT * sketch.em);
+
     if let Some((label, act)) = button {
         sketch.handle(touchable(area), &label, &act);
     }

@@ -1,9 +1,9 @@
 //! Shows what a change of the request did: in words, and against the dashed outline of the earlier
 //! request.
 
-use crate::costs::shown_times;
 use crate::legs::Leg;
 use crate::model::show::{exact_time, time};
+use crate::request_times::shown_times;
 use crate::world::{Setup, World};
 use draw::scene::Token;
 use explainer::words::number;
@@ -14,6 +14,7 @@ const MOST_LETTERS: usize = 22;
 /// A change by less than this share of the request's time cannot be seen in its bars.
 const INVISIBLE: f64 = 0.01;
 
+/// A step with its count, such as “20 reads from an SSD” or “3 × db”.
 fn counted(setup: &Setup, leg: &Leg) -> String {
     match leg.plain_trip() {
         Some(trip) => trip.counted(&number(leg.count)),
@@ -21,15 +22,22 @@ fn counted(setup: &Setup, leg: &Leg) -> String {
     }
 }
 
-/// What the reader's latest button did to the request, and to its time.
+/// Two sentences on the reader's latest button: what it did to the request, and to its time. `None`
+/// if no edit is recent.
 pub fn answer(world: &World) -> Option<[String; 2]> {
     let setup = &*world.setup;
-    let previous = world.previous.as_deref().filter(|_| world.answers_edit())?;
+    if !world.has_recent_edit() {
+        return None;
+    }
+    let previous = world.previous.as_deref()?;
     if setup.legs.is_empty() {
         return Some(["The request is empty.".into(), "Add a trip to begin.".into()]);
     }
+
     let change = match world.edited_leg() {
-        Some(leg) if previous.legs.iter().any(|it| it.line == leg.line && it.time != leg.time) => {
+        Some(leg)
+            if previous.legs.iter().any(|old| old.line == leg.line && old.time != leg.time) =>
+        {
             "Now this step’s time varies.".into()
         }
         Some(leg) => {
@@ -49,6 +57,7 @@ pub fn answer(world: &World) -> Option<[String; 2]> {
     Some([change, effect(previous, setup)])
 }
 
+/// How the request's time has changed: its p99 if times vary, and otherwise the exact difference.
 fn effect(previous: &Setup, setup: &Setup) -> String {
     let [before, after] = [previous, setup].map(|setup| exact_time(shown_times(setup)[1]));
     if previous.path.varies() || setup.path.varies() {
@@ -57,6 +66,7 @@ fn effect(previous: &Setup, setup: &Setup) -> String {
         }
         return format!("p99 goes from {before} to {after}.");
     }
+
     let earlier_ns = previous.outcome().median;
     let added_ns = setup.outcome().median - earlier_ns;
     if added_ns == 0.0 || previous.legs.is_empty() {
@@ -70,7 +80,8 @@ fn effect(previous: &Setup, setup: &Setup) -> String {
     format!("{verb}{only}{}: {after} in all.", time(added_ns.abs()))
 }
 
-/// Outlines `band` up to `x`, where the baseline ends.
+/// Draws the earlier request as a dashed outline in `band`, up to `x`, with its label and its time
+/// `ns`.
 pub fn draw_baseline(sketch: &mut Sketch, band: Area, x: f32, label: &str, ns: f64) {
     let outline = band.left_part(x - band.x);
     let corners =
@@ -78,6 +89,7 @@ pub fn draw_baseline(sketch: &mut Sketch, band: Area, x: f32, label: &str, ns: f
     for edge in corners.windows(2) {
         sketch.line_behind_labels(edge[0], edge[1], Style::line(Token::Soft, THIN).dashed());
     }
+
     let end = outline.right_middle();
     let place = if x > band.middle().x {
         Place::ending_at(end.left(sketch.space.medium))

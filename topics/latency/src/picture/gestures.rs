@@ -1,4 +1,5 @@
-//! Dragging the user on the globe, and zooming the axis of the table.
+//! Pointer gestures: dragging the user's icon to another city on the globe, and drawing a line
+//! along the table's axis to zoom it. Both change settings.
 
 use super::journey::Journey;
 use super::lens::{Lens, user_badge};
@@ -40,7 +41,7 @@ fn nearest_city(globe: Lens, point: Point) -> User {
         .unwrap_or(globe.user)
 }
 
-/// The user in the reader's hand, and the cities in which they can be put down.
+/// During a drag, draws the user's icon at the pointer, and the cities where it can be dropped.
 pub(super) fn draw_drag(sketch: &mut Sketch, journey: &Journey, frame: Frame) {
     let Some((drag, globe)) = frame.view.drag.zip(globe_in(journey)) else { return };
     let nearest = nearest_city(globe, drag.to.into());
@@ -75,11 +76,13 @@ impl Strokes<World> for Gestures {
             return (!world.is_table_open).then_some(Gesture::Line);
         }
         let globe = globe(frame)?;
-        (globe.city(globe.user.label()).distance_to(point.into())
-            <= globe.user_radius().max(view.text))
-        .then_some(Gesture::Drag)
+        let distance_to_user = globe.city(globe.user.label()).distance_to(point.into());
+        let reach = globe.user_radius().max(view.text);
+        (distance_to_user <= reach).then_some(Gesture::Drag)
     }
 
+    /// The settings that a finished gesture from `from` to `to` changes. An empty error means that
+    /// there is nothing to say.
     fn stroke(
         &self,
         world: &World,
@@ -96,12 +99,13 @@ impl Strokes<World> for Gestures {
                 .filter(|user| *user != settings.user);
             return Ok(Drawn::Set(vec![Setting::User.to(user.ok_or("")?)]));
         }
+
         let sketch = Sketch::new(view);
         let [start, end] = Table::new(&sketch, frame.bands(&sketch, sketch.stage()).numbers, frame)
             .times_between(from.0, to.0);
         let (zoomed, why_not) = if from.0 > to.0 {
             (
-                settings.whole(),
+                settings.zoomed_out(),
                 "the whole axis is shown already: draw a line to the right to zoom in",
             )
         } else {
@@ -120,14 +124,12 @@ impl Strokes<World> for Gestures {
     }
 
     fn hint(&self, settings: &Settings) -> &'static str {
-        match settings.pictures {
-            _ if settings.table() => {
-                "Draw a line to the right to zoom in, to the left to zoom out."
-            }
-            Pictures::Journey => {
-                "Press a place to add its trip, or a bar to change it. Drag the user on the globe."
-            }
-            _ => "",
+        if settings.shows_table() {
+            "Draw a line to the right to zoom in, to the left to zoom out."
+        } else if settings.pictures == Pictures::Journey {
+            "Press a place to add its trip, or a bar to change it. Drag the user on the globe."
+        } else {
+            ""
         }
     }
 }

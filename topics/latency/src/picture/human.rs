@@ -1,4 +1,6 @@
-//! The human scale: each trip as a stopwatch, a week or a calendar, if a nanosecond were a second.
+//! The human scale: a panel below the journey that shows how long each trip would take if a
+//! nanosecond were a second. Under each place is an icon (a stopwatch, a week or years of days) and
+//! that time in words.
 
 use super::Frame;
 use super::journey::Journey;
@@ -21,12 +23,12 @@ const DAYS_OF_YEAR: f32 = 365.0;
 const YEAR_ROWS: u32 = 5;
 const YEAR_COLUMNS: u32 = 73;
 const YEARS: usize = 5;
-const HIGHEST_SIGN: Em = Em(3.6);
+const HIGHEST_ICON: Em = Em(3.6);
 
 pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
     let panel = Style::filled(Ink::with_alpha(Token::Wash, 110)).outlined(Token::Line, HAIRLINE);
     sketch.rect(area.padded(-sketch.space.small, 0.0), CARD_CORNER * sketch.em, panel);
-    let [head, signs, words] = area.inset(sketch.space.small).rows(
+    let [head, icons, words] = area.inset(sketch.space.small).rows(
         sketch.space.tiny,
         [
             sketch.lines(1),
@@ -37,20 +39,24 @@ pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
     let title = Text::name("If a nanosecond were a second");
     let title_ends = head.x + sketch.width_of(&title);
     sketch.label(title, Place::left_in(head));
+
     for stop in &journey.stops {
-        let room = stop.caption.in_row(signs).inset(sketch.space.tiny);
+        let room = stop.caption.in_row(icons).inset(sketch.space.tiny);
         let colour = stop.lens.site.colour();
         let Some(ns) = stop.station.ns else {
             sketch.label(Text::name("?").ink(colour), Place::inside(room));
             continue;
         };
-        let since = frame.world.since;
+
+        // The icon of a newly selected trip fills up gradually.
+        let since = frame.world.selected_at;
         let fills = stop.station.role == Role::Current && frame.at > since && since > 0;
         let passed =
             ns as f32 * if fills { between(frame.at, since, since + GROWTH_TIME) } else { 1.0 };
-        let sign = room.flattened_to(HIGHEST_SIGN * sketch.em);
-        let said = humanised(ns).replace("half a", "½");
-        let (amount, unit) = said.split_once(' ').unwrap_or_default();
+        let icon = room.flattened_to(HIGHEST_ICON * sketch.em);
+
+        let duration = humanised(ns).replace("half a", "½");
+        let (amount, unit) = duration.split_once(' ').unwrap_or_default();
         let short = match unit {
             "second" | "seconds" => "s",
             "minutes" => "min",
@@ -60,31 +66,25 @@ pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
         };
         let mut text = match sketch.size {
             Size::Phone => Text::name(amount).over(Text::new(unit).small().or(short)),
-            _ => Text::name(&said).shrinking().or(&format!("{amount} {short}")),
+            _ => Text::name(&duration).shrinking().or(&format!("{amount} {short}")),
         };
-        match ns as f32 {
-            seconds if seconds < 2.0 * MINUTE => stopwatch(sketch, sign, passed / MINUTE, colour),
-            seconds if seconds < 2.0 * HOUR => stopwatch(sketch, sign, passed / HOUR, colour),
-            seconds if seconds < DAYS_OF_WEEK as f32 * DAY => {
-                week(sketch, sign.fitted(2.8), passed / DAY, colour)
-            }
-            seconds if seconds < DAYS_OF_YEAR * DAY => {
-                Squares::filling(sign.scaled(0.7), seconds / DAY).draw(
-                    sketch,
-                    passed / DAY,
-                    colour.into(),
-                );
-            }
-            _ => {
-                years(
-                    sketch,
-                    if room.x > title_ends { room.union(room.in_row(head)) } else { room },
-                    passed / DAY,
-                    colour,
-                );
-                if sketch.size != Size::Phone {
-                    text = text.then(Text::soft("(a dot a day)").optional());
-                }
+        // On this scale, the number of nanoseconds is the number of seconds.
+        let seconds = ns as f32;
+        if seconds < 2.0 * MINUTE {
+            stopwatch(sketch, icon, passed / MINUTE, colour);
+        } else if seconds < 2.0 * HOUR {
+            stopwatch(sketch, icon, passed / HOUR, colour);
+        } else if seconds < DAYS_OF_WEEK as f32 * DAY {
+            week(sketch, icon.fitted(2.8), passed / DAY, colour);
+        } else if seconds < DAYS_OF_YEAR * DAY {
+            let days = Squares::filling(icon.scaled(0.7), seconds / DAY);
+            days.draw(sketch, passed / DAY, colour.into());
+        } else {
+            // Years need height, so they also use the title's row if that is free.
+            let area = if room.x > title_ends { room.union(room.in_row(head)) } else { room };
+            years(sketch, area, passed / DAY, colour);
+            if sketch.size != Size::Phone {
+                text = text.then(Text::soft("(a dot a day)").optional());
             }
         }
         sketch
@@ -92,6 +92,7 @@ pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
     }
 }
 
+/// A stopwatch whose hand has made this many turns. The face is tinted after the first.
 fn stopwatch(sketch: &mut Sketch, area: Area, turns: f32, colour: Token) {
     let radius = 0.42 * area.shorter_side();
     let centre = area.middle().down(0.15 * radius);
@@ -107,6 +108,7 @@ fn stopwatch(sketch: &mut Sketch, area: Area, turns: f32, colour: Token) {
     sketch.sector(centre, 0.0..0.85 * radius, 0.0..turns.fract(), colour.into());
 }
 
+/// A calendar page of seven days, of which `days` are filled.
 fn week(sketch: &mut Sketch, area: Area, days: f32, colour: Token) {
     let corner = CELL_CORNER * sketch.em;
     sketch.rect(area, corner, Style::filled(Token::Card).outlined(WIRE, HAIRLINE));
@@ -123,6 +125,7 @@ fn week(sketch: &mut Sketch, area: Area, days: f32, colour: Token) {
     }
 }
 
+/// One block of small squares for each year, with a square for each of the `days`.
 fn years(sketch: &mut Sketch, area: Area, days: f32, colour: Token) {
     let area = area.fitted(YEAR_COLUMNS as f32 / ((YEAR_ROWS + 1) * YEARS as u32) as f32);
     for year in 0..YEARS {

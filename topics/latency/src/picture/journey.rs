@@ -1,5 +1,9 @@
-//! The places in a row, each a magnified spot of the next. All trips run on one clock, which is set
-//! so that the current trip can be watched: shorter ones are a blur, and longer ones stand still.
+//! The journey picture: a row of round windows (*lenses*), from the processor's core at the left to
+//! the globe at the right. Each magnifies a spot of the next, and has a caption below it. Between
+//! two lenses is the ratio of their times, and above all is a note.
+//!
+//! In each lens a dot makes its round trip. All run on one clock, which is set so that the selected
+//! trip can be watched: shorter ones are a blur, and longer ones seem to stand still.
 
 use super::lens::{Lens, Motion};
 use super::stations::{self, Role, Station};
@@ -18,13 +22,14 @@ const WIDEST_GAP: Em = Em(6.5);
 /// The most that a long name widens its column beyond an equal share.
 const WIDEST_OVERHANG: Em = Em(3.0);
 const NARROWEST_GLOBE: Em = Em(4.8);
-/// A ratio is tried at this many heights, and at `LEANS` places on each.
+/// A ratio's label is tried at this many heights, and at `LEANS` horizontal offsets on each.
 const RATIO_TRIES: usize = 7;
 const LEANS: usize = 3;
 const MOST_WITH_RATIOS_ON_PHONE: usize = 3;
-/// Where the plus stands on the rim of a lens, in turns.
+/// The angle of the plus button on the rim of a lens, in turns.
 const PLUS_TURN: f32 = 0.375;
 
+/// A station with its position in the picture.
 pub struct Stop<'a> {
     pub station: &'a Station,
     pub lens: Lens,
@@ -50,6 +55,7 @@ fn size_of(site: Site) -> f32 {
 }
 
 impl<'a> Journey<'a> {
+    /// Lays the stations out in `area`.
     pub fn new(sketch: &Sketch, area: Area, stations: &'a [Station]) -> Journey<'a> {
         let total: f32 = stations.iter().map(|station| size_of(station.site)).sum();
         let tallest = stations.iter().map(|station| size_of(station.site)).fold(0.0, f32::max);
@@ -67,6 +73,8 @@ impl<'a> Journey<'a> {
         let highest =
             |index, site| if rises(index, site) { lenses.bottom() - top } else { lenses.h };
 
+        // `unit` is the diameter of a lens whose `size_of` is 1. Each column is as wide as its lens
+        // or its caption.
         let unit = (area.w / total).min(lenses.h / tallest.min(size_of(Site::Datacenter)));
         let track = |station: &Station| {
             let widest = sketch.width_of(&station.caption.clone().small());
@@ -79,11 +87,14 @@ impl<'a> Journey<'a> {
             Track::share(size_of(station.site)).at_least(least).at_most(most)
         };
         let columns = captions.columns_of(sketch.space.small, stations.iter().map(track).collect());
+
         let mut stops = Vec::new();
         for (index, (station, caption)) in stations.iter().zip(columns).enumerate() {
             let width = (unit * size_of(station.site)).min(caption.w - sketch.space.medium);
             let radius = width.min(highest(index, station.site)).max(0.0) / 2.0;
             let centre = caption.in_row(lenses).bottom_middle().up(radius);
+
+            // A lens that rises into the note's row makes the note narrower.
             if centre.y - radius < note.bottom() {
                 note.w = centre.x - radius - note.x;
             }
@@ -103,8 +114,10 @@ impl<'a> Journey<'a> {
         };
         let has_ratios =
             sketch.size != Size::Phone || self.stops.len() <= MOST_WITH_RATIOS_ON_PHONE;
-        for (near, far) in self.stops.iter().zip(self.stops.iter().skip(1)).filter(|_| has_ratios) {
-            draw_ratio(sketch, near, far);
+        if has_ratios {
+            for (near, far) in self.stops.iter().zip(self.stops.iter().skip(1)) {
+                draw_ratio(sketch, near, far);
+            }
         }
         // From the farthest inwards, so that each beam lies on the larger lens and under the
         // smaller.
@@ -116,11 +129,20 @@ impl<'a> Journey<'a> {
             }
             draw_stop(sketch, stop, frame, motion(frame, stop.station, current.station));
         }
-        // The note is about the changed trip, or else the longer of the two that it compares.
+        if !frame.is_places_only() {
+            self.draw_note(sketch, frame, current);
+        }
+        gestures::draw_drag(sketch, self, frame);
+    }
+
+    /// Writes what the reader's latest edit did, or else compares two trips.
+    fn draw_note(&self, sketch: &mut Sketch, frame: Frame, current: &Stop) {
+        // The note points at the changed trip, or else at the longer of the two that it compares.
         let answer = change::answer(frame.world);
-        let longer = stations::compared(self.stations)
-            .filter(|_| answer.is_none())
-            .map_or(Role::Current, |(long, ..)| long.role);
+        let longer = match stations::compared(self.stations) {
+            Some((long, ..)) if answer.is_none() => long.role,
+            _ => Role::Current,
+        };
         let lens =
             self.stops.iter().find(|stop| stop.station.role == longer).unwrap_or(current).lens;
         let top = lens.centre.up(lens.radius);
@@ -131,8 +153,8 @@ impl<'a> Journey<'a> {
         } else {
             lens.origin().up(lens.user_radius())
         };
+
         match answer.map(|[change, effect]| stations::two_lines(&change, &effect)) {
-            _ if frame.is_places_only() => {}
             Some(answer) if frame.edited_trip().is_some() => sketch.note(self.note, answer, target),
             Some(answer) => sketch.label(answer, Place::left_in(self.note)),
             None => sketch.note(
@@ -141,16 +163,16 @@ impl<'a> Journey<'a> {
                 target,
             ),
         }
-        gestures::draw_drag(sketch, self, frame);
     }
 }
 
+/// How far a station's dot has come, on the clock of the `current` station.
 fn motion(frame: Frame, station: &Station, current: &Station) -> Motion {
     let (Some(ns), Some(watched)) = (station.ns, current.ns) else { return Motion::Unknown };
     // Two requests differ in how many trips they make, so each shows all of its own in one lap.
     let (since, speed) = match station.trip {
-        Some(_) => (frame.world.since, watched / ns),
-        None => (frame.world.changed, f64::from(station.laps)),
+        Some(_) => (frame.world.selected_at, watched / ns),
+        None => (frame.world.changed_at, f64::from(station.laps)),
     };
     let laps = frame.at.saturating_sub(since) as f64 / TIME_PER_NUMBER as f64;
     if speed > BLURS_FROM {
@@ -160,6 +182,7 @@ fn motion(frame: Frame, station: &Station, current: &Station) -> Motion {
     }
 }
 
+/// Draws a lens with its caption. Pressing it adds its trip to the request, or selects its number.
 fn draw_stop(
     sketch: &mut Sketch,
     Stop { station, lens, caption }: &Stop,
@@ -172,11 +195,11 @@ fn draw_stop(
     }
     lens.draw(sketch, motion, station.role == Role::Current);
     sketch.label(station.caption.clone().important(), Place::inside(*caption));
-    let Some(place) = station.subject.and_then(number_of) else { return };
+    let Some(number_index) = station.subject.and_then(number_of) else { return };
     let (label, act) = if frame.world.is_journey() {
-        add_button(&frame.world.setup, place)
+        add_button(&frame.world.setup, number_index)
     } else {
-        look_button(place)
+        look_button(number_index)
     };
     sketch.handle(Area::of_disc(lens.centre, lens.radius).inset(sketch.space.small), &label, &act);
     if frame.world.is_journey() {
@@ -193,12 +216,13 @@ fn draw_beam(sketch: &mut Sketch, near: Lens, far: Lens) {
     sketch.path(&beam, Style::filled(Ink::with_alpha(near.site.colour(), 30)));
 }
 
+/// Writes a ratio such as “× 200” between two neighbouring lenses.
 fn draw_ratio(sketch: &mut Sketch, near: &Stop, far: &Stop) {
     let Some(times) = far.station.ns.zip(near.station.ns).map(|(far, near)| far / near) else {
         return;
     };
-    let words =
-        [if times < 1.0 { "÷ " } else { "× " }, &stations::ratio(times.max(1.0 / times))].concat();
+    let sign = if times < 1.0 { "÷" } else { "×" };
+    let words = format!("{sign} {}", stations::ratio(times.max(1.0 / times)));
     let near = near.lens;
     let far = far.lens;
     let text = Text::name(&words).ink(far.site.colour()).optional();
@@ -208,6 +232,7 @@ fn draw_ratio(sketch: &mut Sketch, near: &Stop, far: &Stop) {
         sketch.width_of(&text),
         sketch.em,
     );
+
     let touches = |area: Area, lens: Lens| {
         Area::from(lens.centre).moved_into(area).middle().distance_to(lens.centre)
             < lens.radius + sketch.space.small

@@ -1,5 +1,8 @@
-//! One place of the journey: a round window on the hardware, and the trip in it. Lengths are shares
-//! of its radius.
+//! One *lens* of the journey picture: a round window on some hardware (a core, a machine, a
+//! datacenter or the globe), with two arrows for a round trip and a dot that travels along them.
+//!
+//! The plain numbers in this file are the artwork's coordinates, as shares of the lens's radius.
+//! Each function that draws hardware returns the paths there and back.
 
 use crate::legs::CALIFORNIA;
 use crate::model::cities;
@@ -39,6 +42,7 @@ pub struct Lens {
 }
 
 impl Lens {
+    /// The point this many radii to the right of the centre, and below it.
     fn point(self, right: f32, down: f32) -> Point {
         self.centre.moved(right * self.radius, down * self.radius)
     }
@@ -60,7 +64,7 @@ impl Lens {
         (0.11 * self.radius).max(7.0)
     }
 
-    /// Where the processor or the server stands, which the nearer places magnify.
+    /// Where the processor or the server is drawn. The lens to the left magnifies this spot.
     pub fn origin(self) -> Point {
         match self.site {
             Site::Core => self.centre,
@@ -75,7 +79,8 @@ impl Lens {
         if self.site != Site::Earth {
             sketch.circle(self.centre, self.radius, Style::filled(Ink::with_alpha(colour, 18)));
         }
-        let ways = match self.site {
+
+        let paths = match self.site {
             Site::Core => self.core(sketch),
             Site::Datacenter => self.datacenter(sketch),
             Site::Earth => self.earth(sketch),
@@ -86,31 +91,40 @@ impl Lens {
             self.radius,
             Style::line(colour, if is_current { THICK } else { THIN }),
         );
-        for way in &ways {
+
+        for path in &paths {
             if self.radius < SMALL_RADIUS_PX {
-                sketch.path(way, Style::line(colour, THIN));
+                sketch.path(path, Style::line(colour, THIN));
             } else {
-                sketch
-                    .arrow_along(way, Style::line(colour, (0.02 * self.radius).clamp(THIN, THICK)));
+                sketch.arrow_along(
+                    path,
+                    Style::line(colour, (0.02 * self.radius).clamp(THIN, THICK)),
+                );
             }
         }
+
         let dot = (0.05 * self.radius).clamp(2.6, 7.0);
         match motion {
             Motion::Unknown => {}
             Motion::At(share) => {
-                let length = ways[0].point_at(0.0).distance_to(ways[0].point_at(1.0));
+                let length = paths[0].point_at(0.0).distance_to(paths[0].point_at(1.0));
                 let reach = (1.0 - (dot + ARROWHEAD_PX) / length.max(1.0)).max(0.5);
-                traveller(sketch, on_round_trip(&ways, share, reach), dot);
+                traveller(sketch, on_round_trip(&paths, share, reach), dot);
             }
             Motion::Blur(share) => {
                 let at = |nth: usize| {
-                    on_round_trip(&ways, (3.0 * share + nth as f32 / BLUR_DOTS as f32).fract(), 1.0)
+                    on_round_trip(
+                        &paths,
+                        (3.0 * share + nth as f32 / BLUR_DOTS as f32).fract(),
+                        1.0,
+                    )
                 };
                 sketch.dots((0..BLUR_DOTS).map(at), 0.7 * dot, colour);
             }
         }
     }
 
+    /// A chip. If the lens is large enough, it shows the core and its cache.
     fn core(self, sketch: &mut Sketch) -> [Path; 2] {
         chip(sketch, self.area(self.centre, 1.05, 1.05), Token::Card);
         if self.radius > CLOSE_RADIUS_PX {
@@ -126,14 +140,17 @@ impl Lens {
         [Path::default().arc(ring, -0.22, 0.22), Path::default().arc(ring, 0.28, 0.72)]
     }
 
-    /// The processor, and the part of its machine that it waits for.
+    /// The processor at the left, and at the right what it waits for: a gear for work, a disk, or a
+    /// board of memory or flash chips.
     fn machine(self, sketch: &mut Sketch, motion: Motion) -> [Path; 2] {
         let colour = self.site.colour();
         let case = Style::filled(tint(colour)).outlined(colour, THIN);
-        let part = self.point(0.5, 0.0);
+        let device = self.point(0.5, 0.0);
         let corner = 0.06 * self.radius;
         let turn = if let Motion::At(share) | Motion::Blur(share) = motion { share } else { 0.0 };
         let is_drive = self.site >= Site::Ssd;
+
+        // A drive is drawn inside a case, together with the processor and its memory.
         if is_drive {
             sketch.rect(
                 self.area(self.centre, 1.66, 0.96),
@@ -146,6 +163,7 @@ impl Lens {
                 Look::Tinted(Token::Sky).style(),
             );
         }
+
         let side = if is_drive { 0.24 } else { 0.34 };
         chip(sketch, self.area(self.origin(), side, side), Token::Soft);
         sketch.rect(
@@ -154,12 +172,16 @@ impl Lens {
             Style::filled(Token::Card),
         );
         match self.site {
-            Site::Work => sketch.gear(part, 0.27 * self.radius, turn / 4.0, Look::Tinted(colour)),
+            Site::Work => sketch.gear(device, 0.27 * self.radius, turn / 4.0, Look::Tinted(colour)),
             Site::Disk => {
                 let platter = 0.28 * self.radius;
-                sketch.circle(part, platter, case);
-                sketch.circle(part, 0.65 * platter, Style::line(tint(colour), HAIRLINE));
-                sketch.dots([part, part.on_circle(0.65 * platter, turn)], 0.15 * platter, colour);
+                sketch.circle(device, platter, case);
+                sketch.circle(device, 0.65 * platter, Style::line(tint(colour), HAIRLINE));
+                sketch.dots(
+                    [device, device.on_circle(0.65 * platter, turn)],
+                    0.15 * platter,
+                    colour,
+                );
                 sketch.line(
                     self.point(0.74, 0.38),
                     self.point(0.46, 0.17),
@@ -168,9 +190,9 @@ impl Lens {
             }
             _ => {
                 let (board, chips) = if is_drive {
-                    (self.area(part, 0.46, 0.7), 3)
+                    (self.area(device, 0.46, 0.7), 3)
                 } else {
-                    (self.area(part, 0.32, 1.12), 4)
+                    (self.area(device, 0.32, 1.12), 4)
                 };
                 sketch.rect(board, corner, case);
                 for index in 0..chips {
@@ -189,6 +211,7 @@ impl Lens {
         )
     }
 
+    /// Two rows of racks, and two servers between them.
     fn datacenter(self, sketch: &mut Sketch) -> [Path; 2] {
         for right in [-0.55, -0.185, 0.185, 0.55] {
             for down in [-0.48, 0.48] {
@@ -203,12 +226,14 @@ impl Lens {
                 }
             }
         }
+
         for middle in [self.origin(), self.point(0.55, 0.0)] {
             sketch.server(self.area(middle, 0.34, 0.38), Look::Tinted(self.site.colour()));
         }
         round_trip(self.point(-0.36, 0.0), self.point(0.36, 0.0), 0.36)
     }
 
+    /// The globe, with the user's city and the server in California.
     fn earth(self, sketch: &mut Sketch) -> [Path; 2] {
         sketch.globe(self.globe());
         let home = self.city(self.user.label());
@@ -220,6 +245,7 @@ impl Lens {
     }
 }
 
+/// A square with three pins on each side.
 fn chip(sketch: &mut Sketch, body: Area, fill: Token) {
     const PIN: f32 = 0.2;
     let mut pins = Path::default();
@@ -232,7 +258,7 @@ fn chip(sketch: &mut Sketch, body: Area, fill: Token) {
     sketch.rect(body, 0.1 * body.w, Style::filled(fill).outlined(Token::Soft, width));
 }
 
-/// The way there and the way back. Each bends to its left by a share of its length.
+/// The path there and the path back. Each bends to its left by `bend` times its length.
 pub fn round_trip(from: Point, to: Point, bend: f32) -> [Path; 2] {
     [(from, to), (to, from)].map(|(from, to)| {
         let aside = |point: Point, share: f32| {
@@ -242,7 +268,7 @@ pub fn round_trip(from: Point, to: Point, bend: f32) -> [Path; 2] {
     })
 }
 
-/// `reach` is the share of each way that is travelled.
+/// The point after this share of a round trip. `reach` is the share of each path that is travelled.
 fn on_round_trip([there, back]: &[Path; 2], share: f32, reach: f32) -> Point {
     if share < 0.5 {
         there.point_at(2.0 * share * reach)

@@ -10,25 +10,28 @@ use sketch::{Area, Em, Place, Sketch, Text};
 const COLUMN_WIDTH: Em = Em(14.0);
 
 pub fn draw(sketch: &mut Sketch, area: Area, view_cache: &ViewCache) {
+    // (position among the benchmarks, title, ns), sorted by position.
     let mut results: Vec<(usize, &str, f64)> = Vec::new();
     for (key, found) in &view_cache.found {
-        if let Some((place, title)) = probes::title(key) {
+        if let Some((position, title)) = probes::title(key) {
             results.insert(
-                results.iter().filter(|it| it.0 < place).count(),
-                (place, title, found.middle),
+                results.iter().filter(|result| result.0 < position).count(),
+                (position, title, found.middle),
             );
         }
     }
+
     let line = LINE_HEIGHT * sketch.em;
     let (head, list) = area.split_top(line);
     let columns = ((list.w / (COLUMN_WIDTH * sketch.em)) as usize).max(1);
     let rows = ((list.h / line).round() as usize).max(1);
-    let rest =
+    let hint =
         if results.len() > columns * rows { "the exported table has all results" } else { "" };
     sketch.label(
-        Text::name("Measured on this machine").then(Text::soft(rest).optional()),
+        Text::name("Measured on this machine").then(Text::soft(hint).optional()),
         Place::left_in(head),
     );
+
     for (index, (_, title, ns)) in results.into_iter().take(columns * rows).enumerate() {
         let cell =
             list.grid(columns, 1, sketch.space.large).cell(index / rows).row(index % rows, rows);

@@ -1,8 +1,14 @@
-//! The picture: trips from the core to the ocean, their table, or one request.
+//! Chooses and lays out the picture, which has one of several `Form`s.
+//!
+//! The latency numbers are drawn as a `journey` of places from the core to the ocean, as a `table`,
+//! or on a `ruler`. Optional bands below them show the `human` scale, two times to `scale`, the
+//! `sources`, and the request as a `waterfall`. A request by itself is drawn by `request`, or by
+//! `rows` beside the editor. `Extra` lists the layers that the reader or a lesson can switch on.
 
 mod buttons;
 mod change;
 pub mod gestures;
+mod heading;
 mod human;
 mod hundred;
 mod journey;
@@ -68,7 +74,7 @@ enum Form {
     Journey,
     /// A journey that is reduced to the bars of its request.
     Bars,
-    /// A journey that is reduced to its request, because an author has named the steps.
+    /// A journey that is reduced to its request, because a link has named the steps.
     Named,
     /// One request, with the places that it visits.
     Request,
@@ -102,9 +108,9 @@ impl Frame<'_> {
         let world = self.world;
         let needs_places = [Extra::Scale, Extra::Sources, Extra::Human, Extra::Places]
             .iter()
-            .any(|it| self.has(*it));
+            .any(|extra| self.has(*extra));
         if world.is_table_open
-            || world.setup.settings.table()
+            || world.setup.settings.shows_table()
             || (self.has(Extra::All) && world.shows_numbers())
         {
             Form::Table
@@ -123,6 +129,7 @@ impl Frame<'_> {
         }
     }
 
+    /// Whether an exercise hides the notes and bars that would give its answer away.
     fn is_places_only(self) -> bool {
         self.has(Extra::Places) && !self.has(Extra::All)
     }
@@ -134,21 +141,26 @@ impl Frame<'_> {
             && self.world.setup.settings.hidden == Hidden::Unseen
     }
 
-    /// The latency number that the picture is about: one that is still to be guessed, the trip that
-    /// the reader has just changed, or else the current one.
+    /// The index in `NUMBERS` of the latency number that the picture is about: one that is still to
+    /// be guessed, the trip that the reader has just changed, or else the selected one.
     fn number(self) -> usize {
-        let asked = self.view.follow.and_then(number_of).filter(|place| !self.world.shown(*place));
+        let asked = self
+            .view
+            .follow
+            .and_then(number_of)
+            .filter(|number_index| !self.world.is_revealed(*number_index));
         asked.or(self.edited_trip()).unwrap_or(self.world.current_number())
     }
 
+    /// The latency number of the step that the reader has just changed.
     fn edited_trip(self) -> Option<usize> {
         let world = self.world;
-        if !world.answers_edit() {
+        if !world.has_recent_edit() {
             return None;
         }
         let leg = world.edited_leg()?;
-        let place = if leg.is_user_trip() { Some(OCEAN) } else { leg.number };
-        place.filter(|place| world.shown(*place))
+        let number_index = if leg.is_user_trip() { Some(OCEAN) } else { leg.number };
+        number_index.filter(|number_index| world.is_revealed(*number_index))
     }
 
     /// A time as it is, or on the human scale.
@@ -156,27 +168,32 @@ impl Frame<'_> {
         if self.has(Extra::Human) { humanised(ns) } else { time(ns) }
     }
 
+    /// Divides the stage into the bands that this frame needs.
     pub fn bands(self, sketch: &Sketch, stage: Area) -> Bands {
         let world = self.world;
         let is_table = self.form() == Form::Table;
-        let builds = world.is_journey() && !is_table;
+        let builds_request = world.is_journey() && !is_table;
         let is_step_lit = self.view.lit().is_some_and(|lit| step_of(world, lit).is_some());
         let has_request =
-            (builds || world.answers_edit() || self.has(Extra::Request) || is_step_lit)
+            (builds_request || world.has_recent_edit() || self.has(Extra::Request) || is_step_lit)
                 && !self.compares_requests();
         let request = waterfall::height(sketch, self)
             .max(LEAST_REQUEST_SHARE * stage.h)
             .min(MOST_REQUEST_SHARE * stage.h);
+
+        // The human scale is shown by default, if no other layer or guessing game needs the room.
         let is_plain = world.setup.settings.hidden != Hidden::Unseen
             && !self.has(Extra::Scale)
             && !self.has(Extra::Sources);
         let has_room =
             !self.has(Extra::LargePlaces) && (!has_request || stage.h >= THREE_BANDS * sketch.em);
         let has_human = self.has(Extra::Human) || (is_plain && has_room && !self.is_places_only());
-        let is_table_chosen = world.is_table_open || world.setup.settings.table();
-        let has_sources = self.has(Extra::Sources) || (is_table_chosen && !world.answers_edit());
+
+        let is_table_chosen = world.is_table_open || world.setup.settings.shows_table();
+        let has_sources = self.has(Extra::Sources) || (is_table_chosen && !world.has_recent_edit());
+
         let band = |share: f32| Track::share(share).at_least(LOWEST_BAND * sketch.em).optional();
-        let gap = if builds && stage.h >= THREE_BANDS * sketch.em {
+        let gap = if builds_request && stage.h >= THREE_BANDS * sketch.em {
             sketch.space.large
         } else {
             sketch.space.medium
@@ -235,16 +252,17 @@ impl Drawing for World {
     }
 }
 
+/// The table or the journey, with the bands below it.
 fn numbers_scene(frame: Frame, view_cache: &ViewCache) -> Scene {
     let mut sketch = Sketch::new(frame.view);
     let bands = frame.bands(&sketch, sketch.stage());
     let stations = stations::of(frame);
     // Measurements take the place of a band, so that what can be dragged stays where it is.
-    let spare = [bands.human, bands.sources]
+    let measurements_band = [bands.human, bands.sources]
         .into_iter()
-        .find(|it| !it.is_empty() && !view_cache.found.is_empty());
-    let is_free = |band: Area| !band.is_empty() && spare != Some(band);
-    if let Some(band) = spare {
+        .find(|band| !band.is_empty() && !view_cache.found.is_empty());
+    let is_free = |band: Area| !band.is_empty() && measurements_band != Some(band);
+    if let Some(band) = measurements_band {
         measurements::draw(&mut sketch, band, view_cache);
     }
     if is_free(bands.squares) {
@@ -256,6 +274,7 @@ fn numbers_scene(frame: Frame, view_cache: &ViewCache) -> Scene {
     if is_free(bands.request) {
         waterfall::draw(&mut sketch, bands.request, frame);
     }
+
     if frame.form() == Form::Table {
         table::Table::new(&sketch, bands.numbers, frame).draw(&mut sketch, view_cache);
     } else {
@@ -268,6 +287,7 @@ fn numbers_scene(frame: Frame, view_cache: &ViewCache) -> Scene {
     sketch.finish()
 }
 
+/// The request as a second picture, below the latency numbers.
 pub struct Waterfall;
 
 impl Diagram<World> for Waterfall {

@@ -1,9 +1,10 @@
-//! A table of the median and p99 of one call, of each part of a request, and of the whole.
+//! The table below a trace, with the median and p99 of one call, of each top-level step (*part*) of
+//! the request, and of the whole.
 
-use crate::costs::{median, p99, part_times, slow_percent, step_times};
 use crate::legs::Leg;
 use crate::model::path::Distribution;
 use crate::model::show::time;
+use crate::request_times::{median, p99, part_times, slow_percent, step_times};
 use crate::world::{Setup, World};
 use draw::scene::Token;
 use sketch::sizes::HAIRLINE;
@@ -18,7 +19,7 @@ const COLUMNS: [f32; 4] = [2.3, 1.0, 1.0, 1.5];
 fn one_call(setup: &Setup) -> Option<&Distribution> {
     let mut times = setup.legs.iter().filter(|leg| leg.is_countable).map(|leg| leg.time.as_ref());
     let first = times.next()?;
-    first.filter(|_| times.all(|other| other == first))
+    if times.all(|other| other == first) { first } else { None }
 }
 
 /// The step in which each call of a fan-out takes the first answer of its replicas.
@@ -26,17 +27,22 @@ fn replicated(setup: &Setup) -> Option<&Leg> {
     setup.legs.get(setup.legs.iter().position(|leg| leg.replicas.is_some())? + 1)
 }
 
-/// A request's only part is the whole, and gets no row of its own.
+/// The parts that get a row. A single part is the whole request, and gets none.
 fn listed<'a>(parts: &'a [&'a Leg]) -> &'a [&'a Leg] {
     if parts.len() > 1 { parts } else { &[] }
 }
 
+/// The number of rows that `draw` needs.
 pub fn line_count(setup: &Setup, parts: &[&Leg]) -> usize {
     const HEAD_AND_WHOLE: usize = 2;
-    HEAD_AND_WHOLE
-        + usize::from(one_call(setup).is_some())
-        + usize::from(replicated(setup).is_some())
-        + listed(parts).len()
+    let mut count = HEAD_AND_WHOLE + listed(parts).len();
+    if one_call(setup).is_some() {
+        count += 1;
+    }
+    if replicated(setup).is_some() {
+        count += 1;
+    }
+    count
 }
 
 pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: &[&Leg]) {
@@ -45,6 +51,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: &[&Leg]) {
     let area = area.narrowed_to(area.w.min(WIDEST * sketch.em));
     let columns = area.columns(sketch.space.small, COLUMNS.map(Track::share));
     let plain = |words: &str| Text::new(words).small();
+
+    // Collect the cells of each row.
     let mut head = vec![Text::soft(""), Text::soft("p50"), Text::soft("p99")];
     if !listed(parts).is_empty() {
         head.push(Text::soft("share of p99").or("of p99"));
@@ -85,15 +93,16 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: &[&Leg]) {
     ];
     rows.push(whole.iter().map(|(words, colour)| Text::name(words).small().ink(*colour)).collect());
 
+    // Draw the rows, with a rule below the header and one above the whole request.
     let count = rows.len();
     for (index, cells) in rows.into_iter().enumerate() {
         let row = area.row(index, count);
         if index == 1 || index + 1 == count {
             sketch.line(row.top_left(), row.top_right(), Style::line(Token::Line, HAIRLINE));
         }
-        for (nth, (text, column)) in cells.into_iter().zip(columns).enumerate() {
+        for (column_index, (text, column)) in cells.into_iter().zip(columns).enumerate() {
             let cell = column.in_row(row);
-            match nth {
+            match column_index {
                 0 if index == 0 => {}
                 0 => sketch.label(sketch.clipped(text, cell.w), Place::left_in(cell)),
                 _ => sketch.label(text, Place::right_in(cell)),

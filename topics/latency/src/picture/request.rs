@@ -1,4 +1,6 @@
-//! The picture of one request: where it goes, its steps in time, and a hundred of its kind.
+//! The picture of one request, in up to three bands from the top: the machines or cities that it
+//! visits (`scenery`), its steps over time (`waterfall`), and a `hundred` sampled requests. The
+//! example of calls and a fan-out has a `trace` in place of the first two.
 
 use super::scenery::Scenery;
 use super::{Extra, Form, Frame, change, hundred, trace, waterfall};
@@ -21,16 +23,16 @@ const SQUEEZED: f32 = 0.72;
 impl Frame<'_> {
     /// The share of the request's time that has passed, while it is being played.
     pub(super) fn progress(self) -> Option<f32> {
-        let share = between(self.at, self.world.changed, self.world.watched_until());
+        let share = between(self.at, self.world.changed_at, self.world.watched_until());
         (share > 0.0 && share < 1.0 && !self.world.is_journey()).then_some(share)
     }
 }
 
-/// Draws the answer to a button, or the warning about a p99 below its median. Returns the room that
-/// is left.
+/// Draws what the latest button did, or the warning about a p99 below its median. Returns the room
+/// that is left.
 fn stage_below_remark(sketch: &mut Sketch, frame: Frame) -> Area {
     let stage = sketch.stage();
-    let answer = change::answer(frame.world).filter(|_| frame.form() == Form::Request);
+    let answer = if frame.form() == Form::Request { change::answer(frame.world) } else { None };
     let remark = match (calls::raised_p99(&frame.world.setup), answer) {
         (Some(warning), _) => Text::name(&warning).small().ink(Token::Red).wrapping(),
         (None, Some(answer)) => Text::note(&answer.join(" ")).wrapping(),
@@ -50,6 +52,7 @@ pub fn scene(frame: Frame) -> Scene {
         waterfall::draw(&mut sketch, stage, frame);
         return sketch.finish();
     }
+
     let has_hundred = frame.has(Extra::Hundred) && setup.path.varies();
     let parts = calls::parts(setup);
     if !parts.is_empty() {
@@ -63,16 +66,21 @@ pub fn scene(frame: Frame) -> Scene {
         }
         return sketch.finish();
     }
+
     let scenery = Scenery::of(setup);
-    if let Some(scenery) = scenery.as_ref().filter(|_| frame.is_places_only()) {
+    if let Some(scenery) = &scenery
+        && frame.is_places_only()
+    {
         scenery.draw(&mut sketch, stage.fitted(1.0 / SCENERY_ASPECT), frame);
         return sketch.finish();
     }
+
+    // If the three bands do not fit, the steps are left out.
     let has_steps = !has_hundred
         || scenery.is_none()
         || (setup.title().is_none() && stage.h >= THREE_BANDS * sketch.em);
     let lowest_hundred = if has_hundred { LOWEST_HUNDRED * sketch.em } else { 0.0 };
-    let least = (SQUEEZED * waterfall::height(&sketch, frame))
+    let steps_height = (SQUEEZED * waterfall::height(&sketch, frame))
         .min(stage.h - lowest_hundred - sketch.space.large);
     let tracks = [
         Track::share(1.2)
@@ -81,13 +89,15 @@ pub fn scene(frame: Frame) -> Scene {
             .optional()
             .only_if(scenery.is_some()),
         Track::share(if setup.legs.len() > 2 { 1.0 } else { 0.45 })
-            .at_least(least)
-            .at_most(2.0 * least)
+            .at_least(steps_height)
+            .at_most(2.0 * steps_height)
             .only_if(has_steps),
         Track::rest().at_least(lowest_hundred).only_if(has_hundred),
     ];
     let [above, steps, below] = stage.rows(sketch.space.large, tracks);
-    if let Some(scenery) = scenery.filter(|_| !above.is_empty()) {
+    if let Some(scenery) = scenery
+        && !above.is_empty()
+    {
         scenery.draw(&mut sketch, above, frame);
     }
     if has_steps {

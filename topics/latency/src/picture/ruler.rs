@@ -1,4 +1,5 @@
-//! One ruler of powers of ten, which gains a flag with each number that the reader has guessed.
+//! The picture of the guessing lesson: a logarithmic ruler from 1 ns to 1 s. Each number that the
+//! reader has guessed gets a *flag*: a pole at its time, with a dot and a name.
 
 use super::Frame;
 use crate::guess::ASKED;
@@ -18,7 +19,8 @@ const RIGHT_END: f64 = 9.5;
 const LAST_MARK: u32 = 9;
 const RULER_HEIGHT: Em = Em(2.3);
 const HIGHEST_ROW: Em = Em(2.4);
-/// Shorter times hang below the ruler and longer ones stand on it, so that no pole crosses a name.
+/// Flags of shorter times are drawn below the ruler and the others above it, so that no pole
+/// crosses a name.
 const FIRST_ABOVE_NS: f64 = 1e5;
 const ROWS_ABOVE: f32 = 6.0;
 const ROWS_BELOW: f32 = 4.0;
@@ -26,7 +28,7 @@ const ROWS_BELOW: f32 = 4.0;
 pub fn scene(frame: Frame) -> Scene {
     let mut sketch = Sketch::new(frame.view);
     let (long, short): (Vec<_>, Vec<_>) =
-        flagged(frame).partition(|(_, it)| it.ns >= FIRST_ABOVE_NS);
+        flagged(frame).partition(|(_, entry)| entry.ns >= FIRST_ABOVE_NS);
     let rows_above = if long.is_empty() { 1.0 } else { ROWS_ABOVE };
     let rows = |count: f32| Track::share(count).at_most(HIGHEST_ROW * sketch.em * count);
     let tracks = [
@@ -36,8 +38,10 @@ pub fn scene(frame: Frame) -> Scene {
         rows(ROWS_BELOW),
     ];
     let [note, above, ruler, below] = sketch.stage().rows(sketch.space.small, tracks);
+
     draw_ruler(&mut sketch, ruler);
     draw_note(&mut sketch, note, frame);
+
     // Few flags spread out, up to twice their final distance.
     let height = above.h / (long.len() as f32).max(ROWS_ABOVE / 2.0);
     for (nth, flag) in long.into_iter().enumerate() {
@@ -55,18 +59,22 @@ pub fn scene(frame: Frame) -> Scene {
     sketch.finish()
 }
 
-/// Two landmarks, the numbers that were asked before, and the current one once it is revealed. The
-/// shortest is first.
+/// The numbers that get a flag, with their indices in `NUMBERS`, the shortest first: the L1 cache
+/// and memory as landmarks, those that were asked before, and the current one once it is revealed.
 fn flagged(frame: Frame) -> impl Iterator<Item = (usize, Number)> {
-    let turn = |place: usize| {
-        ASKED.iter().position(|key| NUMBERS.get(place).is_some_and(|it| it.key == *key))
+    let question_index = |number_index: usize| {
+        ASKED
+            .iter()
+            .position(|key| NUMBERS.get(number_index).is_some_and(|entry| entry.key == *key))
     };
     let current = frame.number();
-    let is_flagged = move |place: &usize| {
-        if *place == current {
-            return frame.world.shown(current);
+    let is_flagged = move |number_index: &usize| {
+        if *number_index == current {
+            return frame.world.is_revealed(current);
         }
-        [L1, MEMORY].contains(place) || (turn(*place).is_some() && turn(*place) < turn(current))
+        [L1, MEMORY].contains(number_index)
+            || (question_index(*number_index).is_some()
+                && question_index(*number_index) < question_index(current))
     };
     frame
         .world
@@ -75,7 +83,7 @@ fn flagged(frame: Frame) -> impl Iterator<Item = (usize, Number)> {
         .iter()
         .copied()
         .filter(is_flagged)
-        .filter_map(move |place| Some((place, frame.world.number(place)?)))
+        .filter_map(move |number_index| Some((number_index, frame.world.number(number_index)?)))
 }
 
 fn x_of(ruler: Area, ns: f64) -> f32 {
@@ -89,6 +97,7 @@ fn draw_ruler(sketch: &mut Sketch, ruler: Area) {
         CELL_CORNER * sketch.em,
         Style::filled(Token::Wash).outlined(Token::Soft, HAIRLINE),
     );
+
     let length = ruler.h / 6.0;
     for power in 0..=LAST_MARK {
         let ns = f64::from(10_u32.pow(power));
@@ -105,58 +114,64 @@ fn draw_ruler(sketch: &mut Sketch, ruler: Area) {
     }
 }
 
+/// Names the current number, and either asks for it or gives the range of its sources.
 fn draw_note(sketch: &mut Sketch, area: Area, frame: Frame) {
-    let place = frame.number();
-    let Some(it) = NUMBERS.get(place) else { return };
-    let (least, most) = it.range();
-    let rest = if !frame.world.shown(place) {
-        sketch.hit_area(area, number(place), it.name);
+    let number_index = frame.number();
+    let Some(entry) = NUMBERS.get(number_index) else { return };
+    let (least, most) = entry.range();
+    let rest = if !frame.world.is_revealed(number_index) {
+        sketch.hit_area(area, number(number_index), entry.name);
         "Where on the ruler does it belong?".into()
     } else if least < most {
         format!("Sources say {} to {}.", time(least), time(most))
     } else {
-        format!("The sources agree on {}.", time(it.ns))
+        format!("The sources agree on {}.", time(entry.ns))
     };
-    let head = Text::note(it.name).or(Trip::of(place).name).bold();
+    let head = Text::note(entry.name).or(Trip::of(number_index).name).bold();
     sketch.label(head.over(Text::note(&rest).optional()), Place::left_in(area));
 }
 
-/// The current number's flag grows out of a band that spans its sources.
+/// Draws a pole from the ruler to `row`. The current number's pole grows out of a band that spans
+/// the times of its sources.
 fn draw_flag(
     sketch: &mut Sketch,
     frame: Frame,
-    (place, it): (usize, Number),
+    (number_index, entry): (usize, Number),
     ruler: Area,
     row: Area,
 ) {
-    let trip = Trip::of(place);
+    let trip = Trip::of(number_index);
     let colour = trip.site.colour();
     let is_above = row.y < ruler.y;
-    let is_current = place == frame.number();
-    let foot = Point::new(x_of(ruler, it.ns), if is_above { ruler.y } else { ruler.bottom() });
+    let is_current = number_index == frame.number();
+    let foot = Point::new(x_of(ruler, entry.ns), if is_above { ruler.y } else { ruler.bottom() });
     let tip = Point::new(foot.x, row.middle().y);
+
     let radius = DOT_RADIUS * sketch.em;
-    let name = if sketch.size == Size::Phone && sketch.width_of(&Text::new(it.name)) > row.w / 4.0 {
-        trip.name
-    } else {
-        it.name
-    };
+    let name =
+        if sketch.size == Size::Phone && sketch.width_of(&Text::new(entry.name)) > row.w / 4.0 {
+            trip.name
+        } else {
+            entry.name
+        };
     let head = Area::of_disc(tip, radius);
-    sketch.hit_area(head, number(place), it.name);
+    sketch.hit_area(head, number(number_index), entry.name);
+
     let text = if is_current {
-        let (least, most) = it.range();
+        let (least, most) = entry.range();
         let sources = Area::between(
             Point { x: x_of(ruler, least), ..foot },
             Point { x: x_of(ruler, most), ..foot },
         );
         sketch.rect(sources.grown(radius), radius, Style::filled(faded(colour)));
-        let grown = between(frame.at, frame.world.since, frame.world.since + GROWTH_TIME);
+        let grown =
+            between(frame.at, frame.world.selected_at, frame.world.selected_at + GROWTH_TIME);
         sketch.line(foot, foot.along(tip, grown), Style::line(colour, THICK));
-        let words = |name: &str| format!("{name}: {}", time(it.ns));
+        let words = |name: &str| format!("{name}: {}", time(entry.ns));
         Text::tag(&words(name), Look::Tinted(colour)).or(&words(trip.name))
     } else {
         sketch.line(foot, tip, Style::line(faded(colour), THIN));
-        Text::soft(name).or(trip.name).then(Text::name(&time(it.ns)).small())
+        Text::soft(name).or(trip.name).then(Text::name(&time(entry.ns)).small())
     };
     sketch.circle(tip, radius, Style::filled(colour));
     sketch.label(text, if is_above { Place::left_of(head) } else { Place::right_of(head) });

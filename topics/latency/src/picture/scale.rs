@@ -11,6 +11,8 @@ use sketch::{Area, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 /// Smaller squares have no lines between them.
 const LEAST_SIDE_PX: f32 = 2.0;
 
+/// Fills the area with squares, and labels the first with the shorter trip and the whole with the
+/// longer.
 pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, stations: &[Station]) {
     let [_, caption, field] = area.rows(
         sketch.space.small,
@@ -23,17 +25,21 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, stations: &[Station])
             Place::inside(field),
         );
     };
-    let since = if frame.compares_requests() { frame.world.changed } else { frame.world.since };
+
+    let since =
+        if frame.compares_requests() { frame.world.changed_at } else { frame.world.selected_at };
     let squares = Squares::filling(field, times as f32);
-    let all = Ink::with_alpha(long.site.colour(), 70);
-    let one = short.site.colour();
-    squares.draw(sketch, times as f32 * between(frame.at, since, since + GROWTH_TIME), all);
-    squares.draw(sketch, 1.0, one.into());
+    let long_ink = Ink::with_alpha(long.site.colour(), 70);
+    let short_ink = short.site.colour();
+    squares.draw(sketch, times as f32 * between(frame.at, since, since + GROWTH_TIME), long_ink);
+    squares.draw(sketch, 1.0, short_ink.into());
+
+    // A bent line leads from the first square to its name.
     let first = squares.corner.right(squares.side / 2.0);
     let bend = Point { y: caption.middle().y, ..first };
     let start = bend.right(sketch.em);
-    sketch.path(&Path::through([first, bend, start]), Style::line(one, THIN));
-    let words = Text::name(&short.name).small().ink(one);
+    sketch.path(&Path::through([first, bend, start]), Style::line(short_ink, THIN));
+    let words = Text::name(&short.name).small().ink(short_ink);
     sketch.label(
         words,
         Place::left_in(caption.right_part(caption.right() - start.x - sketch.space.small)),
@@ -79,6 +85,8 @@ impl Squares {
         if self.side < LEAST_SIDE_PX {
             return;
         }
+
+        // The squares are two rectangles, which lines in the background's colour cut up.
         let mut gaps = Path::default();
         for column in (1..self.columns.min(count as u32 + 1)).map(|column| column as f32) {
             gaps = gaps

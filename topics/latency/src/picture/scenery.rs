@@ -1,13 +1,15 @@
-//! Where a request goes: to many servers, past a cache, or around the world.
+//! The illustration above a request's waterfall, which shows where the request goes. Depending on
+//! its steps, that is a grid of servers, a chain of machines with a cache, or a world map. The user
+//! is at the left or in their city, and a one-line note is at the top.
 
 use super::lens::{round_trip, server_badge, traveller, user_badge};
 use super::{Extra, Frame};
-use crate::costs::p99;
 use crate::legs::{CALIFORNIA, Leg};
 use crate::model::cities::{City, distance_km, light_ns};
-use crate::model::read::Amount;
+use crate::model::read::Concurrency;
 use crate::model::sample::Row;
 use crate::model::show::{format_sampled_duration, part, time, two};
+use crate::request_times::p99;
 use crate::subjects::step;
 use crate::world::Setup;
 use draw::scene::Token;
@@ -20,8 +22,8 @@ const LARGEST_SERVER: Em = Em(7.5);
 const MOST_REPLICAS: usize = 3;
 /// A chain of more steps than this is not drawn as machines.
 const LONGEST_CHAIN: usize = 3;
-/// Shuffles the servers, so that the slow ones stand anywhere. It is a prime above the number of
-/// drawn servers.
+/// Shuffles the servers, so that the slow ones are spread over the grid. It is a prime above the
+/// number of drawn servers.
 const STRIDE: usize = 137;
 /// The part of the world that the map shows, in degrees.
 const WEST: f32 = -176.0;
@@ -34,10 +36,12 @@ pub enum Scenery<'a> {
     Servers(&'a Leg),
     /// Machines behind each other. A cache lets only its misses through to the next.
     Chain(Vec<&'a Leg>),
+    /// Trips between cities.
     Map,
 }
 
 impl<'a> Scenery<'a> {
+    /// The illustration that suits the request, if any does.
     pub fn of(setup: &'a Setup) -> Option<Scenery<'a>> {
         let legs = &setup.legs;
         let varies = setup.path.varies();
@@ -70,7 +74,9 @@ impl<'a> Scenery<'a> {
             Scenery::Chain(legs) => chain(sketch, area, frame, legs),
             Scenery::Map => map(sketch, area.fitted(MAP_WIDTH / MAP_HEIGHT), frame),
         };
-        if let Some((text, target)) = note.filter(|_| !frame.is_places_only()) {
+        if let Some((text, target)) = note
+            && !frame.is_places_only()
+        {
             sketch.note(band, text, target);
         }
     }
@@ -86,85 +92,110 @@ fn user(sketch: &mut Sketch, area: Area) -> Point {
     area.left_middle().right(size + sketch.space.small)
 }
 
+/// One server of a fan-out, whose replicas are drawn side by side.
+struct Server {
+    replicas: usize,
+    fastest_replica: usize,
+    /// How far that replica is filled with colour, from 0 to 1.
+    fill: f32,
+    has_answered: bool,
+    /// Whether its response is the one that ends the request's wait.
+    is_awaited: bool,
+}
+
+impl Server {
+    fn draw(&self, sketch: &mut Sketch, rack: Area) {
+        let (fill_ink, outline) = if self.is_awaited {
+            (Token::Orange.into(), Token::Orange)
+        } else {
+            (faded(Token::Blue), Token::Soft)
+        };
+        sketch.rect(rack, 2.0, Style::filled(Token::Card));
+        for replica in 0..self.replicas {
+            let unit = rack.column(replica, self.replicas);
+            if replica == self.fastest_replica {
+                sketch.rect(unit.bottom_part(unit.h * self.fill), 2.0, Style::filled(fill_ink));
+            } else {
+                // Nobody waits for a slower replica.
+                sketch.rect(unit, 2.0, Style::filled(Token::Wash));
+            }
+            sketch.rect(unit, 2.0, Style::line(faded(outline), HAIRLINE));
+
+            // A large server has a status light and a slot.
+            if unit.shorter_side() > sketch.em {
+                let light =
+                    Style::filled(if self.has_answered { Token::Green } else { Token::Line });
+                sketch.circle(unit.point(0.22, 0.22), 0.06 * unit.shorter_side(), light);
+                let slot = Style::line(faded(Token::Soft), HAIRLINE);
+                sketch.line(unit.point(0.45, 0.22), unit.point(0.82, 0.22), slot);
+            }
+        }
+    }
+}
+
+/// Draws a fan-out: the user, wired to a grid of servers. Each fills up until it responds.
 fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
     let setup = &frame.world.setup;
     let copies = leg.copies.as_ref()?;
+
+    // A parallel step inside the fan-out asks the replicas of each server.
     let inner = setup
         .legs
         .iter()
-        .find(|it| it.line > leg.line)
-        .filter(|it| it.depth > 0 && it.is_parallel());
-    let replicas = inner.map_or(1, |it| it.count as usize);
+        .find(|next| next.line > leg.line)
+        .filter(|next| next.depth > 0 && next.is_parallel());
+    let replicas = inner.map_or(1, |inner| inner.count as usize);
     let drawn = copies.ns.len();
-    let sides = replicas.min(MOST_REPLICAS);
+    let drawn_replicas = replicas.min(MOST_REPLICAS);
     let awaited = *copies.ns.get(copies.need - 1)?;
+
+    // A server is full at the slowest time, or at the budget if that is not far beyond.
     let slowest = copies
         .ns
         .last()?
         .max(setup.path.budget.map_or(0.0, |(budget, _)| budget).min(4.0 * awaited))
         .max(1.0);
     let now = frame.progress().map_or(f64::MAX, |share| awaited * f64::from(share));
+
     let [area, caption] = area.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1)]);
     let start = user(sketch, area);
-    let hall = area.right_part(0.8 * area.w);
-    sketch.hit_area(hall, step(leg.line), &leg.label);
+    let servers_area = area.right_part(0.8 * area.w);
+    sketch.hit_area(servers_area, step(leg.line), &leg.label);
     let rows = ((drawn as f32 / 4.0).sqrt().round() as usize).max(2);
-    let grid = hall.grid(drawn.div_ceil(rows), rows, sketch.space.small);
+    let grid = servers_area.grid(drawn.div_ceil(rows), rows, sketch.space.small);
     let rack_at = |slot: usize| {
         let cell = grid.at(slot / rows, slot % rows);
-        cell.narrowed_to(1.2 * cell.h * sides as f32)
+        cell.narrowed_to(1.2 * cell.h * drawn_replicas as f32)
     };
+
     for row in 0..rows {
         let wire = Path::at(start).sweep_to(grid.at(0, row).left_middle());
         let last = (row..drawn).step_by(rows).next_back().unwrap_or(row);
         sketch
             .path(&wire.line_to(rack_at(last).middle()), Style::line(faded(Token::Blue), HAIRLINE));
     }
+
     let mut target = start;
     for (rank, ns) in copies.ns.iter().enumerate() {
-        // The awaited server stands in the top row, where the note can reach it.
-        let rack =
-            rack_at(((rank + 1 + drawn - copies.need) * STRIDE + drawn / rows / 2 * rows) % drawn);
+        // The slots are shuffled, but the awaited server gets the middle of the top row, where the
+        // note can reach it.
+        let top_middle_slot = drawn / rows / 2 * rows;
+        let rack = rack_at(((rank + 1 + drawn - copies.need) * STRIDE + top_middle_slot) % drawn);
         let is_awaited = rank + 1 == copies.need;
-        let colour = if is_awaited { Token::Orange } else { Token::Blue };
-        sketch.rect(rack, 2.0, Style::filled(Token::Card));
-        for side in 0..sides {
-            let unit = rack.column(side, sides);
-            if side == rank % sides {
-                let waited = unit.bottom_part(unit.h * (ns.min(now) / slowest) as f32);
-                sketch.rect(
-                    waited,
-                    2.0,
-                    Style::filled(if is_awaited { colour.into() } else { faded(colour) }),
-                );
-            } else {
-                // Nobody waits for the slower replica.
-                sketch.rect(unit, 2.0, Style::filled(Token::Wash));
-            }
-            sketch.rect(
-                unit,
-                2.0,
-                Style::line(faded(if is_awaited { colour } else { Token::Soft }), HAIRLINE),
-            );
-            if unit.shorter_side() > sketch.em {
-                sketch.circle(
-                    unit.point(0.22, 0.22),
-                    0.06 * unit.shorter_side(),
-                    Style::filled(if *ns <= now { Token::Green } else { Token::Line }),
-                );
-                sketch.line(
-                    unit.point(0.45, 0.22),
-                    unit.point(0.82, 0.22),
-                    Style::line(faded(Token::Soft), HAIRLINE),
-                );
-            }
-        }
+        let server = Server {
+            replicas: drawn_replicas,
+            fastest_replica: rank % drawn_replicas,
+            fill: (ns.min(now) / slowest) as f32,
+            has_answered: *ns <= now,
+            is_awaited,
+        };
+        server.draw(sketch, rack);
         if is_awaited {
             target = rack.top_middle();
         }
     }
-    let some = if leg.count as usize > drawn { number(drawn) + " of " } else { String::new() };
-    let name = some
+    let subset = if leg.count as usize > drawn { number(drawn) + " of " } else { String::new() };
+    let name = subset
         + &count(leg.count, "server")
         + &if replicas > 1 { format!(" × {}", count(replicas, "replica")) } else { String::new() };
     let key = if replicas > 1 {
@@ -177,9 +208,12 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
     } else {
         Text::name(&name)
     };
-    sketch.label(name.then(key.optional()), Place::inside(hall.in_row(caption)));
+    sketch.label(name.then(key.optional()), Place::inside(servers_area.in_row(caption)));
+
     if replicas > 1
-        && inner.is_some_and(|it| matches!(it.amount, Amount::Fan { need: Some(1), .. }))
+        && inner.is_some_and(|inner| {
+            matches!(inner.concurrency, Concurrency::Parallel { need: Some(1), .. })
+        })
     {
         return Some((Text::note("Among replicas, the first response counts."), target));
     }
@@ -191,6 +225,8 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
     Some((Text::note(&format!("The user waits for {which}")), target))
 }
 
+/// Draws machines from left to right, joined by roads with a dot for each of a hundred requests. A
+/// cache narrows the road behind it to its misses.
 fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
     /// The width of the road on which all requests travel, as a share of a machine's height.
     const WIDEST_ROAD: f32 = 0.5;
@@ -203,6 +239,8 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
     let mut start = user(sketch, row);
     let machines = row.right_part(0.8 * row.w);
     let outcome = frame.world.setup.outcome();
+
+    // The share of requests that get this far.
     let mut share = 1.0;
     let mut note = None;
     for (index, leg) in legs.iter().enumerate() {
@@ -227,6 +265,7 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
             if lanes == 1 { 1.5 * radius } else { radius },
             colour,
         );
+
         sketch.hit_area(machine, step(leg.line), &leg.label);
         if leg.written_name.contains("database") {
             sketch.database(machine, Look::Tinted(colour), "");
@@ -240,6 +279,8 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
             name.over(Text::soft(&format!("typically {usual}")).or(&usual)),
             Place::inside(column.in_row(names)),
         );
+
+        // The note is about the last machine, so each replaces that of the one before.
         let mut target = if leg.depth > 0 { road.top_middle() } else { machine.top_middle() };
         let text = match leg.depth {
             0 if legs.len() == 1 && outcome.p99 > outcome.median => {
@@ -278,12 +319,13 @@ fn about_misses(share: f64, fallback: &Row) -> Text {
 
 /// The pieces of a round trip, in order. One over the Pacific leaves the map at one edge, and comes
 /// in at the other.
-fn ways_on_map(map: Area, start: Point, end: Point, badge: f32) -> Vec<Path> {
-    let mut ways = Vec::new();
+fn paths_on_map(map: Area, start: Point, end: Point, badge: f32) -> Vec<Path> {
+    let mut paths = Vec::new();
     let mut hop = |from: Point, to: Point| {
-        let turn = ways.len() / 2;
-        for way in round_trip(from.towards(to, badge), to.towards(from, badge), 0.16).iter().rev() {
-            ways.insert(turn, way.mapped(&|point| Area::from(point).moved_into(map).middle()));
+        let turn = paths.len() / 2;
+        for path in round_trip(from.towards(to, badge), to.towards(from, badge), 0.16).iter().rev()
+        {
+            paths.insert(turn, path.mapped(&|point| Area::from(point).moved_into(map).middle()));
         }
     };
     let apart = (end.x - start.x).abs();
@@ -296,9 +338,10 @@ fn ways_on_map(map: Area, start: Point, end: Point, badge: f32) -> Vec<Path> {
     } else {
         hop(start, end);
     }
-    ways
+    paths
 }
 
+/// Draws a world map with arrows for each step between two cities, and a badge on each city.
 fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
     let project =
         |east: f32, north: f32| area.point((east - WEST) / MAP_WIDTH, (NORTH - north) / MAP_HEIGHT);
@@ -308,7 +351,8 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
     let badge = (0.05 * area.h).max(MARK_ARM * sketch.em);
     let exact = |city: &City| project(city.east as f32, city.north as f32);
     let home = exact(setup.legs.iter().find_map(|leg| leg.route)?[0]);
-    // A near server steps aside, so that it does not hide the user.
+
+    // A server near the user is moved aside, so that it does not hide the user.
     let spot = |city: &City| match exact(city) {
         point if point != home && point.distance_to(home) < 2.0 * badge => {
             home.on_circle(2.0 * badge, home.turn_to(point))
@@ -322,6 +366,7 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
             city.name
         }
     };
+
     let outcome = setup.outcome();
     let mut note = None;
     let mut cities = Vec::<&City>::new();
@@ -331,7 +376,7 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
         };
         let start = spot(from);
         let end = spot(to);
-        let mut ways = ways_on_map(area, start, end, badge);
+        let mut paths = paths_on_map(area, start, end, badge);
         let style = if row.usual.counts > 0.0 {
             Style::line(leg.colour(), THICK)
         } else {
@@ -340,28 +385,30 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
         // A step in which light cannot get back goes one way.
         let km = distance_km(from, to);
         if row.median < 1.99 * light_ns(km) {
-            ways.truncate(ways.len() / 2);
+            paths.truncate(paths.len() / 2);
         }
         if start.distance_to(end) > 4.0 * badge {
-            ways.iter().for_each(|way| sketch.arrow_along(way, style));
+            paths.iter().for_each(|path| sketch.arrow_along(path, style));
         }
+
         if let Some(share) = frame.progress() {
             let laps = if leg.is_parallel() { 1.0 } else { leg.count as f32 };
-            let done = (share * laps).fract() * ways.len() as f32;
+            let done = (share * laps).fract() * paths.len() as f32;
             traveller(
                 sketch,
-                ways.get(done as usize)?.point_at(done.fract()),
+                paths.get(done as usize)?.point_at(done.fract()),
                 MARK_ARM * sketch.em,
             );
         }
+
         if note.is_none() || leg.is_too_fast {
-            let words = match leg.is_too_fast {
-                true => format!("Even light in a fibre needs {} one way.", time(light_ns(km))),
-                false if frame.has(Extra::Work) => format!(
-                    "The server’s work is {}% of the latency.",
-                    part(1.0 - row.median / outcome.median)
-                ),
-                false => format!("{} is {} km away.", name_of(to), two(km)),
+            let words = if leg.is_too_fast {
+                format!("Even light in a fibre needs {} one way.", time(light_ns(km)))
+            } else if frame.has(Extra::Work) {
+                let percent = part(1.0 - row.median / outcome.median);
+                format!("The server’s work is {percent}% of the latency.")
+            } else {
+                format!("{} is {} km away.", name_of(to), two(km))
             };
             note = Some((Text::note(&words), end.up(badge)));
         }
@@ -371,6 +418,7 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
             }
         }
     }
+
     for (index, city) in cities.iter().enumerate() {
         let disc = Area::of_disc(spot(city), badge);
         let draw_badge = if index == 0 { user_badge } else { server_badge };
@@ -394,8 +442,8 @@ mod tests {
     fn a_trip_over_the_pacific_goes_by_the_edges_of_the_map() {
         let map = Area::between(Point::new(0.0, 0.0), Point::new(360.0, 140.0));
         let ends = |x: f32| {
-            let ways = ways_on_map(map, Point::new(50.0, 70.0), Point::new(x, 70.0), 0.0);
-            ways.iter().map(|way| way.point_at(1.0).x.round()).collect::<Vec<_>>()
+            let paths = paths_on_map(map, Point::new(50.0, 70.0), Point::new(x, 70.0), 0.0);
+            paths.iter().map(|path| path.point_at(1.0).x.round()).collect::<Vec<_>>()
         };
         assert_eq!(ends(180.0), [180.0, 50.0]);
         assert_eq!(ends(320.0), [0.0, 320.0, 360.0, 50.0]);

@@ -1,4 +1,5 @@
-//! All latency numbers, with bars on a logarithmic axis.
+//! The table of all latency numbers, in one or two columns. Each row has a name, a time, the year
+//! of its source, and a bar on a logarithmic axis.
 
 use super::{Extra, Frame, ViewCache, buttons};
 use crate::actions::look_button;
@@ -30,6 +31,7 @@ pub struct Table<'a> {
     times: Area,
     years: Area,
     bars: Area,
+    /// Whether the bars are drawn behind the words.
     is_narrow: bool,
 }
 
@@ -37,10 +39,11 @@ impl<'a> Table<'a> {
     pub fn new(sketch: &Sketch, area: Area, frame: Frame<'a>) -> Table<'a> {
         let [head, body, _] =
             area.rows(0.0, [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest(), sketch.lines(1)]);
-        let count = if body.h < EASY_ROW * sketch.em * NUMBERS.len() as f32 { 2 } else { 1 };
-        let rows =
-            ((body.h / (LOWEST_ROW * sketch.em)) as usize).clamp(1, NUMBERS.len().div_ceil(count));
-        let columns = body.grid(count, 1, sketch.space.large);
+        let column_count = if body.h < EASY_ROW * sketch.em * NUMBERS.len() as f32 { 2 } else { 1 };
+        let rows = ((body.h / (LOWEST_ROW * sketch.em)) as usize)
+            .clamp(1, NUMBERS.len().div_ceil(column_count));
+        let columns = body.grid(column_count, 1, sketch.space.large);
+
         let first = columns.cell(0);
         let is_narrow = first.w < NARROW * sketch.em;
         let time = if frame.has(Extra::Human) {
@@ -70,22 +73,22 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// Where a time stands in the first column.
+    /// The x coordinate of a time in the first column.
     pub fn x(&self, ns: f64) -> f32 {
         let (from, to) = self.frame.world.setup.settings.axis();
         self.bars.x
             + self.bars.w * (libm::log(ns.max(from).min(to) / from) / libm::log(to / from)) as f32
     }
 
-    /// The times in ns at both ends of a line, on the axis of the column in which it begins.
+    /// The times in ns at two x coordinates, on the axis of the column that contains `left`.
     pub fn times_between(&self, left: f32, right: f32) -> [f64; 2] {
         let (from, to) = self.frame.world.setup.settings.axis();
         let shift = self
             .columns
             .cells()
-            .filter(|it| it.x <= left)
+            .filter(|column| column.x <= left)
             .last()
-            .map_or(0.0, |it| it.x - self.head.x);
+            .map_or(0.0, |column| column.x - self.head.x);
         [left, right].map(|x| {
             from * libm::pow(
                 to / from,
@@ -108,11 +111,11 @@ impl<'a> Table<'a> {
         // If not all numbers fit, the table turns to the page of the current one.
         let page = self.rows * self.columns.cells().count();
         let first = (world.current_index / page * page).min(NUMBERS.len().saturating_sub(page));
-        let mut places = world.setup.order.iter().skip(first);
+        let mut number_indices = world.setup.order.iter().skip(first);
         for column in self.columns.cells() {
             self.draw_axis(sketch, column);
-            for (row, place) in (0..self.rows).zip(&mut places) {
-                self.draw_row(sketch, column.row(row, self.rows), *place, view_cache);
+            for (row, number_index) in (0..self.rows).zip(&mut number_indices) {
+                self.draw_row(sketch, column.row(row, self.rows), *number_index, view_cache);
             }
         }
     }
@@ -131,19 +134,26 @@ impl<'a> Table<'a> {
         }
     }
 
-    fn draw_row(&self, sketch: &mut Sketch, row: Area, place: usize, view_cache: &ViewCache) {
-        let Some(it) = &self.frame.world.number(place) else { return };
+    fn draw_row(
+        &self,
+        sketch: &mut Sketch,
+        row: Area,
+        number_index: usize,
+        view_cache: &ViewCache,
+    ) {
+        let Some(entry) = &self.frame.world.number(number_index) else { return };
         let world = self.frame.world;
-        let trip = Trip::of(place);
+        let trip = Trip::of(number_index);
         let shift = row.x - self.head.x;
         let [name, time, year, bar] = [self.names, self.times, self.years, self.bars]
             .map(|part| part.moved(shift, 0.0).in_row(row));
         let at = |ns: f64| Point::new(self.x(ns) + shift, row.middle().y);
-        let is_current = place == world.current_number();
-        let is_shown = world.shown(place);
+        let is_current = number_index == world.current_number();
+        let is_shown = world.is_revealed(number_index);
         let colour = trip.site.colour();
-        let (label, act) = look_button(place);
-        sketch.hit_area(buttons::touchable(row), number(place), it.name);
+
+        let (label, act) = look_button(number_index);
+        sketch.hit_area(buttons::touchable(row), number(number_index), entry.name);
         sketch.handle(buttons::touchable(row), &label, &act);
         if is_shown {
             let (ink, height) = match (self.is_narrow, is_current) {
@@ -151,19 +161,20 @@ impl<'a> Table<'a> {
                 (false, true) => (colour.into(), 0.7),
                 (false, false) => (faded(colour), 0.55),
             };
-            let bar = bar.left_part(at(it.ns).x - bar.x).flattened_to(height * row.h);
+            let bar = bar.left_part(at(entry.ns).x - bar.x).flattened_to(height * row.h);
             sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(ink));
         }
+
         if is_shown && !self.is_narrow {
             let radius = DOT_RADIUS * sketch.em;
-            for said in it.said.iter().filter(|_| is_current || self.frame.has(Extra::Sources)) {
-                sketch.circle(
-                    at(said.ns),
-                    radius,
-                    Style::filled(Token::Card).outlined(Token::Ink, HAIRLINE),
-                );
+            // A ring marks each source's time, and a triangle the time on the reader's machine.
+            if is_current || self.frame.has(Extra::Sources) {
+                let ring = Style::filled(Token::Card).outlined(Token::Ink, HAIRLINE);
+                for figure in entry.said {
+                    sketch.circle(at(figure.ns), radius, ring);
+                }
             }
-            if let Some(found) = view_cache.measurement(it) {
+            if let Some(found) = view_cache.measurement(entry) {
                 let mark = Path::in_area(
                     Area::of_disc(at(found.middle), 1.4 * radius),
                     &[(0.0, 0.0), (1.0, 0.0), (0.5, 1.0)],
@@ -171,16 +182,20 @@ impl<'a> Table<'a> {
                 sketch.path(&mark.close(), Style::filled(Token::Ink));
             }
         }
+
         let text =
             |words: &str| if is_current { Text::name(words) } else { Text::new(words) }.small();
-        let words =
-            if sketch.width_of(&text(it.name).bold()) <= name.w { it.name } else { trip.name };
+        let words = if sketch.width_of(&text(entry.name).bold()) <= name.w {
+            entry.name
+        } else {
+            trip.name
+        };
         sketch.label(sketch.clipped(text(words), name.w), Place::left_in(name));
         sketch.label(
-            text(&if is_shown { self.frame.time(it.ns) } else { "?".into() }),
+            text(&if is_shown { self.frame.time(entry.ns) } else { "?".into() }),
             Place::right_in(time),
         );
-        if let Some(published) = world.number_set().year(place) {
+        if let Some(published) = world.number_set().year(number_index) {
             let short = format!("’{:02}", published % 100);
             sketch.label(Text::soft(&published.to_string()).or(&short), Place::right_in(year));
         }

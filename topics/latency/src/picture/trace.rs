@@ -1,14 +1,16 @@
-//! Calls in series and in parallel, as a tracing tool shows them: in typical requests, and in slow
-//! ones.
+//! Draws calls in series and in parallel as a tracing tool does, with time to the right. The upper
+//! panel shows typical requests, and the lower one slow requests. Each has a row for every
+//! top-level step (*part*), in which a fan-out has a thin *lane* for each call. A note, a table of
+//! percentiles and the assumptions follow below.
 
 use super::waterfall::budget_colour;
 use super::{Frame, change, percentiles};
-use crate::budget::{Budget, Standing};
+use crate::budget::{Budget, BudgetStatus};
 use crate::calls::ASSUMPTIONS;
-use crate::costs::{self, median, p99};
 use crate::legs::Leg;
 use crate::model::sample::{Row, Share};
 use crate::model::show::part;
+use crate::request_times::{self, median, p99};
 use crate::subjects::step;
 use draw::scene::{Ink, Token};
 use sketch::sizes::{HAIRLINE, THIN};
@@ -55,7 +57,7 @@ impl Group {
 struct Trace<'a> {
     frame: Frame<'a>,
     parts: &'a [&'a Leg],
-    /// The column of the names. Empty on a phone, where they stand beside the typical bars.
+    /// The column of the names. Empty on a phone, where they are written beside the typical bars.
     names: Area,
     plot: Area,
     /// The time at the right end of the plot, in ns.
@@ -91,9 +93,9 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, parts: &[&Leg]) {
     trace.panel(sketch, typical, Group::Typical);
     let targets = trace.panel(sketch, slow, Group::Slow);
     if !note.is_empty() {
-        let cause = Text::note(&costs::cause(world));
-        let slowest =
-            costs::slowest(world).and_then(|line| parts.iter().rposition(|leg| leg.line <= line));
+        let cause = Text::note(&request_times::cause(world));
+        let slowest = request_times::slowest(world)
+            .and_then(|line| parts.iter().rposition(|leg| leg.line <= line));
         match slowest.and_then(|index| targets.get(index)) {
             Some(target) => sketch.note(note, cause, *target),
             None => sketch.label(cause, Place::inside(note)),
@@ -115,7 +117,7 @@ impl Trace<'_> {
         let world = self.frame.world;
         let outcome = self.frame.world.setup.outcome();
         let [head, body] = area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
-        let (long, short, said, stretch) = match group {
+        let (long, short, time_text, stretch) = match group {
             Group::Typical => (
                 "Typical requests, p50: ",
                 "Typical, p50: ",
@@ -126,7 +128,8 @@ impl Trace<'_> {
                 ("Slow requests, p99: ", "Slow, p99: ", p99(world), outcome.p99 / outcome.slow)
             }
         };
-        let words = [if sketch.size == Size::Phone { short } else { long }, &said].concat();
+        let name = if sketch.size == Size::Phone { short } else { long };
+        let words = format!("{name}{time_text}");
         let title = Text::name(&words).ink(group.colour()).important();
         let rest_of_head = head.split_left(sketch.width_of(&title) + sketch.space.medium).1;
         sketch.label(title, Place::left_in(head));
@@ -158,36 +161,36 @@ impl Trace<'_> {
             } else if group == Group::Typical {
                 self.name_beside(sketch, row, leg, self.x(start)..self.x(start + took));
             }
-            let last = match has_lanes(leg) {
-                true => self.fan_out(sketch, row, leg, start..start + took, group.colour()),
-                false => self.series(sketch, row, leg, start..start + took, group.colour()),
+            let last = if has_lanes(leg) {
+                self.fan_out(sketch, row, leg, start..start + took, group.colour())
+            } else {
+                self.series(sketch, row, leg, start..start + took, group.colour())
             };
             targets.push(Point::new(self.x(start + took / 2.0), last.bottom()));
             start += took;
         }
+
         if let Some((baseline, label)) = world.baseline() {
-            let ns = costs::shown_times(baseline)[usize::from(group == Group::Slow)];
+            let [median_ns, p99_ns] = request_times::shown_times(baseline);
+            let ns = if group == Group::Slow { p99_ns } else { median_ns };
             change::draw_baseline(sketch, self.plot.in_row(body), self.x(ns), label, ns);
         }
         self.budget(sketch, body, (group == Group::Typical).then_some(rest_of_head));
         targets
     }
 
-    /// Where the budget's line stands, if it has one.
+    /// The x coordinate of the budget's line, if that is within the plot.
     fn budget_x(&self) -> Option<f32> {
-        self.frame
-            .world
-            .setup
-            .path
-            .budget
-            .filter(|(ns, _)| *ns <= self.end)
-            .map(|(ns, _)| self.x(ns))
+        let (ns, _) = self.frame.world.setup.path.budget?;
+        if ns <= self.end { Some(self.x(ns)) } else { None }
     }
 
     /// Writes a part's name after its bars or before them, clear of the budget's line.
     fn name_beside(&self, sketch: &mut Sketch, row: Area, leg: &Leg, bars: Range<f32>) {
         let gap = sketch.space.small;
         let line = self.budget_x().unwrap_or(row.right());
+
+        // The free ranges of x after the bars and before them, on either side of the line.
         let after = [(bars.end, line), (bars.end.max(line), row.right())];
         let before = [(line, bars.start), (row.x, bars.start.min(line))];
         let short = self.frame.world.setup.short_label(&leg.label, SHORT_NAME_LETTERS);
@@ -206,6 +209,7 @@ impl Trace<'_> {
         }
     }
 
+    /// Draws one call between two times in ns, as far as it has been played.
     fn call(&self, sketch: &mut Sketch, lane: Area, from: f64, to: f64, ink: Ink) {
         if from < self.now {
             let width = (self.x(to.min(self.now)) - self.x(from) - THIN).max(HAIRLINE);
@@ -252,6 +256,7 @@ impl Trace<'_> {
         let all_lanes: Vec<_> = (0..lanes).map(lane_at).collect();
         let Some((lowest, others)) = all_lanes.split_last() else { return row };
         for (index, lane) in others.iter().enumerate() {
+            // Shuffle the lanes, and spread them over the sorted times of the calls.
             let rank = (index * STRIDE + 1) % others.len() * times.len() / lanes;
             let end = span.start + times.get(rank).copied().unwrap_or(0.0);
             self.call(sketch, *lane, span.start, end.min(span.end), faded(colour));
@@ -271,16 +276,16 @@ impl Trace<'_> {
             sketch.line_behind_labels(top, top.down(body.h), Style::line(colour, THIN).dashed());
         }
         if let Some(room) = words {
-            let said = |middle: &str| [&part(within), middle, &budget.time()].concat();
-            let text = match budget.standing {
-                Standing::TooClose => {
+            let sentence = |middle: &str| [&part(within), middle, &budget.time()].concat();
+            let text = match budget.status {
+                BudgetStatus::TooClose => {
                     Text::name(&format!("budget {}: too close to call", budget.time()))
                         .or(&(budget.time() + ": too close to call"))
                         .or(&(budget.time() + ": too close"))
                 }
-                _ => Text::name(&said("% within the budget of "))
-                    .or(&said("% within "))
-                    .or(&said("% ≤ ")),
+                _ => Text::name(&sentence("% within the budget of "))
+                    .or(&sentence("% within "))
+                    .or(&sentence("% ≤ ")),
             };
             let text = text.small().ink(colour);
             let at_line = Area::around(

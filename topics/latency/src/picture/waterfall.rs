@@ -1,16 +1,17 @@
-//! The steps of a request as bars, with time to the right. If its time varies, each step has two
-//! bars: one of a typical request, and one of a slow request.
+//! The steps of a request (its *legs*) as bars, one in each row, with time to the right. A heading
+//! with buttons is above them, and the budget is a dashed vertical line. If times vary, each step
+//! has two bars: a blue one for a typical request, and an orange one for a slow request.
 
+use super::heading::{self, selected};
 use super::rows::bar::draw_attempts;
 use super::stations::two_lines;
 use super::{Extra, Form, Frame, buttons};
-use crate::budget::{Budget, Standing};
-use crate::costs::{self, median, median_and_p99, p99, request_median_and_p99};
+use crate::budget::{Budget, BudgetStatus};
+use crate::captions::shortened;
 use crate::legs::Leg;
 use crate::model::sample::{Outcome, Row, Share};
 use crate::model::show::{exact_time, format_sampled_duration};
-use crate::settings::Action;
-use crate::story::shortened;
+use crate::request_times::{self, median_and_p99, request_median_and_p99};
 use crate::subjects::step;
 use crate::trips::OCEAN;
 use crate::world::Setup;
@@ -18,21 +19,20 @@ use draw::scene::Token;
 use explainer::ShortNames;
 use explainer::words::{count, number};
 use sketch::sizes::{HAIRLINE, ICON, PILL_HEIGHT, THIN};
-use sketch::{Area, Em, Key, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, faded};
+use sketch::{Area, Em, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, faded};
 
 const ROW: Em = Em(1.85);
 const LOWEST_ROW: Em = Em(1.15);
-/// From this width on, the buttons of a step leave room for those of the whole request.
-const ALL_BUTTONS_FROM: Em = Em(55.0);
 /// From this height on, a row has room for a name above its bar.
 const STACKED_ROW: Em = Em(2.3);
 const THICKEST_BAR: Em = Em(1.7);
 const CAPTION_GAP: Em = Em(0.35);
-/// A caption stands beside retries, so that it covers no attempt.
+/// Extra room for the caption of a step with retries, so that it covers no attempt.
 const ROOM_BESIDE_ATTEMPTS: Em = Em(8.0);
 const NEAR_BUDGET: Em = Em(3.0);
 /// Closer cuts in a bar would flicker.
 pub const NARROWEST_PIECE_PX: f32 = 5.0;
+/// Readers count up to this many pieces of a bar at a glance.
 const MOST_COUNTED: u32 = 7;
 /// The journey keeps room for this many steps, so that its places stay put while the reader presses
 /// them.
@@ -60,38 +60,35 @@ pub fn end_of_steps(outcome: &Outcome) -> f64 {
 }
 
 pub fn budget_colour(setup: &Setup) -> Token {
-    if Budget::of(setup).is_some_and(|it| it.standing == Standing::Missed) {
+    if Budget::of(setup).is_some_and(|budget| budget.status == BudgetStatus::Missed) {
         Token::Red
     } else {
         Token::Soft
     }
 }
 
-fn has_buttons(frame: Frame) -> bool {
-    frame.world.is_journey() && frame.form() != Form::Bars
-}
-
-/// The step whose buttons are shown: the one that the reader has pressed, or else the one that they
-/// changed last.
-fn selected(frame: Frame<'_>) -> Option<&Leg> {
-    let followed =
-        frame.world.setup.legs.iter().find(|leg| frame.view.follow == Some(step(leg.line)));
-    followed.or(frame.world.edited_leg()).filter(|_| has_buttons(frame))
-}
-
 /// The height that the steps would like.
 pub fn height(sketch: &Sketch, frame: Frame) -> f32 {
     let setup = &frame.world.setup;
-    let steps = match frame.world.baseline() {
-        _ if frame.world.is_journey() => setup.legs.len().max(JOURNEY_ROWS),
-        baseline => setup.legs.len().max(1) + usize::from(baseline.is_some()),
-    };
-    ROW * sketch.em * (1 + steps + usize::from(setup.path.budget.is_some())) as f32
+    // One row is for the heading.
+    let mut rows = 1;
+    if frame.world.is_journey() {
+        rows += setup.legs.len().max(JOURNEY_ROWS);
+    } else {
+        rows += setup.legs.len().max(1);
+        if frame.world.baseline().is_some() {
+            rows += 1;
+        }
+    }
+    if setup.path.budget.is_some() {
+        rows += 1;
+    }
+    ROW * sketch.em * rows as f32
 }
 
 struct Waterfall<'a> {
     frame: Frame<'a>,
-    /// The column of the names. Empty: they stand beside their bars.
+    /// The column of the names. If it is empty, names are written beside their bars.
     names: Area,
     plot: Area,
     /// The time at the right end of the plot, in ns.
@@ -102,15 +99,15 @@ struct Waterfall<'a> {
 fn area_below_note(sketch: &mut Sketch, area: Area, frame: Frame) -> Area {
     let setup = &frame.world.setup;
     let outcome = setup.outcome();
-    let slowest = costs::slowest(frame.world)
+    let slowest = request_times::slowest(frame.world)
         .and_then(|line| outcome.rows.get(line).zip(setup.path.lines.get(line)));
-    let text = match slowest {
-        _ if setup.path.varies() => Text::note(&costs::cause(frame.world)),
-        Some((row, line)) => {
-            let percent = costs::slow_percent(&outcome, row.slow.counts);
-            two_lines(&shortened(&line.label), &format!("takes {percent}% of the request’s time."))
-        }
-        None => Text::note("No single step dominates this request."),
+    let text = if setup.path.varies() {
+        Text::note(&request_times::cause(frame.world))
+    } else if let Some((row, line)) = slowest {
+        let percent = request_times::slow_percent(&outcome, row.slow.counts);
+        two_lines(&shortened(&line.label), &format!("takes {percent}% of the request’s time."))
+    } else {
+        Text::note("No single step dominates this request.")
     };
     let [note, rest] = area.rows(sketch.space.large, [sketch.note_row(2), Track::rest()]);
     if !note.is_empty() {
@@ -132,98 +129,47 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     ];
     let gap = if frame.form() == Form::Bars { sketch.space.large } else { sketch.space.tiny };
     let [head, note, body, foot] = area.rows(gap, tracks);
-    draw_head(sketch, head, frame);
+    heading::draw(sketch, head, frame);
     if setup.legs.is_empty() {
         return sketch
             .label(Text::soft("Each trip that it makes will be a bar here."), Place::inside(body));
     }
-    let outcome = setup.outcome();
-    let varies = setup.path.varies();
+    // If not all steps fit, the last row counts those that are left out. Otherwise it may show the
+    // baseline.
     let fit = ((body.h / (LOWEST_ROW * sketch.em)) as usize).max(1);
-    let before = world.baseline().filter(|_| setup.legs.len() < fit);
+    let baseline = if setup.legs.len() < fit { world.baseline() } else { None };
     let legs = longest(frame, if setup.legs.len() > fit { fit - 1 } else { fit });
     let left_out = setup.legs.len() - legs.len();
-    let rows = legs.len() + usize::from(left_out > 0 || before.is_some());
+    let rows = if left_out > 0 || baseline.is_some() { legs.len() + 1 } else { legs.len() };
     let rows = if world.is_journey() { rows.max(JOURNEY_ROWS.min(fit)) } else { rows };
+
+    // The user's icon is drawn left of the bars, and again where the response arrives.
+    let outcome = setup.outcome();
+    let varies = setup.path.varies();
     let user =
         Track::fixed(ICON * sketch.em).only_if(!varies && !is_named && sketch.size != Size::Phone);
     let has_name_column = varies || (is_named && body.h < STACKED_ROW * sketch.em * rows as f32);
-    let [asks, names, plot, gets] = body.columns(
+    let [sender, names, plot, receiver] = body.columns(
         sketch.space.medium,
         [user, Track::share(0.85).only_if(has_name_column), Track::rest(), user],
     );
-    let end = end_of_steps(&outcome).max(world.baseline_end()).max(f64::MIN_POSITIVE);
-    let budget = budget_near(setup, end);
-    let needs_room = !varies && !is_named && setup.legs.iter().any(Leg::has_retries);
-    let end = if needs_room {
-        end / f64::from((1.0 - ROOM_BESIDE_ATTEMPTS * sketch.em / plot.w).max(0.5))
-    } else {
-        end
-    };
-    let waterfall = Waterfall { frame, names, plot, end: end.max(budget.unwrap_or(0.0)) };
+    let waterfall = Waterfall { frame, names, plot, end: end_of_axis(sketch, frame, plot) };
 
-    // The user's own trip lies around the work of the server: half of it before, and half after.
-    let around = setup
-        .legs
-        .first()
-        .filter(|leg| leg.is_user_trip() && leg.count == 1 && !varies && setup.legs.len() > 1);
-    // On a phone, half of the trip is too short for an author's name.
-    let around = around.filter(|leg| !leg.is_renamed() || sketch.size != Size::Phone);
-    let way_back =
-        around.and_then(|leg| outcome.rows.get(leg.line)).map_or(0.0, |row| row.usual.took / 2.0);
-    let noted = world
-        .edited_leg()
-        .or(setup.legs.iter().find(|leg| leg.count > 1))
-        .filter(|_| !note.is_empty());
+    let around = enclosing_trip(sketch, setup);
     for (index, leg) in legs.into_iter().enumerate() {
-        let (Some(times), row) = (outcome.rows.get(leg.line), body.row(index, rows)) else {
-            continue;
-        };
-        if selected(frame).is_some_and(|it| it.line == leg.line)
-            && frame.view.lit() != Some(step(leg.line))
-        {
-            sketch.rect(row, row.h / 4.0, Style::filled(Token::Wash));
-        }
-        sketch.hit_area(
-            buttons::touchable(row),
-            step(leg.line),
-            &format!("{}: {}", leg.name(), median_and_p99(world, leg.line)),
-        );
-        if varies {
-            waterfall.typical_and_slow(sketch, row, leg, times);
-        } else if is_named {
-            waterfall.named_step(sketch, row, leg, times.usual);
-        } else if around.is_some_and(|it| it.line == leg.line) {
-            waterfall.there_and_back(sketch, row, leg, way_back);
-        } else {
-            let bar = waterfall.step(
-                sketch,
-                row,
-                leg,
-                Share { start: times.usual.start - way_back, ..times.usual },
-            );
-            if noted.is_some_and(|it| it.line == leg.line) {
-                let trips =
-                    leg.plain_trip().map_or(leg.name(), |trip| trip.counted(&number(leg.count)));
-                let how = if leg.is_parallel() {
-                    "in parallel: all at once."
-                } else {
-                    "in series: one after the other."
-                };
-                sketch.note(note, two_lines(&trips, how), bar.top_middle());
-            }
-        }
+        waterfall.row(sketch, body.row(index, rows), leg, around, note);
     }
-    if !gets.is_empty() {
+    if !receiver.is_empty() {
         let first = body.row(0, rows);
-        let answered = gets.moved(waterfall.x(outcome.median) - plot.right(), 0.0);
-        for user in [asks, answered].into_iter().take(if around.is_some() { 2 } else { 1 }) {
+        let answered = receiver.moved(waterfall.x(outcome.median) - plot.right(), 0.0);
+        for user in [sender, answered].into_iter().take(if around.is_some() { 2 } else { 1 }) {
             sketch.person(user.in_row(first).middle(), user.w.min(first.h), Token::Blue);
         }
     }
+
     let last = body.row(rows - 1, rows);
-    if let Some((before, label)) = before {
-        waterfall.before(sketch, last, before, label);
+    if let Some((baseline, label)) = baseline {
+        waterfall.baseline(sketch, last, baseline, label);
     } else if left_out > 0 {
         sketch.label(
             Text::soft(&format!("and {}", count(left_out, "shorter step"))),
@@ -237,68 +183,27 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     }
 }
 
-fn draw_head(sketch: &mut Sketch, mut head: Area, frame: Frame) {
-    let world = frame.world;
-    let is_phone = sketch.size == Size::Phone;
-    let selected = selected(frame);
-    if has_buttons(frame)
-        && !matches!(frame.form(), Form::Table | Form::Named)
-        && (selected.is_none() || head.w >= ALL_BUTTONS_FROM * sketch.em)
-    {
-        head = buttons::pill(
-            sketch,
-            head,
-            if is_phone { "Table" } else { "All numbers" },
-            Action::Table,
-        );
-        head = buttons::pill(
-            sketch,
-            head,
-            if is_phone { "Anew" } else { "Start anew" },
-            Action::Clear,
-        );
-        head.w -= if selected.is_some() { sketch.space.large } else { 0.0 };
+/// The time in ns at the right end of the plot.
+fn end_of_axis(sketch: &Sketch, frame: Frame, plot: Area) -> f64 {
+    let setup = &frame.world.setup;
+    let mut end =
+        end_of_steps(&setup.outcome()).max(frame.world.baseline_end()).max(f64::MIN_POSITIVE);
+    let budget = budget_near(setup, end);
+    let has_captions_beside_bars = !setup.path.varies() && frame.form() != Form::Named;
+    if has_captions_beside_bars && setup.legs.iter().any(Leg::has_retries) {
+        end /= f64::from((1.0 - ROOM_BESIDE_ATTEMPTS * sketch.em / plot.w).max(0.5));
     }
-    if let Some(leg) = selected {
-        head = buttons::of_step(sketch, head, leg);
-    }
-    if world.setup.path.varies() && is_phone && world.is_journey() {
-        // The buttons leave no room for a legend.
-        let typical = Text::name(&format!("p50 {}", median(world))).or(&median(world)).small();
-        let slow = Text::name(&format!("p99 {}", p99(world))).small();
-        return sketch
-            .label(typical.ink(Token::Blue).then(slow.ink(Token::Orange)), Place::left_in(head));
-    }
-    if world.setup.path.varies() {
-        let key = |name: &str, term: &str, said: String, colour: Token| {
-            let short = format!("{term}: {said}");
-            let text = match sketch.size {
-                Size::Phone => Text::name(&format!("{name}: {said}")).small().or(&short).or(&said),
-                _ => Text::name(&format!("{name} ({term}): {said}")).or(&short).or(&said),
-            };
-            Key::square(text, Style::filled(colour))
-        };
-        return sketch.legend(
-            head,
-            vec![
-                key("typical", "median", median(world), Token::Blue),
-                key("slow", "p99", p99(world), Token::Orange),
-            ],
-        );
-    }
-    let total = if frame.has(Extra::Human) {
-        frame.time(world.setup.outcome().median)
-    } else {
-        median(world)
-    };
-    let takes = if world.setup.legs.is_empty() {
-        Text::new("is empty")
-    } else {
-        Text::new(&format!("takes {total}")).or(&total)
-    };
-    let title = if frame.form() == Form::Named { "The request" } else { "Your request" };
-    let title = Text::name(title).or("Request");
-    sketch.label(title.then(takes), Place::left_in(head));
+    end.max(budget.unwrap_or(0.0))
+}
+
+/// The user's round trip to the server, if it is drawn around the other steps: half of it before
+/// them, and half after.
+fn enclosing_trip<'a>(sketch: &Sketch, setup: &'a Setup) -> Option<&'a Leg> {
+    let [first, _, ..] = setup.legs.as_slice() else { return None };
+    // On a phone, half of the trip is too short for a custom name.
+    let has_room = !first.is_renamed() || sketch.size != Size::Phone;
+    let encloses = first.is_user_trip() && first.count == 1 && !setup.path.varies();
+    (encloses && has_room).then_some(first)
 }
 
 /// At most this many steps: the highlighted one, the selected one, and those that take longest.
@@ -308,7 +213,7 @@ fn longest(frame: Frame<'_>, most: usize) -> Vec<&Leg> {
     let weight = |leg: &Leg| {
         let ns =
             outcome.rows.get(leg.line).map_or(0.0, |row| row.slow.counts.max(row.middle.counts));
-        let is_selected = selected(frame).is_some_and(|it| it.line == leg.line);
+        let is_selected = selected(frame).is_some_and(|selected| selected.line == leg.line);
         (frame.view.lit() == Some(step(leg.line)), is_selected, ns, leg.line)
     };
     legs.iter()
@@ -319,6 +224,49 @@ fn longest(frame: Frame<'_>, most: usize) -> Vec<&Leg> {
 impl Waterfall<'_> {
     fn x(&self, ns: f64) -> f32 {
         self.plot.x + self.plot.w * (ns / self.end).clamp(0.0, 1.0) as f32
+    }
+
+    /// Draws one step in the style that suits the request. `around` is the `enclosing_trip`, and
+    /// `note` is the room for a note on series and parallel, which may be empty.
+    fn row(&self, sketch: &mut Sketch, row: Area, leg: &Leg, around: Option<&Leg>, note: Area) {
+        let Frame { world, view, .. } = self.frame;
+        let outcome = world.setup.outcome();
+        let Some(times) = outcome.rows.get(leg.line) else { return };
+        let is_this = |other: Option<&Leg>| other.is_some_and(|other| other.line == leg.line);
+
+        if is_this(selected(self.frame)) && view.lit() != Some(step(leg.line)) {
+            sketch.rect(row, row.h / 4.0, Style::filled(Token::Wash));
+        }
+        let tooltip = format!("{}: {}", leg.name(), median_and_p99(world, leg.line));
+        sketch.hit_area(buttons::touchable(row), step(leg.line), &tooltip);
+
+        if world.setup.path.varies() {
+            return self.typical_and_slow(sketch, row, leg, times);
+        }
+        if self.frame.form() == Form::Named {
+            return self.named_step(sketch, row, leg, times.usual);
+        }
+        let way_back = around
+            .and_then(|trip| outcome.rows.get(trip.line))
+            .map_or(0.0, |trip| trip.usual.took / 2.0);
+        if is_this(around) {
+            return self.there_and_back(sketch, row, leg, way_back);
+        }
+
+        // The way back is drawn last, so the other steps begin that much earlier.
+        let timing = Share { start: times.usual.start - way_back, ..times.usual };
+        let bar = self.step(sketch, row, leg, timing);
+        let noted = world.edited_leg().or(world.setup.legs.iter().find(|leg| leg.count > 1));
+        if !note.is_empty() && is_this(noted) {
+            let trips =
+                leg.plain_trip().map_or(leg.name(), |trip| trip.counted(&number(leg.count)));
+            let how = if leg.is_parallel() {
+                "in parallel: all at once."
+            } else {
+                "in series: one after the other."
+            };
+            sketch.note(note, two_lines(&trips, how), bar.top_middle());
+        }
     }
 
     fn bar(&self, sketch: &Sketch, row: Area, start: f64, took: f64) -> Area {
@@ -338,7 +286,7 @@ impl Waterfall<'_> {
         row: Area,
         bar: Area,
         names: &[String],
-        said: &str,
+        time_text: &str,
         fill: Option<Token>,
     ) {
         let row = self.plot.in_row(row);
@@ -350,7 +298,7 @@ impl Waterfall<'_> {
             budget.filter(|x| (bar.x - reach..bar.right() + reach).contains(x)).unwrap_or(bar.x);
         let left = row.left_part(bar.x.min(line) - row.x - gap);
         let right = row.right_part(row.right() - bar.right().max(line) - gap);
-        let value = Text::name(said).small().ink(fill.unwrap_or(Token::Soft));
+        let value = Text::name(time_text).small().ink(fill.unwrap_or(Token::Soft));
         let with_value = |name: Text| name.then(value.clone());
         if self.frame.form() == Form::Bars && bar.w > row.w / 4.0 && row.h > 2.0 * bar.h {
             return sketch.label(
@@ -358,6 +306,7 @@ impl Waterfall<'_> {
                 Place::below(bar),
             );
         }
+
         for name in names {
             let alone = Text::soft(name);
             let both = with_value(Text::soft(&format!("{name}:")));
@@ -380,6 +329,7 @@ impl Waterfall<'_> {
                     .label(both.ink(fill.map_or(Token::Soft, Token::text_on)), Place::inside(bar));
             }
         }
+
         let name = names.last().map_or("", String::as_str);
         let width = row.w - sketch.width_of(&value) - sketch.em;
         let both = with_value(sketch.clipped(Text::soft(name), width));
@@ -392,10 +342,12 @@ impl Waterfall<'_> {
         let bar = self.bar(sketch, row, share.start, share.took);
         paint(sketch, bar, leg, share, leg.colour());
         let times = number(leg.count);
-        let mut said = self.frame.time(share.took);
+        let mut time_text = self.frame.time(share.took);
         let is_short = |form: &str| sketch.width_of(&Text::soft(form)) <= self.plot.w / 3.0;
         let short =
             ShortNames::among_alike(&leg.label, &self.frame.world.setup.labels(), &is_short);
+
+        // The names to try, the longest first.
         let names = match leg.plain_trip() {
             Some(trip) if leg.is_parallel() => vec![
                 trip.counted(&times) + ", in parallel, if none is late",
@@ -412,12 +364,13 @@ impl Waterfall<'_> {
                 [&leg.label, &short].map(|label| format!("{label}, {times} in parallel")).into()
             }
             None if leg.count > 1 => {
-                said = format!("{times} × {}", self.frame.time(share.took / f64::from(leg.count)));
+                time_text =
+                    format!("{times} × {}", self.frame.time(share.took / f64::from(leg.count)));
                 vec![leg.label.clone(), short]
             }
             None => vec![leg.label.clone(), short],
         };
-        self.caption(sketch, row, bar, &names, &said, is_awaited(share).then(|| leg.colour()));
+        self.caption(sketch, row, bar, &names, &time_text, is_awaited(share).then(|| leg.colour()));
         bar
     }
 
@@ -430,12 +383,15 @@ impl Waterfall<'_> {
         };
         sketch.rect(self.bar(sketch, lane, 0.0, self.end), 2.0, Style::filled(Token::Wash));
         paint(sketch, self.bar(sketch, lane, share.start, share.took), leg, share, leg.colour());
+
         let total = self.frame.time(share.took);
         let count = number(leg.count);
-        let working = match leg.count {
-            0 | 1 => String::new(),
-            _ if leg.is_parallel() => format!("({count} in parallel)"),
-            _ => format!("({count} × {})", self.frame.time(share.took / f64::from(leg.count))),
+        let working = if leg.count <= 1 {
+            String::new()
+        } else if leg.is_parallel() {
+            format!("({count} in parallel)")
+        } else {
+            format!("({count} × {})", self.frame.time(share.took / f64::from(leg.count)))
         };
         let time = Text::name(&total).small().ink(leg.colour());
         let width = room.w - sketch.width_of(&time) - sketch.em;
@@ -445,13 +401,16 @@ impl Waterfall<'_> {
         sketch.label(name.then(time).then(Text::soft(&working).optional()), Place::left_in(room));
     }
 
+    /// Draws the user's round trip as two arrows of `each` ns, at the start and at the end of the
+    /// request.
     fn there_and_back(&self, sketch: &mut Sketch, row: Area, leg: &Leg, each: f64) {
         let total = self.frame.world.setup.outcome().median;
-        let said = self.frame.time(each);
+        let time_text = self.frame.time(each);
         let labels = self.frame.world.setup.labels();
         let room = self.bar(sketch, row, 0.0, each).w - sketch.em;
-        let fits =
-            |label: &str| sketch.width_of(&Text::name(&format!("{label}: {said}")).small()) <= room;
+        let fits = |label: &str| {
+            sketch.width_of(&Text::name(&format!("{label}: {time_text}")).small()) <= room
+        };
         let own = ShortNames::among_alike(&leg.label, &labels, &fits) + ": ";
         let there = if leg.is_renamed() {
             &own
@@ -460,6 +419,7 @@ impl Waterfall<'_> {
         } else {
             "to California: "
         };
+
         for (start, long, short) in [(0.0, there, "out: "), (total - each, "and back: ", "back: ")]
         {
             let bar = self.bar(sketch, row, start, each);
@@ -467,12 +427,15 @@ impl Waterfall<'_> {
             let arrow =
                 Path::in_area(bar, &[(0.0, 0.0), (neck, 0.0), (1.0, 0.5), (neck, 1.0), (0.0, 1.0)]);
             sketch.path(&arrow.close(), Style::filled(leg.colour()));
-            let words = Text::name(&[long, &said].concat()).or(&[short, &said].concat()).or(&said);
+            let words = Text::name(&format!("{long}{time_text}"))
+                .or(&format!("{short}{time_text}"))
+                .or(&time_text);
             sketch.label(
                 words.small().ink(leg.colour().text_on()).optional(),
                 Place::inside(bar.left_part(neck * bar.w)),
             );
         }
+
         let between = self.bar(sketch, row, each, total - 2.0 * each);
         if between.w > 0.7 * self.plot.w {
             let words = format!("there and back: {}", self.frame.time(2.0 * each));
@@ -480,6 +443,7 @@ impl Waterfall<'_> {
         }
     }
 
+    /// Draws a step's two bars, and its name in the column of the names.
     fn typical_and_slow(&self, sketch: &mut Sketch, row: Area, leg: &Leg, times: &Row) {
         sketch.line(
             row.bottom_left(),
@@ -501,13 +465,14 @@ impl Waterfall<'_> {
                 );
             }
         }
+
         let room = self.names.in_row(row);
         let room = room.split_left((sketch.space.large * leg.depth as f32).min(room.w / 2.0)).1;
         let ink = if leg.is_too_fast { Token::Red } else { Token::Ink };
         let text_of = |label: &str| Text::new(&leg.counted(label)).small().ink(ink);
         let name =
             sketch.clipped_among(&leg.label, &self.frame.world.setup.labels(), room.w, &text_of);
-        let said = if self.frame.has(Extra::SlowTimes) {
+        let time_text = if self.frame.has(Extra::SlowTimes) {
             Text::name(&format_sampled_duration(times.tail.took))
                 .small()
                 .ink(Token::Orange)
@@ -515,35 +480,38 @@ impl Waterfall<'_> {
         } else {
             Text::soft(&median_and_p99(self.frame.world, leg.line)).optional()
         };
-        sketch.label(name.then(said), Place::left_in(room));
+        sketch.label(name.then(time_text), Place::left_in(room));
     }
 
-    fn before(&self, sketch: &mut Sketch, row: Area, before: &Setup, label: &str) {
+    /// Draws the earlier request as a dashed bar.
+    fn baseline(&self, sketch: &mut Sketch, row: Area, baseline: &Setup, label: &str) {
         let world = self.frame.world;
-        let outcome = before.outcome();
+        let outcome = baseline.outcome();
         let bar = self.bar(sketch, row, 0.0, outcome.p99);
         let style = Style::line(WIRE, HAIRLINE).dashed();
         sketch.rect(bar, 2.0, style);
-        if before.path.varies() {
+        if baseline.path.varies() {
             let median = Point::new(self.x(outcome.median), bar.y);
             sketch.line_behind_labels(median, median.down(bar.h), style);
         }
+
         let is_replaced =
-            world.previous.is_some() && !world.is_edited && before.title() != world.setup.title();
-        let name = before.title().filter(|_| is_replaced).unwrap_or(label);
-        let said = if self.frame.has(Extra::Human) && !before.path.varies() {
+            world.previous.is_some() && !world.is_edited && baseline.title() != world.setup.title();
+        let name = if is_replaced { baseline.title().unwrap_or(label) } else { label };
+        let time_text = if self.frame.has(Extra::Human) && !baseline.path.varies() {
             self.frame.time(outcome.median)
         } else {
-            request_median_and_p99(before)
+            request_median_and_p99(baseline)
         };
         let room = self.names.in_row(row);
         if room.is_empty() {
-            return self.caption(sketch, row, bar, &[name.into()], &said, None);
+            return self.caption(sketch, row, bar, &[name.into()], &time_text, None);
         }
         let name = sketch.clipped(Text::soft(name), room.w);
-        sketch.label(name.then(Text::soft(&said).optional()), Place::left_in(room));
+        sketch.label(name.then(Text::soft(&time_text).optional()), Place::left_in(room));
     }
 
+    /// Draws the budget's line, and its label in `foot`.
     fn budget(&self, sketch: &mut Sketch, foot: Area) {
         let setup = &self.frame.world.setup;
         let Some((budget, _)) = setup.path.budget else { return };
@@ -557,16 +525,21 @@ impl Waterfall<'_> {
                 Style::line(colour, THIN).dashed(),
             );
         }
-        let remark = match Budget::of(setup).map(|it| it.standing) {
-            Some(Standing::TooClose) => ": too close to call",
-            _ if is_drawn => "",
-            _ => " →",
+        let is_too_close =
+            Budget::of(setup).is_some_and(|budget| budget.status == BudgetStatus::TooClose);
+        let remark = if is_too_close {
+            ": too close to call"
+        } else if is_drawn {
+            ""
+        } else {
+            " →"
         };
         let text = Text::name(&format!("budget {}{remark}", exact_time(budget)));
         sketch.label(text.small().ink(colour), Place::at(Point::new(top.x, foot.middle().y)));
     }
 }
 
+/// Whether the request waits for a step with this timing.
 pub fn is_awaited(share: Share) -> bool {
     const NEGLIGIBLE: f64 = 0.01;
     share.counts >= NEGLIGIBLE * share.took
@@ -583,14 +556,16 @@ pub fn paint(sketch: &mut Sketch, bar: Area, leg: &Leg, share: Share, colour: To
     }
     sketch.rect(bar, 2.0, Style::filled(colour));
     let most = if leg.is_parallel() { MOST_STRIPES } else { (bar.w / NARROWEST_PIECE_PX) as u32 };
-    // A few pieces would be counted, so they must not stand for more trips.
+
+    // Readers would count a few pieces, so do not cut a bar into fewer than it has trips.
     let would_mislead = !leg.is_parallel() && most < leg.count.min(MOST_COUNTED);
     let pieces = if would_mislead { 1 } else { leg.count.min(most) };
     let mut cuts = Path::default();
     for along in (1..pieces).map(|piece| piece as f32 / pieces as f32) {
-        cuts = match leg.is_parallel() {
-            true => cuts.jump_to(bar.point(0.0, along)).line_to(bar.point(1.0, along)),
-            false => cuts.jump_to(bar.point(along, 0.0)).line_to(bar.point(along, 1.0)),
+        cuts = if leg.is_parallel() {
+            cuts.jump_to(bar.point(0.0, along)).line_to(bar.point(1.0, along))
+        } else {
+            cuts.jump_to(bar.point(along, 0.0)).line_to(bar.point(along, 1.0))
         };
     }
     sketch.path(&cuts, Style::line(Token::Card, THIN));

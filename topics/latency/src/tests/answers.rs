@@ -1,6 +1,6 @@
 //! The picture and the key results say what a change did.
 
-use super::{knob, open};
+use super::{open, setting_index};
 use crate::World;
 use crate::settings::Setting;
 use draw::scene::Shape;
@@ -11,19 +11,21 @@ use sim::SECOND;
 
 const JOURNEY: &str = "request=trips&show=journey&t=5";
 
+/// Asserts that the picture contains all these texts, on a desktop and on a phone.
 fn assert_says(session: &mut Session<World>, wanted: &[&str]) {
     for view in [View::sized(900.0, 440.0), View::sized(390.0, 370.0)] {
         let scene = session.scene(&view);
-        let texts = scene.shapes().filter_map(|it| {
-            if let Shape::Text { text, .. } = it { Some(text.to_string()) } else { None }
+        let texts = scene.shapes().filter_map(|shape| {
+            if let Shape::Text { text, .. } = shape { Some(text.to_string()) } else { None }
         });
-        let said = texts.into_iter().collect::<Vec<_>>().join(" ").replace('\u{a0}', " ");
-        assert!(wanted.iter().all(|words| said.contains(words)), "{wanted:?}: {said}");
+        let drawn = texts.into_iter().collect::<Vec<_>>().join(" ").replace('\u{a0}', " ");
+        assert!(wanted.iter().all(|words| drawn.contains(words)), "{wanted:?}: {drawn}");
     }
 }
 
 #[test]
 fn the_note_follows_a_button_while_the_journey_goes_on() {
+    // Latency number 20 is the trip over the ocean, and 7 is an L1 cache hit.
     for (action, wanted) in [
         ("add(20)", ["Now 2 trips over the ocean.", "That adds 150 ms: 317 ms in all."]),
         ("add(7)", ["Now 1 read from the L1 cache.", "That adds only 0.5 ns: 167 ms in all."]),
@@ -52,15 +54,15 @@ fn the_axis_holds_still_while_a_line_is_typed() {
 fn a_setting_is_compared_with_its_default() {
     let mut session = open("request=calls&show=path&t=1");
     let before = session.final_results().remove(1);
-    session.set_setting(knob(Setting::FanOut), 2);
+    session.set_setting(setting_index(Setting::FanOut), 2);
     assert_says(&mut session, &[&format!("at the default: {} ms", before.text)]);
 }
 
 #[test]
-fn a_request_that_nobody_saw_is_not_called_before() {
+fn after_a_setting_changes_the_baseline_is_labelled_without_the_last_edit() {
     let mut session = open(JOURNEY);
     session.act("add(17)").unwrap();
-    session.set_setting(knob(Setting::User), 1);
+    session.set_setting(setting_index(Setting::User), 1);
     assert_says(&mut session, &["without the last edit: 77 ms"]);
 }
 
@@ -73,7 +75,7 @@ fn all_cities_share_the_scale_of_amsterdam() {
 }
 
 #[test]
-fn the_journey_leaves_its_sources_to_the_table() {
+fn tooltips_name_sources_only_while_the_table_is_open() {
     let mut session = open(JOURNEY);
     let memory = crate::subjects::number(crate::trips::MEMORY);
     assert!(!session.subject_state(memory).unwrap().contains("Dean"));
@@ -85,11 +87,16 @@ fn the_journey_leaves_its_sources_to_the_table() {
 fn the_open_table_offers_no_button_whose_effect_it_hides() {
     let mut session = open(JOURNEY);
     session.act("table").unwrap();
-    assert!(session.action_buttons().iter().all(|it| it.subject.is_some() || it.act == "table"));
+    assert!(
+        session
+            .action_buttons()
+            .iter()
+            .all(|button| button.subject.is_some() || button.act == "table")
+    );
 }
 
 #[test]
-fn a_faulty_line_is_no_gain() {
+fn a_request_with_a_faulty_line_is_not_ranked_as_faster() {
     let mut session = open(JOURNEY);
     assert_eq!(session.final_results()[0].better, Better::Lower);
     session.set_text("db 5 ms\ncache 20");
@@ -112,6 +119,6 @@ fn the_key_results_of_a_typed_request_are_final() {
 #[test]
 fn a_setting_brings_back_its_cleared_example() {
     let mut session = open("request=cache&show=path&do=1s:clear&t=2");
-    session.set_setting(knob(Setting::HitRatio), 50);
+    session.set_setting(setting_index(Setting::HitRatio), 50);
     assert_says(&mut session, &["database"]);
 }

@@ -1,4 +1,6 @@
-//! Putting a request together without typing.
+//! Building a request with buttons, without typing. In an action, `add(n)` adds the latency number
+//! n (9: memory read, 11: SSD read, 17: datacenter round trip, 20: ocean). The other actions take
+//! the number of a line.
 
 use super::{open, value};
 use crate::import::Data;
@@ -11,6 +13,7 @@ use draw::scene::Shape;
 use explainer::player::*;
 use explainer::{Drawn, Gesture, SettingsSchema, Simulation, View};
 
+/// The request's text after an action, or why the action was refused.
 fn after(text: &str, act: &str) -> Result<String, String> {
     let mut session = open("show=journey");
     session.set_text(text);
@@ -103,7 +106,7 @@ fn every_number_can_be_added_and_has_room_for_its_sources() {
             let scene = session.scene(&View::sized(width, height));
             assert_eq!(first_overlap(&scene), None);
             assert_eq!(
-                scene.left_out().find(|it| !it.is_optional),
+                scene.left_out().find(|label| !label.is_optional),
                 None,
                 "{} at {width}",
                 number.key
@@ -113,9 +116,9 @@ fn every_number_can_be_added_and_has_room_for_its_sources() {
         let scene = session.scene(&View::sized(880.0, 600.0));
         for source in number.values().into_iter().flat_map(|(_, _, names)| names) {
             assert!(
-                scene
-                    .shapes()
-                    .any(|it| matches!(it, Shape::Text { text, .. } if text.contains(source))),
+                scene.shapes().any(
+                    |shape| matches!(shape, Shape::Text { text, .. } if text.contains(source))
+                ),
                 "{source}"
             );
         }
@@ -149,7 +152,7 @@ fn has_text(query: &str, wanted: &str) -> bool {
     open(query)
         .scene(&View::sized(835.0, 590.0))
         .shapes()
-        .any(|it| matches!(it, Shape::Text { text, .. } if text == wanted))
+        .any(|shape| matches!(shape, Shape::Text { text, .. } if text == wanted))
 }
 
 #[test]

@@ -14,6 +14,7 @@ const BINS: usize = 4_000;
 struct Density(Vec<f64>);
 
 impl Density {
+    /// The density of a cumulative distribution function, whose argument is in ms.
     fn of(at_most: impl Fn(f64) -> f64) -> Density {
         let edge = |bin: usize| if bin == 0 { 0.0 } else { at_most((bin as f64 - 0.5) * BIN_MS) };
         Density((0..BINS).map(|bin| edge(bin + 1) - edge(bin)).collect())
@@ -28,6 +29,7 @@ impl Density {
         )
     }
 
+    /// The probability of a time of at most `ms`.
     fn within(&self, ms: f64) -> f64 {
         self.0.iter().take((ms / BIN_MS) as usize + 1).sum()
     }
@@ -53,7 +55,8 @@ fn call_within((median, p99): (f64, f64), ms: f64) -> f64 {
 }
 
 #[test]
-fn calls_and_a_fan_out_agree_with_the_convolution_of_their_laws() {
+fn calls_and_a_fan_out_agree_with_the_convolution_of_their_distributions() {
+    // (calls in series, their median and p99, calls in parallel, their median and p99, replicas)
     for (calls, call, width, fanned, replicas) in [
         (3, (10.0, 60.0), 20, (10.0, 60.0), 1),
         (3, (10.0, 60.0), 20, (10.0, 60.0), 2),
@@ -61,8 +64,8 @@ fn calls_and_a_fan_out_agree_with_the_convolution_of_their_laws() {
         (8, (12.0, 90.0), 5, (30.0, 45.0), 1),
         (2, (40.0, 200.0), 500, (8.0, 30.0), 3),
     ] {
-        let one = Density::of(|ms| call_within(call, ms));
-        let series = (1..calls).fold(Density(one.0.clone()), |sum, _| sum.plus(&one));
+        let one_call = Density::of(|ms| call_within(call, ms));
+        let series = (1..calls).fold(Density(one_call.0.clone()), |sum, _| sum.plus(&one_call));
         // The slowest of n independent calls is on time only if each is. The first of them is late
         // only if each is.
         let first_within = |ms| 1.0 - libm::pow(1.0 - call_within(fanned, ms), f64::from(replicas));
@@ -94,7 +97,7 @@ fn calls_and_a_fan_out_agree_with_the_convolution_of_their_laws() {
         let weighted: f64 =
             (0..=p99).map(|bin| bin as f64 * slowest.0[bin] * series.0[p99 - bin]).sum();
         let in_fan_out = 100.0 * weighted / whole.0[p99] / p99 as f64;
-        match session.readouts().into_iter().find(|it| it.key == "share") {
+        match session.readouts().into_iter().find(|readout| readout.key == "share") {
             Some(share) => {
                 let expected =
                     if share.label.contains("fan-out") { in_fan_out } else { 100.0 - in_fan_out };
@@ -129,7 +132,10 @@ fn the_picture_says_that_a_p99_is_below_its_median() {
         for (width, height) in [(838.0, 460.0), (358.0, 480.0)] {
             let scene = open(&format!("request=calls&show=path&{query}"))
                 .scene(&View::sized(width, height));
-            let warns = |shape: &Shape| matches!(shape, Shape::Text { text, .. } if text.contains("p99 of 5 ms is below"));
+            let warns = |shape: &Shape| match shape {
+                Shape::Text { text, .. } => text.contains("p99 of 5 ms is below"),
+                _ => false,
+            };
             assert_eq!(scene.shapes().any(warns), is_low, "{query} at {width}");
         }
     }

@@ -1,4 +1,5 @@
-//! Checks that the picture, the words and the readouts give the same numbers.
+//! Checks that the picture, the description for screen readers and the readouts give the same
+//! numbers.
 
 use super::{open, value, world};
 use crate::subjects::SubjectKind;
@@ -8,15 +9,15 @@ use explainer::player::*;
 use explainer::{Session, View};
 use sim::random::{Stream, stream};
 
-fn pick<T: Copy>(chance: &mut Stream, all: &[T]) -> T {
-    all[chance.below(all.len() as u32) as usize]
+fn pick<T: Copy>(random: &mut Stream, all: &[T]) -> T {
+    all[random.below(all.len() as u32) as usize]
 }
 
 /// A run with random settings and up to two random actions. Half of the runs are of calls and a
 /// fan-out.
-fn random_run(chance: &mut Stream) -> Session<crate::World> {
-    let other = pick(chance, &["page", "fan-out", "cache", "ocean", "trips", "connection"]);
-    let mut query = format!("request={}", pick(chance, &["calls", other]));
+fn random_run(random: &mut Stream) -> Session<crate::World> {
+    let other = pick(random, &["page", "fan-out", "cache", "ocean", "trips", "connection"]);
+    let mut query = format!("request={}", pick(random, &["calls", other]));
     for (key, values) in [
         ("show", &["path", "path", "journey"][..]),
         ("user", &["amsterdam", "new-york"]),
@@ -29,38 +30,46 @@ fn random_run(chance: &mut Stream) -> Session<crate::World> {
         ("servers", &["1", "30", "500"]),
         ("hit", &["0", "50", "99"]),
     ] {
-        query += &format!("&{key}={}", pick(chance, values));
+        query += &format!("&{key}={}", pick(random, values));
     }
     let mut session = open(&query);
-    for _ in 0..chance.below(3) {
-        let offers: Vec<_> = session
+    for _ in 0..random.below(3) {
+        let buttons: Vec<_> = session
             .action_buttons()
             .into_iter()
-            .filter(|it| it.subject.is_some_and(|it| SubjectKind::Step.includes(it)))
+            .filter(|button| {
+                button.subject.is_some_and(|button| SubjectKind::Step.includes(button))
+            })
             .collect();
-        if let Some(offer) = offers.get(chance.below(offers.len().max(1) as u32) as usize) {
-            let _ = session.act(&offer.act);
+        if let Some(button) = buttons.get(random.below(buttons.len().max(1) as u32) as usize) {
+            let _ = session.act(&button.act);
         }
     }
-    session.seek(session.now() + pick(chance, &[400_000, 3_000_000]));
+    session.seek(session.now() + pick(random, &[400_000, 3_000_000]));
     session
 }
 
 #[test]
 fn picture_and_words_have_the_numbers_of_the_readouts() {
-    let mut chance = stream(81, "runs");
+    let mut random = stream(81, "runs");
     for _ in 0..30 {
-        let mut session = random_run(&mut chance);
+        let mut session = random_run(&mut random);
         let link = link::write(&session.link());
         let readouts = session.readouts();
         println!("{link}");
-        let said = |key: &str| readouts.iter().find(|it| it.key == key && it.value.is_some());
+        let readout_of = |key: &str| {
+            readouts.iter().find(|readout| readout.key == key && readout.value.is_some())
+        };
         for (width, height) in [(838.0, 460.0), (358.0, 480.0)] {
             let scene = session.scene(&View::sized(width, height));
             assert_eq!(first_overlap(&scene), None, "{link} at {width}");
-            assert_eq!(scene.left_out().find(|it| !it.is_optional), None, "{link} at {width}");
+            assert_eq!(
+                scene.left_out().find(|readout| !readout.is_optional),
+                None,
+                "{link} at {width}"
+            );
             let picture = texts(&scene).map(|(text, _)| text).collect::<Vec<_>>().join(" ");
-            for time in ["median", "p99"].into_iter().filter_map(said) {
+            for time in ["median", "p99"].into_iter().filter_map(readout_of) {
                 let time = format!("{} {}", time.text, time.unit);
                 assert!(picture.contains(&time), "{link} at {width}: {time} is not in {picture}");
                 assert!(
@@ -69,16 +78,17 @@ fn picture_and_words_have_the_numbers_of_the_readouts() {
                     session.describe()
                 );
             }
-            if said("series-p99").is_some() && link.contains("show=path") {
+            if readout_of("series-p99").is_some() && link.contains("show=path") {
                 assert!(picture.contains("independently"), "{link} at {width}");
-                for part in ["series-p99", "parallel-p99"].into_iter().filter_map(said) {
+                for part in ["series-p99", "parallel-p99"].into_iter().filter_map(readout_of) {
                     assert!(
                         picture.contains(&format!("{} {}", part.text, part.unit)),
                         "{link}: {part:?}, {picture}"
                     );
                 }
-                let cause = said("share")
-                    .map_or("No single step".into(), |it| format!("spend about {}%", it.text));
+                let cause = readout_of("share").map_or("No single step".into(), |readout| {
+                    format!("spend about {}%", readout.text)
+                });
                 assert!(picture.contains(&cause), "{link} at {width}: {cause} is not in {picture}");
             }
         }
@@ -132,6 +142,7 @@ fn the_words_follow_the_user_to_another_city() {
     }
 }
 
+/// Each text in the picture, with its shape.
 fn texts(scene: &Scene) -> impl Iterator<Item = (String, &Shape)> {
     scene.shapes().filter_map(|shape| match shape {
         Shape::Text { text, .. } => Some((text.to_string(), shape)),
@@ -175,6 +186,8 @@ fn on_a_phone_the_names_keep_clear_of_the_budget() {
     for budget in [30, 60, 100, 150, 180, 300] {
         let scene = open(&format!("request=calls&show=path&budget={budget}&t=1"))
             .scene(&View::sized(358.0, 480.0));
+
+        // The budget's line is the first thin and tall shape.
         let is_upright = |(left, top, right, bottom): &(f32, f32, f32, f32)| {
             right - left < 4.0 && bottom - top > 30.0
         };

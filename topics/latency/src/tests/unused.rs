@@ -1,4 +1,4 @@
-//! A number that nothing uses says so, and a result does not.
+//! A variable that no line uses is marked as “not used”, but a calculated result is not.
 
 use super::world;
 use crate::{REGISTRATION, sheet};

@@ -18,6 +18,7 @@ fn typed(text: &str) -> Session<World> {
     session
 }
 
+/// The picture at the height of the editor, where each row is level with its line.
 fn beside_editor(text: &str) -> Scene {
     let height = Worksheet::HEAD_PX
         + Worksheet::row_count(text) as u16 * Worksheet::ROW_PX

@@ -1,6 +1,6 @@
-//! The name of a step, and how its line was read.
+//! Describes a parsed line for the user: the name of its step, and how its time was calculated.
 
-use super::Amount;
+use super::Concurrency;
 use super::known::named;
 use super::sum::Parser;
 use super::value::Value;
@@ -9,7 +9,8 @@ use crate::model::reading::Reading;
 use crate::model::show::time;
 
 impl Parser<'_> {
-    /// What the calculation has left of the line, or else all of it.
+    /// The step's name: the line without the numbers and operators that the calculation used. If
+    /// nothing is left, it is the whole line.
     pub fn name(&self) -> String {
         let is_used = |index: usize| {
             self.operands.iter().chain(&self.signs).any(|span| span.contains(&index))
@@ -25,7 +26,9 @@ impl Parser<'_> {
             .replace(" ,", ",")
             .replace("( )", "");
         let mut name = rest.trim_matches([' ', ',', ':', '+', '.']);
-        // After a single time, the last word is meant as it is: “log in 5 ms”.
+
+        // Drop connecting words at the end, such as the “over” of “send 5 MB over 1 Gbps”. After a
+        // single time, the last word stays: “log in 5 ms”.
         let connects = |word: &str| {
             is_among(word, CONNECTING)
                 && ((self.operands.len() > 1 && word != "A") || !word.contains(char::is_alphabetic))
@@ -40,15 +43,16 @@ impl Parser<'_> {
         }
     }
 
-    pub fn reading(&self, value: &Value, many: Amount, name: &str) -> Reading {
+    /// How the line was read, with the operands in the order of the line.
+    pub fn reading(&self, value: &Value, concurrency: Concurrency, name: &str) -> Reading {
         let mut operands = Vec::new();
         for span in self.operands.iter().chain(&self.described_sizes) {
             let place =
                 operands.partition_point(|earlier: &super::Span| earlier.start < span.start);
             operands.insert(place, span.clone());
         }
-        let repetition = value.repetition.filter(|_| many == Amount::Once);
-        let words = self.words(value, many, name);
+        let repetition = if concurrency == Concurrency::Serial { value.repetition } else { None };
+        let words = self.words(value, concurrency, name);
         Reading {
             words,
             operands,
@@ -59,55 +63,63 @@ impl Parser<'_> {
         }
     }
 
-    fn words(&self, value: &Value, many: Amount, name: &str) -> String {
+    /// Explains the calculation, such as “3 × 70 ms, one after another”. Empty if that would only
+    /// repeat the line.
+    fn words(&self, value: &Value, concurrency: Concurrency, name: &str) -> String {
         let shown = value.shown.as_str();
         let origin = value.delays.first().map_or("", |delay| delay.origin.as_str());
-        let is_single = value.fixed_ns().is_some_and(|ns| time(ns) == shown);
-        let has_named_number = name != self.line
+        let is_single_time = value.fixed_ns().is_some_and(|ns| time(ns) == shown);
+        let has_number_in_name = name != self.line
             && name.split([' ', '(']).any(|word| {
                 word.starts_with(char::is_numeric)
                     && !(value.known.is_some() && is_among(word, MOBILE_NETWORKS))
             });
-        let mut words = match value.transfer {
-            _ if value.is_parallel => format!("{shown} at once"),
-            _ if many != Amount::Once => format!("{}, each {shown}", many.words()),
-            _ if value.known.is_some() => shown.into(),
-            _ if value.runs > 1 => format!("{shown}, one after another"),
-            Some(transfer)
-                if value.repetition.is_none()
-                    && (shown.contains("bps") || shown.contains("bit")) =>
-            {
-                let size = shown.split(" ÷ ").next().unwrap_or_default().trim_start_matches('(');
-                format!(
-                    "{size} is {}, at {} a second",
-                    bits(transfer.bytes),
-                    bits(transfer.bytes_per_second)
-                )
-            }
-            _ if is_single && !origin.is_empty() => origin.into(),
-            _ if is_single
-                && !has_named_number
-                && self.line.replace(' ', "").contains(&shown.replace(' ', "")) =>
-            {
-                String::new()
-            }
-            _ => match value.delays.as_slice() {
-                [only] if value.varies() => super::step::words(&only.time),
-                _ => shown.into(),
-            },
+        let repeats_line = is_single_time
+            && !has_number_in_name
+            && self.line.replace(' ', "").contains(&shown.replace(' ', ""));
+        let is_in_bits = shown.contains("bps") || shown.contains("bit");
+
+        let mut words = if value.is_parallel {
+            format!("{shown} at once")
+        } else if concurrency != Concurrency::Serial {
+            format!("{}, each {shown}", concurrency.words())
+        } else if value.known.is_some() {
+            shown.into()
+        } else if value.runs > 1 {
+            format!("{shown}, one after another")
+        } else if let Some(transfer) = value.transfer
+            && value.repetition.is_none()
+            && is_in_bits
+        {
+            let size = shown.split(" ÷ ").next().unwrap_or_default().trim_start_matches('(');
+            let rate = bits(transfer.bytes_per_second);
+            format!("{size} is {}, at {rate} a second", bits(transfer.bytes))
+        } else if is_single_time && !origin.is_empty() {
+            origin.into()
+        } else if repeats_line {
+            String::new()
+        } else if let [only] = value.delays.as_slice()
+            && value.varies()
+        {
+            super::step::words(&only.time)
+        } else {
+            shown.into()
         };
+
         for row in &self.known_rows {
             words.extend([" · ", &self.numbers.citation(*row).unwrap_or_default()]);
         }
-        if has_named_number
-            && (value.known.is_none() || (self.described_sizes.is_empty() && named(name).is_none()))
-        {
+        // Point out a number that went into the name, unless it is a part of a known number's name.
+        let names_known_number =
+            || value.known.is_some() && (!self.described_sizes.is_empty() || named(name).is_some());
+        if has_number_in_name && !names_known_number() {
             words.extend([", named “", name, "”"]);
         }
         words
     }
 }
 
+/// A size in words, such as “40 megabits”.
 fn bits(bytes: f64) -> String {
     const UNITS: [(f64, &str); 4] =
         [(1e12, " terabits"), (1e9, " gigabits"), (1e6, " megabits"), (1e3, " kilobits")];

@@ -1,6 +1,9 @@
-//! Finds the row of the table that some words mean, in any order, in the plural, or through
-//! synonyms.
-//! A name matches whole or not at all.
+//! Finds the known latency number that some words mean, as in `30 disk seeks` or `read 5 MB from
+//! SSD`. A number is identified by its *row* (see `model::numbers`).
+//!
+//! Both the typed words and the known names are reduced to sets of stems: filler words are dropped,
+//! and synonyms are replaced. The sets must be equal, so order and plurals do not matter, but a
+//! name never matches in part.
 
 use super::phrase::text_of;
 use super::token::{Kind, Token, has, span_of};
@@ -13,7 +16,7 @@ use estimate::notepad::says;
 use sim::spelling::Lowercase;
 use std::sync::LazyLock;
 
-/// Each word stands for the first of its row.
+/// Each word is replaced by the first one of its line.
 const SYNONYMS: &[&str] = &[
     "read reading reference ref access lookup fetch hit get load scan io i/o getitem getobject",
     "memory ram dram mem",
@@ -50,6 +53,7 @@ const SYNONYMS: &[&str] = &[
     "singapore ap-southeast-1",
     "sydney ap-southeast-2",
 ];
+/// Filler words, which do not change the meaning of a name.
 const IGNORED: &str = "a an the one from to of in on over within inside intra same and back with \
                        round main data drive store random randomly sequential sequentially seq \
                        serial series each do op operation at time availability storage aws";
@@ -88,10 +92,12 @@ const SMALLEST_SEQUENTIAL_READ: f64 = 100e3;
 /// The sizes in bytes for which the sources give the time of a random read.
 const PAGE_SIZES: std::ops::RangeInclusive<f64> = 4_000.0..=8_192.0;
 
+/// Whether `word` is `stem` or its plural.
 fn is_form_of(word: &str, stem: &str) -> bool {
     matches!(word.strip_prefix(stem), Some("" | "s" | "es"))
 }
 
+/// The words of a lower-case text, without fillers and with synonyms replaced.
 fn meaningful_words(text: &str) -> Vec<&str> {
     let is_in = |word: &str, list: &str| list.split(' ').any(|stem| is_form_of(word, stem));
     let stem = |word| {
@@ -101,6 +107,7 @@ fn meaningful_words(text: &str) -> Vec<&str> {
             .and_then(|row| row.split(' ').next())
             .unwrap_or(word)
     };
+
     let mut words = Vec::new();
     for compound in text.split(' ') {
         for word in stem(compound).split(['-', '–']) {
@@ -122,11 +129,13 @@ fn meaningful_words(text: &str) -> Vec<&str> {
     words
 }
 
+/// Whether the words and the stems are the same set, apart from plurals.
 fn means(words: &[&str], stems: &[&str]) -> bool {
     words.iter().all(|word| stems.iter().any(|stem| is_form_of(word, stem)))
         && stems.iter().all(|stem| words.iter().any(|word| is_form_of(word, stem)))
 }
 
+/// One way to name a row in one set of numbers.
 struct Spelling {
     set: NumberSet,
     row: usize,
@@ -134,9 +143,9 @@ struct Spelling {
 }
 
 static SPELLINGS: LazyLock<Vec<Spelling>> = LazyLock::new(|| {
-    let mut all = Vec::new();
+    let mut spellings = Vec::new();
     let mut add = |set, row, name: &str| {
-        all.push(Spelling { set, row, stems: meaningful_words(name.lowercase().leak()) })
+        spellings.push(Spelling { set, row, stems: meaningful_words(name.lowercase().leak()) })
     };
     for (row, number) in NUMBERS.iter().enumerate() {
         for name in number.names {
@@ -154,15 +163,18 @@ static SPELLINGS: LazyLock<Vec<Spelling>> = LazyLock::new(|| {
             }
         }
     }
-    all
+    spellings
 });
 
 fn row_in(set: NumberSet, words: &[&str]) -> Option<usize> {
-    SPELLINGS.iter().find(|it| it.set == set && means(words, &it.stems)).map(|it| it.row)
+    SPELLINGS
+        .iter()
+        .find(|spelling| spelling.set == set && means(words, &spelling.stems))
+        .map(|spelling| spelling.row)
 }
 
-/// Whether the text is a name that only today's set has. Sheets that are older than this set use
-/// such words as labels, except for “S3 GET”, which they already knew.
+/// Whether the text is a name that only today's set has. Requests that were written before this set
+/// existed use such words as mere labels, except for “S3 GET”, which was already known.
 pub fn is_new_name(text: &str) -> bool {
     let text = text.lowercase();
     let words = meaningful_words(&text);
@@ -174,47 +186,56 @@ pub fn is_new_name(text: &str) -> bool {
 
 /// The row with exactly this name.
 pub fn named(text: &str) -> Option<usize> {
-    let measured = MEASUREMENTS
-        .iter()
-        .find(|it| it.names.split(';').any(|name| name.eq_ignore_ascii_case(text)));
-    table::named(text).or(measured.map(|it| it.row))
+    let measured = MEASUREMENTS.iter().find(|measurement| {
+        measurement.names.split(';').any(|name| name.eq_ignore_ascii_case(text))
+    });
+    table::named(text).or(measured.map(|measurement| measurement.row))
 }
 
-/// The time that the words among `name` mean, for the size among them if there is one. `term` also
-/// has their remarks.
+/// The time of the known number that the tokens of `name` mean. `term` has the same tokens,
+/// followed by any remarks in brackets.
 fn lookup(line: &str, name: &[Token], term: &[Token], numbers: NumberSet) -> Option<Value> {
     let find = |tokens: &[Token], with_remarks: bool| {
-        let is_word = |it: &&Token| it.is_word() || (with_remarks && it.kind == Kind::Name);
+        let is_word =
+            |token: &&Token| token.is_word() || (with_remarks && token.kind == Kind::Name);
         let text = tokens
             .iter()
             .filter(is_word)
-            .map(|it| it.text)
+            .map(|token| token.text)
             .collect::<Vec<_>>()
             .join(" ")
             .lowercase();
         meant(&meaningful_words(&text), name, numbers)
     };
-    let is_elsewhere =
-        |it: &Token| says(it.text, "cross inter io2") || is_among(it.text, MOBILE_NETWORKS);
-    match table::named(text_of(line, name)) {
-        Some(row) if name.iter().any(Token::is_size) => Value::of_row(row, numbers),
-        // A remark may complete the name, as in “fsync (EBS)”.
-        _ if term.iter().any(|it| it.kind == Kind::Name && is_elsewhere(it)) => find(term, true),
-        row => {
-            find(term, true).or_else(|| find(name, false)).or_else(|| Value::of_row(row?, numbers))
-        }
+    let is_elsewhere = |token: &Token| {
+        says(token.text, "cross inter io2") || is_among(token.text, MOBILE_NETWORKS)
+    };
+    let exact_row = table::named(text_of(line, name));
+    if let Some(row) = exact_row
+        && name.iter().any(Token::is_size)
+    {
+        return Value::of_row(row, numbers);
     }
+    // A remark in brackets may complete the name, as in “fsync (EBS)”. Some remarks rule out the
+    // plain name: “round trip (cross-AZ)” is no trip within a datacenter.
+    if term.iter().any(|token| token.kind == Kind::Name && is_elsewhere(token)) {
+        return find(term, true);
+    }
+    find(term, true).or_else(|| find(name, false)).or_else(|| Value::of_row(exact_row?, numbers))
 }
 
+/// The time of the row that `words` mean, scaled to the size among `tokens` if there is one. The
+/// chosen set of numbers is searched first.
 fn meant(words: &[&str], tokens: &[Token], numbers: NumberSet) -> Option<Value> {
     let row = [numbers, NumberSet::Classic, NumberSet::Today]
         .into_iter()
         .find_map(|set| row_in(set, words));
-    let mut sizes = tokens.iter().filter(|it| it.is_size());
+    let mut sizes = tokens.iter().filter(|token| token.is_size());
     let Some(size) = sizes.next().map(Token::amount) else { return Value::of_row(row?, numbers) };
     if sizes.next().is_some() {
         return None;
     }
+
     let measured = |row: Option<usize>| {
         let measurement = numbers.measurement(row?)?;
         let time = Distribution::Fixed(measurement.ns_for(size)?);
@@ -223,18 +244,18 @@ fn meant(words: &[&str], tokens: &[Token], numbers: NumberSet) -> Option<Value> 
     let of_key =
         |key: &str| Value::of_row(NUMBERS.iter().position(|number| number.key == key)?, numbers);
     let is_meant = |names: &str| names.split(',').any(|name| means(words, &meaningful_words(name)));
+
     let Some(&(key, _, bytes)) = PER_SIZE.iter().find(|(_, names, _)| is_meant(names)) else {
         return measured(row);
     };
     if key == "net-mb" && numbers == NumberSet::Today {
         return measured(named("zone send"));
     }
-    if has(tokens, "random randomly")
-        || (is_among(key, "ssd-mb disk-mb") && size < SMALLEST_SEQUENTIAL_READ)
-    {
-        return of_key("ssd")
-            .filter(|_| key == "ssd-mb" && PAGE_SIZES.contains(&size))
-            .or_else(|| measured(row));
+    let is_small_drive_read = is_among(key, "ssd-mb disk-mb") && size < SMALLEST_SEQUENTIAL_READ;
+    if has(tokens, "random randomly") || is_small_drive_read {
+        // The time of a random read does not scale with its size.
+        let is_ssd_page = key == "ssd-mb" && PAGE_SIZES.contains(&size);
+        return if is_ssd_page { of_key("ssd") } else { measured(row) };
     }
     Value::calculated(
         "",
@@ -244,34 +265,37 @@ fn meant(words: &[&str], tokens: &[Token], numbers: NumberSet) -> Option<Value> 
     .ok()
 }
 
-/// The tokens with an operand in place of the words that name a row. Words before a count may be
-/// the step's name.
+/// Replaces the words that name a known number with one operand, which has its time. `None` if they
+/// name none. The name is tried from the label's colon on, and then from the last count on, because
+/// the words before a count may be the step's own name.
 pub fn resolved<'a>(
     line: &'a str,
     tokens: &[Token<'a>],
     numbers: NumberSet,
 ) -> Option<Vec<Token<'a>>> {
-    let is_part = |token: &Token| token.is_word() || token.is_size();
+    let is_name_part = |token: &Token| token.is_word() || token.is_size();
     let after_colon = tokens
         .iter()
-        .rposition(|it| it.is(": =") && it.span.end < line.len())
+        .rposition(|token| token.is(": =") && token.span.end < line.len())
         .map_or(0, |index| index + 1);
     let after_count =
-        tokens.iter().rposition(|it| it.is_count() || it.kind == Kind::Times).unwrap_or(0);
+        tokens.iter().rposition(|token| token.is_count() || token.kind == Kind::Times).unwrap_or(0);
     [after_colon, after_count.max(after_colon)].into_iter().find_map(|from| {
-        let first = from + tokens[from..].iter().position(is_part)?;
-        let last = tokens.iter().rposition(is_part)?;
+        let first = from + tokens[from..].iter().position(is_name_part)?;
+        let last = tokens.iter().rposition(is_name_part)?;
         let name = &tokens[first..=last];
         let operand =
             Token::operand(line, span_of(name), lookup(line, name, &tokens[first..], numbers)?);
-        let place =
+
+        // If a count is inside the name, as in “read 3 blocks”, the operand must follow it.
+        let operand_index =
             if name.iter().any(Token::is_count) && after_count < last { last } else { first };
         let mut result = Vec::new();
         for (index, token) in tokens.iter().enumerate() {
-            if index == place {
+            if index == operand_index {
                 result.push(operand.clone());
             }
-            if index < first || !is_part(token) || token.is(PARALLEL) {
+            if index < first || !is_name_part(token) || token.is(PARALLEL) {
                 result.push(token.clone());
             }
         }

@@ -1,5 +1,6 @@
-//! What several times in a line mean if no operator joins them. They are added only if each is a
-//! step of its own.
+//! Decides what several times in a line mean if only commas or words join them. They are added if
+//! each is a step of its own, as in `DNS 5 ms, TLS 20 ms`. In `20 ms cold, 5 ms warm` they are not,
+//! and the user is asked. A *term* is one item of such a list or sum.
 
 use super::problem::{Problem, Span};
 use super::product::parallel_word;
@@ -7,6 +8,7 @@ use super::token::{Kind, Token, at, before, has, measure, span_of, unit_of};
 use super::value::Value;
 use super::vocabulary::{AND, CONNECTING, IN_ALL, ROUND_TRIP, THEN};
 
+/// These introduce the result of what came before.
 const CONCLUDES: &str = "so thus hence i.e. i.e ie that's that’s makes making gives giving";
 /// These begin a remark on the time before, and no step's name.
 const RELATES: &str = "of which including includes incl but if when with without under across at \
@@ -25,25 +27,28 @@ pub struct Term<'t, 'a> {
 impl Term<'_, '_> {
     /// The tokens before its first number.
     fn lead(&self) -> &[Token<'_>] {
-        &self.tokens[..self.tokens.iter().take_while(|it| !it.is_operand()).count()]
+        &self.tokens[..self.tokens.iter().take_while(|token| !token.is_operand()).count()]
     }
 
+    /// The tokens after its first number.
     fn tail(&self) -> &[Token<'_>] {
         self.tokens.get(self.lead().len() + 1..).unwrap_or_default()
     }
 
+    /// Whether an operator or a word such as “then” makes it a further step.
     fn is_explicit(&self) -> bool {
         const NEXT: &str = "then followed another extra additional more";
         self.separator.is_operator() || self.separator.is(NEXT) || has(self.tokens, NEXT)
     }
 }
 
+/// Whether these words can be the name of a step.
 fn names_step(words: &[Token]) -> bool {
-    let is_name = |it: &Token| {
-        !it.is_operand()
-            && it.text.contains(char::is_alphabetic)
-            && !it.is(QUALIFIES)
-            && !it.is(CONNECTING)
+    let is_name = |token: &Token| {
+        !token.is_operand()
+            && token.text.contains(char::is_alphabetic)
+            && !token.is(QUALIFIES)
+            && !token.is(CONNECTING)
     };
     !at(words, 0).is(RELATES) && words.iter().any(is_name)
 }
@@ -64,36 +69,48 @@ pub fn concludes(terms: &[Term]) -> bool {
             || is_bare_result)
 }
 
-/// The first term that may only restate or qualify the one before it. The steps of a list have
-/// their names on the same side of their times, or have none at all.
+/// The first term that may only restate or qualify the one before it. `None` if every term is
+/// clearly a step. `values` has the value of each term.
 pub fn without_own_step<'r, 't, 'a>(
     terms: &'r [Term<'t, 'a>],
     values: &[Value],
 ) -> Option<&'r Term<'t, 'a>> {
-    (1..terms.len()).find_map(|index| {
+    let later_terms_are_bare = terms.iter().skip(1).all(|term| term.tokens.len() == 1);
+    for index in 1..terms.len() {
         let previous = &terms[index - 1];
         let term = &terms[index];
-        let is_named = values[index].known.is_some()
-            || values[index].is_reference
+        let value = &values[index];
+
+        // As in “5 ms for DNS, 9 ms for TLS”.
+        let is_named_after_time = term.lead().is_empty()
+            && names_step(term.tail())
+            && (names_step(previous.tail())
+                || !at(term.tokens, 0).is_time()
+                || term.separator.is("with"));
+        let is_named = value.known.is_some()
+            || value.is_reference
             || names_step(term.lead())
-            || (term.lead().is_empty()
-                && names_step(term.tail())
-                && (names_step(previous.tail())
-                    || !at(term.tokens, 0).is_time()
-                    || term.separator.is("with")));
-        let is_bare_list = terms[1..].iter().all(|it| it.tokens.len() == 1)
+            || is_named_after_time;
+        // As in “5 ms, 9 ms, 2 ms”.
+        let is_bare_list = later_terms_are_bare
             && (terms.len() > 2 || (previous.tokens.len() == 1 && term.separator.is(AND)));
         // A bare time after a product may be its result, unless it is smaller.
         let is_extra = term.tokens.len() == 1
             && previous.tokens.iter().any(Token::is_count)
-            && values[index].amount < values[index - 1].amount;
+            && value.amount < values[index - 1].amount;
+        // As in “20 ms one way, 40 ms round trip”.
         let is_same_trip = has(previous.tokens, "way one-way") && has(term.tokens, ROUND_TRIP);
+
         let is_step =
             (is_named || is_bare_list || is_extra) && !is_same_trip && !has(term.lead(), CONCLUDES);
-        if term.is_explicit() || is_step { None } else { Some(term) }
-    })
+        if !term.is_explicit() && !is_step {
+            return Some(term);
+        }
+    }
+    None
 }
 
+/// Asks the user whether a term is another step.
 pub fn question(term: &Term) -> Problem {
     let problem = Problem::quoting(
         &term.separator.span,
@@ -103,25 +120,30 @@ pub fn question(term: &Term) -> Problem {
     problem.asking("Another step, or a remark?", &[" +".into(), " //".into()])
 }
 
-/// Gives all numbers of `100 + 200 + 400 ms` the unit of the last.
+/// Gives all numbers of `100 + 200 + 400 ms` the unit of the last. The result means nothing.
 pub fn share_unit(terms: &[Term], values: &mut [Value]) -> Option<()> {
     let [first, _, .., last] = terms else { return None };
-    let unit = unit_of(at(last.tokens, 0))
-        .filter(|_| at(last.tokens, 0).is_time() && !last.tail().iter().any(Token::is_operand))?;
+    if !at(last.tokens, 0).is_time() || last.tail().iter().any(Token::is_operand) {
+        return None;
+    }
+    let unit = unit_of(at(last.tokens, 0))?;
     let (_, numbers) = values.split_last_mut()?;
     let is_list = before(first.tokens, first.tokens.len()).is_count()
-        && terms[1..].iter().all(|it| it.separator.kind == Kind::Plus)
-        && terms[1..numbers.len()].iter().all(|it| it.tokens.len() == 1);
-    if is_list && numbers.iter().all(|it| it.is_count() && !it.is_reference) {
-        numbers.iter_mut().for_each(|it| *it = measure(it.amount, Some(unit), ""));
+        && terms[1..].iter().all(|term| term.separator.kind == Kind::Plus)
+        && terms[1..numbers.len()].iter().all(|term| term.tokens.len() == 1);
+    if is_list && numbers.iter().all(|value| value.is_count() && !value.is_reference) {
+        for number in numbers {
+            *number = measure(number.amount, Some(unit), "");
+        }
     }
     Some(())
 }
 
-/// The mean of `90% at 2 ms, otherwise 50 ms`.
+/// The mean of `90% at 2 ms, otherwise 50 ms`. `None` if the terms have another form.
 pub fn weighted(terms: &[Term], values: &[Value], span: &Span) -> Option<Result<Value, Problem>> {
     let ([first, second], [usual, other]) = (terms, values) else { return None };
-    let share = first.tokens.iter().find(|it| it.is_percent() && it.amount() <= 1.0)?.amount();
+    let share =
+        first.tokens.iter().find(|token| token.is_percent() && token.amount() <= 1.0)?.amount();
     if !at(second.tokens, 0).is("otherwise else")
         || second.tokens.iter().any(Token::is_percent)
         || usual.varies()
@@ -129,19 +151,14 @@ pub fn weighted(terms: &[Term], values: &[Value], span: &Span) -> Option<Result<
     {
         return None;
     }
-    let rest = Value::calculated(
-        "",
-        &[("", &Value::percent(100.0 - 100.0 * share)), (" × ", other)],
-        span,
-    );
-    Some(
-        rest.and_then(|rest| {
-            Value::calculated("", &[("on average ", usual), (" + ", &rest)], span)
-        }),
-    )
+    let other_share = Value::percent(100.0 - 100.0 * share);
+    let mean = Value::calculated("", &[("", &other_share), (" × ", other)], span)
+        .and_then(|rest| Value::calculated("", &[("on average ", usual), (" + ", &rest)], span));
+    Some(mean)
 }
 
-/// The function that combines the terms, if they do not run one after another.
+/// If the terms run in parallel, the function that combines their times: `max` or `min`. `None` if
+/// they run in series, and an error if that is unclear.
 pub fn overlap(terms: &[Term], tokens: &[Token]) -> Result<Option<&'static str>, Problem> {
     let fail = |why: &str| Err(Problem::new(&span_of(tokens), why));
     let says_parallel = |term: &Term| {
@@ -161,16 +178,18 @@ pub fn overlap(terms: &[Term], tokens: &[Token]) -> Result<Option<&'static str>,
         }
         return Ok(None);
     }
+
+    // Only a plain list can run in parallel as a whole, and not “a, then b and c”.
     let is_list = later.iter().all(|term| term.separator.is(AND) || term.separator.is("||"))
         && !has(&tokens[terms[0].lead().len()..], THEN);
-    let says = |words: &str| tokens.windows(2).any(|pair| pair[0].is(words) && pair[1].is("of"));
+    let says_of = |words: &str| tokens.windows(2).any(|pair| pair[0].is(words) && pair[1].is("of"));
     let is_statistic = |term: &Term| {
         at(term.tokens, 0).is("min max avg mean worst best peak up sometimes stddev was or else \
                                otherwise miss p50 median")
     };
-    let function = if says("min fastest first") {
+    let function = if says_of("min fastest first") {
         "min"
-    } else if is_parallel || says("max slowest") {
+    } else if is_parallel || says_of("max slowest") {
         "max"
     } else if later.iter().any(|term| term.separator.is(AND) && is_statistic(term)) {
         return fail(
@@ -180,6 +199,7 @@ pub fn overlap(terms: &[Term], tokens: &[Token]) -> Result<Option<&'static str>,
     } else {
         return Ok(None);
     };
+
     let is_mixed = has(tokens, "||") && !later.iter().all(|term| term.separator.is("||"));
     if is_list && !is_mixed {
         Ok(Some(function))

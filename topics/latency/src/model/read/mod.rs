@@ -1,8 +1,15 @@
-//! Reads one line of a request's path, such as `db 5 ms`.
+//! Parses one line of a request, such as `db 5 ms`, `3 round trips x 70 ms` or `shards: all of 20 ×
+//! 10 ms p99 60 ms`. People write these freely, so the grammar is a set of rules about neighbouring
+//! words. `tests/typed.txt` has hundreds of examples.
 //!
-//! `token` splits the line, `phrase` joins what belongs together, and `names` sets aside the
-//! numbers in the step's name. `sum` and `product` must then use every operand and operator that is
-//! left, or return a `Problem`.
+//! `line` is the entry point, and goes through these stages:
+//!
+//! 1. `token` splits the line, with one operand for each *mention* of another line.
+//! 2. `limits` takes out timeouts and retries.
+//! 3. `phrase` joins tokens that belong together, such as `5 to 9 ms`.
+//! 4. `names` sets aside the numbers that are a part of the step's name, as in `TLS 1.3`.
+//! 5. `sum` and `product` calculate the time. They must use every operand and operator that is
+//!    left, or return a `Problem`. So no number is silently dropped.
 
 mod describe;
 mod hit_ratio;
@@ -29,7 +36,7 @@ pub use limits::Limits;
 pub use mentions::{Mention, after_label, find as find_mentions};
 pub use problem::Problem;
 pub use rewrite::around_amount;
-pub use step::{Amount, Step};
+pub use step::{Concurrency, Step};
 pub use value::Value;
 
 use super::numbers::NumberSet;
@@ -64,11 +71,11 @@ fn value_tokens<'a>(text: &'a str, mentions: &[Mention]) -> Result<Vec<Token<'a>
     mentions::check(text, mentions)?;
     let start = after_label(text);
     let mut tokens = token::tokens_with(text, mentions)?;
-    tokens.retain(|it| it.span.start >= start);
+    tokens.retain(|token| token.span.start >= start);
     Ok(tokens)
 }
 
-/// Reads a line that is no step, such as `size = 2 MB`.
+/// Reads a line that is no step, such as `size = 2 MB`. `None` if it has no value.
 pub fn value(text: &str, mentions: &[Mention], numbers: NumberSet) -> Option<Value> {
     let mut parser = Parser::new(text, numbers);
     parser.takes_any_unit = true;
@@ -82,14 +89,14 @@ pub fn times(text: &str) -> Vec<f64> {
     let tokens = token::tokens(text).unwrap_or_default();
     let unit = sum::stated_result(&tokens)
         .filter(|(left, _)| {
-            left.iter().any(|it| it.kind == Kind::Plus) && !left.iter().any(Token::is_time)
+            left.iter().any(|token| token.kind == Kind::Plus) && !left.iter().any(Token::is_time)
         })
         .and_then(|(_, result)| token::unit_of(result));
-    let ns = |it: &Token| {
-        if it.is_count() {
-            unit?.convert(it.amount(), Unit::NANOSECOND)
+    let ns = |token: &Token| {
+        if token.is_count() {
+            unit?.convert(token.amount(), Unit::NANOSECOND)
         } else {
-            it.value()?.fixed_ns()
+            token.value()?.fixed_ns()
         }
     };
     tokens.iter().filter_map(ns).collect()
@@ -100,7 +107,10 @@ pub fn share(text: &str) -> Option<Value> {
     text.find('%')?;
     let tokens = token::tokens(text).ok()?;
     let mut values = tokens.iter().filter_map(Token::value);
-    values.next().filter(|it| it.is_percent && values.next().is_none()).cloned()
+    match (values.next(), values.next()) {
+        (Some(only), None) if only.is_percent => Some(only.clone()),
+        _ => None,
+    }
 }
 
 /// The time in ns of a line such as `SLO: 99% under 200 ms`.
@@ -112,18 +122,24 @@ pub fn budget(text: &str, mentions: &[Mention], numbers: NumberSet) -> Result<f6
     let time = Parser::new(text, numbers)
         .time(&phrase::join(text, tokens, numbers)?)
         .ok()
-        .filter(|it| !it.varies() && it.amount * SECOND <= LONGEST);
-    time.map(|it| it.fixed_ns().unwrap_or(it.amount * SECOND)).ok_or_else(|| {
+        .filter(|value| !value.varies() && value.amount * SECOND <= LONGEST);
+    time.map(|value| value.fixed_ns().unwrap_or(value.amount * SECOND)).ok_or_else(|| {
         Problem::new(&(0..text.len()), "a budget needs one time, such as “budget 200 ms”")
     })
 }
 
-/// A line's limits, and its other words if it has no other number.
+/// The timeout and retries in a line. With them come the line's other words, unless it also has
+/// another number. `None` if the line has no limits.
 pub fn own_limits(text: &str, is_retried: bool) -> Option<(Limits, Option<String>)> {
     let (limits, clauses) = Limits::split(&token::tokens(text).ok()?, is_retried);
-    let words = clauses.rest.iter().map(|it| it.text).collect::<Vec<_>>().join(" ");
-    clauses.taken.first()?;
-    Some((limits, Some(words).filter(|_| !clauses.rest.iter().any(Token::is_operand))))
+    if clauses.taken.is_empty() {
+        return None;
+    }
+    if clauses.rest.iter().any(Token::is_operand) {
+        return Some((limits, None));
+    }
+    let words: Vec<_> = clauses.rest.iter().map(|token| token.text).collect();
+    Some((limits, Some(words.join(" "))))
 }
 
 /// Reads a line without its bullet and remark. `attached` has the limits that other lines set for
@@ -135,41 +151,49 @@ pub fn line(
     numbers: NumberSet,
 ) -> Result<Step, Problem> {
     mentions::check(text, mentions)?;
-    let head = text.ends_with(':');
-    let (text, share) = split_hit_ratio(text.strip_suffix(':').unwrap_or(text).trim_end(), head)?;
-    let mentions = &mentions[..mentions.iter().take_while(|it| it.span.end <= text.len()).count()];
+    let opens_group = text.ends_with(':');
+    let (text, hit_ratio) =
+        split_hit_ratio(text.strip_suffix(':').unwrap_or(text).trim_end(), opens_group)?;
+    let mentions =
+        &mentions[..mentions.iter().take_while(|mention| mention.span.end <= text.len()).count()];
     let mut tokens = token::tokens_with(text, mentions)?;
     let mut parser = Parser::new(text, numbers);
     let start = after_label(text);
     parser.is_formula = !mentions.is_empty() && (start > 0 || mentions.len() > 1);
+
+    // Limits count only if they are complete. Otherwise their tokens stay in the line.
     let (own, clauses) = Limits::split(&tokens, false);
-    let limits = own.merged(attached).filter(|it| {
-        !head
-            && (it.are_complete()
-                || (it.budget.is_some() && !it.is_retried() && it.backoffs.is_empty()))
+    let limits = own.merged(attached).filter(|limits| {
+        let is_only_budget =
+            limits.budget.is_some() && !limits.is_retried() && limits.backoffs.is_empty();
+        !opens_group && (limits.are_complete() || is_only_budget)
     });
     if limits.is_some() {
         parser.note_used(&clauses.taken);
-        parser.signs.extend(clauses.taken.iter().map(|it| it.span.clone()));
+        parser.signs.extend(clauses.taken.iter().map(|token| token.span.clone()));
         tokens = clauses.rest;
     }
-    let is_defined = start > 0
-        && (!mentions.is_empty()
-            || (text[..start].ends_with('=')
-                && at(&tokens, 1).is("=")
-                && !at(&tokens, 2).is_count()
-                && tokens.iter().filter(|it| it.is("=")).count() == 1));
-    tokens
-        .iter_mut()
-        .filter(|it| is_defined && it.span.end < start)
-        .for_each(|it| it.kind = Kind::Name);
+    // In a definition, such as `db = 5 ms` or `tls: 2 × rtt`, all before the value is the name.
+    let is_assignment = text[..start].ends_with('=')
+        && at(&tokens, 1).is("=")
+        && !at(&tokens, 2).is_count()
+        && tokens.iter().filter(|token| token.is("=")).count() == 1;
+    let is_defined = start > 0 && (!mentions.is_empty() || is_assignment);
+    if is_defined {
+        for token in tokens.iter_mut().filter(|token| token.span.end < start) {
+            token.kind = Kind::Name;
+        }
+    }
+
     let mut tokens = phrase::join(text, tokens, numbers)?;
     let colon = names::colon(text, &tokens);
     let label = colon.and_then(|colon| text.get(..tokens[colon].span.start)).unwrap_or_default();
     let label = if is_defined { &text[..start - 1] } else { label };
-    let mut step = Step { label: label.trim().into(), times: 1, share, head, ..Step::default() };
-    if let Some((many, range)) = fan(&tokens, colon.map_or(0, |colon| colon + 1))? {
-        step.many = many;
+    let mut step =
+        Step { label: label.trim().into(), times: 1, hit_ratio, opens_group, ..Step::default() };
+
+    if let Some((concurrency, range)) = fan(&tokens, colon.map_or(0, |colon| colon + 1))? {
+        step.concurrency = concurrency;
         parser.note_used(&tokens[range.clone()]);
         parser.signs.push(span_of(&tokens[range.clone()]));
         // The name may repeat what the line says: “3 replicas in parallel: 2 of 3 × 5 ms”.
@@ -180,7 +204,8 @@ pub fn line(
         }
         tokens.drain(range);
     }
-    if head && share.is_none() {
+
+    if opens_group && hit_ratio.is_none() {
         group(step, parser, &tokens)
     } else {
         names::mark_in_line(&mut tokens, colon);
@@ -188,23 +213,20 @@ pub fn line(
     }
 }
 
-/// A remark begins with `#` or `//`, but “shard #2” has none.
+/// The text before a remark, which begins with `#` or `//`. “shard #2” has none.
 pub fn without_remark(text: &str) -> &str {
     let begins_remark = |index: &usize| {
         let rest = text[*index..].trim_start();
         rest.starts_with("//")
             || rest.strip_prefix('#').is_some_and(|rest| !rest.starts_with(char::is_numeric))
     };
-    &text[..text
-        .match_indices([' ', '\t'])
-        .map(|(index, _)| index)
-        .find(begins_remark)
-        .unwrap_or(text.len())]
+    let mut spaces = text.match_indices([' ', '\t']).map(|(index, _)| index);
+    &text[..spaces.find(begins_remark).unwrap_or(text.len())]
 }
 
-/// Finds `all of 100 ×`, `first of` or `2 of 3 ×` before any other operand from the token `first`
-/// on.
-fn fan(tokens: &[Token], first: usize) -> Result<Option<(Amount, Range<usize>)>, Problem> {
+/// Finds `all of 100 ×`, `first of` or `2 of 3 ×` before any other operand, from the token `first`
+/// on. Returns what it means, and the range of its tokens.
+fn fan(tokens: &[Token], first: usize) -> Result<Option<(Concurrency, Range<usize>)>, Problem> {
     let begins = |index: &usize| {
         tokens[*index].is_operand()
             || (tokens[*index].is("all slowest max first fastest")
@@ -219,20 +241,26 @@ fn fan(tokens: &[Token], first: usize) -> Result<Option<(Amount, Range<usize>)>,
     let awaited = &tokens[start];
     let count = at(tokens, start + 2);
     let need = if awaited.is("first fastest") { Some(1) } else { None };
+
+    // Without a number, the branches are the lines below. `max of 5 ms, 9 ms` is left to `sum`.
     if !count.is_count() {
-        let lists_times = tokens.iter().filter(|it| it.is_time()).count() > 1 && !awaited.is("all");
+        let lists_times =
+            tokens.iter().filter(|token| token.is_time()).count() > 1 && !awaited.is("all");
         let has_branches = start == first && awaited.is_word() && !lists_times;
         return Ok(if has_branches {
-            Some((Amount::Fan { need, of: None }, start..start + 2))
+            Some((Concurrency::Parallel { need, of: None }, start..start + 2))
         } else {
             None
         });
     }
+
+    // `10% of 50` and `0.5 of 8` are shares.
     if awaited.is_operand()
         && (!awaited.is_count() || (awaited.amount() > 0.0 && awaited.amount() < 1.0))
     {
         return Ok(None);
     }
+
     let of = copies(count.amount(), &span)?;
     let need = if awaited.is_count() {
         Some(copies(awaited.amount(), &span)?).filter(|need| *need != of)
@@ -244,26 +272,32 @@ fn fan(tokens: &[Token], first: usize) -> Result<Option<(Amount, Range<usize>)>,
             format!("{need} of {of} is more than there are: the first number cannot be larger");
         return Err(Problem::new(&span, &why));
     }
-    let sign = start + 3 + tokens[start + 3..].iter().take_while(|it| it.is_word()).count();
+
+    // The phrase ends with its `×`, which may follow a noun: `2 of 3 replicas ×`.
+    let sign = start + 3 + tokens[start + 3..].iter().take_while(|token| token.is_word()).count();
     let end = if at(tokens, sign).kind == Kind::Times { sign + 1 } else { start + 3 };
-    Ok(Some((Amount::Fan { need, of: Some(of) }, start..end)))
+    Ok(Some((Concurrency::Parallel { need, of: Some(of) }, start..end)))
 }
 
 /// Completes a step that only groups other steps, so it may have a name and a count but no time.
 fn group(mut step: Step, mut parser: Parser, tokens: &[Token]) -> Result<Step, Problem> {
     let is_parallel = product::parallel_word(tokens).is_some();
-    let mut has_count = step.many != Amount::Once;
+    let mut has_count = step.concurrency != Concurrency::Serial;
     for (index, token) in tokens.iter().enumerate() {
         if token.is_time()
-            && token.value().is_some_and(|it| it.delays.iter().all(|delay| delay.origin.is_empty()))
+            && token
+                .value()
+                .is_some_and(|value| value.delays.iter().all(|delay| delay.origin.is_empty()))
         {
             let why =
                 "a line that ends with “:” only groups others: put its own time on a line under it";
             return Err(Problem::new(&token.span, why));
         }
+
+        // A number counts if it has a `×` beside it, or the line speaks of repeating.
         let sign = [at(tokens, index + 1), before(tokens, index)]
             .into_iter()
-            .find(|it| it.kind == Kind::Times);
+            .find(|token| token.kind == Kind::Times);
         let repeats = has(tokens, "each repeat loop retries attempts iterations rounds")
             || token.text == "twice";
         if token.is_count() && (sign.is_some() || repeats) {
@@ -279,13 +313,16 @@ fn group(mut step: Step, mut parser: Parser, tokens: &[Token]) -> Result<Step, P
             parser.signs.extend(sign.map(|sign| sign.span.clone()));
         }
     }
+
     if step.label.is_empty() {
         step.label = parser.name();
     }
-    if is_parallel && step.many == Amount::Once {
-        step.many = Amount::Fan { need: None, of: Some(step.times).filter(|_| has_count) };
+    if is_parallel && step.concurrency == Concurrency::Serial {
+        let of = if has_count { Some(step.times) } else { None };
+        step.concurrency = Concurrency::Parallel { need: None, of };
         step.times = 1;
     }
+
     step.reading.words = step.working();
     if !has_count && !is_parallel && tokens.iter().any(Token::is_operand) {
         step.reading.words = format!("once, named “{}”", step.label);
@@ -302,41 +339,44 @@ fn timed<'a>(
     limits: &Limits,
 ) -> Result<Step, Problem> {
     let whole = 0..parser.line.len();
-    if matches!(step.many, Amount::Fan { of: None, .. }) {
+    if matches!(step.concurrency, Concurrency::Parallel { of: None, .. }) {
         let why = "the number of copies is missing: write “all of 100 × 10 ms”, or end the line \
                    with “:” and indent the branches";
         return Err(Problem::new(&whole, why));
     }
-    let value = match parser.time(tokens) {
-        own if !limits.are_complete() => own?,
-        Err(problem) if tokens.iter().any(Token::is_operand) => return Err(problem),
-        own => {
-            let own = own.ok().filter(|it| it.known.is_none());
-            if own.is_some() && has(tokens, "jitter") {
-                return Err(Problem::new(
-                    &whole,
-                    "jitter is not calculated: add it to the backoff",
-                ));
-            }
-            let attempts = step.attempts.insert(limits.attempts(own.as_ref(), &whole)?);
-            step.is_only_timeout = own.is_none() && !limits.is_retried();
-            own.unwrap_or_else(|| Value::fixed(attempts.timeout)).attempted(attempts)
+    let own_time = parser.time(tokens);
+    let value = if limits.are_complete() {
+        // A line such as `timeout 1 s, 3 retries` needs no time of its own.
+        let own = match own_time {
+            Err(problem) if tokens.iter().any(Token::is_operand) => return Err(problem),
+            own_time => own_time.ok().filter(|value| value.known.is_none()),
+        };
+        if own.is_some() && has(tokens, "jitter") {
+            return Err(Problem::new(&whole, "jitter is not calculated: add it to the backoff"));
         }
+        let attempts = step.attempts.insert(limits.attempts(own.as_ref(), &whole)?);
+        step.is_only_timeout = own.is_none() && !limits.is_retried();
+        own.unwrap_or_else(|| Value::fixed(attempts.timeout)).attempted(attempts)
+    } else {
+        own_time?
     };
-    let delays = if step.many == Amount::Once {
+
+    let delays = if step.concurrency == Concurrency::Serial {
         value.delays.clone()
     } else {
         value.unrolled(1.0, &whole)?
     };
-    match step.many {
-        Amount::Once if value.is_parallel => {
-            step.many = Amount::Fan { need: None, of: Some(value.runs) }
+    match step.concurrency {
+        Concurrency::Serial if value.is_parallel => {
+            step.concurrency = Concurrency::Parallel { need: None, of: Some(value.runs) }
         }
-        Amount::Once => step.times = value.runs,
-        Amount::Fan { .. } => {}
+        Concurrency::Serial => step.times = value.runs,
+        Concurrency::Parallel { .. } => {}
     }
-    if step.share.is_some()
-        && (step.many != Amount::Once || (value.repetition.is_some() && value.runs == 1))
+
+    if step.hit_ratio.is_some()
+        && (step.concurrency != Concurrency::Serial
+            || (value.repetition.is_some() && value.runs == 1))
     {
         return Err(Problem::new(
             &whole,
@@ -351,6 +391,16 @@ fn timed<'a>(
     }
     (step.delays, step.origins) =
         delays.into_iter().map(|delay| (delay.time, delay.origin)).unzip();
+
+    describe_step(&mut step, &parser, &value, limits);
+    let has_single_value =
+        !step.opens_group && (step.concurrency == Concurrency::Serial || !value.varies());
+    step.value = has_single_value.then_some(value);
+    Ok(step)
+}
+
+/// Sets what the user sees of a step that takes time: its label, its reading and any warning.
+fn describe_step(step: &mut Step, parser: &Parser, value: &Value, limits: &Limits) {
     if step.label.is_empty() {
         step.label = parser.name();
     }
@@ -360,19 +410,15 @@ fn timed<'a>(
     if step.label == parser.line && limits.is_retried() {
         step.label = "attempts".into();
     }
-    step.reading = parser.reading(&value, step.many, &step.label);
+    step.reading = parser.reading(value, step.concurrency, &step.label);
     if let Some(attempts) = &step.attempts {
-        step.reading.words = [
-            if value.runs > 1 || step.many != Amount::Once { "each: " } else { "" },
-            &attempts.words(),
-        ]
-        .concat();
+        let each =
+            if value.runs > 1 || step.concurrency != Concurrency::Serial { "each: " } else { "" };
+        step.reading.words = format!("{each}{}", attempts.words());
     } else if let Some(budget) = limits.budget {
         step.reading.words = format!("its budget of {} is not added", time(budget));
     }
     if let Some(budget) = limits.budget.filter(|ns| value.amount > ns / SECOND) {
         step.doubt = Some(format!("This step is over its budget of {}.", time(budget)));
     }
-    step.value = Some(value).filter(|it| !step.head && (step.many == Amount::Once || !it.varies()));
-    Ok(step)
 }

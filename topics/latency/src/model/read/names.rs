@@ -1,5 +1,5 @@
-//! Decides which numbers and signs are a part of a step's name. All others must be used in its
-//! calculation.
+//! Decides which numbers and signs are a part of a step's name, such as the 1.3 in `TLS 1.3 30 ms`,
+//! and marks them as `Kind::Name`. All others must be used in the step's calculation.
 
 use super::token::{Kind, Token, at, before, has};
 use super::vocabulary::{
@@ -11,10 +11,10 @@ const YEARS: std::ops::Range<f64> = 1990.0..2100.0;
 
 /// The index of the colon that ends the step's name: the last one before any time.
 pub fn colon(line: &str, tokens: &[Token]) -> Option<usize> {
-    let is_colon = |it: &Token| {
-        it.is(":") && line.get(it.span.end..).is_some_and(|rest| rest.starts_with(' '))
+    let is_colon = |token: &Token| {
+        token.is(":") && line.get(token.span.end..).is_some_and(|rest| rest.starts_with(' '))
     };
-    tokens[..tokens.iter().take_while(|it| !it.is_time()).count()].iter().rposition(is_colon)
+    tokens[..tokens.iter().take_while(|token| !token.is_time()).count()].iter().rposition(is_colon)
 }
 
 /// Marks `1.3` in “TLS 1.3”, and the signs in “TCP + TLS: 5 ms”.
@@ -24,7 +24,7 @@ pub fn mark_in_line(tokens: &mut [Token], colon: Option<usize>) {
         let calculation =
             colon.filter(|colon| index < *colon).map_or(&[][..], |colon| &tokens[colon..]);
         let is_repeated =
-            calculation.iter().any(|it| it.kind == tokens[index].kind) && !has(tokens, EACH);
+            calculation.iter().any(|token| token.kind == tokens[index].kind) && !has(tokens, EACH);
         if tokens[index].is_count()
             && !is_multiplied(tokens, index)
             && (is_repeated || identifies(tokens, index))
@@ -32,44 +32,60 @@ pub fn mark_in_line(tokens: &mut [Token], colon: Option<usize>) {
             tokens[index].kind = Kind::Name;
         }
     }
+
     let label = &mut tokens[..colon.unwrap_or(0)];
     if !label.iter().any(Token::is_operand) {
-        label.iter_mut().filter(|it| !it.is(PARALLEL)).for_each(|it| it.kind = Kind::Name);
+        for token in label.iter_mut().filter(|token| !token.is(PARALLEL)) {
+            token.kind = Kind::Name;
+        }
     }
 }
 
+/// Whether the token has `×`, `÷` or `^` beside it.
 fn is_multiplied(tokens: &[Token], index: usize) -> bool {
     [before(tokens, index), at(tokens, index + 1)]
         .iter()
-        .any(|it| matches!(it.kind, Kind::Times | Kind::Over | Kind::Power))
+        .any(|token| matches!(token.kind, Kind::Times | Kind::Over | Kind::Power))
 }
 
-/// Whether a number says which one is meant.
+/// Whether the number at `index` identifies something (“shard 2”, “HTTP 404”), and counts nothing.
+/// The first rule that applies decides.
 fn identifies(tokens: &[Token], index: usize) -> bool {
     let number = &tokens[index];
     let previous = before(tokens, index);
     let after = &tokens[index + 1..];
     let next = at(after, 0);
-    let nouns = after.iter().take_while(|it| it.is_word()).count();
-    let counts = after[..nouns]
+
+    // Look at the words after the number: a plural (“3 calls”), or an operator after them (“3 hop @
+    // 5 ms”), suggests a count.
+    let nouns = after.iter().take_while(|token| token.is_word()).count();
+    let is_counted_noun = after[..nouns]
         .iter()
-        .any(|it| is_countable(it.text) || it.is(PARALLEL) || it.is(ROUND_TRIP));
+        .any(|token| is_countable(token.text) || token.is(PARALLEL) || token.is(ROUND_TRIP));
     let is_factor = matches!(at(after, nouns).kind, Kind::Times | Kind::Over)
         || has(&after[..after.len().min(nouns + 1)], "at @ of");
+
+    // As in “4G” and “4K page”.
     if is_among(number.text, MOBILE_NETWORKS)
-        || (is_among(number.text, "4K 8K") && (previous.is_count() || (!counts && !is_factor)))
+        || (is_among(number.text, "4K 8K")
+            && (previous.is_count() || (!is_counted_noun && !is_factor)))
     {
         return true;
     }
     // As in “TLS 2 RTT”, where another line gives the RTT.
-    if next.value().is_some_and(|it| it.is_reference) && !is_among(number.text, "1.1 1.2 1.3") {
+    if next.value().is_some_and(|value| value.is_reference) && !is_among(number.text, "1.1 1.2 1.3")
+    {
         return false;
     }
+
+    // As in “acks=1” and “top 10”.
     let is_setting =
         previous.is("=") && before(tokens, index - 1).is("acks rf w r quorum id limit");
     if is_setting || (previous.is("top limit") && !is_factor && !has(tokens, EACH)) {
         return true;
     }
+
+    // A number at the end of the line or of a bracket: “in 2012”, “(shard 2)”.
     if next.kind == Kind::Close || after.is_empty() {
         let is_year =
             YEARS.contains(&number.amount()) && (next.kind == Kind::Close || previous.is("in"));
@@ -77,16 +93,22 @@ fn identifies(tokens: &[Token], index: usize) -> bool {
         return ((is_year && !previous.is_operator()) || is_in_remark)
             && !has(tokens, "max min ceil floor log2 log10 sqrt");
     }
+
+    // A number in words always counts, and so does a whole number before a `+`.
     if !number.text.starts_with(|letter: char| letter.is_ascii_digit())
         || (next.kind == Kind::Plus && !number.text.contains('.'))
     {
         return false;
     }
+
+    // As in “301 redirect” and “db 1 5 ms”.
     if (is_among(number.text, STATUS_CODES) && next.is("ok redirect response error not"))
         || (number.text == "1" && previous.is_word() && next.is_time())
     {
         return true;
     }
+
+    // As in “shard 2” and “TLS 1.3”, but not “server 3 calls”.
     if (previous.is(NUMBERED) && !is_factor)
         || previous.is("http https tls ssl route step stage phase")
     {
@@ -96,27 +118,36 @@ fn identifies(tokens: &[Token], index: usize) -> bool {
         let has_other_count = after.iter().any(Token::is_count);
         return !is_listed
             && (has_other_count || !has(after, EACH))
-            && (!counts || (number.text.contains('.') && !next.is("rtt rtts round")));
+            && (!is_counted_noun || (number.text.contains('.') && !next.is("rtt rtts round")));
     }
+
+    // As in “retries 3” and “fan-out 20”.
     let repeats = is_countable(previous.text)
         || previous.is("retry repeat loop fanout fan-out")
         || previous.is(PARALLEL);
-    if counts || repeats || has(tokens, EACH) {
+    if is_counted_noun || repeats || has(tokens, EACH) {
         return false;
     }
     // “Kafka 3 produce 5 ms” has a version, but “db 3 cache 5 ms” lacks a unit.
     let is_version =
         previous.text.starts_with(char::is_uppercase) && next.text.starts_with(char::is_lowercase);
     let is_version = is_version && !is_factor && !next.is("and then") && at(after, nouns).is_time();
+
+    // A number in a label, as in “db 2: 5 ms”, is a part of it.
     (next.is(":") && (index == 0 || previous.is_word()))
         || (nouns > 0 && at(after, nouns).is(":") && !is_factor)
         || is_version
 }
 
-/// Marks what describes a time that is given: “read 1 MB 30 ms”, “100 rows in 5 ms”, “SELECT * FROM
-/// t 5 ms”.
+/// Marks the tokens of one term that are a part of the name.
 pub fn mark_in_product(tokens: &mut [Token]) {
-    for index in 0..tokens.iter().take_while(|it| !it.is_operand()).count() {
+    mark_signs_in_name(tokens);
+    mark_descriptions_of_time(tokens);
+}
+
+/// Marks the false operators before the first number: “service X”, “SELECT *”, “GET /”.
+fn mark_signs_in_name(tokens: &mut [Token]) {
+    for index in 0..tokens.iter().take_while(|token| !token.is_operand()).count() {
         let previous = before(tokens, index);
         let next = at(tokens, index + 1);
         let is_name = match tokens[index].text {
@@ -131,32 +162,46 @@ pub fn mark_in_product(tokens: &mut [Token]) {
             tokens[index].kind = Kind::Name;
         }
     }
+}
+
+/// Marks the sizes and counts that only describe a given time: “read 1 MB 30 ms”, “100 rows in
+/// 5 ms”.
+fn mark_descriptions_of_time(tokens: &mut [Token]) {
     let Some(time) = tokens.iter().position(Token::is_time) else { return };
     let has_count = tokens.iter().any(Token::is_count);
-    if tokens.iter().any(|it| it.kind == Kind::Over) || (has(tokens, EACH) && !has_count) {
+    if tokens.iter().any(|token| token.kind == Kind::Over) || (has(tokens, EACH) && !has_count) {
         return;
     }
+
+    // Whether the time is for all items together, as in “100 rows in 5 ms”.
     let is_total = (has(tokens, IN_ALL) && !at(tokens, 0).is(IN_ALL))
         || before(tokens, time).is("in")
         || at(tokens, time + 1).is("for");
     let is_total = is_total && !has(tokens, EACH);
+
     // A time after a size and a bandwidth is that of the transfer only if it is about right.
-    let is_extra =
-        match (tokens.iter().find(|it| it.is_size()), tokens.iter().find(|it| it.is_speed())) {
-            (Some(size), Some(speed)) => {
-                !(0.9..1.5).contains(&(tokens[time].amount() * speed.amount() / size.amount()))
-            }
-            _ => false,
-        };
-    let is_extra = is_extra && !before(tokens, time).is(":");
+    // Otherwise it is an extra, and all three stay operands.
+    let is_extra_time = match (
+        tokens.iter().find(|token| token.is_size()),
+        tokens.iter().find(|token| token.is_speed()),
+    ) {
+        (Some(size), Some(speed)) => {
+            !(0.9..1.5).contains(&(tokens[time].amount() * speed.amount() / size.amount()))
+        }
+        _ => false,
+    };
+    let is_extra_time = is_extra_time && !before(tokens, time).is(":");
+
     for index in 0..tokens.len() {
         let token = &tokens[index];
         let is_factor = tokens[index.min(time)..index.max(time)].iter().any(Token::is_operator);
         // As in “1 MB in blocks: 4 × 5 ms”.
-        let mut following = tokens[index.min(time)..time].iter().take_while(|it| !it.is_operator());
+        let mut following =
+            tokens[index.min(time)..time].iter().take_while(|token| !token.is_operator());
         let is_counted_before = following.any(Token::is_count);
-        let describes =
-            (token.is_size() || token.is_speed()) && !is_extra && (!is_factor || is_counted_before);
+        let describes = (token.is_size() || token.is_speed())
+            && !is_extra_time
+            && (!is_factor || is_counted_before);
         if describes
             || (token.is_count() && is_total && !is_factor && !is_multiplied(tokens, index))
         {

@@ -1,5 +1,6 @@
-//! Joins tokens that are one operand or operator: `two hundred`, `divided by`, `5 to 9 ms`,
-//! `10 ms p99 60 ms`.
+//! Joins tokens that together are one operand or operator: `two hundred`, `divided by`, `5 to 9
+//! ms`, `10 ms p99 60 ms`. Each kind of phrase has a `Rule`, and `join` passes over the line once
+//! for each.
 
 use super::known::named;
 use super::problem::Problem;
@@ -15,14 +16,17 @@ use crate::model::show::time;
 use quantity::{Dimension, Unit, magnitude};
 use std::rc::Rc;
 
-/// How many tokens a phrase has, and what it is.
+/// The number of tokens in a phrase and the kind of the token that replaces them. `None` if no
+/// phrase begins here.
 type Match = Result<Option<(usize, Kind)>, Problem>;
-/// Takes the line, the tokens before a place, and those from there on.
+/// Looks for a phrase at one position. It gets the line, the tokens before the position, and those
+/// from there on.
 type Rule<'a> = &'a dyn Fn(&str, &[Token], &[Token]) -> Match;
 
 /// The most tokens in a name of the table.
 const LONGEST_NAME: usize = 6;
 
+/// Replaces each phrase with a single token.
 pub fn join<'a>(
     line: &'a str,
     mut tokens: Vec<Token<'a>>,
@@ -30,7 +34,7 @@ pub fn join<'a>(
 ) -> Result<Vec<Token<'a>>, Problem> {
     let name: Rule = &|line, earlier, rest| full_name(line, earlier, rest, numbers);
     let rules: [Rule; 7] =
-        [&fibre, name, &spelt_number, &spelt_operator, &two_readings, &range, &percentiles];
+        [&fibre, name, &spelt_number, &spelt_operator, &refuse_ambiguous, &range, &percentiles];
     for rule in rules {
         let mut joined = Vec::new();
         let mut rest = tokens.as_slice();
@@ -54,19 +58,22 @@ fn operand(length: usize, value: Value) -> Match {
     Ok(Some((length, Kind::Operand(Rc::new(value)))))
 }
 
+/// Whether an operand may begin here: at the start or after an operator, and not in the label.
 fn begins_operand(earlier: &[Token], rest: &[Token]) -> bool {
-    let may_precede =
-        |it: &Token| it.is_operator() || it.is_count() || it.kind == Kind::Open || it.is(": = ,");
+    let may_precede = |token: &Token| {
+        token.is_operator() || token.is_count() || token.kind == Kind::Open || token.is(": = ,")
+    };
     earlier.last().is_none_or(may_precede) && !has(rest, ":")
 }
 
+/// The time of light between two cities, as in `fibre London – Sydney`.
 fn fibre(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
     if !at(rest, 0).is("fibre fiber") || !begins_operand(earlier, rest) {
         return Ok(None);
     }
     let length = rest
         .iter()
-        .take_while(|it| !matches!(it.kind, Kind::Plus | Kind::Times | Kind::Close))
+        .take_while(|token| !matches!(token.kind, Kind::Plus | Kind::Times | Kind::Close))
         .count();
     let span = span_of(&rest[..length]);
     let route = &rest[1..length];
@@ -93,8 +100,8 @@ fn full_name(line: &str, earlier: &[Token], rest: &[Token], numbers: NumberSet) 
         let (name, after) = rest.split_at(length);
         let ends =
             |next: &Token| next.kind == Kind::Plus || (next.is(",") && at(after, 1).is_word());
-        if (after.first().is_none_or(ends) || after.iter().all(|it| it.kind == Kind::Close))
-            && name.iter().any(|it| it.is_size() || it.is(","))
+        if (after.first().is_none_or(ends) || after.iter().all(|token| token.kind == Kind::Close))
+            && name.iter().any(|token| token.is_size() || token.is(","))
             && let Some(value) =
                 named(text_of(line, name)).and_then(|row| Value::of_row(row, numbers))
         {
@@ -104,12 +111,17 @@ fn full_name(line: &str, earlier: &[Token], rest: &[Token], numbers: NumberSet) 
     Ok(None)
 }
 
-/// A number in words is a number only where it counts something, so not in “two phase commit”.
+/// A number in words, or a unit without a number. Words are a number only where they count
+/// something, so not in “two phase commit”.
 fn spelt_number(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
     let previous = before(earlier, earlier.len());
     let first = at(rest, 0);
-    let unit_at =
-        |index: usize| Unit::named(at(rest, index).text).filter(|_| at(rest, index).text.len() > 1);
+    let unit_at = |index: usize| {
+        let word = at(rest, index).text;
+        if word.len() > 1 { Unit::named(word) } else { None }
+    };
+
+    // The unit of “2 ms per MB”.
     if (previous.is("per") || previous.kind == Kind::Over)
         && let Some(unit) = unit_at(0).filter(|unit| unit.dimension == Dimension::DATA)
     {
@@ -122,6 +134,7 @@ fn spelt_number(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
     {
         return operand(1, measure(1.0, Some(unit), first.text));
     }
+    // Multiples and fractions: “twice”, “half of”, “a third of”.
     let scales = at(rest, 1).is_operand() || at(rest, 1).is("of a an the") || rest.len() == 1;
     for (words, before_operand, factor) in [
         ("twice doubled", "double", 2.0),
@@ -137,30 +150,24 @@ fn spelt_number(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
             return operand(1, Value::count(1.0 / parts));
         }
     }
-    let mut number = 0.0;
-    let mut length = usize::from(first.is("a an"));
-    while let Some(word) = rest.get(length).filter(|it| it.is_word() && it.text.len() > 2) {
-        let factor = if word.is("dozen") { Some(12.0) } else { magnitude(word.text) };
-        match (
-            number_word(word.text),
-            factor.filter(|factor| *factor > number && !word.text.ends_with('s')),
-        ) {
-            (Some(more), _) if number == 0.0 || (number >= 20.0 && more < number) => number += more,
-            (_, Some(factor)) => number = f64::max(number, 1.0) * factor,
-            _ => break,
-        }
-        length += 1;
+    let (number, length) = number_in_words(rest);
+    if length == 0 {
+        return Ok(None);
     }
-    let Some(after) = rest.get(length..).filter(|_| length > 0) else { return Ok(None) };
+    let after = rest.get(length..).unwrap_or_default();
     // “A second call 5 ms” has its time elsewhere.
-    if let Some(unit) = unit_at(length).filter(|_| number > 1.0 || !at(after, 1).is_word()) {
+    if let Some(unit) = unit_at(length)
+        && (number > 1.0 || !at(after, 1).is_word())
+    {
         return operand(
             length + 1,
             measure(number.max(1.0), Some(unit), text_of(line, &rest[..=length])),
         );
     }
-    let counts = after.iter().take_while(|it| it.is_word()).any(|it| is_countable(it.text))
-        || has(after, EACH);
+
+    let counts =
+        after.iter().take_while(|token| token.is_word()).any(|token| is_countable(token.text))
+            || has(after, EACH);
     let next = at(after, 0);
     let multiplies = previous.is_operator()
         || previous.is("times by of")
@@ -173,6 +180,26 @@ fn spelt_number(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
     Ok(None)
 }
 
+/// The number with which the tokens begin, such as “a dozen” or “two hundred fifty”, and how many
+/// tokens it has. A lone “a” has one token and the value 0.
+fn number_in_words(tokens: &[Token]) -> (f64, usize) {
+    let mut number = 0.0;
+    let mut length = if at(tokens, 0).is("a an") { 1 } else { 0 };
+    while let Some(word) = tokens.get(length).filter(|word| word.is_word() && word.text.len() > 2) {
+        let factor = if word.is("dozen") { Some(12.0) } else { magnitude(word.text) };
+        // A plural such as “hundreds” is no exact number.
+        let factor = factor.filter(|factor| *factor > number && !word.text.ends_with('s'));
+        match (number_word(word.text), factor) {
+            (Some(more), _) if number == 0.0 || (number >= 20.0 && more < number) => number += more,
+            (_, Some(factor)) => number = f64::max(number, 1.0) * factor,
+            _ => break,
+        }
+        length += 1;
+    }
+    (number, length)
+}
+
+/// An operator in words, such as “plus” or “divided by”.
 fn spelt_operator(_: &str, earlier: &[Token], rest: &[Token]) -> Match {
     let first = at(rest, 0);
     let next = at(rest, 1);
@@ -180,24 +207,30 @@ fn spelt_operator(_: &str, earlier: &[Token], rest: &[Token]) -> Match {
     let is_times = before(earlier, earlier.len()).is_operand()
         || next.is_count()
         || (follows_operand && next.is_operand());
-    Ok(match () {
-        () if first.is("plus") => Some((1, Kind::Plus)),
-        () if first.is("minus less") && follows_operand && !next.is("than") => {
-            Some((1, Kind::Minus))
-        }
-        () if first.is("times") && is_times => Some((1, Kind::Times)),
-        () if first.is("multiplied") && next.is("by") => Some((2, Kind::Times)),
-        () if first.is("divided") && next.is("by") => Some((2, Kind::Over)),
-        () if first.is("per") && next.is_operand() && follows_operand => Some((1, Kind::Over)),
-        () => None,
+    Ok(if first.is("plus") {
+        Some((1, Kind::Plus))
+    } else if first.is("minus less") && follows_operand && !next.is("than") {
+        Some((1, Kind::Minus))
+    } else if first.is("times") && is_times {
+        Some((1, Kind::Times))
+    } else if first.is("multiplied") && next.is("by") {
+        Some((2, Kind::Times))
+    } else if first.is("divided") && next.is("by") {
+        Some((2, Kind::Over))
+    } else if first.is("per") && next.is_operand() && follows_operand {
+        Some((1, Kind::Over))
+    } else {
+        None
     })
 }
 
-fn two_readings(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
+/// Refuses phrases that have more than one meaning, such as “each way”, “3-5 calls” and “10 ± 2
+/// ms”. It never matches.
+fn refuse_ambiguous(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
     match rest {
         [each, way, ..] if each.is("each both") && way.is("way ways direction directions") => {
             if !earlier.iter().any(Token::is_time)
-                || earlier.iter().chain(rest).any(|it| it.kind == Kind::Times)
+                || earlier.iter().chain(rest).any(|token| token.kind == Kind::Times)
             {
                 return Ok(None);
             }
@@ -219,7 +252,8 @@ fn two_readings(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
             Err(problem.asking("How many?", &[low.text.into(), high.text.into()]))
         }
         [word, ..]
-            if word.is("faster speedup") && earlier.iter().any(|it| it.kind == Kind::Times) =>
+            if word.is("faster speedup")
+                && earlier.iter().any(|token| token.kind == Kind::Times) =>
         {
             Err(Problem::quoting(
                 &word.span,
@@ -256,8 +290,8 @@ fn two_readings(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
 
 /// Two times in ns, of which the first may leave its unit to the second.
 fn ends(first: &Token, last: &Token) -> Option<(f64, f64)> {
-    first.value().filter(|it| !it.is_reference)?;
-    let high = last.value().filter(|it| !it.is_reference)?.fixed_ns()?;
+    first.value().filter(|value| !value.is_reference)?;
+    let high = last.value().filter(|value| !value.is_reference)?.fixed_ns()?;
     let low = if first.is_count() {
         unit_of(last)?.convert(first.amount(), Unit::NANOSECOND)
     } else {
@@ -266,6 +300,7 @@ fn ends(first: &Token, last: &Token) -> Option<(f64, f64)> {
     Some((low?, high))
 }
 
+/// A log-uniform range of times, such as `5 to 9 ms`.
 fn range(_: &str, earlier: &[Token], rest: &[Token]) -> Match {
     let [first, sign, last, ..] = rest else { return Ok(None) };
     let Some((low, high)) = ends(first, last) else { return Ok(None) };
@@ -293,6 +328,7 @@ fn range(_: &str, earlier: &[Token], rest: &[Token]) -> Match {
     if !(is_dash || sign.is(".. ... … to") || (sign.is("and") && previous.is("between"))) {
         return Ok(None);
     }
+
     let span = span_of(&rest[..3]);
     if low <= 0.0 {
         return Err(Problem::new(&span, "a range has to begin above 0"));
@@ -303,7 +339,7 @@ fn range(_: &str, earlier: &[Token], rest: &[Token]) -> Match {
     operand(3, Value::time(Distribution::LogUniform(low, high), String::new()))
 }
 
-/// A time or a percentile, and the number of tokens up to its end.
+/// A time in ns or a percentile from 0 to 1, and the number of tokens up to its end.
 #[derive(Clone, Copy)]
 enum Mark {
     Time(f64, usize),
@@ -318,27 +354,31 @@ fn marks(tokens: &[Token]) -> Vec<Mark> {
             .is(", ; : = < ≤ at @ in is of and with a but avg average mean typical typically \
                  latency")
             || matches!(token.kind, Kind::Open | Kind::Close | Kind::Over);
-        match (&token.kind, token.value().and_then(Value::fixed_ns)) {
-            (Kind::Percentile(share), _) => marks.push(Mark::Share(*share, index + 1)),
-            (_, Some(ns)) => marks.push(Mark::Time(ns, index + 1)),
-            _ if token.is_percent()
-                && !at(tokens, 0).is_time()
-                && !at(tokens, index + 1).is("of at @") =>
-            {
-                marks.push(Mark::Share(token.amount(), index + 1));
-            }
-            _ if is_filler && index > 0 => {}
-            _ => break,
+        // In “10% of 50 ms” and “5 ms 10%”, the percentage is no percentile.
+        let is_percentile =
+            token.is_percent() && !at(tokens, 0).is_time() && !at(tokens, index + 1).is("of at @");
+
+        if let Kind::Percentile(share) = token.kind {
+            marks.push(Mark::Share(share, index + 1));
+        } else if let Some(ns) = token.value().and_then(Value::fixed_ns) {
+            marks.push(Mark::Time(ns, index + 1));
+        } else if is_percentile {
+            marks.push(Mark::Share(token.amount(), index + 1));
+        } else if !is_filler || index == 0 {
+            break;
         }
     }
     marks
 }
 
+/// A distribution given by percentiles, such as `10 ms p99 60 ms` or `p50 1 ms, p90 4 ms`.
 fn percentiles(_: &str, _: &[Token], rest: &[Token]) -> Match {
     use Mark::{Share, Time};
     let marks = marks(rest);
     let mut points = Vec::new();
     let mut length = 0;
+
+    // A first time without a percentile of its own is the median.
     let bare_median = match marks.as_slice() {
         [Time(ns, _), Time(..), Share(share, _)] if *share > 0.5 => Some(*ns),
         [Time(ns, _), Share(share, _), Time(..), ..]
@@ -349,6 +389,8 @@ fn percentiles(_: &str, _: &[Token], rest: &[Token]) -> Match {
         _ => None,
     };
     points.extend(bare_median.map(|ns| (0.5, ns)));
+
+    // The other marks come in pairs, in either order. `points` stays sorted by share.
     for pair in marks[points.len()..].chunks(2) {
         let ([Share(share, _), Time(ns, end)] | [Time(ns, _), Share(share, end)]) = *pair else {
             break;
@@ -356,9 +398,11 @@ fn percentiles(_: &str, _: &[Token], rest: &[Token]) -> Match {
         points.insert(points.iter().filter(|(earlier, _)| *earlier < share).count(), (share, ns));
         length = end;
     }
-    let count = |kind: Kind| rest[..length].iter().filter(|it| it.kind == kind).count();
-    length +=
-        usize::from(count(Kind::Open) > count(Kind::Close) && at(rest, length).kind == Kind::Close);
+    let count = |kind: Kind| rest[..length].iter().filter(|token| token.kind == kind).count();
+    // The phrase `10 ms (p99 60 ms)` includes its closing bracket.
+    if count(Kind::Open) > count(Kind::Close) && at(rest, length).kind == Kind::Close {
+        length += 1;
+    }
     let first = at(rest, 0);
     let fail = |why: &str| Err(Problem::new(&span_of(&rest[..length.max(1)]), why));
     let time = match *points.as_slice() {
@@ -383,13 +427,15 @@ fn percentiles(_: &str, _: &[Token], rest: &[Token]) -> Match {
         [(0.5, median), (0.99, p99)] if bare_median.is_some() && median > 0.0 => {
             Distribution::LogNormal(median, p99)
         }
-        _ if points.windows(2).any(|pair| pair[0].0 == pair[1].0) => {
-            return fail("a percentile is given twice");
+        _ => {
+            if points.windows(2).any(|pair| pair[0].0 == pair[1].0) {
+                return fail("a percentile is given twice");
+            }
+            let Some(known) = Percentiles::new(points) else {
+                return fail("the times must be above 0, and rise with their percentiles");
+            };
+            Distribution::Measured(Rc::new(known))
         }
-        _ => match Percentiles::new(points) {
-            Some(known) => Distribution::Measured(Rc::new(known)),
-            None => return fail("the times must be above 0, and rise with their percentiles"),
-        },
     };
     operand(length, Value::time(time, String::new()))
 }

@@ -1,4 +1,4 @@
-//! Why a line cannot be read.
+//! Why a line cannot be read, and what the user could write instead.
 
 use crate::model::reading::{Choice, Question};
 use std::ops::Range;
@@ -13,6 +13,7 @@ pub const NO_TIME: &str = "a time is missing here: write one, such as “20 ms�
 pub struct Problem {
     pub span: Span,
     pub why: String,
+    /// For an ambiguous line, what to ask the user, such as “Which unit?”.
     question: &'static str,
     /// The texts that could replace the span.
     replacements: Vec<String>,
@@ -27,11 +28,16 @@ impl Problem {
         Problem::new(span, &format!("“{quote}” {why}"))
     }
 
+    /// Adds a question, whose answers are texts that could replace the span.
     pub fn asking(self, question: &'static str, replacements: &[String]) -> Problem {
         let why = format!(
             "{}: write “{}”",
             self.why,
-            replacements.iter().map(|it| it.trim()).collect::<Vec<_>>().join("” or “")
+            replacements
+                .iter()
+                .map(|replacement| replacement.trim())
+                .collect::<Vec<_>>()
+                .join("” or “")
         );
         Problem { why, question, replacements: replacements.to_vec(), ..self }
     }
@@ -45,13 +51,14 @@ impl Problem {
             .unwrap_or(text)
     }
 
-    /// `start` is the position in `line` of the text that was read.
+    /// The question, with the whole `line` as each answer would rewrite it. `start` is the position
+    /// in `line` of the text that was read.
     pub fn question(&self, line: &str, start: usize) -> Option<Question> {
         let before = line.get(..start + self.span.start)?;
         let after = line.get(start + self.span.end..)?;
         let choice = |text: &String| Choice {
             label: text.trim().into(),
-            line: [before, text, after].concat(),
+            line: format!("{before}{text}{after}"),
         };
         let choices: Vec<_> = self.replacements.iter().map(choice).collect();
         if choices.is_empty() { None } else { Some(Question { text: self.question, choices }) }

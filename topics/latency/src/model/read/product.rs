@@ -1,5 +1,6 @@
-//! Reads one term of a sum. Its operators may be words or missing: `10 calls @ 15 ms`,
-//! `5 MB over 100 Mbps`.
+//! Calculates one term of a sum, which is a product of operands. Its operators may be words or
+//! missing: `10 calls @ 15 ms`, `5 MB over 100 Mbps`. Where they cannot be inferred, the `Problem`
+//! says what to write.
 
 use super::phrase::text_of;
 use super::problem::{NO_TIME, Problem, Span};
@@ -36,55 +37,55 @@ pub fn parallel_word(tokens: &[Token]) -> Option<usize> {
 }
 
 impl<'a> Parser<'a> {
+    /// The value of the tokens of one term.
     pub fn product(&mut self, typed: &[Token<'a>]) -> Result<Value, Problem> {
         let span = span_of(typed);
+
+        // Without a time, the words may name a known number, as in `30 disk seeks`.
         let needs_time =
-            !typed.iter().any(|it| it.is_time() || it.is_speed()) && !self.takes_any_unit;
+            !typed.iter().any(|token| token.is_time() || token.is_speed()) && !self.takes_any_unit;
         let resolved =
             if needs_time { known::resolved(self.line, typed, self.numbers) } else { None };
         if let Some(resolved) = &resolved {
             let is_used = |size: &Token| !resolved.iter().any(|left| left.span == size.span);
             self.described_sizes.extend(
-                typed.iter().filter(|it| it.is_size() && is_used(it)).map(|it| it.span.clone()),
+                typed
+                    .iter()
+                    .filter(|token| token.is_size() && is_used(token))
+                    .map(|token| token.span.clone()),
             );
         }
         let mut tokens = resolved.unwrap_or_else(|| typed.to_vec());
         self.mark_per(&mut tokens);
         names::mark_in_product(&mut tokens);
-        let places: Vec<_> =
+
+        let operand_indices: Vec<_> =
             (0..tokens.len()).filter(|index| tokens[*index].is_operand()).collect();
-        let (Some(&first), Some(&last)) = (places.first(), places.last()) else {
+        let (Some(&first), Some(&last)) = (operand_indices.first(), operand_indices.last()) else {
             return Err(Problem::new(&span, NO_TIME));
         };
+
         self.note_used(&tokens);
-        for row in tokens.iter().filter_map(|it| it.value()?.known) {
+        for row in tokens.iter().filter_map(|token| token.value()?.known) {
             if !self.known_rows.contains(&row) {
                 self.known_rows.push(row);
             }
         }
-        // A sign outside the operands belongs to the count beside it: “x3 20 ms”, “20 ms, 3 times”.
-        for index in
-            (0..first).chain(last..tokens.len()).filter(|index| tokens[*index].is_operator())
+        if needs_time
+            && !tokens.iter().any(Token::is_time)
+            && outer_signs(&tokens, first, last).next().is_some()
         {
-            let sign = &tokens[index];
-            let has_count = (before(&tokens, index).is_count()
-                && !before(&tokens, last).is_operator())
-                || at(&tokens, index + 1).is_count();
-            if needs_time && !tokens.iter().any(Token::is_time) {
-                return Err(Problem::new(&span, NO_TIME));
-            }
-            if sign.kind != Kind::Times || (!has_count && sign.text != "times") {
-                return Err(Problem::quoting(
-                    &sign.span,
-                    sign.text,
-                    "needs a number on both sides",
-                ));
-            }
+            return Err(Problem::new(&span, NO_TIME));
         }
-        let fans_out = has(&tokens, FAN_OUT) && !tokens.iter().any(|it| it.text == "×");
+        check_outer_signs(&tokens, first, last)?;
+
+        let fans_out = has(&tokens, FAN_OUT) && !tokens.iter().any(|token| token.text == "×");
         let is_parallel =
             (parallel_word(&tokens).is_some() || fans_out) && tokens.iter().any(Token::is_count);
-        let mut factors: Vec<_> = tokens.iter().filter_map(|it| Some(("", it.value()?))).collect();
+        let mut factors: Vec<_> =
+            tokens.iter().filter_map(|token| Some(("", token.value()?))).collect();
+
+        // A bandwidth before a size, as in “at 1 Gbps, send 5 MB”.
         if let [(_, speed), (_, size)] = *factors.as_slice()
             && speed.is_speed()
             && size.dimension == Dimension::DATA
@@ -92,9 +93,9 @@ impl<'a> Parser<'a> {
         {
             return multiplied(&[("", size), (OVER, speed)], &span);
         }
-        for (factor, pair) in factors.iter_mut().skip(1).zip(places.windows(2)) {
+        for (factor, pair) in factors.iter_mut().skip(1).zip(operand_indices.windows(2)) {
             factor.0 = operator(&tokens, pair[0], pair[1], is_parallel)
-                .ok_or_else(|| self.unrelated(&tokens, pair[0], pair[1]))?;
+                .ok_or_else(|| self.missing_operator(&tokens, pair[0], pair[1]))?;
         }
         // “100 × 5 ms / 4 parallel workers” has done the division itself.
         if is_parallel && !factors.iter().any(|(sign, value)| *sign == OVER && value.is_count()) {
@@ -123,27 +124,30 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Why nothing connects two operands.
-    fn unrelated(&self, tokens: &[Token], left: usize, right: usize) -> Problem {
+    /// The problem with two operands that no operator connects. `left` and `right` are their
+    /// indices.
+    fn missing_operator(&self, tokens: &[Token], left: usize, right: usize) -> Problem {
         let span = tokens[left].span.start.min(tokens[right].span.start)..tokens[right].span.end;
         let pair = [&tokens[left], &tokens[right]];
         if tokens[left..right].iter().any(Token::is_operator) {
             return Problem::new(&span, "a number is missing between two operators");
         }
+
+        // A time and the term's only count, as in “3 calls 20 ms” or “db 3 20 ms”.
         if let Some(count) = [left, right].into_iter().find(|index| tokens[*index].is_count())
-            && let Some(time) = pair.iter().find(|it| it.is_time())
-            && tokens.iter().filter(|it| it.is_count()).count() == 1
+            && let Some(time) = pair.iter().find(|token| token.is_time())
+            && tokens.iter().filter(|token| token.is_count()).count() == 1
         {
             let number = &tokens[count];
             if tokens[count + 1..]
                 .iter()
-                .take_while(|it| it.is_word())
-                .any(|it| is_countable(it.text))
+                .take_while(|token| token.is_word())
+                .any(|token| is_countable(token.text))
             {
                 if count == right && number.amount() == 1.0 {
                     return Problem::quoting(&span, time.text, UNCLEAR_SINGLE);
                 }
-                let choices = [" each", " in total"].map(|word| [time.text, word].concat());
+                let choices = [" each", " in total"].map(|word| format!("{}{word}", time.text));
                 let why = format!("may be for one or for all {}", number.text);
                 return Problem::quoting(&time.span, time.text, &why)
                     .asking("Each, or in total?", &choices);
@@ -163,13 +167,14 @@ impl<'a> Parser<'a> {
             );
             return problem.asking("What is this number?", &choices);
         }
+
         if parallel_word(tokens).is_some() {
             return Problem::new(&span, UNCLEAR_PARALLEL);
         }
-        if pair.iter().all(|it| it.is_time())
-            && tokens[left..right].iter().all(|it| it.kind != Kind::Name && !it.is("="))
+        if pair.iter().all(|token| token.is_time())
+            && tokens[left..right].iter().all(|token| token.kind != Kind::Name && !token.is("="))
         {
-            let choices = [" +", " ||"].map(|sign| [pair[0].text, sign].concat());
+            let choices = [" +", " ||"].map(|sign| format!("{}{sign}", pair[0].text));
             let problem = Problem::quoting(
                 &pair[0].span,
                 pair[0].text,
@@ -177,19 +182,18 @@ impl<'a> Parser<'a> {
             );
             return problem.asking("In series, or in parallel?", &choices);
         }
-        if pair.iter().any(|it| it.is_percent()) && pair.iter().any(|it| it.is_time()) {
+        if pair.iter().any(|token| token.is_percent()) && pair.iter().any(|token| token.is_time()) {
             return Problem::new(
                 &span,
                 "a share needs an operator: write “10% × 50 ms” for the mean, or a group under \
                  “cache 1 ms, hit 90%, else:”",
             );
         }
-        let why = [
-            "and “",
-            pair[1].text,
-            "” need an operator such as + or × between them; a remark begins with #",
-        ];
-        Problem::quoting(&span, pair[0].text, &why.concat())
+        let why = format!(
+            "and “{}” need an operator such as + or × between them; a remark begins with #",
+            pair[1].text
+        );
+        Problem::quoting(&span, pair[0].text, &why)
     }
 
     /// Why these tokens, which have this value, are not a time.
@@ -197,63 +201,92 @@ impl<'a> Parser<'a> {
         let span = span_of(tokens);
         let last = tokens.iter().rposition(Token::is_operand).unwrap_or(0);
         let number = at(tokens, last);
-        let noun = at(tokens, last + 1);
         let why = match value.dimension {
             Dimension::DATA => "is a size, not a time: add a bandwidth, such as “over 100 Mbps”",
             Dimension::BANDWIDTH => {
                 "is a bandwidth, not a time: add a size, such as “5 MB over 100 Mbps”"
             }
             Dimension::RATE => "is a rate, not a time: write how long one takes, such as “20 ms”",
-            _ if !value.is_count() || !number.is_count() || tokens.iter().any(Token::is_time) => {
+            _ => {
+                if value.is_count() && number.is_count() && !tokens.iter().any(Token::is_time) {
+                    return missing_unit(self.line, tokens, last);
+                }
                 "is not a time: check its units"
             }
-            _ if has(tokens, ROUND_TRIP) && noun.is_word() => {
-                let choices = [" × 500 µs", " × 60 ms", " × 150 ms"]
-                    .map(|time| [text_of(self.line, tokens), time].concat());
-                return Problem::new(&span, "the time of one trip is missing")
-                    .asking("How long is one?", &choices);
-            }
-            _ if noun.is_word() && at(tokens, last + 2).is_word() => {
-                return Problem::new(&span, NO_TIME);
-            }
-            _ if noun.is_word() => {
-                return Problem::quoting(
-                    &span,
-                    noun.text,
-                    "is not a unit of time: write ns, µs, ms, s, min or h",
-                );
-            }
-            _ => return which_unit(number),
         };
         Problem::quoting(&span, &value.shown, why)
     }
 }
 
+/// The indices of the operators before the `first` operand and after the `last`.
+fn outer_signs(tokens: &[Token], first: usize, last: usize) -> impl Iterator<Item = usize> {
+    (0..first).chain(last..tokens.len()).filter(|index| tokens[*index].is_operator())
+}
+
+/// An operator outside the operands must be the `×` of a count: “x3 20 ms”, “20 ms, 3 times”.
+fn check_outer_signs(tokens: &[Token], first: usize, last: usize) -> Result<(), Problem> {
+    for index in outer_signs(tokens, first, last) {
+        let sign = &tokens[index];
+        let follows_count = before(tokens, index).is_count() && !before(tokens, last).is_operator();
+        let has_count = follows_count || at(tokens, index + 1).is_count();
+        if sign.kind != Kind::Times || (!has_count && sign.text != "times") {
+            return Err(Problem::quoting(&sign.span, sign.text, "needs a number on both sides"));
+        }
+    }
+    Ok(())
+}
+
+/// Asks about a number that is not a time, although it should be. `last` is its index.
+fn missing_unit(line: &str, tokens: &[Token], last: usize) -> Problem {
+    let span = span_of(tokens);
+    let noun = at(tokens, last + 1);
+    if !noun.is_word() {
+        return which_unit(at(tokens, last));
+    }
+    if has(tokens, ROUND_TRIP) {
+        let trips = text_of(line, tokens);
+        let choices = [" × 500 µs", " × 60 ms", " × 150 ms"].map(|time| format!("{trips}{time}"));
+        return Problem::new(&span, "the time of one trip is missing")
+            .asking("How long is one?", &choices);
+    }
+    if at(tokens, last + 2).is_word() {
+        return Problem::new(&span, NO_TIME);
+    }
+    Problem::quoting(&span, noun.text, "is not a unit of time: write ns, µs, ms, s, min or h")
+}
+
 fn which_unit(number: &Token) -> Problem {
-    let choices = [" ms", " µs", " ns"].map(|unit| [number.text, unit].concat());
+    let choices = [" ms", " µs", " ns"].map(|unit| format!("{}{unit}", number.text));
     Problem::quoting(&number.span, number.text, "has no unit").asking("Which unit?", &choices)
 }
 
-/// The operator between the neighbouring operands at two indices, written or implied.
+/// The operator between the neighbouring operands at two indices, written or implied. `None` if it
+/// is unclear.
 fn operator(tokens: &[Token], from: usize, to: usize, is_parallel: bool) -> Option<&'static str> {
     let gap = &tokens[from + 1..to];
-    let mut signs = gap.iter().filter(|it| it.is_operator());
+    let mut signs = gap.iter().filter(|token| token.is_operator());
     if let Some(sign) = signs.next() {
+        // A second operator is allowed only in “3 times × 5 ms”.
+        if signs.any(|other| sign.text != "times" || other.kind != Kind::Times) {
+            return None;
+        }
         return match sign.kind {
-            _ if signs.any(|other| sign.text != "times" || other.kind != Kind::Times) => None,
             Kind::Times => Some(TIMES),
             Kind::Over => Some(OVER),
             Kind::Power => Some(POWER),
             _ => None,
         };
     }
+
+    // No operator is written, so the units and the words must imply one.
     let left = &tokens[from];
     let right = &tokens[to];
     if right.is_speed() && (left.is_size() || left.is_count()) {
         return Some(OVER);
     }
-    let is_adverb =
-        |it: &Token| is_among(it.text, "twice thrice double doubled triple tripled half halved");
+    let is_adverb = |token: &Token| {
+        is_among(token.text, "twice thrice double doubled triple tripled half halved")
+    };
     let is_first = !tokens[..from].iter().any(Token::is_operand);
     let is_last = !tokens[to + 1..].iter().any(Token::is_operand);
     let has_outer_sign = (is_first && left.is_count() && before(tokens, from).kind == Kind::Times)
@@ -267,7 +300,7 @@ fn operator(tokens: &[Token], from: usize, to: usize, is_parallel: bool) -> Opti
                 || is_countable(at(tokens, to + 1).text));
         let is_single = left.amount() == 1.0 && (from == 0 || has(gap, "rtt trip"));
         // “3 round trips, 20 ms RTT” names the trip twice.
-        let trips = tokens[from..].iter().filter(|it| it.is(ROUND_TRIP)).count();
+        let trips = tokens[from..].iter().filter(|token| token.is(ROUND_TRIP)).count();
         is_each
             || trips > 1
             || is_named
@@ -280,11 +313,12 @@ fn operator(tokens: &[Token], from: usize, to: usize, is_parallel: bool) -> Opti
     } else if left.is_size() && right.is_time() {
         at(tokens, to + 1).kind == Kind::Over
     } else {
-        (left.is_count()
+        // As in “3 files of 2 MB” and “10% of 50 ms”.
+        let counts_sizes = left.is_count()
             && right.is_size()
             && !has(tokens, "total")
-            && (is_each || has(gap, "of at @")))
-            || (left.is_percent() && has(gap, "of at @"))
+            && (is_each || has(gap, "of at @"));
+        counts_sizes || (left.is_percent() && has(gap, "of at @"))
     };
     if multiplies || has_outer_sign || is_adverb(left) || is_adverb(right) {
         Some(TIMES)
@@ -293,6 +327,7 @@ fn operator(tokens: &[Token], from: usize, to: usize, is_parallel: bool) -> Opti
     }
 }
 
+/// The value of a count and a time, as in “10 parallel calls × 5 ms”.
 fn in_parallel(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
     let (count, each) = match *factors {
         [(_, count), (TIMES, each)] | [(_, each), (TIMES, count)]
@@ -314,6 +349,8 @@ fn in_parallel(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
     })
 }
 
+/// The product of the factors. If that is one time and plain numbers, it keeps the time's
+/// distribution, and records how often it repeats.
 fn multiplied(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
     if let [(_, only)] = factors {
         return Ok((*only).clone());
@@ -325,6 +362,8 @@ fn multiplied(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
     {
         result.transfer = Some(Transfer { bytes: size.amount, bytes_per_second: speed.amount });
     }
+
+    // Only a product with exactly one time can be a repetition.
     let mut times = factors.iter().filter(|(_, value)| value.is_time());
     let (Some((sign, each)), None, true) = (times.next(), times.next(), result.is_time()) else {
         if factors.iter().any(|(_, value)| value.varies()) {
@@ -335,6 +374,8 @@ fn multiplied(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
         }
         return Ok(result);
     };
+
+    // Find the factor by which that time is multiplied.
     let one = Value::count(1.0);
     let others: Vec<_> = factors
         .iter()
@@ -349,20 +390,24 @@ fn multiplied(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
             Some(Repetition { count, each_ns: each.fixed_ns().unwrap_or(each.amount * SECOND) });
         result.transfer = each.transfer;
     }
+
+    // Show `20 ms × 3` as `3 × 20 ms`.
     if let [(_, first), (TIMES, second)] = factors
         && first.is_time()
     {
         result.shown = [&second.shown, TIMES, &first.shown].concat();
     }
-    match copies(count, span) {
-        Ok(runs) => Ok(Value { runs, delays: each.unrolled(1.0, span)?, ..result }),
+    // A whole count repeats the time, so that each run is sampled by itself. Any other scales it.
+    let problem = match copies(count, span) {
+        Ok(runs) => return Ok(Value { runs, delays: each.unrolled(1.0, span)?, ..result }),
+        Err(problem) => problem,
+    };
+    let is_typed_zero = count == 0.0 && !factors.iter().any(|(_, value)| value.is_reference);
+    if is_typed_zero || (each.varies() && count > f64::from(MOST_TIMES)) {
         Err(problem)
-            if (count == 0.0 && !factors.iter().any(|(_, it)| it.is_reference))
-                || (each.varies() && count > f64::from(MOST_TIMES)) =>
-        {
-            Err(problem)
-        }
-        Err(_) if each.varies() => Ok(Value { delays: each.unrolled(count, span)?, ..result }),
-        Err(_) => Ok(result),
+    } else if each.varies() {
+        Ok(Value { delays: each.unrolled(count, span)?, ..result })
+    } else {
+        Ok(result)
     }
 }

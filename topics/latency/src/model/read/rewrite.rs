@@ -1,8 +1,9 @@
-//! Takes a line apart, so that its count or its time can be replaced.
+//! Takes a step's line apart, so that a button can replace its count: `db 20 ms x 3` becomes `5 ×
+//! db 20 ms`.
 
 use super::token::{Kind, at, before, tokens};
 use super::value::written;
-use super::{Amount, Step, fan, names, step, without_remark};
+use super::{Concurrency, Step, fan, names, step, without_remark};
 use crate::model::numbers::NumberSet;
 use crate::model::path::time_ns;
 use crate::model::show::{MS, time};
@@ -14,6 +15,9 @@ pub fn around_amount(text: &str, numbers: NumberSet) -> (String, String) {
     let Some(original) = step(text, numbers) else { return (String::new(), text.into()) };
     let (text, remark) = text.split_at(without_remark(text).len());
     let (head, tail) = without_count(text, &original).unwrap_or(("", text.into()));
+
+    // Try three ways to write one run: the user's words, the same in brackets, and the label with
+    // explicit times. Take the first that parses to the same time, with and without a count.
     let times = original
         .delays
         .iter()
@@ -28,9 +32,11 @@ pub fn around_amount(text: &str, numbers: NumberSet) -> (String, String) {
     ];
     let means_the_same = |(head, tail): &(String, String)| {
         [("", 1), ("2 × ", 2)].iter().all(|(count, times)| {
-            let step = step(&[head, *count, tail].concat(), numbers);
-            step.is_some_and(|it| {
-                it.times == *times && it.many == Amount::Once && it.delays == original.delays
+            let step = step(&format!("{head}{count}{tail}"), numbers);
+            step.is_some_and(|step| {
+                step.times == *times
+                    && step.concurrency == Concurrency::Serial
+                    && step.delays == original.delays
             })
         })
     };
@@ -39,6 +45,7 @@ pub fn around_amount(text: &str, numbers: NumberSet) -> (String, String) {
     (head, tail + remark)
 }
 
+/// The text before and after the step's count, which is removed together with its `×`.
 fn without_count<'a>(text: &'a str, step: &Step) -> Option<(&'a str, String)> {
     let tokens = tokens(text).ok()?;
     let first = names::colon(text, &tokens).map_or(0, |colon| colon + 1);
@@ -64,6 +71,7 @@ fn without_count<'a>(text: &'a str, step: &Step) -> Option<(&'a str, String)> {
     Some((text.get(..span.start)?, text.get(span.end..)?.trim_start().into()))
 }
 
+/// A time as text that parses back to the same value.
 fn exact_time(ns: f64) -> String {
     if time_ns(&time(ns)) == Some(ns) { time(ns) } else { decimal::trimmed(ns / MS, 9) + " ms" }
 }

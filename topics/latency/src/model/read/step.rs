@@ -13,24 +13,26 @@ pub const MEASURED: &str = "Measured requests";
 
 /// How a step runs: once or several times in series, or in parallel.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub enum Amount {
+pub enum Concurrency {
     #[default]
-    Once,
+    Serial,
     /// Runs `of` copies in parallel and waits for `need` of them (`None`: all). If `of` is `None`,
     /// each nested line is a branch.
-    Fan { need: Option<u32>, of: Option<u32> },
+    Parallel { need: Option<u32>, of: Option<u32> },
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Step {
     pub label: String,
+    /// How often it runs in series.
     pub times: u32,
-    pub many: Amount,
+    pub concurrency: Concurrency,
+    /// The times that one run adds up.
     pub delays: Vec<Distribution>,
     /// The hit ratio of a cache, 0 to 1.
-    pub share: Option<f64>,
+    pub hit_ratio: Option<f64>,
     /// Whether the line ends with “:”, so that the lines under it belong to it.
-    pub head: bool,
+    pub opens_group: bool,
     /// The origin of each entry in `delays`, such as its name in the latency table. May be an empty
     /// string.
     pub(super) origins: Vec<String>,
@@ -40,23 +42,24 @@ pub struct Step {
     pub attempts: Option<Attempts>,
     /// Whether its time is a timeout without retries.
     pub is_only_timeout: bool,
+    /// A warning for the user.
     pub doubt: Option<String>,
 }
 
-impl Amount {
+impl Concurrency {
     pub(super) fn words(self) -> String {
         match self {
-            Amount::Fan { need, of: Some(of) } => match need {
+            Concurrency::Parallel { need, of: Some(of) } => match need {
                 None => format!("the slowest of {of} at once"),
                 Some(1) => format!("the fastest of {of} at once"),
                 Some(need) => format!("{of} at once, until {need} have ended"),
             },
-            Amount::Fan { need: None, of: None } => "the slowest of the branches".into(),
-            Amount::Fan { need: Some(1), .. } => "the fastest of the branches".into(),
-            Amount::Fan { need: Some(need), .. } => {
+            Concurrency::Parallel { need: None, of: None } => "the slowest of the branches".into(),
+            Concurrency::Parallel { need: Some(1), .. } => "the fastest of the branches".into(),
+            Concurrency::Parallel { need: Some(need), .. } => {
                 format!("the branches, until {need} have ended")
             }
-            Amount::Once => String::new(),
+            Concurrency::Serial => String::new(),
         }
     }
 }
@@ -76,8 +79,9 @@ impl Step {
         }
     }
 
+    /// Whether it runs once and is no cache, so that the lines under it simply run in series.
     pub fn is_plain_group(&self) -> bool {
-        self.times == 1 && self.many == Amount::Once && self.share.is_none()
+        self.times == 1 && self.concurrency == Concurrency::Serial && self.hit_ratio.is_none()
     }
 
     pub fn fixed(label: &str, ns: f64) -> Step {
@@ -91,11 +95,12 @@ impl Step {
         }
     }
 
+    /// The node of the path for a step that has no lines under it.
     pub fn node(self, line: usize) -> Node {
         let Step { times, delays, .. } = self;
-        match self.many {
-            Amount::Once => Node::Wait { line: Some(line), times, delays },
-            Amount::Fan { need, of } => {
+        match self.concurrency {
+            Concurrency::Serial => Node::Wait { line: Some(line), times, delays },
+            Concurrency::Parallel { need, of } => {
                 let of = of.unwrap_or(1);
                 let one = Node::Wait { line: None, times, delays };
                 Node::Fan { line, need: need.unwrap_or(of).min(of), of, branches: vec![vec![one]] }
@@ -108,19 +113,19 @@ impl Step {
         let runs = if self.times > 1 {
             format!("{} one after the other", self.times)
         } else {
-            self.many.words()
+            self.concurrency.words()
         };
         let mut parts = vec![runs];
-        parts.extend(self.delays.iter().zip(&self.origins).map(
-            |(delay, said)| match said.as_str() {
+        parts.extend(self.delays.iter().zip(&self.origins).map(|(delay, origin)| {
+            match origin.as_str() {
                 "" => words(delay),
-                said => said.to_string(),
-            },
-        ));
-        if let Some(share) = self.share {
+                origin => origin.to_string(),
+            }
+        }));
+        if let Some(hit_ratio) = self.hit_ratio {
             parts.push(format!(
                 "on a miss ({}%) also the steps under this line",
-                two((1.0 - share) * 100.0)
+                two((1.0 - hit_ratio) * 100.0)
             ));
         }
         parts.retain(|part| !part.is_empty());
@@ -128,6 +133,7 @@ impl Step {
     }
 }
 
+/// Describes a distribution for the user. Empty for a fixed time.
 pub fn words(delay: &Distribution) -> String {
     match delay {
         Distribution::Fixed(_) => String::new(),

@@ -1,4 +1,5 @@
-//! Reads brackets, functions, and terms that are added or run side by side.
+//! The top level of a line's calculation: brackets, functions, and terms that are added or run in
+//! parallel, as in `5 ms + max(10 ms, 20 ms)`. `product` calculates each term.
 
 use super::known;
 use super::list::{self, Term};
@@ -15,7 +16,8 @@ use sim::spelling::Lowercase;
 const PLUS: &str = " + ";
 const MINUS: &str = " − ";
 
-/// Records which parts of a line its calculation uses. The rest is the step's name.
+/// Calculates a line, and records which parts of it the calculation uses. The rest is the step's
+/// name.
 #[derive(Default)]
 pub struct Parser<'a> {
     pub line: &'a str,
@@ -26,7 +28,9 @@ pub struct Parser<'a> {
     pub takes_any_unit: bool,
     /// In a formula, `+` is never a part of the name.
     pub is_formula: bool,
+    /// The numbers that were used.
     pub operands: Vec<Span>,
+    /// The operators and other text that the calculation used, and that the name leaves out.
     pub signs: Vec<Span>,
     /// Operands that also stay in the name, as in “read 30 MB from disk”.
     pub described_sizes: Vec<Span>,
@@ -39,6 +43,8 @@ impl<'a> Parser<'a> {
         Parser { line, numbers, ..Parser::default() }
     }
 
+    /// The value of a whole line. If the line states its result (`2 × 5 ms = 10 ms`), that is
+    /// checked.
     pub fn time(&mut self, tokens: &[Token<'a>]) -> Result<Value, Problem> {
         if tokens.is_empty() {
             return Err(Problem::new(&(self.line.len()..self.line.len()), NO_TIME));
@@ -49,16 +55,22 @@ impl<'a> Parser<'a> {
             _ => (flat.as_slice(), None),
         };
         let mut value = self.sum(flat)?;
-        if let Some(claimed) = claimed.filter(|_| value.is_count()) {
+        // In `2 + 40 = 42 ms`, the numbers take the unit of the result.
+        if let Some(claimed) = claimed
+            && value.is_count()
+        {
             value = Value { shown: value.shown, ..measure(value.amount, unit_of(claimed), "") };
         }
-        if let Some(claimed) = claimed.filter(|_| value.is_time()) {
+        if let Some(claimed) = claimed
+            && value.is_time()
+        {
             if !agrees(claimed.amount(), value.amount) {
                 let why = format!("is not the result, which is {}", time(value.amount * SECOND));
                 return Err(Problem::quoting(&claimed.span, claimed.text, &why));
             }
             self.signs.push(claimed.span.start..span_of(tokens).end);
         }
+
         if self.takes_any_unit {
             return Ok(value);
         }
@@ -71,8 +83,8 @@ impl<'a> Parser<'a> {
         Ok(value)
     }
 
-    /// Whether `left = result` is a calculation with its check. If not, `left` ends with the name
-    /// of that time.
+    /// Whether `left = result` is a calculation with its result. If not, `left` ends with the name
+    /// of that time, as in `db = 5 ms`.
     fn is_checked(&self, left: &[Token<'a>], result: &Token) -> bool {
         if is_timed(left) && (before(left, left.len()).is_operand() || has(left, EACH)) {
             return true;
@@ -89,10 +101,11 @@ impl<'a> Parser<'a> {
         (value.is_time() || value.is_count()) && (is_sum || is_calculated)
     }
 
+    /// Records the typed numbers and the operators among these tokens as used.
     pub fn note_used(&mut self, tokens: &[Token]) {
         for token in tokens {
             let is_typed = |value: &Value| {
-                value.known.is_none() && value.delays.iter().all(|it| it.origin.is_empty())
+                value.known.is_none() && value.delays.iter().all(|delay| delay.origin.is_empty())
             };
             if token.is_operator() || self.groups.contains(&token.span) {
                 self.signs.push(token.span.clone());
@@ -110,7 +123,7 @@ impl<'a> Parser<'a> {
             if token.kind != Kind::Close {
                 continue;
             }
-            match flat.iter().rposition(|it| it.kind == Kind::Open) {
+            match flat.iter().rposition(|token| token.kind == Kind::Open) {
                 Some(open) => self.close(&mut flat, open)?,
                 None if flat.iter().any(Token::is_operand) => {
                     return Err(Problem::quoting(&token.span, token.text, "closes no bracket"));
@@ -118,7 +131,7 @@ impl<'a> Parser<'a> {
                 None => {}
             }
         }
-        match flat.iter().find(|it| it.kind == Kind::Open) {
+        match flat.iter().find(|token| token.kind == Kind::Open) {
             Some(open) => Err(Problem::quoting(&open.span, open.text, "is not closed")),
             None => Ok(flat),
         }
@@ -128,7 +141,7 @@ impl<'a> Parser<'a> {
     fn close(&mut self, flat: &mut Vec<Token<'a>>, open: usize) -> Result<(), Problem> {
         let previous = before(flat, open);
         let inner = &flat[open + 1..flat.len() - 1];
-        let operands = inner.iter().filter(|it| it.is_operand()).count();
+        let operands = inner.iter().filter(|token| token.is_operand()).count();
         let has_sign = inner.iter().any(Token::is_operator);
         let is_attached = previous.span.end == flat[open].span.start;
         let is_call = previous.is(FUNCTIONS)
@@ -136,7 +149,9 @@ impl<'a> Parser<'a> {
             && !(previous.is("log") && inner.iter().any(Token::is_time));
         let is_factor = (open == 0 && has_sign && !inner.iter().any(Token::is_count))
             || (previous.is_operator() && previous.kind != Kind::Minus);
-        let has_times = inner.iter().any(|it| it.is_time() || it.is_speed());
+        let has_times = inner.iter().any(|token| token.is_time() || token.is_speed());
+
+        // A remark such as “(was 80 ms)” is a part of the name.
         if open > 0
             && at(inner, 0)
                 .is("was previously formerly before instead down vs saves includes including incl")
@@ -144,11 +159,12 @@ impl<'a> Parser<'a> {
             flat[open..].iter_mut().for_each(|token| token.kind = Kind::Name);
             return Ok(());
         }
-        if !(is_call
+        let is_calculation = is_call
             || is_factor
             || (operands > 1 && (has_sign || has_times))
-            || (has_sign && has_times))
-        {
+            || (has_sign && has_times);
+        if !is_calculation {
+            // The brackets are punctuation. Their content is a remark, unless it affects the time.
             let matters = operands > 0
                 || has(inner, EACH)
                 || has(inner, "total ssd nvme")
@@ -160,7 +176,7 @@ impl<'a> Parser<'a> {
             }
             return Ok(());
         }
-        let start = open - usize::from(is_call);
+        let start = if is_call { open - 1 } else { open };
         let span = span_of(&flat[start..]);
         let value = if is_call && !previous.is("sum") {
             self.call(previous, inner, &span)?
@@ -184,9 +200,10 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
+    /// The value of a function such as `max(a, b)`. `inner` has the tokens between its brackets.
     fn call(&mut self, name: &Token, inner: &[Token<'a>], span: &Span) -> Result<Value, Problem> {
         let mut arguments = Vec::new();
-        for argument in inner.split(|it| it.is(", ;")) {
+        for argument in inner.split(|token| token.is(", ;")) {
             arguments.push(self.sum(argument)?);
         }
         match (name.text.lowercase().as_str(), arguments.as_slice()) {
@@ -199,6 +216,7 @@ impl<'a> Parser<'a> {
         }
     }
 
+    /// Splits the tokens into terms. A sign that does not separate any becomes a plain word.
     fn terms<'t>(&self, tokens: &'t mut [Token<'a>]) -> Result<Vec<Term<'t, 'a>>, Problem> {
         let mut starts = vec![0];
         let mut start = 0;
@@ -237,6 +255,8 @@ impl<'a> Parser<'a> {
             || has(rest, "then")
             || (!sign.is(",") && self.numbers == NumberSet::Today);
         let may_describe = !adds && (is_timed(left) || is_timed(rest));
+
+        // Whether the tokens name a known latency number, and are not only a label.
         let is_known = |tokens: &[Token<'a>]| {
             let is_label = may_describe
                 && ((sign.kind != Kind::Plus && !sign.is("and"))
@@ -246,65 +266,59 @@ impl<'a> Parser<'a> {
                 && known::is_new_name(super::phrase::text_of(self.line, tokens));
             !is_label && known::resolved(self.line, tokens, self.numbers).is_some()
         };
-        let right = &rest[..rest.iter().take_while(|it| !may_separate(it)).count()];
+
+        let right = &rest[..rest.iter().take_while(|token| !may_separate(token)).count()];
         let previous = before(left, left.len());
         let next = at(rest, 0);
         let has_operand = left.iter().any(Token::is_operand);
         if sign.is_operator() && (rest.is_empty() || next.kind == Kind::Plus) {
             return Err(Problem::quoting(&sign.span, sign.text, "needs a number on both sides"));
         }
-        Ok(match sign.kind {
-            Kind::Plus => {
-                !left.is_empty()
-                    && (has_operand
-                        || self.is_formula
-                        || has(left, "=")
-                        || !next.is_word()
-                        || is_known(left))
+        if sign.kind == Kind::Plus {
+            // In “TCP + TLS 30 ms”, the plus is a part of the name.
+            let is_in_name = !has_operand && !self.is_formula && !has(left, "=") && next.is_word();
+            return Ok(!left.is_empty() && (!is_in_name || is_known(left)));
+        }
+
+        if sign.kind == Kind::Minus {
+            let are_alike =
+                previous.value().zip(next.value()).is_some_and(|(a, b)| a.dimension == b.dimension);
+            let subtracts =
+                are_alike || is_timed(left) || (has_operand && is_known(left) && !has(right, EACH));
+            let is_attached = sign.span.end == next.span.start || previous.is_operator();
+            if !subtracts && next.is_operand() && is_attached {
+                let negative_number = sign.span.start..next.span.end;
+                return Err(Problem::new(&negative_number, "a time cannot be negative"));
             }
-            Kind::Minus => {
-                let are_alike = previous
-                    .value()
-                    .zip(next.value())
-                    .is_some_and(|(a, b)| a.dimension == b.dimension);
-                let subtracts = are_alike
-                    || is_timed(left)
-                    || (has_operand && is_known(left) && !has(right, EACH));
-                let is_attached = sign.span.end == next.span.start || previous.is_operator();
-                if !subtracts && next.is_operand() && is_attached {
-                    return Err(Problem::new(
-                        &(sign.span.start..next.span.end),
-                        "a time cannot be negative",
-                    ));
-                }
-                if self.is_formula && has_operand {
-                    return Ok(true);
-                }
-                subtracts
-                    && (right.iter().any(Token::is_operand)
-                        || sign.text.contains(char::is_alphabetic))
-            }
-            _ if sign.is("||") => true,
-            _ => {
-                // “redis, 5 ms” and “query and render 5 ms” have one time each.
-                let is_listed =
-                    !next.is_time() && (sign.is(", ; then") || has_operand) && !has(right, EACH);
-                let is_complete =
-                    is_timed(left) || ((is_listed || !is_timed(rest)) && is_known(left));
-                let names_row =
-                    is_known(right) && (!has(left, EACH) || left.iter().any(Token::is_count));
-                // In “5 ms, 3 times, db 2 ms”, the count belongs to the first term.
-                let is_postfix = at(right, 0).kind == Kind::Times
-                    || before(right, right.len()).kind == Kind::Times;
-                let is_postfix = is_postfix || (right.len() == 1 && next.is_count());
-                let term = &rest[..rest.iter().take_while(|it| it.kind != Kind::Plus).count()];
-                is_complete
-                    && !right.is_empty()
-                    && ((is_timed(term) && !is_postfix) || (names_row && !sign.is("with")))
-            }
-        })
+            // A dash before mere words begins a remark, but the word “minus” always subtracts.
+            let has_subtrahend =
+                right.iter().any(Token::is_operand) || sign.text.contains(char::is_alphabetic);
+            return Ok((self.is_formula && has_operand) || (subtracts && has_subtrahend));
+        }
+
+        if sign.is("||") {
+            return Ok(true);
+        }
+
+        // A comma or a word separates only if both sides have a time. “redis, 5 ms” and “query and
+        // render 5 ms” have just one.
+        let is_listed =
+            !next.is_time() && (sign.is(", ; then") || has_operand) && !has(right, EACH);
+        let left_has_time = is_timed(left) || ((is_listed || !is_timed(rest)) && is_known(left));
+        let right_is_known =
+            is_known(right) && (!has(left, EACH) || left.iter().any(Token::is_count));
+        // In “5 ms, 3 times, db 2 ms”, the count belongs to the first term.
+        let right_counts_left = at(right, 0).kind == Kind::Times
+            || before(right, right.len()).kind == Kind::Times
+            || (right.len() == 1 && next.is_count());
+        let term = &rest[..rest.iter().take_while(|token| token.kind != Kind::Plus).count()];
+        let right_has_time =
+            (is_timed(term) && !right_counts_left) || (right_is_known && !sign.is("with"));
+        Ok(left_has_time && !right.is_empty() && right_has_time)
     }
 
+    /// The value of tokens without brackets: their terms added, or the longest or the shortest if
+    /// they run in parallel.
     fn sum(&mut self, tokens: &[Token<'a>]) -> Result<Value, Problem> {
         let span = span_of(tokens);
         let mut copy = tokens.to_vec();
@@ -312,23 +326,27 @@ impl<'a> Parser<'a> {
         let mut values = Vec::new();
         for term in &terms {
             values.push(self.product(term.tokens)?);
+
+            // Only the first term names the step. The words of a later one are left out of the
+            // name, unless that would hide an unused number.
             if term.separator.is_operator() {
                 // The first term names the step, but a number that is not used has to stay in
                 // sight.
-                let is_used = |it: &Token| {
-                    self.operands.contains(&it.span)
-                        || self.groups.contains(&it.span)
-                        || self.described_sizes.contains(&it.span)
+                let is_used = |token: &Token| {
+                    self.operands.contains(&token.span)
+                        || self.groups.contains(&token.span)
+                        || self.described_sizes.contains(&token.span)
                 };
                 if term
                     .tokens
                     .iter()
-                    .all(|it| !it.text.starts_with(char::is_numeric) || is_used(it))
+                    .all(|token| !token.text.starts_with(char::is_numeric) || is_used(token))
                 {
                     self.signs.push(term.separator.span.start..span_of(term.tokens).end);
                 }
             }
         }
+
         list::share_unit(&terms, &mut values);
         let has_time = values.iter().any(Value::is_time);
         for (term, value) in terms.iter().zip(&values) {
@@ -336,17 +354,20 @@ impl<'a> Parser<'a> {
                 return Err(self.not_a_time(term.tokens, value));
             }
         }
+
         if let Some(mean) = list::weighted(&terms, &values, &span) {
             return mean;
         }
         match (list::overlap(&terms, tokens)?, values.as_slice()) {
             (_, [only]) => Ok(only.clone()),
             (Some(function), _) => applied(function, &values, &span),
+            // The last term states the result (`…, so 76 ms`), or repeats it (`…, so 3 × 76 ms`).
             (None, [earlier @ .., last]) if list::concludes(&terms) => {
                 let sum = added(&terms, earlier, &span)?;
                 if agrees(last.amount, sum.amount) && !last.varies() {
                     Ok(sum)
-                } else if last.repetition.is_some_and(|it| Some(it.each_ns) == sum.fixed_ns()) {
+                } else if last.repetition.is_some_and(|token| Some(token.each_ns) == sum.fixed_ns())
+                {
                     Ok(last.clone())
                 } else {
                     Err(list::question(&terms[earlier.len()]))
@@ -362,10 +383,11 @@ impl<'a> Parser<'a> {
 
 /// Splits `a + b = 2.3 s in total` into its calculation and its result.
 pub fn stated_result<'t, 'a>(tokens: &'t [Token<'a>]) -> Option<(&'t [Token<'a>], &'t Token<'a>)> {
-    let equals = tokens.iter().rposition(|it| it.is("="))?;
-    let mut right =
-        tokens[equals..].iter().filter(|it| it.is_operand() || it.is_operator() || it.is(EACH));
-    let result = right.next().filter(|it| it.is_time() && right.next().is_none())?;
+    let equals = tokens.iter().rposition(|token| token.is("="))?;
+    let mut right = tokens[equals..]
+        .iter()
+        .filter(|token| token.is_operand() || token.is_operator() || token.is(EACH));
+    let result = right.next().filter(|token| token.is_time() && right.next().is_none())?;
     Some((&tokens[..equals], result))
 }
 
@@ -378,10 +400,11 @@ fn may_separate(token: &Token) -> bool {
 
 /// Whether the operands are enough for a time.
 fn is_timed(tokens: &[Token]) -> bool {
-    let has_work = tokens.iter().any(|it| it.is_size() || it.is_count());
-    tokens.iter().any(|it| it.is_time() || (it.is_speed() && has_work))
+    let has_work = tokens.iter().any(|token| token.is_size() || token.is_count());
+    tokens.iter().any(|token| token.is_time() || (token.is_speed() && has_work))
 }
 
+/// The value of a function of these arguments.
 fn applied(function: &str, arguments: &[Value], span: &Span) -> Result<Value, Problem> {
     if arguments.iter().any(Value::varies) {
         return Err(Problem::new(
@@ -396,7 +419,9 @@ fn applied(function: &str, arguments: &[Value], span: &Span) -> Result<Value, Pr
     Value::calculated(function, &separated.into_iter().collect::<Vec<_>>(), span)
 }
 
+/// The sum of the terms' values, each with the sign of its separator.
 fn added(terms: &[Term], values: &[Value], span: &Span) -> Result<Value, Problem> {
+    // The first term has the empty name as its separator.
     let sign = |term: &Term| match term.separator.kind {
         Kind::Name => "",
         Kind::Minus => MINUS,
@@ -404,6 +429,9 @@ fn added(terms: &[Term], values: &[Value], span: &Span) -> Result<Value, Problem
     };
     let signed: Vec<_> = terms.iter().map(sign).zip(values).collect();
     let mut result = Value::calculated("", &signed, span)?;
+
+    // A plain sum keeps the distribution of each term. Otherwise a time that varies can only be
+    // scaled, as in `1..9 ms + 20%`.
     if signed.iter().all(|(sign, value)| *sign != MINUS && value.is_time()) {
         result.delays.clear();
         for value in values {

@@ -1,10 +1,11 @@
-//! Reads a row of a table by its column headers.
+//! Rewrites a row of a Markdown table as an ordinary line, by its column headers. Under `| Step |
+//! Calls | Latency (ms) |`, the row `| db | 3 | 20 |` becomes `db: 3 × 20 ms`.
 
 use super::token::{Token, tokens};
 use crate::model::percentiles::percentile;
 use estimate::notepad::{cells, column_unit, is_count_column, says};
 
-/// The row in the words of a line, and the headers of the columns whose numbers that leaves out.
+/// The row as a line, and the headers of the columns whose numbers that line leaves out.
 pub fn as_line<'a>(header: &'a str, row: &str) -> (String, Vec<&'a str>) {
     let titles = cells(header);
 
@@ -19,26 +20,36 @@ pub fn as_line<'a>(header: &'a str, row: &str) -> (String, Vec<&'a str>) {
     let mut percentiles = Vec::new();
     let mut unused = Vec::new();
     for (title, cell) in titles.iter().copied().zip(cells(row)) {
+        // A bare number gets the unit in its column's header.
         let is_bare = cell.ends_with(char::is_numeric) && !cell.contains(char::is_alphabetic);
-        let amount = format!("{cell} {}", column_unit(title).filter(|_| is_bare).unwrap_or(""));
+        let unit = if is_bare { column_unit(title).unwrap_or("") } else { "" };
+        let amount = format!("{cell} {unit}");
         let is_time = tokens(&amount).is_ok_and(|all| all.iter().any(Token::is_time));
-        let share = title.split([' ', '(', ')']).find(|word| percentile(word).is_some());
+        let percentile_name = title.split([' ', '(', ')']).find(|word| percentile(word).is_some());
+
+        // Beside a measured time, a budget is only a remark.
         let is_aside = says(title, "note notes comment comments cumulative running share")
             || (has_measurement && says(title, "budget target slo"));
+
+        // The first cell without a time is the label. Later cells matter only if they have a
+        // number.
         if label.is_empty() && !is_time {
             label = if is_bare { "" } else { cell };
         } else if !cell.contains(char::is_numeric) {
             continue;
         } else if says(title, "timeout retries attempts backoff") {
             limits.extend([", ", title.split('(').next().unwrap_or(title), " ", &amount]);
-        } else if let Some(share) = share.filter(|_| !is_aside) {
-            percentiles.push((share, amount));
+        } else if let Some(percentile_name) = percentile_name
+            && !is_aside
+        {
+            percentiles.push((percentile_name, amount));
         } else if !is_time && is_count_column(title) {
             count = format!("{} × ", cell.trim_matches(['x', '×']));
         } else if time.is_empty()
             && !is_aside
-            && (is_time || titles.iter().filter(|it| !it.is_empty()).count() == 2)
+            && (is_time || titles.iter().filter(|title| !title.is_empty()).count() == 2)
         {
+            // A total already includes the count.
             if says(title, "total") {
                 count.clear();
             }
@@ -47,9 +58,13 @@ pub fn as_line<'a>(header: &'a str, row: &str) -> (String, Vec<&'a str>) {
             unused.push(title);
         }
     }
+
+    // A single percentile, such as a “p50” column, is simply the time.
     match percentiles.as_slice() {
         [(_, only)] if time.is_empty() => time.clone_from(only),
-        all => all.iter().for_each(|(share, amount)| time.extend([" ", share, " ", amount])),
+        all => all
+            .iter()
+            .for_each(|(percentile_name, amount)| time.extend([" ", percentile_name, " ", amount])),
     }
     (format!("{label}: {count}{}{limits}", time.trim()).trim_matches([' ', ':']).into(), unused)
 }

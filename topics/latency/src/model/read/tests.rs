@@ -1,3 +1,5 @@
+//! Tests of the line parser, with the examples in `tests/typed.txt` and with random lines.
+
 use super::{around_amount, time_ns};
 use crate::model::numbers::NumberSet;
 use crate::model::path::{Line, Path};
@@ -10,12 +12,15 @@ use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 use std::rc::Rc;
 
+/// The rows of `tests/typed.txt`: a request, and either its median or `?` with a part of the
+/// expected error.
 fn examples() -> impl Iterator<Item = (String, &'static str)> {
     let rows =
         include_str!("../../../tests/typed.txt").lines().filter_map(|row| row.split_once(" ⇒ "));
     rows.map(|(text, expected)| (text.replace("\\n", "\n"), expected))
 }
 
+/// The median of a request in ns, or its first error.
 fn median(text: &str) -> Result<f64, String> {
     let path = Rc::new(Path::read(text));
     let fault = path.faults().next().map(|(_, fault)| fault.why.clone());
@@ -55,6 +60,7 @@ fn every_row_of_the_table_has_a_year_and_can_be_typed() {
 
 #[test]
 fn a_line_says_how_it_was_read() {
+    // (line, the step's name, the operands that are marked, the explanation)
     for (text, name, operands, words) in [
         ("- 3 round trips x 70 ms", "round trips", "3|70 ms", "3 × 70 ms, one after another"),
         ("db 20ms x 3", "db", "20ms|3", "3 × 20 ms, one after another"),
@@ -92,8 +98,9 @@ fn every_answer_to_a_question_is_understood() {
         [&first_line(cache).label, &first_reading(cache).question.unwrap().choices[1].line],
         ["cache", "- cache 20 µs # warm"]
     );
-    for choice in
-        examples().filter_map(|(text, _)| first_reading(&text).question).flat_map(|it| it.choices)
+    for choice in examples()
+        .filter_map(|(text, _)| first_reading(&text).question)
+        .flat_map(|question| question.choices)
     {
         assert_eq!(median(&choice.line).err(), None, "{}", choice.line);
     }
@@ -115,12 +122,14 @@ fn a_count_can_be_replaced() {
 
 const UNITS: [&str; 10] =
     [" ms", " ms", "us", " s", "", " calls", "%", " MB", " Mbps", " disk seeks"];
+/// What may come between two numbers.
 const JOINTS: [&str; 16] = [
     " + ", " + ", " x ", " x ", " * ", " / ", " - ", ", ", " ", " at ", " over ", " each, ",
     " db ", " then ", " p99 ", " to ",
 ];
-const PIECES: &str = "( ) ( ) max( 3 0 1e308 5ms 1..2ms 2MB 1Gbps 9% x + - / ^ , : = of all p99 each per fibre ssd read a \
-                      twice parallel ± µ # budget hit else \n \n \n total prev line timeout retries backoff | \n|-|-|\n **";
+const PIECES: &str = "( ) ( ) max( 3 0 1e308 5ms 1..2ms 2MB 1Gbps 9% x + - / ^ , : = of all p99 \
+                      each per fibre ssd read a twice parallel ± µ # budget hit else \n \n \n \
+                      total prev line timeout retries backoff | \n|-|-|\n **";
 
 proptest! {
     #![proptest_config(ProptestConfig {
@@ -131,20 +140,29 @@ proptest! {
     })]
 
     #[test]
-    fn no_number_or_operator_is_dropped(parts in prop::collection::vec((select(&JOINTS[..]), select(&UNITS[..])), 1..5)) {
+    fn no_number_or_operator_is_dropped(
+        parts in prop::collection::vec((select(&JOINTS[..]), select(&UNITS[..])), 1..5),
+    ) {
         let numbers = ["71", "53", "37", "13"];
-        let terms = parts.iter().zip(numbers).map(|((joint, unit), number)| [joint, number, unit].concat());
-        let text = String::from_iter(terms).replacen(parts[0].0, "", 1);
+        let mut text = String::new();
+        for ((joint, unit), number) in parts.iter().zip(numbers) {
+            let joint = if text.is_empty() { "" } else { joint };
+            text += &format!("{joint}{number}{unit}");
+        }
+
+        // If the line is understood, changing any number or operator must change the result.
         let (path, readings) = Path::with_readings(&text);
         if path.faults().next().is_none() {
             for (number, (_, unit)) in numbers.iter().zip(&parts) {
                 // A size may describe a time that is given, and the user is then told so.
                 let named = readings[0].words.split_once("named").map_or("", |(_, name)| name);
                 let describes = unit.starts_with(" M") && named.contains(number);
-                prop_assert!(describes || Path::read(&text.replace(number, "29")).body != path.body, "{number} in {text}");
+                let changed = Path::read(&text.replace(number, "29"));
+                prop_assert!(describes || changed.body != path.body, "{number} in {text}");
             }
             for (index, sign) in text.match_indices(['+', 'x', '*', '/']) {
-                let changed = [&text[..index], if sign == "/" { "*" } else { "/" }, &text[index + 1..]].concat();
+                let other_sign = if sign == "/" { "*" } else { "/" };
+                let changed = format!("{}{other_sign}{}", &text[..index], &text[index + 1..]);
                 prop_assert!(Path::read(&changed).body != path.body, "{sign} in {text}");
             }
         }
@@ -157,7 +175,11 @@ proptest! {
         for text in [pieces.join(" "), pieces.concat()] {
             let path = Path::read(&text);
             prop_assert!(path.at(0.5).is_none_or(|ns| ns.is_finite() && ns >= 0.0), "{text}");
-            prop_assert!(path.faults().all(|(index, it)| text.lines().nth(index).is_some_and(|line| line.get(it.from..it.to.min(line.len())).is_some())), "{text}");
+            for (index, fault) in path.faults() {
+                let line = text.lines().nth(index);
+                let marked = line.and_then(|line| line.get(fault.from..fault.to.min(line.len())));
+                prop_assert!(marked.is_some(), "{text}");
+            }
             around_amount(&text, NumberSet::Today);
         }
     }
@@ -193,7 +215,7 @@ fn a_step_that_may_not_be_meant_to_add_gets_a_warning() {
                 .lines
                 .iter()
                 .filter_map(|line| line.doubt.as_ref())
-                .any(|it| it.contains(cause)),
+                .any(|doubt| doubt.contains(cause)),
             "{text}"
         );
     }

@@ -1,4 +1,7 @@
-//! Splits a line into quantities, words and operators.
+//! Splits a line into tokens: quantities (`20 ms`, `3`, `5 MB`), words and operators.
+//!
+//! Throughout the parser, a set of words is a string with spaces between them, as in `token.is("and
+//! then")`.
 
 use super::mentions::Mention;
 use super::problem::{Problem, Span};
@@ -20,15 +23,17 @@ const NOTATION: Notation = Notation::typed(&[
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Kind {
-    /// Also punctuation whose meaning depends on its place.
+    /// A word, or punctuation whose meaning depends on its position.
     Word,
-    /// Known to be a part of the step's name.
+    /// Known to be a part of the step's name, so that no rule looks at it any more.
     Name,
     Operand(Rc<Value>),
+    /// Such as `p99`, as a share from 0 to 1.
     Percentile(f64),
     Plus,
     Minus,
     Times,
+    /// Division.
     Over,
     Power,
     Open,
@@ -55,11 +60,12 @@ impl<'a> Token<'a> {
         if let Kind::Operand(value) = &self.kind { Some(value) } else { None }
     }
 
-    /// Whether it is one of these words.
+    /// Whether it is a plain word, and among these, which are separated by spaces.
     pub fn is(&self, words: &str) -> bool {
         self.kind == Kind::Word && is_among(self.text, words)
     }
 
+    /// Whether it is a plain word with letters, and not punctuation.
     pub fn is_word(&self) -> bool {
         self.kind == Kind::Word && self.text.contains(char::is_alphabetic)
     }
@@ -92,18 +98,20 @@ impl<'a> Token<'a> {
         self.value().is_some_and(Value::is_speed)
     }
 
-    /// 0 unless it is an operand.
+    /// Its value in bytes and seconds. 0 unless it is an operand.
     pub fn amount(&self) -> f64 {
         self.value().map_or(0.0, |value| value.amount)
     }
 }
 
-/// The token at an index. Beyond the ends, there are empty names.
+/// The token at an index. Beyond the ends there is an empty token, which matches no rule, so that
+/// rules can look at neighbours without checking bounds.
 pub fn at<'t, 'a>(tokens: &'t [Token<'a>], index: usize) -> &'t Token<'a> {
     const EMPTY: &Token = &Token { kind: Kind::Name, text: "", span: 0..0 };
     tokens.get(index).unwrap_or(EMPTY)
 }
 
+/// The token before an index, like `at`.
 pub fn before<'t, 'a>(tokens: &'t [Token<'a>], index: usize) -> &'t Token<'a> {
     at(tokens, index.wrapping_sub(1))
 }
@@ -112,6 +120,7 @@ pub fn span_of(tokens: &[Token]) -> Span {
     at(tokens, 0).span.start..before(tokens, tokens.len()).span.end
 }
 
+/// Whether any token is one of these words.
 pub fn has(tokens: &[Token], words: &str) -> bool {
     tokens.iter().any(|token| token.is(words))
 }
@@ -131,7 +140,7 @@ pub fn tokens(line: &str) -> Result<Vec<Token<'_>>, Problem> {
     tokens_with(line, &[])
 }
 
-/// Each mention becomes one operand.
+/// Like `tokens`, but each mention of another line becomes one operand.
 pub fn tokens_with<'a>(line: &'a str, mentions: &[Mention]) -> Result<Vec<Token<'a>>, Problem> {
     let mut tokens = Vec::new();
     let mut start = 0;
@@ -148,6 +157,7 @@ pub fn tokens_with<'a>(line: &'a str, mentions: &[Mention]) -> Result<Vec<Token<
     Ok(tokens)
 }
 
+/// Appends the tokens of `line` from the byte `start` on.
 fn split<'a>(line: &'a str, start: usize, tokens: &mut Vec<Token<'a>>) -> Result<(), Problem> {
     let mut rest = &line[start..];
     while let Some(first) = rest.chars().next() {
@@ -168,9 +178,12 @@ fn starts_with_digit(text: &str) -> bool {
     text.starts_with(|letter: char| letter.is_ascii_digit())
 }
 
-/// The kind and the length of the token with which `text` begins.
+/// The kind and the length of the token with which `text` begins. `start` is its position in the
+/// line.
 fn next(text: &str, start: usize, previous: &Token) -> Result<(Kind, usize), Problem> {
     let word = &text[..word_length(text)];
+
+    // `p99` and `99th` are percentiles. `99%` and `4th` are not.
     if let Some((share, rest)) = percentile(text).filter(|(share, _)| *share >= 0.1) {
         let written = &text[..text.len() - rest.len()];
         if !starts_with_digit(text)
@@ -186,40 +199,43 @@ fn next(text: &str, start: usize, previous: &Token) -> Result<(Kind, usize), Pro
     if starts_with_digit(text.strip_prefix('.').unwrap_or(text)) {
         return Ok(numeric(text, start, previous)?.unwrap_or((Kind::Word, word.len())));
     }
+
     let is_url = text.strip_prefix('/').is_some_and(|rest| rest.starts_with(char::is_alphabetic));
     if is_url && !previous.is_operand() {
         return Ok((Kind::Word, word.len()));
     }
-    if let Some(bold) =
-        text.strip_prefix("**").filter(|rest| !previous.is_count() || rest.is_empty())
-    {
-        return Ok((Kind::Name, text.len() - bold.len()));
+    // `**` is Markdown's bold, except as a power between two numbers.
+    if text.starts_with("**") && (!previous.is_count() || text == "**") {
+        return Ok((Kind::Name, "**".len()));
     }
     for (signs, kind) in SIGNS {
         if let Some(sign) = signs.split(' ').find(|sign| text.starts_with(sign)) {
             return Ok((kind, sign.len()));
         }
     }
+
+    // `x` multiplies, as in `x3`, unless it begins a name such as `x86`.
     let is_attached = previous.is_operand() && previous.span.end == start;
     let is_name = is_among(word, "x86 x86_64 x86-64 x64 x264 x265 x509 x25519")
         && !is_attached
         && !previous.is_time();
-    if word
+    let is_times = word
         .strip_prefix(['x', 'X'])
-        .is_some_and(|rest| matches!(rest, "" | "n" | "N") || starts_with_digit(rest))
-        && !is_name
-    {
+        .is_some_and(|rest| matches!(rest, "" | "n" | "N") || starts_with_digit(rest));
+    if is_times && !is_name {
         return Ok((Kind::Times, 1));
     }
     Ok((Kind::Word, word.len()))
 }
 
-/// Reads `1/2 s` and `1000,000 us`, as sheets do.
+/// Reads a fraction (`1/2 s`) or a number with uneven groups of digits (`1000,000 us`).
 fn irregular_number(text: &str, previous: &Token) -> Option<(Kind, usize)> {
     let is_uneven = text.split_once(',').is_some_and(|(digits, _)| {
-        digits.len() > 3 && digits.bytes().all(|it| it.is_ascii_digit())
+        digits.len() > 3 && digits.bytes().all(|byte| byte.is_ascii_digit())
     });
-    let (factor, plain) = match fraction(text).filter(|_| previous.kind != Kind::Over) {
+    // In `8 / 1/2`, the first slash already divides.
+    let fraction = if previous.kind == Kind::Over { None } else { fraction(text) };
+    let (factor, plain) = match fraction {
         Some((factor, length)) => (factor, format!("1{}", &text[length..])),
         None if is_uneven => (1.0, without_group_marks(text)),
         None => return None,
@@ -232,7 +248,8 @@ fn irregular_number(text: &str, previous: &Token) -> Option<(Kind, usize)> {
     ))
 }
 
-/// A word may have digits and signs in it: `us-east-1`, `HTTP/2`, `TCP+TLS`, `localhost:8080`.
+/// The length of the word with which `text` begins. A word may have digits and signs in it:
+/// `us-east-1`, `HTTP/2`, `TCP+TLS`, `localhost:8080`.
 fn word_length(text: &str) -> usize {
     let ends = |(index, letter): &(usize, char)| {
         let rest = &text[index + letter.len_utf8()..];
@@ -242,6 +259,7 @@ fn word_length(text: &str) -> usize {
         };
         match letter {
             ':' => !rest.starts_with("//") && !is_port(),
+            // As in “N+1 queries”.
             '+' if is_among(&text[..*index], "n")
                 && (rest.starts_with("1 ") || rest.starts_with("1:")) =>
             {
@@ -255,7 +273,7 @@ fn word_length(text: &str) -> usize {
             '-' => rest.starts_with('>'),
             '/' => {
                 starts_with_unit_or_count(rest)
-                    && quantity(rest).is_some_and(|(it, _)| it.unit.is_some())
+                    && quantity(rest).is_some_and(|(quantity, _)| quantity.unit.is_some())
             }
             _ => letter.is_whitespace() || "()[]{},;=×*@|~≈`\"“”<→±".contains(*letter),
         }
@@ -263,6 +281,8 @@ fn word_length(text: &str) -> usize {
     text.char_indices().skip(1).find(ends).map_or(text.len(), |(index, _)| index)
 }
 
+/// Whether the text begins with a number that a word or an operator follows, as in `20 ms` or `3 ×
+/// 5`.
 fn starts_with_unit_or_count(text: &str) -> bool {
     let rest =
         Number::at_start(text, Separators::Printed).map_or("", |(_, rest)| rest.trim_start());
@@ -277,7 +297,9 @@ fn quantity(text: &str) -> Option<(Quantity<'_>, usize)> {
     let without_word = written.trim_end_matches(char::is_alphabetic);
     // The last word only looks like a unit in `2 S3 reads`, `3 us-east hops` and `2 US trips`.
     let goes_on = starts_with_digit(rest)
-        || rest.strip_prefix('-').is_some_and(|it| it.starts_with(char::is_alphabetic));
+        || rest
+            .strip_prefix('-')
+            .is_some_and(|text_after| text_after.starts_with(char::is_alphabetic));
     let is_false_unit = goes_on
         || (written.ends_with(" US") && !rest.is_empty())
         || written.ends_with('D')
@@ -286,7 +308,7 @@ fn quantity(text: &str) -> Option<(Quantity<'_>, usize)> {
         // In `20msx3`, the unit has run into the sign.
         let shorter = written
             .strip_suffix('x')
-            .filter(|it| it.ends_with(['s', 'k', 'M']))
+            .filter(|stem| stem.ends_with(['s', 'k', 'M']))
             .unwrap_or(without_word);
         return Some((NOTATION.parse(shorter).ok()?, shorter.trim_end().len()));
     }
@@ -305,6 +327,8 @@ fn numeric(text: &str, start: usize, previous: &Token) -> Result<Option<(Kind, u
     {
         return Ok(None);
     }
+
+    // A malformed number is an error, but an address such as `10.0.0.1` is a word.
     let Some((found, length)) = quantity(text) else {
         return match NOTATION.at_start(text) {
             Err(error) if word.matches('.').count() < 2 => {
@@ -315,8 +339,11 @@ fn numeric(text: &str, start: usize, previous: &Token) -> Result<Option<(Kind, u
     };
     let (written, rest) = text.split_at(length);
     let span = start..start + length;
+
+    // Letters that are no unit may make it a word: `3-way`, `2FA`, `4th`, `5xx`.
     let suffix = word.get(length..).unwrap_or_default();
-    let is_sign = suffix.strip_prefix(['x', 'X']).is_some_and(|it| !it.starts_with(['x', 'X']));
+    let is_sign =
+        suffix.strip_prefix(['x', 'X']).is_some_and(|after_x| !after_x.starts_with(['x', 'X']));
     if found.unit.is_none()
         && !is_sign
         && rest.trim_start_matches('-').starts_with(char::is_alphabetic)
@@ -327,6 +354,8 @@ fn numeric(text: &str, start: usize, previous: &Token) -> Result<Option<(Kind, u
             return Ok(None);
         }
     }
+
+    // A space can group digits, so “shard 2 100 ms” may have one number or two.
     if let Some((first, others)) = written.split_once(' ')
         && let Ok(number) = Number::parse(first, Separators::Plain)
         && others.starts_with(|letter| ('1'..='9').contains(&letter))
@@ -336,15 +365,18 @@ fn numeric(text: &str, start: usize, previous: &Token) -> Result<Option<(Kind, u
         }
         if previous.is_word() && found.unit.is_some() {
             let choices =
-                [[first, others].concat(), format!("{first} × {others}"), format!("#{written}")];
+                [format!("{first}{others}"), format!("{first} × {others}"), format!("#{written}")];
             return Err(Problem::quoting(&span, written, "may be one number or two")
                 .asking("One number?", &choices));
         }
     }
+
+    // A bare `m` may be milliseconds, minutes or million.
     if let Some(number) =
-        written.strip_suffix('m').filter(|it| Number::parse(it, Separators::Typed).is_ok())
+        written.strip_suffix('m').filter(|digits| Number::parse(digits, Separators::Typed).is_ok())
     {
-        let choices = [" ms", " min", " million"].map(|unit| [number.trim_end(), unit].concat());
+        let choices =
+            [" ms", " min", " million"].map(|unit| format!("{}{unit}", number.trim_end()));
         let choices = &choices[..if rest.is_empty() && !previous.is_operator() { 2 } else { 3 }];
         return Err(
             Problem::quoting(&span, "m", "has several meanings").asking("Which unit?", choices)
@@ -364,6 +396,7 @@ fn numeric(text: &str, start: usize, previous: &Token) -> Result<Option<(Kind, u
     Ok(Some((Kind::Operand(Rc::new(value)), length)))
 }
 
+/// The value of a number with its unit. `written` is how it was typed.
 pub fn measure(number: f64, unit: Option<Unit>, written: &str) -> Value {
     let Some(unit) = unit else { return Value::count(number) };
     match unit.convert(number, Unit::NANOSECOND) {
@@ -373,6 +406,7 @@ pub fn measure(number: f64, unit: Option<Unit>, written: &str) -> Value {
     }
 }
 
+/// The unit in which the token was typed.
 pub fn unit_of(token: &Token) -> Option<Unit> {
     quantity(token.text)?.0.unit
 }

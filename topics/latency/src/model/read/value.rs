@@ -1,5 +1,5 @@
-//! The value of a part of a line. `estimate` does the arithmetic; this adds times that vary or
-//! repeat.
+//! The value of a part of a line: a time, a count, a size or a rate. The crate `estimate` does the
+//! arithmetic with units; this adds times that vary or repeat.
 
 use super::problem::{Problem, Span};
 use crate::model::attempts::Attempts;
@@ -16,6 +16,7 @@ use sim::decimal;
 /// A calculated result is rounded to this many digits, so that 0.1 × 30 is a whole number.
 const DIGITS: i32 = 13;
 
+/// One of the times that a step adds up.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Delay {
     pub time: Distribution,
@@ -29,9 +30,9 @@ pub struct Value {
     pub amount: f64,
     pub dimension: Dimension,
     pub is_percent: bool,
-    /// Whether a name or a word such as `prev` stands for it.
+    /// Whether it comes from another line, through a name or a word such as `prev`.
     pub is_reference: bool,
-    /// The calculation as the user is told it.
+    /// The calculation as it is shown to the user.
     pub shown: String,
     /// A time is `runs` times the sum of its `delays`.
     pub delays: Vec<Delay>,
@@ -40,6 +41,7 @@ pub struct Value {
     pub is_parallel: bool,
     pub repetition: Option<Repetition>,
     pub transfer: Option<Transfer>,
+    /// The row of the first known latency number that it uses.
     pub known: Option<usize>,
 }
 
@@ -86,6 +88,7 @@ impl Value {
         Value::time(Distribution::Fixed(ns), String::new())
     }
 
+    /// The time of a known latency number.
     pub fn of_row(row: usize, numbers: NumberSet) -> Option<Value> {
         let (ns, origin) = numbers.time(row)?;
         Some(Value { known: Some(row), ..Value::time(Distribution::Fixed(ns), origin) })
@@ -117,15 +120,16 @@ impl Value {
         Ok(Value { shown, known: terms.iter().find_map(|(_, value)| value.known), ..result })
     }
 
+    /// The sum of these times. `None` if they cannot be sampled as one list of delays.
     pub fn in_series(times: &[&Value]) -> Option<Value> {
-        let mut sum = Value::new(times.iter().map(|it| it.amount).sum(), Dimension::TIME, "");
+        let mut sum = Value::new(times.iter().map(|time| time.amount).sum(), Dimension::TIME, "");
         for time in times {
             sum.delays.extend(time.unrolled(1.0, &(0..0)).ok()?);
         }
         Some(sum)
     }
 
-    /// The same runs, each made of these attempts.
+    /// The same runs, but each consists of these attempts.
     pub fn attempted(self, attempts: &Attempts) -> Value {
         let each = match attempts.each {
             Distribution::Fixed(_) => Value::fixed(attempts.at(0.5)),
@@ -134,10 +138,12 @@ impl Value {
                 String::new(),
             ),
         };
-        let repetition = self
-            .repetition
-            .filter(|_| self.runs > 1)
-            .map(|it| Repetition { each_ns: each.amount * SECOND, ..it });
+        let repetition = match self.repetition {
+            Some(repetition) if self.runs > 1 => {
+                Some(Repetition { each_ns: each.amount * SECOND, ..repetition })
+            }
+            _ => None,
+        };
         let amount = each.amount * if self.is_parallel { 1.0 } else { f64::from(self.runs) };
         Value { amount, delays: each.delays, repetition, transfer: None, ..self }
     }
@@ -153,18 +159,20 @@ impl Value {
         Value { shown, is_reference: true, known: None, ..plain }
     }
 
-    /// The value without its calculation.
+    /// The value as text, without its calculation.
     pub fn result(&self) -> String {
-        match self.delays.as_slice() {
-            [only] if self.varies() && self.runs == 1 => written(&only.time, time),
-            _ if self.varies() => "varies".into(),
-            _ if self.is_time() => [
-                if self.amount < 0.0 { "−" } else { "" },
-                &exact_time(to_digits(self.amount.abs() * SECOND, 4)),
-            ]
-            .concat(),
-            _ if self.is_percent => self.shown.clone(),
-            _ => estimate::count(self.amount, &self.dimension.into()),
+        if self.varies() {
+            match self.delays.as_slice() {
+                [only] if self.runs == 1 => written(&only.time, time),
+                _ => "varies".into(),
+            }
+        } else if self.is_time() {
+            let sign = if self.amount < 0.0 { "−" } else { "" };
+            format!("{sign}{}", exact_time(to_digits(self.amount.abs() * SECOND, 4)))
+        } else if self.is_percent {
+            self.shown.clone()
+        } else {
+            estimate::count(self.amount, &self.dimension.into())
         }
     }
 
@@ -176,6 +184,7 @@ impl Value {
         self.dimension == Dimension::NONE && !self.is_percent
     }
 
+    /// Whether it is anything per second: a bandwidth or a rate.
     pub fn is_speed(&self) -> bool {
         self.dimension.time < 0
     }
@@ -184,6 +193,7 @@ impl Value {
         self.delays.iter().any(|delay| !matches!(delay.time, Distribution::Fixed(_)))
     }
 
+    /// The time in ns, if the value is a single fixed time that runs once.
     pub fn fixed_ns(&self) -> Option<f64> {
         match self.delays.as_slice() {
             [Delay { time: Distribution::Fixed(ns), .. }] if self.runs == 1 => Some(*ns),
@@ -200,12 +210,9 @@ impl Value {
             })
         };
         if !self.varies() {
-            return Ok(scaled(if self.is_parallel {
-                factor
-            } else {
-                factor * f64::from(self.runs)
-            })
-            .collect());
+            // Fixed times need no sampling, so all runs become one longer delay.
+            let factor = if self.is_parallel { factor } else { factor * f64::from(self.runs) };
+            return Ok(scaled(factor).collect());
         }
         if self.is_parallel {
             return Err(Problem::new(
@@ -223,6 +230,7 @@ impl Value {
     }
 }
 
+/// Checks that a count is a valid number of repetitions or parallel copies.
 pub fn copies(count: f64, span: &Span) -> Result<u32, Problem> {
     let whole = quantity::whole(count).and_then(|whole| u32::try_from(whole).ok());
     let why = "the number of copies must be a whole number from 1 to 100,000";

@@ -12,10 +12,12 @@ pub const BUDGET: &str = "budget slo sla deadline";
 /// Known numbers with these words are also common labels for times that the user gives.
 pub const PHASES: &str = "start handshake token ttft mile";
 pub const MOBILE_NETWORKS: &str = "2G 3G 4G 5G 6G";
+/// These say that a time is for one of several items.
 pub const EACH: &str = "each apiece ea per every";
 pub const ROUND_TRIP: &str = "rtt rtts trip trips roundtrip roundtrips round-trip round-trips";
 /// Counts without a number.
 pub const VAGUE: &str = "n few several many some couple dozens hundreds thousands millions";
+/// These say that a time is for all items together.
 pub const IN_ALL: &str = "total altogether overall combined together";
 pub const PARALLEL: &str = "parallel concurrent concurrently simultaneous simultaneously";
 pub const FAN_OUT: &str = "fan fanout fan-out scatter scatter-gather";

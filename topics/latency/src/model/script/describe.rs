@@ -1,4 +1,5 @@
-//! What the user is told about a line.
+//! Turns an `Entry` into the public `Line` and `Reading`, which the worksheet shows beside that
+//! line.
 
 use super::{Entry, Role};
 use crate::model::light;
@@ -9,7 +10,7 @@ use crate::model::table::NUMBERS;
 use std::ops::Range;
 
 impl Entry {
-    /// `span` refers to the text that was read.
+    /// An error in this line. `span` refers to the cleaned text, and is moved to the typed line.
     pub fn fault(&self, span: Range<usize>, why: &str) -> Kind {
         let length = self.source.typed.len();
         let place = self.source.start.map_or(0..length, |start| {
@@ -18,6 +19,22 @@ impl Entry {
         Kind::Faulty(Fault { from: place.start, to: place.end, why: why.into() })
     }
 
+    /// Where a span of the cleaned text is in the typed line. In a table row, that is the cell with
+    /// the same text.
+    fn typed_span(&self, span: &Range<usize>) -> Option<Range<usize>> {
+        let source = &self.source;
+        let start = match source.start {
+            Some(start) => start + span.start,
+            None => {
+                let cell = format!("| {} |", source.text.get(span.clone())?);
+                source.typed.find(&cell)? + "| ".len()
+            }
+        };
+        let end = (start + span.len()).min(source.typed.len());
+        (start < end).then_some(start..end)
+    }
+
+    /// The line's result and warning, and how it was read.
     pub fn described(&self) -> (Line, Reading) {
         let source = &self.source;
         let mut line = Line::note();
@@ -44,23 +61,15 @@ impl Entry {
                     doubt: step.doubt.clone().or(doubt),
                     too_fast,
                 };
-                let typed = |span: &Range<usize>| {
-                    let start = source.start.map(|start| start + span.start).or_else(|| {
-                        source
-                            .typed
-                            .find(&format!("| {} |", source.text.get(span.clone())?))
-                            .map(|at| at + 2)
-                    })?;
-                    Some(start..(start + span.len()).min(source.typed.len()))
-                        .filter(|it| !it.is_empty())
-                };
+                let operands = step.reading.operands.iter();
                 reading = Reading {
-                    operands: step.reading.operands.iter().filter_map(typed).collect(),
+                    operands: operands.filter_map(|span| self.typed_span(span)).collect(),
                     known: step.reading.known.filter(|row| *row < NUMBERS.len()),
                     ..step.reading.clone()
                 };
             }
         }
+
         if !source.unused_columns.is_empty() {
             let gap = if reading.words.is_empty() { "" } else { "; " };
             reading.words.extend([gap, "one column counts, so not “", &source.unused_columns, "”"]);

@@ -1,10 +1,10 @@
-//! Warnings about steps that are added, although their words suggest otherwise, and about unused
-//! numbers.
+//! Warnings (*doubts*) about lines that are valid, but may not mean what the user wants: steps that
+//! are added although their words suggest otherwise, and numbers that nothing uses.
 
 use super::totals::{agree, is_same};
 use super::{Entry, Role, Script, labels};
 use crate::model::read::{
-    self,
+    self, Step,
     vocabulary::{FAN_OUT, ROUND_TRIP},
 };
 use estimate::notepad::says;
@@ -15,7 +15,7 @@ impl Entry {
     fn has_time(&self) -> bool {
         self.value
             .as_ref()
-            .is_none_or(|it| it.is_time() || !read::times(&self.source.text).is_empty())
+            .is_none_or(|value| value.is_time() || !read::times(&self.source.text).is_empty())
     }
 }
 
@@ -23,10 +23,10 @@ impl Script {
     /// Marks the values that no line uses, unless they are results: a time, a value that is
     /// calculated from a time, or any calculation in a sheet without steps.
     pub(super) fn doubt_unused_values(&mut self) {
-        let has_steps = self.entries.iter().any(|it| it.step().is_some());
+        let has_steps = self.entries.iter().any(|entry| entry.step().is_some());
         let mut depends_on_time: Vec<bool> = Vec::new();
         for line in 0..self.entries.len() {
-            let is_used = self.entries.iter().any(|it| it.uses.contains(&line));
+            let is_used = self.entries.iter().any(|entry| entry.uses.contains(&line));
             let entry = &mut self.entries[line];
             depends_on_time
                 .push(entry.has_time() || entry.uses.iter().any(|used| depends_on_time[*used]));
@@ -35,7 +35,7 @@ impl Script {
                 continue;
             }
 
-            let is_share = entry.value.as_ref().is_some_and(|it| it.is_percent);
+            let is_share = entry.value.as_ref().is_some_and(|value| value.is_percent);
             let for_cache =
                 if is_share { " For a cache, write “cache 1 ms, hit 90%, else:”." } else { "" };
             entry.words = "not used".into();
@@ -44,96 +44,143 @@ impl Script {
         }
     }
 
-    /// Why a step may not be meant to add to those above.
+    /// Why a step may not be meant to add to those above. The first reason that applies is
+    /// returned.
     pub(super) fn doubt_about_step(&self, entry: &Entry) -> Option<&'static str> {
         let step = entry.step()?;
         let text = entry.source.text.as_str();
         let remark = &entry.source.typed[read::without_remark(&entry.source.typed).len()..];
-        let above = self.steps(0..self.entries.len()).len();
-        let heading = self.entries.last().filter(|it| matches!(it.role, Role::Text));
-        let follows = |first: &str, second: &str| {
-            step.reading.operands.len() == 1
-                && says(text, second)
-                && self.entries.last().is_some_and(|it| {
-                    it.step().is_some_and(|step| !step.head) && says(&it.source.text, first)
-                })
-        };
-        let has_variable_step = |test: &dyn Fn(&Entry) -> bool| {
+        let label = entry.source.label();
+        let steps_above = self.steps(0..self.entries.len()).len();
+        let has_one_number = step.reading.operands.len() == 1;
+        let is_last_line = !entry.source.has_line_below;
+        let heading = self.entries.last().filter(|above| matches!(above.role, Role::Text));
+
+        // Words that contradict adding the step.
+        if labels::is_aside(text) {
+            return Some("This is added: begin the line with # if it is off the critical path.");
+        }
+        let is_saving = says(label, "saves saved saving savings shaves") || says(text, "faster");
+        if steps_above > 0 && is_saving {
+            return Some("This is added: to subtract it, begin the line with “minus”.");
+        }
+        if has_one_number && says(label, "ttl every interval give gives") {
+            return Some(
+                "This time is waited out in full: begin the line with # if the request does not \
+                 wait for it.",
+            );
+        }
+        if has_one_number && self.is_other_case_of_line_above(text) {
+            return Some(
+                "This is added to the line above: if only one of them applies, begin the other \
+                 with #.",
+            );
+        }
+        if step.opens_group && step.is_plain_group() && text.contains('%') {
+            return Some(
+                "Every request runs this group: for a share, write “cache 1 ms, hit 90%, else:”.",
+            );
+        }
+        if let Some(doubt) =
+            self.doubt_about_variables(entry).or_else(|| doubt_about_known_name(entry, step))
+        {
+            return Some(doubt);
+        }
+        if step.is_only_timeout && !labels::is_waited(text) {
+            return Some(
+                "This timeout is waited out in full: to cap a step, write it in that step’s line.",
+            );
+        }
+
+        // The line may be about the whole request.
+        let equals_sum_above = steps_above > 2
+            && is_last_line
+            && agree(entry.value.as_ref(), self.time_of(0..self.entries.len()).as_ref(), is_same);
+        if equals_sum_above || (steps_above > 0 && labels::is_result(&entry.name)) {
+            return Some(
+                "This is added like any other step: call it “total” if it is the whole request.",
+            );
+        }
+        let is_alternative = labels::is_alternative(label)
+            || heading.is_some_and(|heading| labels::is_alternative(heading.source.label()));
+        if steps_above > 0 && is_alternative {
+            return Some(
+                "This is added to the steps above: give an alternative a sheet of its own.",
+            );
+        }
+
+        // The line may be meant to run in parallel.
+        let is_under_parallel_heading = heading.is_some_and(|heading| {
+            heading.source.indent == 0 && says(&heading.source.text, "parallel concurrently")
+        });
+        let says_parallel =
+            |words| says(words, "parallel concurrently meanwhile overlaps overlapped");
+        let sounds_parallel = is_under_parallel_heading
+            || (has_one_number && (says_parallel(text) || says_parallel(remark)))
+            || (step.opens_group && says(text, FAN_OUT));
+        if step.is_plain_group() && sounds_parallel {
+            return Some("This runs in series: indent parallel steps under “all of:”.");
+        }
+
+        // As in `delay_ms = wait * 1000`.
+        if entry.source.named_unit().is_some() && !entry.uses.is_empty() && text.contains("1000") {
+            return Some("Times keep their units: leave out a factor that only converts them.");
+        }
+        None
+    }
+
+    /// Whether this line and the step above it are two cases, such as a hit and a miss.
+    fn is_other_case_of_line_above(&self, text: &str) -> bool {
+        let Some(above) = self.entries.last() else { return false };
+        let cases = [("hit", "miss"), ("cold", "warm"), ("way", "trip rtt")];
+        above.step().is_some_and(|step| !step.opens_group)
+            && cases
+                .iter()
+                .any(|(first, second)| says(&above.source.text, first) && says(text, second))
+    }
+
+    /// A line such as `db = 5 ms` is a step unless another line uses it, which can surprise.
+    fn doubt_about_variables(&self, entry: &Entry) -> Option<&'static str> {
+        let variable_steps = || {
             self.entries
                 .iter()
-                .any(|it| it.step().is_some() && test(it) && it.source.is_assignment())
+                .filter(|above| above.step().is_some() && above.source.is_assignment())
         };
-        let is_last_sum = above > 2
-            && !entry.source.is_above_line
-            && agree(entry.value.as_ref(), self.time_of(0..self.entries.len()).as_ref(), is_same);
-        Some(if labels::is_aside(text) {
-            "This is added: begin the line with # if it is off the critical path."
-        } else if above > 0
-            && (says(entry.source.label(), "saves saved saving savings shaves")
-                || says(text, "faster"))
-        {
-            "This is added: to subtract it, begin the line with “minus”."
-        } else if step.reading.operands.len() == 1
-            && says(entry.source.label(), "ttl every interval give gives")
-        {
-            "This time is waited out in full: begin the line with # if the request does not wait \
-             for it."
-        } else if follows("hit", "miss") || follows("cold", "warm") || follows("way", "trip rtt") {
-            "This is added to the line above: if only one of them applies, begin the other with #."
-        } else if step.head && step.is_plain_group() && text.contains('%') {
-            "Every request runs this group: for a share, write “cache 1 ms, hit 90%, else:”."
-        } else if entry.source.is_assignment() && has_variable_step(&|it| it.name == entry.name) {
-            "This is added to the earlier line of this name: give each step its own name and \
-             duration."
-        } else if !entry.source.is_above_line
+        if entry.source.is_assignment() && variable_steps().any(|above| above.name == entry.name) {
+            return Some(
+                "This is added to the earlier line of this name: give each step its own name and \
+                 duration.",
+            );
+        }
+
+        let is_final_formula = !entry.source.has_line_below
             && !entry.uses.is_empty()
-            && read::after_label(text) == 0
-            && has_variable_step(&|it| it.uses.is_empty())
-        {
-            "Variables that this line does not use are added to it: if it is the whole request, \
-             begin it with “total =”."
-        } else if step.reading.known.is_some()
-            && says(text, "handshake")
-            && !says(text, ROUND_TRIP)
-            && !text.contains(['+', ':'])
-        {
-            "This is only the computing: add the handshake’s round trip, such as “+ 4G round trip”."
-        } else if step.reading.known.is_none()
-            && !step.head
-            && text.split([',', ';', '+', '>', '→']).any(read::is_new_name)
-            && entry.uses.is_empty()
-        {
-            "A known name is only a label here: to add its time, give it a line of its own."
-        } else if step.is_only_timeout && !labels::is_waited(text) {
-            "This timeout is waited out in full: to cap a step, write it in that step’s line."
-        } else if is_last_sum || (above > 0 && labels::is_result(&entry.name)) {
-            "This is added like any other step: call it “total” if it is the whole request."
-        } else if above > 0
-            && [Some(entry), heading]
-                .into_iter()
-                .flatten()
-                .any(|it| labels::is_alternative(it.source.label()))
-        {
-            "This is added to the steps above: give an alternative a sheet of its own."
-        } else if (step.is_plain_group()
-            && heading.is_some_and(|it| {
-                it.source.indent == 0 && says(&it.source.text, "parallel concurrently")
-            }))
-            || (step.is_plain_group()
-                && step.reading.operands.len() == 1
-                && [text, remark]
-                    .iter()
-                    .any(|it| says(it, "parallel concurrently meanwhile overlaps overlapped")))
-            || (step.head && step.is_plain_group() && says(text, FAN_OUT))
-        {
-            "This runs in series: indent parallel steps under “all of:”."
-        } else if entry.source.named_unit().is_some()
-            && !entry.uses.is_empty()
-            && text.contains("1000")
-        {
-            "Times keep their units: leave out a factor that only converts them."
-        } else {
-            return None;
-        })
+            && read::after_label(&entry.source.text) == 0;
+        if is_final_formula && variable_steps().any(|above| above.uses.is_empty()) {
+            return Some(
+                "Variables that this line does not use are added to it: if it is the whole \
+                 request, begin it with “total =”.",
+            );
+        }
+        None
     }
+}
+
+/// The name of a known latency number may add less time than the user expects.
+fn doubt_about_known_name(entry: &Entry, step: &Step) -> Option<&'static str> {
+    let text = entry.source.text.as_str();
+    if step.reading.known.is_some() {
+        let is_bare_handshake =
+            says(text, "handshake") && !says(text, ROUND_TRIP) && !text.contains(['+', ':']);
+        return is_bare_handshake.then_some(
+            "This is only the computing: add the handshake’s round trip, such as “+ 4G round \
+             trip”.",
+        );
+    }
+
+    let has_known_label = !step.opens_group
+        && text.split([',', ';', '+', '>', '→']).any(read::is_new_name)
+        && entry.uses.is_empty();
+    has_known_label
+        .then_some("A known name is only a label here: to add its time, give it a line of its own.")
 }

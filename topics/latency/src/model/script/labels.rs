@@ -1,4 +1,6 @@
-//! What a line's words say about its role.
+//! Keyword rules that guess a line's role from its words: a budget, a total, a step that is not
+//! awaited, and so on. The *label* is the text before the line's value. `says(text, "a b")` is true
+//! if the text has one of these words, and `says_only` if it has no others.
 
 use super::Source;
 use crate::model::percentiles::percentile;
@@ -9,6 +11,7 @@ use estimate::notepad::{Reference, says, says_only, words};
 const GENERAL: &str = "the we our my a of is be latency time response request client user overall \
                        total grand end to e2e global hard estimated expected approx about roughly \
                        around that typical worst best case so far above all ms in";
+/// These can introduce a budget.
 const GOAL: &str = "have want threshold acceptable target goal limit objective requirement \
                     allowed must should under within below";
 
@@ -24,11 +27,13 @@ fn specific(label: &str) -> String {
     kept.into_iter().collect::<Vec<_>>().join(" ")
 }
 
+/// Whether the label names no particular step, as in “response time”.
 pub fn is_general(label: &str) -> bool {
     specific(label).is_empty()
 }
 
-/// The last noun decides: “checkout SLO” is a budget, and “deadline check” is a step.
+/// Whether the line sets the request's time budget. The last noun decides: “checkout SLO” is a
+/// budget, and “deadline check” is a step.
 pub fn is_budget(source: &Source) -> bool {
     let text = source.text.as_str();
     let label = if text.starts_with(char::is_numeric) {
@@ -37,36 +42,42 @@ pub fn is_budget(source: &Source) -> bool {
         source.label()
     };
     let label = label.rsplit(", ").next().unwrap_or(label);
+    // The subject of “budget for checkout” and of “budget per call” is “budget”.
     let subject =
-        label.split(" for ").next().and_then(|it| it.split(" per ").next()).unwrap_or(label);
+        label.split(" for ").next().and_then(|start| start.split(" per ").next()).unwrap_or(label);
+
+    // “checkout SLO 200 ms”
     let is_named = words(&specific(subject))
         .filter(|word| !is_among(word, GOAL))
         .last()
         .is_some_and(|word| is_among(word, BUDGET));
+    // “target 200 ms”, “must answer in 200 ms”
     let is_goal = (says(subject, GOAL) && says_only(&specific(subject), &[GOAL, "max"].join(" ")))
         || says(label, "must should want aim")
         || (subject.ends_with(" target") && !says(subject, "to"));
+    // “max latency 200 ms”, “p99 < 200 ms”
     let is_bound = (says(label, "latency time") && is_among(&specific(label), "max maximum"))
         || (is_general(label) && text.contains(['<', '≤']) && !label.is_empty());
-    let head = text
-        .split(['<', '≤'])
-        .next()
-        .filter(|head| head.len() < text.len() && crate::model::read::times(head).is_empty());
-    let is_bound =
-        is_bound || head.is_some_and(|head| says(head, BUDGET) || says(head, "target goal"));
+    // “SLO: 99% of requests < 200 ms”
+    let is_named_bound = text.split_once(['<', '≤']).is_some_and(|(left, _)| {
+        crate::model::read::times(left).is_empty()
+            && (says(left, BUDGET) || says(left, "target goal"))
+    });
+    // “budget soon” is a budget, too, so that the error asks for its time.
+    let lacks_time = text.starts_with("budget ") && !text.contains(char::is_numeric);
+
+    // “budget - db” calculates with the budget, and does not set it.
     let is_formula = text
         .strip_prefix(label)
         .is_some_and(|rest| rest.trim_start().starts_with(['-', '−', '/', '*']))
         && !text.contains("**")
         && (!text.contains(char::is_numeric) || text.matches(['-', '/']).count() > 1);
-    (is_named
-        || is_goal
-        || is_bound
-        || (text.starts_with("budget ") && !text.contains(char::is_numeric)))
+    (is_named || is_goal || is_bound || is_named_bound || lacks_time)
         && !is_remainder(label)
         && !is_formula
 }
 
+/// Whether the label names what is left of a budget.
 pub fn is_remainder(label: &str) -> bool {
     const LEFT: &str = "remaining remainder left leftover spare unused";
     let subject = label.split(" for ").next().unwrap_or(label);
@@ -126,6 +137,7 @@ pub fn is_result(label: &str) -> bool {
     says(label, RESULT) && says_only(&specific(label), RESULT) && !says(label, "client request")
 }
 
+/// Whether the label introduces another scenario, such as “option B” or “cached”.
 pub fn is_alternative(label: &str) -> bool {
     says(label, "option scenario alternative vs versus")
         || is_among(&specific(label), "after new warm cached uncached optimized optimised")

@@ -1,5 +1,9 @@
-//! Gives each line of a request its role, by the grammar of `estimate::notepad`. Only steps add to
-//! the request's time.
+//! Reads the lines of a request together, and gives each its role: a step, a variable, a total, a
+//! budget or mere text. Only steps add to the request's time.
+//!
+//! Lines are read from the top. A later line can change the role of an earlier one: `rtt = 50 ms`
+//! is a step, until `tls: 2 × rtt` uses it as a variable. `read` parses a single line, and the
+//! grammar is that of `estimate::notepad`.
 
 mod describe;
 mod doubts;
@@ -17,6 +21,7 @@ pub use source::Source;
 
 #[derive(Clone, Default)]
 pub enum Role {
+    /// A heading, a remark or an empty line.
     #[default]
     Text,
     Step(Box<Step>),
@@ -24,21 +29,24 @@ pub enum Role {
     Value,
     /// The sum of the steps from this line on.
     Total(usize),
+    /// The longest time that the request should take, in ns.
     Budget(f64),
     /// A timeout, retries or a backoff for another line.
     Limit,
     Faulty(Problem),
 }
 
+/// A line with its role.
 #[derive(Clone, Default)]
 pub struct Entry {
     pub source: Source,
     pub role: Role,
     /// The role in words.
     pub words: String,
+    /// A warning for the user.
     pub doubt: Option<String>,
     pub value: Option<Value>,
-    /// By which later lines may refer to it.
+    /// The name by which later lines may refer to it. May be empty.
     pub name: String,
     /// The lines that it refers to.
     uses: Vec<usize>,
@@ -92,12 +100,14 @@ impl Script {
         script
     }
 
+    /// Decides the role of the next line, which is not in `entries` yet.
     fn interpret(&mut self, entry: &mut Entry, source: &Source) {
         let text = source.text.as_str();
         let label = source.label();
         entry.name = label.into();
+
         let mentions = self.mentions(source);
-        entry.uses = mentions.iter().flat_map(|it| it.lines.clone()).collect();
+        entry.uses = mentions.iter().flat_map(|mention| mention.lines.clone()).collect();
         if labels::is_budget(source)
             && (text.contains(char::is_numeric) || !mentions.is_empty() || !source.is_title)
         {
@@ -106,95 +116,110 @@ impl Script {
         if self.bare_total(entry, &mentions) || self.surcharge(entry, &mentions) {
             return;
         }
+
         let step = read::line(text, &mentions, &source.limits, source.numbers);
         entry.value = match &step {
             Ok(step) => step.value.clone(),
             Err(_) => read::value(text, &mentions, source.numbers),
         };
-        // In `db: 40% of budget`, a step gets its part.
+
+        // A time that is calculated from the budget is no step, except for a share that is allotted
+        // to one, as in `db: 40% of budget`.
         let is_allotted = entry.uses.len() == 1 && read::share(text).is_some() && says(text, "of");
         entry.is_allowance = (entry.uses.iter().any(|line| self.entries[*line].is_allowance)
             && !is_allotted)
             || labels::is_remainder(label)
             || (says(label, "headroom slack") && self.is_rest_of_budget(entry));
-        let is_figure = |value: &Value| {
+        // As in `size = 2 MB`.
+        let is_other_quantity = |value: &Value| {
             !value.is_time()
                 && (!mentions.is_empty() || (source.is_assignment() && !value.is_count()))
         };
+        if entry.value.as_ref().is_some_and(|value| entry.is_allowance || is_other_quantity(value))
+        {
+            entry.set(Role::Value, "a value, not a step");
+            return self.demote_used_lines(entry, &mentions);
+        }
+
         match step {
-            _ if entry
-                .value
-                .as_ref()
-                .is_some_and(|value| entry.is_allowance || is_figure(value)) =>
-            {
-                entry.set(Role::Value, "a value, not a step");
-                self.take_in(entry, &mentions);
-            }
-            Ok(step)
-                if !step.head && step.reading.operands.len() == 1 && labels::is_excluded(text) =>
-            {
-                entry.set(Role::Value, "not counted: off the critical path")
-            }
-            Ok(step)
-                if step.head
-                    && step.is_plain_group()
-                    && !source.has_children
-                    && source.is_above_line =>
-            {
-                entry.words = "heading".into()
-            }
-            Ok(_)
-                if source.is_title
-                    && source.numbers == NumberSet::Classic
+            Ok(step) => self.interpret_step(entry, source, step, &mentions),
+            Err(problem) => {
+                let is_heading = source.is_title
                     && mentions.is_empty()
-                    && source.is_above_time
-                    && !says(text, ROUND_TRIP)
-                    && read::is_new_name(text) =>
-            {
-                entry.name.clear();
-                entry.words = "heading".into();
-                entry.doubt = Some(
-                    "This is read as a heading: to add today’s number, begin it with “1 ×”.".into(),
-                );
-            }
-            Ok(step) => {
-                if entry.name.is_empty()
-                    && step.times == 1
-                    && mentions.is_empty()
-                    && step.label != text
-                {
-                    entry.name.clone_from(&step.label);
-                }
-                if step.reading.known.is_some() && read::after_label(text) == 0 {
+                    && !text.contains(|letter: char| letter.is_numeric() || "=+*".contains(letter))
+                    && !says(text, "fibre fiber parallel");
+                if is_heading {
                     entry.name.clear();
+                    entry.words = "heading".into();
+                } else {
+                    entry.role = Role::Faulty(problem);
                 }
-                entry.role = Role::Step(Box::new(step));
-                self.complete_step(entry, &mentions);
-                entry.doubt = entry.doubt.take().or(self.doubt_about_step(entry).map(String::from));
             }
-            Err(_)
-                if source.is_title
-                    && mentions.is_empty()
-                    && !text.contains(|it: char| it.is_numeric() || "=+*".contains(it))
-                    && !says(text, "fibre fiber parallel") =>
-            {
-                entry.name.clear();
-                entry.words = "heading".into();
-            }
-            Err(problem) => entry.role = Role::Faulty(problem),
         }
     }
 
+    /// Sets the role of a line that parses as a step. It may still be a heading, or not count.
+    fn interpret_step(
+        &mut self,
+        entry: &mut Entry,
+        source: &Source,
+        step: Step,
+        mentions: &[Mention],
+    ) {
+        let text = source.text.as_str();
+        if !step.opens_group && step.reading.operands.len() == 1 && labels::is_excluded(text) {
+            return entry.set(Role::Value, "not counted: off the critical path");
+        }
+
+        // “Backend:” with no indented line under it is a heading.
+        if step.opens_group
+            && step.is_plain_group()
+            && !source.has_children
+            && source.has_line_below
+        {
+            entry.words = "heading".into();
+            return;
+        }
+        // So is “Cold start” above a time, although today's set has a number of that name.
+        let is_known_name_as_heading = source.is_title
+            && source.numbers == NumberSet::Classic
+            && mentions.is_empty()
+            && source.has_time_below
+            && !says(text, ROUND_TRIP)
+            && read::is_new_name(text);
+        if is_known_name_as_heading {
+            entry.name.clear();
+            entry.words = "heading".into();
+            entry.doubt = Some(
+                "This is read as a heading: to add today’s number, begin it with “1 ×”.".into(),
+            );
+            return;
+        }
+
+        // Later lines can refer to `5 ms db` as “db”, but `ssd read` defines no name.
+        if entry.name.is_empty() && step.times == 1 && mentions.is_empty() && step.label != text {
+            entry.name.clone_from(&step.label);
+        }
+        if step.reading.known.is_some() && read::after_label(text) == 0 {
+            entry.name.clear();
+        }
+        entry.role = Role::Step(Box::new(step));
+        self.complete_step(entry, mentions);
+        entry.doubt = entry.doubt.take().or(self.doubt_about_step(entry).map(String::from));
+    }
+
+    /// Whether this line's time is exactly what the steps above leave of the budget.
     fn is_rest_of_budget(&self, entry: &Entry) -> bool {
         let spent = self
             .time_of(0..self.entries.len())
             .zip(entry.value.as_ref())
             .and_then(|(steps, own)| Some(steps.fixed_ns()? + own.fixed_ns()?));
-        self.entries.iter().any(|it| matches!(it.role, Role::Budget(ns) if Some(ns) == spent))
+        self.entries.iter().any(|entry| matches!(entry.role, Role::Budget(ns) if Some(ns) == spent))
     }
 
+    /// Reads a budget. Only the first one is checked.
     fn budget(&mut self, entry: &mut Entry, mentions: &[Mention]) {
-        let first = self.entries.iter().position(|it| matches!(it.role, Role::Budget(_)));
+        let first = self.entries.iter().position(|entry| matches!(entry.role, Role::Budget(_)));
         match read::budget(&entry.source.text, mentions, entry.source.numbers) {
             Ok(ns) => {
                 entry.value = Some(Value::fixed(ns));
@@ -214,24 +239,28 @@ impl Script {
                         ));
                     }
                 }
-                self.take_in(entry, mentions);
+                self.demote_used_lines(entry, mentions);
             }
             Err(problem) => entry.role = Role::Faulty(problem),
         }
     }
 
+    /// Relates a new step to the lines above: it may be their total, or use them as variables.
     fn complete_step(&mut self, entry: &mut Entry, mentions: &[Mention]) {
         // As in `headroom: 10% of total`.
-        let is_share = mentions.iter().any(|it| it.reference.is_sum())
+        let is_share = mentions.iter().any(|mention| mention.reference.is_sum())
             && labels::is_surcharge(&entry.name)
             && entry
                 .value
                 .as_ref()
-                .zip(mentions.first().and_then(|it| it.value.as_ref()))
+                .zip(mentions.first().and_then(|mention| mention.value.as_ref()))
                 .is_some_and(|(part, whole)| part.amount < whole.amount);
         if is_share || self.stated_total(entry, mentions) {
             return;
         }
+
+        // Two formulas with several times in common are probably alternatives, so warn about adding
+        // them.
         let is_alternative = |other: &Entry| {
             let shared = entry.uses.iter().filter(|line| {
                 other.uses.contains(line)
@@ -241,27 +270,24 @@ impl Script {
         };
         let alternative =
             self.entries.iter().position(is_alternative).filter(|line| !entry.uses.contains(line));
-        self.take_in(entry, mentions);
-        if let Some(line) = alternative.or(entry
-            .uses
-            .iter()
-            .copied()
-            .find(|line| self.entries[*line].step().is_some()))
-        {
+        self.demote_used_lines(entry, mentions);
+        let used_step =
+            entry.uses.iter().copied().find(|line| self.entries[*line].step().is_some());
+        if let Some(line) = alternative.or(used_step) {
             entry.doubt = Some(format!(
                 "This is added to {}: if it is the whole request, begin it with “total =”.",
                 line_numbers(&[line])
             ));
         }
-        self.take_in_copied_times(entry);
+        self.demote_copied_times(entry);
     }
 
-    /// The lines that a step is calculated from are no steps themselves. A labelled step may use
-    /// another, though.
-    fn take_in(&mut self, entry: &Entry, mentions: &[Mention]) {
+    /// Turns the lines that `entry` is calculated from into values, so that their time is not added
+    /// twice. A labelled step that uses just one other step leaves it a step.
+    fn demote_used_lines(&mut self, entry: &Entry, mentions: &[Mention]) {
         let words = format!("value, used in {}", line_numbers(&[self.entries.len()]));
         let is_formula = entry.source.layout == Layout::Continuation
-            || mentions.first().is_some_and(|it| it.span.start == 0)
+            || mentions.first().is_some_and(|mention| mention.span.start == 0)
             || entry.source.label().is_empty()
             || mentions.len() > 1;
         for mention in mentions {
@@ -273,13 +299,14 @@ impl Script {
                     || used.source.is_assignment()
                     || entry.source.is_assignment()
                     || labels::is_unit_cost(&used.source.text);
-                match used.role {
-                    Role::Step(_) if entry.step().is_none() || !is_input => {}
-                    Role::Step(_) | Role::Value | Role::Faulty(_) => {
-                        used.set(Role::Value, &words);
-                        used.doubt = None;
-                    }
-                    _ => {}
+                let becomes_value = match used.role {
+                    Role::Step(_) => entry.step().is_some() && is_input,
+                    Role::Value | Role::Faulty(_) => true,
+                    _ => false,
+                };
+                if becomes_value {
+                    used.set(Role::Value, &words);
+                    used.doubt = None;
                 }
             }
         }

@@ -5,22 +5,25 @@ use crate::model::read::{self, Mention, Step, Value};
 use crate::model::show::{SECOND, time};
 use estimate::notepad::{Reference, agrees, line_numbers, says};
 
+/// Whether two amounts differ only by floating-point errors.
 pub fn is_same(one: f64, other: f64) -> bool {
     (one - other).abs() <= 1e-9 * other
 }
 
+/// Whether both values exist, and their amounts pass `test`.
 pub fn agree(one: Option<&Value>, other: Option<&Value>, test: fn(f64, f64) -> bool) -> bool {
     one.zip(other).is_some_and(|(one, other)| test(one.amount, other.amount))
 }
 
 impl Script {
+    /// Makes `entry` the total of the steps from the line `first` on.
     fn sum_up(&self, entry: &mut Entry, first: usize) {
         let steps = self.steps(first..self.entries.len());
         entry.set(Role::Total(first), &format!("sum of {}", line_numbers(&steps)));
         entry.value = self.time_of(first..self.entries.len());
     }
 
-    /// Returns whether the line only asks for a sum.
+    /// Handles a line that only asks for a sum, such as `total`. Returns whether it is one.
     pub(super) fn bare_total(&self, entry: &mut Entry, mentions: &[Mention]) -> bool {
         let text = entry.source.text.as_str();
         let is_bare = !text.contains(['+', '×', '/'])
@@ -31,12 +34,14 @@ impl Script {
             })
             && !entry.source.has_children;
         let is_alias = matches!(mentions, [only] if only.reference.is_sum());
-        let Some(sum) = labels::sum(text)
-            .or(Reference::in_label(text).filter(|_| is_alias || mentions.is_empty()))
-            .filter(|_| is_bare)
-        else {
+        if !is_bare {
             return false;
-        };
+        }
+        let mut sum = labels::sum(text);
+        if is_alias || mentions.is_empty() {
+            sum = sum.or(Reference::in_label(text));
+        }
+        let Some(sum) = sum else { return false };
         let first = self.start_of_sum(sum, &entry.source);
         let has_steps = !self.steps(first..self.entries.len()).is_empty();
         if has_steps {
@@ -45,45 +50,55 @@ impl Script {
         has_steps
     }
 
-    /// A total with a time is checked against the steps. One with a formula replaces them if it
-    /// differs.
+    /// The sum that a line claims to be, by its name or by its place as the final formula.
+    fn claimed_sum(&self, entry: &Entry, mentions: &[Mention]) -> Option<Reference> {
+        if entry.source.text.starts_with('=') {
+            return Some(Reference::Total);
+        }
+        // As in `latency = a + b` at the end of a list of variables.
+        let is_final_formula = !mentions.is_empty()
+            && self
+                .entries
+                .iter()
+                .all(|above| above.step().is_none() || above.source.is_assignment())
+            && labels::is_result(&entry.name)
+            && entry.uses.len() > 1
+            && !entry.source.has_line_below;
+        labels::sum(&entry.name).or(is_final_formula.then_some(Reference::Total))
+    }
+
+    /// Handles a line with a time that may be the total of the steps above, and returns whether it
+    /// is. A typed time is checked against the steps. A formula replaces them if it differs.
     pub(super) fn stated_total(&mut self, entry: &mut Entry, mentions: &[Mention]) -> bool {
-        let named = if entry.source.text.starts_with('=') {
-            Some(Reference::Total)
-        } else {
-            labels::sum(&entry.name)
-        };
-        let is_among_variables = !mentions.is_empty()
-            && self.entries.iter().all(|it| it.step().is_none() || it.source.is_assignment());
-        let named = named.or(Some(Reference::Total).filter(|_| {
-            is_among_variables
-                && labels::is_result(&entry.name)
-                && entry.uses.len() > 1
-                && !entry.source.is_above_line
-        }));
-        let is_likely = Reference::in_label(&entry.name).is_some();
+        let claimed = self.claimed_sum(entry, mentions);
+        let sounds_like_total = Reference::in_label(&entry.name).is_some();
         let end = self.entries.len();
-        let starts = [named.unwrap_or(Reference::Total), Reference::Subtotal]
+        let starts = [claimed.unwrap_or(Reference::Total), Reference::Subtotal]
             .map(|sum| self.start_of_sum(sum, &entry.source));
         let steps = self.steps(starts[0]..end);
+
+        // As in `5 ms + 20 ms` below two such steps.
         let repeats_steps = entry.step().is_some_and(|step| step.reading.operands.len() > 1)
             && steps.len() > 1
             && entry.source.text.contains('+')
             && entry.source.label().is_empty();
         // As in “that’s 50 ms” below steps that have names.
-        let is_nameless = |it: &Entry| {
-            labels::is_general(&it.source.text)
-                && !says(&it.source.text, "client user request response a")
+        let is_nameless = |candidate: &Entry| {
+            labels::is_general(&candidate.source.text)
+                && !says(&candidate.source.text, "client user request response a")
         };
         let concludes = steps.len() > 1
             && is_nameless(entry)
             && !steps.iter().any(|line| is_nameless(&self.entries[*line]));
-        if (named.is_none() && !is_likely && !concludes && !repeats_steps)
+
+        if (claimed.is_none() && !sounds_like_total && !concludes && !repeats_steps)
             || steps.is_empty()
             || entry.value.is_none()
         {
             return false;
         }
+
+        // A typed total may be rounded, but a calculated one must be exact.
         let test = if mentions.is_empty() && !repeats_steps { agrees } else { is_same };
         let calculates = !mentions.is_empty()
             || entry.step().is_some_and(|step| step.reading.operands.len() > 1);
@@ -92,9 +107,9 @@ impl Script {
             .find(|first| agree(entry.value.as_ref(), self.time_of(*first..end).as_ref(), test))
         {
             self.sum_up(entry, first);
-            self.take_in(entry, mentions);
-        } else if named.is_none() {
-            if is_likely && mentions.is_empty() {
+            self.demote_used_lines(entry, mentions);
+        } else if claimed.is_none() {
+            if sounds_like_total && mentions.is_empty() {
                 entry.doubt = Some(
                     "This is added like any other step: call it “total” if it is the sum of the \
                      others."
@@ -110,7 +125,7 @@ impl Script {
                 );
                 self.entries[line].doubt = None;
             }
-            self.take_in(entry, mentions);
+            self.demote_used_lines(entry, mentions);
         } else {
             let stated = entry.value.take();
             self.sum_up(entry, starts[0]);
@@ -125,9 +140,10 @@ impl Script {
         let source = &entry.source;
         let ([base], Some(share)) = (mentions, read::share(&source.text)) else { return false };
         let is_added = source.is_surcharge() && base.span.is_empty() && base.reference.is_sum();
-        let Some(ns) = base.value.as_ref().and_then(Value::fixed_ns).filter(|_| is_added) else {
+        if !is_added {
             return false;
-        };
+        }
+        let Some(ns) = base.value.as_ref().and_then(Value::fixed_ns) else { return false };
         let mut step = Step::fixed(&source.text, ns * share.amount);
         step.reading.words = format!("{} of the {} above", share.shown, time(ns));
         entry.value.clone_from(&step.value);
@@ -135,9 +151,10 @@ impl Script {
         true
     }
 
-    /// `0.9 × 2 ms + 0.1 × 50 ms` takes in the lines that gave those times, as `3 × 50 ms` does
-    /// with `RTT 50 ms`.
-    pub(super) fn take_in_copied_times(&mut self, entry: &Entry) {
+    /// Turns lines into values if this formula repeats their times, so that those are not added
+    /// twice. `0.9 × 2 ms + 0.1 × 50 ms` does that to the lines for a hit and a miss, and `3 × 50
+    /// ms` to `RTT 50 ms`.
+    pub(super) fn demote_copied_times(&mut self, entry: &Entry) {
         let text = &entry.source.text;
         if entry
             .step()
@@ -145,17 +162,20 @@ impl Script {
         {
             return;
         }
+
+        // For each time in the formula, find the latest line that has only that time.
         let mut origins: Vec<usize> = Vec::new();
         for ns in read::times(text) {
-            let gives = |line: &usize| {
+            let has_only_this_time = |line: &usize| {
                 let other = &self.entries[*line];
                 let is_plain = other.step().map_or(matches!(other.role, Role::Faulty(_)), |step| {
-                    !step.head && step.reading.operands.len() == 1
+                    !step.opens_group && step.reading.operands.len() == 1
                 });
                 is_plain && !origins.contains(line) && read::times(&other.source.text) == [ns]
             };
-            origins.extend((0..self.entries.len()).rfind(gives));
+            origins.extend((0..self.entries.len()).rfind(has_only_this_time));
         }
+
         let is_summary = labels::is_result(&entry.name)
             || labels::sum(&entry.name).is_some()
             || (origins.len() > 1 && (entry.source.label().is_empty() || text.contains("max(")));
@@ -191,6 +211,7 @@ impl Script {
     }
 }
 
+/// A warning if the stated total cannot be confirmed by the sum of the steps.
 fn objection(stated: Option<&Value>, sum: Option<&Value>) -> Option<String> {
     match sum.and_then(Value::fixed_ns) {
         Some(_) if agree(stated, sum, agrees) => None,

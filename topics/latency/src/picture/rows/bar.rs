@@ -1,4 +1,5 @@
-//! A step's bar, cut into its repetitions or into the units of what it sends.
+//! A step's bar in the worksheet's picture. It is cut into its repetitions (`3 × 70 ms`), into the
+//! units of what it sends (five pieces of 1 MB), or into its attempts.
 
 use crate::legs::Leg;
 use crate::model::path::Distribution;
@@ -25,7 +26,8 @@ fn segments(leg: &Leg, reading: &Reading) -> Option<(f64, String)> {
     Some((bytes / unit, words::bytes(unit as u64)))
 }
 
-/// Draws each attempt, joined by a line for each backoff. Returns whether there were several.
+/// If the step was retried, draws each attempt, joined by a dashed line for the backoffs. Returns
+/// whether it drew anything.
 pub fn draw_attempts(
     sketch: &mut Sketch,
     bar: Area,
@@ -33,15 +35,14 @@ pub fn draw_attempts(
     share: Share,
     colour: Token,
 ) -> bool {
-    let attempts = leg
-        .attempts
-        .as_ref()
-        .filter(|_| leg.count == 1 && leg.depth == 0)
-        .map(|it| it.within(share.took))
-        .unwrap_or_default();
+    let attempts = match &leg.attempts {
+        Some(attempts) if leg.count == 1 && leg.depth == 0 => attempts.within(share.took),
+        _ => return false,
+    };
     if attempts.len() < 2 {
         return false;
     }
+
     let width = |ns: f64| bar.w * (ns / share.took) as f32;
     sketch.line_behind_labels(
         bar.left_middle(),
@@ -59,6 +60,7 @@ pub fn draw_attempts(
     true
 }
 
+/// Draws the bar of a step whose timing is `share`. Segments that would be too narrow are not cut.
 pub fn draw(sketch: &mut Sketch, bar: Area, leg: &Leg, reading: &Reading, share: Share) {
     let colour = leg.row_colour();
     if leg.is_parallel() || !is_awaited(share) {
@@ -67,11 +69,13 @@ pub fn draw(sketch: &mut Sketch, bar: Area, leg: &Leg, reading: &Reading, share:
     if draw_attempts(sketch, bar, leg, share, colour) {
         return;
     }
+
     let visible = 1.0..=f64::from(bar.w / NARROWEST_PIECE_PX);
     let Some((count, label)) = segments(leg, reading).filter(|(count, _)| visible.contains(count))
     else {
         return sketch.rect(bar, THICK, Style::filled(colour));
     };
+
     let width = bar.w / count as f32;
     let words = Text::name(&label).small().ink(colour.text_on()).optional();
     let has_words = !label.is_empty() && sketch.width_of(&words) + THICK < width;

@@ -1,5 +1,9 @@
-//! The waterfall of the worksheet. If it is high enough, each row is level with its line in the
+//! The picture beside the worksheet: a time axis at the top, a row with a bar for each step, and
+//! the total at the bottom. If the picture is high enough, each row is level with its line in the
 //! editor.
+//!
+//! If times vary, a step has a thick bar for a typical request, and a thin one below it for a slow
+//! request.
 
 pub(super) mod bar;
 mod note;
@@ -7,11 +11,11 @@ mod note;
 use super::lens::{Lens, Motion};
 use super::waterfall::{budget_colour, budget_near, end_of_steps};
 use super::{Frame, buttons, change};
-use crate::costs::{self, median_and_p99};
 use crate::legs::Leg;
 use crate::model::path::{Kind, Line};
 use crate::model::sample::{Row, Share};
 use crate::model::show::{exact_time, time};
+use crate::request_times::{self, median_and_p99};
 use crate::subjects::step;
 use crate::world::World;
 use draw::scene::{Scene, Token};
@@ -49,7 +53,7 @@ struct Layout {
 }
 
 impl Layout {
-    /// A row for every line, even an empty one.
+    /// A row for every line, even an empty one. `None` if they do not fit.
     fn level_with_editor(sketch: &Sketch, whole: Area, text: &str) -> Option<Layout> {
         let count = Worksheet::row_count(text);
         let (axis, rest) = whole.split_top(Worksheet::HEAD_PX.into());
@@ -68,7 +72,7 @@ impl Layout {
         })
     }
 
-    /// Rows for steps and errors only.
+    /// Rows for steps and errors only. `None` if even those do not fit.
     fn compact(sketch: &Sketch, whole: Area, world: &World) -> Option<Layout> {
         let lines = &world.setup.path.lines;
         let drawn = lines
@@ -117,6 +121,7 @@ pub fn scene(frame: Frame) -> Option<Scene> {
     let whole = Area { x: 0.0, y: 0.0, w: frame.view.width, h: frame.view.height };
     let layout = Layout::level_with_editor(&sketch, whole, &setup.text)
         .or_else(|| Layout::compact(&sketch, whole, frame.world))?;
+
     let left = if layout.has_icons { ICON_MARGIN } else { AXIS_MARGIN } * sketch.em;
     let plot = Area { x: left, w: whole.w - left - AXIS_MARGIN * sketch.em, ..layout.body };
     let steps_ns = end_of_steps(&setup.outcome());
@@ -124,6 +129,7 @@ pub fn scene(frame: Frame) -> Option<Scene> {
     let room = if has_retries { ROOM_BESIDE_ATTEMPTS } else { 1.0 };
     let end_ns = (room * steps_ns).max(budget_near(setup, steps_ns).unwrap_or(0.0));
     let end_ns = end_ns.max(frame.world.baseline_end()).max(f64::MIN_POSITIVE);
+
     let rows = Rows { frame, layout, plot, end_ns };
     if steps_ns > 0.0 {
         rows.draw_axis(&mut sketch);
@@ -148,11 +154,13 @@ impl Rows<'_> {
         self.plot.x + self.plot.w * (ns / self.end_ns).clamp(0.0, 1.0) as f32
     }
 
+    /// The part of a band that a step with this timing covers.
     fn span(&self, band: Area, share: Share) -> Area {
         let x = self.x(share.start);
         Area { x, w: (self.x(share.start + share.took) - x).max(THINNEST_PX), ..band }
     }
 
+    /// Draws the ticks with their grid lines, and the budget's line.
     fn draw_axis(&self, sketch: &mut Sketch) {
         let most = (self.plot.w / (CLOSEST_TICKS * sketch.em)).max(3.0);
         let step = round_step(self.end_ns / f64::from(most));
@@ -167,6 +175,7 @@ impl Rows<'_> {
                 Place::at(Point::new(top.x, self.layout.axis.middle().y)),
             );
         }
+
         let setup = &self.frame.world.setup;
         if let Some((ns, _)) = setup.path.budget.filter(|(ns, _)| *ns <= self.end_ns) {
             let top = Point::new(self.x(ns), self.plot.y);
@@ -178,6 +187,7 @@ impl Rows<'_> {
         }
     }
 
+    /// Draws the row of each line.
     fn draw_lines(&self, sketch: &mut Sketch) -> Vec<DrawnRow> {
         let setup = &self.frame.world.setup;
         let outcome = setup.outcome();
@@ -202,6 +212,8 @@ impl Rows<'_> {
                 }
                 _ => {}
             }
+
+            // A thin line joins a bar to the one before, if it begins where that ends.
             if let Some(bar) = row.bar {
                 let follows =
                     |end: &Point| (end.x - bar.x).abs() <= THINNEST_PX && bar.y - end.y < area.h;
@@ -219,12 +231,14 @@ impl Rows<'_> {
         drawn
     }
 
+    /// Draws a step's bars, its icon and its name, and records in `row` what they cover.
     fn draw_step(&self, sketch: &mut Sketch, row: &mut DrawnRow, leg: &Leg, times: &Row) {
         let world = self.frame.world;
         let colour = leg.row_colour();
         let varies = world.setup.path.varies();
         let described = format!("{}: {}", leg.name(), median_and_p99(world, leg.line));
         sketch.hit_area(buttons::touchable(row.area), step(leg.line), &described);
+
         let band = row.area.flattened_to((0.72 * row.area.h).min(THICKEST_BAR * sketch.em));
         let (upper, lower) = band.split_bottom(if varies { SLOW_SHARE * band.h } else { 0.0 });
         let typical = (times.usual.ran > 0.0).then_some(self.span(upper, times.usual));
@@ -239,8 +253,11 @@ impl Rows<'_> {
             sketch.rect(area, THIN, Style::filled(faded(colour)));
         }
         row.bar = typical.or(slow);
+
         let mut used = row.bar.unwrap_or(self.plot.left_part(0.0)).in_row(band);
-        if let Some(site) = leg.site().filter(|_| self.layout.has_icons) {
+        if let Some(site) = leg.site()
+            && self.layout.has_icons
+        {
             let radius = (ICON_RADIUS * sketch.em).min(row.area.h / 2.0);
             let centre = used.left_middle().left(radius + sketch.space.medium);
             Lens { centre, radius, site, user: world.setup.settings.user }.draw(
@@ -250,13 +267,20 @@ impl Rows<'_> {
             );
             used = used.union(Area::of_disc(centre, radius));
         }
+
         let share = times.usual.counts / world.setup.outcome().median;
         let remark = match (typical, slow) {
             (None, None) if varies => "in neither request".into(),
             (None, Some(_)) if sketch.size != Size::Phone => "only in the slow one".into(),
-            _ if varies || times.usual.counts <= 0.0 => String::new(),
-            _ if share < 0.01 => "under 1%".into(),
-            _ => whole_percent(share),
+            _ => {
+                if varies || times.usual.counts <= 0.0 {
+                    String::new()
+                } else if share < 0.01 {
+                    "under 1%".into()
+                } else {
+                    whole_percent(share)
+                }
+            }
         };
         let label = world.setup.short_label(&leg.label, MOST_LETTERS);
         let name =
@@ -266,7 +290,7 @@ impl Rows<'_> {
         row.used = Some(slow.map_or(used, |slow| used.union(slow)));
     }
 
-    /// The steps that the user waits for, in one bar.
+    /// Draws the whole request as one bar, in the colours of its steps unless times vary.
     fn draw_total(&self, sketch: &mut Sketch) {
         let world = self.frame.world;
         let outcome = world.setup.outcome();
@@ -278,34 +302,38 @@ impl Rows<'_> {
         let (upper, lower) = band.split_bottom(if varies { SLOW_SHARE * band.h } else { 0.0 });
         let until = |ns: f64| Share { took: ns, ..Share::default() };
         sketch.rect(self.span(upper, until(outcome.median)), THIN, Style::filled(Token::Soft));
+
         if let Some((baseline, label)) =
-            world.baseline().filter(|(it, _)| it.outcome().p99 != outcome.p99)
+            world.baseline().filter(|(baseline, _)| baseline.outcome().p99 != outcome.p99)
         {
-            let [_, ns] = costs::shown_times(baseline);
-            let label = [label, if baseline.path.varies() { ", p99" } else { "" }].concat();
+            let [_, ns] = request_times::shown_times(baseline);
+            let label = if baseline.path.varies() { format!("{label}, p99") } else { label.into() };
             change::draw_baseline(sketch, band.grown(THIN), self.x(ns), &label, ns);
         }
         if self.layout.has_icons {
             sketch.person(Point::new(self.plot.x / 2.0, band.middle().y), band.h, Token::Blue);
         }
+
         if varies {
             let slow = self.span(lower.moved(0.0, HAIRLINE), until(outcome.p99));
             sketch.rect(slow, THIN, Style::filled(faded(Token::Soft)));
             let key = |long: &str, short: &str, value: String| {
                 Text::soft(long).or(short).then(Text::name(&value).small())
             };
-            let typical = key("thick bars: a typical request,", "thick: p50", costs::median(world));
+            let typical =
+                key("thick bars: a typical request,", "thick: p50", request_times::median(world));
             sketch.label(typical, Place::left_in(words.column(0, 2)));
-            let slow = key("thin bars: a slow one (p99),", "thin: p99", costs::p99(world));
+            let slow = key("thin bars: a slow one (p99),", "thin: p99", request_times::p99(world));
             return sketch.label(slow, Place::right_in(words.column(1, 2)));
         }
+
         for leg in world.setup.legs.iter().filter(|leg| leg.depth == 0) {
             let Some(times) = outcome.rows.get(leg.line) else { continue };
             let style = Style::filled(leg.row_colour()).outlined(Token::Card, THIN);
             sketch.rect(self.span(upper, times.usual), THIN, style);
         }
         let waits = Text::soft("the user waits")
-            .then(Text::name(&costs::calculated(outcome.median)).small());
+            .then(Text::name(&request_times::calculated(outcome.median)).small());
         sketch.label(waits, Place::left_in(words));
     }
 }
@@ -324,7 +352,7 @@ fn caption(sketch: &mut Sketch, row: Area, shapes: Area, words: Text) -> Area {
     shapes.union(room)
 }
 
-/// Keeps the place of a line that is not understood. Returns what it covers.
+/// Draws a red question mark for a line that is not understood. Returns what it covers.
 fn draw_uncounted(sketch: &mut Sketch, row: Area, centre: Point, label: &str) -> Area {
     let radius = (QUESTION_RADIUS * sketch.em).min(row.h / 2.0);
     sketch.circle(centre, radius, Style::filled(Token::Card).outlined(Token::Red, THIN).dashed());

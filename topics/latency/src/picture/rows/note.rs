@@ -1,14 +1,15 @@
 //! The note on the longest step: what the request would gain if it were faster.
 
 use super::DrawnRow;
-use crate::costs::{self, calculated};
 use crate::legs::Leg;
+use crate::request_times::{self, calculated};
 use crate::world::World;
 use sketch::{Area, Point, Size, Sketch, Text};
 
 pub const LINES: usize = 3;
 const MOST_LETTERS: usize = 32;
 const MOST_LETTERS_ON_PHONE: usize = 18;
+/// The note supposes that a transfer gets this many times its bandwidth.
 const BANDWIDTH_FACTOR: f64 = 10.0;
 
 /// The index of the line that the note is about, and its words.
@@ -20,13 +21,15 @@ pub fn words(world: &World, size: Size) -> Option<(usize, [String; LINES])> {
     if setup.legs.len() < 2 {
         return None;
     }
+
     if setup.path.varies() {
-        let line = costs::slowest(world)?;
-        let percent = costs::slow_percent(&outcome, outcome.rows.get(line)?.slow.counts);
+        let line = request_times::slowest(world)?;
+        let percent = request_times::slow_percent(&outcome, outcome.rows.get(line)?.slow.counts);
         let name = quoted(&setup.path.lines.get(line)?.label);
         let share = format!("about {percent}% of their time there.");
         return Some((line, [name + " matters most.", "Slow requests spend".into(), share]));
     }
+
     let took = |leg: &Leg| outcome.rows.get(leg.line).map_or(0.0, |row| row.usual.took);
     // Only the outermost steps add up to the request.
     let longest = setup
@@ -38,6 +41,8 @@ pub fn words(world: &World, size: Size) -> Option<(usize, [String; LINES])> {
     if ns <= 0.0 || setup.legs.iter().any(|leg| took(leg) > ns) {
         return None;
     }
+
+    // Suggest a change that suits the step, and the factor by which it would be faster.
     let reading = setup.readings.get(longest.line)?;
     let (change, factor) = match (reading.transfer, reading.repetition) {
         (Some(_), _) => ("At 10 × the bandwidth: ", BANDWIDTH_FACTOR),

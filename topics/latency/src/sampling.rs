@@ -18,6 +18,8 @@ const WAITS_PER_SLICE: f64 = 25_000.0;
 /// picture.
 const WAITS_FOR_HUNDRED: f64 = 60_000.0;
 
+/// The samples of one request, with cached results. Worlds share it, and it samples lazily, so it
+/// has interior mutability.
 pub struct RequestSamples {
     text: Rc<str>,
     numbers: NumberSet,
@@ -27,7 +29,7 @@ pub struct RequestSamples {
     /// The largest number of requests that are sampled in one slice.
     slice: usize,
     /// Whether some requests are not sampled yet.
-    more: Cell<bool>,
+    has_more: Cell<bool>,
     /// Whether results must come from all requests, and not from those that are sampled so far.
     needs_all: Cell<bool>,
     /// Whether `finish` has changed the results since the latest call of `refine`.
@@ -46,25 +48,19 @@ impl RequestSamples {
     pub fn new(text: Rc<str>, numbers: NumberSet, path: &Rc<Path>, seed: u64) -> RequestSamples {
         let slice = (WAITS_PER_SLICE / path.waits().max(1.0)) as usize;
         let mut sampler = Sampler::new(path.clone(), request_count(path), seed);
-        let more = sampler.draw(FIRST_REQUESTS.min(slice.max(1)));
-        let sampler = RefCell::new(sampler);
-        let more = Cell::new(more);
-        let path = path.clone();
-        let slice = slice.max(1);
-        let outcome = RefCell::default();
-        let hundred = RefCell::default();
+        let has_more = sampler.draw(FIRST_REQUESTS.min(slice.max(1)));
         RequestSamples {
             text,
             numbers,
-            path,
+            path: path.clone(),
             seed,
-            sampler,
-            slice,
-            more,
+            sampler: RefCell::new(sampler),
+            slice: slice.max(1),
+            has_more: Cell::new(has_more),
             needs_all: Cell::new(false),
             has_unreported_samples: Cell::new(false),
-            outcome,
-            hundred,
+            outcome: RefCell::default(),
+            hundred: RefCell::default(),
             runs: Cell::new(None),
         }
     }
@@ -88,17 +84,18 @@ impl RequestSamples {
         }
     }
 
+    /// Samples one more slice and clears the caches. Returns `false` if nothing was left to sample.
     fn sample_slice(&self) -> bool {
-        let more = self.more.get();
-        if more {
+        let has_more = self.has_more.get();
+        if has_more {
             let mut sampler = self.sampler.borrow_mut();
             let count = sampler.drawn().min(self.slice);
-            self.more.set(sampler.draw(count));
+            self.has_more.set(sampler.draw(count));
             *self.outcome.borrow_mut() = None;
             *self.hundred.borrow_mut() = None;
             self.runs.set(None);
         }
-        more
+        has_more
     }
 
     /// From now on, results come from all requests. Those that are left are sampled when a result
@@ -114,11 +111,11 @@ impl RequestSamples {
     /// The median, the 99th percentile and the times of the steps.
     pub fn outcome(&self) -> Rc<Outcome> {
         self.sample_if_needed();
-        let known = self.outcome.borrow().clone();
-        known.unwrap_or_else(|| {
-            let now = Rc::new(self.sampler.borrow().outcome());
-            *self.outcome.borrow_mut() = Some(now.clone());
-            now
+        let cached = self.outcome.borrow().clone();
+        cached.unwrap_or_else(|| {
+            let computed = Rc::new(self.sampler.borrow().outcome());
+            *self.outcome.borrow_mut() = Some(computed.clone());
+            computed
         })
     }
 
@@ -126,11 +123,11 @@ impl RequestSamples {
     /// and index 98 is p99.
     pub fn hundred(&self) -> Rc<Vec<f64>> {
         self.sample_if_needed();
-        let known = self.hundred.borrow().clone();
-        known.unwrap_or_else(|| {
-            let now = Rc::new(self.quantiles());
-            *self.hundred.borrow_mut() = Some(now.clone());
-            now
+        let cached = self.hundred.borrow().clone();
+        cached.unwrap_or_else(|| {
+            let computed = Rc::new(self.quantiles());
+            *self.hundred.borrow_mut() = Some(computed.clone());
+            computed
         })
     }
 
@@ -138,35 +135,44 @@ impl RequestSamples {
     /// reach this line.
     pub fn reaching(&self, line: usize, count: usize) -> [bool; 100] {
         self.sample_if_needed();
-        let known = self.runs.get().filter(|known| known.0 == line);
-        let runs =
-            known.map_or_else(|| self.sampler.borrow().runs_by_percentile(line), |known| known.1);
+        let runs = match self.runs.get() {
+            Some((cached_line, runs)) if cached_line == line => runs,
+            _ => self.sampler.borrow().runs_by_percentile(line),
+        };
         self.runs.set(Some((line, runs)));
-        let all = runs.iter().sum::<u32>().max(1) as usize;
+
+        // Go from the slowest request to the fastest, and keep the picks in proportion to the runs
+        // that have been passed.
+        let total_runs = runs.iter().sum::<u32>().max(1) as usize;
         let mut picks = [false; 100];
-        let mut seen = 0;
+        let mut passed_runs = 0;
         let mut picked = 0;
         for (index, (is_picked, runs)) in picks.iter_mut().zip(runs).enumerate().rev() {
-            seen += runs as usize;
-            let is_due = picked < (count * seen + all / 2) / all;
-            *is_picked = is_due || picked + index < count;
-            picked += usize::from(*is_picked);
+            passed_runs += runs as usize;
+            let picks_due = (count * passed_runs + total_runs / 2) / total_runs;
+            let needs_all_remaining = picked + index < count;
+            if picked < picks_due || needs_all_remaining {
+                *is_picked = true;
+                picked += 1;
+            }
         }
         picks
     }
 
+    /// Computes `hundred`: by formula if the request has one, and otherwise from fresh samples.
     fn quantiles(&self) -> Vec<f64> {
         // The 100th percentile is unbounded, so use the 99.5th for the last value.
         let rank = |i: u32| if i == 99 { 0.995 } else { f64::from(i + 1) / 100.0 };
-        if let Some(known) = (0..100).map(|i| self.path.at(rank(i))).collect::<Option<Vec<f64>>>() {
-            return known;
+        if let Some(exact) = (0..100).map(|i| self.path.at(rank(i))).collect::<Option<Vec<f64>>>() {
+            return exact;
         }
         let count = (WAITS_FOR_HUNDRED / self.path.waits().max(1.0)).clamp(200.0, 2_000.0) as usize;
         let mut requests = Requests::new(self.path.clone(), self.seed);
-        let all = sorted_floats(&(0..count).map(|_| requests.next_ns()).collect::<Vec<f64>>());
+        let sorted = sorted_floats(&(0..count).map(|_| requests.next_ns()).collect::<Vec<f64>>());
         let median = self.outcome().median;
         let p99 = self.outcome().p99;
-        let at = |i: u32| sim::quantile::upper(&all, rank(i)).unwrap_or(median);
+        let at = |i: u32| sim::quantile::upper(&sorted, rank(i)).unwrap_or(median);
+
         // Use the median and p99 from the larger main sample, and clamp the other percentiles to
         // keep the list sorted.
         let limited = |i: u32| match i {

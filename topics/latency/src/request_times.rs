@@ -1,12 +1,16 @@
 //! Describes a request's latency as text: median, 99th percentile (p99), budget and slowest step.
+//!
+//! The *slow requests* are the sampled ones near p99. `row.slow.counts` is the average time for
+//! which they wait for a step. A request whose time never varies is sampled only once, so
+//! `outcome.requests > 1` means that a result has a sampling error.
 
-use crate::budget::{Budget, Standing};
+use crate::budget::{Budget, BudgetStatus};
+use crate::captions::shortened;
 use crate::model::path::{Kind, Node, Path};
 use crate::model::sample::{Outcome, Row};
 use crate::model::show::{
     exact_time, format_sampled_duration, round_to_uncertainty, significant, time, two,
 };
-use crate::story::shortened;
 use crate::world::{Setup, World};
 
 /// The line indices of the steps in the request's description.
@@ -26,12 +30,12 @@ const SLOWEST_SAMPLED_PERCENT: f64 = 60.0;
 pub fn slowest(world: &World) -> Option<usize> {
     let outcome = world.setup.outcome();
     let slow_time = |i: &usize| outcome.rows.get(*i).map_or(0.0, |row| row.slow.counts);
-    let best = steps(world).max_by(|a, b| slow_time(a).total_cmp(&slow_time(b)))?;
+    let longest = steps(world).max_by(|a, b| slow_time(a).total_cmp(&slow_time(b)))?;
     let dominates = match outcome.requests {
-        0 | 1 => slow_share(&outcome, slow_time(&best)) > SLOWEST_SHARE,
-        _ => shown_percent(&outcome, slow_time(&best)) >= SLOWEST_SAMPLED_PERCENT,
+        0 | 1 => slow_share(&outcome, slow_time(&longest)) > SLOWEST_SHARE,
+        _ => shown_percent(&outcome, slow_time(&longest)) >= SLOWEST_SAMPLED_PERCENT,
     };
-    dominates.then_some(best)
+    dominates.then_some(longest)
 }
 
 /// A time in ns as a share of the time of slow requests.
@@ -39,8 +43,8 @@ pub fn slow_share(outcome: &Outcome, ns: f64) -> f64 {
     ns / outcome.slow.max(1e-9)
 }
 
-/// The same in per cent. A sampled share is least certain in the middle of its range, where it is
-/// rounded to fives.
+/// `slow_share` in per cent. A sampled share is least certain in the middle of its range, where it
+/// is rounded to fives.
 fn shown_percent(outcome: &Outcome, ns: f64) -> f64 {
     const ROUNDED_TO: f64 = 5.0;
     let percent = 100.0 * slow_share(outcome, ns);
@@ -48,14 +52,18 @@ fn shown_percent(outcome: &Outcome, ns: f64) -> f64 {
     if is_rough { libm::round(percent / ROUNDED_TO) * ROUNDED_TO } else { percent }
 }
 
+/// `shown_percent` as text, without the per cent sign.
 pub fn slow_percent(outcome: &Outcome, ns: f64) -> String {
     two(shown_percent(outcome, ns))
 }
 
 /// Such as “65% of the time of slow requests”. `None` if they do not wait for this step.
 pub fn slow_phrase(outcome: &Outcome, row: &Row) -> Option<String> {
-    (row.slow.counts > 0.0)
-        .then(|| slow_percent(outcome, row.slow.counts) + "% of the time of slow requests")
+    if row.slow.counts > 0.0 {
+        Some(slow_percent(outcome, row.slow.counts) + "% of the time of slow requests")
+    } else {
+        None
+    }
 }
 
 /// A sentence about the step that makes slow requests slow.
@@ -77,7 +85,8 @@ pub fn cause(world: &World) -> String {
 
 /// The median of the whole request, with as many digits as its sampling error allows.
 pub fn median(world: &World) -> String {
-    exact_time(shown_times(&world.setup)[0])
+    let [median_ns, _] = shown_times(&world.setup);
+    exact_time(median_ns)
 }
 
 /// A time that is calculated and not sampled, as the worksheet shows it: “11.86 s”.
@@ -89,16 +98,24 @@ pub fn calculated(ns: f64) -> String {
 /// The 99th percentile of the whole request, with as many digits as its sampling error allows, or
 /// with one more if it is near the budget.
 pub fn p99(world: &World) -> String {
-    exact_time(shown_times(&world.setup)[1])
+    let [_, p99_ns] = shown_times(&world.setup);
+    exact_time(p99_ns)
 }
 
 /// The median and p99 of the whole request in ns, rounded as they are shown.
 pub fn shown_times(setup: &Setup) -> [f64; 2] {
     let outcome = setup.outcome();
-    let p99 = Budget::of(setup)
-        .map_or(round_to_uncertainty(outcome.p99, outcome.p99_error), |it| it.shown_p99);
-    let median = round_to_uncertainty(outcome.median, outcome.median_error);
-    [if outcome.median < outcome.p99 { median.min(p99) } else { p99 }, p99]
+    let p99 = match Budget::of(setup) {
+        Some(budget) => budget.shown_p99,
+        None => round_to_uncertainty(outcome.p99, outcome.p99_error),
+    };
+    // Rounding must not lift the median above p99, or make two equal times differ.
+    let median = if outcome.median < outcome.p99 {
+        round_to_uncertainty(outcome.median, outcome.median_error).min(p99)
+    } else {
+        p99
+    };
+    [median, p99]
 }
 
 /// A phrase about lines that failed to parse, such as “without the 2 lines that are not
@@ -107,7 +124,7 @@ pub fn unread_lines(world: &World) -> Option<String> {
     match world.setup.path.faults().count() {
         0 => None,
         1 => Some("without the line that is not understood".into()),
-        n => Some(format!("without the {} lines that are not understood", n)),
+        count => Some(format!("without the {count} lines that are not understood")),
     }
 }
 
@@ -123,12 +140,12 @@ pub fn verdict(world: &World) -> String {
         _ => format!("Median {}; p99 {}", median(world), p99(world)),
     };
     if let Some(budget) = Budget::of(&world.setup) {
-        let comparison = match budget.standing {
-            Standing::TooClose => ": too close to call against the budget of ".to_string(),
-            Standing::Kept => format!(": {} below the budget of ", budget.margin()),
-            Standing::Missed => format!(": {} over the budget of ", budget.margin()),
+        let comparison = match budget.status {
+            BudgetStatus::TooClose => ": too close to call against the budget of ".to_string(),
+            BudgetStatus::Kept => format!(": {} below the budget of ", budget.margin()),
+            BudgetStatus::Missed => format!(": {} over the budget of ", budget.margin()),
         };
-        text = [text, comparison, budget.time()].concat();
+        text = format!("{text}{comparison}{}", budget.time());
     }
     if let Some(without) = unread_lines(world) {
         text = format!("{text}, {without}");
@@ -142,8 +159,8 @@ pub fn step_times(row: &Row) -> [String; 2] {
     [row.median, row.p99].map(if row.drawn { format_sampled_duration } else { time })
 }
 
-/// The same for a part that every request waits for. Neither rounding nor sampling makes it longer
-/// than the whole.
+/// Like `step_times`, for a top-level step, which every request waits for. Neither rounding nor
+/// sampling makes it longer than the whole request.
 pub fn part_times(setup: &Setup, row: &Row) -> [String; 2] {
     let [median, p99] = shown_times(setup);
     let figures = if row.drawn { 2 } else { 3 };
@@ -157,8 +174,8 @@ pub fn median_and_p99(world: &World, line: usize) -> String {
     let outcome = world.setup.outcome();
     let Some(row) = outcome.rows.get(line) else { return String::new() };
     let [median, p99] = step_times(row);
-    let own = pair(median, p99);
-    if world.setup.path.runs_often(line) { format!("each {own}") } else { own }
+    let times = pair(median, p99);
+    if world.setup.path.runs_often(line) { format!("each {times}") } else { times }
 }
 
 /// The median and 99th percentile of the whole request.
@@ -188,11 +205,13 @@ const MOST_COPIES: u32 = 100;
 pub fn copies(path: &Path, line: usize) -> Option<Copies> {
     let (need, total, body) = fan_out(&path.body, line)?;
     let count = total.min(MOST_COPIES);
-    let one = Path { body: body.to_vec(), ..Path::default() };
+    let one_copy = Path { body: body.to_vec(), ..Path::default() };
     // Estimate the latency of the i-th fastest copy as the quantile at its median rank (Benard’s
     // approximation).
     let rank = |i: u32| (f64::from(i) + 0.7) / (f64::from(count) + 0.4);
-    let ns = (0..count).map(|i| one.at(rank(i))).collect::<Option<Vec<f64>>>()?;
+    let ns = (0..count).map(|i| one_copy.at(rank(i))).collect::<Option<Vec<f64>>>()?;
+
+    // If only some copies are drawn, the number of awaited ones shrinks in proportion.
     let need = (u64::from(need) * u64::from(count)).div_ceil(u64::from(total.max(1))) as usize;
     Some(Copies { need: need.max(1), ns })
 }
