@@ -1,5 +1,5 @@
 // A page holds an article, or the front page. If the address asks for another screen, this hides that content before it
-// is painted. `wanted_page` in src/web/app/mod.rs makes the same choice later.
+// is painted. `requested_prerendered_page` in src/web/app/mod.rs makes the same choice later.
 (function () {
   "use strict";
   var root = document.documentElement;

@@ -1,5 +1,7 @@
-//! The page in the browser. No other folder of `src` uses the DOM. `docs/architecture.md` has the
-//! order of these layers.
+//! The web app: Leptos components, and the only code in `src` that uses the DOM.
+//!
+//! The modules are layers, and each may import only those before it: `dom`, `loading`, `paint`,
+//! `worker`, `state`, `widgets`, `tools`, `screens`, `app`. See `docs/architecture.md`.
 
 mod app;
 mod dom;

@@ -7,10 +7,11 @@ use explainer::Entry;
 use leptos::prelude::document;
 use wasm_bindgen::JsCast;
 
-/// Runs the benchmark group `PARTS[part]` and returns its results as JSON, or an empty string if
-/// `part` is out of range.
-pub fn run(entries: &[&'static Entry], part: usize) -> String {
-    let Some(part) = PARTS.get(part) else { return String::new() };
+/// Runs the benchmark group `PARTS[group]` and returns its results as JSON, or an empty string if
+/// `group` is out of range.
+pub fn run(entries: &[&'static Entry], group: usize) -> String {
+    let Some(run_group) = PARTS.get(group) else { return String::new() };
+
     let canvas = || document().create_element("canvas").ok()?.dyn_into().ok();
     let mut painter = canvas().zip(canvas()).and_then(|(base, live)| Painter::new(base, live));
     let mut paint = |scene: &draw::scene::Scene| {
@@ -21,6 +22,6 @@ pub fn run(entries: &[&'static Entry], part: usize) -> String {
     };
     let mut runner =
         BenchRunner { now: &browser::now_ms, paint: &mut paint, entries, rows: Vec::new() };
-    part(&mut runner);
+    run_group(&mut runner);
     json(&runner.rows)
 }

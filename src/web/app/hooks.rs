@@ -1,4 +1,6 @@
-//! Hooks for JavaScript: entry points for tests and benchmarks, and the panic message.
+//! Hooks for JavaScript: entry points for browser tests and benchmarks, and the panic message.
+//!
+//! Code behind a `wasm_split` function is in a separate module, which is fetched on first use.
 
 use crate::web::dom::hosting;
 use crate::web::loading::topics;
@@ -23,24 +25,29 @@ pub fn on_panic() {
 /// return promises, and `panic()`.
 pub fn publish() {
     let api = Object::new();
-    let put = |name: &str, function: JsValue| {
+    let define = |name: &str, function: JsValue| {
         let _ = Reflect::set(&api, &name.into(), &function);
     };
+
     let digest = Closure::<dyn Fn(String) -> Promise>::new(|fragment: String| {
-        promise(Box::pin(digest(fragment)))
+        promise(Box::pin(state_digest(fragment)))
     });
-    put("digest", digest.into_js_value());
+    define("digest", digest.into_js_value());
+
     let pictures = Closure::<dyn Fn(String) -> Promise>::new(|slug: String| {
         promise(Box::pin(picture_digests(slug)))
     });
-    put("pictures", pictures.into_js_value());
-    let bench = Closure::<dyn Fn(usize) -> Promise>::new(|part| promise(Box::pin(bench(part))));
-    put("bench", bench.into_js_value());
+    define("pictures", pictures.into_js_value());
+
+    let bench = Closure::<dyn Fn(usize) -> Promise>::new(|group| promise(Box::pin(bench(group))));
+    define("bench", bench.into_js_value());
+
     #[expect(clippy::panic, reason = "only the console can call this")]
     let panic = Closure::<dyn Fn()>::new(|| {
         panic!("started from the console, to test the message that readers get")
     });
-    put("panic", panic.into_js_value());
+    define("panic", panic.into_js_value());
+
     if let Some(window) = web_sys::window() {
         let _ = Reflect::set(&window.into(), &"movingParts".into(), &api);
     }
@@ -53,10 +60,12 @@ fn promise(answer: Pin<Box<dyn Future<Output = Option<String>>>>) -> Promise {
     )
 }
 
-async fn digest(fragment: String) -> Option<String> {
+/// The hash of the simulation's state that a link opens, in hexadecimal.
+async fn state_digest(fragment: String) -> Option<String> {
     let (link, _) = link::parse(&fragment);
     let entry = topics::find(&link.slug)?.load_whole().await.ok()?;
-    Some(format!("{:016x}", (entry.open)(&link).0.digest()))
+    let (run, _) = (entry.open)(&link);
+    Some(format!("{:016x}", run.digest()))
 }
 
 type Bench = fn(&[&'static Entry], usize) -> String;
@@ -73,7 +82,8 @@ async fn bench(group: usize) -> Option<String> {
     for slug in ["hash-ring", "quorum", "kafka", "cache", "lsm-tree", "b-tree"] {
         entries.push(topics::find(slug)?.load_whole().await.ok()?);
     }
-    Some(bench_module().await.ok()?(&entries, group))
+    let run_group = bench_module().await.ok()?;
+    Some(run_group(&entries, group))
 }
 
 #[wasm_split(data, fallible)]
@@ -86,5 +96,6 @@ fn snapshots_module() -> Result<fn(&Entry) -> String, SplitLoaderError> {
 /// The name and the digest of each picture that an explainer's tests approve, a line each.
 async fn picture_digests(slug: String) -> Option<String> {
     let entry = topics::find(&slug)?.load_with_lessons().await?;
-    Some(snapshots_module().await.ok()?(entry))
+    let list_digests = snapshots_module().await.ok()?;
+    Some(list_digests(entry))
 }

@@ -1,4 +1,9 @@
-//! Starts the page, and chooses the screen for each address.
+//! The entry point of the web app, and its router.
+//!
+//! The URL fragment holds a `Link`, such as `#/kafka?t=2`, whose slug names a topic or another
+//! screen. Articles and the front page are *prerendered*: the build writes them as HTML files, such
+//! as `kafka.html`, and the app only attaches its behaviour to them (see `dom::written`). All other
+//! screens are built from components.
 
 mod bench;
 mod hooks;
@@ -35,9 +40,11 @@ use practice::url::{EXAM, HOMEWORK, PRACTICE, REVISE};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+/// The same program runs in the page and in its web worker.
 #[wasm_bindgen::prelude::wasm_bindgen(start)]
 pub fn start() {
-    if worker::serve() {
+    let is_worker = worker::serve();
+    if is_worker {
         return;
     }
     hooks::on_panic();
@@ -45,22 +52,24 @@ pub fn start() {
     mount_to_body(App);
 }
 
-/// The topic of the page's own file, or the name of a page that has none.
-fn own_topic() -> Option<String> {
+/// The topic that the loaded HTML file belongs to, such as `kafka` for `kafka.html`. For a file
+/// without a topic, this is the page's name.
+fn topic_of_file() -> Option<String> {
     browser::own_page().map(|page| address::topic_of(&page).into())
 }
 
-/// Whether one of the written pages of a topic is shown.
+/// Whether one of a topic's prerendered pages is shown.
 fn is_reading(topic: &str) -> bool {
     address::topic_of(&written::shown()) == topic
 }
 
-/// Whether the written page that is shown is the one for the address, which asks for one of
-/// `topic`'s.
-fn is_already_shown(topic: &str) -> bool {
-    if topics::find(topic).is_none() {
-        return is_reading(topic);
+/// Whether the prerendered page that the URL asks for is already shown. `name` is the result of
+/// `requested_prerendered_page`.
+fn is_already_shown(name: &str) -> bool {
+    if topics::find(name).is_none() {
+        return is_reading(name);
     }
+    // A topic can have several pages, so its name alone does not decide.
     if link::is_empty(&browser::fragment()) {
         browser::own_page() == Some(written::shown())
     } else {
@@ -68,65 +77,83 @@ fn is_already_shown(topic: &str) -> bool {
     }
 }
 
-/// Parses the link in the URL fragment. On an explainer's own page, such as `kafka.html`, an empty
-/// fragment selects that explainer, and on a page that has only figures, its own link.
+/// Parses the link in the URL fragment, and lists what is wrong with it.
 fn link_in_address() -> (Link, Vec<Complaint>) {
-    let fragment = browser::fragment();
-    // See `HistoryEntry::complete`. The state that other screens keep there is no fragment.
-    let fragment =
-        browser::history_state().filter(|state| state.starts_with("#/")).unwrap_or(fragment);
-    let fragment =
-        browser::of_page("data-link").filter(|_| link::is_empty(&fragment)).unwrap_or(fragment);
-    match own_topic().filter(|name| link::is_empty(&fragment) && topics::find(name).is_some()) {
-        Some(slug) => (Link { slug, ..Link::default() }, Vec::new()),
-        None => link::parse(&fragment),
+    let mut fragment = browser::fragment();
+
+    // A fragment that is too long for a URL is kept in the history entry (see
+    // `HistoryEntry::complete`). Other screens keep state there that is not a fragment.
+    if let Some(complete) = browser::history_state().filter(|state| state.starts_with("#/")) {
+        fragment = complete;
     }
+    // A saved figure has a default link.
+    if link::is_empty(&fragment)
+        && let Some(default) = browser::of_page("data-link")
+    {
+        fragment = default;
+    }
+    // In a topic's own file, such as `kafka.html`, an empty fragment selects that topic.
+    if link::is_empty(&fragment)
+        && let Some(slug) = topic_of_file()
+        && topics::find(&slug).is_some()
+    {
+        return (Link { slug, ..Link::default() }, Vec::new());
+    }
+    link::parse(&fragment)
 }
 
-/// The topic or other written page that the address asks for: by a fragment such as
-/// `#/raft/elect.2`, or by being that page's file.
-fn wanted_page() -> Option<&'static str> {
+/// The name of the topic or other prerendered page that the URL asks for, either by its file name
+/// or by a fragment such as `#/raft/elect.2`. `None` if it asks for any other screen.
+fn requested_prerendered_page() -> Option<&'static str> {
     let fragment = browser::fragment();
-    let name = match link::is_empty(&fragment) {
-        true => own_topic().unwrap_or(FRONT.into()),
-        false if fragment.trim_start_matches('#') == "/" => FRONT.into(),
-        false => link::parse(&fragment).0.slug.split_once('/')?.0.into(),
+    let name: String = if link::is_empty(&fragment) {
+        topic_of_file().unwrap_or(FRONT.into())
+    } else if fragment.trim_start_matches('#') == "/" {
+        FRONT.into()
+    } else {
+        let (link, _) = link::parse(&fragment);
+        let (topic, _section) = link.slug.split_once('/')?;
+        topic.into()
     };
-    let mut all = topics::slugs().into_iter().chain([FRONT, CHECKED]);
-    all.find(|known| *known == name).filter(|_| frame::kind() == Kind::Page)
+
+    if frame::kind() != Kind::Page {
+        return None;
+    }
+    topics::slugs().into_iter().chain([FRONT, CHECKED]).find(|page| *page == name)
 }
 
 /// What has been loaded for a link.
 enum Loaded {
     Runs(Box<OpenedLink>),
+    /// Builds the page that describes the mistake.
     LessonWithMistake(Box<dyn Fn() -> AnyView>),
 }
 
-/// The page for a link. If it is an explainer's, `open_page` gets its state.
-fn screen(
-    mut link: Link,
-    bad: Vec<Complaint>,
-    open_page: Rc<Cell<Option<PageContext>>>,
-) -> AnyView {
+/// The state of the topic page that is open, if there is one. The router uses it to follow a link
+/// without rebuilding that page.
+type OpenPage = Rc<Cell<Option<PageContext>>>;
+
+/// The screen for a link. `bad` lists the parts of the URL that could not be read.
+fn screen(mut link: Link, bad: Vec<Complaint>, open_page: OpenPage) -> AnyView {
+    // The link of a teacher's own lesson need not name a topic, because its steps do.
     let own_text = own::take_text(&mut link);
-    // The link of a teacher's own lesson need not name an explainer, because its steps do.
-    let has_explainer =
+    let opens_topic =
         topics::find(&link.slug).is_some() || (own_text.is_some() && link.slug.is_empty());
-    if let Some(slugs) = site::only_figures()
-        && !(has_explainer
-            && (link.slug.is_empty() || slugs.split(' ').any(|slug| slug == link.slug)))
-    {
-        let text = [
-            "There is no figure “",
-            &link::shorten(&link.slug),
-            "” here. These files have only: ",
-            &slugs,
-            ".",
-        ];
-        return view! { <div class="note inside" role="alert">{text.concat()}</div> }.into_any();
+
+    if let Some(included) = site::only_figures() {
+        let is_included = link.slug.is_empty() || included.split(' ').any(|slug| slug == link.slug);
+        if !(opens_topic && is_included) {
+            let slug = link::shorten(&link.slug);
+            let text =
+                format!("There is no figure “{slug}” here. These files have only: {included}.");
+            return view! { <div class="note inside" role="alert">{text}</div> }.into_any();
+        }
+    }
+
+    if opens_topic {
+        return view! { <TopicScreen link own_text bad open_page /> }.into_any();
     }
     match link.slug.as_str() {
-        _ if has_explainer => view! { <TopicScreen link own_text bad open_page /> }.into_any(),
         PRACTICE => view! { <PracticeScreen link bad /> }.into_any(),
         REVISE => view! { <ReviseScreen link bad /> }.into_any(),
         EXAM | HOMEWORK => view! { <ExamScreen link bad /> }.into_any(),
@@ -143,9 +170,10 @@ fn screen(
 #[component]
 fn TopicScreen(
     link: Link,
+    /// The packed Markdown of a teacher's own lesson, if the link had one.
     own_text: Option<String>,
     bad: Vec<Complaint>,
-    open_page: Rc<Cell<Option<PageContext>>>,
+    open_page: OpenPage,
 ) -> impl IntoView {
     let percent = State::new(None);
     let load = move || load(link.clone(), own_text.clone(), bad.clone(), percent);
@@ -166,7 +194,9 @@ fn TopicScreen(
         <div class="contents">
             <Show when=move || percent.get().is_some()>
                 <main class="opening">
-                    <label>"Computing this run…" <ProgressBar percent=move || percent.get() /></label>
+                    <label>
+                        "Computing this run…" <ProgressBar percent=move || percent.get() />
+                    </label>
                 </main>
             </Show>
         </div>
@@ -176,6 +206,8 @@ fn TopicScreen(
     }
 }
 
+/// Fetches all that a link needs and computes its runs, reporting the progress in `percent`. Fails
+/// if a file cannot be loaded.
 async fn load(
     link: Link,
     own_text: Option<String>,
@@ -184,16 +216,21 @@ async fn load(
 ) -> Result<Loaded, ()> {
     let (mut link, own) = match own_text {
         None => (link, None),
-        Some(text) => match own_lesson::own_lesson_module().await.map_err(drop)?(link, text).await?
-        {
-            own_lesson::Loaded::Lesson(link, own) => (link, Some(own)),
-            own_lesson::Loaded::FileError(page) => return Ok(Loaded::LessonWithMistake(page)),
-        },
+        Some(text) => {
+            let load_lesson = own_lesson::own_lesson_module().await.map_err(drop)?;
+            match load_lesson(link, text).await? {
+                own_lesson::Loaded::Lesson(link, own) => (link, Some(own)),
+                own_lesson::Loaded::FileError(page) => return Ok(Loaded::LessonWithMistake(page)),
+            }
+        }
     };
-    let entry = modules::load_all(topics::find(&link.slug).ok_or(())?, &link).await.ok_or(())?;
+
+    let card = topics::find(&link.slug).ok_or(())?;
+    let entry = modules::load_all(card, &link).await.ok_or(())?;
     let question = match frame::kind() {
         Kind::Page | Kind::Present => {
-            modules::question_module().await.map_err(drop)?(entry, &mut link, &mut bad)
+            let take_question = modules::question_module().await.map_err(drop)?;
+            take_question(entry, &mut link, &mut bad)
         }
         Kind::Embed | Kind::Speaker | Kind::Handout => None,
     };
@@ -201,8 +238,8 @@ async fn load(
     Ok(Loaded::Runs(Box::new(OpenedLink { question, ..opened })))
 }
 
-/// The link that skips the bar at the top. Its own address would leave a lesson or Explore for the
-/// article.
+/// Handles a click on the link that skips the top bar, by moving the focus. Following its `href`
+/// would change the fragment, and so leave the current screen for the article.
 fn skip_to_content(event: ev::MouseEvent) {
     if bind::target_of(&event, ".to-content").is_some() {
         event.prevent_default();
@@ -210,65 +247,91 @@ fn skip_to_content(event: ev::MouseEvent) {
     }
 }
 
-/// The whole page.
-#[component]
-fn App() -> impl IntoView {
-    let bad_options = frame::begin();
-    let mut first = link_in_address();
-    first.1.extend(bad_options);
-    let requested = Rc::new(RefCell::new(first));
-    let requests = State::new(0u32);
-    let open_page = Rc::new(Cell::new(None::<PageContext>));
-    // The page's own URL updates do not fire `hashchange`, so the event means that the reader
-    // followed a link or edited the URL.
-    listen(&window(), ev::hashchange, {
-        let requested = requested.clone();
-        let open_page = open_page.clone();
-        move |_| {
-            let wanted = wanted_page();
-            // Within a written page, the browser scrolls by itself.
-            if wanted.is_some_and(is_already_shown) {
+/// Decides what to show when the URL changes.
+#[derive(Clone)]
+struct Router {
+    /// The link whose screen is built next, and what is wrong with it.
+    requested: Rc<RefCell<(Link, Vec<Complaint>)>>,
+    /// Each increment rebuilds the screen.
+    request_count: State<u32>,
+    open_page: OpenPage,
+}
+
+impl Router {
+    /// Requests a new screen, unless the current one can show the new URL.
+    fn on_hash_change(&self) {
+        let prerendered = requested_prerendered_page();
+        if let Some(name) = prerendered {
+            // Within a prerendered page, the browser scrolls by itself.
+            if is_already_shown(name) {
                 return;
             }
-            // A page that has been brought to life cannot be bound a second time.
-            if wanted.is_some() {
-                written::remove();
-            }
-            let (link, bad) = link_in_address();
-            if wanted.is_none() && is_reading(&link.slug) {
-                arrival::leave_article();
-            }
-            let can_stay = !arrival::take_is_anew() && bad.is_empty() && wanted.is_none();
-            if can_stay
-                && open_page.get().is_some_and(|page| {
-                    page.try_update(|state| state.go(&link)).unwrap_or_default()
-                })
-            {
-                return;
-            }
-            *requested.borrow_mut() = (link, bad);
-            requests.set(requests.get_untracked() + 1);
+            // Behaviour cannot be attached to the same HTML twice, so it is fetched again.
+            written::remove();
         }
-    });
-    let request_number = Memo::new(move |_| requests.get());
-    let requested_screen = move |_| {
-        let (mut link, bad) = requested.borrow().clone();
-        open_page.set(None);
-        let wanted = wanted_page();
+
+        let (link, bad) = link_in_address();
+        if prerendered.is_none() && is_reading(&link.slug) {
+            arrival::leave_article();
+        }
+
+        let may_keep_screen = !arrival::take_is_anew() && bad.is_empty() && prerendered.is_none();
+        if may_keep_screen && self.follow_in_open_page(&link) {
+            return;
+        }
+        *self.requested.borrow_mut() = (link, bad);
+        self.request_count.set(self.request_count.get_untracked() + 1);
+    }
+
+    /// Returns `false` if no topic page is open, or if it cannot show this link.
+    fn follow_in_open_page(&self, link: &Link) -> bool {
+        let Some(page) = self.open_page.get() else { return false };
+        page.try_update(|state| state.go(link)).unwrap_or_default()
+    }
+
+    fn build_screen(&self) -> AnyView {
+        let (mut link, bad) = self.requested.borrow().clone();
+        self.open_page.set(None);
+        let prerendered = requested_prerendered_page();
+
         // “Explore” in an article and the search for a setting lead back to the run that the reader
         // has left.
         let resumes = frame::kind() == Kind::Page
             && (arrival::take_sought_setting(&mut link) || is_reading(&link.slug));
-        let link = resumes.then(|| explored::instead_of(&link)).flatten().unwrap_or(link);
-        if !wanted.is_some_and(is_reading) {
+        if resumes && let Some(earlier_run) = explored::instead_of(&link) {
+            link = earlier_run;
+        }
+
+        if !prerendered.is_some_and(is_reading) {
             written::remove();
         }
-        let Some(name) = wanted else { return screen(link, bad, open_page.clone()) };
+        let Some(name) = prerendered else { return screen(link, bad, self.open_page.clone()) };
         match topics::find(name) {
             Some(card) => view! { <ArticleScreen card /> }.into_any(),
             None => view! { <FrontScreen name bad /> }.into_any(),
         }
-    };
+    }
+}
+
+/// The root component.
+#[component]
+fn App() -> impl IntoView {
+    let bad_options = frame::begin();
+    let (link, mut bad) = link_in_address();
+    bad.extend(bad_options);
+
+    let request_count = State::new(0);
+    let requested = Rc::new(RefCell::new((link, bad)));
+    let router = Router { requested, request_count, open_page: OpenPage::default() };
+    // The page's own URL updates do not fire `hashchange`, so the event means that the reader
+    // followed a link or edited the URL.
+    listen(&window(), ev::hashchange, {
+        let router = router.clone();
+        move |_| router.on_hash_change()
+    });
+    let request_number = Memo::new(move |_| request_count.get());
+    let requested_screen = move |_| router.build_screen();
+
     bind::body().on(ev::click, skip_to_content);
     focus::repair_after_removals();
     dropping::accept_files();

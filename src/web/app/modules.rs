@@ -1,4 +1,8 @@
-//! The screens that show a run, and which modules a link needs for its first view.
+//! Decides which WebAssembly modules a link needs for its first view, and loads them.
+//!
+//! The build moves the code behind each `wasm_split` function into a module of its own, so an
+//! embedded figure does not download the full page's screens. Calling such a function is
+//! asynchronous, and fetches its module the first time.
 
 use super::topic_page::TopicPage;
 use crate::state::{Question, take_question};
@@ -15,6 +19,7 @@ use link::frame::Kind;
 use link::{Complaint, Link};
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
+/// Builds a screen.
 type Build = fn() -> AnyView;
 
 #[wasm_split(screens, fallible)]
@@ -24,7 +29,7 @@ fn screens_module() -> Result<Build, SplitLoaderError> {
 
 type TakeQuestion = fn(&Entry, &mut Link, &mut Vec<Complaint>) -> Option<&'static Question>;
 
-/// Only Explore loads the parser of questions.
+/// Loads the function that takes a question out of a link. Embedded figures do not need it.
 #[wasm_split(screens, fallible)]
 pub fn question_module() -> Result<TakeQuestion, SplitLoaderError> {
     Ok(|entry, link, complaints| take_question(entry, link, complaints, &environment(Host::Window)))
@@ -40,6 +45,8 @@ fn own_figure_module() -> Result<Build, SplitLoaderError> {
     Ok(|| embed::own_figure::OwnFigure().into_any())
 }
 
+/// Loads the screen for the page's display options. `is_own_figure` means that the link describes
+/// a figure that its author has put together.
 fn load_screen(is_own_figure: bool) -> LoadingPart<Build> {
     match frame::kind() {
         Kind::Page | Kind::Present => Box::pin(screens_module()),
@@ -49,7 +56,7 @@ fn load_screen(is_own_figure: bool) -> LoadingPart<Build> {
     }
 }
 
-/// The screen that the address asks for.
+/// The screen that shows a simulation: the full page, an embedded figure, or a classroom view.
 #[component]
 pub fn RunScreen(is_own_figure: bool) -> impl IntoView {
     view! {
@@ -59,22 +66,25 @@ pub fn RunScreen(is_own_figure: bool) -> impl IntoView {
     }
 }
 
-/// Requests all modules at once, and waits for them. A screen that fails to load offers its own
-/// retry later.
+/// Loads the topic and every module that the link's first view needs. `None` if the topic cannot be
+/// loaded. Other failures are ignored here, because `<Lazy>` offers a retry later.
 pub async fn load_all(card: &Card, link: &Link) -> Option<&'static Entry> {
     let is_own_figure = link::figure::is_in(link);
     let parts =
         if frame::embedded() && !is_own_figure { Part::needed_by(link) } else { Vec::new() };
     let needs_extras = !frame::embedded() || figure_needs_extras(frame::show(), link);
+    // Start all downloads now, so that they run in parallel.
     spawn_local(async move { drop(load_screen(is_own_figure).await) });
     for &part in &parts {
         spawn_local(async move { drop(part.load().await) });
     }
     let entry = if needs_extras {
-        card.load_with_lessons().await
+        card.load_with_lessons().await?
     } else {
-        card.load_for(std::slice::from_ref(link)).await.ok()
-    }?;
+        card.load_for(std::slice::from_ref(link)).await.ok()?
+    };
+
+    // Wait for the downloads that were started above.
     drop(load_screen(is_own_figure).await);
     for part in parts {
         drop(part.load().await);

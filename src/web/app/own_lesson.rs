@@ -1,10 +1,12 @@
-//! Opens a teacher's own lesson that has come with a link.
+//! Opens a lesson that a teacher has written, whose Markdown is packed into the link. If the text
+//! cannot be unpacked or has a mistake, an error page is shown instead.
 
 use crate::web::dom::{browser, frame};
 use crate::web::loading::LoadingPart;
 use crate::web::loading::own_lesson::{self, Failure};
 use crate::web::state::OwnLesson;
 use crate::web::tools::authoring::{self, Task};
+use explainer::Lesson;
 use explainer::lesson::draft::LineError;
 use explainer::lesson::own;
 use explainer::revision::names_run;
@@ -14,41 +16,49 @@ use link::Link;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 pub enum Loaded {
-    /// The link names the explainer of its step, and no longer has the text.
+    /// The lesson, and the link that opens its step. The link no longer contains the Markdown.
     Lesson(Link, OwnLesson),
     /// Builds the page that names the lesson's mistake.
     FileError(Box<dyn Fn() -> AnyView>),
 }
 
 /// Reads the lesson, and loads its explainers. Fails if one of them cannot be loaded.
-pub async fn load(mut link: Link, in_link: String) -> Result<Loaded, ()> {
-    let text = match link::packed::unpack(&in_link) {
+pub async fn load(mut link: Link, packed_text: String) -> Result<Loaded, ()> {
+    let text = match link::packed::unpack(&packed_text) {
         Ok(text) => text,
         Err(why) => {
-            return Ok(Loaded::FileError(Box::new(move || {
-                view! { <UnreadableLink why /> }.into_any()
-            })));
-        }
-    };
-    let loaded = match own_lesson::load(&text, &link.slug).await {
-        Ok(loaded) => loaded,
-        Err(Failure::Missing) => return Err(()),
-        Err(Failure::Mistake(fault)) => {
-            let page =
-                move || view! { <Mistake fault=fault.clone() text=text.clone() /> }.into_any();
+            let page = move || view! { <UnreadableLink why /> }.into_any();
             return Ok(Loaded::FileError(Box::new(page)));
         }
     };
-    let lesson = loaded.lesson;
-    if link.back.is_none() {
-        let number = link.lesson.as_ref().map_or(1, |(_, number)| *number);
-        link.lesson = Some((own::SLUG.into(), number));
-        let step = lesson.steps.get(number - 1).or(lesson.steps.first());
-        if let Some(step) = step.filter(|_| !names_run(&link) || link.slug.is_empty()) {
-            link.slug = step.topic.into();
+
+    let loaded = match own_lesson::load(&text, &link.slug).await {
+        Ok(loaded) => loaded,
+        Err(Failure::Missing) => return Err(()),
+        Err(Failure::Mistake(error)) => {
+            let page =
+                move || view! { <Mistake error=error.clone() text=text.clone() /> }.into_any();
+            return Ok(Loaded::FileError(Box::new(page)));
         }
+    };
+
+    // With `back`, the reader has left the lesson to explore, and the link must stay as it is.
+    if link.back.is_none() {
+        point_at_step(&mut link, loaded.lesson);
     }
     Ok(Loaded::Lesson(link, loaded))
+}
+
+/// Makes the link open the step that it names, or else the first. Unless the link describes a run
+/// of its own, it also gets that step's topic.
+fn point_at_step(link: &mut Link, lesson: &Lesson) {
+    let number = link.lesson.as_ref().map_or(1, |(_, number)| *number);
+    link.lesson = Some((own::SLUG.into(), number));
+
+    let Some(step) = lesson.steps.get(number - 1).or(lesson.steps.first()) else { return };
+    if !names_run(link) || link.slug.is_empty() {
+        link.slug = step.topic.into();
+    }
 }
 
 #[component]
@@ -64,11 +74,12 @@ fn UnreadableLink(why: &'static str) -> impl IntoView {
     }
 }
 
+/// Quotes the line of `text` that has the mistake, and offers to open the editor.
 #[component]
-fn Mistake(fault: LineError, text: String) -> impl IntoView {
+fn Mistake(error: LineError, text: String) -> impl IntoView {
     browser::set_title("A lesson with a mistake · Moving Parts");
     frame::set_screen("mistake");
-    let (number, why) = fault;
+    let (number, why) = error;
     let line = text
         .split('\n')
         .nth(number - 1)
@@ -91,7 +102,7 @@ fn Mistake(fault: LineError, text: String) -> impl IntoView {
     }
 }
 
-/// Takes a link, and the Markdown that it had.
+/// The signature of `load`.
 type LoadOwnLesson = fn(Link, String) -> LoadingPart<Loaded, ()>;
 
 #[wasm_split(own_lesson, fallible)]

@@ -1,4 +1,7 @@
-//! A topic's page. It shows a lesson, its slides, or Explore, where the reader experiments freely.
+//! A topic's page, with its top bar and that bar's “More” menu.
+//!
+//! The page shows one of three things: a step of a lesson, a full-screen presentation, or Explore,
+//! where the reader experiments freely with the simulation.
 
 use crate::markup::address;
 use crate::markup::top_bar::{Depth, top_bar};
@@ -33,6 +36,7 @@ pub fn TopicPage() -> impl IntoView {
     progress::record_progress(page);
     keys::listen(page, crate::web::state::way_back::go_on);
     effect(move || page.with_input(explored::remember));
+    // A bookmark means that this tab was presenting when it was reloaded or left.
     if frame::kind() == Kind::Present || bookmark::find(page).is_some() {
         page.present(true);
     }
@@ -84,7 +88,9 @@ fn TopBar() -> impl IntoView {
     let card = topics::find(page.topic())?;
     let lesson = page.place().map(|place| place.lesson);
     let depth = if lesson.is_some() { Depth::Steps } else { Depth::Explore };
-    Some(markup(top_bar(&all_topics(), listed(card), depth, &address::article(card.slug)), |bar| {
+    let html = top_bar(&all_topics(), listed(card), depth, &address::article(card.slug));
+
+    Some(markup(html, |bar| {
         site::bind_local_links(bar);
         bind_read_link(&bar.find(".switch a"), page, card.slug);
         bar.find(".to-explore").on(ev::click, move |event| {
@@ -105,12 +111,13 @@ fn TopBar() -> impl IntoView {
 /// “Read” leads to the current step's place in the article.
 fn bind_read_link(link: &Bound, page: PageContext, slug: &'static str) {
     let href = move || {
-        let place =
-            page.place().or(page.waiting_place()).filter(|place| place.lesson.own.is_none());
-        Some(site::href(
-            &place
-                .map_or(address::article(slug), |it| address::near_step(slug, it.lesson, it.step)),
-        ))
+        let place = page.place().or(page.waiting_place());
+        // The steps of a teacher's own lesson are not in the article.
+        let address = match place.filter(|place| place.lesson.own.is_none()) {
+            Some(place) => address::near_step(slug, place.lesson, place.step),
+            None => address::article(slug),
+        };
+        Some(site::href(&address))
     };
     // Data that no link can carry lives only in this page, so the article then opens in another
     // tab.
@@ -122,7 +129,7 @@ fn bind_read_link(link: &Bound, page: PageContext, slug: &'static str) {
         .on(ev::click, move |_| page.with_untracked(explored::remember));
 }
 
-/// What a newcomer does not need.
+/// The entries of the top bar's “More” menu: the commands that a newcomer does not need.
 #[component]
 fn MoreMenu(lesson: Option<&'static Lesson>) -> impl IntoView {
     let page = use_page();
@@ -130,15 +137,18 @@ fn MoreMenu(lesson: Option<&'static Lesson>) -> impl IntoView {
         let edit = move |_| authoring::request(Task::StartFrom(page, lesson));
         view! { <button type="button" on:click=edit>"Edit this lesson"</button> }
     };
-    let add = move |_| {
-        let place =
-            page.with_untracked(|state| state.lesson.place.filter(|_| !state.lesson.is_altered));
-        authoring::request(place.map_or(Task::AddRun(page), Task::AddStep));
+    let add_to_lecture = move |_| {
+        // A step that the reader has altered is added as a run, so that the changes are kept.
+        let unaltered_step =
+            page.with_untracked(
+                |state| if state.lesson.is_altered { None } else { state.lesson.place },
+            );
+        authoring::request(unaltered_step.map_or(Task::AddRun(page), Task::AddStep));
     };
     view! {
         <DialogButton dialog=Dialog::Share label="Share" class="only-small" />
         <DialogButton dialog=Dialog::Lessons label="Lessons, step by step" />
-        <button type="button" on:click=add>"Add to my lecture"</button>
+        <button type="button" on:click=add_to_lecture>"Add to my lecture"</button>
         {lesson.filter(|lesson| lesson.own.is_some()).map(edit_button)}
         {lesson.is_none().then(ExploreTools)}
         <DialogButton dialog=Dialog::About label="About this model" />
@@ -146,6 +156,7 @@ fn MoreMenu(lesson: Option<&'static Lesson>) -> impl IntoView {
     }
 }
 
+/// The menu entries that only Explore has.
 #[component]
 fn ExploreTools() -> impl IntoView {
     let page = use_page();
@@ -155,7 +166,11 @@ fn ExploreTools() -> impl IntoView {
     let compare_button = || {
         let is_pressed = move || page.is_comparing().to_string();
         let toggle = move |_| page.update(PageState::toggle_compare);
-        view! { <button type="button" aria-pressed=is_pressed on:click=toggle>"Compare two runs"</button> }
+        view! {
+            <button type="button" aria-pressed=is_pressed on:click=toggle>
+                "Compare two runs"
+            </button>
+        }
     };
     view! {
         {can_compare.then(compare_button)}
@@ -170,5 +185,6 @@ fn DialogButton(
     #[prop(optional)] class: Option<&'static str>,
 ) -> impl IntoView {
     let page = use_page();
-    view! { <button type="button" class=class on:click=move |_| page.open_dialog(dialog)>{label}</button> }
+    let open = move |_| page.open_dialog(dialog);
+    view! { <button type="button" class=class on:click=open>{label}</button> }
 }

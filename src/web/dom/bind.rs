@@ -1,5 +1,7 @@
-//! Brings prerendered markup to life. This creates no elements; components do. Bindings end with
-//! the current owner.
+//! Attaches behaviour to HTML that the build has prerendered: listeners, reactive attributes and
+//! text, and Leptos views.
+//!
+//! A binding ends with the current reactive owner, which is usually the component that made it.
 
 use super::owned::{effect, keep, listen};
 use leptos::ev::EventDescriptor;
@@ -25,7 +27,8 @@ pub fn body() -> Bound {
 
 /// The element at which an event happened, or the nearest one around it that matches a selector.
 pub fn target_of(event: &Event, selector: &str) -> Option<Bound> {
-    event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?.map(Bound::from)
+    let target: Element = event.target()?.dyn_into().ok()?;
+    target.closest(selector).ok()?.map(Bound::from)
 }
 
 impl Bound {
@@ -36,9 +39,8 @@ impl Bound {
     /// A descendant that must exist. A missing one is an error in the console.
     pub fn find(&self, selector: &str) -> Bound {
         self.try_find(selector).unwrap_or_else(|| {
-            web_sys::console::error_1(
-                &format!("No element matches the selector {selector}").into(),
-            );
+            let message = format!("No element matches the selector {selector}");
+            web_sys::console::error_1(&message.into());
             Bound(None)
         })
     }
@@ -49,9 +51,8 @@ impl Bound {
     }
 
     pub fn find_all(&self, selector: &str) -> Vec<Bound> {
-        let Some(list) = self.element().and_then(|it| it.query_selector_all(selector).ok()) else {
-            return Vec::new();
-        };
+        let Some(element) = self.element() else { return Vec::new() };
+        let Ok(list) = element.query_selector_all(selector) else { return Vec::new() };
         (0..list.length())
             .map(|index| Bound(list.item(index).map(JsCast::unchecked_into)))
             .collect()
@@ -63,8 +64,8 @@ impl Bound {
 
     /// `None` removes the attribute.
     pub fn set_attr(&self, name: &str, value: Option<&str>) -> &Bound {
-        if let Some(element) =
-            self.element().filter(|it| it.get_attribute(name).as_deref() != value)
+        if let Some(element) = self.element()
+            && element.get_attribute(name).as_deref() != value
         {
             let _ = match value {
                 Some(value) => element.set_attribute(name, value),
@@ -82,7 +83,7 @@ impl Bound {
     }
 
     pub fn focus(&self) {
-        if let Some(element) = self.element().and_then(|it| it.dyn_ref::<HtmlElement>()) {
+        if let Some(element) = self.element().and_then(|element| element.dyn_ref::<HtmlElement>()) {
             let _ = element.focus();
         }
     }
@@ -100,7 +101,7 @@ impl Bound {
         self
     }
 
-    /// An attribute without a value, which is there while `is_set`.
+    /// Keeps a boolean attribute, such as `hidden`, present exactly while `is_set` returns `true`.
     pub fn flag(&self, name: &'static str, is_set: impl Fn() -> bool + 'static) -> &Bound {
         self.attr(name, move || is_set().then(String::new))
     }
@@ -143,8 +144,8 @@ impl Bound {
         self
     }
 
-    /// Makes words a button, for pointer and keyboard. Unlike a real one, they can break across
-    /// lines.
+    /// Makes inline text act as a button, for pointer and keyboard. Unlike a `<button>`, it can
+    /// break across lines.
     pub fn on_press(&self, run: impl Fn() + Copy + 'static) -> &Bound {
         self.set_attr("role", Some("button")).set_attr("tabindex", Some("0"));
         self.on(leptos::ev::click, move |_| run()).on(leptos::ev::keydown, move |event| {
@@ -168,8 +169,9 @@ impl Bound {
 
     /// Like `fill`, but the view takes the place of the element itself.
     pub fn replace<V: IntoView + 'static>(self, view: impl FnOnce() -> V) {
-        if let Some((element, mut state)) =
-            self.element().zip(self.append(Box::new(|| view().into_any())))
+        let appended = self.append(Box::new(|| view().into_any()));
+        if let Some(element) = self.element()
+            && let Some(mut state) = appended
         {
             element.insert_before_this(&mut state);
             element.remove();
@@ -177,6 +179,7 @@ impl Bound {
         }
     }
 
+    /// Builds a view under a new owner, and adds it as the element's last child.
     fn append(&self, view: Box<dyn FnOnce() -> AnyView + '_>) -> Option<AnyViewState> {
         let parent = self.element()?;
         let owner = Owner::new();
@@ -187,6 +190,7 @@ impl Bound {
     }
 }
 
+/// Removes a view from the page when it is dropped.
 struct Mounted(AnyViewState);
 
 impl Drop for Mounted {

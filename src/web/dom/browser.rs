@@ -8,7 +8,10 @@ use std::cell::RefCell;
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, BlobPropertyBag, Element, Performance, Response, Url, window};
+use web_sys::{
+    Blob, BlobPropertyBag, Document, Element, History, HtmlElement, Performance, Response, Url,
+    window,
+};
 
 #[wasm_bindgen]
 extern "C" {
@@ -22,6 +25,15 @@ pub fn after_ms(ms: u32, run: impl FnOnce() + 'static) {
     set_timeout(&Closure::once_into_js(run), ms);
 }
 
+/// `None` in a worker.
+fn document() -> Option<Document> {
+    window()?.document()
+}
+
+fn history() -> Option<History> {
+    window()?.history().ok()
+}
+
 /// The clock of the page, or of the worker that this code runs in.
 fn performance() -> Option<Performance> {
     js_sys::Reflect::get(&js_sys::global(), &"performance".into()).ok()?.dyn_into().ok()
@@ -33,12 +45,12 @@ pub fn now_ms() -> f64 {
 
 /// Whether this visit began with a reload.
 pub fn was_reloaded() -> bool {
-    let visits =
-        performance().and_then(|it| call_method(&it, "getEntriesByType", &[&"navigation".into()]));
+    let Some(performance) = performance() else { return false };
+    let visits = call_method(&performance, "getEntriesByType", &[&"navigation".into()]);
     visits.is_some_and(|visits| field(&field(&visits, "0"), "type") == "reload")
 }
 
-fn matches(query: &str) -> bool {
+fn matches_media(query: &str) -> bool {
     window()
         .and_then(|window| window.match_media(query).ok().flatten())
         .is_some_and(|list| list.matches())
@@ -47,20 +59,20 @@ fn matches(query: &str) -> bool {
 /// Whether the viewport is so narrow that the diagram goes below the main picture. The breakpoint
 /// matches `app.css`.
 pub fn is_narrow() -> bool {
-    matches("(max-width: 860px)")
+    matches_media("(max-width: 860px)")
 }
 
 /// Whether the tab is in the background.
 pub fn is_hidden() -> bool {
-    web_sys::window().and_then(|window| window.document()).is_some_and(|document| document.hidden())
+    document().is_some_and(|document| document.hidden())
 }
 
 pub fn reduced_motion() -> bool {
-    matches("(prefers-reduced-motion: reduce)")
+    matches_media("(prefers-reduced-motion: reduce)")
 }
 
 pub fn printing() -> bool {
-    matches("print")
+    matches_media("print")
 }
 
 /// The theme for painting: light when printing, else the theme in the URL, else the browser's or
@@ -73,7 +85,7 @@ pub fn theme() -> Theme {
     if let Some(theme) = frame::theme() {
         return theme;
     }
-    if matches("(prefers-color-scheme: dark)") { Theme::Dark } else { Theme::Light }
+    if matches_media("(prefers-color-scheme: dark)") { Theme::Dark } else { Theme::Light }
 }
 
 pub fn pixel_ratio() -> f64 {
@@ -83,22 +95,23 @@ pub fn pixel_ratio() -> f64 {
 /// Width and height of the window, in CSS pixels.
 pub fn window_size() -> (f32, f32) {
     let size = |length: Result<JsValue, JsValue>| {
-        length.ok().and_then(|it| it.as_f64()).unwrap_or(800.0) as f32
+        length.ok().and_then(|length| length.as_f64()).unwrap_or(800.0) as f32
     };
     window()
         .map_or((1280.0, 800.0), |window| (size(window.inner_width()), size(window.inner_height())))
 }
 
-/// A slide is at least this many times as wide and as high as its picture's text: 20 px at 1024 ×
-/// 720.
-const SLIDE_EMS: (f32, f32) = (51.2, 36.0);
+/// The smallest size of a slide, in multiples of its picture's text size. A window of 1024 × 720
+/// gets text of 20 px.
+const SLIDE_WIDTH_EMS: f32 = 51.2;
+const SLIDE_HEIGHT_EMS: f32 = 36.0;
 
 /// The size of text in pictures, in CSS pixels. It is larger on large screens, and depends on the
 /// window's size in a presentation.
 pub fn picture_text(presenting: bool) -> f32 {
     let (width, height) = window_size();
     if presenting {
-        (width / SLIDE_EMS.0).min(height / SLIDE_EMS.1).max(14.0)
+        (width / SLIDE_WIDTH_EMS).min(height / SLIDE_HEIGHT_EMS).max(14.0)
     } else if width >= 1_800.0 {
         16.0
     } else {
@@ -113,11 +126,11 @@ const HALF_THUMB: f64 = 7.0;
 /// The left and right insets of the play bar's track, relative to the diagram below it. `None`
 /// without such a diagram.
 pub fn gutters() -> Option<Gutters> {
-    let lanes = first(".lanes")?.get_bounding_client_rect();
-    let line = first(".timeline .scrub")?.get_bounding_client_rect();
-    let left = line.left() + HALF_THUMB - lanes.left();
-    let right = lanes.right() - line.right() + HALF_THUMB;
-    (lanes.width() > 0.0).then_some(Gutters { left: left as f32, right: right as f32 })
+    let diagram = first(".lanes")?.get_bounding_client_rect();
+    let track = first(".timeline .scrub")?.get_bounding_client_rect();
+    let left = track.left() + HALF_THUMB - diagram.left();
+    let right = diagram.right() - track.right() + HALF_THUMB;
+    (diagram.width() > 0.0).then_some(Gutters { left: left as f32, right: right as f32 })
 }
 
 /// Dispatches a `resize` event, so that all pictures repaint.
@@ -127,10 +140,12 @@ pub fn resized() {
     }
 }
 
+/// The URL's query string, with its `?`.
 pub fn query() -> String {
     window().and_then(|window| window.location().search().ok()).unwrap_or_default()
 }
 
+/// The page's whole URL.
 pub fn here() -> String {
     window().and_then(|window| window.location().href().ok()).unwrap_or_default()
 }
@@ -147,35 +162,36 @@ pub fn public_address() -> String {
     if !address.starts_with("file:") {
         return address;
     }
-    let document = window().and_then(|window| window.document());
-    let site = document.and_then(|document| document.query_selector("link[rel=canonical]").ok()?);
-    let file = || address.rsplit('/').next().unwrap_or_default().to_string();
-    site.and_then(|link| link.get_attribute("href")).unwrap_or_else(file)
+    let canonical =
+        document().and_then(|document| document.query_selector("link[rel=canonical]").ok()?);
+    let file_name = || address.rsplit('/').next().unwrap_or_default().to_string();
+    canonical.and_then(|link| link.get_attribute("href")).unwrap_or_else(file_name)
 }
 
 thread_local! {
     /// The URL fragment that the app last read or wrote.
-    static KNOWN: RefCell<String> = const { RefCell::new(String::new()) };
+    static SEEN_FRAGMENT: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
 fn hash() -> String {
     window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
+/// The URL fragment, with its `#`. Also records that the app has seen it.
 pub fn fragment() -> String {
-    let now = hash();
-    KNOWN.set(now.clone());
-    now
+    let current = hash();
+    SEEN_FRAGMENT.set(current.clone());
+    current
 }
 
-/// The name of the written page that this file is: `kafka` for `kafka.html`.
+/// The name of the prerendered page that the browser has loaded: `kafka` for `kafka.html`.
 pub fn own_page() -> Option<String> {
     of_page("data-page")
 }
 
-/// An attribute of the page's root.
+/// An attribute of the `<html>` element.
 pub fn of_page(attribute: &str) -> Option<String> {
-    window()?.document()?.document_element()?.get_attribute(attribute)
+    document()?.document_element()?.get_attribute(attribute)
 }
 
 /// Replaces the URL fragment without adding a history entry. Does nothing if the browser refuses.
@@ -185,18 +201,15 @@ pub fn replace_fragment(fragment: &str) {
 
 /// Like `replace_fragment`, with a text for `history_state`.
 pub fn replace_history_entry(fragment: &str, state: Option<&str>) {
-    // If the fragment differs from `KNOWN`, the user has just changed it and the browser's event is
-    // still pending. Writing now would undo that change.
-    if KNOWN.with_borrow(|known| *known != hash()) {
+    // If the app has not seen the current fragment, the user has just changed it and the browser's
+    // event is still pending. Writing now would undo that change.
+    if SEEN_FRAGMENT.with_borrow(|seen| *seen != hash()) {
         return;
     }
-    if let Some(history) = window().and_then(|window| window.history().ok()) {
-        let _ = history.replace_state_with_url(
-            &state.map_or(JsValue::NULL, JsValue::from_str),
-            "",
-            Some(fragment),
-        );
-        self::fragment();
+    if let Some(history) = history() {
+        let state = state.map_or(JsValue::NULL, JsValue::from_str);
+        let _ = history.replace_state_with_url(&state, "", Some(fragment));
+        SEEN_FRAGMENT.set(hash());
     }
 }
 
@@ -204,29 +217,27 @@ pub fn replace_history_entry(fragment: &str, state: Option<&str>) {
 pub fn replace_query(query: &str) {
     let mark = if query.is_empty() { "" } else { "?" };
     let address = format!("{}{mark}{query}{}", page_address(), hash());
-    if let Some(history) = window().and_then(|window| window.history().ok()) {
-        let _ = history.replace_state_with_url(
-            &history.state().unwrap_or(JsValue::NULL),
-            "",
-            Some(&address),
-        );
+    if let Some(history) = history() {
+        let state = history.state().unwrap_or(JsValue::NULL);
+        let _ = history.replace_state_with_url(&state, "", Some(&address));
     }
 }
 
 /// Attaches a text to the current history entry. Back and a reload find it there; a new visit to
 /// the same URL does not.
 pub fn set_history_state(text: &str) {
-    if let Some(history) = window().and_then(|window| window.history().ok()) {
+    if let Some(history) = history() {
         let _ = history.replace_state(&text.into(), "");
     }
 }
 
 pub fn history_state() -> Option<String> {
-    window()?.history().ok()?.state().ok()?.as_string()
+    history()?.state().ok()?.as_string()
 }
 
-fn first(selector: &str) -> Option<web_sys::HtmlElement> {
-    let found = window()?.document()?.query_selector(selector).ok()??;
+/// The first element that matches the selector.
+fn first(selector: &str) -> Option<HtmlElement> {
+    let found = document()?.query_selector(selector).ok()??;
     found.dyn_into().ok()
 }
 
@@ -238,10 +249,12 @@ pub fn exists(selector: &str) -> bool {
 /// The element with the keyboard focus, if it is within one that matches the selector. In WebKit,
 /// `:focus` would not find it while the window is not active.
 pub fn focused_within(selector: &str) -> Option<Element> {
-    window()?
-        .document()?
-        .active_element()
-        .filter(|active| matches!(active.closest(selector), Ok(Some(_))))
+    document()?.active_element().filter(|active| is_within(active, selector))
+}
+
+/// Whether the element or one of its ancestors matches the selector.
+fn is_within(element: &Element, selector: &str) -> bool {
+    matches!(element.closest(selector), Ok(Some(_)))
 }
 
 /// Moves the keyboard focus to the element `to` if the focused element is within `from`. Both are
@@ -261,9 +274,9 @@ pub fn focus(selector: &str) {
 
 /// Sets the URL fragment and adds a history entry, so that Back restores the previous fragment.
 pub fn push_fragment(fragment: &str) {
-    if let Some(history) = window().and_then(|window| window.history().ok()) {
+    if let Some(history) = history() {
         let _ = history.push_state_with_url(&JsValue::NULL, "", Some(fragment));
-        self::fragment();
+        SEEN_FRAGMENT.set(hash());
     }
 }
 
@@ -291,19 +304,17 @@ pub fn origin() -> String {
 
 /// Enters or leaves full screen. If the browser refuses, nothing happens.
 pub fn fullscreen(on: bool) {
-    let Some(document) = window().and_then(|window| window.document()) else { return };
-    let (target, name) = match (on, document.document_element()) {
-        (true, Some(root)) => (JsValue::from(root), "requestFullscreen"),
-        _ if document.fullscreen_element().is_some() => (JsValue::from(document), "exitFullscreen"),
-        _ => return,
+    let Some(document) = document() else { return };
+    let result = if on && let Some(root) = document.document_element() {
+        call_method(&root, "requestFullscreen", &[])
+    } else if document.fullscreen_element().is_some() {
+        call_method(&document, "exitFullscreen", &[])
+    } else {
+        return;
     };
-    let call = js_sys::Reflect::get(&target, &name.into())
-        .ok()
-        .and_then(|it| it.dyn_into::<js_sys::Function>().ok());
-    let promise = call
-        .and_then(|call| call.call0(&target).ok())
-        .and_then(|it| it.dyn_into::<js_sys::Promise>().ok());
-    if let Some(promise) = promise {
+
+    // Awaiting the promise keeps a refusal from being reported as an unhandled rejection.
+    if let Some(promise) = result.and_then(|result| result.dyn_into::<js_sys::Promise>().ok()) {
         wasm_bindgen_futures::spawn_local(async move {
             let _ = JsFuture::from(promise).await;
         });
@@ -311,9 +322,7 @@ pub fn fullscreen(on: bool) {
 }
 
 pub fn is_fullscreen() -> bool {
-    window()
-        .and_then(|window| window.document())
-        .is_some_and(|document| document.fullscreen_element().is_some())
+    document().is_some_and(|document| document.fullscreen_element().is_some())
 }
 
 /// Opens another view of this page, such as the handout, in a new tab. `kind` is the query string
@@ -333,7 +342,7 @@ pub fn address(fragment: &str) -> String {
 }
 
 pub fn set_title(title: &str) {
-    if let Some(document) = window().and_then(|window| window.document()) {
+    if let Some(document) = document() {
         document.set_title(title);
     }
 }
@@ -343,9 +352,7 @@ pub async fn copy(text: String) -> bool {
     let Some(window) = window() else { return false };
     let navigator: JsValue = window.navigator().into();
     // Without a secure context there is no clipboard, and using it would throw.
-    if !js_sys::Reflect::get(&navigator, &"clipboard".into())
-        .is_ok_and(|clipboard| clipboard.is_object())
-    {
+    if !field(&navigator, "clipboard").is_object() {
         return false;
     }
     JsFuture::from(window.navigator().clipboard().write_text(&text)).await.is_ok()
@@ -369,9 +376,11 @@ pub fn meta(name: &str) -> Option<String> {
 pub fn text_of(file: &str) -> impl Future<Output = Option<String>> + use<> {
     let request = fetch(file).ok().map(JsFuture::from);
     async move {
-        let answer: Response = request?.await.ok()?.dyn_into().ok()?;
-        let text = answer.ok().then(|| answer.text().ok()).flatten()?;
-        JsFuture::from(text).await.ok()?.as_string()
+        let response: Response = request?.await.ok()?.dyn_into().ok()?;
+        if !response.ok() {
+            return None;
+        }
+        JsFuture::from(response.text().ok()?).await.ok()?.as_string()
     }
 }
 
@@ -383,37 +392,33 @@ pub fn blob(part: &JsValue, kind: &str) -> Option<Blob> {
     Blob::new_with_str_sequence_and_options(&js_sys::Array::of1(part), &options).ok()
 }
 
-/// Saves a text as a file.
+/// Saves a text as a file of the MIME type `kind`. `false` if the browser refuses.
 pub fn save(name: &str, kind: &str, text: &str) -> bool {
     blob(&JsValue::from_str(text), kind).is_some_and(|blob| save_file(name, &blob))
 }
 
 /// Saves a file. `false` if the browser refuses.
 pub fn save_file(name: &str, blob: &Blob) -> bool {
-    let saved = || {
-        let url = Url::create_object_url_with_blob(blob).ok()?;
-        let link = window()?
-            .document()?
-            .create_element("a")
-            .ok()?
-            .dyn_into::<web_sys::HtmlElement>()
-            .ok()?;
-        let _ = link.set_attribute("href", &url);
-        let _ = link.set_attribute("download", name);
-        link.click();
-        // The download starts after the click returns, so the object URL must stay valid for a
-        // while.
-        after_ms(10_000, move || {
-            let _ = Url::revoke_object_url(&url);
-        });
-        Some(())
-    };
-    saved().is_some()
+    click_download_link(name, blob).is_some()
+}
+
+fn click_download_link(name: &str, blob: &Blob) -> Option<()> {
+    let url = Url::create_object_url_with_blob(blob).ok()?;
+    let link: HtmlElement = document()?.create_element("a").ok()?.dyn_into().ok()?;
+    let _ = link.set_attribute("href", &url);
+    let _ = link.set_attribute("download", name);
+    link.click();
+
+    // The download starts after the click returns, so the object URL must stay valid for a while.
+    after_ms(10_000, move || {
+        let _ = Url::revoke_object_url(&url);
+    });
+    Some(())
 }
 
 /// Whether a text field or an open dialog needs the keyboard, which disables the page's shortcuts.
 pub fn is_typing() -> bool {
-    let Some(document) = window().and_then(|window| window.document()) else { return false };
+    let Some(document) = document() else { return false };
     if matches!(document.query_selector("dialog[open]"), Ok(Some(_))) {
         return true;
     }
@@ -425,28 +430,34 @@ pub fn is_typing() -> bool {
     }
 }
 
-/// The element with the keyboard focus, and whether it is visible: on the screen and not covered by
-/// messages.
-fn focused() -> Option<(Element, bool)> {
-    let active =
-        window()?.document()?.active_element().filter(|active| active.tag_name() != "BODY")?;
-    let height = window()
-        .and_then(|window| window.inner_height().ok())
-        .and_then(|it| it.as_f64())
-        .unwrap_or(0.0);
-    let place = active.get_bounding_client_rect();
-    let notes = first(".notes").filter(|notes| !notes.contains(Some(active.as_ref())));
-    // Avoids `clamp`, whose panic message adds 8 KB to the binary.
-    let cover = notes
-        .map_or(0.0, |notes| notes.get_bounding_client_rect().bottom().max(0.0).min(height * 0.5));
-    let hidden =
-        (place.top() < cover || place.bottom() > height) && place.height() < height - cover;
-    Some((active, !hidden))
+/// Whether an element is partly outside the window or behind the messages at its top, although it
+/// would fit below them.
+fn needs_scrolling(element: &Element) -> bool {
+    let window_height =
+        window().and_then(|window| window.inner_height().ok()?.as_f64()).unwrap_or(0.0);
+    let rect = element.get_bounding_client_rect();
+
+    let messages = first(".notes").filter(|messages| !messages.contains(Some(element.as_ref())));
+    let covered_height = messages.map_or(0.0, |messages| {
+        // Avoids `clamp`, whose panic message adds 8 KB to the binary.
+        messages.get_bounding_client_rect().bottom().max(0.0).min(window_height * 0.5)
+    });
+
+    let is_cut_off = rect.top() < covered_height || rect.bottom() > window_height;
+    let would_fit = rect.height() < window_height - covered_height;
+    is_cut_off && would_fit
+}
+
+fn active_element() -> Option<Element> {
+    document()?.active_element()
 }
 
 /// Scrolls to the element with the keyboard focus if it is not visible.
 pub fn keep_focus_on_screen() {
-    if let Some((active, false)) = focused() {
+    if let Some(active) = active_element()
+        && active.tag_name() != "BODY"
+        && needs_scrolling(&active)
+    {
         scroll_into_view(&active, "center");
     }
 }
@@ -456,32 +467,25 @@ pub fn scroll_to_show(element: &Element) {
     scroll_into_view(element, "nearest");
 }
 
+/// `block` is the vertical alignment, as in JavaScript's `scrollIntoView`.
 fn scroll_into_view(element: &Element, block: &str) {
-    let scroll = js_sys::Reflect::get(element, &"scrollIntoView".into());
-    if let Some(scroll) = scroll.ok().and_then(|it| it.dyn_into::<js_sys::Function>().ok()) {
-        let _ = scroll.call1(element, &object(&[("block", block.into())]));
-    }
+    call_method(element, "scrollIntoView", &[&object(&[("block", block.into())])]);
 }
 
 /// The tag of the element with the keyboard focus, such as `BUTTON`.
 pub fn active_tag() -> String {
-    let document = window().and_then(|window| window.document());
-    document
-        .and_then(|document| document.active_element())
-        .map_or(String::new(), |element| element.tag_name())
+    active_element().map_or(String::new(), |element| element.tag_name())
 }
 
 /// Blurs the focused button so that keyboard shortcuts work. Buttons in dialogs keep the focus,
 /// since shortcuts are off there.
 pub fn leave_button() {
-    let active = window()
-        .and_then(|window| window.document())
-        .and_then(|document| document.active_element());
-    let button = active.filter(|it| {
-        it.matches("button, .fold > summary") == Ok(true)
-            && !matches!(it.closest("dialog"), Ok(Some(_)))
-    });
-    if let Some(button) = button.and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok()) {
+    let Some(active) = active_element() else { return };
+    let is_button = active.matches("button, .fold > summary") == Ok(true);
+    if is_button
+        && !is_within(&active, "dialog")
+        && let Some(button) = active.dyn_ref::<HtmlElement>()
+    {
         let _ = button.blur();
     }
 }
@@ -495,7 +499,7 @@ pub fn object(parts: &[(&str, JsValue)]) -> JsValue {
     object.into()
 }
 
-/// A property of a message from another window; `undefined` if the message is not an object.
+/// A property of a JavaScript value; `undefined` if the value is not an object.
 pub fn field(data: &JsValue, name: &str) -> JsValue {
     if !data.is_object() {
         return JsValue::UNDEFINED;
@@ -505,10 +509,9 @@ pub fn field(data: &JsValue, name: &str) -> JsValue {
 
 /// Calls a method of an object. `None` if it is missing or throws.
 pub fn call_method(object: &JsValue, name: &str, arguments: &[&JsValue]) -> Option<JsValue> {
-    field(object, name)
-        .dyn_ref::<js_sys::Function>()?
-        .apply(object, &js_sys::Array::from_iter(arguments))
-        .ok()
+    let method: js_sys::Function = field(object, name).dyn_into().ok()?;
+    let arguments: js_sys::Array = arguments.iter().collect();
+    method.apply(object, &arguments).ok()
 }
 
 /// The reader's clock, in seconds since 1970.

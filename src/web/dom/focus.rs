@@ -29,10 +29,15 @@ extern "C" {
     fn observe(this: &MutationObserver, node: &Node, options: &JsValue);
 }
 
+/// Marks an element that holds the focus only until a heading has loaded inside it.
+const AWAITS_HEADING: &str = "data-awaits";
+/// The selector for controls.
+const FOCUSABLE: &str = "a, button, input, select, textarea";
+
 /// Watches the whole document, so that no component has to.
 pub fn repair_after_removals() {
     let last = Rc::new(Cell::new(None));
-    let check = move || last.set(follow(last.take()));
+    let check = move || last.set(repair_focus(last.take()));
     let changed = Closure::<dyn Fn()>::new(check.clone()).into_js_value();
     let options = browser::object(&[("childList", true.into()), ("subtree", true.into())]);
     MutationObserver::new(&changed).observe(&document(), &options);
@@ -45,6 +50,7 @@ pub fn repair_after_removals() {
     });
 }
 
+/// The focused element and its position, recorded while it is still in the document.
 struct Focused {
     element: Element,
     /// From the parent outwards, each with the element's index among its controls.
@@ -53,64 +59,68 @@ struct Focused {
 
 impl Focused {
     fn new(element: Element) -> Focused {
-        let with_index = |ancestor: Element| {
-            let controls = ancestor.query_selector_all(FOCUSABLE);
-            let index =
-                controls.map_or(0, |all| js_sys::Array::from(&all).index_of(&element, 0).max(0));
-            (ancestor, index as usize)
-        };
-        let ancestors = std::iter::successors(element.parent_element(), |it| it.parent_element());
-        Focused {
-            ancestors: ancestors.take_while(|it| !is_body(it)).map(with_index).collect(),
-            element,
-        }
+        let ancestors =
+            std::iter::successors(element.parent_element(), |node| node.parent_element())
+                .take_while(|ancestor| !is_body(ancestor))
+                .map(|ancestor| {
+                    let index = index_among_controls(&ancestor, &element);
+                    (ancestor, index)
+                })
+                .collect();
+        Focused { element, ancestors }
     }
+}
+
+/// The index of `element` among the controls within `ancestor`, or 0 if it is not a control.
+fn index_among_controls(ancestor: &Element, element: &Element) -> usize {
+    let Ok(controls) = ancestor.query_selector_all(FOCUSABLE) else { return 0 };
+    js_sys::Array::from(&controls).index_of(element, 0).max(0) as usize
 }
 
 fn is_body(element: &Element) -> bool {
     element.tag_name() == "BODY"
 }
 
-fn active() -> Option<Element> {
-    document().active_element().filter(|it| !is_body(it))
+fn focused_element() -> Option<Element> {
+    document().active_element().filter(|element| !is_body(element))
 }
 
 /// Repairs the focus if it was lost with its element, and returns where it is now.
-fn follow(last: Option<Focused>) -> Option<Focused> {
+fn repair_focus(last: Option<Focused>) -> Option<Focused> {
     if let Some(last) = last {
         if has_focus(&last.element) {
-            let has_moved_on =
-                last.element.has_attribute("data-awaits") && try_focus(heading(&last.element));
-            if !has_moved_on {
+            let has_moved_to_heading =
+                last.element.has_attribute(AWAITS_HEADING) && try_focus(heading(&last.element));
+            if !has_moved_to_heading {
                 return Some(last);
             }
         }
-        let _ = last.element.remove_attribute("data-awaits");
-        if !last.element.is_connected()
-            && active().is_none()
-            && let Some((ancestor, index)) = last.ancestors.iter().find(|(it, _)| it.is_connected())
+        let _ = last.element.remove_attribute(AWAITS_HEADING);
+
+        let is_focus_lost = !last.element.is_connected() && focused_element().is_none();
+        if is_focus_lost
+            && let Some((ancestor, index)) =
+                last.ancestors.iter().find(|(ancestor, _)| ancestor.is_connected())
         {
             restore_focus(ancestor, &signature(&last.element), *index);
         }
     }
-    active().map(Focused::new)
+    focused_element().map(Focused::new)
 }
 
-const FOCUSABLE: &str = "a, button, input, select, textarea";
-
-fn focusables(node: &Element) -> Vec<HtmlElement> {
+fn controls_within(node: &Element) -> Vec<HtmlElement> {
     let Ok(list) = node.query_selector_all(FOCUSABLE) else { return Vec::new() };
-    (0..list.length()).filter_map(|i| list.item(i)?.dyn_into::<HtmlElement>().ok()).collect()
+    (0..list.length()).filter_map(|index| list.item(index)?.dyn_into().ok()).collect()
 }
 
 /// The tag and label of an element, by which it is recognised after its parent was rebuilt.
 fn signature(element: &Element) -> String {
-    let words = element.get_attribute("aria-label").or_else(|| element.get_attribute("id"));
-    let words = words.unwrap_or_else(|| match element.tag_name().as_str() {
+    let label = element.get_attribute("aria-label").or_else(|| element.get_attribute("id"));
+    let label = label.unwrap_or_else(|| match element.tag_name().as_str() {
         "SELECT" => String::new(),
         _ => element.text_content().unwrap_or_default(),
     });
-    format!("{} {words}", element.tag_name())
+    format!("{} {label}", element.tag_name())
 }
 
 /// Moves the keyboard focus to an element. Returns `false` if the element did not take the focus.
@@ -130,39 +140,48 @@ fn heading(node: &Element) -> Option<HtmlElement> {
     node.query_selector("[data-landing]").ok().flatten()?.dyn_into().ok()
 }
 
-fn restore_focus(node: &Element, before: &str, place: usize) {
-    let mut there = focusables(node);
-    let again = there.iter().position(|element| signature(element) == before);
-    if again.is_some_and(|i| try_focus(Some(there.swap_remove(i)))) || try_focus(heading(node)) {
+/// Tries the five candidates that the top of this file lists.
+fn restore_focus(ancestor: &Element, lost_signature: &str, lost_index: usize) {
+    let mut controls = controls_within(ancestor);
+    let twin = controls.iter().position(|control| signature(control) == lost_signature);
+    if twin.is_some_and(|index| try_focus(Some(controls.swap_remove(index)))) {
         return;
     }
-    let loading = node.query_selector("[data-lands]").ok().flatten();
-    if loading.as_ref().is_some_and(|loading| {
-        loading.set_attribute("data-awaits", "").is_ok()
-            && try_focus(loading.clone().dyn_into().ok())
-    }) {
+
+    if try_focus(heading(ancestor)) {
         return;
     }
-    // The focused element is gone, so the focus goes to the focusable element that is now at its
-    // index.
-    if !there.is_empty() && try_focus(Some(there.swap_remove(place.min(there.len() - 1)))) {
+
+    if let Ok(Some(placeholder)) = ancestor.query_selector("[data-lands]")
+        && placeholder.set_attribute(AWAITS_HEADING, "").is_ok()
+        && try_focus(placeholder.dyn_into().ok())
+    {
         return;
     }
-    // If no element inside the rebuilt node takes the focus, the node itself gets it, or else the
-    // nearest visible element around the node.
-    let mut around = Some(node.clone());
-    while let Some(place) = around {
-        if place.get_bounding_client_rect().height() > 0.0 {
-            // The heading that should get the focus may still be loading. The attribute
-            // `data-awaits` records that the focus has to move on to this heading once it is
-            // loaded.
-            let _ = place
+
+    if !controls.is_empty() {
+        let index = lost_index.min(controls.len() - 1);
+        if try_focus(Some(controls.swap_remove(index))) {
+            return;
+        }
+    }
+
+    focus_nearest_visible(ancestor);
+}
+
+/// Gives the focus to `start`, or else to the nearest visible element around it.
+fn focus_nearest_visible(start: &Element) {
+    let mut next = Some(start.clone());
+    while let Some(element) = next {
+        if element.get_bounding_client_rect().height() > 0.0 {
+            // The heading that should get the focus may still be loading.
+            let _ = element
                 .set_attribute("tabindex", "-1")
-                .and_then(|()| place.set_attribute("data-awaits", ""));
-            if try_focus(heading(&place)) || try_focus(place.clone().dyn_into().ok()) {
+                .and_then(|()| element.set_attribute(AWAITS_HEADING, ""));
+            if try_focus(heading(&element)) || try_focus(element.clone().dyn_into().ok()) {
                 return;
             }
         }
-        around = place.parent_element();
+        next = element.parent_element();
     }
 }

@@ -1,26 +1,35 @@
-//! Display options (`link::frame`), such as whether the page is embedded. They are read once from
-//! the URL and exposed to CSS as attributes.
+//! The page's display options (`link::frame::Frame`): whether it is a full page, an embedded figure
+//! or a presentation, which parts it shows, and its theme.
+//!
+//! They are read once from the URL's query string, such as `?embed&theme=dark`, and exposed to CSS
+//! as attributes of the root element.
 
 use super::browser;
 use draw::theme::Theme;
 use link::Complaint;
 use link::frame::{self, Frame, Kind, Show};
 use std::cell::RefCell;
+use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
 thread_local! {
     static FRAME: RefCell<Frame> = RefCell::new(Frame::default());
 }
 
-/// Reads the display options from the URL's query string. A page that has only figures has options
-/// of its own, for an address that asks for no figure.
+/// Reads the display options from the URL's query string, and returns what is wrong with them.
 pub fn begin() -> Vec<Complaint> {
-    let asked = frame::read(&browser::query());
-    let own = browser::of_page("data-query").filter(|_| asked.0.kind != Kind::Embed);
-    let (frame, bad) = own.map_or(asked, |query| frame::read(&query));
+    let (mut frame, mut complaints) = frame::read(&browser::query());
+    // A saved figure or lecture has options of its own. They apply unless the URL asks for an
+    // embedded figure.
+    if frame.kind != Kind::Embed
+        && let Some(saved_query) = browser::of_page("data-query")
+    {
+        (frame, complaints) = frame::read(&saved_query);
+    }
+
     FRAME.replace(frame);
-    apply();
-    bad
+    expose_to_css();
+    complaints
 }
 
 fn with<T>(read: impl FnOnce(&Frame) -> T) -> T {
@@ -48,6 +57,7 @@ pub fn fit() -> bool {
     with(|frame| frame.fit)
 }
 
+/// The parts that an embedded figure shows, such as its settings or charts.
 pub fn show() -> Show {
     with(|frame| frame.show)
 }
@@ -56,7 +66,8 @@ pub fn shows(what: Show) -> bool {
     show().any(what)
 }
 
-/// Whether a figure's author has named a part, and does not just get it with the usual ones.
+/// Whether an embedded figure's author has asked for a part explicitly. The default parts do not
+/// count.
 pub fn asks_for(what: Show) -> bool {
     with(|frame| frame.kind == Kind::Embed && frame.show != Show::USUAL && frame.show.any(what))
 }
@@ -72,15 +83,18 @@ pub fn autoplay() -> bool {
 /// Applies the theme and the accent colour that the host has changed while the figure was open.
 pub fn set_look(query: &str) {
     let (wanted, _) = frame::read(query);
-    FRAME.with_borrow_mut(|frame| (frame.theme, frame.accent) = (wanted.theme, wanted.accent));
-    apply();
+    FRAME.with_borrow_mut(|frame| {
+        frame.theme = wanted.theme;
+        frame.accent = wanted.accent;
+    });
+    expose_to_css();
 }
 
 fn root() -> Option<Element> {
     web_sys::window()?.document()?.document_element()
 }
 
-fn apply() {
+fn expose_to_css() {
     let Some(root) = root() else { return };
     let set = |name: &str, value: Option<&str>| {
         let _ = match value {
@@ -89,33 +103,31 @@ fn apply() {
         };
     };
     with(|frame| {
-        set(
-            "data-theme",
-            frame.theme.map(|theme| if theme == Theme::Dark { "dark" } else { "light" }),
-        );
-        set(
-            "data-kind",
-            match frame.kind {
-                Kind::Page | Kind::Present => None,
-                Kind::Embed => Some("embed"),
-                Kind::Speaker => Some("speaker"),
-                Kind::Handout => Some("handout"),
-            },
-        );
+        let theme = frame.theme.map(|theme| if theme == Theme::Dark { "dark" } else { "light" });
+        let kind = match frame.kind {
+            Kind::Page | Kind::Present => None,
+            Kind::Embed => Some("embed"),
+            Kind::Speaker => Some("speaker"),
+            Kind::Handout => Some("handout"),
+        };
+        set("data-theme", theme);
+        set("data-kind", kind);
         set("data-fit", frame.fit.then_some(""));
-        let style = wasm_bindgen::JsCast::dyn_ref::<HtmlElement>(&root).map(|root| root.style());
-        if let Some(style) = style {
-            let _ = match &frame.accent {
-                Some(colour) => style
-                    .set_property("--accent", colour)
-                    .and_then(|()| style.set_property("--on-accent", frame::readable_on(colour))),
-                None => style
-                    .remove_property("--accent")
-                    .and(style.remove_property("--on-accent"))
-                    .map(drop),
-            };
-        }
+        set_accent(&root, frame.accent.as_deref());
     });
+}
+
+/// Sets the accent colour and a text colour that is readable on it. `None` restores the defaults.
+fn set_accent(root: &Element, accent: Option<&str>) {
+    let Some(root) = root.dyn_ref::<HtmlElement>() else { return };
+    let style = root.style();
+    if let Some(colour) = accent {
+        let _ = style.set_property("--accent", colour);
+        let _ = style.set_property("--on-accent", frame::readable_on(colour));
+    } else {
+        let _ = style.remove_property("--accent");
+        let _ = style.remove_property("--on-accent");
+    }
 }
 
 /// Exposes the current screen's name to CSS as an attribute.
@@ -134,7 +146,6 @@ pub fn end_presentation() {
     FRAME.with_borrow_mut(|frame| frame.kind = Kind::Page);
     let query = browser::query();
     let is_kept = |option: &&str| frame::read(option).0.kind != Kind::Present;
-    browser::replace_query(
-        &query.trim_start_matches('?').split('&').filter(is_kept).collect::<Vec<_>>().join("&"),
-    );
+    let kept: Vec<_> = query.trim_start_matches('?').split('&').filter(is_kept).collect();
+    browser::replace_query(&kept.join("&"));
 }

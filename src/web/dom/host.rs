@@ -1,4 +1,8 @@
-//! The messages between a figure and the page that embeds it.
+//! The `postMessage` protocol between an embedded figure and its *host*, the page that contains its
+//! iframe.
+//!
+//! Our own messages are objects with the property `movingParts: 1`. The host sends *calls*, and the
+//! figure sends *events*.
 
 use super::browser::{self, field, object};
 use super::frame;
@@ -9,7 +13,7 @@ use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 use web_sys::{MessageEvent, Window};
 
-/// The window that contains this frame.
+/// The host's window. `None` if this page is not in an iframe.
 pub fn window() -> Option<Window> {
     let window = web_sys::window()?;
     let parent = window.parent().ok()??;
@@ -26,33 +30,33 @@ pub fn send_event(host: &Window, event: &str, detail: JsValue) {
     post(host, &object(&[("movingParts", 1.into()), ("event", event.into()), ("detail", detail)]));
 }
 
-/// Answers the call `state`.
+/// Answers the host's call `state`. The answer repeats the call's number, so that the host can
+/// match the two.
 pub fn send_state(host: &Window, call: &JsValue, detail: JsValue) {
-    let number = field(call, "number");
-    post(
-        host,
-        &object(&[
-            ("movingParts", 1.into()),
-            ("event", "state".into()),
-            ("number", number),
-            ("detail", detail),
-        ]),
-    );
+    let answer = object(&[
+        ("movingParts", 1.into()),
+        ("event", "state".into()),
+        ("number", field(call, "number")),
+        ("detail", detail),
+    ]);
+    post(host, &answer);
 }
 
-/// Applies the theme and the accent of the call `look`.
+/// Applies the theme and the accent colour that the host has sent in the call `look`.
 pub fn take_look(call: &JsValue) {
-    let part = |name: &str| {
-        link::encode(field(call, name).as_string().unwrap_or_default().trim_start_matches('#'))
+    let encoded = |name: &str| {
+        let value = field(call, name).as_string().unwrap_or_default();
+        link::encode(value.trim_start_matches('#'))
     };
-    frame::set_look(&format!("theme={}&accent={}", part("theme"), part("accent")));
+    frame::set_look(&format!("theme={}&accent={}", encoded("theme"), encoded("accent")));
 }
 
-/// Passes on the host's calls, and tells the host of clicks and of Esc, after which it may take the
-/// focus back.
+/// Passes the host's calls to `receive`. Also reports clicks and the Escape key to the host, which
+/// may then take the keyboard focus back.
 pub fn listen(host: &Window, receive: impl Fn(JsValue) + 'static) {
     let Some(window) = web_sys::window() else { return };
-    // Sibling frames are not heard. A saved figure's own script may speak for its host.
+    // Messages from sibling frames are ignored. This window is a valid sender, because the script
+    // of a saved figure may make calls on behalf of the host.
     let senders = [JsValue::from(host), js_sys::global().into()];
     keep(EventListener::new(&window, "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
@@ -82,7 +86,7 @@ pub fn report_height(element: impl Target, host: Window, refit: impl Fn() + Copy
     let last_height = Cell::new(0);
     // Embedly hosts identify the iframe by its original URL. It is saved here, because the URL
     // changes with the run.
-    let here = JsValue::from_str(&browser::here());
+    let original_url = JsValue::from_str(&browser::here());
     on_resize(element, move |_, height| {
         if height < 1 || last_height.replace(height) == height {
             return;
@@ -91,24 +95,30 @@ pub fn report_height(element: impl Target, host: Window, refit: impl Fn() + Copy
             // Painting could change the height during the resize observer's callback.
             return browser::after_ms(0, refit);
         }
-        let number = JsValue::from_f64(f64::from(height));
-        send_event(&host, "height", number.clone());
-        post(
-            &host,
-            &object(&[
-                ("sentinel", "amp".into()),
-                ("type", "embed-size".into()),
-                ("height", number.clone()),
-            ]),
-        );
-        let embedly = object(&[
-            ("src", here.clone()),
-            ("context", "iframe.resize".into()),
-            ("height", number.clone()),
-        ]);
-        post(&host, &embedly);
-        // Embedly also expects its message as JSON text.
-        post(&host, &js_sys::JSON::stringify(&embedly).map_or(JsValue::NULL, JsValue::from));
-        post(&host, &object(&[("subject", "lti.frameResize".into()), ("height", number)]));
+        post_height(&host, height, &original_url);
     });
+}
+
+fn post_height(host: &Window, height: i32, original_url: &JsValue) {
+    let height = JsValue::from_f64(f64::from(height));
+    send_event(host, "height", height.clone());
+
+    let amp = object(&[
+        ("sentinel", "amp".into()),
+        ("type", "embed-size".into()),
+        ("height", height.clone()),
+    ]);
+    post(host, &amp);
+
+    let embedly = object(&[
+        ("src", original_url.clone()),
+        ("context", "iframe.resize".into()),
+        ("height", height.clone()),
+    ]);
+    post(host, &embedly);
+    // Embedly also expects its message as JSON text.
+    post(host, &js_sys::JSON::stringify(&embedly).map_or(JsValue::NULL, JsValue::from));
+
+    let lti = object(&[("subject", "lti.frameResize".into()), ("height", height)]);
+    post(host, &lti);
 }

@@ -1,5 +1,8 @@
-//! What the scripts around the program do for it: `boot.js` recovers from a deploy,
-//! `save-figure.js` makes a file of a figure or a lecture, and `poster.js` a figure's poster.
+//! Calls to the JavaScript that surrounds this program, through the global `movingPartsLoading`.
+//!
+//! `boot.js` recovers when a new version of the site has replaced the files of the open page.
+//! `save-figure.js` saves a figure or a lecture as one HTML file. `poster.js` makes a figure's
+//! poster.
 
 use super::browser::field;
 use super::owned::listen;
@@ -27,8 +30,8 @@ pub async fn ask(name: &str, argument: &JsValue) -> Option<JsValue> {
     JsFuture::from(call(name, argument)?.unchecked_into::<Promise>()).await.ok()
 }
 
-/// Says why a file could not be loaded. If the site has a new version, this reloads the page
-/// instead, and never ends.
+/// Returns the message to show after a file could not be loaded. If the site has a new version and
+/// a reload loses nothing, the page reloads instead, and this future never completes.
 pub async fn recover() -> &'static str {
     if ask("recover", &JsValue::NULL).await.is_some_and(|is_outdated| is_outdated.is_truthy()) {
         "The site has been updated, so this part needs a reload. Your data is too large for the \
@@ -40,15 +43,18 @@ pub async fn recover() -> &'static str {
     }
 }
 
-/// What a screen says when the page is about to reload itself.
+/// A screen's answer when the page is about to reload itself.
 pub enum Reload {
+    /// Cancels the reload.
     WouldLoseData,
-    /// The next page can read this number once.
+    /// Allows the reload. Afterwards, `take_note` returns this number.
     WithNote(Option<u8>),
 }
 
+/// The property under which the scripts keep the number during the reload.
 const NOTE: &str = "note";
 
+/// Calls `answer` before the page reloads itself to get a new version of the site.
 pub fn before_reload(answer: impl Fn() -> Reload + 'static) {
     let reply = move |event: ev::Event| match answer() {
         Reload::WouldLoseData => event.prevent_default(),
@@ -60,6 +66,7 @@ pub fn before_reload(answer: impl Fn() -> Reload + 'static) {
     listen(&window(), ev::Custom::new("movingparts:reload"), reply);
 }
 
+/// The number that `Reload::WithNote` left before the reload. Later calls return `None`.
 pub fn take_note() -> Option<u8> {
     let notes = field(&scripts(), "beforeReload");
     let note = field(&notes, NOTE).as_f64()?;
@@ -67,7 +74,8 @@ pub fn take_note() -> Option<u8> {
     Some(note as u8)
 }
 
-/// Only a release on a host has its program in parts, and so can save a figure.
+/// A saved figure is assembled from the program's modules. Only a hosted release build is split
+/// into modules, and its list of files has a hash in its name.
 pub fn can_save_figures() -> bool {
     function("figureFile").is_some()
         && super::browser::meta("files").is_some_and(|name| name != "files.json")
@@ -78,7 +86,7 @@ pub async fn figure_file(figure: &JsValue) -> Option<String> {
     ask("figureFile", figure).await?.as_string()
 }
 
-/// The single file saves a copy of itself.
+/// The single-file build can save lectures too, by saving a copy of itself.
 pub fn can_save_lectures() -> bool {
     function("lectureFile").is_some() && (super::site::is_single_file() || can_save_figures())
 }

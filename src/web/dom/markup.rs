@@ -9,19 +9,22 @@ use leptos::tachys::hydration::Cursor;
 use leptos::tachys::view::{Position, PositionState};
 use web_sys::Element;
 
-/// The outermost element of some markup, without a wrapper. `bind` brings it to life.
+/// Turns HTML into a view of its outermost element, without a wrapper. `bind` attaches listeners
+/// and reactive attributes to it.
 pub fn markup(html: Html, bind: impl FnOnce(&Bound)) -> AnyView {
     let root = parse(&html.written());
     bind(&root);
     root.element().cloned().map(adopt).into_any()
 }
 
-/// The first element in a text of HTML, which must be one of ours.
+/// Parses HTML and returns its first element. The HTML is not sanitised, so it must come from this
+/// program or its build.
 pub fn parse(html: &str) -> Bound {
-    Bound::from(document().create_element("div").ok().and_then(|holder| {
+    let element = document().create_element("div").ok().and_then(|holder| {
         holder.set_inner_html(html);
         holder.first_element_child()
-    }))
+    });
+    Bound::from(element)
 }
 
 /// An existing element as a view.
@@ -45,8 +48,8 @@ impl Render for Adopted {
     }
 }
 
-// Every view needs the following two traits. This one takes its attributes from `Bound`, and no
-// server renders it.
+// Leptos requires the following two traits of every view. They do nothing here, because the
+// attributes are set through `Bound` and no server renders this view.
 
 impl AddAnyAttr for Adopted {
     type Output<A: Attribute> = Adopted;

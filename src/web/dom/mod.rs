@@ -1,4 +1,5 @@
-//! The browser, and the elements and signals that every screen is built from.
+//! The lowest layer of the web app: wrappers for browser APIs, and the elements and signals that
+//! every screen is built from.
 
 pub mod bind;
 pub mod browser;

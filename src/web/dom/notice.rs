@@ -1,23 +1,25 @@
-//! A message or dialog that belongs to no screen.
+//! Shows one message or dialog above the current screen. It stays when the screen changes.
 
 use super::{bind, browser, owned};
 use leptos::prelude::*;
 
 thread_local! {
     /// The owner of what is shown. It has no parent, so a notice outlasts the screen that has
-    /// caused it. It is not a context, because tasks announce too.
+    /// caused it. It is not a context, because async tasks, which have none, show notices too.
     static OWNER: Owner = Owner::default();
 }
 
 /// Shows a message above whatever screen is open, in place of an earlier one.
 pub fn announce(text: &str) {
     let text = text.to_string();
-    mount(|| {
+    // Dismissing drops the click handler, so it must wait until that handler has returned.
+    let dismiss_soon = |_| browser::after_ms(0, dismiss);
+    mount(move || {
         view! {
             <div class="announced" role="alert">
                 <div class="note">
                     <p>{text}</p>
-                    <button type="button" on:click=|_| browser::after_ms(0, dismiss)>"Dismiss"</button>
+                    <button type="button" on:click=dismiss_soon>"Dismiss"</button>
                 </div>
             </div>
         }

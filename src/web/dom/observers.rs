@@ -19,6 +19,7 @@ const LATE_MS: u32 = 1_000;
 
 /// An element, or a `NodeRef` that is about to have one.
 pub trait Target {
+    /// Calls `run` once, as soon as the element exists.
     fn with_element(self, run: Box<dyn FnOnce(Element)>);
 }
 
@@ -49,6 +50,7 @@ impl<E: ElementType<Output: JsCast + Clone> + 'static> Target for NodeRef<E> {
     }
 }
 
+/// Disconnects an observer when it is dropped, and frees the observer's closure `LATE_MS` later.
 struct Observed {
     stop: Box<dyn Fn()>,
     closure: Option<Box<dyn Any>>,
@@ -68,9 +70,9 @@ pub fn keep_observer(stop: impl Fn() + 'static, closure: impl Any) {
     keep(Observed { stop: Box::new(stop), closure: Some(Box::new(closure)) });
 }
 
-/// Calls `turned` whenever an element is scrolled into view (`true`) or out of it (`false`).
-pub fn on_screen(element: impl Target, turned: impl Fn(bool) + 'static) {
-    in_window(element, "0px", Rc::new(turned));
+/// Calls `on_change` whenever an element is scrolled into view (`true`) or out of it (`false`).
+pub fn on_screen(element: impl Target, on_change: impl Fn(bool) + 'static) {
+    in_window(element, "0px", Rc::new(on_change));
 }
 
 /// Becomes `true` when an element is first scrolled into view.
@@ -80,35 +82,37 @@ pub fn was_seen(element: impl Target) -> State<bool> {
     was_seen
 }
 
-/// Like `on_screen`, for a window that is larger by a margin, which is written as in CSS and may be
-/// negative.
-pub fn in_window(element: impl Target, margin: &str, turned: Rc<dyn Fn(bool)>) {
+/// Like `on_screen`, but the viewport is extended by `margin`, a CSS margin that may be negative.
+pub fn in_window(element: impl Target, margin: &str, on_change: Rc<dyn Fn(bool)>) {
     let margin = margin.to_string();
-    element.with_element(Box::new(move |element| observe_intersection(&element, &margin, turned)));
+    element
+        .with_element(Box::new(move |element| observe_intersection(&element, &margin, on_change)));
 }
 
-fn observe_intersection(element: &Element, margin: &str, turned: Rc<dyn Fn(bool)>) {
+fn observe_intersection(element: &Element, margin: &str, on_change: Rc<dyn Fn(bool)>) {
     let options = web_sys::IntersectionObserverInit::new();
     options.set_root_margin(margin);
-    let on_change = turned.clone();
+    // `alive` is disposed with the current owner. Calls that come later are ignored.
     let alive = StoredValue::new(());
-    let seen = Closure::<dyn Fn(js_sys::Array)>::new(move |entries: js_sys::Array| {
-        if !alive.is_disposed()
-            && let Ok(last) = entries
-                .get(entries.length().saturating_sub(1))
-                .dyn_into::<IntersectionObserverEntry>()
-        {
-            on_change(last.is_intersecting());
+    let report = on_change.clone();
+    let closure = Closure::<dyn Fn(js_sys::Array)>::new(move |entries: js_sys::Array| {
+        if alive.is_disposed() {
+            return;
+        }
+        let latest = entries.get(entries.length().saturating_sub(1));
+        if let Ok(latest) = latest.dyn_into::<IntersectionObserverEntry>() {
+            report(latest.is_intersecting());
         }
     });
+
     let Ok(observer) =
-        IntersectionObserver::new_with_options(seen.as_ref().unchecked_ref(), &options)
+        IntersectionObserver::new_with_options(closure.as_ref().unchecked_ref(), &options)
     else {
         // In browsers without `IntersectionObserver`, every element counts as visible.
-        return turned(true);
+        return on_change(true);
     };
     observer.observe(element);
-    keep_observer(move || observer.disconnect(), seen);
+    keep_observer(move || observer.disconnect(), closure);
 }
 
 /// Calls `resized` with an element's width and height in pixels, after the first layout and after
@@ -123,6 +127,7 @@ fn observe_size(element: web_sys::HtmlElement, resized: Box<dyn Fn(i32, i32)>) {
     const FIRST_LAYOUT_MS: u32 = 50;
 
     let watched = element.clone();
+    // `alive` is disposed with the current owner. Calls that come later are ignored.
     let alive = StoredValue::new(());
     let report = Rc::new(move || {
         if !alive.is_disposed() {

@@ -1,5 +1,8 @@
-//! Effects, listeners, timers and tasks that end with the current owner, and so never read a
-//! disposed signal.
+//! Effects, listeners, timers and tasks that end with the current reactive owner (usually a
+//! component), and so never read a disposed signal.
+//!
+//! The generic functions only box their argument and call a `_boxed` twin. That way the Leptos code
+//! behind them is compiled once, which keeps the download small.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
@@ -24,8 +27,8 @@ fn effect_boxed(run: Box<dyn Fn()>) {
     });
 }
 
-/// A signal only drops its subscribers when it changes, and some never do. This keeps the running
-/// effect or memo from leaking there.
+/// Unsubscribes the running effect or memo from its signals when it is cleaned up. Otherwise it
+/// would leak: a signal only drops its subscribers when it changes, and some signals never do.
 pub fn unsubscribe_on_cleanup() {
     if let Some(subscriber) = Observer::get() {
         on_cleanup(move || subscriber.clear_sources(&subscriber));

@@ -26,7 +26,7 @@ pub fn remount(track: Box<dyn Fn()>, build: Box<dyn Fn() -> Option<AnyView>>) ->
     // One owner serves all builds, because its parent keeps a record of every owner below it.
     let owner = Owner::new();
     let closures = StoredValue::new_local((track, build));
-    let mut is_left = false;
+    let mut use_left_branch = false;
     let content = move || {
         owned::unsubscribe_on_cleanup();
         owned::clear(&owner);
@@ -34,13 +34,12 @@ pub fn remount(track: Box<dyn Fn()>, build: Box<dyn Fn() -> Option<AnyView>>) ->
             track();
             owner.with(|| untrack(build))
         });
-        let view = OwnedView::new_with_owner(
-            view.flatten().unwrap_or_else(|| ().into_any()),
-            owner.clone(),
-        );
-        // Leptos reuses nothing when the branch changes.
-        is_left = !is_left;
-        if is_left { Either::Left(view) } else { Either::Right(view) }
+        let view = view.flatten().unwrap_or_else(|| ().into_any());
+        let view = OwnedView::new_with_owner(view, owner.clone());
+
+        // Leptos reuses no nodes when an `Either` changes its branch, so alternate between the two.
+        use_left_branch = !use_left_branch;
+        if use_left_branch { Either::Left(view) } else { Either::Right(view) }
     };
     content.into_any()
 }

@@ -1,4 +1,4 @@
-//! A list that changes all the time while a run plays.
+//! Renders a list whose rows change all the time while a simulation plays.
 
 use super::bind::Bound;
 use super::focus::has_focus;
@@ -23,19 +23,23 @@ where
     let shown = RefCell::new(Vec::<(T, AnyViewState)>::new());
     let update = move |list: &Element| {
         let mut old = shown.take();
-        let reuse_or_build = |row: T| match old.iter().position(|(known, _)| *known == row) {
+        let reuse_or_build = |row: T| match old.iter().position(|(old_row, _)| *old_row == row) {
             Some(index) => old.remove(index),
             None => (row.clone(), untrack(|| view(row).into_any().build())),
         };
         let new: Vec<_> = rows.get().into_iter().map(reuse_or_build).collect();
-        // Old rows go first, so that those which stay need not move.
-        old.iter_mut().for_each(|(_, state)| state.unmount());
+        // Remove the unused rows first, so that the others need not move.
+        for (_, state) in &mut old {
+            state.unmount();
+        }
         arrange(list, new.iter().flat_map(|(_, state)| state.elements()).collect());
         shown.replace(new);
     };
     list.with_element(Box::new(|list| effect(move || update(&list))));
 }
 
+/// Puts `elements` at the end of `list` in this order. Moves only those that are out of place, and
+/// gives a moved element its focus back.
 fn arrange(list: &Element, elements: Vec<Element>) {
     let mut next = None;
     for element in elements.into_iter().rev() {

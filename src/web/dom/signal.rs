@@ -8,12 +8,13 @@ use std::cell::RefCell;
 use std::marker::PhantomData;
 use std::rc::Rc;
 
-/// A value with subscribers. Setting the same value again notifies nobody.
+/// A value with subscribers. Setting the same value again notifies nobody. After its owner is
+/// disposed, it reads as `T::default()` and ignores writes.
 pub struct State<T: 'static> {
     /// A `RefCell<T>`. With `RwSignal<T>`, a figure would download Leptos' code once for each type.
     value: StoredValue<Rc<dyn Any>, LocalStorage>,
     changed: Trigger,
-    of: PhantomData<T>,
+    value_type: PhantomData<T>,
 }
 
 impl<T> Clone for State<T> {
@@ -27,7 +28,11 @@ impl<T> Copy for State<T> {}
 impl<T: Clone + Default + PartialEq + Send + Sync + 'static> State<T> {
     pub fn new(value: T) -> State<T> {
         let value: Rc<dyn Any> = Rc::new(RefCell::new(value));
-        State { value: StoredValue::new_local(value), changed: Trigger::new(), of: PhantomData }
+        State {
+            value: StoredValue::new_local(value),
+            changed: Trigger::new(),
+            value_type: PhantomData,
+        }
     }
 
     pub fn get(self) -> T {
@@ -41,7 +46,10 @@ impl<T: Clone + Default + PartialEq + Send + Sync + 'static> State<T> {
 
     /// Sets the value. Returns whether the new value differs from the old one.
     pub fn set(self, value: T) -> bool {
-        let Some(cell) = self.cell().filter(|cell| *cell.borrow() != value) else { return false };
+        let Some(cell) = self.cell() else { return false };
+        if *cell.borrow() == value {
+            return false;
+        }
         cell.replace(value);
         self.changed.notify();
         true

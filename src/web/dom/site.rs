@@ -1,4 +1,10 @@
-//! The site's other pages and pictures. The single file has them all inside.
+//! Links to the site's other pages, and the URLs of its images.
+//!
+//! Both depend on how the app was delivered:
+//! - The *hosted site* has a file for each page, such as `kafka.html`.
+//! - The *single file* is one HTML file that contains all pages and images. Its links are
+//!   fragments.
+//! - A *saved figure or lecture* contains only a few topics, and links to the hosted site.
 
 use super::bind::{self, Bound};
 use super::signal::State;
@@ -12,8 +18,8 @@ pub fn is_single_file() -> bool {
     browser::exists("script#program")
 }
 
-/// The explainers of a page that has only figures: a saved figure or lecture, or a copy with
-/// `--only`.
+/// If this is a saved figure or lecture, or a copy made with `--only`: the slugs of the topics that
+/// it contains, separated by spaces.
 pub fn only_figures() -> Option<String> {
     browser::of_page("data-figures")
 }
@@ -23,8 +29,8 @@ pub fn is_students_file() -> bool {
     only_figures().is_some() && frame::kind() == Kind::Present
 }
 
-/// Whether a link to this site begins with an address that a browser can open. A file has none,
-/// unless it names a host.
+/// Whether this site has an HTTP address for links to share. A local file has none, unless it names
+/// a canonical URL.
 pub fn has_web_address() -> bool {
     browser::public_address().starts_with("http")
 }
@@ -32,19 +38,20 @@ pub fn has_web_address() -> bool {
 /// Whether others can open this site's addresses.
 pub fn is_public() -> bool {
     let address = browser::public_address();
-    address.starts_with("http")
-        && !["http://127.0.0.1:", "http://localhost:"].iter().any(|it| address.starts_with(it))
+    let is_local =
+        address.starts_with("http://127.0.0.1:") || address.starts_with("http://localhost:");
+    address.starts_with("http") && !is_local
 }
 
-/// The address at which the whole site opens a fragment. `None` for a figure that knows no such
-/// site.
+/// The URL that opens a fragment on the full site. `None` in a saved figure that does not know
+/// where that site is.
 pub fn whole_site(fragment: &str) -> Option<String> {
     let site = browser::of_page("data-site").unwrap_or_else(browser::public_address);
     (!site.is_empty()).then(|| site + fragment)
 }
 
-/// The attributes of a link to a fragment. A figure stays as it is, and opens the whole site in a
-/// new tab. Without one, the link is only its words.
+/// The attributes of a link to a fragment. In a figure, the link opens the full site in a new tab.
+/// If that site is unknown, it has no `href` and is plain text.
 struct Destination {
     href: Option<String>,
     target: Option<&'static str>,
@@ -82,39 +89,43 @@ pub fn bind_site_link(link: &Bound, fragment: &str) {
     link.set_attr("href", href.as_deref()).set_attr("target", target).set_attr("rel", rel);
 }
 
-/// What a link needs to lead to one of the site's addresses.
+/// The `href` for one of the site's pages, such as `kafka.html`. In the single file it is a
+/// fragment.
 pub fn href(address: &str) -> String {
     if is_single_file() { address::as_fragment(address) } else { address.into() }
 }
 
-/// The same for the place in an article at which a topic's or a step's fragment is read.
+/// The `href` for the place in an article that corresponds to a topic's or a step's fragment.
 pub fn article_href(fragment: &str) -> String {
     href(&address::in_article(fragment))
 }
 
+/// Navigates to `href`, as a click on a link would.
 pub fn follow(href: &str) {
     let _ = web_sys::window().map(|window| window.location().assign(href));
 }
 
 /// Makes the links to other pages within an element work in the single file.
 pub fn bind_local_links(root: &Bound) {
+    // An `href` with a colon is an absolute URL, which leads to another site.
     for link in root.find_all("a[href*='.html']:not([href*=':'])") {
-        link.set_attr("href", link.get_attr("href").map(|address| href(&address)).as_deref());
+        let local_href = link.get_attr("href").map(|address| href(&address));
+        link.set_attr("href", local_href.as_deref());
     }
+
+    // The single file contains the licences as an element, and offers them as a download.
     if let Some(link) = root.try_find("a[href='licences.txt']")
-        && let Some(text) =
-            bind::body().try_find("#licences").and_then(|it| it.element()?.text_content())
+        && let Some(licences) = bind::body().try_find("#licences")
+        && let Some(text) = licences.element().and_then(|element| element.text_content())
     {
-        let address = format!(
-            "data:text/plain;charset=utf-8,{}",
-            String::from(js_sys::encode_uri_component(&text))
-        );
+        let encoded = String::from(js_sys::encode_uri_component(&text));
+        let address = format!("data:text/plain;charset=utf-8,{encoded}");
         link.set_attr("href", Some(&address)).set_attr("download", Some("licences.txt"));
     }
 }
 
-/// Loads the pictures that name their file in `data-src`, as those of the single file do. It has no
-/// stills of articles.
+/// Loads the images that name their file in `data-src` or `data-srcset`, as those of the single
+/// file do. Skips the placeholders of an article's figures (`.frame`), which that file lacks.
 pub fn load_pictures(root: &Bound) {
     for (packed, attribute) in [("data-src", "src"), ("data-srcset", "srcset")] {
         for picture in root.find_all(&format!("[{packed}]:not(.frame *)")) {
@@ -124,6 +135,7 @@ pub fn load_pictures(root: &Bound) {
     }
 }
 
+/// A `data:` URL for an SVG image.
 pub fn svg_address(svg: &str) -> String {
     format!("data:image/svg+xml,{}", String::from(js_sys::encode_uri_component(svg)))
 }
@@ -149,10 +161,10 @@ pub fn Thumbnail(file: String) -> impl IntoView {
     view! { <img class="thumbnail" alt="" loading="lazy" src=move || src.get() /> }
 }
 
-/// One of the site's addresses, in full.
+/// The absolute URL of one of the site's pages, such as `kafka.html`.
 pub fn public_address(address: &str) -> String {
-    let here = browser::public_address();
-    let start =
-        if is_single_file() { &here } else { here.trim_end_matches(|letter| letter != '/') };
-    [start, &href(address)].concat()
+    let page_url = browser::public_address();
+    let folder_url = page_url.trim_end_matches(|letter| letter != '/');
+    let base = if is_single_file() { &page_url } else { folder_url };
+    format!("{base}{}", href(address))
 }

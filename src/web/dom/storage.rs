@@ -5,7 +5,7 @@ use js_sys::Reflect;
 use leptos::task::spawn_local;
 use std::cell::Cell;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Storage, StorageManager};
+use web_sys::{Storage, StorageManager, Window};
 
 #[derive(Clone, Copy)]
 pub enum Store {
@@ -16,9 +16,14 @@ pub enum Store {
     Tab,
 }
 
+/// The window, unless this is an embedded figure, which must not use storage.
+fn storage_window() -> Option<Window> {
+    if frame::embedded() { None } else { web_sys::window() }
+}
+
 impl Store {
     fn open(self) -> Option<Storage> {
-        let window = web_sys::window().filter(|_| !frame::embedded())?;
+        let window = storage_window()?;
         match self {
             Store::Lasting => window.local_storage().ok()?,
             Store::Tab => window.session_storage().ok()?,
@@ -48,13 +53,14 @@ impl Store {
 
 /// `None` without a secure context.
 fn manager() -> Option<StorageManager> {
-    let navigator = web_sys::window().filter(|_| !frame::embedded())?.navigator();
-    Reflect::has(&navigator, &"storage".into()).ok()?.then(|| navigator.storage())
+    let navigator = storage_window()?.navigator();
+    let is_available = Reflect::has(&navigator, &"storage".into()).ok()?;
+    is_available.then(|| navigator.storage())
 }
 
 /// Asks the browser not to erase the lasting store on its own, and calls `agreed` if it says yes.
-/// Firefox passes the question on to the reader. So call this only when they have made something,
-/// and it is asked once in a visit.
+/// Firefox shows the reader a prompt, so call this only after they have created something worth
+/// keeping. Only the first call of a visit asks.
 pub fn ask_to_persist(agreed: fn()) {
     thread_local!(static WAS_ASKED: Cell<bool> = const { Cell::new(false) });
     if !WAS_ASKED.replace(true) {
@@ -67,6 +73,7 @@ pub fn if_persistent(agreed: fn()) {
     if_true(manager().and_then(|manager| manager.persisted().ok()), agreed);
 }
 
+/// Calls `then` if the promise resolves to `true`.
 fn if_true(answer: Option<js_sys::Promise>, then: fn()) {
     let Some(answer) = answer else { return };
     spawn_local(async move {

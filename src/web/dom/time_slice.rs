@@ -8,7 +8,8 @@ const SLICE_MS: f64 = 40.0;
 /// The timers of a tab in the background fire rarely.
 const HIDDEN_SLICE_MS: f64 = 2_000.0;
 
-/// The first slice is over from the start, so that a progress bar appears at once.
+/// Measures how long a computation has run since it last yielded to the browser. A new one counts
+/// as used up, so that a progress bar appears at once.
 pub struct TimeSlice {
     began_ms: Cell<f64>,
 }

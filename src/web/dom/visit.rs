@@ -1,4 +1,5 @@
-//! Context that outlives a screen, such as a draft to which the user may come back.
+//! Values that outlive a screen and last until the page is closed, such as a draft to which the
+//! user may come back.
 
 use leptos::prelude::*;
 

@@ -1,5 +1,7 @@
-//! What the build has written as HTML: an article, or the front page. It comes with its own page,
-//! and any other page can fetch it.
+//! Shows a page that the build has prerendered as HTML: an article, or the front page.
+//!
+//! If the browser has loaded that page's own file, the content is already in the document.
+//! Otherwise this module fetches the file, inserts its content, and restores the scroll position.
 
 use super::bind::{self, Bound};
 use super::owned::listen;
@@ -52,8 +54,11 @@ impl Default for LeftAt {
     }
 }
 
+/// The content of a prerendered page.
 pub enum Written {
+    /// It is already in the document.
     InPage,
+    /// Its HTML, which is not in the document yet.
     Fetched(String),
 }
 
@@ -66,11 +71,13 @@ pub fn shown() -> String {
     root().and_then(|root| root.get_attr("data-written")).unwrap_or_default()
 }
 
+/// The element whose id is the URL fragment.
 fn target() -> Option<web_sys::Element> {
     web_sys::window()?.document()?.get_element_by_id(browser::fragment().trim_start_matches('#'))
 }
 
-/// Whether the page that is shown has the place that the address names, and not just the way to it.
+/// Whether the page that is shown contains the section that the URL fragment names. An element of
+/// the class `forward` does not count: it only links to that section on another page.
 pub fn has_target() -> bool {
     target().is_some_and(|place| place.class_name() != "forward")
 }
@@ -87,14 +94,17 @@ pub fn load(name: &str) -> impl Future<Output = Option<Written>> + use<> {
     let request = (shown() != name).then(|| browser::text_of(&address::article(name)));
     async move {
         let Some(request) = request else { return Some(Written::InPage) };
-        Some(Written::Fetched(
-            request.await?.split_once(MARKS[0])?.1.split_once(MARKS[1])?.0.into(),
-        ))
+        let file = request.await?;
+
+        let [start_mark, end_mark] = MARKS;
+        let (_, rest) = file.split_once(start_mark)?;
+        let (content, _) = rest.split_once(end_mark)?;
+        Some(Written::Fetched(content.into()))
     }
 }
 
 impl Written {
-    /// Returns the content's outermost element, for its screen to bind.
+    /// Shows the content, and returns its outermost element for the screen to attach behaviour to.
     pub fn mount(self) -> Bound {
         let left_at = use_visit::<LeftAt>();
         if let Written::Fetched(html) = self {
@@ -104,13 +114,15 @@ impl Written {
         let root = bind::body().find(ROOT);
         site::bind_local_links(&root);
         site::load_pictures(&root);
-        root.set_attr("data-alive", Some(""))
-            .on(ev::click, move |_| left_at.set_value(LeftAt(Some(Position::now()))));
+        root.set_attr("data-alive", Some(""));
+        // Any click may lead to another screen, so it records the position to come back to.
+        root.on(ev::click, move |_| left_at.set_value(LeftAt(Some(Position::now()))));
         root
     }
 }
 
-/// Puts content into a page that came without it, and goes where the browser would have gone.
+/// Adds fetched content to the document, and sets the focus and the scroll position as the browser
+/// would after loading that page.
 fn insert(html: &str, left_at: Option<Position>) {
     remove();
     let root = markup::parse(html);

@@ -1,4 +1,5 @@
-//! What the pages of practice, revision and exams load, and no other page does.
+//! Loads the exercises and their style sheet. Only the practice, revision and exam screens need
+//! them.
 
 use super::Missing;
 use crate::web::dom::bind::Bound;
@@ -11,19 +12,21 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlElement;
 
-/// Loads our exercises and the style sheet of those pages.
+/// Loads the built-in exercises and their style sheet, the first time that it is called.
 pub async fn load_exercises() -> Result<&'static [Exercise], Missing> {
-    static OURS: OnceLock<Vec<Exercise>> = OnceLock::new();
-    if let Some(ours) = OURS.get() {
-        return Ok(ours);
+    static EXERCISES: OnceLock<Vec<Exercise>> = OnceLock::new();
+    if let Some(exercises) = EXERCISES.get() {
+        return Ok(exercises);
     }
-    let text = browser::text_of(
-        &browser::meta("exercises").unwrap_or_else(|| "lessons/exercises.txt".into()),
-    );
+
+    // The request starts here, so the two files download in parallel.
+    let file = browser::meta("exercises").unwrap_or_else(|| "lessons/exercises.txt".into());
+    let request = browser::text_of(&file);
     load_style().await?;
-    let text = text.await.filter(|text| is_bundle(text)).ok_or(Missing)?;
-    let ours = practice::library::read(&text).map_err(|_| Missing)?;
-    Ok(OURS.get_or_init(|| ours))
+
+    let text = request.await.filter(|text| is_bundle(text)).ok_or(Missing)?;
+    let exercises = practice::library::read(&text).map_err(|_| Missing)?;
+    Ok(EXERCISES.get_or_init(|| exercises))
 }
 
 async fn load_style() -> Result<(), Missing> {

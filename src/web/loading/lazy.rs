@@ -1,4 +1,4 @@
-//! Content that has to be loaded first.
+//! The `<Lazy>` component, for content whose code or data must be fetched before it can be shown.
 
 use super::LoadingPart;
 use crate::web::dom::owned::Tasks;
@@ -9,8 +9,8 @@ use leptos::prelude::*;
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// Shows its children once `load` has given them a module or a file. If that fails, it recovers
-/// from a deploy, or else shows an error and offers a retry.
+/// Calls `load`, and builds its children from the result. If loading fails because the site has a
+/// new version, the page reloads. After any other failure it shows an error and offers a retry.
 #[component]
 pub fn Lazy<T, E, Loading, L, V, F>(load: L, children: F) -> impl IntoView
 where
@@ -24,7 +24,9 @@ where
     show(erase(load, move |loaded| children(loaded).into_any()))
 }
 
+/// Builds the content from what has been loaded.
 type Build = Box<dyn FnOnce() -> AnyView>;
+/// Starts one attempt to load.
 type Load = Rc<dyn Fn() -> LoadingPart<Build, ()>>;
 
 /// Hides the types, so that `show` is compiled once.
@@ -46,16 +48,18 @@ fn erase<T: 'static, E, Loading: Future<Output = Result<T, E>> + 'static>(
 fn show(load: Load) -> AnyView {
     let tasks = Tasks::new();
     let arrived = Trigger::new();
+    // The result of the latest attempt, until `content` takes it.
     let outcome = Rc::new(Cell::new(None));
     let inbox = outcome.clone();
     let request = move || {
         let loading = load();
         let inbox = inbox.clone();
         tasks.spawn(async move {
-            inbox.set(Some(match loading.await {
+            let result = match loading.await {
                 Ok(build) => Ok(build),
                 Err(()) => Err(hosting::recover().await),
-            }));
+            };
+            inbox.set(Some(result));
             arrived.notify();
         });
     };
@@ -69,11 +73,11 @@ fn show(load: Load) -> AnyView {
 
 #[component]
 fn Failure(why: &'static str, on_retry: impl Fn() + 'static) -> impl IntoView {
-    let has_way_out = frame::embedded()
+    let needs_no_navigation = frame::embedded()
         || site::only_figures().is_some()
         || browser::exists("header, main, .ways-back");
     view! {
-        {(!has_way_out).then(WaysOut)}
+        {(!needs_no_navigation).then(FallbackNavigation)}
         <div class="note inside">
             <p>{why}</p>
             <button type="button" on:click=move |_| on_retry()>"Try again"</button>
@@ -83,7 +87,7 @@ fn Failure(why: &'static str, on_retry: impl Fn() + 'static) -> impl IntoView {
 
 /// Navigation for a page whose whole screen, and so its top bar, could not be loaded.
 #[component]
-fn WaysOut() -> impl IntoView {
+fn FallbackNavigation() -> impl IntoView {
     let go_back = |_| _ = window().history().and_then(|history| history.back());
     view! {
         <nav class="ways-back">

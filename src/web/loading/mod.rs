@@ -1,6 +1,8 @@
-//! What the page loads only when it is needed. Each explainer is a WebAssembly module of its own,
-//! and so are charts, dialogs, exports and other things that most visits do without. `xtask` splits
-//! the program at the functions marked with `wasm_split`, which stand beside what they load.
+//! Loads code and text files on demand.
+//!
+//! Each topic is a WebAssembly module of its own, and so are charts, dialogs, exports and other
+//! features that most visits do not need. `xtask` splits the program at the functions marked with
+//! `wasm_split`, which are defined next to the code that they load.
 
 pub mod exercises;
 mod lazy;
@@ -15,12 +17,14 @@ use std::pin::Pin;
 use std::sync::OnceLock;
 use wasm_split_helpers::SplitLoaderError;
 
+/// A future for something that is being downloaded.
 pub type LoadingPart<T, E = SplitLoaderError> = Pin<Box<dyn Future<Output = Result<T, E>>>>;
 
 /// A file could not be loaded, or has other content than expected.
 pub struct Missing;
 
-/// Loads a file of `crate::front`, and keeps its content as long as the page is open.
+/// Fetches one of the text files that `crate::front` generates, parses it with `read`, and caches
+/// the result in `kept`.
 pub async fn load_once<T>(
     kept: &'static OnceLock<T>,
     name: &str,

@@ -1,4 +1,4 @@
-//! A teacher's own lesson, with the explainers and the built-in steps that it needs.
+//! Loads a lesson that a teacher has written, with the topics and built-in steps that it refers to.
 
 use super::{load_glossary, topics};
 use crate::state::OwnLesson;
@@ -15,20 +15,22 @@ pub enum Failure {
     Missing,
 }
 
-/// Reads a lesson's Markdown, and loads its explainers. A run that names no explainer is one of
-/// `topic`, which may be empty.
+/// Reads a lesson's Markdown, and loads the topics of its steps. `topic` is the default for steps
+/// that name none, and may be empty.
 pub async fn load(text: &str, topic: &str) -> Result<OwnLesson, Failure> {
     // Without the glossary, the lesson opens too, and its terms are not checked.
     if text.contains("](term:") {
         let _ = load_glossary().await;
     }
     let draft = own::read(text, topic, &topics::slugs()).map_err(Failure::Mistake)?;
-    // Later links name other explainers, so the text must not depend on `topic`.
+    // The text goes into the links of all steps, and those name different topics. So if it relies
+    // on the default topic, it is rewritten to name its topics itself.
     let text = if lesson::parse(text, "").is_ok() { text.into() } else { lesson::write(&draft) };
     let cards: Vec<_> = topics::CARDS
         .iter()
-        .filter(|card| draft.steps.iter().any(|it| it.topic == card.slug))
+        .filter(|card| draft.steps.iter().any(|step| step.topic == card.slug))
         .collect();
+    // Start all downloads now, so that they run in parallel.
     for &card in &cards {
         spawn_local(async move { drop(card.load_whole().await) });
     }
@@ -39,19 +41,23 @@ pub async fn load(text: &str, topic: &str) -> Result<OwnLesson, Failure> {
         guesses.push((card.slug, card.guess().await));
     }
     let draft = own::resolve(draft, &entries).map_err(Failure::Mistake)?;
-    let guess_of = |slug: &str| guesses.iter().find(|(known, _)| *known == slug)?.1;
-    Ok(OwnLesson { lesson: intern(draft, &text, &guess_of), entries, faults })
+    let guess_of = |slug: &str| {
+        let (_, guess) = guesses.iter().find(|(topic, _)| *topic == slug)?;
+        *guess
+    };
+    Ok(OwnLesson { lesson: intern(draft, &text, &guess_of), entries, faults: mistakes_in_step })
 }
 
-/// A published lesson is never freed, so each text is published only once.
+/// Turns a draft into a `'static` lesson. That leaks its memory, so the lesson is reused when the
+/// same text is loaded again.
 fn intern(draft: Draft, text: &str, guesses: Guesses) -> &'static Lesson {
     thread_local! {
         static PUBLISHED: RefCell<Vec<&'static Lesson>> = const { RefCell::new(Vec::new()) };
     }
     PUBLISHED.with_borrow_mut(|published| {
-        let known =
+        let existing =
             published.iter().copied().find(|lesson| lesson.own.is_some_and(|own| own.text == text));
-        known.unwrap_or_else(|| {
+        existing.unwrap_or_else(|| {
             let lesson = &*Box::leak(Box::new(own::publish(draft, text, guesses)));
             published.push(lesson);
             lesson
@@ -59,7 +65,8 @@ fn intern(draft: Draft, text: &str, guesses: Guesses) -> &'static Lesson {
     })
 }
 
-fn faults(entry: &Entry, step: &Step) -> Vec<Complaint> {
+/// Simulates a step's run, and lists the mistakes that this reveals in the step.
+fn mistakes_in_step(entry: &Entry, step: &Step) -> Vec<Complaint> {
     if step.kind != StepKind::Run {
         return Vec::new();
     }

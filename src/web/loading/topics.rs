@@ -1,4 +1,7 @@
-//! The explainers. Each is a module of its own, and its extras are another.
+//! The table of all topics (also called explainers), and the loading of their code.
+//!
+//! Each topic is split into two WebAssembly modules. The core simulates and draws. The *extras* add
+//! readouts, charts and help texts, which a plain embedded figure does not need.
 
 use super::LoadingPart;
 use crate::web::dom::browser;
@@ -15,6 +18,7 @@ pub struct Card {
     pub slug: &'static str,
     pub title: &'static str,
     pub category: Category,
+    /// The component of the system map that links to this explainer, with the link's text.
     pub map_link: Option<(Component, &'static str)>,
     /// The name of the explainer's `SharedInput`.
     pub shared_input: Option<&'static str>,
@@ -49,12 +53,12 @@ impl Card {
 
     /// Loads the explainer with its extras and its lessons. `None` if a file is missing.
     pub async fn load_with_lessons(&self) -> Option<&'static Entry> {
-        let bundle = browser::text_of(&lessons_file(self.slug));
+        let request = browser::text_of(&lessons_file(self.slug));
         let Extras { add_lessons, .. } = (self.load_extras)().await.ok()?;
         let entry = (self.load)().await.ok()?;
         if (entry.lessons)().is_empty() {
-            for mistake in add_lessons(bundle.await.filter(|text| library::is_bundle(text))?.leak())
-            {
+            let bundle = request.await.filter(|text| library::is_bundle(text))?;
+            for mistake in add_lessons(bundle.leak()) {
                 web_sys::console::error_1(&mistake.to_string().into());
             }
         }
@@ -81,6 +85,8 @@ struct Extras {
     guess: Option<&'static Guess>,
 }
 
+/// Defines `CARDS`, and for each topic the two functions at which the build splits off its modules.
+/// `$topic` is the topic's crate, and `$extras` the name of its second module.
 macro_rules! cards {
     ($($topic:ident + $extras:ident,)*) => {
         $(mod $topic {
@@ -96,21 +102,26 @@ macro_rules! cards {
             pub(super) fn extras() -> Result<Extras, SplitLoaderError> {
                 explainer::extras::add::<Registered>();
                 crate::state::step_commands::install();
-                let add_lessons = |bundle| library::add(const { Registered::META.slug }, bundle, Registered::GUESS);
+                let add_lessons = |bundle| {
+                    library::add(const { Registered::META.slug }, bundle, Registered::GUESS)
+                };
                 Ok(Extras { add_lessons, guess: Registered::GUESS })
             }
         })*
 
         /// Every explainer.
         pub static CARDS: &[Card] = &[$({
-            type It = ::$topic::Registered;
+            type Topic = ::$topic::Registered;
             Card {
-                slug: It::META.slug,
-                title: It::META.title,
+                slug: Topic::META.slug,
+                title: Topic::META.title,
                 category: ::$topic::REGISTRATION.listing.category,
                 map_link: ::$topic::REGISTRATION.listing.map_link,
-                shared_input: if let Some(input) = It::SHARED_INPUT { Some(input.name) } else { None },
-                corrections: It::META.corrections.len(),
+                shared_input: match Topic::SHARED_INPUT {
+                    Some(input) => Some(input.name),
+                    None => None,
+                },
+                corrections: Topic::META.corrections.len(),
                 load: || Box::pin($topic::entry()),
                 load_extras: || Box::pin($topic::extras()),
             }
@@ -124,15 +135,14 @@ pub fn find(slug: &str) -> Option<&'static Card> {
     CARDS.iter().find(|card| card.slug == slug)
 }
 
-/// Whether a figure with these parts shows a link in one of its panels.
+/// Whether an embedded figure needs panels beside its picture: because it compares two runs, or
+/// because `show` includes one.
 pub fn figure_needs_panels(show: Show, link: &Link) -> bool {
-    link.versus.is_some()
-        || [Show::ACTIONS, Show::SETTINGS, Show::FIGURES, Show::CHECKS]
-            .into_iter()
-            .any(|it| show.any(it))
+    let panels = [Show::ACTIONS, Show::SETTINGS, Show::FIGURES, Show::CHECKS];
+    link.versus.is_some() || panels.into_iter().any(|panel| show.any(panel))
 }
 
-/// Whether it needs its explainer's extras and lessons.
+/// Whether an embedded figure needs its explainer's extras and lessons.
 pub fn figure_needs_extras(show: Show, link: &Link) -> bool {
     if link::figure::is_in(link) {
         return explainer::figure::needs_extras(link);
@@ -147,8 +157,8 @@ pub fn slugs() -> Vec<&'static str> {
     CARDS.iter().map(|card| card.slug).collect()
 }
 
-/// The fragment of a link that the page itself offers, with the revision of the model that it
-/// opens.
+/// Writes a link that the app itself has made as a URL fragment, stamped with the current revision
+/// of its topic's model.
 pub fn current_fragment(link: Link) -> String {
     let corrections = find(&link.slug).map_or(0, |card| card.corrections);
     link::write(&explainer::revision::stamped(link, corrections))

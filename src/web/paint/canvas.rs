@@ -1,4 +1,7 @@
-//! The element of a picture: two stacked canvases, which are resized with their frame.
+//! The `<Canvas>` component, which shows a picture.
+//!
+//! It stacks two canvases: the lower one for what rarely changes, and the upper one for what is
+//! animated. It also reports its size, so that the caller can repaint.
 
 use super::painter::Painter;
 use crate::web::dom::observers;
@@ -18,6 +21,7 @@ pub struct CanvasRef {
     /// The upper canvas, which receives pointer events.
     pub top: NodeRef<html::Canvas>,
     base: NodeRef<html::Canvas>,
+    /// Whether the browser has refused a drawing context.
     is_refused: State<bool>,
 }
 
@@ -57,8 +61,8 @@ pub enum Fit {
     Pair,
 }
 
-/// Frees the memory of canvases with their picture. The browser would wait for its next collection
-/// of garbage.
+/// Frees the memory of two canvases when it is dropped, by shrinking them. The browser would wait
+/// for its next garbage collection.
 struct Pixels([HtmlCanvasElement; 2]);
 
 impl Drop for Pixels {
@@ -85,8 +89,10 @@ pub fn Canvas(
     let fills_place = fit == Fit::Place;
     // The element whose size is observed must keep its size when the picture is painted, because
     // browsers report an error if one change of size causes another.
-    let (stage, ruler) =
-        if fills_place { (NodeRef::new(), frame) } else { (frame, NodeRef::new()) };
+    // So the `ruler` that is observed is never the `stage`, which holds the canvases. It is a
+    // container around the stage, or else an empty element inside it, which has only a width.
+    let stage = if fills_place { NodeRef::new() } else { frame };
+    let ruler = if fills_place { frame } else { NodeRef::new() };
     let delay = Timer::new();
     observers::on_resize(ruler, move |width, height| {
         let on_resize = on_resize.clone();
@@ -102,7 +108,10 @@ pub fn Canvas(
             <canvas aria-hidden="true" node_ref=base />
             <canvas class="live" role="img" aria-label=label node_ref=top />
             <Show when=move || is_refused.get()>
-                <p>"This browser gives the page no canvas to draw on. Texts still say what happens."</p>
+                <p>
+                    "This browser gives the page no canvas to draw on. \
+                     Texts still say what happens."
+                </p>
             </Show>
             {(!fills_place).then(|| view! { <div node_ref=ruler /> })}
             {children.map(|children| children())}

@@ -1,4 +1,4 @@
-//! The canvas that the page hands to the worker.
+//! A canvas that lies over a picture while a web worker paints that picture.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlCanvasElement, OffscreenCanvas};
@@ -21,20 +21,16 @@ impl Cover {
         if vendor.is_some_and(|vendor| vendor.starts_with("Apple")) {
             return None;
         }
-        let canvas = window
-            .document()?
-            .create_element("canvas")
-            .ok()?
-            .dyn_into::<HtmlCanvasElement>()
-            .ok()?;
+        let element = window.document()?.create_element("canvas").ok()?;
+        let canvas: HtmlCanvasElement = element.dyn_into().ok()?;
         canvas.set_class_name("over");
         canvas.set_attribute("aria-hidden", "true").ok()?;
         if !js_sys::Reflect::has(&canvas, &"transferControlToOffscreen".into()).unwrap_or(false) {
             return None;
         }
-        let paper = canvas.transfer_control_to_offscreen().ok()?;
+        let offscreen = canvas.transfer_control_to_offscreen().ok()?;
         under.after_with_node_1(&canvas).ok()?;
-        Some((Cover { canvas, hides: false }, paper))
+        Some((Cover { canvas, hides: false }, offscreen))
     }
 
     pub fn hides(&self) -> bool {
@@ -47,6 +43,7 @@ impl Cover {
         self.mark(true);
     }
 
+    /// Sets or removes the attribute by which the style sheet hides the page's own canvases.
     fn mark(&self, on: bool) {
         if let Some(frame) = self.canvas.parent_element() {
             let _ = frame.toggle_attribute_with_force("data-covered", on);

@@ -56,13 +56,17 @@ impl Clock {
     /// received the message.
     fn received(sent: f64) -> f64 {
         let passed = js_sys::Date::now() - sent;
-        browser::now_ms() - if (0.0..LONGEST_DELIVERY_MS).contains(&passed) { passed } else { 0.0 }
+        let is_plausible = (0.0..LONGEST_DELIVERY_MS).contains(&passed);
+        let delivery_ms = if is_plausible { passed } else { 0.0 };
+        browser::now_ms() - delivery_ms
     }
 }
 
 /// Everything that a worker needs to paint a run, or two runs that are compared.
 pub struct Run {
+    /// The link of each run, as a URL fragment.
     pub links: Vec<String>,
+    /// The name of the highlighted subject, which is the element of the picture under the pointer.
     pub focus: String,
     pub clock: Clock,
     pub look: Look,
@@ -70,88 +74,80 @@ pub struct Run {
     pub sizes: Vec<[(f32, f32); 2]>,
 }
 
+/// In a message, this takes the place of both insets if there are no `Gutters`.
+const NO_GUTTER: f64 = -1.0;
+
 impl Run {
-    /// The message for the worker, with one canvas for each picture.
+    /// The message for the worker: the array `[links, focus, numbers, canvases]`, with one canvas
+    /// for each picture.
     pub fn pack(&self, canvases: &Array) -> JsValue {
         let links: Array = self.links.iter().map(|link| JsValue::from_str(link)).collect();
-        let clock = &self.clock;
-        let look = &self.look;
-        let dark = f64::from(u8::from(look.theme == Theme::Dark));
-        let gutters = look
-            .gutters
-            .map_or([-1.0, -1.0], |gutters| [gutters.left.into(), gutters.right.into()]);
+        let focus = JsValue::from_str(&self.focus);
+        let numbers = Float64Array::from(&self.numbers()[..]);
+        Array::of4(&links, &focus, &numbers, canvases).into()
+    }
+
+    /// The clock, the look and the sizes, in the order in which `from_numbers` reads them.
+    fn numbers(&self) -> Vec<f64> {
+        let Run { clock, look, .. } = self;
+        let dark = if look.theme == Theme::Dark { 1.0 } else { 0.0 };
+        let gutters = match look.gutters {
+            Some(gutters) => [gutters.left.into(), gutters.right.into()],
+            None => [NO_GUTTER; 2],
+        };
+        // A zoom of 0 means that there is no camera.
+        let camera = match look.camera {
+            Some(Camera { zoom, shift: (shift_x, shift_y) }) => [zoom, shift_x, shift_y],
+            None => [0.0; 3],
+        };
+
         let mut numbers = vec![clock.at as f64, clock.sent(), clock.rate, clock.until as f64];
         numbers.extend([dark, look.dpr, look.text.into(), look.parts.bits().into()]);
         numbers.extend(gutters);
-        numbers.extend(
-            look.camera.map_or([0.0; 3], |it| [it.zoom, it.shift.0, it.shift.1]).map(f64::from),
-        );
+        numbers.extend(camera.map(f64::from));
+        for &(width, height) in self.sizes.iter().flatten() {
+            numbers.extend([f64::from(width), f64::from(height)]);
+        }
         numbers
-            .extend(self.sizes.iter().flatten().flat_map(|(w, h)| [f64::from(*w), f64::from(*h)]));
-        Array::of4(
-            &links,
-            &JsValue::from_str(&self.focus),
-            &Float64Array::from(&numbers[..]),
-            canvases,
-        )
-        .into()
     }
 
+    /// Reads a message that `pack` has made.
     fn unpack(message: &JsValue) -> Option<(Run, Vec<OffscreenCanvas>)> {
         let message = message.dyn_ref::<Array>()?;
-        let links = message
-            .get(0)
-            .dyn_into::<Array>()
-            .ok()?
-            .iter()
-            .filter_map(|link| link.as_string())
-            .collect();
-        let numbers = message.get(2).dyn_into::<Float64Array>().ok()?.to_vec();
-        let [
-            at,
-            sent,
-            rate,
-            until,
-            dark,
-            dpr,
-            text,
-            parts,
-            left,
-            right,
-            zoom,
-            shift_x,
-            shift_y,
-            sizes @ ..,
-        ] = &numbers[..]
-        else {
-            return None;
-        };
-        let gutters = Gutters { left: *left as f32, right: *right as f32 };
-        let size = |at: &[f64]| (at[0] as f32, at[1] as f32);
-        let run = Run {
-            links,
-            focus: message.get(1).as_string().unwrap_or_default(),
-            clock: Clock {
-                at: *at as Micros,
-                since: Clock::received(*sent),
-                rate: *rate,
-                until: *until as Micros,
-            },
-            look: Look {
-                theme: if *dark > 0.0 { Theme::Dark } else { Theme::Light },
-                dpr: *dpr,
-                camera: (*zoom > 0.0).then_some(Camera {
-                    zoom: *zoom as f32,
-                    shift: (*shift_x as f32, *shift_y as f32),
-                }),
-                text: *text as f32,
-                parts: Parts::of_bits(*parts as u32),
-                gutters: (*left >= 0.0).then_some(gutters),
-            },
-            sizes: sizes.chunks_exact(4).map(|four| [size(&four[..2]), size(&four[2..])]).collect(),
-        };
-        let canvases = message.get(3).dyn_into::<Array>().ok()?;
+        let links: Array = message.get(0).dyn_into().ok()?;
+        let focus = message.get(1).as_string().unwrap_or_default();
+        let numbers: Float64Array = message.get(2).dyn_into().ok()?;
+        let canvases: Array = message.get(3).dyn_into().ok()?;
+
+        let links = links.iter().filter_map(|link| link.as_string()).collect();
+        let run = Run::from_numbers(links, focus, &numbers.to_vec())?;
         Some((run, canvases.iter().map(|canvas| canvas.unchecked_into()).collect()))
+    }
+
+    fn from_numbers(links: Vec<String>, focus: String, numbers: &[f64]) -> Option<Run> {
+        let (&[at, sent, rate, until], rest) = numbers.split_first_chunk()?;
+        let (&[dark, dpr, text, parts], rest) = rest.split_first_chunk()?;
+        let (&[left, right], rest) = rest.split_first_chunk()?;
+        let (&[zoom, shift_x, shift_y], sizes) = rest.split_first_chunk()?;
+
+        let clock =
+            Clock { at: at as Micros, since: Clock::received(sent), rate, until: until as Micros };
+
+        let camera = Camera { zoom: zoom as f32, shift: (shift_x as f32, shift_y as f32) };
+        let gutters = Gutters { left: left as f32, right: right as f32 };
+        let look = Look {
+            theme: if dark > 0.0 { Theme::Dark } else { Theme::Light },
+            dpr,
+            camera: (zoom > 0.0).then_some(camera),
+            text: text as f32,
+            parts: Parts::of_bits(parts as u32),
+            gutters: (left >= 0.0).then_some(gutters),
+        };
+
+        // Each run has two pictures, and each picture a width and a height.
+        let size = |pair: &[f64]| (pair[0] as f32, pair[1] as f32);
+        let sizes = sizes.chunks_exact(4).map(|run| [size(&run[..2]), size(&run[2..])]).collect();
+        Some(Run { links, focus, clock, look, sizes })
     }
 }
 
@@ -164,8 +160,9 @@ struct PaintedRun {
     focus: Option<Subject>,
     report: Rc<dyn Fn(WorkerEvent)>,
     /// The timer that reports the worker's first frame to the page, `SHOWN_MS` after painting it.
-    begun: Option<Timeout>,
-    next: Option<FrameRequest>,
+    /// `None` before that frame.
+    seen_timer: Option<Timeout>,
+    next_frame: Option<FrameRequest>,
 }
 
 /// What the worker reports to the page.
@@ -211,18 +208,8 @@ pub fn begin(message: &JsValue, report: impl Fn(WorkerEvent) + 'static) {
         if REQUESTS.get() != request {
             return;
         }
-        let mut canvases = canvases.into_iter();
         let runs: Vec<_> = links.iter().map(|link| (entry.open)(link).0).collect();
-        let mut panes: [Panes; 2] = Default::default();
-        for (side, sizes) in panes.iter_mut().zip(run.sizes) {
-            for (pane, size) in side.iter_mut().zip(sizes) {
-                (pane.width, pane.height) = size;
-                if pane.is_laid_out() {
-                    pane.painter = canvases.next().and_then(Painter::offscreen);
-                }
-                pane.fixed = true;
-            }
-        }
+        let panes = panes_for(run.sizes, canvases);
         let focus = runs.first().and_then(|first| first.parse_subject(&run.focus));
         let report = Rc::new(report);
         PAINTED.replace(Some(PaintedRun {
@@ -232,11 +219,27 @@ pub fn begin(message: &JsValue, report: impl Fn(WorkerEvent) + 'static) {
             look: run.look,
             focus,
             report,
-            begun: None,
-            next: None,
+            seen_timer: None,
+            next_frame: None,
         }));
         frame();
     });
+}
+
+/// The panes of both runs. Each pane that has a size gets the next canvas.
+fn panes_for(sizes: Vec<[(f32, f32); 2]>, canvases: Vec<OffscreenCanvas>) -> [Panes; 2] {
+    let mut canvases = canvases.into_iter();
+    let mut panes: [Panes; 2] = Default::default();
+    for (panes_of_run, sizes_of_run) in panes.iter_mut().zip(sizes) {
+        for (pane, size) in panes_of_run.iter_mut().zip(sizes_of_run) {
+            (pane.width, pane.height) = size;
+            if pane.is_laid_out() {
+                pane.painter = canvases.next().and_then(Painter::offscreen);
+            }
+            pane.fixed = true;
+        }
+    }
+    panes
 }
 
 /// Highlights `subject` in the pictures.
@@ -248,53 +251,69 @@ pub fn point(subject: &str) {
     });
 }
 
+/// Stops painting, and cancels a request whose run is still loading.
 pub fn end() {
     REQUESTS.set(REQUESTS.get() + 1);
     PAINTED.replace(None);
 }
 
+/// The callback for each frame.
 fn frame() {
     PAINTED.with_borrow_mut(|painted| {
-        let Some(painted) = painted else { return };
-        let to = painted.clock.now();
-        let moves = painted.runs.iter().any(|run| run.still_until() <= to);
-        for run in &mut painted.runs {
-            run.seek(to);
+        if let Some(painted) = painted {
+            painted.advance();
         }
-        // The first and the last frame are painted in full, with all pictures.
-        let in_full = painted.begun.is_none() || to >= painted.clock.until;
-        if moves || in_full {
-            painted.paint(in_full);
+    });
+}
+
+fn request_display_frame() {
+    PAINTED.with_borrow_mut(|painted| {
+        if let Some(painted) = painted {
+            painted.next_frame = Some(FrameRequest::display());
         }
-        if painted.panes.iter().flatten().any(|pane| pane.outgrown) {
-            (painted.report)(WorkerEvent::Outgrown);
-            painted.next = None;
-            return;
-        }
-        if painted.begun.is_none() {
-            let report = painted.report.clone();
-            painted.begun = Some(Timeout::new(SHOWN_MS, move || report(WorkerEvent::Seen)));
-        }
-        // At the end of the run, the worker asks for no more frames, because the page decides how
-        // to go on.
-        let runs: Vec<_> = painted.runs.iter().map(|run| &**run).collect();
-        let next = (to < painted.clock.until)
-            .then(|| panes::next(&runs, &painted.panes, painted.clock.rate, false));
-        painted.next = next.map(|next| match next {
-            NextFrame::Frame => FrameRequest::display(),
-            NextFrame::After(ms) => FrameRequest::timer(ms, || {
-                PAINTED.with_borrow_mut(|painted| {
-                    painted
-                        .iter_mut()
-                        .for_each(|painted| painted.next = Some(FrameRequest::display()))
-                });
-            }),
-            NextFrame::Idle(ms) => FrameRequest::timer(ms, frame),
-        });
     });
 }
 
 impl PaintedRun {
+    /// Moves the runs to the clock's time, paints them, and schedules the next frame.
+    fn advance(&mut self) {
+        let now = self.clock.now();
+        let has_moved = self.runs.iter().any(|run| run.still_until() <= now);
+        for run in &mut self.runs {
+            run.seek(now);
+        }
+
+        // The first and the last frame are painted in full, with all pictures.
+        let is_first = self.seen_timer.is_none();
+        let is_last = now >= self.clock.until;
+        let in_full = is_first || is_last;
+        if has_moved || in_full {
+            self.paint(in_full);
+        }
+
+        if self.panes.iter().flatten().any(|pane| pane.outgrown) {
+            (self.report)(WorkerEvent::Outgrown);
+            self.next_frame = None;
+            return;
+        }
+        if is_first {
+            let report = self.report.clone();
+            self.seen_timer = Some(Timeout::new(SHOWN_MS, move || report(WorkerEvent::Seen)));
+        }
+
+        // At the end of the run, the page decides how to go on.
+        self.next_frame = if is_last { None } else { Some(self.request_next_frame()) };
+    }
+
+    fn request_next_frame(&self) -> FrameRequest {
+        let runs: Vec<_> = self.runs.iter().map(|run| &**run).collect();
+        match panes::next(&runs, &self.panes, self.clock.rate, false) {
+            NextFrame::Frame => FrameRequest::display(),
+            NextFrame::After(ms) => FrameRequest::timer(ms, request_display_frame),
+            NextFrame::Idle(ms) => FrameRequest::timer(ms, frame),
+        }
+    }
+
     fn paint(&mut self, all: bool) {
         panes::paint(
             self.runs.iter_mut().collect(),

@@ -1,5 +1,7 @@
-//! The pictures of one run or of two compared runs: computes their scenes and paints what has
-//! changed. Both the page and the painting worker use it.
+//! Computes the scenes of a run, or of two compared runs, paints what has changed, and decides when
+//! the next frame is due. Both the page and the painting worker use it.
+//!
+//! A run has two *panes*: the stage, which is the main picture, and a diagram of the run over time.
 
 use super::cover::Cover;
 use super::painter::Painter;
@@ -13,7 +15,8 @@ use sim::Micros;
 pub const IDLE_MS: u32 = 100;
 /// The minimum and maximum interval between repaints of a diagram. Within these limits, a diagram
 /// is repainted once it has grown by a pixel; it does not need the full frame rate.
-const DIAGRAM_MS: (f64, f64) = (50.0, 200.0);
+const DIAGRAM_MIN_MS: f64 = 50.0;
+const DIAGRAM_MAX_MS: f64 = 200.0;
 /// The duration of two frames on a display with 60 Hz, in milliseconds.
 const TWO_FRAMES_MS: f32 = 33.4;
 /// The farthest that a shape can move in two frames and still look smooth.
@@ -55,21 +58,23 @@ pub struct Pane {
     /// otherwise.
     pub on_screen: bool,
     /// When the picture's scene was computed, as a `browser::now_ms` timestamp.
-    shown: f64,
+    shown_at: f64,
     /// The speed of the fastest shape in the picture, in pixels per millisecond. `None`: unknown.
     speed: Option<f32>,
     /// Whether the next scene is painted in full, as it must be if the canvases still show an
     /// earlier one.
-    behind: bool,
+    needs_full_paint: bool,
 }
 
 /// Drawing options, cached so that the browser is not queried on every frame.
 #[derive(Clone, Copy)]
 pub struct Look {
     pub theme: Theme,
+    /// Device pixels per CSS pixel.
     pub dpr: f64,
     /// The size of text, in CSS pixels.
     pub text: f32,
+    /// The optional parts of the picture that are drawn.
     pub parts: Parts,
     /// The left and right margins of the play bar's timeline, so that a diagram below it can align
     /// its time axis.
@@ -111,22 +116,44 @@ impl Pane {
         self.width >= NARROWEST
     }
 
+    /// When a diagram has grown by about a pixel, as a `browser::now_ms` timestamp.
+    fn diagram_due_at(&self) -> f64 {
+        let ms_per_pixel = match self.speed {
+            Some(speed) if speed > 0.0 => 1.0 / f64::from(speed),
+            _ => 0.0,
+        };
+        self.shown_at + ms_per_pixel.clamp(DIAGRAM_MIN_MS, DIAGRAM_MAX_MS)
+    }
+
+    /// Removes all shapes, but keeps the size.
+    fn clear(&mut self, look: &Look, time: f64) {
+        let Scene { width, height, .. } = self.scene;
+        let has_shapes = !self.scene.live.items.is_empty() || !self.scene.base.items.is_empty();
+        if has_shapes {
+            self.show(Scene { width, height, ..Scene::default() }, look, time);
+        }
+    }
+
+    /// Replaces the scene, and paints what differs from the previous one.
     fn show(&mut self, scene: Scene, look: &Look, time: f64) {
         let resized = (self.scene.width, self.scene.height) != (scene.width, scene.height);
         if self.fixed && self.scene.width > 0.0 && resized {
             self.outgrown = true;
             return;
         }
-        let passed = (time - self.shown) as f32;
+        let passed_ms = (time - self.shown_at) as f32;
         let change = change::between(&self.scene.live, &scene.live);
-        self.speed = change.moved.filter(|_| passed > 0.0).map(|moved| moved / passed);
+        self.speed = if passed_ms > 0.0 { change.moved.map(|px| px / passed_ms) } else { None };
         self.scene = scene;
-        self.shown = time;
+        self.shown_at = time;
+
+        // While a worker's canvas hides this picture, painting it would be wasted.
         if self.cover.as_ref().is_some_and(Cover::hides) {
-            self.behind = true;
+            self.needs_full_paint = true;
             return;
         }
-        let areas = if std::mem::take(&mut self.behind) { None } else { change.areas.as_deref() };
+        let in_full = std::mem::take(&mut self.needs_full_paint);
+        let areas = if in_full { None } else { change.areas.as_deref() };
         if let Some(painter) = &mut self.painter {
             painter.paint_in(&self.scene, look.theme, look.dpr, areas);
         }
@@ -134,6 +161,7 @@ impl Pane {
 }
 
 /// Paints the pictures that are due. With `all`, it also paints diagrams that are not due yet.
+/// `focus` is the highlighted element of the pictures, and `time` a `browser::now_ms` timestamp.
 pub fn paint(
     runs: Vec<&mut Box<dyn Player>>,
     panes: &mut [Panes],
@@ -156,19 +184,20 @@ pub fn paint(
             end,
             ..View::sized(pane.width, pane.height)
         };
-        // Partial painting leaves slightly other shades at the edges of its areas, and a worker's
-        // last frame stays.
-        for pane in [&mut *stage, &mut *diagram].into_iter().filter(|pane| all && pane.fixed) {
-            pane.behind = true;
+        // Partial painting leaves slightly different shades at the edges of its areas. A worker's
+        // last frame stays on the screen, so it is painted in full.
+        for pane in [&mut *stage, &mut *diagram] {
+            if all && pane.fixed {
+                pane.needs_full_paint = true;
+            }
         }
+
         if stage.is_laid_out() {
             let view = view(stage);
             stage.show(player.scene(&view), look, time);
         }
-        let pixel =
-            diagram.speed.filter(|speed| *speed > 0.0).map_or(0.0, |speed| 1.0 / f64::from(speed));
-        let due = diagram.shown + pixel.max(DIAGRAM_MS.0).min(DIAGRAM_MS.1);
-        if !diagram.is_laid_out() || !(all || time >= due) {
+        let is_diagram_due = all || time >= diagram.diagram_due_at();
+        if !diagram.is_laid_out() || !is_diagram_due {
             continue;
         }
         let view = View { gutters: look.gutters, ..view(diagram) };
@@ -177,14 +206,7 @@ pub fn paint(
         match scene {
             Some(scene) => diagram.show(scene, look, time),
             // The run no longer has a diagram, so clear the old one.
-            None if !diagram.scene.live.items.is_empty()
-                || !diagram.scene.base.items.is_empty() =>
-            {
-                let width = diagram.scene.width;
-                let height = diagram.scene.height;
-                diagram.show(Scene { width, height, ..Scene::default() }, look, time);
-            }
-            None => {}
+            None => diagram.clear(look, time),
         }
     }
 }
@@ -198,14 +220,15 @@ pub fn next(runs: &[&dyn Player], panes: &[Panes], rate: f64, skip_frames: bool)
     if runs.iter().all(|run| run.still_until() > run.now().saturating_add(look_ahead)) {
         return NextFrame::Idle(IDLE_MS);
     }
-    let slow = |[stage, _]: &Panes| {
+    let half_rate_is_enough = |[stage, _]: &Panes| {
         stage.scene.live.items.len() > MANY_SHAPES
             || stage.speed.is_some_and(|speed| speed * TWO_FRAMES_MS <= SMOOTH_PX)
     };
-    match skip_frames || panes.iter().take(runs.len()).all(slow) {
+    if skip_frames || panes.iter().take(runs.len()).all(half_rate_is_enough) {
         // To skip exactly one frame, this waits for a little less than two frames, and then for the
         // next refresh.
-        true => NextFrame::After((TWO_FRAMES_MS * 0.7) as u32),
-        false => NextFrame::Frame,
+        NextFrame::After((TWO_FRAMES_MS * 0.7) as u32)
+    } else {
+        NextFrame::Frame
     }
 }

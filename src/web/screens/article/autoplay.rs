@@ -1,4 +1,4 @@
-//! When an article's figure plays by itself, and when it has to stop.
+//! Decides when an article's figure plays by itself, and makes sure that only one plays at a time.
 
 use super::figure::{Figure, Spot};
 use crate::web::dom::bind::Bound;
@@ -12,19 +12,22 @@ use explainer::lesson::timing;
 use leptos::prelude::*;
 use std::rc::Rc;
 
-/// A figure whose middle is in this part of the window is in view.
+/// A figure is in view if its middle is in the viewport, shrunk by this CSS margin.
 const IN_VIEW: &str = "-8% 0px -18%";
 /// A figure that has come into view waits for at least and at most this long, in milliseconds.
-const WAITS_MS: (u32, u32) = (1_500, 4_000);
+const MIN_WAIT_MS: u32 = 1_500;
+const MAX_WAIT_MS: u32 = 4_000;
 
-/// Plays the figure once: when it is in view, its words could be read, and no other figure moves.
+/// Plays the figure once: when it is in view, the reader has had time to read its passage, and no
+/// other figure is playing.
 pub fn play_when_read(section: &Bound, figure: Figure, page: PageContext, step: &'static Step) {
     let playing = figure.article.playing;
     let is_in_view = State::new(false);
-    let words_came = State::new(browser::now_ms());
+    let text_appeared_at = State::new(browser::now_ms());
     in_window(&section.find(".middle"), IN_VIEW, Rc::new(move |now| _ = is_in_view.set(now)));
-    on_screen(section, move |_| _ = words_came.set(browser::now_ms()));
-    // The first screen and a task wait for the reader's move.
+    on_screen(section, move |_| _ = text_appeared_at.set(browser::now_ms()));
+
+    // The article's opening figure and figures with a task wait for the reader to act.
     let plays_by_itself = matches!(figure.spot, Spot::InChapter(_))
         && step.task.is_none()
         && section.try_find(".replay").is_some();
@@ -36,11 +39,10 @@ pub fn play_when_read(section: &Bound, figure: Figure, page: PageContext, step: 
         if !may_play || figure.memory().has_played {
             return untrack(|| page.update(PageState::stop_waiting));
         }
-        let read_ms = (browser::now_ms() - words_came.get_untracked()) as u32;
+        let read_ms = (browser::now_ms() - text_appeared_at.get_untracked()) as u32;
         let unread_ms = timing::wait_ms(step).saturating_sub(read_ms);
-        untrack(|| {
-            page.update(|state| state.start_step_after(unread_ms.clamp(WAITS_MS.0, WAITS_MS.1)))
-        });
+        let wait_ms = unread_ms.clamp(MIN_WAIT_MS, MAX_WAIT_MS);
+        untrack(|| page.update(|state| state.start_step_after(wait_ms)));
     });
 }
 
@@ -48,14 +50,16 @@ pub fn play_when_read(section: &Bound, figure: Figure, page: PageContext, step: 
 pub fn take_turns(section: &Bound, figure: Figure, page: PageContext) {
     let playing = figure.article.playing;
     let spot = figure.spot;
-    // A figure that has to stop shows its last frame, of which the text speaks.
+    // A figure that has to stop shows its last frame, because the text describes that one.
     let finish = move || {
         if page.is_playing() {
             page.update(|state| state.pause_at(state.lesson.step_end()));
         }
     };
     let give_way = move || {
-        playing.set(playing.get_untracked().filter(|other| *other != spot));
+        if playing.get_untracked() == Some(spot) {
+            playing.set(None);
+        }
     };
     on_screen(&section.find(".frame"), move |is_seen| {
         if !is_seen {

@@ -1,4 +1,7 @@
-//! A chapter's tick, and its place in the reader's course.
+//! The interactive parts of an article's chapter: the tick that marks it as done and, if the reader
+//! follows a course, the chapter's position in that course and a link to the next lesson.
+//!
+//! A chapter is a `Lesson` that is shown as part of an article.
 
 use crate::learning::LessonRef;
 use crate::learning::course::{Course, duration, revision_up_to};
@@ -43,6 +46,7 @@ impl Chapter {
         root.try_find(&format!("[data-chapter='{}']", self.lesson.slug))
     }
 
+    /// The links within `root` that lead to this chapter.
     pub fn links(self, root: &Bound) -> Vec<Bound> {
         root.find_all(&format!("[data-leads-to='{}']", self.lesson.slug))
     }
@@ -52,9 +56,9 @@ impl Chapter {
         self.is_finished.set(is_finished);
     }
 
-    /// If the chapter is a lesson of the course, this says which, and ends it with the way to the
-    /// next. Without that, the reader would read on and lose the course. `fragment` opens the
-    /// course.
+    /// If the chapter is a lesson of the course, shows its number above it and a `Signpost` below
+    /// it. Without that, the reader would read on and stray from the course. `fragment` is the link
+    /// to the course.
     pub fn show_in_course(self, root: &Bound, course: &Course, fragment: &str) {
         let lesson = LessonRef::of(self.lesson);
         let Some((item, number)) = course.items().zip(1..).find(|(item, _)| item.lesson == lesson)
@@ -70,23 +74,29 @@ impl Chapter {
                 <a href=fragment.to_string()>{course.title.clone()}</a>
             }
         });
-        section.mount(|| view! { <Signpost chapter=self number course=course.clone() fragment=fragment.into() /> });
+        section.mount(|| {
+            view! { <Signpost chapter=self number course=course.clone() fragment=fragment.into() /> }
+        });
     }
 }
 
-/// The way on from a chapter, whose `number` in the course counts from 1.
+/// The links at the end of a chapter: to the course's next lesson, and to its exercises. `number`
+/// is the chapter's position in the course, counted from 1.
 #[component]
 fn Signpost(chapter: Chapter, number: usize, course: Course, fragment: String) -> impl IntoView {
-    // A reader who goes on skips what is left.
+    // Following any of the links marks the chapter as done, even if tasks are left.
     let finish = move |_: ev::MouseEvent| chapter.set_finished(true);
     let next = course.items().nth(number);
-    let way = match next {
+    let next_link = match next {
         Some(item) => {
             let to = CourseLesson::new(item, &course, &fragment);
             let label = format!("Next: {} ({})", item.title, duration(item.minutes));
             view! { <LessonLink to class="go-on" on:click=finish>{label}</LessonLink> }.into_any()
         }
-        None => view! { <a class="go-on" href="#/courses" on:click=finish>"Choose your next course"</a> }.into_any(),
+        None => view! {
+            <a class="go-on" href="#/courses" on:click=finish>"Choose your next course"</a>
+        }
+        .into_any(),
     };
     let practice = section_to_practise(&course, &LessonRef::of(chapter.lesson)).map(|index| {
         let minutes = course.sections[index].practice_minutes();
@@ -103,18 +113,19 @@ fn Signpost(chapter: Chapter, number: usize, course: Course, fragment: String) -
                 <a class="to-course" href=fragment>{course.title.clone()}</a>
                 <span>". Going on ticks it."</span>
             </p>
-            {way}
+            {next_link}
             {practice}
             {next.map(|item| view! { <LessonThumbnail lesson=item.lesson.clone() /> })}
         </div>
     }
 }
 
-/// The last lesson of a course's section leads to that section's exercises, if it has any.
+/// The index of the course's section that ends with this lesson, if that section has exercises.
 fn section_to_practise(course: &Course, lesson: &LessonRef) -> Option<usize> {
     let index = course
         .sections
         .iter()
-        .position(|it| it.items.last().is_some_and(|last| last.lesson == *lesson));
-    index.filter(|&index| course.sections[index].practice_minutes() > 0)
+        .position(|section| section.items.last().is_some_and(|last| last.lesson == *lesson))?;
+    let has_exercises = course.sections[index].practice_minutes() > 0;
+    has_exercises.then_some(index)
 }

@@ -1,5 +1,8 @@
-//! One figure of an article. It has a run only while it is near the window. It rests on its last
-//! frame, and plays only while it is in view.
+//! One figure of an article, which shows one step of a lesson.
+//!
+//! A figure is simulated only while it is near the viewport. It shows the last frame of its run
+//! until it is played. What the reader has done to it is kept in a `Memory`, so that the figure
+//! looks the same when they scroll back to it.
 
 use super::autoplay;
 use super::chapter::Chapter;
@@ -27,10 +30,11 @@ use leptos::ev;
 use leptos::prelude::*;
 use std::rc::Rc;
 
-/// A figure within this margin around the window has its run.
+/// A figure is simulated while it is within this CSS margin around the viewport.
 const NEAR: &str = "60% 0px";
 
-/// Where a figure stands. The first screen may show a step that a chapter has, too.
+/// Identifies a figure by its position in the article. The step alone would not, because the
+/// article's first screen may repeat a step of a chapter.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Spot {
     FirstScreen(Place),
@@ -44,6 +48,7 @@ impl Spot {
     }
 }
 
+/// The state that all figures of an article share.
 #[derive(Clone, Copy)]
 pub struct Article {
     pub entry: &'static Entry,
@@ -59,12 +64,13 @@ pub struct Article {
 pub struct Memory {
     /// The index of the answer that they have guessed.
     guess: Option<usize>,
+    /// The run with the reader's changes. `None` if they have made none.
     attempt: Option<Attempt>,
     pub has_played: bool,
     is_solved: bool,
 }
 
-/// They outlive a figure's run, and a visit to Explore.
+/// The memories of all figures. They outlive a figure's run, and a detour to the Explore screen.
 #[derive(Default)]
 struct Memories(Vec<(Spot, Memory)>);
 
@@ -81,17 +87,16 @@ impl Figure {
     }
 
     pub fn memory(self) -> Memory {
-        self.memories
-            .with_value(|Memories(all)| {
-                all.iter().find(|(spot, _)| *spot == self.spot).map(|(_, it)| it.clone())
-            })
-            .unwrap_or_default()
+        self.memories.with_value(|Memories(memories)| {
+            let found = memories.iter().find(|(spot, _)| *spot == self.spot);
+            found.map(|(_, memory)| memory.clone()).unwrap_or_default()
+        })
     }
 
     fn remember(self, memory: Memory) {
-        self.memories.update_value(|Memories(all)| {
-            all.retain(|(spot, _)| *spot != self.spot);
-            all.push((self.spot, memory));
+        self.memories.update_value(|Memories(memories)| {
+            memories.retain(|(spot, _)| *spot != self.spot);
+            memories.push((self.spot, memory));
         });
     }
 
@@ -99,14 +104,15 @@ impl Figure {
     fn are_tasks_done(self) -> bool {
         let lesson = self.spot.place().lesson;
         let mut tasks = lesson.told_steps().into_iter().filter(|(_, step)| step.task.is_some());
-        tasks.all(|(step, _)| {
-            Figure { spot: Spot::InChapter(Place { lesson, step }), ..self }.memory().is_solved
+        tasks.all(|(index, _)| {
+            let spot = Spot::InChapter(Place { lesson, step: index });
+            Figure { spot, ..self }.memory().is_solved
         })
     }
 }
 
-/// Computes the last frame of a figure's run as the reader has left it, and provides that page to
-/// the view of `show`.
+/// Simulates a figure's run to its end, including the reader's changes. Then it builds `show`, with
+/// the run's `PageContext` as context.
 #[component]
 pub fn WithRun<V: IntoView + 'static, F: Fn() -> V + 'static>(
     figure: Figure,
@@ -137,11 +143,12 @@ pub fn WithRun<V: IntoView + 'static, F: Fn() -> V + 'static>(
     }
 }
 
+/// Puts a live figure into a prerendered passage whenever that passage is near the viewport.
 pub fn bind(section: &Bound, figure: Figure, chapter: Option<Chapter>) {
     let Some(step) = figure.spot.place().get() else { return };
     let is_near = State::new(false);
     in_window(section, NEAR, Rc::new(move |now| _ = is_near.set(now)));
-    // The keyboard's focus may come here before the window does.
+    // The keyboard focus may arrive before the browser has scrolled here.
     section.on(ev::focusin, move |_| _ = is_near.set(true));
     let place = section.find(".live-place");
     let section = section.clone();
@@ -151,8 +158,8 @@ pub fn bind(section: &Bound, figure: Figure, chapter: Option<Chapter>) {
     place.fill(|| view! { <Remount on=Memo::new(move |_| is_near.get()) children=content /> });
 }
 
-/// The live picture. While it exists, the prerendered words and controls of its section follow its
-/// run.
+/// The live picture. While it exists, the prerendered text and controls of its section are bound to
+/// its run.
 #[component]
 fn LiveFigure(
     section: Bound,
@@ -178,6 +185,7 @@ fn LiveFigure(
     keep_memory(figure, guess, chapter);
     autoplay::play_when_read(&section, figure, page, step);
     autoplay::take_turns(&section, figure, page);
+
     let picture = match step.picture {
         Picture::Stage => view! { <Stage side=Side::First fit=Fit::Place /> }.into_any(),
         Picture::Diagram => {
@@ -198,14 +206,13 @@ fn LiveFigure(
     }
 }
 
-/// Tells a screen reader the picture's note once the reader's change has come to rest.
+/// Announces the picture's annotation to screen readers, once a run that the reader has changed
+/// stops playing.
 #[component]
 fn Outcome(picture: Picture) -> impl IntoView {
     let page = use_page();
-    let pane = page.pane(
-        Side::First,
-        if picture == Picture::Stage { PaneKind::Stage } else { PaneKind::Diagram },
-    );
+    let kind = if picture == Picture::Stage { PaneKind::Stage } else { PaneKind::Diagram };
+    let pane = page.pane(Side::First, kind);
     let text = Memo::new(move |_| {
         if page.attempt().is_none() || page.is_playing() {
             return String::new();
@@ -215,7 +222,7 @@ fn Outcome(picture: Picture) -> impl IntoView {
     view! { <div class="heard" role="status" prop:textContent=text /> }
 }
 
-/// Binds Play, Start again and Open in Explore, as far as the figure has them.
+/// Binds the buttons “Play”, “Start again” and “Open in Explore”, if the figure has them.
 fn bind_buttons(section: &Bound, figure: Figure, step: &'static Step) {
     let page = use_page();
     if let Some(play) = section.try_find(".replay") {
@@ -224,16 +231,15 @@ fn bind_buttons(section: &Bound, figure: Figure, step: &'static Step) {
         transport::bind_play_button(&play, page, label);
     }
     if let Some(reset) = section.try_find("figure .reset") {
-        let next = section.try_find(".figure-bar :is(button, input, select), .to-run");
-        transport::bind_reset_button(&reset, page, move || next.clone());
+        let next_focus = section.try_find(".figure-bar :is(button, input, select), .to-run");
+        transport::bind_reset_button(&reset, page, move || next_focus.clone());
     }
     if let Some(explore) = section.try_find(".to-run") {
         explore.clone().on(ev::click, move |_| {
             way_back::leave_article_at(Some(figure.spot.place()));
-            explore.set_attr(
-                "href",
-                Some(&link::write(&page.with_untracked(PageState::link_to_explore))),
-            );
+            // The browser reads `href` after this handler, so the link opens the current run.
+            let fragment = link::write(&page.with_untracked(PageState::link_to_explore));
+            explore.set_attr("href", Some(&fragment));
         });
     }
 }
@@ -257,8 +263,8 @@ fn keep_memory(figure: Figure, guess: State<Option<usize>>, chapter: Option<Chap
     });
 }
 
-/// Any answer plays the variation that the guess is about. `chosen` keeps the reader's first
-/// answer.
+/// Binds a multiple-choice question that asks the reader to predict a variation of the run. Any
+/// answer plays that variation. `chosen` keeps the index of the reader's first answer.
 fn bind_guess(section: &Bound, figure: Figure, chosen: State<Option<usize>>, step: &'static Step) {
     let Some(strip) = section.try_find(".guess-strip") else { return };
     let page = use_page();
@@ -272,14 +278,13 @@ fn bind_guess(section: &Bound, figure: Figure, chosen: State<Option<usize>>, ste
         }
     };
     for (index, option) in options.into_iter().enumerate() {
-        option.attr("aria-pressed", move || Some((chosen.get() == Some(index)).to_string())).on(
-            ev::click,
-            move |_| {
-                chosen.set(chosen.get_untracked().or(Some(index)));
-                play();
-            },
-        );
+        option.attr("aria-pressed", move || Some((chosen.get() == Some(index)).to_string()));
+        option.on(ev::click, move |_| {
+            chosen.set(chosen.get_untracked().or(Some(index)));
+            play();
+        });
     }
+
     let frame = section.find(".frame");
     strip.find(".reply button").on(ev::click, move |_| {
         if let Some(frame) = frame.element() {

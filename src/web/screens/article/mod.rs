@@ -1,4 +1,8 @@
-//! A topic's article. The build has written it as HTML (`crate::article`); this brings it to life.
+//! A topic's article. The build has prerendered it as HTML (`crate::article`). This module attaches
+//! the live figures and the menus, and records how far the reader has read.
+//!
+//! Each chapter of an article is a lesson, and each passage with its figure is a step of that
+//! lesson. A `Place` names such a step.
 
 mod autoplay;
 mod chapter;
@@ -31,7 +35,8 @@ use leptos::prelude::*;
 use std::rc::Rc;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-/// What crosses this band of the window is being read.
+/// A CSS margin that shrinks the viewport to a thin band, 40% from its top. Whatever crosses this
+/// band counts as being read.
 const READING_LINE: &str = "-40% 0px -59%";
 /// A step counts as read when it has been there for this long.
 const READ_MS: u32 = 1_500;
@@ -42,7 +47,8 @@ pub fn ArticleScreen(card: &'static Card) -> impl IntoView {
     let loading = move || -> LoadingPart<_, Missing> {
         Box::pin(async move {
             let entry = card.load_with_lessons().await.ok_or(Missing)?;
-            article_module().await.map_err(|_| Missing)?(entry).await
+            let open = article_module().await.map_err(|_| Missing)?;
+            open(entry).await
         })
     };
     view! {
@@ -60,11 +66,13 @@ fn article_module() -> Result<Open, SplitLoaderError> {
     Ok(|entry| Box::pin(open(entry)))
 }
 
-/// Loads the page that has the place in the address. A step that the article skips opens by itself.
+/// Loads the page of the article that contains the step that the URL names. If the article leaves
+/// that step out, this redirects to the step's own screen.
 async fn open(entry: &'static Entry) -> Result<Build, Missing> {
     let slug = entry.meta.slug;
     let fragment = browser::fragment();
-    let name = match fragment.rsplit('/').next().and_then(|name| place_named(entry, name)) {
+    let named_place = fragment.rsplit('/').next().and_then(|name| place_named(entry, name));
+    let name = match named_place {
         Some(place) if place.step > 0 && place.get().is_some_and(|step| !step.is_told()) => {
             return Ok(Box::new(move || {
                 browser::redirect_to(&link::write(&place.lesson.link(place.step)));
@@ -80,18 +88,20 @@ async fn open(entry: &'static Entry) -> Result<Build, Missing> {
     Ok(Box::new(move || view! { <LiveArticle entry page /> }.into_any()))
 }
 
-/// Reads `elect.2`. Any other place in that chapter counts as its first step.
+/// Parses a name such as `elect.2`, the second step of the lesson `elect`. Anything but a number
+/// after the dot means the first step.
 fn place_named(entry: &Entry, name: &str) -> Option<Place> {
     let (slug, number) = name.split_once('.')?;
     let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == slug)?;
     Some(Place { lesson, step: number.parse::<usize>().unwrap_or(1).saturating_sub(1) })
 }
 
-/// Binds the prerendered page. Its own view has only what is loaded on top of that.
+/// Attaches behaviour to the prerendered page. The view that it returns has only the parts that are
+/// not prerendered.
 #[component]
 fn LiveArticle(entry: &'static Entry, page: Written) -> impl IntoView {
     let root = page.mount();
-    let title = root.find("h1").element().and_then(|it| it.text_content()).unwrap_or_default();
+    let title = root.find("h1").element().and_then(|h1| h1.text_content()).unwrap_or_default();
     browser::set_title(&format!("{title} · Moving Parts"));
     terms::bind_terms(&root);
 
@@ -105,45 +115,12 @@ fn LiveArticle(entry: &'static Entry, page: Written) -> impl IntoView {
         .chapters()
         .map(|lesson| Chapter::bind(&root, lesson))
         .collect();
-    let mut figures = Vec::new();
-    if let Some(opening) = root.try_find("[data-opens-with]")
-        && let Some(place) =
-            opening.get_attr("data-opens-with").and_then(|name| place_named(entry, &name))
-    {
-        figures.push((Spot::FirstScreen(place), opening, None));
-    }
-    for &chapter in &chapters {
-        let passages =
-            chapter.section(&root).map(|section| section.find_all(".passage")).unwrap_or_default();
-        for ((step, _), section) in chapter.lesson.told_steps().into_iter().zip(passages) {
-            figures.push((
-                Spot::InChapter(Place { lesson: chapter.lesson, step }),
-                section,
-                Some(chapter),
-            ));
-        }
-    }
-    for (spot, section, chapter) in &figures {
-        follow_reader(article, *spot, section);
-        if let Spot::InChapter(place) = *spot {
-            section
-                .find(".add-step")
-                .on(ev::click, move |_| authoring::request(Task::AddStep(place)));
-        }
-        figure::bind(section, Figure::new(article, *spot), *chapter);
-    }
-    article.last_read.set(figures.first().map(|(spot, ..)| *spot));
-    stills::bind(
-        entry,
-        figures
-            .into_iter()
-            .map(|(spot, section, _)| (spot.place(), section.find(".frame")))
-            .collect(),
-    );
+    bind_passages(article, find_passages(entry, &root, &chapters));
     record_progress(article);
     mark_current_chapter(&root, &chapters);
 
-    let share_presses = State::new(u32::from(reload::take_dialog().is_some()));
+    // If the page has reloaded itself while the dialog for sharing was open, it opens again.
+    let share_presses = State::new(if reload::take_dialog().is_some() { 1 } else { 0 });
     bind_menu(&root, article, move || _ = share_presses.set(share_presses.get_untracked() + 1));
     let show_course = move |course: &Course, fragment: &str| {
         for chapter in &chapters {
@@ -156,6 +133,52 @@ fn LiveArticle(entry: &'static Entry, page: Written) -> impl IntoView {
     }
 }
 
+/// A prerendered section of the article, with one figure.
+struct Passage {
+    spot: Spot,
+    section: Bound,
+    /// `None` for the article's opening.
+    chapter: Option<Chapter>,
+}
+
+/// The page's passages in reading order.
+fn find_passages(entry: &Entry, root: &Bound, chapters: &[Chapter]) -> Vec<Passage> {
+    let mut passages = Vec::new();
+    if let Some(section) = root.try_find("[data-opens-with]")
+        && let Some(name) = section.get_attr("data-opens-with")
+        && let Some(place) = place_named(entry, &name)
+    {
+        passages.push(Passage { spot: Spot::FirstScreen(place), section, chapter: None });
+    }
+
+    for &chapter in chapters {
+        let Some(chapter_section) = chapter.section(root) else { continue };
+        let sections = chapter_section.find_all(".passage");
+        for ((step, _), section) in chapter.lesson.told_steps().into_iter().zip(sections) {
+            let spot = Spot::InChapter(Place { lesson: chapter.lesson, step });
+            passages.push(Passage { spot, section, chapter: Some(chapter) });
+        }
+    }
+    passages
+}
+
+fn bind_passages(article: Article, passages: Vec<Passage>) {
+    for Passage { spot, section, chapter } in &passages {
+        follow_reader(article, *spot, section);
+        if let Spot::InChapter(place) = *spot {
+            let add_to_lecture = move |_| authoring::request(Task::AddStep(place));
+            section.find(".add-step").on(ev::click, add_to_lecture);
+        }
+        figure::bind(section, Figure::new(article, *spot), *chapter);
+    }
+    article.last_read.set(passages.first().map(|passage| passage.spot));
+
+    let frames =
+        passages.iter().map(|passage| (passage.spot.place(), passage.section.find(".frame")));
+    stills::bind(article.entry, frames.collect());
+}
+
+/// Updates `Article::reading` when a passage enters or leaves the `READING_LINE`.
 fn follow_reader(article: Article, spot: Spot, section: &Bound) {
     let crosses = move |is_read: bool| {
         if is_read {
@@ -177,6 +200,7 @@ fn record_progress(article: Article) {
     });
 }
 
+/// Highlights the chapter that is being read in the table of contents.
 fn mark_current_chapter(root: &Bound, chapters: &[Chapter]) {
     let Some(contents) = root.try_find(".toc") else { return };
     let current = State::new(0);
@@ -200,11 +224,15 @@ fn bind_menu(root: &Bound, article: Article, share: impl Fn() + Copy + 'static) 
     for button in root.find_all(".to-share") {
         button.on(ev::click, move |_| share());
     }
-    let first_chapter = root.try_find("[data-chapter]").and_then(|it| it.get_attr("data-chapter"));
+    let first_chapter =
+        root.try_find("[data-chapter]").and_then(|section| section.get_attr("data-chapter"));
     let first_lesson = (article.entry.lessons)()
         .iter()
         .find(|lesson| Some(lesson.slug) == first_chapter.as_deref());
-    let steps = |lesson: &Lesson| view! { <a href=link::write(&lesson.link(lesson.first_step()))>"Step by step"</a> };
+    let steps = |lesson: &Lesson| {
+        let href = link::write(&lesson.link(lesson.first_step()));
+        view! { <a href=href>"Step by step"</a> }
+    };
     let add = move |_| {
         if let Some(spot) = article.last_read.get_untracked() {
             authoring::request(Task::AddStep(spot.place()));
@@ -220,12 +248,15 @@ fn bind_menu(root: &Bound, article: Article, share: impl Fn() + Copy + 'static) 
     });
 }
 
-/// The dialog behind Share and Embed, which each press opens anew. It has a run of its own, because
-/// the figure may be far out of sight by then.
+/// The dialog for sharing or embedding the figure that was read last. Each increment of `presses`
+/// opens it. It simulates a run of its own, because a figure far from the viewport has none.
 #[component]
 fn Sharing(article: Article, presses: State<u32>) -> impl IntoView {
     let dialog = move |presses: u32| {
-        let spot = article.last_read.get().filter(|_| presses > 0)?;
+        if presses == 0 {
+            return None;
+        }
+        let spot = article.last_read.get()?;
         Some(view! { <WithRun figure=Figure::new(article, spot) show=OpenShareDialog /> })
     };
     view! {

@@ -1,5 +1,8 @@
-//! An article's stills. It puts off those that live figures replace, and draws those that paper
-//! needs and no file has brought: in the single file, without a network, and in a quick build.
+//! The static SVG images (“stills”) that are placeholders for an article's live figures.
+//!
+//! On screen, a still is loaded only if its live figure is slow to appear. For printing, missing
+//! stills are drawn on demand: in the single-file build, offline, and in a quick build, there are
+//! no files to load.
 
 use crate::web::dom::bind::Bound;
 use crate::web::dom::observers::on_screen;
@@ -15,7 +18,7 @@ use leptos::prelude::window;
 
 /// How long a figure on the screen may stay empty.
 const PATIENCE_MS: u32 = 150;
-/// Each attribute that makes the browser load a still, and its name while that is put off.
+/// Each attribute that makes the browser load a still, and the inert name that defers the loading.
 const SOURCES: [(&str, &str); 2] = [("srcset", "data-srcset"), ("src", "data-src")];
 
 /// `figures` are the article's steps, each with the frame of its picture.
@@ -30,14 +33,14 @@ pub fn bind(entry: &'static Entry, figures: Vec<(Place, Bound)>) {
     });
 }
 
-/// A loaded SVG takes over a megabyte, which browsers do not give back. Now that the program runs,
-/// a still is loaded only if its figure is slow to come.
+/// Defers a still until its frame has been on screen and empty for `PATIENCE_MS`. A loaded SVG
+/// takes more than a megabyte of memory, which browsers do not give back.
 fn load_only_if_needed(frame: Bound) {
     if site::is_single_file() || is_loaded(&frame) {
         return;
     }
-    for (shown, put_off) in SOURCES {
-        rename_attribute(&frame, shown, put_off);
+    for (active, deferred) in SOURCES {
+        rename_attribute(&frame, active, deferred);
     }
     let timer = Timer::new();
     on_screen(&frame.clone(), move |is_seen| {
@@ -51,9 +54,10 @@ fn load_only_if_needed(frame: Bound) {
 }
 
 fn load_if_empty(frame: &Bound) {
+    // A canvas gets its width when it is first painted.
     if frame.try_find("canvas[width]").is_none() {
-        for (shown, put_off) in SOURCES {
-            rename_attribute(frame, put_off, shown);
+        for (active, deferred) in SOURCES {
+            rename_attribute(frame, deferred, active);
         }
     }
 }
@@ -67,14 +71,17 @@ fn rename_attribute(frame: &Bound, from: &str, to: &str) {
 fn is_loaded(frame: &Bound) -> bool {
     let width = frame
         .try_find("img[src]")
-        .and_then(|it| browser::field(it.element()?, "naturalWidth").as_f64());
+        .and_then(|image| browser::field(image.element()?, "naturalWidth").as_f64());
     width.is_some_and(|width| width > 0.0)
 }
 
-/// Paper needs every still at once, also those that have not been loaded.
+/// Draws a still for printing, unless the frame has one. Printing cannot wait for a download.
 fn draw_still(entry: &Entry, place: Place, frame: &Bound) {
     let has_still = is_loaded(frame) || frame.try_find(".on-paper").is_some();
-    let Some(step) = place.get().filter(|_| !has_still) else { return };
+    if has_still {
+        return;
+    }
+    let Some(step) = place.get() else { return };
     let mut run = handout::run(entry, step);
     handout::refine(&mut *run);
     let scene = snapshots::of_step(&mut *run, step, Screen::in_article(step));

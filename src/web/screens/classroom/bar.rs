@@ -1,5 +1,5 @@
-//! What the projector shows only while the teacher moves the mouse: the controls, and a pointer
-//! that a room can see.
+//! The control bar of a presentation, and a mouse pointer that is large enough for a lecture hall.
+//! Both are shown only for a few seconds after the teacher moves the mouse.
 
 use super::commands::Command;
 use super::remote::{Panel, Remote};
@@ -16,7 +16,7 @@ use leptos::prelude::*;
 /// How long the controls and the pointer stay after the mouse has stopped.
 const AWAKE_MS: u32 = 3_000;
 
-/// Whether the controls are shown.
+/// Tracks the mouse, to show the controls while it moves and to hide them when it rests.
 #[derive(Clone, Copy)]
 pub struct Attention {
     pub is_awake: State<bool>,
@@ -54,61 +54,62 @@ impl Attention {
 pub fn Pointer(attention: Attention) -> impl IntoView {
     let mouse = attention.mouse;
     let place = move || mouse.get().map_or("none".into(), |(x, y)| format!("{x}px {y}px"));
-    view! { <div class="room-pointer" hidden=move || mouse.get().is_none() style:translate=place /> }
+    let is_hidden = move || mouse.get().is_none();
+    view! { <div class="room-pointer" hidden=is_hidden style:translate=place /> }
 }
 
 #[component]
 pub fn Bar(
     remote: Remote,
+    /// The time since the presentation's start.
     seconds: State<u64>,
     bar: NodeRef<Div>,
+    /// Carries out a button's command.
     run: impl Fn(Command) + Copy + 'static,
 ) -> impl IntoView {
-    let give = move |command| move |_| run(command);
+    let handler = move |command| move |_| run(command);
     let lacks_run = move || !remote.has_run();
     let is_open = move |panel| move || (remote.panel.get() == Some(panel)).to_string();
     let speed = move || speed_label(remote.page.with(|state| SPEEDS[state.playback.speed()]));
     let number = move || {
         remote.with(|slideshow, state| {
-            format!(
-                "{} / {}",
-                slideshow.position.number(state),
-                slideshow.position.numbers(state).end()
-            )
+            let current = slideshow.position.number(state);
+            let last = *slideshow.position.numbers(state).end();
+            format!("{current} / {last}")
         })
     };
     let byline = move || {
         remote
             .position()
-            .and_then(|it| byline_of_slide(it.place.lesson, it.step()))
+            .and_then(|position| byline_of_slide(position.place.lesson, position.step()))
             .unwrap_or_default()
     };
     view! {
         <div class="present-bar" role="region" aria-label="Presenting" node_ref=bar>
             <div class="row">
-                <button type="button" aria-label="Back" title="Back (PageUp)" on:click=give(Command::Back)>"←"</button>
+                <button type="button" aria-label="Back" title="Back (PageUp)" on:click=handler(Command::Back)>"←"</button>
                 <span class="slide-number" title="Type a number and Enter to go to that slide" prop:textContent=number />
-                <button type="button" aria-label="Next" title="Next (PageDown)" on:click=give(Command::Next)>"→"</button>
-                <button type="button" title="Replay (R)" disabled=lacks_run on:click=give(Command::Replay)>"Replay"</button>
-                <button type="button" aria-label="Slower" title="Slower ([)" on:click=give(Command::Slower)>"−"</button>
+                <button type="button" aria-label="Next" title="Next (PageDown)" on:click=handler(Command::Next)>"→"</button>
+                <button type="button" title="Replay (R)" disabled=lacks_run on:click=handler(Command::Replay)>"Replay"</button>
+                <button type="button" aria-label="Slower" title="Slower ([)" on:click=handler(Command::Slower)>"−"</button>
                 <span class="slide-speed" role="status" aria-label="Speed" prop:textContent=speed />
-                <button type="button" aria-label="Faster" title="Faster (])" on:click=give(Command::Faster)>"+"</button>
+                <button type="button" aria-label="Faster" title="Faster (])" on:click=handler(Command::Faster)>"+"</button>
                 <button
                     type="button"
                     title="What if… (W)"
                     disabled=lacks_run
                     aria-pressed=is_open(Panel::WhatIf)
-                    on:click=give(Command::WhatIf)
+                    on:click=handler(Command::WhatIf)
                 >
                     "What if…"
                 </button>
-                <button type="button" title="Explanation (E)" aria-pressed=is_open(Panel::Prose) on:click=give(Command::Prose)>
+                <button type="button" title="Explanation (E)" aria-pressed=is_open(Panel::Prose) on:click=handler(Command::Prose)>
                     "Explanation"
                 </button>
-                <button type="button" title="Notes (S)" hidden=!Command::Speaker.is_available() on:click=give(Command::Speaker)>"Notes"</button>
-                <button type="button" aria-label="Keyboard shortcuts" on:click=give(Command::Help)>"?"</button>
+                <button type="button" title="Notes (S)" hidden=!Command::Speaker.is_available() on:click=handler(Command::Speaker)>"Notes"</button>
+                <button type="button" aria-label="Keyboard shortcuts" on:click=handler(Command::Help)>"?"</button>
                 <Clock seconds />
-                <button type="button" title="Leave (Esc)" hidden=!Command::Out.is_available() on:click=give(Command::Out)>"Leave"</button>
+                <button type="button" title="Leave (Esc)" hidden=!Command::Out.is_available() on:click=handler(Command::Out)>"Leave"</button>
             </div>
             <p class="byline" prop:textContent=byline />
             <AuthorshipNotice />

@@ -1,4 +1,4 @@
-//! What a teacher can tell a presentation, and with which keys.
+//! The commands that control a presentation, and their keyboard shortcuts.
 
 use crate::web::dom::{browser, site};
 use wasm_bindgen::JsCast;
@@ -159,8 +159,8 @@ pub const SHORTCUTS: [Shortcut; 17] = [
     },
 ];
 
-/// Whether the control that has the keyboard focus needs a key. A remote's own keys always give
-/// their command.
+/// Whether the focused control uses this key itself, as a button uses Space. The keys that a
+/// clicker sends always go to the presentation.
 fn is_for_focus(key: &str) -> bool {
     match (key, browser::active_tag().as_str()) {
         ("PageDown" | "PageUp" | "Escape", _) => false,
@@ -175,28 +175,32 @@ impl Command {
         // A browser's autofill sends `keydown` without a key.
         let event = event.dyn_ref::<KeyboardEvent>()?;
         let key = event.key();
-        if event.ctrl_key()
-            || event.alt_key()
-            || event.meta_key()
-            || event.default_prevented()
-            || is_for_focus(&key)
-        {
+        let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
+        if has_modifier || event.default_prevented() || is_for_focus(&key) {
             return None;
         }
-        SHORTCUTS.iter().find(|it| it.keys.contains(&key.as_str())).map(|it| it.command)
+        SHORTCUTS
+            .iter()
+            .find(|shortcut| shortcut.keys.contains(&key.as_str()))
+            .map(|shortcut| shortcut.command)
     }
 
-    /// The file for students has nothing besides its slides.
+    /// A lecture that was saved for students contains only slides, so commands that lead elsewhere
+    /// are not available in it.
     pub fn is_available(self) -> bool {
         let leaves_slides = matches!(self, Command::Out | Command::Speaker | Command::Code);
         !(leaves_slides && site::is_students_file())
     }
 
+    /// The inverse of `name`.
     pub fn named(name: &str) -> Option<Command> {
-        SHORTCUTS.iter().find(|it| it.name == name).map(|it| it.command)
+        SHORTCUTS.iter().find(|shortcut| shortcut.name == name).map(|shortcut| shortcut.command)
     }
 
     pub fn name(self) -> &'static str {
-        SHORTCUTS.iter().find(|it| it.command == self).map_or("", |it| it.name)
+        SHORTCUTS
+            .iter()
+            .find(|shortcut| shortcut.command == self)
+            .map_or("", |shortcut| shortcut.name)
     }
 }
