@@ -1,4 +1,5 @@
-//! What fills the window. No screen knows another.
+//! The screens, each of which fills the whole window. `app` chooses one for each URL, and no screen
+//! may import another.
 
 pub mod article;
 pub mod classroom;

@@ -75,7 +75,9 @@ impl Chapter {
             }
         });
         section.mount(|| {
-            view! { <Signpost chapter=self number course=course.clone() fragment=fragment.into() /> }
+            view! {
+                <Signpost chapter=self number course=course.clone() fragment=fragment.into() />
+            }
         });
     }
 }

@@ -70,14 +70,6 @@ pub fn Bar(
     let handler = move |command| move |_| run(command);
     let lacks_run = move || !remote.has_run();
     let is_open = move |panel| move || (remote.panel.get() == Some(panel)).to_string();
-    let speed = move || speed_label(remote.page.with(|state| SPEEDS[state.playback.speed()]));
-    let number = move || {
-        remote.with(|slideshow, state| {
-            let current = slideshow.position.number(state);
-            let last = *slideshow.position.numbers(state).end();
-            format!("{current} / {last}")
-        })
-    };
     let byline = move || {
         remote
             .position()
@@ -87,13 +79,8 @@ pub fn Bar(
     view! {
         <div class="present-bar" role="region" aria-label="Presenting" node_ref=bar>
             <div class="row">
-                <button type="button" aria-label="Back" title="Back (PageUp)" on:click=handler(Command::Back)>"←"</button>
-                <span class="slide-number" title="Type a number and Enter to go to that slide" prop:textContent=number />
-                <button type="button" aria-label="Next" title="Next (PageDown)" on:click=handler(Command::Next)>"→"</button>
-                <button type="button" title="Replay (R)" disabled=lacks_run on:click=handler(Command::Replay)>"Replay"</button>
-                <button type="button" aria-label="Slower" title="Slower ([)" on:click=handler(Command::Slower)>"−"</button>
-                <span class="slide-speed" role="status" aria-label="Speed" prop:textContent=speed />
-                <button type="button" aria-label="Faster" title="Faster (])" on:click=handler(Command::Faster)>"+"</button>
+                <Navigation remote run />
+                <PlaybackControls remote run />
                 <button
                     type="button"
                     title="What if… (W)"
@@ -103,18 +90,114 @@ pub fn Bar(
                 >
                     "What if…"
                 </button>
-                <button type="button" title="Explanation (E)" aria-pressed=is_open(Panel::Prose) on:click=handler(Command::Prose)>
+                <button
+                    type="button"
+                    title="Explanation (E)"
+                    aria-pressed=is_open(Panel::Prose)
+                    on:click=handler(Command::Prose)
+                >
                     "Explanation"
                 </button>
-                <button type="button" title="Notes (S)" hidden=!Command::Speaker.is_available() on:click=handler(Command::Speaker)>"Notes"</button>
-                <button type="button" aria-label="Keyboard shortcuts" on:click=handler(Command::Help)>"?"</button>
+                <button
+                    type="button"
+                    title="Notes (S)"
+                    hidden=!Command::Speaker.is_available()
+                    on:click=handler(Command::Speaker)
+                >
+                    "Notes"
+                </button>
+                <button
+                    type="button"
+                    aria-label="Keyboard shortcuts"
+                    on:click=handler(Command::Help)
+                >
+                    "?"
+                </button>
                 <Clock seconds />
-                <button type="button" title="Leave (Esc)" hidden=!Command::Out.is_available() on:click=handler(Command::Out)>"Leave"</button>
+                <button
+                    type="button"
+                    title="Leave (Esc)"
+                    hidden=!Command::Out.is_available()
+                    on:click=handler(Command::Out)
+                >
+                    "Leave"
+                </button>
             </div>
             <p class="byline" prop:textContent=byline />
             <AuthorshipNotice />
             <EarlierModel />
         </div>
+    }
+}
+
+/// The slide's number between the buttons Back and Next.
+#[component]
+fn Navigation(remote: Remote, run: impl Fn(Command) + Copy + 'static) -> impl IntoView {
+    let handler = move |command| move |_| run(command);
+    let number = move || {
+        remote.with(|slideshow, state| {
+            let current = slideshow.position.number(state);
+            let last = *slideshow.position.numbers(state).end();
+            format!("{current} / {last}")
+        })
+    };
+    view! {
+        <button
+            type="button"
+            aria-label="Back"
+            title="Back (PageUp)"
+            on:click=handler(Command::Back)
+        >
+            "←"
+        </button>
+        <span
+            class="slide-number"
+            title="Type a number and Enter to go to that slide"
+            prop:textContent=number
+        />
+        <button
+            type="button"
+            aria-label="Next"
+            title="Next (PageDown)"
+            on:click=handler(Command::Next)
+        >
+            "→"
+        </button>
+    }
+}
+
+/// The button Replay, and the speed between the buttons that change it.
+#[component]
+fn PlaybackControls(remote: Remote, run: impl Fn(Command) + Copy + 'static) -> impl IntoView {
+    let handler = move |command| move |_| run(command);
+    let lacks_run = move || !remote.has_run();
+    let speed = move || speed_label(remote.page.with(|state| SPEEDS[state.playback.speed()]));
+    view! {
+        <button
+            type="button"
+            title="Replay (R)"
+            disabled=lacks_run
+            on:click=handler(Command::Replay)
+        >
+            "Replay"
+        </button>
+        <button
+            type="button"
+            aria-label="Slower"
+            title="Slower ([)"
+            on:click=handler(Command::Slower)
+        >
+            "−"
+        </button>
+        <span class="slide-speed" role="status" aria-label="Speed" prop:textContent=speed />
+        <button
+            type="button"
+            aria-label="Faster"
+            title="Faster (])"
+            on:click=handler(Command::Faster)
+        >
+            "+"
+        </button>
     }
 }
 

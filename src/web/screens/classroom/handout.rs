@@ -19,7 +19,7 @@ use std::rc::Rc;
 /// text of 13 px becomes 8 pt.
 const ROOM: Room = Room { width: 420.0, height: 290.0 };
 
-/// A step, with what its run gives.
+/// A lesson's step, with the picture and the numbers that its simulation has produced.
 #[derive(Clone)]
 struct ComputedStep {
     entry: &'static Entry,
@@ -31,12 +31,8 @@ struct ComputedStep {
 fn compute_steps(page: PageContext, lesson: &'static Lesson) -> Vec<ComputedStep> {
     let compute = |((_, step), number)| {
         let entry = page.with_untracked(|state| state.entry_of(step))?;
-        Some(ComputedStep {
-            entry,
-            lesson,
-            step,
-            sheet: Rc::new(handout::sheet(entry, number, step, ROOM)),
-        })
+        let sheet = Rc::new(handout::sheet(entry, number, step, ROOM));
+        Some(ComputedStep { entry, lesson, step, sheet })
     };
     lesson.reading_order().into_iter().zip(1..).filter_map(compute).collect()
 }
@@ -46,26 +42,32 @@ fn compute_steps(page: PageContext, lesson: &'static Lesson) -> Vec<ComputedStep
 pub fn Handout() -> impl IntoView {
     let page = use_page();
     let meta = page.entry()?.meta;
-    let one = page.place().map(|place| place.lesson);
-    let lessons =
-        one.map_or_else(|| page.with_untracked(PageState::offered_lessons), |lesson| vec![lesson]);
-    let own = one.filter(|lesson| lesson.own.is_some());
-    browser::set_title(&format!(
-        "{}: handout · Moving Parts",
-        own.map_or(meta.title, |lesson| lesson.title)
-    ));
+    let named_lesson = page.place().map(|place| place.lesson);
+    let lessons = match named_lesson {
+        Some(lesson) => vec![lesson],
+        None => page.with_untracked(PageState::offered_lessons),
+    };
+    // A lesson is either built in, or a teacher's own.
+    let built_in = named_lesson.filter(|lesson| lesson.own.is_none());
+    let own = named_lesson.filter(|lesson| lesson.own.is_some());
+    let title = own.map_or(meta.title, |lesson| lesson.title);
+    browser::set_title(&format!("{title}: handout · Moving Parts"));
+
     let queue = ChartQueue::new();
     let with_answers = State::new(true);
     let steps: Vec<_> = lessons.iter().map(|lesson| compute_steps(page, lesson)).collect();
-    let asked: Vec<_> =
-        steps.iter().flatten().filter(|it| !it.step.prompt().is_empty()).cloned().collect();
+    let asks_something = |computed: &&ComputedStep| !computed.step.prompt().is_empty();
+    let asked: Vec<_> = steps.iter().flatten().filter(asks_something).cloned().collect();
     let has_answers = !asked.is_empty();
     let names_lesson = lessons.len() > 1;
+
+    let downloads = |lesson| view! { <SlideDownloads source=move || Source::Lesson(lesson) /> };
+    let paper_step = move |computed| view! { <PaperStep computed queue /> };
     let chapter = |(&lesson, steps): (&&'static Lesson, Vec<ComputedStep>)| {
         view! {
             <h2 class="paper-lesson">{if own.is_some() { "Steps" } else { lesson.title }}</h2>
             <Printed lesson text=lesson.opening />
-            {steps.into_iter().map(|computed| view! { <PaperStep computed queue /> }).collect_view()}
+            {steps.into_iter().map(paper_step).collect_view()}
         }
     };
     let answer = |computed| view! { <PaperAnswer computed queue names_lesson /> };
@@ -82,7 +84,7 @@ pub fn Handout() -> impl IntoView {
         <main class="paper" lang=language dir=language.and(Some("auto"))>
             <Notes />
             <PrintTools queue has_answers with_answers />
-            {one.filter(|_| own.is_none()).map(|lesson| view! { <SlideDownloads source=move || Source::Lesson(lesson) /> })}
+            {built_in.map(downloads)}
             <PaperHead meta own />
             {lessons.iter().zip(steps).map(chapter).collect_view()}
             {has_answers.then(answers)}
@@ -92,6 +94,7 @@ pub fn Handout() -> impl IntoView {
     })
 }
 
+/// The print button and the choice of whether to print the answers.
 #[component]
 fn PrintTools(queue: ChartQueue, has_answers: bool, with_answers: State<bool>) -> impl IntoView {
     let about = move || {
@@ -109,10 +112,21 @@ fn PrintTools(queue: ChartQueue, has_answers: bool, with_answers: State<bool>) -
         }
     };
     let choose = move |event| _ = with_answers.set(event_target_checked(&event));
-    let checkbox = || view! { <label class="tick"><input type="checkbox" checked on:change=choose />"With answers"</label> };
+    let checkbox = || {
+        view! {
+            <label class="tick">
+                <input type="checkbox" checked on:change=choose />"With answers"
+            </label>
+        }
+    };
     view! {
         <div class="paper-tools" lang="en">
-            <button type="button" class="primary" aria-disabled=move || queue.is_busy().then_some("true") on:click=print>
+            <button
+                type="button"
+                class="primary"
+                aria-disabled=move || queue.is_busy().then_some("true")
+                on:click=print
+            >
                 "Print, or save as PDF"
             </button>
             {has_answers.then(checkbox)}
@@ -125,6 +139,7 @@ fn PrintTools(queue: ChartQueue, has_answers: bool, with_answers: State<bool>) -
 #[component]
 fn PaperHead(meta: &'static Meta, own: Option<&'static Lesson>) -> impl IntoView {
     let code = address(use_page(), meta).and_then(|address| qr::encode(&address).ok());
+    // The three lines of the heading, from top to bottom.
     let [source, title, claim] = match own {
         Some(lesson) => [
             "Made with Moving Parts".into(),
@@ -156,23 +171,25 @@ fn PaperStep(computed: ComputedStep, queue: ChartQueue) -> impl IntoView {
         (None, Some(task)) => view! {
             <div class="predict">
                 {printed(&task.text)}
-                {means(entry, step).map(|means| view! { <p class="soft">{means}</p> })}
+                {task_options(entry, step).map(|options| view! { <p class="soft">{options}</p> })}
                 <p>"Your solution: ______________"</p>
             </div>
         }
         .into_any(),
         (None, None) => printed(step.text).into_any(),
     };
+    let attribution = || view! { <p class="soft">"A step by Moving Parts."</p> };
+    let picture = || view! { <Still scene=sheet.scene.clone() alt=sheet.describe.clone() /> };
     view! {
         <section class="paper-step">
             <div class="paper-words">
                 <h3>{format!("{}. {}", sheet.number, sheet.title)}</h3>
-                {(step.kind == StepKind::BuiltIn).then(|| view! { <p class="soft">"A step by Moving Parts."</p> })}
+                {(step.kind == StepKind::BuiltIn).then(attribution)}
                 {printed(step.lead)}
                 {body}
                 {sheet.fact.clone().map(|fact| view! { <p class="soft paper-facts">{fact}</p> })}
             </div>
-            {step.has_run().then(|| view! { <Still scene=sheet.scene.clone() alt=sheet.describe.clone() /> })}
+            {step.has_run().then(picture)}
             {step.prompt().is_empty().then(|| view! { <PaperCharts entry step queue /> })}
         </section>
     }
@@ -214,7 +231,7 @@ fn PaperAnswer(computed: ComputedStep, queue: ChartQueue, names_lesson: bool) ->
     }
 }
 
-/// A recap gives answers away, too.
+/// A lesson's closing sections. They give answers away, so they are hidden with the answers.
 #[component]
 fn Recap(lesson: &'static Lesson, with_answers: State<bool>) -> impl IntoView {
     let parts =
@@ -231,22 +248,21 @@ fn Recap(lesson: &'static Lesson, with_answers: State<bool>) -> impl IntoView {
 }
 
 /// What the reader may change to solve a task. On the screen, the controls show that.
-fn means(entry: &Entry, step: &Step) -> Option<String> {
+fn task_options(entry: &Entry, step: &Step) -> Option<String> {
     let player = handout::opened(entry, step);
     let in_words = |control: &Control| {
         let label = prose::plain(&control.label, &[]);
-        let with_values = |usual: &str, values: String| {
-            format!("{} ({values})", if label.is_empty() { usual } else { &label })
+        let with_values = |default_label: &str, values: String| {
+            let label = if label.is_empty() { default_label } else { &label };
+            format!("{label} ({values})")
         };
         Some(match control.input(player.schema()).ok()? {
             Input::Slider { index, spec } => {
                 with_values(spec.label, format!("now {}", spec.show(player.setting_value(index))))
             }
             Input::Choice { spec, options, .. } | Input::Toggle { spec, options, .. } => {
-                with_values(
-                    spec.label,
-                    options.into_iter().map(|(_, name)| name).collect::<Vec<_>>().join(" / "),
-                )
+                let names: Vec<_> = options.into_iter().map(|(_, name)| name).collect();
+                with_values(spec.label, names.join(" / "))
             }
             Input::Stops(stops) => with_values("", format!("now {}", stops.label(stops.own))),
             Input::SheetNumber { name } if label.is_empty() => name.into(),
@@ -254,8 +270,11 @@ fn means(entry: &Entry, step: &Step) -> Option<String> {
             Input::Handles => return None,
         })
     };
-    let all: Vec<_> = step.controls.iter().filter_map(in_words).collect();
-    (!all.is_empty()).then(|| format!("Your options: {}.", all.join("; ")))
+    let options: Vec<_> = step.controls.iter().filter_map(in_words).collect();
+    if options.is_empty() {
+        return None;
+    }
+    Some(format!("Your options: {}.", options.join("; ")))
 }
 
 /// The shortest address of the lesson, for readers who have to type it. A teacher's own lesson has
@@ -275,11 +294,11 @@ fn Sources(meta: &'static Meta) -> impl IntoView {
         .sources
         .iter()
         .map(|source| view! { <li>{format!("{}: {}", source.what, source.url)}</li> });
-    let way = address(use_page(), meta)
+    let how_to_open = address(use_page(), meta)
         .unwrap_or_else(|| format!("drop the lesson’s file on {}", browser::public_address()));
     view! {
         <footer class="paper-sources" lang="en">
-            <p><b>"To run this yourself: "</b> {way}</p>
+            <p><b>"To run this yourself: "</b> {how_to_open}</p>
             <ul>{lines.collect_view()}</ul>
         </footer>
     }

@@ -1,4 +1,5 @@
-//! A lesson in front of a class, and on paper.
+//! The screens for teaching a lesson to a class: the slides on the projector (`present`), a second
+//! window with the teacher's notes (`speaker`), and a printable handout (`handout`).
 
 mod bar;
 mod commands;

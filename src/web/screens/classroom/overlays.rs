@@ -14,8 +14,11 @@ use web_sys::Element;
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Overlay {
+    /// The list of keyboard shortcuts.
     Help,
+    /// A QR code for the current moment of the run.
     Code,
+    /// A dark screen.
     Blank,
 }
 
@@ -29,7 +32,9 @@ pub fn Overlays(open: State<Option<Overlay>>, bar: NodeRef<Div>) -> impl IntoVie
         view! {
             <div class=class role="dialog" aria-modal="true" aria-label=label>
                 {content}
-                <button type="button" class="primary" node_ref=close_button on:click=close>"Close"</button>
+                <button type="button" class="primary" node_ref=close_button on:click=close>
+                    "Close"
+                </button>
             </div>
         }
         .into_any()
@@ -64,22 +69,25 @@ pub fn Overlays(open: State<Option<Overlay>>, bar: NodeRef<Div>) -> impl IntoVie
 
 #[component]
 fn ShortcutList() -> impl IntoView {
+    let available = SHORTCUTS.iter().filter(|shortcut| shortcut.command.is_available());
     let row = |shortcut: &Shortcut| {
+        let keys = shortcut.labels.split(' ').map(|label| view! { <kbd>{label}</kbd> });
         view! {
-            <dt>{shortcut.labels.split(' ').map(|label| view! { <kbd>{label}</kbd> }).collect_view()}</dt>
+            <dt>{keys.collect_view()}</dt>
             <dd>{shortcut.help}</dd>
         }
     };
     view! {
         <h2>"Keyboard shortcuts"</h2>
         <dl class="keys">
-            {SHORTCUTS.iter().filter(|shortcut| shortcut.command.is_available()).map(row).collect_view()}
+            {available.map(row).collect_view()}
             <dt><kbd>"1"</kbd> <kbd>"2"</kbd> <kbd>"Enter"</kbd></dt>
             <dd>"go to the slide with this number"</dd>
         </dl>
     }
 }
 
+/// A QR code that opens the current moment of the run on a student's phone.
 #[component]
 fn MomentCode() -> impl IntoView {
     // With a teacher's own lesson in it, the link would be too long for a code. So it has only the
@@ -89,8 +97,10 @@ fn MomentCode() -> impl IntoView {
         link.lesson = None;
     }
     if !site::has_web_address() {
-        return view! { <p>"This page is a file, so a phone cannot open it. Give students the file instead."</p> }
-            .into_any();
+        return view! {
+            <p>"This page is a file, so a phone cannot open it. Give students the file instead."</p>
+        }
+        .into_any();
     }
     let address = browser::address(&link::write(&link));
     view! {
@@ -111,8 +121,10 @@ fn trap_focus(open: State<Option<Overlay>>, bar: NodeRef<Div>, close_button: Nod
         }
     };
     let cover = move || {
-        focused_before
-            .update_value(|before| _ = before.get_or_insert(document().active_element().into()));
+        // When one overlay replaces another, the element from before the first one is kept.
+        focused_before.update_value(|before| {
+            before.get_or_insert(document().active_element().into());
+        });
         set_inert(true);
         if let Some(button) = close_button.get_untracked() {
             let _ = button.focus();

@@ -1,4 +1,5 @@
-//! Texts, pictures and charts that stand still, for paper and for the teacher's window.
+//! Static versions of a lesson's text, pictures and charts, for the printed handout and for the
+//! window with the teacher's notes.
 
 use crate::markup::{self, Words, paper};
 use crate::web::dom::owned::Tasks;
@@ -14,16 +15,18 @@ use gloo_timers::future::TimeoutFuture;
 use leptos::prelude::*;
 
 /// The width of the text on paper, in CSS pixels.
-const PAPER: f32 = 690.0;
+const PAPER_WIDTH: f32 = 690.0;
 /// How long chart computation runs before it yields to the browser, in milliseconds.
 const SLICE_MS: f64 = 16.0;
 
-/// A lesson's text as it was written. Whatever its author wrote is escaped.
+/// A lesson's Markdown as HTML, with the values of `readouts` filled in. Whatever its author wrote
+/// is escaped.
 pub fn prose_html(text: &str, readouts: &[Readout]) -> String {
     Words { readouts, run: None }.blocks(text).written()
 }
 
-/// A lesson's text for paper. A teacher's own words are printed as they are.
+/// A lesson's text for printing. The text of a built-in lesson is adapted to paper, and that of a
+/// teacher's own lesson is printed as it is.
 #[component]
 pub fn Printed(
     lesson: &'static Lesson,
@@ -41,14 +44,23 @@ pub fn Printed(
     view! { <div class="prose" inner_html=html /> }
 }
 
-/// A picture on white.
+/// A scene as a static SVG image, in the light theme.
 #[component]
 pub fn Still(scene: Scene, #[prop(into)] alt: String) -> impl IntoView {
     let address = site::svg_address(&svg::svg(&scene, Theme::Light, &alt));
     let size = |length: f32| sim::decimal::fixed(f64::from(length), 0);
-    view! { <img class="paper-picture" src=address alt=alt width=size(scene.width) height=size(scene.height) /> }
+    view! {
+        <img
+            class="paper-picture"
+            src=address
+            alt=alt
+            width=size(scene.width)
+            height=size(scene.height)
+        />
+    }
 }
 
+/// The charts of one step that are still to be computed, and the signal that receives them.
 struct Job {
     plots: Plots,
     result: RwSignal<Vec<Chart>>,
@@ -73,10 +85,10 @@ impl ChartQueue {
         self.is_busy.get()
     }
 
+    /// The task starts after the page's components have been built, so all jobs are queued by then.
     async fn work(self) {
-        for Job { mut plots, result } in
-            self.jobs.try_update_value(std::mem::take).unwrap_or_default()
-        {
+        let jobs = self.jobs.try_update_value(std::mem::take).unwrap_or_default();
+        for Job { mut plots, result } in jobs {
             let mut begun = browser::now_ms();
             while plots.work() {
                 if browser::now_ms() - begun >= SLICE_MS {
@@ -100,7 +112,7 @@ pub fn PaperCharts(entry: &'static Entry, step: &'static Step, queue: ChartQueue
     }
     let charts = move || {
         let charts = result.get();
-        let width = PAPER / charts.len().max(1) as f32 - 10.0;
+        let width = PAPER_WIDTH / charts.len().max(1) as f32 - 10.0;
         charts.into_iter().map(|chart| view! { <PaperChart chart width /> }).collect_view()
     };
     view! { <div class="paper-charts">{charts}</div> }
@@ -108,10 +120,11 @@ pub fn PaperCharts(entry: &'static Entry, step: &'static Step, queue: ChartQueue
 
 #[component]
 fn PaperChart(chart: Chart, width: f32) -> impl IntoView {
+    let scene = chart::draw(&chart, width, chart::height(&chart), None);
     view! {
         <figure aria-label=chart.title.clone()>
             <p><b>{chart.title.clone()}</b> {format!(" {}", chart.note)}</p>
-            <Still scene=chart::draw(&chart, width, chart::height(&chart), None) alt=chart::describe(&chart) />
+            <Still scene alt=chart::describe(&chart) />
         </figure>
     }
 }

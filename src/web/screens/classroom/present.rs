@@ -1,6 +1,8 @@
-//! Presenting a lesson to a class: the keys of slide clickers, a dark screen, a clock, and a second
-//! window with the teacher's notes. The presentation sends its whole state to the notes and not
-//! single changes, so either window can be reloaded.
+//! The screen that the class sees during a presentation. It shows the current slide, and carries
+//! out the commands that come from keys, a clicker, the control bar, or the teacher's notes.
+//!
+//! The notes are in a second window (see `speaker.rs`), and the two windows exchange messages. Each
+//! message to the notes has the presentation's whole state, so either window can be reloaded.
 
 use super::bar::{Attention, Bar, Pointer};
 use super::commands::Command;
@@ -33,10 +35,12 @@ const TICK_MS: u32 = 500;
 /// How long a browser may take to leave full screen after a window has opened.
 const EXIT_MS: u32 = 2_000;
 
+/// The state of a presentation that lasts from slide to slide.
 #[derive(Clone, Copy)]
 struct Presenter {
     page: PageContext,
     remote: Remote,
+    /// Whether the control bar is shown.
     attention: Attention,
     overlay: State<Option<Overlay>>,
     typed_number: TypedNumber,
@@ -67,7 +71,8 @@ pub fn Projector() -> impl IntoView {
     presenter.follow_page();
     keep(Interval::new(TICK_MS, move || presenter.tick()));
     effect(move || presenter.send_state());
-    let bar = NodeRef::new();
+
+    // The slide is rebuilt only when this changes.
     let shown =
         Memo::new(move |_| remote.position().map(|position| (position.place, position.part)));
     let slide = move |shown: Option<(Place, Part)>| {
@@ -80,11 +85,19 @@ pub fn Projector() -> impl IntoView {
     let progress = move || {
         let Some(position) = remote.position() else { return String::new() };
         page.with_untracked(|state| {
-            format!("{}%", 100 * (position.index(state) + 1) / position.deck(state).len().max(1))
+            let slides_shown = position.index(state) + 1;
+            let slide_count = position.deck(state).len().max(1);
+            format!("{}%", 100 * slides_shown / slide_count)
         })
     };
+    let bar = NodeRef::new();
     view! {
-        <div class="projector" data-for-students=site::is_students_file() data-awake=move || attention.is_awake.get() style:font-size=text_size>
+        <div
+            class="projector"
+            data-for-students=site::is_students_file()
+            data-awake=move || attention.is_awake.get()
+            style:font-size=text_size
+        >
             <main tabindex="-1">
                 <div class="contents">
                     <Remount on=shown children=slide />
@@ -117,9 +130,10 @@ impl Presenter {
         }
     }
 
-    /// The browser's Back button can change the step, and the slide's speed depends on the moment.
+    /// Keeps the slideshow in step with the page.
     fn follow_page(self) {
         let Presenter { page, remote, .. } = self;
+        // The browser's Back button can change the step, or leave the lesson.
         effect(move || match (page.place(), remote.position()) {
             (Some(place), Some(position)) if place == position.place => {}
             (Some(_), _) => {
@@ -128,11 +142,14 @@ impl Presenter {
             }
             (None, _) => self.leave(),
         });
+
+        // The speed at which a slide plays depends on the run's time, so this subscribes to it.
         effect(move || {
             page.time();
-            if page.with(|state| {
+            let is_speed_outdated = page.with(|state| {
                 slide_speed(state).is_some_and(|speed| speed != state.playback.percent())
-            }) {
+            });
+            if is_speed_outdated {
                 page.update(set_slide_speed);
             }
         });
@@ -152,13 +169,15 @@ impl Presenter {
         self.typed_number.press(event, |number| self.jump_to_number(number));
         let Some(command) = Command::of_key(event) else { return };
         event.prevent_default();
-        let restores = self.restores_fullscreen.try_update_value(std::mem::take) == Some(true);
+        // Browsers enter full screen only in response to the user's input, such as this key.
+        let restores = take_flag(self.restores_fullscreen);
         if restores && !matches!(command, Command::Full | Command::Out | Command::Speaker) {
             browser::fullscreen(true);
         }
         if command == Command::Out {
             return self.escape();
         }
+        // The bar shows the speed, so it appears when that changes. Other keys hide it.
         if matches!(command, Command::Slower | Command::Faster) {
             self.attention.wake();
         } else {
@@ -174,9 +193,9 @@ impl Presenter {
 
     /// Accepts commands only from a same-origin window that this page opened (the teacher's notes).
     fn receive(self, event: &MessageEvent) {
-        if event.origin() != browser::origin()
-            || !event.source().is_some_and(|it| is_opened_by_us(&it))
-        {
+        let is_from_notes = event.origin() == browser::origin()
+            && event.source().is_some_and(|source| is_opened_by_us(&source));
+        if !is_from_notes {
             return;
         }
         let Some(name) = field(&event.data(), "speaker").as_string() else { return };
@@ -198,23 +217,27 @@ impl Presenter {
         listen(&document(), ev::fullscreenchange, move |_| {
             let is_full = browser::is_fullscreen();
             let has_left = was_full.replace(is_full) && !is_full;
-            if has_left && self.expects_exit.try_update_value(std::mem::take) != Some(true) {
+            if has_left && !take_flag(self.expects_exit) {
                 self.restores_fullscreen.set_value(true);
                 self.escape();
             }
         });
     }
 
-    /// Esc closes what is open, and only then ends the presentation.
+    /// Esc closes an open overlay, or else an open panel, or else ends the presentation.
     fn escape(self) {
-        if self.overlay.get_untracked().is_some() || !self.remote.panel.set(None) {
+        let has_overlay = self.overlay.get_untracked().is_some();
+        if !has_overlay && self.remote.panel.get_untracked().is_some() {
+            self.remote.panel.set(None);
+        } else {
             self.run(Command::Out);
         }
     }
 
-    /// A command closes the open overlay, and some then do nothing else.
+    /// Closes the open overlay, and executes the command unless closing was all that it meant.
     fn run(self, command: Command) {
         match (self.overlay.get_untracked(), command) {
+            // The teacher can open the notes while the class sees a dark screen.
             (Some(Overlay::Blank), Command::Speaker) => self.execute(command),
             (Some(Overlay::Blank), _)
             | (Some(Overlay::Code), Command::Code | Command::Out)
@@ -322,6 +345,11 @@ impl Presenter {
             }
         });
     }
+}
+
+/// Returns a flag's value, and clears the flag.
+fn take_flag(flag: StoredValue<bool>) -> bool {
+    flag.try_update_value(std::mem::take) == Some(true)
 }
 
 /// Whether this window has opened the window `source`.

@@ -1,4 +1,7 @@
-//! The handle through which components read and move a presentation's `Slideshow`.
+//! `Remote`, the handle through which components read and control a presentation's `Slideshow`.
+//!
+//! A “what if” is a change that the teacher makes to a slide's simulation, for example to answer a
+//! student's question. It can be undone by restoring the slide.
 
 use crate::state::slideshow::{Position, Slideshow};
 use crate::web::dom::owned::effect;
@@ -6,10 +9,12 @@ use crate::web::dom::signal::State;
 use crate::web::state::{PageContext, PageState, bookmark};
 use leptos::prelude::on_cleanup;
 
-/// What may stand beside a slide's picture.
+/// A panel beside a slide's picture.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Panel {
+    /// Actions and settings that change the run.
     WhatIf,
+    /// The step's explanation.
     Prose,
 }
 
@@ -28,7 +33,11 @@ impl Remote {
         if let Some(position) = before_reload {
             remote.update(|slideshow, state| slideshow.show(state, position));
         }
-        effect(move || remote.position().map_or((), |position| bookmark::save(page, position)));
+        effect(move || {
+            if let Some(position) = remote.position() {
+                bookmark::save(page, position);
+            }
+        });
         on_cleanup(bookmark::forget);
         remote
     }
@@ -66,13 +75,15 @@ impl Remote {
         self.position().and_then(Position::step).is_some_and(|step| step.has_run())
     }
 
-    /// Whether the slide is not as it was written: it has the panel, or a changed run.
+    /// Whether the “what if” panel is open, or the slide's run has been changed.
     pub fn is_in_what_if(self) -> bool {
         self.panel.get() == Some(Panel::WhatIf) || self.with(Slideshow::is_what_if)
     }
 
     pub fn close_what_if(self) {
-        self.panel.set(self.panel.get_untracked().filter(|panel| *panel != Panel::WhatIf));
+        if self.panel.get_untracked() == Some(Panel::WhatIf) {
+            self.panel.set(None);
+        }
     }
 
     pub fn jump_to_number(self, number: usize) {
@@ -84,6 +95,7 @@ impl Remote {
         });
     }
 
+    /// Undoes a “what if”.
     pub fn restore(self) {
         self.close_what_if();
         self.update(Slideshow::restore);

@@ -1,10 +1,14 @@
-//! A slide on the projector: its title, its picture or text, and its question.
+//! One slide on the projector. From top to bottom: its title; its picture or text, with an optional
+//! panel beside it; and under a picture, a question with its options or a line about the run.
+//!
+//! A “what if” is a change that the teacher has made to the slide's run (see `what_if.rs`).
 
 use super::remote::{Panel, Remote};
 use super::what_if::{WhatIfPanel, act_on_click};
 use crate::markup::{self, Words};
 use crate::slides::{self, Kind, Part, Slide};
 use crate::state::slideshow::Slideshow;
+use crate::web::dom::bind::Bound;
 use crate::web::dom::observers::on_resize;
 use crate::web::dom::owned::Timer;
 use crate::web::dom::remount::Remount;
@@ -24,12 +28,14 @@ use explainer::{Picture, Step};
 use leptos::html::Div;
 use leptos::prelude::*;
 
-/// The sizes that a text slide tries until its text fits, because a remote cannot scroll.
+/// The sizes that a text slide tries until its text fits, because a clicker cannot scroll.
 const TEXT_SCALES: [&str; 6] = ["1", "0.88", "0.76", "0.66", "0.58", "0.5"];
 
 /// A question with more letters gets a smaller font, which leaves more room for the picture.
 const LONG_PROMPT_LETTERS: usize = 150;
 
+/// `place` is the lesson and its current step. `part` says which slide of that lesson to show: its
+/// opening, a step, or a recap.
 #[component]
 pub fn SlideView(remote: Remote, place: Place, part: Part) -> impl IntoView {
     let step = place.get()?;
@@ -52,8 +58,8 @@ pub fn SlideView(remote: Remote, place: Place, part: Part) -> impl IntoView {
         _ => ().into_any(),
     };
     let title = slide.title;
-    let subtitle =
-        (slide.kind == Kind::Title && !slide.text.is_empty()).then(|| prose_of(&slide.text));
+    let has_subtitle = slide.kind == Kind::Title && !slide.text.is_empty();
+    let subtitle = has_subtitle.then(|| prose_of(&slide.text));
     let (kind, body, foot) = match slide.kind {
         Kind::Title => ("title", ().into_any(), None),
         Kind::Text => ("text", view! { <FittedText text=slide.text /> }.into_any(), None),
@@ -83,6 +89,7 @@ pub fn SlideView(remote: Remote, place: Place, part: Part) -> impl IntoView {
     })
 }
 
+/// Text that shrinks until it fits on the slide.
 #[component]
 fn FittedText(text: String) -> impl IntoView {
     let room = NodeRef::<Div>::new();
@@ -102,8 +109,9 @@ fn FittedText(text: String) -> impl IntoView {
 }
 
 fn prose_of(markdown: &str) -> AnyView {
-    about_run(&[], &|words: Words| markup::div("prose").child(words.blocks(markdown)), &|_| ())
-        .into_any()
+    let render = |words: Words| markup::div("prose").child(words.blocks(markdown));
+    let bind_nothing = |_: &Bound| ();
+    about_run(&[], &render, &bind_nothing).into_any()
 }
 
 /// The step's picture, and its charts once they give no answer away.
@@ -115,12 +123,13 @@ fn Pictures(remote: Remote, step: &'static Step) -> impl IntoView {
     on_resize(room, move |_, height| _ = room_height.set(height as f32));
     let kind = if step.picture == Picture::Diagram { PaneKind::Diagram } else { PaneKind::Stage };
     let pane = page.pane(Side::First, kind);
-    // A dense picture may need more height than it was given.
+    // A dense picture may need more height than it was given. It is then scaled down.
     let scale = move || {
-        let height = pane
-            .with_scene(|_, scene| scene.height)
-            .filter(|height| *height > room_height.get() + 1.0);
-        sim::decimal::fixed(height.map_or(1.0, |height| f64::from(room_height.get() / height)), 3)
+        let scale = match pane.with_scene(|_, scene| scene.height) {
+            Some(height) if height > room_height.get() + 1.0 => room_height.get() / height,
+            _ => 1.0,
+        };
+        sim::decimal::fixed(f64::from(scale), 3)
     };
     act_on_click(remote, room, pane);
     // The charts are computed while the class is still guessing.
@@ -144,8 +153,8 @@ fn Pictures(remote: Remote, step: &'static Step) -> impl IntoView {
     }
 }
 
-/// What stands under the picture. Without a line of its own, a slide says what happens, or shows
-/// its key number.
+/// The area under the picture: the slide's question, with its options and answer. A slide without a
+/// question has a caption there, or the step's key number if the picture has its own annotation.
 #[component]
 fn Foot(remote: Remote, step: &'static Step, slide: Slide) -> impl IntoView {
     let page = remote.page;
@@ -164,15 +173,29 @@ fn Foot(remote: Remote, step: &'static Step, slide: Slide) -> impl IntoView {
         let sign = move || if is_right() { '✓' } else { slides::letter(index) }.to_string();
         view! { <li class:right=is_right><b prop:textContent=sign /> <span>{label}</span></li> }
     };
+    let options = slide.options.into_iter().enumerate().map(option);
+    let announcement = move || if is_revealed.get() { verdict.clone() } else { String::new() };
     let answer = (!slide.answer.is_empty())
         .then(|| view! { <li class="right answer"><b>"✓"</b> <span>{slide.answer}</span></li> });
-    // The question takes two lines if that leaves room for the options beside it.
+    // The style sheet uses the length to break the question into two lines, if that leaves room for
+    // the options beside it.
     let letters = slide.prompt.chars().count();
     view! {
-        <div class="slide-foot" lang=language dir=language.and(Some("auto")) data-revealed=move || is_revealed.get()>
-            <p class="prompt" class:long={letters > LONG_PROMPT_LETTERS} style=("--letters", letters.to_string())>{keep_formulas(&slide.prompt)}</p>
-            <ul class="bare options">{slide.options.into_iter().enumerate().map(option).collect_view()} {answer}</ul>
-            <p class="heard" role="status" prop:textContent=move || if is_revealed.get() { verdict.clone() } else { String::new() } />
+        <div
+            class="slide-foot"
+            lang=language
+            dir=language.and(Some("auto"))
+            data-revealed=move || is_revealed.get()
+        >
+            <p
+                class="prompt"
+                class:long={letters > LONG_PROMPT_LETTERS}
+                style=("--letters", letters.to_string())
+            >
+                {keep_formulas(&slide.prompt)}
+            </p>
+            <ul class="bare options">{options.collect_view()} {answer}</ul>
+            <p class="heard" role="status" prop:textContent=announcement />
         </div>
     }
     .into_any()
@@ -184,8 +207,8 @@ fn Foot(remote: Remote, step: &'static Step, slide: Slide) -> impl IntoView {
 fn LiveFact(step: &'static Step) -> impl IntoView {
     let shown = use_page().memo(move |state| {
         let found = evidence(state.run(), step, &[])?;
-        Some(if state.is_at_end_of_step() { found } else { found.pending() })
-            .filter(slides::has_value)
+        let current = if state.is_at_end_of_step() { found } else { found.pending() };
+        slides::has_value(&current).then_some(current)
     });
     let content = |evidence| match evidence {
         Some(Evidence::Readout(readout)) => view! { <ReadoutFact readout /> }.into_any(),
@@ -199,21 +222,22 @@ fn LiveFact(step: &'static Step) -> impl IntoView {
     }
 }
 
-/// The step's whole text, for a student who reads alone. The explanation waits for the answer.
+/// The step's whole text, for a student who reads alone. If the step asks a question, only that is
+/// shown until the answer has been revealed.
 #[component]
 fn StepProse(remote: Remote, step: &'static Step) -> impl IntoView {
     let readouts = move || remote.page.with_untracked(PageState::outcome);
-    let is_told =
+    let is_explained =
         Memo::new(move |_| step.prompt().is_empty() || remote.with(Slideshow::is_revealed));
-    let text = move |is_told| {
-        let text = if is_told { step.text } else { step.prompt() };
+    let text = move |is_explained| {
+        let text = if is_explained { step.text } else { step.prompt() };
         view! { <Prose text readouts=readouts() /> }
     };
     view! {
         <aside class="slide-panel slide-prose" aria-label="The step’s text" tabindex="0">
             <Prose text=step.lead readouts=readouts() />
             <div class="contents">
-                <Remount on=is_told children=text />
+                <Remount on=is_explained children=text />
             </div>
         </aside>
     }
@@ -221,5 +245,9 @@ fn StepProse(remote: Remote, step: &'static Step) -> impl IntoView {
 
 #[component]
 fn PlainProse(text: &'static str) -> impl IntoView {
-    view! { <aside class="slide-panel slide-prose" aria-label="The lesson’s text" tabindex="0"><Prose text /></aside> }
+    view! {
+        <aside class="slide-panel slide-prose" aria-label="The lesson’s text" tabindex="0">
+            <Prose text />
+        </aside>
+    }
 }

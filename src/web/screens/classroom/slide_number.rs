@@ -22,19 +22,15 @@ impl TypedNumber {
         TypedNumber { digits: State::new(String::new()), timer: Timer::new() }
     }
 
-    /// Takes a key that belongs to a number, and prevents its default action. Any other key ends
-    /// the number.
+    /// Handles digits, Backspace, Escape, and Enter, which calls `jump` with the number. Any other
+    /// key discards the number, and keeps its usual effect.
     pub fn press(self, event: &KeyboardEvent, jump: impl FnOnce(usize)) {
         // A browser's autofill sends `keydown` without a key.
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         let key = event.key();
-        // Some keyboards need Shift for digits.
-        if key == "Shift"
-            || event.ctrl_key()
-            || event.alt_key()
-            || event.meta_key()
-            || browser::is_typing()
-        {
+        let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
+        // Some keyboards need Shift for digits, so pressing it must not discard the number.
+        if key == "Shift" || has_modifier || browser::is_typing() {
             return;
         }
         let mut digits = self.digits.get_untracked();
@@ -45,7 +41,11 @@ impl TypedNumber {
 
         self.digits.set(String::new());
         match key.as_str() {
-            "Enter" => digits.parse().map_or((), jump),
+            "Enter" => {
+                if let Ok(number) = digits.parse() {
+                    jump(number);
+                }
+            }
             "Escape" => {}
             "Backspace" => {
                 digits.pop();

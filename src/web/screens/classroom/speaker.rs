@@ -1,4 +1,8 @@
-//! The teacher's window: the slide's notes and prose, the answer, the next slide and the clock.
+//! The teacher's second window during a presentation. It shows the current slide's notes, text and
+//! answer, a preview of the next slide, and a clock.
+//!
+//! The presentation (`present.rs`) has opened this window and posts its state to it. This window
+//! posts back the names of commands.
 
 use super::bar::Clock;
 use super::commands::Command;
@@ -32,6 +36,7 @@ const TICK_MS: u32 = 1_000;
 #[derive(Clone, Copy)]
 struct Report {
     position: State<Option<Position>>,
+    /// What the “next” command will do, as the label of its button.
     next_label: State<String>,
     is_blank: State<bool>,
     seconds: State<u64>,
@@ -43,10 +48,10 @@ struct Report {
 pub fn SpeakerScreen() -> impl IntoView {
     let page = use_page();
     browser::set_title("Notes · Moving Parts");
+    let first_position =
+        page.place().map(|place| Position::start_of(place.lesson, Part::Step(place.step)));
     let report = Report {
-        position: State::new(
-            page.place().map(|place| Position::start_of(place.lesson, Part::Step(place.step))),
-        ),
+        position: State::new(first_position),
         next_label: State::new("…".into()),
         is_blank: State::new(false),
         seconds: State::new(0),
@@ -92,18 +97,25 @@ pub fn SpeakerScreen() -> impl IntoView {
 
 #[component]
 fn SpeakerBar(report: Report, time: State<String>) -> impl IntoView {
-    let give = |command: Command| move |_| send(command.name());
+    let handler = |command: Command| move |_| send(command.name());
     let next_label = move || report.next_label.get();
     let is_blank = move || report.is_blank.get().to_string();
     view! {
         <div class="speaker-bar" role="region" aria-label="Control the presentation">
-            <button type="button" on:click=give(Command::Back)>"← Back"</button>
-            <button type="button" class="primary" prop:textContent=next_label on:click=give(Command::Next) />
-            <button type="button" on:click=give(Command::Replay)>"Replay"</button>
-            <button type="button" on:click=give(Command::Slower)>"Slower"</button>
-            <button type="button" on:click=give(Command::Faster)>"Faster"</button>
-            <button type="button" aria-pressed=is_blank on:click=give(Command::Blank)>"Dark screen"</button>
-            <button type="button" on:click=give(Command::Clock)>"Set clock to zero"</button>
+            <button type="button" on:click=handler(Command::Back)>"← Back"</button>
+            <button
+                type="button"
+                class="primary"
+                prop:textContent=next_label
+                on:click=handler(Command::Next)
+            />
+            <button type="button" on:click=handler(Command::Replay)>"Replay"</button>
+            <button type="button" on:click=handler(Command::Slower)>"Slower"</button>
+            <button type="button" on:click=handler(Command::Faster)>"Faster"</button>
+            <button type="button" aria-pressed=is_blank on:click=handler(Command::Blank)>
+                "Dark screen"
+            </button>
+            <button type="button" on:click=handler(Command::Clock)>"Set clock to zero"</button>
             <Clock seconds=report.seconds />
             <span class="clock soft" aria-label="Time of day" prop:textContent=move || time.get() />
         </div>
@@ -138,8 +150,8 @@ fn connect(page: PageContext, report: Report, typed_number: TypedNumber) {
     keep(Interval::new(HELLO_MS, || send(HELLO)));
     listen(&window(), ev::keydown, move |event| {
         typed_number.press(&event, |number| send(&format!("{GO_TO}{number}")));
-        if let Some(command) =
-            Command::of_key(&event).filter(|it| !matches!(it, Command::Speaker | Command::Full))
+        if let Some(command) = Command::of_key(&event)
+            && !matches!(command, Command::Speaker | Command::Full)
         {
             event.prevent_default();
             send(command.name());
@@ -147,9 +159,9 @@ fn connect(page: PageContext, report: Report, typed_number: TypedNumber) {
     });
 }
 
+/// Reads a message that `Presenter::send_state` has posted.
 fn receive(page: PageContext, report: Report, data: &JsValue) {
-    let number =
-        |name: &str| field(data, name).as_f64().filter(|it| *it >= 0.0).map(|it| it as usize);
+    let number = |name: &str| field(data, name).as_f64().filter(|n| *n >= 0.0).map(|n| n as usize);
     let lesson =
         page.with_untracked(|state| state.lesson_named(&field(data, "lesson").as_string()?));
     let (Some(lesson), Some(step)) = (lesson, number("step")) else { return };
@@ -185,14 +197,18 @@ fn SlideNotes(position: Position) -> impl IntoView {
     let texts = match position.step() {
         Some(step) => view! { <StepNotes step slide /> }.into_any(),
         None if position.part == Part::Opening => prose(lesson.opening).into_any(),
-        None => (prose(&slide.text), (!lesson.recap.is_empty()).then(|| prose(lesson.in_practice)))
-            .into_any(),
+        // A closing slide. Without a recap, the slide's own text is the section “in practice”.
+        None => {
+            let in_practice = (!lesson.recap.is_empty()).then(|| prose(lesson.in_practice));
+            (prose(&slide.text), in_practice).into_any()
+        }
     };
+    let byline = byline_of_slide(lesson, position.step());
     Some(view! {
         <section>
             <p class="where">{format!("{} · slide {number} of {last}", lesson.title)}</p>
             <h1>{title}</h1>
-            {byline_of_slide(lesson, position.step()).map(|byline| view! { <p class="where">{byline}</p> })}
+            {byline.map(|byline| view! { <p class="where">{byline}</p> })}
             {texts}
         </section>
     })
@@ -200,11 +216,15 @@ fn SlideNotes(position: Position) -> impl IntoView {
 
 #[component]
 fn StepNotes(step: &'static Step, slide: Slide) -> impl IntoView {
-    let entry = use_page().with_untracked(|state| state.entry_of(step)).filter(|_| step.has_run());
-    let readouts =
-        entry.map(|entry| handout::explained(entry, step).readouts()).unwrap_or_default();
+    // The texts may quote numbers from the step's run.
+    let readouts = match use_page().with_untracked(|state| state.entry_of(step)) {
+        Some(entry) if step.has_run() => handout::explained(entry, step).readouts(),
+        _ => Vec::new(),
+    };
     let html = |text| prose_html(text, &readouts);
+
     let notes = &step.metadata.notes;
+    let show_notes = || view! { <div class="prose speaker-notes" inner_html=html(notes) /> };
     let question = slide.asks.then(|| {
         view! {
             <div class="predict">
@@ -214,7 +234,7 @@ fn StepNotes(step: &'static Step, slide: Slide) -> impl IntoView {
         }
     });
     view! {
-        {(!notes.is_empty()).then(|| view! { <div class="prose speaker-notes" inner_html=html(notes) /> })}
+        {(!notes.is_empty()).then(show_notes)}
         <div class="prose" inner_html=html(step.lead) />
         {question}
         <div class="prose" inner_html=html(step.text) />
@@ -230,7 +250,8 @@ fn NextSlide(position: Position) -> impl IntoView {
     let title = slide.as_ref().map_or("The end", |slide| slide.title);
     let picture = || {
         let step = next?.step()?;
-        let scene = slides::asked_scene(page.with_untracked(|state| state.entry_of(step))?, step);
+        let entry = page.with_untracked(|state| state.entry_of(step))?;
+        let scene = slides::asked_scene(entry, step);
         Some(view! { <Still scene alt=title /> })
     };
     let preview = |slide: Slide| match slide.kind {

@@ -1,4 +1,5 @@
-//! The parts of a figure that its author may ask for. A plain figure loads none of them.
+//! The optional parts of an embedded figure, which its author can ask for in the URL. They are in
+//! two separate modules, and a plain figure downloads neither.
 
 use crate::web::dom::frame;
 use crate::web::loading::{Lazy, LoadingPart, topics};
@@ -20,6 +21,7 @@ pub enum Part {
     /// The list of lessons.
     Lessons,
     Actions,
+    /// A compact row of the main readouts.
     Strip,
     Readouts,
     Settings,
@@ -29,11 +31,16 @@ pub enum Part {
 type Build = fn(Part) -> AnyView;
 
 impl Part {
-    /// One part of each module that the first view of a link needs.
+    /// The parts to load before a link's first view. One part is enough for each module.
     pub fn needed_by(link: &Link) -> Vec<Part> {
-        let panels = topics::figure_needs_panels(frame::show(), link).then_some(Part::Settings);
-        let lesson = (link.lesson.is_some() && frame::shows(Show::LESSON)).then_some(Part::Lesson);
-        panels.into_iter().chain(lesson).collect()
+        let mut parts = Vec::new();
+        if topics::figure_needs_panels(frame::show(), link) {
+            parts.push(Part::Settings);
+        }
+        if link.lesson.is_some() && frame::shows(Show::LESSON) {
+            parts.push(Part::Lesson);
+        }
+        parts
     }
 
     pub fn load(self) -> LoadingPart<Build> {

@@ -1,5 +1,8 @@
-//! An author's own figure: the picture, a play button, their controls, their readouts and their
-//! caption.
+//! An embedded figure that an author has put together in the figure editor. From top to bottom, it
+//! shows the picture, a play button with the author's controls, the readouts and chart that the
+//! author has chosen, and a caption.
+//!
+//! The link describes all of that. The figure is run as a lesson's `Step` that is made from it.
 
 use crate::markup::{self, prompts, top_bar};
 use crate::state::readouts::{AuthorsResult, ShownResult};
@@ -30,6 +33,7 @@ pub fn OwnFigure() -> impl IntoView {
     let link = page.link();
     let (figure, mut mistakes) = Figure::read(&link);
     let step = page.try_update(|state| {
+        // Steps are `'static`, like those of the built-in lessons.
         let step = &*Box::leak(Box::new(figure.step(state.run())));
         mistakes.extend(figure.mistakes(state.run()));
         state.messages.extend(mistakes);
@@ -37,6 +41,7 @@ pub fn OwnFigure() -> impl IntoView {
         step
     })?;
     keys::follow_window(page);
+    // The time at which the figure is first shown.
     let opening = if figure.opens == Opens::Start {
         0
     } else {
@@ -47,8 +52,8 @@ pub fn OwnFigure() -> impl IntoView {
 
     let main = NodeRef::<html::Main>::new();
     let card = NodeRef::new();
-    let name = if figure.caption.is_empty() { page.entry()?.meta.title } else { &figure.caption }
-        .to_string();
+    let name = if figure.caption.is_empty() { page.entry()?.meta.title } else { &figure.caption };
+    let name = name.to_string();
     let fit = if frame::fit() { Fit::Place } else { Fit::Width };
     let is_alone = host::window().is_none() && !frame::fit();
     let view = view! {
@@ -80,39 +85,46 @@ pub fn OwnFigure() -> impl IntoView {
     Some(view)
 }
 
-/// The numbers that follow the picture.
+/// The numbers that the author has chosen. Each shows its name, its current value and unit, and its
+/// value at the end of the run.
 #[component]
 fn Readouts(results: Vec<AuthorsResult>) -> impl IntoView {
     if results.is_empty() {
         return None;
     }
     let page = use_page();
-    let names: Vec<_> = results.iter().map(|it| capitalised(&it.at_rest.name)).collect();
-    let all = page.memo(move |state| state.shown_results(&results));
+    let names: Vec<_> = results.iter().map(|result| capitalised(&result.at_rest.name)).collect();
+    let current = page.memo(move |state| state.shown_results(&results));
     let readout = |(index, name): (usize, String)| {
-        let shown = Memo::new(move |_| all.with(|all| all.get(index).cloned().unwrap_or_default()));
+        let shown = Memo::new(move |_| {
+            current.with(|results| results.get(index).cloned().unwrap_or_default())
+        });
         view! {
             <p aria-atomic="true">
                 <small>{name}</small>
                 <span prop:textContent=move || before_arrow(&shown.get().now) />
                 <b prop:textContent=move || shown.get().now.value />
-                <small prop:textContent=move || [" ", shown.get().now.unit].concat() />
+                <small prop:textContent=move || format!(" {}", shown.get().now.unit) />
                 <small class="own-figure-final" prop:textContent=move || final_words(shown.get()) />
             </p>
         }
     };
+    // During playback the numbers change too often to be read aloud.
+    let aria_live = move || if page.is_playing() { "off" } else { "polite" };
     Some(view! {
-        <div class="own-figure-readouts" aria-live=move || if page.is_playing() { "off" } else { "polite" }>
+        <div class="own-figure-readouts" aria-live=aria_live>
             {names.into_iter().enumerate().map(readout).collect_view()}
         </div>
     })
 }
 
+/// The text `12 → ` for a reading that is compared with an earlier value of 12; else nothing.
 fn before_arrow(reading: &Reading) -> String {
     reading.before.as_ref().map_or(String::new(), |before| format!("{before} → "))
 }
 
-/// Leaves out a unit that stands in the line above, so that the words fit a phone.
+/// The text “in the end …”, with a readout's final value. The unit is left out if it is that of the
+/// current value, so that the text fits a phone.
 fn final_words(ShownResult { now, at_end }: ShownResult) -> String {
     let Some(at_end) = at_end else { return String::new() };
     let unit = if at_end.unit == now.unit { "" } else { at_end.unit };
@@ -140,8 +152,8 @@ fn FigureBar(step: &'static Step) -> impl IntoView {
 fn ResetButton(opening: Micros, card: NodeRef<html::Figure>) -> impl IntoView {
     let page = use_page();
     let first_control = move || {
-        Bound::from(web_sys::Element::from(card.get_untracked()?))
-            .try_find(".figure-bar :is(button, input, select)")
+        let card = web_sys::Element::from(card.get_untracked()?);
+        Bound::from(card).try_find(".figure-bar :is(button, input, select)")
     };
     markup(prompts::reset_button(), |button| {
         transport::bind_reset_button(button, page, first_control);
@@ -149,21 +161,23 @@ fn ResetButton(opening: Micros, card: NodeRef<html::Figure>) -> impl IntoView {
     })
 }
 
-/// Says when a reader's setting does not act as its control shows. The author has seen the caveats
-/// of their own run.
+/// Warns when a setting that the reader has changed does not have the effect that its control
+/// suggests. The warnings of the original run are left out, because the author has seen those.
 #[component]
 fn Caveats() -> impl IntoView {
     let page = use_page();
-    let authors = page.with_untracked(|state| state.run().caveats());
+    let original = page.with_untracked(|state| state.run().caveats());
     let text = page.memo(move |state| {
-        let mut all = state.run().caveats();
-        all.retain(|caveat| !authors.contains(caveat));
-        all.join(" ")
+        let mut caveats = state.run().caveats();
+        caveats.retain(|caveat| !original.contains(caveat));
+        caveats.join(" ")
     });
-    view! { <p class="own-figure-caveats" aria-live="polite" prop:textContent=move || text.get() /> }
+    view! {
+        <p class="own-figure-caveats" aria-live="polite" prop:textContent=move || text.get() />
+    }
 }
 
-/// Leads to the run as its author has made it, where Share can edit the figure.
+/// A link that opens the author's run on the full site, whose Share dialog can edit the figure.
 #[component]
 fn Credit(fragment: String) -> impl IntoView {
     view! {

@@ -1,4 +1,5 @@
-//! A student's answers to homework, which the browser keeps until they are saved as a file.
+//! A student's answers to homework. The browser stores them while the student works, and the
+//! student finally saves them as a file to hand in, a `HandIn`.
 
 use super::save;
 use crate::exam::hand_in::{ENDING, HandIn, Reply};
@@ -16,36 +17,36 @@ use std::sync::Arc;
 const NOT_SAVED: &str =
     "Not saved yet: an answer is unclear. Choose what you mean, correct it, or delete it.";
 
-/// A teacher's own exercise may fail with one student's numbers. That student can still answer the
-/// others.
+/// A question with one student's random numbers, or the reason why there is none. A teacher's own
+/// exercise may fail with some numbers, and the student can then still answer the other questions.
 pub type Drawn = Result<Arc<Question>, String>;
 
-/// The stored answers to those questions that are still the same.
+/// One reply for each question. A stored answer is kept if its question is still the same.
 fn resumed(exam: &Exam, name: Name, questions: &[Drawn]) -> HandIn {
     let earlier = stored(&exam.code(), &name).unwrap_or_default();
     let reply = |(index, drawn): (usize, &Drawn)| {
         let Ok(Question { exercise, entry, variant }) = drawn.as_deref() else {
             return Reply { question: "failed".into(), answer: None };
         };
-        let same = earlier
-            .replies
-            .get(index)
-            .filter(|reply| question_id::matches(&reply.question, exercise, variant));
-        let answered = same.filter(|reply| reply.answer.is_some()).cloned();
-        answered.unwrap_or_else(|| Reply {
-            question: question_id::of(exercise, entry.meta, variant),
-            answer: None,
-        })
+        if let Some(stored) = earlier.replies.get(index)
+            && question_id::matches(&stored.question, exercise, variant)
+            && stored.answer.is_some()
+        {
+            return stored.clone();
+        }
+        Reply { question: question_id::of(exercise, entry.meta, variant), answer: None }
     };
     let replies = questions.iter().enumerate().map(reply).collect();
     HandIn { name, homework: exam.homework(), saved_s: earlier.saved_s, replies }
 }
 
+/// A student's homework in progress.
 #[derive(Clone, Copy)]
 pub struct Work {
     pub hand_in: State<HandIn>,
+    /// Whether the browser has stored the latest answers.
     pub is_kept: State<bool>,
-    /// What has become of the file; empty until it is saved.
+    /// The message below the save button; empty until that is pressed.
     pub status: State<String>,
 }
 
@@ -61,10 +62,10 @@ impl Work {
 
     pub fn answer(self, index: usize, answer: Option<Answer>) {
         let mut hand_in = HandIn { saved_s: browser::clock_s(), ..self.hand_in.get_untracked() };
-        let Some(reply) = hand_in.replies.get_mut(index).filter(|reply| reply.answer != answer)
-        else {
+        let Some(reply) = hand_in.replies.get_mut(index) else { return };
+        if reply.answer == answer {
             return;
-        };
+        }
         reply.answer = answer;
         self.is_kept.set(store(&with_answers_of_other_tabs(&hand_in, index)));
         self.hand_in.set(hand_in);
@@ -73,6 +74,7 @@ impl Work {
         }
     }
 
+    /// Saves the file to hand in. If a typed answer is unclear, this moves the focus there instead.
     pub fn save(self, title: &str) {
         if let Some(unsettled) = body().try_find(UNSETTLED) {
             self.status.set(NOT_SAVED.into());
@@ -87,7 +89,8 @@ impl Work {
     }
 }
 
-/// What to store after one answer has changed.
+/// What to store after the answer at the index `changed` has changed. For all other questions a
+/// stored answer wins, because the student may have given it in another tab.
 fn with_answers_of_other_tabs(hand_in: &HandIn, changed: usize) -> HandIn {
     let mut merged = hand_in.clone();
     let kept = stored(&hand_in.code(), &hand_in.name).unwrap_or_default();

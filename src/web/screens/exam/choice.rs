@@ -1,7 +1,7 @@
 //! The page on which a teacher chooses an exam's exercises.
 
 use super::Head;
-use super::ways::ExamCard;
+use super::card::ExamCard;
 use crate::exam::{Exam, Page, minutes_for};
 use crate::markup::address::topic_thumbnail;
 use crate::web::dom::browser;
@@ -17,15 +17,17 @@ use practice::Exercise;
 use practice::url::{self, PRACTICE};
 
 #[component]
-pub fn ChoicePage(exam: Exam, ours: &'static [Exercise]) -> impl IntoView {
+pub fn ChoicePage(exam: Exam, built_in: &'static [Exercise]) -> impl IntoView {
+    // Only built-in exercises have an id.
     let own: Vec<_> =
         exam.exercises.iter().filter(|exercise| exercise.id().is_none()).cloned().collect();
     let exam = State::new(exam);
     effect(move || browser::replace_fragment(&exam.get().fragment(Page::Choice)));
-    let by_topic = ours.chunk_by(|one, next| one.topic == next.topic);
+    let by_topic = built_in.chunk_by(|exercise, next| exercise.topic == next.topic);
     let mut groups: Vec<_> =
         by_topic.map(|exercises| view! { <TopicGroup exam exercises /> }.into_any()).collect();
-    // An exercise that was just dropped has to be in sight.
+    // The teacher's own exercises come first if there are any, so that a file that was just dropped
+    // on the page is in sight.
     let own_index = if own.is_empty() { groups.len() } else { 0 };
     groups.insert(own_index, view! { <OwnGroup exam exercises=own /> }.into_any());
     let card_heading = NodeRef::new();
@@ -46,7 +48,7 @@ pub fn ChoicePage(exam: Exam, ours: &'static [Exercise]) -> impl IntoView {
     }
 }
 
-/// On a phone, the card comes after the long list.
+/// A button that jumps to the exam's card. On a phone, that card is below the long list.
 #[component]
 fn Shortcut(exam: State<Exam>, card_heading: NodeRef<html::H2>) -> impl IntoView {
     let size = Memo::new(move |_| exam.get().size());
@@ -94,7 +96,9 @@ fn OwnGroup(exam: State<Exam>, exercises: Vec<Exercise>) -> impl IntoView {
             <div>
                 <h2>"Your own"</h2>
                 <ExerciseList exam exercises />
-                <small>"An exercise is a short Markdown file. Drop yours here, and it joins the exam."</small>
+                <small>
+                    "An exercise is a short Markdown file. Drop yours here, and it joins the exam."
+                </small>
             </div>
         </section>
     }
@@ -130,6 +134,7 @@ fn ExerciseRow(exam: State<Exam>, exercise: Exercise) -> impl IntoView {
     }
 }
 
+/// Adds or removes some exercises. It is half-checked while the exam has only a part of them.
 #[component]
 fn Checkbox(exam: State<Exam>, exercises: Vec<Exercise>) -> impl IntoView {
     let total = exercises.len();
@@ -150,7 +155,7 @@ fn Checkbox(exam: State<Exam>, exercises: Vec<Exercise>) -> impl IntoView {
 /// Adds these exercises to the end of the exam, or takes them out if it has them all.
 fn toggled(mut exam: Exam, exercises: &[Exercise]) -> Exam {
     let missing: Vec<_> =
-        exercises.iter().filter(|it| !exam.exercises.contains(it)).cloned().collect();
+        exercises.iter().filter(|exercise| !exam.exercises.contains(exercise)).cloned().collect();
     if missing.is_empty() {
         exam.exercises.retain(|chosen| !exercises.contains(chosen));
     } else {

@@ -1,4 +1,4 @@
-//! Saves a class's marks for the platform that its files came from.
+//! The form that saves a class's marks as a CSV file for the gradebook of Moodle or Canvas.
 
 use super::marks::ClassMarks;
 use super::{save, sentence};
@@ -52,7 +52,9 @@ pub fn GradebookExport(platform: Platform, marks: Rc<ClassMarks>) -> impl IntoVi
                         on:input=move |event| _ = typed.set(event_target_value(&event))
                     />
                 </label>
-                <button type="button" on:click=export>{format!("Save for {}", platform.name())}</button>
+                <button type="button" on:click=export>
+                    {format!("Save for {}", platform.name())}
+                </button>
             </div>
             <p prop:textContent=cautions />
             <small>{how_to_import(platform)}</small>

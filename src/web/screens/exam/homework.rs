@@ -1,4 +1,6 @@
-//! The student's page: a name, the questions without their answers, and the file to hand in.
+//! The page on which a student does homework. It asks for their name, which determines their
+//! numbers. Then it shows the questions without solutions, and a button that saves the file to hand
+//! in.
 
 use super::answers::{Drawn, Work};
 use super::job::{Computed, Job};
@@ -19,6 +21,7 @@ const ABOUT_NAME: &str = "Your name decides your numbers. Write it as your teach
 const NOT_KEPT: &str =
     "this browser does not keep your answers. Save the file before you leave or reload the page";
 
+/// The student's name. `None` until they have entered it.
 type Student = State<Option<Name>>;
 
 #[component]
@@ -48,20 +51,31 @@ fn NameForm(student: Student) -> impl IntoView {
     let begin = move |event: ev::SubmitEvent| {
         event.prevent_default();
         let Some(input) = input.get_untracked() else { return };
-        match Name::read(&String::from(js_sys::JsString::from(input.value()).normalize("NFKC"))) {
+        // The same name must give the same numbers, however a keyboard encodes its accents.
+        let typed = String::from(js_sys::JsString::from(input.value()).normalize("NFKC"));
+        match Name::read(&typed) {
             Ok(name) => student.set(Some(name)),
             Err(why) => mistake.set(why),
         };
     };
     view! {
         <form class="exam-card exam-name" on:submit=begin>
-            <label>"Your name" <input node_ref=input class="text" name="name" autocomplete="name" dir="auto" /></label>
+            <label>
+                "Your name"
+                <input node_ref=input class="text" name="name" autocomplete="name" dir="auto" />
+            </label>
             <small>{ABOUT_NAME}</small>
-            <p class="exam-mistake" role="alert" prop:textContent=move || sentence(&mistake.get()) />
+            <p
+                class="exam-mistake"
+                role="alert"
+                prop:textContent=move || sentence(&mistake.get())
+            />
             <div class="exam-row">
                 <button class="primary">"Begin"</button>
             </div>
-            <small>"Nothing is sent anywhere. At the end, you save a small file and hand it in."</small>
+            <small>
+                "Nothing is sent anywhere. At the end, you save a small file and hand it in."
+            </small>
         </form>
     }
 }
@@ -75,8 +89,12 @@ fn Assignment(exam: Exam, name: Name, student: Student) -> impl IntoView {
     };
     view! {
         <div class="exam-row">
-            <p tabindex="-1" data-landing="">"These numbers are for " <bdi>{name.as_str().to_string()}</bdi> "."</p>
-            <button type="button" class="linkish" on:click=move |_| _ = student.set(None)>"Use another name"</button>
+            <p tabindex="-1" data-landing="">
+                "These numbers are for " <bdi>{name.as_str().to_string()}</bdi> "."
+            </p>
+            <button type="button" class="linkish" on:click=move |_| _ = student.set(None)>
+                "Use another name"
+            </button>
         </div>
         <Computed exam=exam.clone() total=exam.exercises.len() work let:questions>
             <Questions exam=exam.clone() name=name.clone() questions student />
@@ -84,6 +102,7 @@ fn Assignment(exam: Exam, name: Name, student: Student) -> impl IntoView {
     }
 }
 
+/// Generates the student's variant of each exercise, from a seed that depends on their name.
 async fn draw(job: Job, name: Name) -> Result<Vec<Drawn>, String> {
     let mut questions = Vec::new();
     for runnable in &job.runnables {
@@ -108,6 +127,7 @@ fn Questions(exam: Exam, name: Name, questions: Vec<Drawn>, student: Student) ->
     }
 }
 
+/// One question, with the answer that the student has given earlier, if any.
 #[component]
 fn Task(index: usize, drawn: Drawn, work: Work) -> impl IntoView {
     let replies = work.hand_in.get_untracked().replies;
@@ -124,7 +144,9 @@ fn Task(index: usize, drawn: Drawn, work: Work) -> impl IntoView {
     };
     view! {
         <section class="exam-task">
-            <h2 class="kicker exam-rule">{format!("Question {} of {}", index + 1, replies.len())}</h2>
+            <h2 class="kicker exam-rule">
+                {format!("Question {} of {}", index + 1, replies.len())}
+            </h2>
             {card}
         </section>
     }
@@ -152,7 +174,8 @@ fn HandInCard(#[prop(into)] title: String, work: Work, student: Student) -> impl
             </div>
             <p role="status" prop:textContent=move || work.status.get() />
             <small>
-                "Send that file to your teacher as it is. To go on at another computer, drop it on this page."
+                "Send that file to your teacher as it is. To go on at another computer, drop it \
+                 on this page."
             </small>
             <details>
                 <summary>"Is this a shared computer?"</summary>

@@ -1,4 +1,5 @@
-//! Computes many variants while the page stays usable.
+//! Computes many variants of an exam's exercises behind a progress bar, while the page stays
+//! usable. A variant is an exercise with one student's numbers, and each needs a simulation.
 
 use super::Alert;
 use crate::exam::{Exam, Runnable, no_explainer};
@@ -9,6 +10,7 @@ use leptos::prelude::*;
 
 pub struct Job {
     pub exam: Exam,
+    /// The exam's exercises, each with its loaded topic.
     pub runnables: Vec<Runnable>,
     /// How many variants are done. `None` once the job has ended.
     done: State<Option<usize>>,
@@ -16,7 +18,8 @@ pub struct Job {
 }
 
 impl Job {
-    /// Counts a variant, and lets the browser work.
+    /// Call this before each variant. It advances the progress bar, and sometimes yields to the
+    /// browser.
     pub async fn step(&self) {
         self.slice.yield_if_over().await;
         self.done.set(self.done.get_untracked().map(|done| done + 1));
@@ -63,8 +66,8 @@ where
     }
 }
 
-/// The outer error is a topic that could not be loaded, which is worth a retry. The inner one is
-/// the exam's.
+/// Loads the topics of the exam's exercises, and then runs `work`. The outer error means that a
+/// topic could not be loaded, which is worth a retry. The inner one is a mistake in the exam.
 async fn run<T, Working: Future<Output = Result<T, String>>>(
     exam: Exam,
     done: State<Option<usize>>,
@@ -75,8 +78,8 @@ async fn run<T, Working: Future<Output = Result<T, String>>>(
         let Some(topic) = topics::find(&exercise.topic) else {
             return Ok(Err(no_explainer(&exercise)));
         };
-        runnables
-            .push(Runnable { exercise, entry: topic.load_whole().await.map_err(|_| Missing)? });
+        let entry = topic.load_whole().await.map_err(|_| Missing)?;
+        runnables.push(Runnable { exercise, entry });
     }
     Ok(work(Job { exam, runnables, done, slice: TimeSlice::new() }).await)
 }

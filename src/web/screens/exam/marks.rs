@@ -1,4 +1,5 @@
-//! The marks of the files that a teacher has dropped.
+//! The page on which a teacher marks homework. They drop the students' files on it, and it shows a
+//! summary, the files that need attention, and tables by question and by student.
 
 use super::gradebook::GradebookExport;
 use super::job::{Computed, Job};
@@ -30,10 +31,11 @@ const ABOUT_DOUBTS: &str =
 
 pub struct ClassMarks {
     pub exam: Exam,
+    /// One for each student.
     pub rows: Vec<Row>,
     /// The files that have no row.
     uncounted: Vec<Problem>,
-    /// Those, and everything else that was not counted.
+    /// Those files, and also ignored system files and answers that could not be marked.
     problems: Vec<Problem>,
 }
 
@@ -57,10 +59,11 @@ pub fn MarksPage(exam: Exam) -> impl IntoView {
     let class = Rc::new(Class::of(&exam, &files));
     let ignored = system_files(&files);
     let total = class.counted.len() * exam.exercises.len();
+    let work = move |job| mark_all(job, class.clone(), ignored.clone());
     view! {
         <div class="exam-results">
             {head}
-            <Computed exam total work=move |job| mark_all(job, class.clone(), ignored.clone()) let:marks>
+            <Computed exam total work let:marks>
                 <Results marks=Rc::new(marks) />
             </Computed>
         </div>
@@ -77,7 +80,9 @@ fn DropZone() -> impl IntoView {
     );
     view! {
         <div class="exam-drop">
-            <p class="exam-lead">"Drop the zip file from Moodle or Canvas here, a folder, or single files."</p>
+            <p class="exam-lead">
+                "Drop the zip file from Moodle or Canvas here, a folder, or single files."
+            </p>
             <div class="exam-row">
                 <FileButton label="Choose a zip or files" />
                 <FolderButton label="Choose a folder" />
@@ -112,10 +117,11 @@ async fn mark_all(
 #[component]
 fn Results(marks: Rc<ClassMarks>) -> impl IntoView {
     let doubts: Vec<_> = marks.rows.iter().filter_map(doubt).collect();
+    let problems = marks.problems.clone();
     view! {
         <Summary marks=marks.clone() />
         {would_reload_lose_received().then(|| view! { <Alert why=NOT_KEPT /> })}
-        {(!marks.problems.is_empty()).then(|| view! { <Problems problems=marks.problems.clone() /> })}
+        {(!problems.is_empty()).then(|| view! { <Problems problems /> })}
         {(!doubts.is_empty()).then(|| view! { <Doubts doubts /> })}
         {(!marks.rows.is_empty()).then(|| view! { <Tables marks /> })}
         <section>
@@ -124,6 +130,7 @@ fn Results(marks: Rc<ClassMarks>) -> impl IntoView {
     }
 }
 
+/// Lists what was not counted. A file that belongs to other homework has a link to mark that.
 #[component]
 fn Problems(problems: Vec<Problem>) -> impl IntoView {
     let mark_other =
@@ -185,15 +192,19 @@ fn Tables(marks: Rc<ClassMarks>) -> impl IntoView {
         <section>
             <h2 class="kicker exam-rule">"By student"</h2>
             <small>{LEGEND}</small>
-            <div class="exam-scroll">{markup(table::by_student(&marks.exam, &marks.rows), |_| ())}</div>
+            <div class="exam-scroll">
+                {markup(table::by_student(&marks.exam, &marks.rows), |_| ())}
+            </div>
         </section>
     }
 }
 
+/// The class's overall score, and the buttons that save, add to or erase the marks.
 #[component]
 fn Summary(marks: Rc<ClassMarks>) -> impl IntoView {
     let (right, marked) = score(marks.rows.iter().flat_map(|row| &row.marks));
-    let title = match (100 * right + marked / 2).checked_div(marked) {
+    let rounded_percent = (100 * right + marked / 2).checked_div(marked);
+    let title = match rounded_percent {
         Some(percent) => format!("{}, {percent}% right", count(marks.rows.len(), "student")),
         None => "Nothing to mark".into(),
     };
@@ -203,6 +214,7 @@ fn Summary(marks: Rc<ClassMarks>) -> impl IntoView {
         erase_received();
         go_and(&here, None);
     };
+    // A gradebook is offered for each platform that some of the files came from.
     let has_students = |platform: &Platform| {
         marks.rows.iter().any(|row| gradebook::id_of(row, *platform).is_some())
     };
@@ -234,8 +246,12 @@ fn CsvButtons(marks: Rc<ClassMarks>, status: State<String>) -> impl IntoView {
     };
     view! {
         <div class="exam-row">
-            <button type="button" class="primary" on:click=save_as(Dialect::Comma)>"Save as CSV"</button>
-            <button type="button" on:click=save_as(Dialect::Semicolon)>"CSV with semicolons"</button>
+            <button type="button" class="primary" on:click=save_as(Dialect::Comma)>
+                "Save as CSV"
+            </button>
+            <button type="button" on:click=save_as(Dialect::Semicolon)>
+                "CSV with semicolons"
+            </button>
         </div>
     }
 }

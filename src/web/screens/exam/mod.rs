@@ -1,6 +1,12 @@
-//! The teacher's pages of an exam, and the student's page of homework.
+//! The screens for exams and homework.
+//!
+//! An `Exam` is a list of exercises and a seed, all stored in the URL. Each student gets a
+//! *variant* of every exercise, with different numbers. A teacher chooses the exercises (`choice`),
+//! and then prints sheets and an answer key (`printing`), exports a quiz (`quiz`), or shares a link
+//! to homework (`homework`) and marks the files that students hand in (`marks`).
 
 mod answers;
+mod card;
 mod choice;
 mod gradebook;
 mod homework;
@@ -9,7 +15,6 @@ mod marks;
 mod printing;
 mod quiz;
 mod secrecy;
-mod ways;
 
 use crate::exam::{Exam, Page};
 use crate::markup::address::FRONT;
@@ -42,8 +47,8 @@ fn exam_module() -> Result<Screen, SplitLoaderError> {
     Ok(|link, bad| {
         view! {
             <div class="contents">
-                <Lazy load=load_exercises let:ours>
-                    <Layout link=link.clone() bad=bad.clone() ours />
+                <Lazy load=load_exercises let:built_in>
+                    <Layout link=link.clone() bad=bad.clone() built_in />
                 </Lazy>
             </div>
         }
@@ -62,10 +67,10 @@ pub fn ExamScreen(link: Link, bad: Vec<Complaint>) -> impl IntoView {
 }
 
 #[component]
-fn Layout(link: Link, bad: Vec<Complaint>, ours: &'static [Exercise]) -> impl IntoView {
+fn Layout(link: Link, bad: Vec<Complaint>, built_in: &'static [Exercise]) -> impl IntoView {
     browser::scroll_to(0.0);
     let is_homework = link.slug == HOMEWORK;
-    let content = page(link, &bad, ours)
+    let content = page(link, &bad, built_in)
         .unwrap_or_else(|why| view! { <Refusal is_homework why /> }.into_any());
     view! {
         <header>
@@ -77,26 +82,33 @@ fn Layout(link: Link, bad: Vec<Complaint>, ours: &'static [Exercise]) -> impl In
     }
 }
 
-fn page(mut link: Link, bad: &[Complaint], ours: &'static [Exercise]) -> Result<AnyView, String> {
+/// The page that the link asks for, or the reason why the link cannot be opened. `bad` lists the
+/// parts of the URL that could not be read.
+fn page(
+    mut link: Link,
+    bad: &[Complaint],
+    built_in: &'static [Exercise],
+) -> Result<AnyView, String> {
     if let Some(first) = bad.first() {
         return Err(format!("the address has “{}”: {}", first.part, first.why));
     }
     if link.slug == HOMEWORK {
-        let exam = Exam::read(&link, ours)?;
+        let exam = Exam::read(&link, built_in)?;
         exam.check()?;
         return Ok(view! { <HomeworkPage exam /> }.into_any());
     }
     secrecy::restore_secret(&mut link)?;
+    // A link without a seed starts a new exam.
     let is_new = link.seed.is_none();
     link.seed.get_or_insert_with(fresh_seed);
-    let mut exam = Exam::read(&link, ours)?;
+    let mut exam = Exam::read(&link, built_in)?;
     if is_new {
         exam.secret = secrecy::fresh_secret();
     }
     let page = Page::of(&link);
     browser::replace_fragment(&secrecy::shown_fragment(&exam, page));
     Ok(match page {
-        Page::Choice => view! { <ChoicePage exam ours /> }.into_any(),
+        Page::Choice => view! { <ChoicePage exam built_in /> }.into_any(),
         Page::Sheets => view! { <SheetsPage exam /> }.into_any(),
         Page::Key => view! { <KeyPage exam /> }.into_any(),
         Page::Marks => view! { <MarksPage exam /> }.into_any(),
@@ -113,7 +125,7 @@ fn Refusal(is_homework: bool, why: String) -> impl IntoView {
     let advice = if is_homework {
         view! { <p>"Check that you have copied all of your teacher’s link."</p> }.into_any()
     } else {
-        view! { <a class="exam-link" href=["#/", EXAM].concat()>"Make a new exam"</a> }.into_any()
+        view! { <a class="exam-link" href=format!("#/{EXAM}")>"Make a new exam"</a> }.into_any()
     };
     view! {
         <Head kicker title="This link cannot be opened" />
@@ -122,7 +134,8 @@ fn Refusal(is_homework: bool, why: String) -> impl IntoView {
     }
 }
 
-/// Also names the browser's tab.
+/// A page's heading, with a small label (`kicker`) above it. Also sets the title of the browser's
+/// tab.
 #[component]
 fn Head(
     #[prop(into)] kicker: String,
@@ -144,6 +157,7 @@ fn BackLink(href: String) -> impl IntoView {
     view! { <a class="exam-link" href=href>"‹ Back to the exam"</a> }
 }
 
+/// Turns an error message into a sentence. An empty one stays empty.
 fn sentence(why: &str) -> String {
     if why.is_empty() { String::new() } else { capitalised(why) + "." }
 }

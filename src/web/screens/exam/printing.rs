@@ -1,5 +1,5 @@
-//! The sheets and the key. They are separate pages, so that the key does not end up in the
-//! students' pile.
+//! The pages for printing an exam: one sheet of questions for each student, and the answer key.
+//! They are separate pages, so that the key does not end up in the students' pile.
 
 use super::job::{Computed, Job};
 use super::secrecy::SecretWarning;
@@ -30,16 +30,24 @@ pub fn SheetsPage(exam: Exam) -> impl IntoView {
         }
     };
     let title = format!("{} key", exam.heading());
+    // The end of the key's file name, which tells apart the keys of different exams.
     let ending = format!("-{}.html", exam.code_of_variants());
     let show = move |Printout { sheets, key_file }| {
         view! {
             <SaveKey title=title.clone() ending=ending.clone() key_file />
             <PrintButton hint />
-            <div>{sheets.into_iter().map(|sheet| view! { <StudentSheet sheet /> }).collect_view()}</div>
+            <div>
+                {sheets.into_iter().map(|sheet| view! { <StudentSheet sheet /> }).collect_view()}
+            </div>
         }
     };
     view! {
-        <PrintLayout exam=exam.clone() kicker=count(exam.students, "sheet") other=Page::Key other_label="The key">
+        <PrintLayout
+            exam=exam.clone()
+            kicker=count(exam.students, "sheet")
+            other=Page::Key
+            other_label="The key"
+        >
             <Computed exam total work=write_sheets children=show />
         </PrintLayout>
     }
@@ -58,7 +66,8 @@ pub fn KeyPage(exam: Exam) -> impl IntoView {
     }
 }
 
-/// Shows its children only if the exam can be printed.
+/// The heading, with a link to the `other` of the two pages. Shows its children only if the exam
+/// can be printed.
 #[component]
 fn PrintLayout(
     exam: Exam,
@@ -90,14 +99,16 @@ fn PrintLayout(
 fn PrintButton(hint: &'static str) -> impl IntoView {
     view! {
         <div class="exam-row">
-            <button type="button" class="primary" on:click=|_| browser::print()>"Print, or save as PDF"</button>
+            <button type="button" class="primary" on:click=|_| browser::print()>
+                "Print, or save as PDF"
+            </button>
             <small>{hint}</small>
         </div>
     }
 }
 
-/// Stands above the sheets and not behind the print button, because the browser's own menu prints,
-/// too.
+/// Asks the teacher to save the key. This is always shown above the sheets, and not just after a
+/// press of the print button, because they may print from the browser's own menu.
 #[component]
 fn SaveKey(title: String, ending: String, key_file: String) -> impl IntoView {
     let status = State::new(String::new());
@@ -115,6 +126,7 @@ fn SaveKey(title: String, ending: String, key_file: String) -> impl IntoView {
 
 struct Printout {
     sheets: Vec<Sheet>,
+    /// The answer key, as an HTML document.
     key_file: String,
 }
 
@@ -135,6 +147,8 @@ fn StudentSheet(sheet: Sheet) -> impl IntoView {
     }
 }
 
+/// Generates each student's questions, and the answers to them. For each exercise, a `Deck` deals
+/// one random seed to each student.
 async fn write_sheets(job: Job) -> Result<Printout, String> {
     let empty =
         |student| Sheet { head: paper::sheet_head(&job.exam, student), questions: Vec::new() };
@@ -168,6 +182,7 @@ fn picture(Still { scene, run }: Still) -> Html {
         .attr("height", &height)
 }
 
+/// Generates only the answers. The seeds are dealt as in `write_sheets`.
 async fn write_key(job: Job) -> Result<Html, String> {
     let mut sheets = vec![Vec::new(); job.exam.students];
     for runnable in &job.runnables {

@@ -23,6 +23,7 @@ const SCALE: f32 = 1.5;
 #[derive(Clone, Copy, PartialEq)]
 enum Format {
     Moodle,
+    /// The “Question and Test Interoperability” format, which Canvas imports.
     Qti,
 }
 
@@ -33,22 +34,27 @@ struct QuizFile {
     content: Vec<u8>,
 }
 
+/// The choice of how many variants each exercise gets, and a button for each format. A press
+/// computes the file, and then offers it for saving.
 #[component]
 pub fn QuizExport(exam: State<Exam>) -> impl IntoView {
-    let wanted = State::new(None);
-    let chosen = State::new(MOST_VARIANTS);
+    let requested_format = State::new(None);
+    let chosen_variants = State::new(MOST_VARIANTS);
     let most = move || most_variants(&exam.get());
-    let variants = Memo::new(move |_| chosen.get().min(most()));
-    // A file that waits to be saved must not outlive its exam.
+    let variants = Memo::new(move |_| chosen_variants.get().min(most()));
+    // A file that waits to be saved is dropped when the exam changes.
     effect(move || {
         exam.get();
-        wanted.set(None);
+        requested_format.set(None);
     });
-    let choose =
-        move |event| _ = chosen.set(event_target_value(&event).parse().unwrap_or(MOST_VARIANTS));
+
+    let choose = move |event| {
+        chosen_variants.set(event_target_value(&event).parse().unwrap_or(MOST_VARIANTS));
+    };
     let is_invalid = move || exam.get().check().is_err();
-    let request = move |format| move |_| _ = wanted.set(Some(format));
-    let order = Memo::new(move |_| Some((wanted.get()?, variants.get())));
+    let request = move |format| move |_| _ = requested_format.set(Some(format));
+
+    let order = Memo::new(move |_| Some((requested_format.get()?, variants.get())));
     let download = move |(format, variants): (Format, usize)| {
         let exam = exam.get_untracked();
         let total = variants * exam.exercises.len();
@@ -64,14 +70,20 @@ pub fn QuizExport(exam: State<Exam>) -> impl IntoView {
             <span>
                 <select name="variants" on:change=choose>
                     <For each=move || 1..=most() key=|number| *number let:number>
-                        <option value=number prop:selected=move || variants.get() == number>{number}</option>
+                        <option value=number prop:selected=move || variants.get() == number>
+                            {number}
+                        </option>
                     </For>
                 </select>
             </span>
         </label>
         <div class="exam-row">
-            <button type="button" disabled=is_invalid on:click=request(Format::Moodle)>"Moodle XML"</button>
-            <button type="button" disabled=is_invalid on:click=request(Format::Qti)>"QTI for Canvas"</button>
+            <button type="button" disabled=is_invalid on:click=request(Format::Moodle)>
+                "Moodle XML"
+            </button>
+            <button type="button" disabled=is_invalid on:click=request(Format::Qti)>
+                "QTI for Canvas"
+            </button>
         </div>
         <div class="contents">
             <Remount on=order let:order>{order.map(download)}</Remount>
@@ -115,6 +127,7 @@ async fn export(job: Job, format: Format, variants: usize) -> Result<QuizFile, S
     Ok(QuizFile { format, title: quiz.title, questions, content })
 }
 
+/// Up to `variants` different variants of one exercise.
 async fn group(job: &Job, runnable: &Runnable, variants: usize) -> Result<Group, String> {
     let mut deck = Deck::new(&job.exam, Medium::Quiz, &runnable.exercise);
     let mut items = Vec::new();
@@ -131,15 +144,14 @@ async fn group(job: &Job, runnable: &Runnable, variants: usize) -> Result<Group,
     Ok(Group { title: runnable.exercise.title.clone(), items })
 }
 
+/// Paints a question's picture as a PNG image.
 fn painted(Still { scene, run }: Still) -> Option<Picture> {
     let description = explainer::description::of_scene(&scene, &*run);
     let [width, height] = [scene.width, scene.height].map(|length| (length * SCALE).ceil() as u32);
     let canvas = HiddenCanvas::new(width, height)?;
     let shown_width = scene.width as u32;
-    canvas.draw(
-        &Sheet { width, height, scale: SCALE, parts: vec![Placed { x: 0.0, y: 0.0, scene }] },
-        Theme::Light,
-    );
+    let parts = vec![Placed { x: 0.0, y: 0.0, scene }];
+    canvas.draw(&Sheet { width, height, scale: SCALE, parts }, Theme::Light);
     let png = png::write(&canvas.pixels()?, width, height, Theme::Light);
     Some(Picture { png, width: shown_width, description })
 }

@@ -1,4 +1,8 @@
-//! Keeps the paper's key from the students.
+//! Keeps students from computing the answer key of a printed exam.
+//!
+//! Anybody who has an exam's whole URL can open its key. So the teacher's URL has a random secret,
+//! on which the printed questions depend, and which appears neither in the homework link nor on the
+//! sheets.
 
 use crate::exam::secret::Secret;
 use crate::exam::{Exam, Page, SECRET};
@@ -8,8 +12,10 @@ use crate::web::state::arrival::go_and;
 use leptos::prelude::*;
 use link::Link;
 
-const KEY: &str = "moving-parts.secret.1.";
-const HIDDEN: &str = "hidden-";
+/// With an exam's code after it, the key under which the tab stores that exam's secret.
+const STORAGE_PREFIX: &str = "moving-parts.secret.1.";
+/// With an exam's code after it, the text that replaces the secret in the address bar.
+const HIDDEN_PREFIX: &str = "hidden-";
 const NOT_IN_THIS_TAB: &str =
     "the sheets’ address leaves out the exam’s secret. Open the address of the exam or its key";
 const EXPOSED: &str = "Students can work out this paper’s key from the homework’s link or from a \
@@ -21,16 +27,13 @@ const EFFECT: &str =
 /// `None` if the browser has no cryptographic random numbers.
 pub fn fresh_secret() -> Option<Secret> {
     let bytes = js_sys::Uint8Array::new_with_length(size_of::<u128>() as u32);
-    browser::call_method(
-        &browser::field(&js_sys::global(), "crypto"),
-        "getRandomValues",
-        &[&bytes],
-    )?;
+    let crypto = browser::field(&js_sys::global(), "crypto");
+    browser::call_method(&crypto, "getRandomValues", &[&bytes])?;
     Some(Secret(u128::from_le_bytes(bytes.to_vec().try_into().ok()?)))
 }
 
-/// For an exam without a secret. Only the teacher adds one, since they may need the key to sheets
-/// that are printed.
+/// Warns if an exam has no secret, and offers to add one. That is not done automatically, because
+/// it changes the questions, and the teacher may need the key to sheets that are already printed.
 #[component]
 pub fn SecretWarning(exam: impl Fn() -> Exam + 'static) -> impl IntoView {
     if exam().secret.is_some() {
@@ -47,22 +50,27 @@ pub fn SecretWarning(exam: impl Fn() -> Exam + 'static) -> impl IntoView {
     })
 }
 
-/// The fragment for the address bar. A browser may print it on each sheet, so there the secret
-/// stays in the tab's storage. Hiding it on `beforeprint` is not enough: Chromium can have read the
-/// address by then.
+/// The fragment for the address bar. A browser may print the address on each sheet, so on the page
+/// of the sheets the secret is moved to the tab's storage. Hiding it on `beforeprint` is not
+/// enough: Chromium can have read the address by then.
 pub fn shown_fragment(exam: &Exam, page: Page) -> String {
     let fragment = exam.fragment(page);
-    let Some(secret) = exam.secret.filter(|_| page == Page::Sheets) else { return fragment };
+    if page != Page::Sheets {
+        return fragment;
+    }
+    let Some(secret) = exam.secret else { return fragment };
+
+    let secret = secret.to_string();
     let code = exam.code_of_variants();
-    Store::Tab.set(&[KEY, &code].concat(), &secret.to_string());
-    fragment.replace(&secret.to_string(), &[HIDDEN, &code].concat())
+    Store::Tab.set(&format!("{STORAGE_PREFIX}{code}"), &secret);
+    fragment.replace(&secret, &format!("{HIDDEN_PREFIX}{code}"))
 }
 
 /// Puts back the secret that `shown_fragment` has hidden.
 pub fn restore_secret(link: &mut Link) -> Result<(), String> {
     for (_, value) in link.parts.iter_mut().filter(|(key, _)| key == SECRET) {
-        if let Some(code) = value.strip_prefix(HIDDEN) {
-            *value = Store::Tab.get(&[KEY, code].concat()).ok_or(NOT_IN_THIS_TAB)?;
+        if let Some(code) = value.strip_prefix(HIDDEN_PREFIX) {
+            *value = Store::Tab.get(&format!("{STORAGE_PREFIX}{code}")).ok_or(NOT_IN_THIS_TAB)?;
         }
     }
     Ok(())

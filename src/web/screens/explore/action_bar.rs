@@ -1,7 +1,11 @@
-//! The foot of the card: up to three actions, Undo and the play button. Everything else is under
-//! “More”.
+//! The row of buttons below the picture in Explore: up to three actions (such as crashing a
+//! server), Undo and the play button. All other actions and tools are under “More”.
+//!
+//! If a prepared question is open, it chooses the visible actions. It may also have a *story*, a
+//! scripted run that its main button plays. An *offer* is a button for an action that the
+//! simulation allows at the moment.
 
-use super::ways_back::{HistoryButton, StopFollowing, listen_for_undo};
+use super::undo::{HistoryButton, StopFollowing, listen_for_undo};
 use crate::state::action_buttons::{asked_actions, split_buttons};
 use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
@@ -25,29 +29,34 @@ pub fn ActionBar() -> impl IntoView {
     let page = use_page();
     listen_for_undo();
     let held = HeldOffers::new();
-    // Two questions may both have no action besides their stories.
-    let asked = page.memo(|state| (state.question(), asked_actions(state)));
-    let main = page.memo(move |state| split_buttons(state, held.offers.get()).0);
-    let other = page.memo(move |state| split_buttons(state, held.offers.get()).1);
+    let main_offers = page.memo(move |state| split_buttons(state, held.offers.get()).0);
+    let more_offers = page.memo(move |state| split_buttons(state, held.offers.get()).1);
     let is_open = State::new(false);
     let is_still = page.memo(|state| !state.run().is_playable());
+
+    // The question is part of this value so that the buttons are also rebuilt between two questions
+    // with the same actions, whose stories differ.
+    let asked = page.memo(|state| (state.question(), asked_actions(state)));
     let text_actions = page.with_untracked(|state| state.run().text_actions());
-    let fields = move |asked: Option<&[Action]>, in_sight: bool| {
-        let is_in_sight =
-            |it: &TextAction| asked.map_or(it.is_main, |all| all.contains(&Action::Typed(it.act)));
-        let chosen = text_actions.iter().filter(|it| is_in_sight(it) == in_sight);
-        chosen.map(|action| view! { <TextActionForm action /> }).collect_view()
+    let main_actions = move |(_, asked): (_, Option<&'static [Action]>)| {
+        let buttons = asked.into_iter().flatten().map(|action| view! { <AskedButton action /> });
+        view! {
+            {text_forms(text_actions, asked, Row::Main)}
+            <div class="contents">
+                {asked.map(|_| StoryButton())}
+                {buttons.collect_view()}
+            </div>
+        }
     };
-    let buttons = |asked: Option<&'static [Action]>| {
-        asked.into_iter().flatten().map(|action| view! { <AskedButton action /> }).collect_view()
-    };
+    let more_actions = move |(_, asked)| text_forms(text_actions, asked, Row::More);
+
     view! {
         <TextFields />
         <div class="actions" on:pointerleave=move |_| held.release_soon()>
             <div class="action-row">
                 <div class="offers">
-                    <Remount on=asked let:asked>{fields(asked.1, true)} <div class="contents">{asked.1.map(|_| StoryButton())} {buttons(asked.1)}</div></Remount>
-                    <OfferButtons held offers=main />
+                    <Remount on=asked children=main_actions />
+                    <OfferButtons held offers=main_offers />
                 </div>
                 <StopFollowing />
                 <button
@@ -59,13 +68,15 @@ pub fn ActionBar() -> impl IntoView {
                 />
                 <div class="action-end">
                     <HistoryButton direction=HistoryDirection::Back label="Undo" keys="Ctrl+Z" />
-                    <div class="contents" hidden=is_still data-idle=page.memo(has_nothing_to_play)><PlayButton /></div>
+                    <div class="contents" hidden=is_still data-idle=page.memo(has_nothing_to_play)>
+                        <PlayButton />
+                    </div>
                 </div>
             </div>
             <div class="more-actions" hidden=move || !is_open.get()>
                 <div class="offers">
-                    <OfferButtons held offers=other />
-                    <Remount on=asked let:asked>{fields(asked.1, false)}</Remount>
+                    <OfferButtons held offers=more_offers />
+                    <Remount on=asked children=more_actions />
                 </div>
                 <Tools is_open />
             </div>
@@ -73,15 +84,45 @@ pub fn ActionBar() -> impl IntoView {
     }
 }
 
-fn has_nothing_to_play(state: &PageState) -> bool {
-    let Some(question) = state.question().filter(|it| !it.run.play && !state.playback.is_playing())
-    else {
-        return false;
+#[derive(Clone, Copy, PartialEq)]
+enum Row {
+    /// Always visible.
+    Main,
+    /// Visible after a press of “More”.
+    More,
+}
+
+/// The forms of those actions that take typed text and belong in `row`. `asked` has the actions of
+/// the open question, if there is one.
+fn text_forms(
+    text_actions: &'static [TextAction],
+    asked: Option<&[Action]>,
+    row: Row,
+) -> impl IntoView + use<> {
+    let row_of = |action: &TextAction| {
+        let is_main = match asked {
+            Some(asked) => asked.contains(&Action::Typed(action.act)),
+            None => action.is_main,
+        };
+        if is_main { Row::Main } else { Row::More }
     };
+    let in_row = text_actions.iter().filter(|action| row_of(action) == row);
+    in_row.map(|action| view! { <TextActionForm action /> }).collect_view()
+}
+
+/// Whether the play button is of no use for the open question.
+fn has_nothing_to_play(state: &PageState) -> bool {
+    let Some(question) = state.question() else { return false };
+    if question.run.play || state.playback.is_playing() {
+        return false;
+    }
+
     // The main button begins the story, and plays it again. Play only goes on after a pause.
-    let is_paused = state.runs.now() != question.run.at.unwrap_or(0)
-        && state.runs.now() < state.run().settled_at();
-    !(question.has_timeline || is_paused) || state.run().settled_at() == 0
+    let now = state.runs.now();
+    let end = state.run().settled_at();
+    let is_paused_midway = now != question.run.at.unwrap_or(0) && now < end;
+    let is_play_useful = question.has_timeline || is_paused_midway;
+    !is_play_useful || end == 0
 }
 
 /// The main button of a question that has a story.
@@ -89,27 +130,32 @@ fn has_nothing_to_play(state: &PageState) -> bool {
 fn StoryButton() -> impl IntoView {
     let page = use_page();
     let label = page.with_untracked(|state| Some(state.question()?.story.as_ref()?.label))?;
-    Some(
-        view! { <button type="button" class="story" on:click=move |_| page.update(PageState::play_story)>{label}</button> },
-    )
+    let play = move |_| page.update(PageState::play_story);
+    Some(view! { <button type="button" class="story" on:click=play>{label}</button> })
 }
 
-/// It keeps its place, its label and the focus while it is impossible.
+/// The button for one of a question's actions. While the action is impossible, the button is
+/// disabled, but keeps its place, its last label and the focus.
 #[component]
 fn AskedButton(action: &'static Action) -> impl IntoView {
     let page = use_page();
     page.with_untracked(|state| action.button(state.run()))?;
     let button = Memo::new(move |before: Option<&Button>| {
         let now = page.with(|state| action.button(state.run())).unwrap_or_default();
-        before
-            .filter(|_| now.label.is_empty())
-            .map_or(now, |it| Button { command: None, ..it.clone() })
+        match before {
+            Some(before) if now.label.is_empty() => Button { command: None, ..before.clone() },
+            _ => now,
+        }
     });
+
     let last_pressed = State::new(String::new());
     let press = move |event: ev::MouseEvent| {
         let Button { label, command } = button.get_untracked();
-        // The second half of a double click must not restart what the first has crashed.
-        if last_pressed.set(label.clone()) && event.detail() > 1 {
+        // A press can turn “Crash” into “Restart”, and the second half of a double click must not
+        // then undo the first.
+        let has_label_changed = last_pressed.set(label.clone());
+        let is_double_click = event.detail() > 1;
+        if has_label_changed && is_double_click {
             return;
         }
         match command {
@@ -129,6 +175,7 @@ fn AskedButton(action: &'static Action) -> impl IntoView {
     })
 }
 
+/// The tools under “More”. `is_open` says whether that section is open.
 #[component]
 fn Tools(is_open: State<bool>) -> impl IntoView {
     let page = use_page();
@@ -140,16 +187,21 @@ fn Tools(is_open: State<bool>) -> impl IntoView {
         // On a phone, the first run is above the window.
         browser::scroll_to(0.0);
     };
+    let start_over = move |_| page.update(PageState::start_over);
+    let cannot_compare =
+        move || page.is_comparing() || !page.with_untracked(PageState::has_settings);
     view! {
         <div class="action-tools">
             <HistoryButton direction=HistoryDirection::Forward label="Redo" keys="Ctrl+Shift+Z" />
-            <button type="button" class="start-over" on:click=move |_| page.update(PageState::start_over)>"Start over"</button>
-            <button type="button" hidden=move || page.is_comparing() || !page.with_untracked(PageState::has_settings) on:click=compare>"Compare"</button>
+            <button type="button" class="start-over" on:click=start_over>"Start over"</button>
+            <button type="button" hidden=cannot_compare on:click=compare>"Compare"</button>
             <AnotherSample />
             <FollowList />
         </div>
-        // A question may have another picture than the hint is about.
-        <div class="contents" hidden=page.memo(|state| state.question().is_some())><StrokeHint /></div>
+        // The hint is about the topic's usual picture, and a question may show a different one.
+        <div class="contents" hidden=page.memo(|state| state.question().is_some())>
+            <StrokeHint />
+        </div>
         {(!page.with_untracked(PageState::has_sliders)).then(RelatedTopics)}
     }
 }

@@ -1,4 +1,8 @@
-//! A question's settings, below the chart of the one that was touched last.
+//! The part of Explore's side column that answers a prepared question: a chart, and below it a
+//! control for each of the question's settings.
+//!
+//! The chart shows how the result depends on one setting, the one that the reader touched last. A
+//! setting's `Scale` lists the values that its control offers, each of which is a `Stop`.
 
 use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
@@ -10,10 +14,10 @@ use leptos::prelude::*;
 use leptos::{ev, html};
 use questions::{Question, Scale, Setting, Stop};
 
-/// The rows of a chart are on the page this long after its setting has been touched.
+/// How long it may take until a chart's rows are in the page, after its setting has been touched.
 const ROWS_MS: u32 = 50;
 
-/// A setting as the run has it now.
+/// One of the question's settings, with the values that it can take in the current run.
 #[derive(Clone, Copy)]
 struct Control {
     setting: &'static Setting,
@@ -35,6 +39,7 @@ impl Control {
     fn chart_height(&self) -> usize {
         /// The sentence, the axis or the heads of the columns, and the note.
         const TEXTS: usize = 156;
+        /// A choice has one row for each option. Any other setting has a curve for each metric.
         const ROW: usize = 38;
         const CURVE: usize = 60;
         const LONE_CURVE: usize = 100;
@@ -51,56 +56,74 @@ pub fn Answer(question: &'static Question) -> impl IntoView {
     let controls: Vec<_> =
         question.settings.iter().map(|setting| Control::new(question, setting)).collect();
     let with_chart: Vec<_> =
-        controls.iter().copied().filter(|it| it.setting.is_charted()).collect();
+        controls.iter().copied().filter(|control| control.setting.is_charted()).collect();
+    // The tallest chart decides, so that the controls do not move when the chart changes.
     let height = with_chart.iter().map(Control::chart_height).max();
+
     let touched = State::new("");
     let charted = Memo::new(move |_| {
-        let all = with_chart.iter().filter_map(|it| {
-            Some(Charted { question, setting: it.setting, scale: it.scale.get()? })
-        });
-        let effective = all.filter(|it| page.with(|state| it.scale.has_effect(state.edited_run())));
-        effective.min_by_key(|it| it.setting.key != touched.get())
+        let effective = with_chart
+            .iter()
+            .filter_map(|&Control { setting, scale }| {
+                Some(Charted { question, setting, scale: scale.get()? })
+            })
+            .filter(|chart| page.with(|state| chart.scale.has_effect(state.edited_run())));
+        // `false` is less than `true`, so this finds the touched setting, or else the first.
+        effective.min_by_key(|chart| chart.setting.key != touched.get())
     });
-    let row = move |Control { setting, scale }| {
-        let touch = move || {
-            if setting.is_charted() {
-                touched.set(setting.key);
-            }
-        };
-        let is_charted = move || charted.get().is_some_and(|it| it.setting.key == setting.key);
-        // The rows of a charted choice replace its list, so the list must be used before they come.
-        let is_choice = move || scale.get_untracked().is_some_and(|scale| scale.is_choice());
-        let touch_slider = move || {
-            if !is_choice() {
-                touch();
-            }
-        };
-        let choose = move |_| {
-            if is_choice() && setting.is_charted() {
-                touch();
-                browser::after_ms(ROWS_MS, || browser::focus(".chart-rows :checked"));
-            }
-        };
-        view! {
-            <div
-                class="asked"
-                data-key=setting.key
-                data-charted=is_charted
-                on:focusin=move |_| touch_slider()
-                on:click=move |_| touch_slider()
-                on:input=move |_| touch_slider()
-                on:change=choose
-            >
-                <Remount on=scale let:scale>{scale.map(|scale| view! { <SettingControl scale /> })}</Remount>
-            </div>
-        }
-    };
+
+    let row = move |control| view! { <SettingRow control touched charted /> };
     view! {
         {height.map(|least_height_px| view! { <QuestionChart charted least_height_px /> })}
         {controls.into_iter().map(row).collect_view()}
     }
 }
 
+/// A setting's control. Using it makes the chart show this setting.
+#[component]
+fn SettingRow(
+    control: Control,
+    /// The key of the setting that the reader has used last.
+    touched: State<&'static str>,
+    charted: Memo<Option<Charted>>,
+) -> impl IntoView {
+    let Control { setting, scale } = control;
+    let is_charted = move || charted.get().is_some_and(|chart| chart.setting.key == setting.key);
+    let is_choice = move || scale.get_untracked().is_some_and(|scale| scale.is_choice());
+
+    // A slider gets the chart at the first touch. A drop-down list gets it only after a choice,
+    // because its chart has a row for each option, and replaces the list.
+    let touch_slider = move || {
+        if !is_choice() && setting.is_charted() {
+            touched.set(setting.key);
+        }
+    };
+    let choose = move |_| {
+        if is_choice() && setting.is_charted() {
+            touched.set(setting.key);
+            browser::after_ms(ROWS_MS, || browser::focus(".chart-rows :checked"));
+        }
+    };
+
+    view! {
+        <div
+            class="asked"
+            data-key=setting.key
+            data-charted=is_charted
+            on:focusin=move |_| touch_slider()
+            on:click=move |_| touch_slider()
+            on:input=move |_| touch_slider()
+            on:change=choose
+        >
+            <Remount on=scale let:scale>
+                {scale.map(|scale| view! { <SettingControl scale /> })}
+            </Remount>
+        </div>
+    }
+}
+
+/// A setting's name, with a drop-down list or a slider. `position` is the index of the current
+/// stop.
 #[component]
 fn SettingControl(scale: Scale) -> impl IntoView {
     let page = use_page();
@@ -108,10 +131,10 @@ fn SettingControl(scale: Scale) -> impl IntoView {
     let is_choice = scale.is_choice();
     let scale = StoredValue::new(scale);
     let position = page.memo(move |state| {
-        scale.try_read_value().and_then(|it| it.position(state.edited_run())).unwrap_or(0)
+        scale.try_read_value().and_then(|scale| scale.position(state.edited_run())).unwrap_or(0)
     });
     let is_idle = page.memo(move |state| {
-        scale.try_read_value().is_some_and(|it| !it.has_effect(state.edited_run()))
+        scale.try_read_value().is_some_and(|scale| !scale.has_effect(state.edited_run()))
     });
     let remark = move || if is_idle.get() { "has no effect here" } else { "" };
     let choose = move |position| {
@@ -121,20 +144,22 @@ fn SettingControl(scale: Scale) -> impl IntoView {
     };
     let name = label.clone();
     let control = if is_choice {
-        view! { <Options name stops position is_idle choose /> }.into_any()
+        view! { <DropDown name stops position is_idle choose /> }.into_any()
     } else {
-        view! { <Track name stops position is_idle choose /> }.into_any()
+        view! { <Slider name stops position is_idle choose /> }.into_any()
     };
     view! {
         <label class="knob">
-            <span><span class="asked-name">{label}</span> " " <small prop:textContent=remark /></span>
+            <span>
+                <span class="asked-name">{label}</span> " " <small prop:textContent=remark />
+            </span>
             {control}
         </label>
     }
 }
 
 #[component]
-fn Track(
+fn Slider(
     name: String,
     stops: Vec<Stop>,
     position: Memo<usize>,
@@ -143,18 +168,24 @@ fn Track(
 ) -> impl IntoView {
     let page = use_page();
     let input = NodeRef::<html::Input>::new();
-    let words = stops.into_iter().map(|stop| stop.label).collect();
-    let word = bind_word_slider(input, words, move || position.get(), choose);
+    let labels = stops.into_iter().map(|stop| stop.label).collect();
+    let current_label = bind_word_slider(input, labels, move || position.get(), choose);
     // Each drag is one step of Undo.
     let begin_drag = move |_| page.update(PageState::end_series);
     view! {
-        <b prop:textContent=word />
-        <input type="range" aria-label=name disabled=is_idle node_ref=input on:pointerdown=begin_drag />
+        <b prop:textContent=current_label />
+        <input
+            type="range"
+            aria-label=name
+            disabled=is_idle
+            node_ref=input
+            on:pointerdown=begin_drag
+        />
     }
 }
 
 #[component]
-fn Options(
+fn DropDown(
     name: String,
     stops: Vec<Stop>,
     position: Memo<usize>,
@@ -163,7 +194,8 @@ fn Options(
 ) -> impl IntoView {
     let page = use_page();
     let option = move |(index, stop): (usize, Stop)| {
-        view! { <option value=index.to_string() prop:selected=move || position.get() == index>{stop.label}</option> }
+        let is_selected = move || position.get() == index;
+        view! { <option value=index.to_string() prop:selected=is_selected>{stop.label}</option> }
     };
     let on_change = move |event: ev::Event| {
         choose(event_target_value(&event).parse().unwrap_or(0));

@@ -1,5 +1,6 @@
-//! The side column: the question's chart and settings, or those of the user's own simulation, and
-//! three ways further.
+//! The main tab of Explore's side column. From top to bottom: the most important settings (with a
+//! chart, if a prepared question is open), the fold “All settings”, the fold “Numbers and log”, and
+//! the button that starts the search for failures.
 
 use super::answer::Answer;
 use super::breaking::BreakButton;
@@ -47,7 +48,8 @@ pub fn Column() -> impl IntoView {
 fn QuestionSettings(question: &'static Question) -> impl IntoView {
     let schema = use_page().with_untracked(|state| state.run().schema());
     let all: Vec<_> = (0..schema.len()).collect();
-    let is_hidden = |index: &usize| question.settings.iter().all(|it| it.key != schema[*index].key);
+    let is_hidden =
+        |index: &usize| question.settings.iter().all(|shown| shown.key != schema[*index].key);
     let hidden = all.iter().copied().filter(is_hidden).collect();
     view! {
         <Answer question />
@@ -58,6 +60,7 @@ fn QuestionSettings(question: &'static Question) -> impl IntoView {
     }
 }
 
+/// The settings of the reader's own simulation, which is shown if no question is open.
 #[component]
 fn OwnSettings() -> impl IntoView {
     let page = use_page();
@@ -82,10 +85,14 @@ fn AllSettings(
     let summary = NodeRef::new();
     view! {
         <Caveats />
-        // A sheet's results lead on, for example to the Kafka group that it has sized.
+        // A calculator links its results to other topics, such as a Kafka group that it has sized.
         {use_page().with_untracked(PageState::has_sliders).then(RelatedTopics)}
         <details class="fold all-settings">
-            <summary node_ref=summary prop:textContent=fold_title("All settings", hidden) on:click=reveal />
+            <summary
+                node_ref=summary
+                prop:textContent=fold_title("All settings", hidden)
+                on:click=reveal
+            />
             <SettingFinder />
             {children()}
             <SeedRow />
@@ -95,7 +102,8 @@ fn AllSettings(
     }
 }
 
-/// A fold at the foot of the column would open out of sight.
+/// Scrolls to a fold that a click is about to open. At the foot of the column, its content would
+/// otherwise be out of sight.
 fn reveal(event: ev::MouseEvent) {
     if let Ok(Some(fold)) = event_target::<web_sys::Element>(&event).closest("details:not([open])")
     {
@@ -109,14 +117,17 @@ fn broken_checks(state: &PageState) -> usize {
     runs.flat_map(|run| run.checks()).filter(|check| check.verdict != Verdict::Holds).count()
 }
 
-/// The fold with all that a run reports. It costs nothing while it is closed.
+/// The fold with a run's readouts, checks, log and charts. Its content exists only while it is
+/// open.
 #[component]
 fn Numbers() -> impl IntoView {
-    let failures = use_page().memo(|state| match broken_checks(state) {
+    let failures = use_page().memo(|state| {
+        let broken = broken_checks(state);
         // A question's run may break a check on purpose.
-        _ if state.question().is_some() => String::new(),
-        0 => String::new(),
-        count => format!(" ✕ {}", explainer::words::count(count, "failed check")),
+        if broken == 0 || state.question().is_some() {
+            return String::new();
+        }
+        format!(" ✕ {}", explainer::words::count(broken, "failed check"))
     });
     let is_open = State::new(false);
     let toggled = move |event: ev::Event| {
@@ -124,7 +135,9 @@ fn Numbers() -> impl IntoView {
     };
     view! {
         <details class="fold numbers" on:toggle=toggled>
-            <summary on:click=reveal>"Numbers and log" <span class="no" prop:textContent=move || failures.get() /></summary>
+            <summary on:click=reveal>
+                "Numbers and log" <span class="no" prop:textContent=move || failures.get() />
+            </summary>
             <div class="contents">
                 <Show when=move || is_open.get()>
                     <Readouts />

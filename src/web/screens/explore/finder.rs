@@ -7,7 +7,7 @@ use explainer::SettingSpec;
 use leptos::ev;
 use leptos::prelude::*;
 
-/// Fewer settings can be read at a glance.
+/// A topic with fewer settings has no search field, because they can be read at a glance.
 const FEWEST_SETTINGS: usize = 10;
 const MOST_RESULTS: usize = 5;
 
@@ -35,7 +35,11 @@ pub fn SettingFinder() -> impl IntoView {
     let result = move |found: FoundSetting| {
         let label = found.spec.label;
         let about = real_name_with_needs(schema, &found);
-        view! { <button type="button" on:click=move |_| go(found.clone())>{label} <small>{about}</small></button> }
+        view! {
+            <button type="button" on:click=move |_| go(found.clone())>
+                {label} <small>{about}</small>
+            </button>
+        }
     };
     let results = move |query: String| {
         let found = find(&query);
@@ -64,7 +68,8 @@ pub fn SettingFinder() -> impl IntoView {
     })
 }
 
-/// “num_tokens, with Placement: Cassandra”, because choosing the result changes that setting.
+/// The name that a real product has for a setting, and the values of other settings under which
+/// that name applies: “num_tokens, with Placement: Cassandra”. Choosing the result sets those too.
 fn real_name_with_needs(schema: &[SettingSpec], found: &FoundSetting) -> String {
     let Some(real) = &found.real else { return String::new() };
     let mut words = real.name.to_string();

@@ -1,4 +1,5 @@
-//! The question as the page's title, and the list of the others.
+//! Explore's title, which is the current prepared question. A click on it opens a menu of the
+//! topic's other questions and of neighbouring topics.
 
 use crate::markup::address;
 use crate::markup::top_bar::neighbours;
@@ -20,20 +21,25 @@ const TITLE_BUTTON: &str = ".question-head h1 button";
 pub fn Heading() -> impl IntoView {
     let page = use_page();
     let entry = page.entry()?;
-    let all = questions::of(entry);
-    if all.is_empty() {
-        return Some(
-            view! { <h1 class="heard" tabindex="-1" data-landing="">{entry.meta.title}</h1> }
-                .into_any(),
-        );
+    let questions = questions::of(entry);
+    if questions.is_empty() {
+        // The class `heard` shows this title to screen readers only.
+        let title =
+            view! { <h1 class="heard" tabindex="-1" data-landing="">{entry.meta.title}</h1> };
+        return Some(title.into_any());
     }
-    let question = page.memo(PageState::question);
-    let title = move || question.get().map_or("Your simulation", |it| it.title).to_string();
-    let number = move || match all.iter().position(|it| Some(it) == question.get()) {
-        Some(index) => format!("{} of {}", index + 1, all.len()),
-        None => explainer::words::count(all.len(), "question"),
+
+    let current = page.memo(PageState::question);
+    let title =
+        move || current.get().map_or("Your simulation", |question| question.title).to_string();
+    let number = move || match questions.iter().position(|other| Some(other) == current.get()) {
+        Some(index) => format!("{} of {}", index + 1, questions.len()),
+        None => explainer::words::count(questions.len(), "question"),
     };
+
     let is_open = State::new(false);
+    let toggle = move |_| _ = is_open.set(!is_open.get_untracked());
+    let links = questions.iter().map(|question| view! { <QuestionLink question is_open /> });
     close_when_left(is_open);
     let stop_comparing = move |_| {
         browser::focus(TITLE);
@@ -42,24 +48,31 @@ pub fn Heading() -> impl IntoView {
     let view = view! {
         <div class="question-head">
             <h1 tabindex="-1" data-landing="">
-                <button type="button" aria-expanded=move || is_open.get().to_string() on:click=move |_| _ = is_open.set(!is_open.get_untracked())>
+                <button
+                    type="button"
+                    aria-expanded=move || is_open.get().to_string()
+                    on:click=toggle
+                >
                     <span prop:textContent=title />
                     " "
                     <small prop:textContent=number />
                 </button>
             </h1>
             <nav class="questions" aria-label="Questions" hidden=move || !is_open.get()>
-                {all.iter().map(|question| view! { <QuestionLink question is_open /> }).collect_view()}
+                {links.collect_view()}
                 <Nearby />
             </nav>
             <div class="question-tools">
-                <button type="button" hidden=move || !page.is_comparing() on:click=stop_comparing>"Stop comparing"</button>
+                <button type="button" hidden=move || !page.is_comparing() on:click=stop_comparing>
+                    "Stop comparing"
+                </button>
             </div>
         </div>
     };
     Some(view.into_any())
 }
 
+/// Closes the menu on Escape, or when a click or the focus goes elsewhere.
 fn close_when_left(is_open: State<bool>) {
     let close_if_outside = move |event: &ev::Event| {
         if bind::target_of(event, ".questions, .question-head h1").is_none() {
@@ -94,14 +107,18 @@ fn QuestionLink(question: &'static Question, is_open: State<bool>) -> impl IntoV
     view! { <a href=href aria-current=is_current on:click=ask>{question.title}</a> }
 }
 
+/// Links to the previous and the next topic.
 #[component]
 fn Nearby() -> impl IntoView {
-    let [before, after] =
-        neighbours(&top_bar::all_topics(), top_bar::listed(topics::find(use_page().topic())?));
+    let card = topics::find(use_page().topic())?;
+    let links = neighbours(&top_bar::all_topics(), top_bar::listed(card)).map(|topic| {
+        let href = site::href(&address::article(topic.slug));
+        view! { <a href=href>{topic.title}</a> }
+    });
     Some(view! {
         <div class="nearby">
             <span>"Neighbouring topics"</span>
-            {[before, after].map(|it| view! { <a href=site::href(&address::article(it.slug))>{it.title}</a> })}
+            {links}
         </div>
     })
 }

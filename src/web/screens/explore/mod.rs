@@ -1,5 +1,9 @@
-//! The Explore screen: a card with one question, its picture and its actions, and a side column
-//! with its chart.
+//! The Explore screen, where the reader experiments with a topic's simulation.
+//!
+//! On the left is a card with the picture and its actions, and on the right a column with settings
+//! and a chart. A topic has a few prepared *questions* (see the crate `questions`). Each opens a
+//! run, and picks the settings and actions that matter for it. Without a question, the screen shows
+//! the reader's own simulation.
 
 mod action_bar;
 mod answer;
@@ -8,7 +12,7 @@ mod column;
 mod finder;
 mod heading;
 mod tabs;
-mod ways_back;
+mod undo;
 
 use crate::markup::address;
 use crate::web::dom::remount::Remount;
@@ -33,8 +37,10 @@ pub fn ExploreScreen() -> impl IntoView {
         picture: ViewFn::from(move || view! { <PictureMarks breaking /> }),
         timeline: ViewFn::from(move || view! { <TimelineMarks breaking /> }),
     });
+    // The lesson step that the reader has left in order to explore its run, if any.
     let waiting_place = Memo::new(move |_| page.waiting_place());
-    // A sheet stays pinned like its sliders, so that their tabs keep their place.
+    // The picture stays pinned in view while the reader adjusts settings. A calculator's text tab
+    // pins it like its sliders do, so that the tabs do not move when the reader switches.
     let is_adjusting = move || match page.layout.tab.get() {
         Tab::Settings => page.with_untracked(|state| state.has_settings() || state.has_sliders()),
         Tab::Text => page.with_untracked(PageState::has_sliders),
@@ -43,20 +49,35 @@ pub fn ExploreScreen() -> impl IntoView {
     // A comparison needs the full width, so the side column is hidden until the reader opens it.
     let is_column_hidden = move || page.is_comparing() && !page.layout.column.get();
     let timeline = page.memo(timeline_state);
-    // A calculator has either its notepad or a chart beside the picture. The title stands above a
-    // notepad.
+    // A calculator has either its notepad or a chart beside the picture. With a notepad, the title
+    // goes above that and not into the picture's card.
     let has_notepad = page.memo(|state| {
         let has_chart =
             state.question().is_some_and(|question| question.charted_settings().next().is_some());
         state.has_worksheet() && !has_chart
     });
-    let heading = move || view! { <div class="contents"><Show when=move || !has_notepad.get()><Heading /></Show></div> };
+    let heading = move || {
+        view! {
+            <div class="contents">
+                <Show when=move || !has_notepad.get()>
+                    <Heading />
+                </Show>
+            </div>
+        }
+    };
     view! {
         <Show when=move || has_notepad.get()>
             <Heading />
             <Worksheet />
         </Show>
-        <RunCard heading board=DrawingBoard actions=ActionBar strip=ReadoutStrip attr:data-pinned=is_adjusting attr:data-timeline=timeline />
+        <RunCard
+            heading
+            board=DrawingBoard
+            actions=ActionBar
+            strip=ReadoutStrip
+            attr:data-pinned=is_adjusting
+            attr:data-timeline=timeline
+        />
         <aside hidden=is_column_hidden>
             <div class="contents">
                 <Remount on=waiting_place let:place>
@@ -74,7 +95,7 @@ fn timeline_state(state: &PageState) -> &'static str {
     if state.question().is_none_or(|question| question.has_timeline) { "shown" } else { "absent" }
 }
 
-/// The way back to the step whose run the reader explores.
+/// Leads back to the article or lesson step whose run the reader is exploring.
 #[component]
 fn WayBack(place: Place) -> impl IntoView {
     let page = use_page();
@@ -95,7 +116,11 @@ fn WayBack(place: Place) -> impl IntoView {
         );
         view! {
             <small>{words}</small>
-            <button type="button" class="primary" on:click=move |_| page.update(PageState::back_to_lesson)>
+            <button
+                type="button"
+                class="primary"
+                on:click=move |_| page.update(PageState::back_to_lesson)
+            >
                 "← Back to the lesson"
             </button>
         }

@@ -1,5 +1,5 @@
-//! The tabs of the side column. Most topics need none: they appear with a form, a text, or the form
-//! of a slide.
+//! The tabs of Explore's side column. Most topics have only settings, and then no tabs are shown.
+//! More tabs appear if the topic has a form or an editable text, or while a teacher writes a slide.
 
 use super::column::Column;
 use crate::web::dom::owned::effect;
@@ -17,6 +17,7 @@ struct WritingTab {
     was_opened: bool,
 }
 
+/// The tabs that this topic can have, with their labels. An empty label leaves a tab out.
 fn labelled_tabs(state: &PageState) -> Vec<(Tab, &'static str)> {
     // The label of a tab has room for one word only, and a worksheet needs no tab.
     let text = if state.has_worksheet() {
@@ -51,37 +52,47 @@ pub fn Tabs() -> impl IntoView {
     }
 }
 
+#[derive(Clone, Copy)]
+struct TabButton {
+    tab: Tab,
+    label: &'static str,
+    node_ref: NodeRef<html::Button>,
+}
+
+/// The row of tab buttons. It is hidden unless there is a choice.
 #[component]
 fn TabList(tabs: Vec<(Tab, &'static str)>) -> impl IntoView {
     let selected = use_page().layout.tab;
     let writing = use_visit::<WritingTab>();
     effect(move || writing.write_value().was_opened |= selected.get() == Tab::Writing);
-    let is_offered =
+    let is_visible =
         move |tab| tab != Tab::Writing || selected.get() == tab || writing.read_value().was_opened;
-    let buttons: Vec<_> =
-        tabs.into_iter().map(|(tab, label)| (tab, label, NodeRef::<html::Button>::new())).collect();
-    let buttons = StoredValue::new(buttons);
-    let offered = move || {
-        buttons.get_value().into_iter().filter(|(tab, ..)| is_offered(*tab)).collect::<Vec<_>>()
+
+    let new_button = |(tab, label)| TabButton { tab, label, node_ref: NodeRef::new() };
+    let buttons: StoredValue<Vec<_>> = StoredValue::new(tabs.into_iter().map(new_button).collect());
+    let visible = move || -> Vec<TabButton> {
+        buttons.get_value().into_iter().filter(|button| is_visible(button.tab)).collect()
     };
+
     let move_by_arrow = move |event: ev::KeyboardEvent| {
-        let offered = offered();
+        let visible = visible();
         let here =
-            offered.iter().position(|(tab, ..)| *tab == selected.get_untracked()).unwrap_or(0);
+            visible.iter().position(|button| button.tab == selected.get_untracked()).unwrap_or(0);
+        // The tabs wrap around, so one step to the left is all but one step to the right.
         let distance = match &*event.key() {
             "ArrowRight" => 1,
-            "ArrowLeft" => offered.len().saturating_sub(1),
+            "ArrowLeft" => visible.len().saturating_sub(1),
             _ => return,
         };
         event.prevent_default();
-        if let Some((tab, _, button)) = offered.iter().cycle().nth(here + distance)
-            && let Some(button) = button.get_untracked()
+        if let Some(TabButton { tab, node_ref, .. }) = visible.iter().cycle().nth(here + distance)
+            && let Some(button) = node_ref.get_untracked()
         {
             selected.set(*tab);
             let _ = button.focus();
         }
     };
-    let button = move |(tab, label, node_ref): (Tab, &'static str, NodeRef<html::Button>)| {
+    let button = move |TabButton { tab, label, node_ref }| {
         view! {
             <button
                 type="button"
@@ -89,7 +100,7 @@ fn TabList(tabs: Vec<(Tab, &'static str)>) -> impl IntoView {
                 data-tab=label
                 aria-selected=move || (selected.get() == tab).to_string()
                 tabindex=move || if selected.get() == tab { "0" } else { "-1" }
-                hidden=move || !is_offered(tab)
+                hidden=move || !is_visible(tab)
                 node_ref=node_ref
                 on:click=move |_| _ = selected.set(tab)
             >
@@ -97,9 +108,15 @@ fn TabList(tabs: Vec<(Tab, &'static str)>) -> impl IntoView {
             </button>
         }
     };
-    let has_no_choice = move || offered().len() < 2;
+    let has_no_choice = move || visible().len() < 2;
     view! {
-        <div class="tabs" role="tablist" aria-label="About this run" hidden=has_no_choice on:keydown=move_by_arrow>
+        <div
+            class="tabs"
+            role="tablist"
+            aria-label="About this run"
+            hidden=has_no_choice
+            on:keydown=move_by_arrow
+        >
             {buttons.get_value().into_iter().map(button).collect_view()}
         </div>
     }
@@ -117,7 +134,13 @@ fn TabPanel(tab: Tab, label: &'static str) -> impl IntoView {
         Tab::Writing => view! { <WritingPanel /> }.into_any(),
     };
     view! {
-        <div class="panel" role="tabpanel" tabindex="0" aria-label=label hidden=move || selected.get() != tab>
+        <div
+            class="panel"
+            role="tabpanel"
+            tabindex="0"
+            aria-label=label
+            hidden=move || selected.get() != tab
+        >
             {content}
         </div>
     }

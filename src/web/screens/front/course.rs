@@ -1,4 +1,5 @@
-//! The page of one course.
+//! The page of one course: a button to start or continue it, and its sections with their lessons
+//! and the reader's progress in each.
 
 use super::heading::Heading;
 use super::progress::{OVERVIEW, Reminder};
@@ -25,7 +26,7 @@ impl OpenCourse<'_> {
     }
 }
 
-/// `fragment` opens this page.
+/// `markdown` is the course's source, for downloading. `fragment` is the link to this page.
 #[component]
 pub fn CourseOutline<'a>(
     course: &'a Course,
@@ -78,6 +79,7 @@ fn CourseSection<'a>(
     let heading =
         || view! { <h2>{title.clone()} " " <small>{duration(section.minutes())}</small></h2> };
     let href = course::revision_up_to(open.fragment, number);
+    let revision = || view! { <RevisionLink href practice_minutes=section.practice_minutes() /> };
     view! {
         <section>
             {(!title.is_empty()).then(heading)}
@@ -85,7 +87,7 @@ fn CourseSection<'a>(
             <ol class="bare course-lessons">
                 {items.iter().map(|item| view! { <LessonRow open item /> }).collect_view()}
             </ol>
-            {(!items.is_empty()).then(|| view! { <RevisionLink href practice_minutes=section.practice_minutes() /> })}
+            {(!items.is_empty()).then(revision)}
         </section>
     }
 }

@@ -24,37 +24,41 @@ pub fn CoursesPage(link: Link, bad: Vec<Complaint>) -> impl IntoView {
         <AddressNotes bad />
         <main class="course">
             <div class="contents">
-                <Lazy load let:all>
-                    <Content link=link.clone() all />
+                <Lazy load let:courses>
+                    <Content link=link.clone() courses />
                 </Lazy>
             </div>
         </main>
     }
 }
 
+/// A link either names a built-in course, or contains the packed Markdown of a teacher's own, or
+/// does neither.
 #[component]
-fn Content(link: Link, all: &'static Courses<'static>) -> impl IntoView {
-    let part = |key: &str| {
-        link.parts.iter().rfind(|(known, _)| known == key).map(|(_, value)| value.as_str())
+fn Content(link: Link, courses: &'static Courses<'static>) -> impl IntoView {
+    let parameter = |wanted: &str| {
+        link.parts.iter().rfind(|(key, _)| key == wanted).map(|(_, value)| value.as_str())
     };
-    let name = part(NAME_KEY);
-    if let Some(ours) = all.ours.iter().find(|ours| Some(ours.name) == name) {
-        let fragment = course::fragment_of_ours(ours.name);
-        return view! { <CourseOutline course=&ours.course markdown=ours.text.clone() fragment /> }
-            .into_any();
+
+    let name = parameter(NAME_KEY);
+    if let Some(built_in) = courses.ours.iter().find(|course| Some(course.name) == name) {
+        let fragment = course::fragment_of_ours(built_in.name);
+        let markdown = built_in.text.clone();
+        return view! { <CourseOutline course=&built_in.course markdown fragment /> }.into_any();
     }
-    match part(TEXT_KEY).map(link::packed::unpack) {
-        Some(Ok(markdown)) => view! { <OwnCourse markdown all /> }.into_any(),
+
+    match parameter(TEXT_KEY).map(link::packed::unpack) {
+        Some(Ok(markdown)) => view! { <OwnCourse markdown courses /> }.into_any(),
         Some(Err(why)) => {
             view! { <Problem title="This course cannot be opened" why=capitalised(why) /> }
                 .into_any()
         }
-        None => view! { <Overview all unknown_name=name.map(link::shorten) /> }.into_any(),
+        None => view! { <Overview courses unknown_name=name.map(link::shorten) /> }.into_any(),
     }
 }
 
 #[component]
-fn Overview(all: &'static Courses<'static>, unknown_name: Option<String>) -> impl IntoView {
+fn Overview(courses: &'static Courses<'static>, unknown_name: Option<String>) -> impl IntoView {
     let problem = unknown_name.map(|name| format!("There is no course “{name}”. These are ours."));
     view! {
         <Heading title="Courses and your progress">
@@ -63,7 +67,7 @@ fn Overview(all: &'static Courses<'static>, unknown_name: Option<String>) -> imp
         <PracticeLinks />
         <MissedPredictions />
         <h2>"Courses"</h2>
-        <Paths all />
+        <Paths courses />
         <keep-offline />
         <StoredProgress />
     }
@@ -71,8 +75,8 @@ fn Overview(all: &'static Courses<'static>, unknown_name: Option<String>) -> imp
 
 /// A course that a teacher has written.
 #[component]
-fn OwnCourse(markdown: String, all: &'static Courses<'static>) -> impl IntoView {
-    match course::read(&markdown, &all.lessons) {
+fn OwnCourse(markdown: String, courses: &'static Courses<'static>) -> impl IntoView {
+    match course::read(&markdown, &courses.lessons) {
         Ok(course) => {
             let fragment = course::fragment_of_own(&markdown);
             view! { <CourseOutline course=&course markdown fragment byline=course.byline() /> }
@@ -84,6 +88,7 @@ fn OwnCourse(markdown: String, all: &'static Courses<'static>) -> impl IntoView 
     }
 }
 
+/// Shows a course's mistake, and its Markdown for correcting it.
 #[component]
 fn Correction(markdown: String, why: String) -> impl IntoView {
     let draft = State::new(markdown.clone());
@@ -94,7 +99,9 @@ fn Correction(markdown: String, why: String) -> impl IntoView {
     };
     view! {
         <Problem title="This course has a mistake" why />
-        <textarea class="mono" aria-label="The course as Markdown" rows="14" on:input=edit>{markdown}</textarea>
+        <textarea class="mono" aria-label="The course as Markdown" rows="14" on:input=edit>
+            {markdown}
+        </textarea>
         <div class="row">
             <button type="button" on:click=open>"Open it again"</button>
         </div>

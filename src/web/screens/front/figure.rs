@@ -1,4 +1,5 @@
-//! Brings a figure of the front page to life. Its topic loads when the figure is first seen.
+//! Replaces a static picture on the front page with a live simulation. Its topic is loaded when the
+//! picture first scrolls into view.
 
 use crate::front::figures::Figure;
 use crate::web::dom::bind::Bound;
@@ -18,10 +19,11 @@ use explainer::Parts;
 use leptos::prelude::*;
 use std::rc::Rc;
 
-/// Up to this width of the window, `assets/front.css` gives figures the form of a phone's.
+/// Up to this width of the window, `assets/front.css` uses the figures' layout for phones.
 const PHONE_WIDTH: f32 = 560.0;
 
-/// `place` has the figure's frame and its play button. `bind_controls` binds the rest, and can call
+/// `place` is the prerendered element with the figure's frame and play button. `bind_controls` is
+/// called with it once the simulation is loaded, to bind any other controls. It can call
 /// `use_page`.
 pub fn bind(place: Bound, figure: &'static Figure, bind_controls: Rc<dyn Fn(&Bound)>) {
     let live_place = place.find(".live-place");
@@ -55,9 +57,10 @@ fn LiveFigure(
     let frame = place.find(".home-frame");
     effect(move || {
         page.track_theme();
-        untrack(|| fit(page, figure, &frame));
+        untrack(|| fit_to_window(page, figure, &frame));
     });
-    // A figure that was hidden while the window changed has had no width.
+    // A figure that was hidden when the window was resized had no width then, so it is fitted
+    // again.
     on_screen(&place, move |_| page.pictures().refresh());
     bind_play_button(&place.find(".replay"), page, "");
     bind_controls(&place);
@@ -69,9 +72,11 @@ fn LiveFigure(
     }
 }
 
-/// Gives the picture the parts and the size of text that its still has in this window.
-fn fit(page: PageContext, figure: &Figure, frame: &Bound) {
-    let form = if browser::window_size().0 <= PHONE_WIDTH { figure.phone } else { figure.desk };
+/// Gives the live picture the same optional parts and text size as the static picture that it
+/// replaces. Both depend on the window's width.
+fn fit_to_window(page: PageContext, figure: &Figure, frame: &Bound) {
+    let (window_width, _) = browser::window_size();
+    let form = if window_width <= PHONE_WIDTH { figure.phone } else { figure.desk };
     let width = frame.element().map_or(0, |frame| frame.client_width());
     page.layout.text.set(form.text_at(width as f32));
     page.update(|state| state.set_parts(Parts::named(state.run().parts(), form.parts)));

@@ -1,4 +1,6 @@
-//! The slider and the doors of the system that grows.
+//! The front page's figure of a growing web system. A slider sets the number of users, and the
+//! picture shows the architecture that they need. Its components are links to the topics that
+//! explain them.
 
 use super::figure;
 use crate::front::component_links;
@@ -20,6 +22,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 
 pub fn bind(place: Bound) {
+    // The HTML has one explanation for each stop of the slider, with its number of users.
     let reasons = place.find_all(".reason");
     let users_of = |reason: &Bound| {
         reason.get_attr("data-users").and_then(|users| users.parse().ok()).unwrap_or(1)
@@ -27,8 +30,9 @@ pub fn bind(place: Bound) {
     let stops: Vec<u32> = reasons.iter().map(users_of).collect();
     let slider = place.find("#users");
     // The reader may have moved the slider before the program had arrived.
-    let first_stop =
-        slider.element().and_then(|it| it.dyn_ref::<HtmlInputElement>()?.value().parse().ok());
+    let first_stop = slider
+        .element()
+        .and_then(|input| input.dyn_ref::<HtmlInputElement>()?.value().parse().ok());
     let stop = State::new(first_stop.unwrap_or(0));
     let words = stops.iter().map(|users| abbreviated(*users)).collect();
     let word =
@@ -39,7 +43,7 @@ pub fn bind(place: Bound) {
     }
     let bind_controls = move |place: &Bound| {
         follow_slider(stops.clone(), stop);
-        place.find(".door-place").fill(Doors);
+        place.find(".door-place").fill(TopicLinks);
     };
     figure::bind(place, &GROWTH, Rc::new(bind_controls));
 }
@@ -58,7 +62,7 @@ fn follow_slider(stops: Vec<u32>, stop: State<usize>) {
 
 /// Links to topics, which lie over the parts of the picture.
 #[component]
-fn Doors() -> impl IntoView {
+fn TopicLinks() -> impl IntoView {
     let page = use_page();
     let html = Memo::new(move |_| {
         page.pane(Side::First, PaneKind::Stage).with_scene(|_, scene| {
@@ -66,9 +70,9 @@ fn Doors() -> impl IntoView {
         })
     });
     let show = |html: Option<String>| {
-        let doors = markup::parse(&html?);
-        site::bind_local_links(&doors);
-        doors.element().cloned().map(markup::adopt)
+        let links = markup::parse(&html?);
+        site::bind_local_links(&links);
+        links.element().cloned().map(markup::adopt)
     };
     view! { <Remount on=html children=show /> }
 }

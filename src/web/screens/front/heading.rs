@@ -1,4 +1,4 @@
-//! The head of a page of courses.
+//! The heading of a page about courses.
 
 use crate::web::dom::browser;
 use leptos::prelude::*;

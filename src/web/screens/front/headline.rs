@@ -1,4 +1,5 @@
-//! The one button of a figure on the first screen.
+//! A figure at the top of the front page. It has one button, whose presses perform a fixed sequence
+//! of actions, such as crashing a server. After the last one, the button starts the figure again.
 
 use super::figure;
 use crate::front::figures::Headline;
@@ -12,8 +13,8 @@ use leptos::ev;
 use leptos::prelude::*;
 use std::rc::Rc;
 
-/// Without motion, a press shows the moment that others see this much later. Endless traffic would
-/// bury it otherwise.
+/// If the reader prefers reduced motion, a press jumps to the moment that playback would reach
+/// after this many seconds. At the end of the run, later traffic would have hidden the effect.
 const RESULT_SECONDS: u64 = 3;
 
 pub fn bind(place: Bound, headline: &'static Headline) {
@@ -60,17 +61,19 @@ fn act(state: &mut PageState, action: &str, label: &str) {
     }
 }
 
-/// A figure that plays by itself must not interrupt a screen reader.
+/// Announces the run's events to screen readers, but only while the focus is within the figure. A
+/// figure that plays by itself must not interrupt them.
 fn announce_while_focused(place: &Bound) {
     let has_focus = State::new(false);
     let is_announced = Memo::new(move |_| has_focus.get());
     place
         .on(ev::focusin, move |_| _ = has_focus.set(true))
         .on(ev::focusout, move |_| _ = has_focus.set(false));
+    let announcer = |is_announced: bool| is_announced.then(Announcer);
     place.mount(|| {
         view! {
             <div class="contents">
-                <Remount on=is_announced children=|is_announced: bool| is_announced.then(Announcer) />
+                <Remount on=is_announced children=announcer />
             </div>
         }
     });

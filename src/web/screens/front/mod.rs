@@ -1,5 +1,8 @@
-//! The front page and the page on how the models are checked, which the build has written
-//! (`crate::front::page`), and the pages of courses and of the lecture.
+//! The front page, and the pages that share its code.
+//!
+//! The front page and the page on how the models are checked are prerendered by the build
+//! (`crate::front::page`), and this module attaches their behaviour. The pages of courses are built
+//! from components. A *course* is a list of lessons from several topics.
 
 mod course;
 mod courses;
@@ -37,6 +40,7 @@ fn front_module() -> Result<ShowPage, SplitLoaderError> {
     Ok(|name, content, bad| view! { <WrittenPage name content bad /> }.into_any())
 }
 
+/// The entry points of the separately loaded code for courses.
 struct CoursesModule {
     page: fn(Link, Vec<Complaint>) -> AnyView,
     front_page_progress: fn(Bound) -> AnyView,
@@ -45,8 +49,8 @@ struct CoursesModule {
 #[wasm_split(courses, fallible)]
 fn courses_module() -> Result<CoursesModule, SplitLoaderError> {
     Ok(CoursesModule {
-        // The lecture has no branch of its own in `app::screen`, because every embedded figure
-        // downloads that.
+        // The editor for a teacher's lecture is chosen here and not in `app::screen`, because every
+        // embedded figure downloads that function.
         page: |link, bad| match link.slug.as_str() {
             writing::SLUG => view! { <LectureScreen /> }.into_any(),
             _ => view! { <CoursesPage link bad /> }.into_any(),
@@ -55,13 +59,16 @@ fn courses_module() -> Result<CoursesModule, SplitLoaderError> {
     })
 }
 
-/// The written page with this name. `bad` says what was wrong in the address.
+/// The prerendered page with this name. `bad` says what was wrong in the address.
 #[component]
 pub fn FrontScreen(name: &'static str, bad: Vec<Complaint>) -> impl IntoView {
     frame::set_screen("front");
     let load = move || {
         let content = written::load(name);
-        async move { front_module().await.ok().zip(content.await).ok_or(Missing) }
+        async move {
+            let show = front_module().await.ok();
+            show.zip(content.await).ok_or(Missing)
+        }
     };
     let page = move |(show, content): (ShowPage, Written)| show(name, content, bad.clone());
     view! {
@@ -93,12 +100,14 @@ fn WrittenPage(name: &'static str, content: Written, bad: Vec<Complaint>) -> imp
     }
 }
 
+/// Binds the figures and buttons of the front page.
 #[component]
 fn FrontPage(root: Bound) -> impl IntoView {
     for (place, headline) in root.find_all(".headline").into_iter().zip(&HEADLINES) {
         headline::bind(place, headline);
     }
     growth::bind(root.find(".growth"));
+    // The button about embedding opens the Share dialog of the first figure's topic, as an example.
     let sample = format!("#/{}", HEADLINES[0].figure.topic);
     root.find(".to-embed").on(ev::click, move |_| arrival::go_and(&sample, Some(Arrival::Share)));
     root.find(".present-ready").on(ev::click, |_| {

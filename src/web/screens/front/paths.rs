@@ -1,4 +1,6 @@
-//! Our courses as paths, and the reader's way into them from the front page.
+//! The built-in courses, each drawn as a path of lessons, and the front page's button that
+//! continues the reader's course. `crate::front::paths` writes the HTML, and this module binds its
+//! links.
 
 use super::progress::{OVERVIEW, WhereYouWere};
 use crate::front::courses::Courses;
@@ -16,27 +18,28 @@ use crate::web::widgets::icon::Icon;
 use leptos::prelude::*;
 
 #[component]
-pub fn Paths(all: &'static Courses<'static>) -> impl IntoView {
+pub fn Paths(courses: &'static Courses<'static>) -> impl IntoView {
     let picture = |file: &str| {
         tag("img").class("thumbnail").attr("loading", "lazy").attr("data-src", file).attr("alt", "")
     };
-    markup(paths(&all.ours, &read_progress(), picture), |root| {
+    markup(paths(&courses.ours, &read_progress(), picture), |root| {
         site::load_pictures(root);
-        bind_links(root, all);
+        bind_links(root, courses);
     })
 }
 
-/// Binds the links that name a course. One that names no lesson opens the reader's next.
-fn bind_links(root: &Bound, all: &Courses) {
-    for ours in &all.ours {
-        for link in root.find_all(&format!("[data-course='{}']", ours.name)) {
+/// Binds the links with the attribute `data-course`. Each opens the lesson at the index
+/// `data-lesson`, or without that attribute the reader's next lesson in the course.
+fn bind_links(root: &Bound, courses: &Courses) {
+    for built_in in &courses.ours {
+        let fragment = course::fragment_of_ours(built_in.name);
+        for link in root.find_all(&format!("[data-course='{}']", built_in.name)) {
             let item = match link.get_attr("data-lesson").and_then(|index| index.parse().ok()) {
-                Some(index) => ours.course.items().nth(index),
-                None => read_progress().next_in(&ours.course),
+                Some(index) => built_in.course.items().nth(index),
+                None => read_progress().next_in(&built_in.course),
             };
             if let Some(item) = item {
-                CourseLesson::new(item, &ours.course, &course::fragment_of_ours(ours.name))
-                    .bind(&link);
+                CourseLesson::new(item, &built_in.course, &fragment).bind(&link);
             }
         }
     }
@@ -47,43 +50,48 @@ fn bind_links(root: &Bound, all: &Courses) {
 pub fn FrontPageProgress(root: Bound) -> impl IntoView {
     view! {
         <div class="contents">
-            <Lazy load children=move |all| show_progress(&root, all) />
+            <Lazy load children=move |courses| show_progress(&root, courses) />
         </div>
     }
 }
 
-fn show_progress(root: &Bound, all: &'static Courses<'static>) {
+fn show_progress(root: &Bound, courses: &'static Courses<'static>) {
     let progress = read_progress();
-    bind_links(root, all);
-    // A build without courses has nothing in `.way-in`.
-    if let Some((start, next)) = root.try_find(".way-in .go-on").zip(Next::of(all, &progress)) {
-        start.replace(|| view! { <ContinueButton next /> });
+    bind_links(root, courses);
+    // `.way-in` has the button that starts the first course. It is empty in a build without
+    // courses.
+    if let Some(start_button) = root.try_find(".way-in .go-on")
+        && let Some(next) = Next::of(courses, &progress)
+    {
+        start_button.replace(|| view! { <ContinueButton next /> });
     }
     if !progress.is_empty() {
-        root.find(".courses").replace(|| view! { <Paths all /> });
+        root.find(".courses").replace(|| view! { <Paths courses /> });
         if let Some(about) = root.try_find(".way-in > p") {
             about.replace(WhereYouWere);
         }
     }
 }
 
+/// Where the front page's main button leads for a reader who has begun a course.
 enum Next {
     Lesson { to: CourseLesson, label: &'static str },
     AnotherCourse,
 }
 
 impl Next {
-    /// Continues the reader's own course. Without one, it continues our first, if they have read
-    /// any of it.
-    fn of(all: &Courses, progress: &Progress) -> Option<Next> {
+    /// Continues the course that the reader has last used. Without one, it continues the first
+    /// built-in course, if they have read any of its lessons.
+    fn of(courses: &Courses, progress: &Progress) -> Option<Next> {
         let (label, fragment) = match &progress.course {
             Some((_, fragment)) => ("Continue your course", fragment.clone()),
             None => {
-                let first = all.ours.first().filter(|first| progress.has_begun(&first.course))?;
+                let first =
+                    courses.ours.first().filter(|first| progress.has_begun(&first.course))?;
                 ("Continue the first hour", course::fragment_of_ours(first.name))
             }
         };
-        let course = course_at(&fragment, all)?;
+        let course = course_at(&fragment, courses)?;
         Some(match progress.next_in(&course) {
             Some(item) => Next::Lesson { to: CourseLesson::new(item, &course, &fragment), label },
             None => Next::AnotherCourse,

@@ -1,5 +1,9 @@
-//! The reader's progress: where to continue, the predictions to try again, and saving and erasing
-//! it.
+//! Components that show the reader's progress: links that suggest what to do next, the list of
+//! missed predictions, and buttons to save and erase it all.
+//!
+//! A *prediction* is a question within a lesson. One that the reader has got wrong is asked again
+//! some days later, when it is *due*. The exercises of the practice screen become due in a similar
+//! way.
 
 use crate::learning::progress::{DAY, DAYS_UNTIL_ASKED_AGAIN, Missed, Progress, Visit};
 use crate::web::dom::signal::State;
@@ -15,37 +19,37 @@ use practice::url::{PRACTICE, REVISE};
 
 pub const OVERVIEW: &str = "#/courses";
 
-/// The address and the label of a link.
-struct Offer {
+/// A link that suggests what to do next. The constructors return `None` if theirs does not apply.
+struct Suggestion {
     href: String,
     label: String,
 }
 
-impl Offer {
-    fn unfinished_lesson(progress: &Progress) -> Option<Offer> {
+impl Suggestion {
+    fn unfinished_lesson(progress: &Progress) -> Option<Suggestion> {
         let visit = progress.unfinished()?;
         let label = format!("Continue: {}, step {}", link::shorten(&visit.title), visit.step + 1);
-        Some(Offer { href: lesson_href(&visit.lesson, visit.step), label })
+        Some(Suggestion { href: lesson_href(&visit.lesson, visit.step), label })
     }
 
-    fn course(progress: &Progress) -> Option<Offer> {
+    fn course(progress: &Progress) -> Option<Suggestion> {
         let (title, fragment) = progress.course.as_ref()?;
-        Some(Offer {
+        Some(Suggestion {
             href: fragment.clone(),
             label: format!("Your course: {}", link::shorten(title)),
         })
     }
 
-    fn due_predictions(progress: &Progress) -> Option<Offer> {
+    fn due_predictions(progress: &Progress) -> Option<Suggestion> {
         let due = progress.missed().filter(|(_, missed)| missed.due <= now()).count();
         let label = format!("Try {} again", count(due, "missed prediction"));
-        (due > 0).then(|| Offer { href: OVERVIEW.into(), label })
+        (due > 0).then(|| Suggestion { href: OVERVIEW.into(), label })
     }
 
-    fn due_questions(progress: &Progress) -> Option<Offer> {
+    fn due_questions(progress: &Progress) -> Option<Suggestion> {
         let due = progress.memories().filter(|memory| memory.is_due(now())).count();
         let label = format!("Practise: {} due", count(due, "question"));
-        (due > 0).then(|| Offer { href: fragment_of(PRACTICE), label })
+        (due > 0).then(|| Suggestion { href: fragment_of(PRACTICE), label })
     }
 }
 
@@ -59,14 +63,14 @@ fn finished_lessons(progress: &Progress) -> String {
 }
 
 #[component]
-fn OfferLink(offer: Option<Offer>) -> impl IntoView {
-    offer.map(|Offer { href, label }| view! { <a href=href>{label}</a> })
+fn SuggestionLink(suggestion: Option<Suggestion>) -> impl IntoView {
+    suggestion.map(|Suggestion { href, label }| view! { <a href=href>{label}</a> })
 }
 
-/// The ways from the page of all courses to practice and revision.
+/// The links from the page of all courses to practice and revision.
 #[component]
 pub fn PracticeLinks() -> impl IntoView {
-    let label = Offer::due_questions(&read_progress())
+    let label = Suggestion::due_questions(&read_progress())
         .map_or("Practise with fresh numbers".into(), |due| due.label);
     view! {
         <div class="course-start">
@@ -76,16 +80,19 @@ pub fn PracticeLinks() -> impl IntoView {
     }
 }
 
-/// The lines on the first screen, for a reader who has been here before.
+/// The links at the top of the front page, for a reader who has been here before.
 #[component]
 pub fn WhereYouWere() -> impl IntoView {
     let progress = read_progress();
+    let due =
+        Suggestion::due_questions(&progress).or_else(|| Suggestion::due_predictions(&progress));
+    let summary = format!("Your progress: {} finished", finished_lessons(&progress));
     view! {
         <nav class="onward returning" aria-label="Where you were">
-            <OfferLink offer=Offer::unfinished_lesson(&progress) />
-            <OfferLink offer=Offer::course(&progress) />
-            <OfferLink offer=Offer::due_questions(&progress).or_else(|| Offer::due_predictions(&progress)) />
-            <a href=OVERVIEW>{format!("Your progress: {} finished", finished_lessons(&progress))}</a>
+            <SuggestionLink suggestion=Suggestion::unfinished_lesson(&progress) />
+            <SuggestionLink suggestion=Suggestion::course(&progress) />
+            <SuggestionLink suggestion=due />
+            <a href=OVERVIEW>{summary}</a>
         </nav>
     }
 }
@@ -96,8 +103,8 @@ pub fn Reminder() -> impl IntoView {
     let progress = read_progress();
     view! {
         <div class="onward">
-            <OfferLink offer=Offer::due_questions(&progress) />
-            <OfferLink offer=Offer::due_predictions(&progress) />
+            <SuggestionLink suggestion=Suggestion::due_questions(&progress) />
+            <SuggestionLink suggestion=Suggestion::due_predictions(&progress) />
         </div>
     }
 }
@@ -132,6 +139,7 @@ fn MissedRow<'a>(visit: &'a Visit, missed: &'a Missed) -> impl IntoView + use<> 
     };
     let lesson = visit.lesson.clone();
     let step = missed.step;
+    // After that one step, the reader returns to this list.
     let set_way_back = move |_| {
         way_back::set(Some(WayBack {
             lesson: lesson.clone(),
@@ -164,10 +172,11 @@ pub fn StoredProgress() -> impl IntoView {
         "The browser’s storage is full or switched off, so your progress ends with this tab unless \
          you save it."
     };
+    let finished = finished_lessons(&progress);
     view! {
         <section class="teachers">
             <h2>"Your progress"</h2>
-            <p>{format!("You have finished {}{practised}. {place}", finished_lessons(&progress))}</p>
+            <p>{format!("You have finished {finished}{practised}. {place}")}</p>
             <div class="row">
                 {(!progress.is_empty()).then(SaveOrErase)}
                 <FileButton label="Open saved progress, or a course" />

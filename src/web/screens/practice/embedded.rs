@@ -1,5 +1,6 @@
-//! Practice in another site's page. It has no run that the host could play, so it only follows the
-//! host's theme.
+//! Answers the host page when the practice screen is embedded in another site. There is no
+//! simulation that the host could play, so only its calls `state` and `look` (the theme) have an
+//! effect.
 
 use crate::web::dom::browser::{self, field, object};
 use crate::web::dom::{frame, host};
@@ -9,7 +10,10 @@ use leptos::prelude::NodeRef;
 use wasm_bindgen::JsValue;
 
 pub fn serve_host(page: NodeRef<html::Div>) {
-    let Some(window) = host::window().filter(|_| frame::embedded()) else { return };
+    if !frame::embedded() {
+        return;
+    }
+    let Some(window) = host::window() else { return };
     host::send_event(&window, "ready", state());
     host::report_height(page, window.clone(), || {});
     host::listen(&window.clone(), move |message| {
@@ -24,7 +28,7 @@ pub fn serve_host(page: NodeRef<html::Div>) {
     });
 }
 
-/// The state of a figure that stands still.
+/// The state that the host expects of every figure, here with no run and no lesson.
 fn state() -> JsValue {
     object(&[
         ("link", browser::fragment().into()),

@@ -1,4 +1,7 @@
-//! `#/practice`: a round of questions, or one exercise with its seed.
+//! The screen `#/practice`, where the reader answers exercises.
+//!
+//! An exercise and a random seed give a *variant*: a question with concrete numbers. The screen
+//! shows either a *round* of several questions, or a single variant that the link names.
 
 mod embedded;
 mod overview;
@@ -25,7 +28,7 @@ use round::RoundPage;
 use turn::{ANOTHER, TurnView};
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-/// A seed stands in links, so it is short.
+/// The number of different seeds. A seed appears in links, so it is kept short.
 const SEEDS: f64 = 1e6;
 
 type Build = fn(Link, Vec<Complaint>) -> AnyView;
@@ -35,8 +38,8 @@ fn practice_module() -> Result<Build, SplitLoaderError> {
     Ok(|link, bad| {
         view! {
             <div class="contents">
-                <Lazy load=load_exercises let:ours>
-                    <PracticePage link=link.clone() bad=bad.clone() ours />
+                <Lazy load=load_exercises let:built_in>
+                    <PracticePage link=link.clone() bad=bad.clone() built_in />
                 </Lazy>
             </div>
         }
@@ -55,25 +58,36 @@ pub fn PracticeScreen(link: Link, bad: Vec<Complaint>) -> impl IntoView {
 }
 
 #[component]
-fn PracticePage(link: Link, bad: Vec<Complaint>, ours: &'static [Exercise]) -> impl IntoView {
+fn PracticePage(link: Link, bad: Vec<Complaint>, built_in: &'static [Exercise]) -> impl IntoView {
     browser::set_title("Practice · Moving Parts");
-    let content = match named(&link, &bad, ours).as_deref() {
-        Err(why) => view! { <StartPage ours refusal=why.clone() /> }.into_any(),
+    // A link to one exercise begins a round too, unless it names a seed, the exercise is a
+    // teacher's own (which has no id), or the page is embedded.
+    let content = match exercises_in_link(&link, &bad, built_in).as_deref() {
+        Err(why) => view! { <StartPage built_in refusal=why.clone() /> }.into_any(),
         Ok([exercise]) if link.seed.is_some() || exercise.id().is_none() || frame::embedded() => {
             let seed = link.seed.unwrap_or_else(fresh_seed);
             view! { <SingleExercise exercise=exercise.clone() seed /> }.into_any()
         }
-        Ok(named) => match round_of(&link, named, ours) {
-            round if round.turns.is_empty() => view! { <StartPage ours /> }.into_any(),
-            round => view! { <RoundPage link round ours /> }.into_any(),
-        },
+        Ok(named) => {
+            let round = round_of(&link, named, built_in);
+            if round.turns.is_empty() {
+                view! { <StartPage built_in /> }.into_any()
+            } else {
+                view! { <RoundPage link round built_in /> }.into_any()
+            }
+        }
     };
     let page = NodeRef::new();
     embedded::serve_host(page);
     view! { <div node_ref=page class="practice-page">{content}</div> }
 }
 
-fn named(link: &Link, bad: &[Complaint], ours: &[Exercise]) -> Result<Vec<Exercise>, String> {
+/// The exercises that the link names, which may be none, or what is wrong with the link.
+fn exercises_in_link(
+    link: &Link,
+    bad: &[Complaint],
+    built_in: &[Exercise],
+) -> Result<Vec<Exercise>, String> {
     if let Some(Complaint { part, why }) = bad.first() {
         return Err(format!("{part}: {why}"));
     }
@@ -84,23 +98,27 @@ fn named(link: &Link, bad: &[Complaint], ours: &[Exercise]) -> Result<Vec<Exerci
             link::shorten(key),
             known.join(", ")
         )),
-        None => url::named(link, ours),
+        None => url::named(link, built_in),
     }
 }
 
-/// Without named exercises, the round has what the reader should be asked now.
-fn round_of(link: &Link, named: &[Exercise], ours: &[Exercise]) -> Round {
-    let pool = if named.is_empty() { ours } else { named };
+/// Resumes this link's round, or plans a new one. If the link names no exercises, a new round has
+/// those that the reader should be asked now.
+fn round_of(link: &Link, named: &[Exercise], built_in: &[Exercise]) -> Round {
+    let pool = if named.is_empty() { built_in } else { named };
     round::resumed(link, pool).unwrap_or_else(|| {
         let progress = read_progress();
-        let chosen =
-            if named.is_empty() { worth_asking(ours, &progress, now()) } else { named.to_vec() };
+        let chosen = if named.is_empty() {
+            worth_asking(built_in, &progress, now())
+        } else {
+            named.to_vec()
+        };
         Round::plan(chosen, &progress, now(), link.seed.unwrap_or_else(fresh_seed))
     })
 }
 
-/// One exercise, whose address follows its seed. The reader may know this variant, so it leaves
-/// their progress alone.
+/// One exercise outside of a round. The URL always has the current seed. The answer does not count
+/// towards the reader's progress, because they may have seen this variant before.
 #[component]
 fn SingleExercise(exercise: Exercise, seed: u64) -> impl IntoView {
     let seed = State::new(seed);
@@ -128,7 +146,7 @@ fn fresh_seed() -> u64 {
     (js_sys::Math::random() * SEEDS) as u64
 }
 
-/// The children are the bar's middle and its way out.
+/// The bar at the top. It takes two children: its middle part, and the link or button at its end.
 #[component]
 fn PracticeBar(children: Children) -> impl IntoView {
     view! {

@@ -1,4 +1,7 @@
-//! What stands before and after a round: how it went, and what else can be practised.
+//! The pages before and after a round of practice: the start page and the results. Both end with
+//! links to more practice.
+//!
+//! Exercises are repeated at growing intervals. One whose interval is over is *due*.
 
 use super::PracticeBar;
 use super::turn::ReadAgain;
@@ -22,13 +25,13 @@ const HOW_IT_WORKS: &str =
 
 #[component]
 pub fn StartPage(
-    ours: &'static [Exercise],
+    built_in: &'static [Exercise],
     /// What is wrong with the link.
     #[prop(optional)]
     refusal: Option<String>,
 ) -> impl IntoView {
     let progress = read_progress();
-    let next_review = when_due(ours, &progress);
+    let next_review = when_due(built_in, &progress);
     let title = match (&refusal, &next_review) {
         (Some(_), _) => "This link cannot be opened",
         (None, Some(_)) => "Nothing is due",
@@ -41,28 +44,30 @@ pub fn StartPage(
     view! {
         <PracticeBar>
             <span />
-            <a class="way-out" href=["#/", REVISE].concat()>"Revise"</a>
+            <a class="way-out" href=format!("#/{REVISE}")>"Revise"</a>
         </PracticeBar>
         <main>
             <div class="practice-overview">
                 <h1 tabindex="-1" data-landing="">{title}</h1>
                 {lead}
-                <MorePractice ours progress />
+                <MorePractice built_in progress />
             </div>
         </main>
     }
 }
 
 #[component]
-pub fn Results(round: Round, ours: &'static [Exercise]) -> impl IntoView {
+pub fn Results(round: Round, built_in: &'static [Exercise]) -> impl IntoView {
     browser::scroll_to(0.0);
     let progress = read_progress();
     let results = round.first_tries();
-    let title = match results.iter().filter(|(_, is_right)| *is_right).count() {
-        _ if results.is_empty() => "Test yourself".into(),
-        right => format!("{right} of {} right at the first try", results.len()),
+    let title = if results.is_empty() {
+        "Test yourself".into()
+    } else {
+        let right = results.iter().filter(|(_, is_right)| *is_right).count();
+        format!("{right} of {} right at the first try", results.len())
     };
-    let next_review = if frame::embedded() { None } else { when_due(ours, &progress) };
+    let next_review = if frame::embedded() { None } else { when_due(built_in, &progress) };
     let was_asked = |slug: &&str| round.turns.iter().any(|turn| turn.exercise.topic == *slug);
     let practised: Vec<_> = CARDS.iter().map(|card| card.slug).filter(was_asked).collect();
     let rows = results
@@ -73,7 +78,7 @@ pub fn Results(round: Round, ours: &'static [Exercise]) -> impl IntoView {
             <h1 tabindex="-1" data-landing="">{title}</h1>
             <Lead next_review />
             <ul class="bare round-results">{rows.collect_view()}</ul>
-            <MorePractice ours progress practised />
+            <MorePractice built_in progress practised />
         </div>
     }
 }
@@ -91,6 +96,7 @@ fn ResultRow(exercise: Exercise, is_right: bool) -> impl IntoView {
     }
 }
 
+/// The paragraph below the title: when to come back, or for a newcomer, how practice works.
 #[component]
 fn Lead(next_review: Option<String>) -> impl IntoView {
     let Some(when) = next_review else { return view! { <p>{HOW_IT_WORKS}</p> }.into_any() };
@@ -103,8 +109,9 @@ fn Lead(next_review: Option<String>) -> impl IntoView {
     .into_any()
 }
 
-fn when_due(ours: &[Exercise], progress: &Progress) -> Option<String> {
-    let next = ours
+/// A sentence on when the next exercise is due. `None` if the reader has practised none.
+fn when_due(built_in: &[Exercise], progress: &Progress) -> Option<String> {
+    let next = built_in
         .iter()
         .filter_map(|exercise| progress.memory(exercise.id()?))
         .map(|memory| memory.due())
@@ -135,7 +142,7 @@ fn RoundLink(
 
 #[component]
 fn MorePractice(
-    ours: &'static [Exercise],
+    built_in: &'static [Exercise],
     progress: Progress,
     /// The topics of the round that has just ended.
     #[prop(optional)]
@@ -151,13 +158,11 @@ fn MorePractice(
     }
     let topics: Vec<_> = CARDS
         .iter()
-        .filter(|card| ours.iter().any(|exercise| exercise.topic == card.slug))
+        .filter(|card| built_in.iter().any(|exercise| exercise.topic == card.slug))
         .collect();
-    let (fragment, label) = if worth_asking(ours, &progress, now()).is_empty() {
-        (
-            with_topics(PRACTICE, &topics.iter().map(|topic| topic.slug).collect::<Vec<_>>()),
-            "A mixed round",
-        )
+    let (fragment, label) = if worth_asking(built_in, &progress, now()).is_empty() {
+        let slugs: Vec<_> = topics.iter().map(|topic| topic.slug).collect();
+        (with_topics(PRACTICE, &slugs), "A mixed round")
     } else {
         (format!("#/{PRACTICE}"), "Keep practising")
     };
@@ -170,12 +175,12 @@ fn MorePractice(
     };
     let links = topics
         .into_iter()
-        .map(|card| view! { <TopicLink card about=about_topic(card, ours, &progress) /> });
+        .map(|card| view! { <TopicLink card about=about_topic(card, built_in, &progress) /> });
     view! {
         <div class="exercise-ways">
             <RoundLink class="read-on" fragment>{label}</RoundLink>
             <a class="exercise-link" href=revision>"What to remember"</a>
-            <a class="exercise-link" href=["#/", EXAM].concat()>"For teachers: make an exam"</a>
+            <a class="exercise-link" href=format!("#/{EXAM}")>"For teachers: make an exam"</a>
         </div>
         <h2 class="kicker">"Or practise one topic"</h2>
         <div class="practice-topics">{links.collect_view()}</div>
@@ -195,11 +200,13 @@ fn TopicLink(card: &'static Card, about: String) -> impl IntoView {
     }
 }
 
-fn about_topic(card: &Card, ours: &[Exercise], progress: &Progress) -> String {
-    let exercises: Vec<_> = ours.iter().filter(|exercise| exercise.topic == card.slug).collect();
+/// “5 questions, 2 due”.
+fn about_topic(card: &Card, built_in: &[Exercise], progress: &Progress) -> String {
+    let exercises: Vec<_> =
+        built_in.iter().filter(|exercise| exercise.topic == card.slug).collect();
     let due = exercises
         .iter()
-        .filter_map(|it| progress.memory(it.id()?))
+        .filter_map(|exercise| progress.memory(exercise.id()?))
         .filter(|memory| memory.is_due(now()))
         .count();
     let questions = count(exercises.len(), "question");

@@ -1,6 +1,8 @@
-//! A round on the page. The tab keeps it, so that it outlasts a reload and a look at the article. A
-//! finished round stays with its history entry, so that Back shows the results, and a link to the
-//! same URL begins a new round.
+//! Shows a round of practice, one question after the other, and then its results.
+//!
+//! An unfinished round is kept in the tab's storage, so that it outlasts a reload or a visit to an
+//! article. A finished round is kept in its history entry instead. So Back shows the results again,
+//! while a link to the same URL begins a new round.
 
 use super::overview::Results;
 use super::turn::{InRound, TurnView};
@@ -19,14 +21,17 @@ use leptos::prelude::*;
 use link::Link;
 use practice::Exercise;
 
+/// An icon, as an SVG path.
 const CROSS: &str = "M7 7l10 10M17 7L7 17";
 
 fn storage_key(link: &Link) -> String {
     format!("moving-parts.round.1.{}", sim::digest(&link::write(link)))
 }
 
+/// The round that was stored for this link, if any. `pool` has the exercises that it may refer to.
 pub fn resumed(link: &Link, pool: &[Exercise]) -> Option<Round> {
-    Round::read(&browser::history_state().or_else(|| Store::Tab.get(&storage_key(link)))?, pool)
+    let stored = browser::history_state().or_else(|| Store::Tab.get(&storage_key(link)))?;
+    Round::read(&stored, pool)
 }
 
 fn change(state: State<Round>, edit: impl FnOnce(&mut Round)) {
@@ -36,7 +41,7 @@ fn change(state: State<Round>, edit: impl FnOnce(&mut Round)) {
 }
 
 #[component]
-pub fn RoundPage(link: Link, round: Round, ours: &'static [Exercise]) -> impl IntoView {
+pub fn RoundPage(link: Link, round: Round, built_in: &'static [Exercise]) -> impl IntoView {
     let round = State::new(round);
     let stored = storage_key(&link);
     let is_over = move || round.get().current().is_none();
@@ -48,10 +53,10 @@ pub fn RoundPage(link: Link, round: Round, ours: &'static [Exercise]) -> impl In
             Store::Tab.set(&stored, &round.get().write());
         }
     });
-    let label =
-        Memo::new(
-            move |_| if round.get().is_at_last() { "See how it went" } else { "Next question" },
-        );
+    let label = Memo::new(move |_| {
+        let is_last = round.get().is_at_last();
+        if is_last { "See how it went" } else { "Next question" }
+    });
     let next = Next {
         label: label.into(),
         go: Callback::new(move |()| change(round, |round| round.place += 1)),
@@ -63,6 +68,7 @@ pub fn RoundPage(link: Link, round: Round, ours: &'static [Exercise]) -> impl In
         }),
         returns: Memo::new(move |_| round.get().returns()),
     };
+    // The content is rebuilt when the round moves on to another question.
     let place = Memo::new(move |_| round.get().place);
     let content = move |_| {
         let round = round.get_untracked();
@@ -72,13 +78,19 @@ pub fn RoundPage(link: Link, round: Round, ours: &'static [Exercise]) -> impl In
         if !round.first_tries().is_empty() {
             storage::ask_to_persist(|| {});
         }
-        view! { <Results round ours /> }.into_any()
+        view! { <Results round built_in /> }.into_any()
     };
     let stop = move |_| change(round, Round::stop);
     view! {
         <PracticeBar>
             <Marks round />
-            <button type="button" class="way-out" aria-label="Stop for now" hidden=is_over on:click=stop>
+            <button
+                type="button"
+                class="way-out"
+                aria-label="Stop for now"
+                hidden=is_over
+                on:click=stop
+            >
                 <span class="hide">"Stop for now"</span>
                 {markup(icon(CROSS), |_| ())}
             </button>
@@ -89,6 +101,7 @@ pub fn RoundPage(link: Link, round: Round, ours: &'static [Exercise]) -> impl In
     }
 }
 
+/// Adds a reply to the round and, for a built-in exercise, to the reader's progress.
 fn record(round: State<Round>, reply: Reply) {
     change(round, |round| {
         if let Some(id) = round.current().and_then(|turn| turn.exercise.id()) {
@@ -98,6 +111,7 @@ fn record(round: State<Round>, reply: Reply) {
     });
 }
 
+/// One mark for each question, which shows whether it was answered correctly, and “3 of 5”.
 #[component]
 fn Marks(round: State<Round>) -> impl IntoView {
     let replies =

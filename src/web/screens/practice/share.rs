@@ -1,4 +1,4 @@
-//! The link and the embed of one variant.
+//! The dialog that shares a practice question, with the same numbers, as a link or as an iframe.
 
 use crate::web::dom::browser;
 use crate::web::dom::owned::Tasks;

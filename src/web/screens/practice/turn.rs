@@ -1,4 +1,4 @@
-//! Loads the topic of one question, and shows the question with the ways on from it.
+//! Shows one practice question (a `Turn`) with the links below it, after loading its topic.
 
 use super::share::Share;
 use crate::learning::round::{Reply, Turn};
@@ -67,14 +67,17 @@ fn LoadedTurn(
     let judged = question.clone();
     let on_answer = Callback::new(move |answer: Option<Answer>| {
         if let Some(round) = in_round {
-            round.on_reply.run(Reply {
-                answer,
-                is_right: answer.is_some_and(|answer| judged.variant.accepts(answer)),
-            });
+            let is_right = answer.is_some_and(|answer| judged.variant.accepts(answer));
+            round.on_reply.run(Reply { answer, is_right });
         }
     });
     view! {
-        <PracticeCard question=question.clone() earlier=reply.map(|reply| reply.answer) on_answer next>
+        <PracticeCard
+            question=question.clone()
+            earlier=reply.map(|reply| reply.answer)
+            on_answer
+            next
+        >
             <Links exercise=question.exercise.clone() seed in_round />
         </PracticeCard>
     }
@@ -88,14 +91,18 @@ fn Links(exercise: Exercise, seed: u64, in_round: Option<InRound>) -> impl IntoV
         let ask = move |_| round.ask_another.run(());
         view! { <button type="button" class="exercise-link" on:click=ask>{ANOTHER}</button> }
     };
+    let disclaimer =
+        || view! { <p class="soft">"Words by this exercise’s author, not by Moving Parts."</p> };
     let returns = move || in_round.is_some_and(|round| round.returns.get());
     view! {
         <div class="exercise-ways">
             <ReadAgain exercise=exercise.clone() />
             {in_round.map(another)}
             {(!frame::embedded()).then(|| view! { <Share exercise seed /> })}
-            {is_own.then(|| view! { <p class="soft">"Words by this exercise’s author, not by Moving Parts."</p> })}
-            <p class="soft" hidden=move || !returns()>"This one returns at the end of the round."</p>
+            {is_own.then(disclaimer)}
+            <p class="soft" hidden=move || !returns()>
+                "This one returns at the end of the round."
+            </p>
         </div>
     }
 }

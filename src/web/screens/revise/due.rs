@@ -1,4 +1,5 @@
-//! The card that leads to the next round of practice.
+//! The card on the revision sheet that leads to the next round of practice. It prefers exercises
+//! that are due for repetition, and then those that the reader has never been asked.
 
 use super::href_of;
 use crate::front::paths::ARROW;
@@ -42,13 +43,16 @@ pub fn DueCard<'a>(sheet: &'a Sheet<'a>, progress: &'a Progress) -> impl IntoVie
     } else {
         view! {
             <h2>"No exercises here yet"</h2>
-            <p>"To test yourself on these lessons, get the Anki cards. They hide the bold words."</p>
+            <p>
+                "To test yourself on these lessons, get the Anki cards. They hide the bold words."
+            </p>
         }
         .into_any()
     };
     view! { <div class="revise-card card">{content}</div> }
 }
 
+/// Offers a round with the first of the `waiting` exercises.
 #[component]
 fn NextRound<'a>(
     title: String,
@@ -56,7 +60,7 @@ fn NextRound<'a>(
     waiting: Vec<&'a Exercise>,
 ) -> impl IntoView + use<> {
     let round = &waiting[..waiting.len().min(QUESTIONS)];
-    let is_asked = |group: &&Group| round.iter().any(|it| group.exercises.contains(it));
+    let is_asked = |group: &&Group| round.iter().any(|exercise| group.exercises.contains(exercise));
     let topics: Vec<_> =
         sheet.groups.iter().filter(is_asked).map(|group| format!("“{}”", group.title)).collect();
     let topics = if topics.len() > 2 { count(topics.len(), "topic") } else { listed(&topics) };
@@ -75,9 +79,12 @@ fn NextRound<'a>(
 
 /// “in 5 hours”, “in 12 days”.
 pub fn waiting_time(due: Minutes) -> String {
-    let left = due.saturating_sub(now());
-    match left.div_ceil(HOUR) {
-        hours if hours < DAY / HOUR => format!("in {}", count(hours, "hour")),
-        _ => format!("in {}", count(left.saturating_add(DAY / 2) / DAY, "day")),
+    let minutes = due.saturating_sub(now());
+    let hours = minutes.div_ceil(HOUR);
+    if hours < DAY / HOUR {
+        format!("in {}", count(hours, "hour"))
+    } else {
+        let rounded_days = minutes.saturating_add(DAY / 2) / DAY;
+        format!("in {}", count(rounded_days, "day"))
     }
 }

@@ -1,4 +1,9 @@
-//! The things to remember, topic by topic, each with its sign.
+//! The body of the revision sheet. Each topic is a `Group` of facts to remember, and each fact is a
+//! `Line`.
+//!
+//! A symbol before each fact shows its `Firmness`: how well the reader has done in the exercises
+//! about it. A meter beside each topic sums that up. A `Standing` has the firmness of some
+//! exercises, and says which of them are due.
 
 use super::due::waiting_time;
 use super::href_of;
@@ -39,15 +44,20 @@ fn topic_of(lesson: &LessonRef) -> Option<&str> {
 
 #[component]
 pub fn Groups<'a>(sheet: &'a Sheet<'a>, progress: &'a Progress) -> impl IntoView + use<> {
-    let counted = |kind| {
+    // The legend explains each symbol that occurs, with its number of facts.
+    let legend_entry = |kind| {
         let lines = sheet.lines().filter(|line| firmness(line, progress) == kind).count();
-        (lines > 0).then(|| view! { <li><i data-firmness=name(kind) /> {format!("{lines} {}", name(kind))}</li> })
+        if lines == 0 {
+            return None;
+        }
+        let name = name(kind);
+        Some(view! { <li><i data-firmness=name /> {format!("{lines} {name}")}</li> })
     };
     view! {
         <div class="revise-groups">
             <div class="revise-key">
                 <p class="kicker">"What to remember"</p>
-                <ul class="bare">{IN_ORDER.into_iter().filter_map(counted).collect_view()}</ul>
+                <ul class="bare">{IN_ORDER.into_iter().filter_map(legend_entry).collect_view()}</ul>
                 <p class="kicker">"How firmly"</p>
             </div>
             {sheet.groups.iter().map(|group| view! { <GroupRow group progress /> }).collect_view()}
@@ -78,25 +88,32 @@ fn GroupRow<'a>(group: &'a Group<'a>, progress: &'a Progress) -> impl IntoView +
     }
 }
 
-/// The bar has a piece for each exercise.
+/// A verdict on a topic, a bar with one coloured piece for each of its exercises, and a link to the
+/// next step.
 #[component]
 fn Meter<'a>(group: &'a Group<'a>, progress: &'a Progress) -> impl IntoView + use<> {
     let standing = Standing::of(&group.exercises, progress, now());
-    let each: Vec<_> =
-        group.exercises.iter().map(|it| Standing::of(&[it], progress, now()).firmness).collect();
-    let of_kind = |kind| each.iter().copied().filter(move |it| *it == kind);
     let firm_lines =
         group.lines.iter().filter(|line| firmness(line, progress) == Firmness::Firm).count();
+    let is_mostly_firm = 2 * firm_lines > group.lines.len();
     let verdict = match standing.firmness {
         Firmness::NoExercise => return view! { <p>"No exercises yet"</p> }.into_any(),
         Firmness::NotAsked => "Not asked yet",
         Firmness::Firm => "Firm",
-        _ if 2 * firm_lines > group.lines.len() => "Mostly firm",
+        Firmness::Begun | Firmness::Due if is_mostly_firm => "Mostly firm",
         Firmness::Begun => "Begun",
         Firmness::Due => "Needs practice",
     };
-    let pieces =
-        IN_ORDER.into_iter().flat_map(of_kind).map(|kind| view! { <i data-firmness=name(kind) /> });
+
+    let of_exercises: Vec<Firmness> = group
+        .exercises
+        .iter()
+        .map(|exercise| Standing::of(&[exercise], progress, now()).firmness)
+        .collect();
+    let pieces = IN_ORDER
+        .into_iter()
+        .flat_map(|kind| of_exercises.iter().filter(move |firmness| **firmness == kind))
+        .map(|kind| view! { <i data-firmness=name(*kind) /> });
     view! {
         <b>{verdict}</b>
         <div class="revise-bar">{pieces.collect_view()}</div>
@@ -113,11 +130,14 @@ fn NextStep<'a>(
 ) -> impl IntoView + use<> {
     let Standing { due, not_asked, next_due, .. } = &standing;
     let label = format!("Practise {}", group.title);
-    let practise = |exercises| view! { <a href=href_of(PRACTICE, exercises) aria-label=label>"Practise ›"</a> };
+    let practise = |exercises| {
+        view! { <a href=href_of(PRACTICE, exercises) aria-label=label>"Practise ›"</a> }
+    };
     let is_opened = progress
         .lessons
         .iter()
         .any(|visit| topic_of(&visit.lesson) == topic_of(&group.first_lesson));
+    // `next_due` is `None` if the reader has never practised this topic.
     match next_due {
         Some(_) if !due.is_empty() => {
             view! { <p>{format!("{} due · ", due.len())} {practise(due)}</p> }.into_any()

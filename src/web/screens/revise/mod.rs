@@ -1,4 +1,5 @@
-//! The page `#/revise`: the things to remember, and how firmly the reader knows each.
+//! The page `#/revise`: a revision sheet with the key facts of a course or of some topics, and how
+//! firmly the reader knows each, judging by their answers to exercises.
 
 mod due;
 mod groups;
@@ -29,8 +30,10 @@ use std::sync::OnceLock;
 use subject::{ALL_TOPICS, Subject};
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
+// Two icons, as SVG paths.
 const PRINTER: &str = "M7 8V3h10v5M7 17H4V8h16v9h-3M7 13h10v8H7z";
 const CARDS: &str = "M3 8h14v12H3zM7 4h14v12";
+/// The most complaints about the link that are shown.
 const MOST_PROBLEMS: usize = 5;
 
 type ShowPage = fn(Link, Vec<Complaint>) -> AnyView;
@@ -38,7 +41,9 @@ type ShowPage = fn(Link, Vec<Complaint>) -> AnyView;
 #[wasm_split(revise, fallible)]
 fn revise_module() -> Result<ShowPage, SplitLoaderError> {
     Ok(|link, bad| {
-        let page = move |(library, courses)| view! { <RevisePage link=link.clone() bad=bad.clone() library courses /> };
+        let page = move |(library, courses)| {
+            view! { <RevisePage link=link.clone() bad=bad.clone() library courses /> }
+        };
         view! {
             <div class="contents">
                 <Lazy load=load_files children=page />
@@ -61,7 +66,9 @@ pub fn ReviseScreen(link: Link, bad: Vec<Complaint>) -> impl IntoView {
 async fn load_files() -> Result<(Library<'static>, &'static Courses<'static>), Missing> {
     static TOPICS: OnceLock<Vec<TopicRecaps>> = OnceLock::new();
     let topics = load_once(&TOPICS, "revise", recaps::read).await?;
-    Ok((Library { topics, exercises: load_exercises().await? }, courses::load().await?))
+    let exercises = load_exercises().await?;
+    let courses = courses::load().await?;
+    Ok((Library { topics, exercises }, courses))
 }
 
 #[component]
@@ -128,7 +135,9 @@ fn Exports(anki_cards: String) -> impl IntoView {
         });
     };
     view! {
-        <button type="button" on:click=|_| browser::print()><Icon path=PRINTER /> "Print this page"</button>
+        <button type="button" on:click=|_| browser::print()>
+            <Icon path=PRINTER /> "Print this page"
+        </button>
         <button type="button" on:click=save><Icon path=CARDS /> "Get Anki cards"</button>
     }
 }
@@ -137,8 +146,9 @@ fn Exports(anki_cards: String) -> impl IntoView {
 fn SubjectMenu(library: Library<'static>, courses: &'static Courses<'static>) -> impl IntoView {
     let menu = NodeRef::<html::Details>::new();
     top_bar::close_when_done(menu);
-    let courses = courses.ours.iter().map(|ours| {
-        view! { <a href=course::revision(&course::fragment_of_ours(ours.name))>{ours.course.title.as_str()}</a> }
+    let courses = courses.ours.iter().map(|built_in| {
+        let href = course::revision(&course::fragment_of_ours(built_in.name));
+        view! { <a href=href>{built_in.course.title.as_str()}</a> }
     });
     let topics = library
         .topics
@@ -165,15 +175,19 @@ fn Footer(exercises: Vec<&'static Exercise>) -> impl IntoView {
     } else {
         "This browser stores nothing, so your answers end with this tab. "
     };
-    let exam = || view! { <p>"For teachers: " <a href=href_of(EXAM, &exercises)>"Make an exam from these ›"</a></p> };
+    let exam = || {
+        let href = href_of(EXAM, &exercises);
+        view! { <p>"For teachers: " <a href=href>"Make an exam from these ›"</a></p> }
+    };
     view! {
         <div class="revise-foot">
-            <p>{storage} <a href=["#/", course::SLUG].concat()>"Save or erase them"</a></p>
+            <p>{storage} <a href=format!("#/{}", course::SLUG)>"Save or erase them"</a></p>
             {(!exercises.is_empty()).then(exam)}
         </div>
     }
 }
 
+/// The link that opens the practice or exam screen with these exercises.
 fn href_of(page: &str, exercises: &[&Exercise]) -> String {
     link::write(&with_exercises(page, exercises.iter().copied()))
 }

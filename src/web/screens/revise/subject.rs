@@ -1,4 +1,5 @@
-//! What a link asks to revise.
+//! Works out from a link what the revision sheet covers: a course, the first sections of a course,
+//! or a list of topics.
 
 use crate::front::courses::Courses;
 use crate::learning::course::{Course, NAME_KEY, TEXT_KEY};
@@ -9,18 +10,20 @@ use practice::url::{REVISE, TOPICS};
 
 pub const ALL_TOPICS: &str = "All topics";
 
+/// What is being revised: the sheet, and the texts of its heading.
 pub struct Subject<'a> {
+    /// The small label above the title.
     pub kicker: String,
     pub title: String,
     pub byline: Option<String>,
-    /// It names the course, if there is one.
+    /// The link to this page. It names the course, if there is one.
     pub link: Link,
     pub sheet: Sheet<'a>,
 }
 
 impl<'a> Subject<'a> {
-    /// A link that names nothing that exists gets the reader's course, or else the topics with
-    /// exercises.
+    /// The course or topics that the link names. If it names none that exist, this falls back to
+    /// the reader's current course, or else to all topics that have exercises.
     pub fn of(
         link: &Link,
         library: Library<'a>,
@@ -40,35 +43,44 @@ impl<'a> Subject<'a> {
                 Some(subject).filter(|subject| !subject.sheet.groups.is_empty())
             }
         };
-        let readers = || {
-            let link = link::parse(&progress.course.as_ref()?.1).0;
-            Some(Subject::of_course(&courses.in_link(&link)?.ok()?, &link, library))
+        let readers_course = || {
+            let (_title, fragment) = progress.course.as_ref()?;
+            let (link, _) = link::parse(fragment);
+            let course = courses.in_link(&link)?.ok()?;
+            Some(Subject::of_course(&course, &link, library))
         };
-        let default = || Subject::of_topics(&library.topics_with_exercises(), library, progress);
-        let mut subject = named.or_else(readers).unwrap_or_else(default);
+        let all_topics = || Subject::of_topics(&library.topics_with_exercises(), library, progress);
+        let mut subject = named.or_else(readers_course).unwrap_or_else(all_topics);
         subject.sheet.problems.extend(problems.into_iter().chain(unused_parts(link)));
         subject
     }
 
+    /// The link may limit the sheet to a number of sections from the course's start.
     fn of_course(course: &Course, link: &Link, library: Library<'a>) -> Subject<'a> {
-        let all = &course.sections[..];
-        let wanted = values(link, SECTIONS_KEY).last();
-        let first =
-            wanted.and_then(|number| all.get(..number.parse().ok().filter(|number| *number > 0)?));
-        let mut sheet = library.of_sections(first.unwrap_or(all));
-        if wanted.is_some() && first.is_none() {
+        let sections = &course.sections[..];
+        let limit = values(link, SECTIONS_KEY).last();
+        let first_sections = limit.and_then(|text| {
+            let count: usize = text.parse().ok()?;
+            if count == 0 { None } else { sections.get(..count) }
+        });
+
+        let mut sheet = library.of_sections(first_sections.unwrap_or(sections));
+        if limit.is_some() && first_sections.is_none() {
             sheet.problems.push(format!(
                 "“{SECTIONS_KEY}” must be from 1 to {}. This is the whole course.",
-                all.len()
+                sections.len()
             ));
         }
-        let last = first.and_then(<[_]>::last);
+
+        let kicker = match first_sections {
+            Some([.., last]) => format!("Revise up to {}", last.title),
+            _ => "Revise a course".into(),
+        };
+        let is_teachers_own = values(link, TEXT_KEY).next().is_some();
         Subject {
-            kicker: last.map_or("Revise a course".into(), |section| {
-                format!("Revise up to {}", section.title)
-            }),
+            kicker,
             title: course.title.clone(),
-            byline: values(link, TEXT_KEY).next().map(|_| course.byline()),
+            byline: is_teachers_own.then(|| course.byline()),
             link: Link { slug: REVISE.into(), ..link.clone() },
             sheet,
         }
@@ -76,18 +88,21 @@ impl<'a> Subject<'a> {
 
     fn of_topics(slugs: &[&str], library: Library<'a>, progress: &Progress) -> Subject<'a> {
         let sheet = library.of_topics(slugs, progress);
-        let title = match &sheet.groups[..] {
-            [only] => &only.title,
-            _ if slugs == library.topics_with_exercises() => ALL_TOPICS,
-            _ => "What to remember",
+        let title = if let [only] = &sheet.groups[..] {
+            &only.title
+        } else if slugs == library.topics_with_exercises() {
+            ALL_TOPICS
+        } else {
+            "What to remember"
         };
         let link = Link { slug: REVISE.into(), ..Link::default() };
         Subject { kicker: "Revise".into(), title: title.into(), byline: None, link, sheet }
     }
 }
 
+/// All values of one of the link's parameters.
 fn values<'a>(link: &'a Link, key: &'a str) -> impl Iterator<Item = &'a str> {
-    link.parts.iter().filter(move |(known, _)| known == key).map(|(_, value)| value.as_str())
+    link.parts.iter().filter(move |(name, _)| name == key).map(|(_, value)| value.as_str())
 }
 
 fn topics_in(link: &Link) -> Vec<&str> {
@@ -98,6 +113,7 @@ fn topics_in(link: &Link) -> Vec<&str> {
         .collect()
 }
 
+/// A complaint for each parameter of the link that has no effect.
 fn unused_parts(link: &Link) -> impl Iterator<Item = String> {
     let keys = || link.parts.iter().map(|(key, _)| key.as_str());
     let is_course = keys().any(|key| key == NAME_KEY || key == TEXT_KEY);

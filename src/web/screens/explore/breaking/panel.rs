@@ -1,15 +1,18 @@
-//! Runs the search in slices, and lists what it has found for each guarantee.
+//! The panel of the failure search. It runs the search in short slices of time, lists the result (a
+//! *finding*) for each of the topic's guarantees, and shows the selected counterexample.
+//!
+//! A counterexample replaces the reader's own run in the picture. Closing the panel restores that
+//! run.
 
 use super::Breaking;
+use super::counterexample::CounterexampleSteps;
 use super::faults::Faults;
-use super::story::Story;
 use crate::web::dom::browser;
 use crate::web::dom::owned::{Timer, effect};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageState, use_page};
 use explainer::faults::Planner;
-use explainer::player::Version;
 use failure_search::{RUNS, Report, Search, Stage};
 use leptos::html;
 use leptos::prelude::*;
@@ -35,6 +38,7 @@ impl Searching {
         self.resume();
     }
 
+    /// Searches for one slice of time, publishes the results so far, and schedules the next slice.
     fn resume(self) {
         self.is_cancelled.set(false);
         let deadline = browser::now_ms() + SLICE_MS;
@@ -50,13 +54,9 @@ impl Searching {
         if !report.is_final() {
             self.timer.start(0, move || self.resume());
         }
-        // A search that starts has no rows yet. Those of the last one keep their places meanwhile.
+        // A search that is starting has no findings yet, so the previous ones stay on the screen.
         if report.stage != Stage::Starting {
-            // A lesser guarantee opens by itself only once those above it have had all their runs.
-            let is_searching = matches!(report.stage, Stage::Searching { .. });
-            let first_broken = report.findings.iter().position(|it| it.counterexample.is_some());
-            let first_broken = first_broken.filter(|index| *index == 0 || !is_searching);
-            self.selected.set(self.selected.get_untracked().or(first_broken));
+            self.selected.set(self.selected.get_untracked().or(default_selection(&report)));
             self.report.set(report);
         }
     }
@@ -67,10 +67,20 @@ impl Searching {
     }
 }
 
+/// The index of the finding to show if the reader has chosen none: the first broken guarantee.
+/// Unless it is the very first, it waits until the search is over, because a more important one
+/// above it may still break.
+fn default_selection(report: &Report) -> Option<usize> {
+    let index = report.findings.iter().position(|finding| finding.counterexample.is_some())?;
+    let is_searching = matches!(report.stage, Stage::Searching { .. });
+    (index == 0 || !is_searching).then_some(index)
+}
+
 #[component]
 pub fn Panel(breaking: Breaking, planner: Planner) -> impl IntoView {
     let page = use_page();
     let own_run = StoredValue::new_local(page.try_update(PageState::set_aside).flatten());
+    // Every search starts from the reader's own run, and not from a counterexample.
     let input = StoredValue::new_local(page.with_untracked(|state| state.run().version()));
     let searching = Searching {
         report: State::new(Report::default()),
@@ -80,13 +90,16 @@ pub fn Panel(breaking: Breaking, planner: Planner) -> impl IntoView {
         timer: Timer::new(),
     };
     let bring_back = move || {
-        page.update(|state| own_run.get_value().into_iter().for_each(|own| state.bring_back(own)))
+        page.update(|state| {
+            if let Some(own_run) = own_run.get_value() {
+                state.bring_back(own_run);
+            }
+        });
     };
+    // `kinds` names the allowed kinds of fault. `None` stands for the topic's defaults.
     let search = move |kinds: Option<Vec<String>>| {
-        if let Some(search) =
-            input.get_value().map(|input: Version| Search::new(&input, planner, kinds))
-        {
-            searching.start(search);
+        if let Some(input) = input.get_value() {
+            searching.start(Search::new(&input, planner, kinds));
         }
     };
     search(None);
@@ -96,7 +109,7 @@ pub fn Panel(breaking: Breaking, planner: Planner) -> impl IntoView {
     };
 
     let heading = NodeRef::<html::H2>::new();
-    effect(move || _ = heading.get().map(|it| it.focus()));
+    effect(move || _ = heading.get().map(|heading| heading.focus()));
     let close = move |_| {
         bring_back();
         breaking.is_open.set(false);
@@ -107,8 +120,12 @@ pub fn Panel(breaking: Breaking, planner: Planner) -> impl IntoView {
     let count = Memo::new(move |_| searching.report.get().findings.len());
     let shown = Memo::new(move |_| {
         let index = searching.selected.get()?;
-        Some((index, searching.report.get().findings.get(index)?.counterexample.clone()?))
+        let counterexample = searching.report.get().findings.get(index)?.counterexample.clone()?;
+        Some((index, counterexample))
     });
+    let row = move |index| view! { <GuaranteeRow searching index /> };
+    let steps =
+        move |(index, found)| view! { <CounterexampleSteps breaking searching index found /> };
     view! {
         <section class="breaking" aria-label="Try to break it">
             <div class="heading-row">
@@ -118,30 +135,34 @@ pub fn Panel(breaking: Breaking, planner: Planner) -> impl IntoView {
             <p class="soft" prop:textContent=setup />
             <div class="guarantees">
                 <Remount on=count let:count>
-                    {(0..count).map(|index| view! { <GuaranteeRow searching index /> }).collect_view()}
+                    {(0..count).map(row).collect_view()}
                 </Remount>
             </div>
             <Progress searching />
             <Faults report=searching.report on_choose />
             <Remount on=shown let:shown>
-                {shown.map(|(index, found)| view! { <Story breaking searching index found /> })}
+                {shown.map(steps)}
             </Remount>
         </section>
     }
 }
 
+/// One guarantee and the search's verdict on it. A click shows its counterexample, if it has one.
 #[component]
 fn GuaranteeRow(searching: Searching, index: usize) -> impl IntoView {
     let page = use_page();
     let finding = Memo::new(move |_| searching.report.get().findings.get(index).cloned());
     let found = move || finding.get()?.counterexample;
     let select = move |_| {
-        if let Some(found) = found()
-            && !searching.selected.set(Some(index))
-        {
+        let Some(found) = found() else { return };
+        // A new selection opens its run by itself. A click on the selected row opens it again.
+        let is_new_selection = searching.selected.set(Some(index));
+        if !is_new_selection {
             page.update(|state| state.show_counterexample(&found));
         }
     };
+    let verdict = move || finding.get().map(|finding| finding.verdict()).unwrap_or_default();
+    let remark = move || finding.get().map(|finding| finding.remark()).unwrap_or_default();
     view! {
         <button
             type="button"
@@ -149,11 +170,11 @@ fn GuaranteeRow(searching: Searching, index: usize) -> impl IntoView {
             aria-pressed=move || (searching.selected.get() == Some(index)).to_string()
             on:click=select
         >
-            <span>{finding.get_untracked().map(|it| it.title)}</span>
+            <span>{finding.get_untracked().map(|finding| finding.title)}</span>
             " "
-            <small prop:textContent=move || finding.get().map(|it| it.verdict()).unwrap_or_default() />
+            <small prop:textContent=verdict />
             " "
-            <small class="basis" prop:textContent=move || finding.get().map(|it| it.remark()).unwrap_or_default() />
+            <small class="basis" prop:textContent=remark />
         </button>
     }
 }
@@ -167,30 +188,39 @@ fn Progress(searching: Searching) -> impl IntoView {
     };
     let status = Memo::new(move |_| {
         let Report { stage, findings, .. } = report.get();
+        if is_cancelled.get() {
+            return "Cancelled".into();
+        }
         match stage {
-            _ if is_cancelled.get() => "Cancelled".into(),
             Stage::Starting | Stage::Searching { .. } => "Searching…".into(),
             Stage::CheckingRemedy { .. } => "Testing a remedy…".into(),
             Stage::Refused(why) => why,
-            Stage::Done if findings.iter().all(|it| it.counterexample.is_some()) => {
+            Stage::Done if findings.iter().all(|finding| finding.counterexample.is_some()) => {
                 "Done. Each one broke.".into()
             }
-            Stage::Done if findings.iter().all(|it| !it.basis.is_judged()) => {
+            Stage::Done if findings.iter().all(|finding| !finding.basis.is_judged()) => {
                 "Nothing could be judged.".into()
             }
             Stage::Done => "Done. Finding no failure is no proof.".into(),
         }
     });
     let is_over = move || report.get().is_final();
+    let cancel_or_resume =
+        move |_| if is_cancelled.get_untracked() { searching.resume() } else { searching.cancel() };
     view! {
         <div class="search-progress">
             <span role="status" prop:textContent=status />
-            <progress aria-label="Runs" max=RUNS.to_string() value=move || runs().to_string() hidden=is_over />
+            <progress
+                aria-label="Runs"
+                max=RUNS.to_string()
+                value=move || runs().to_string()
+                hidden=is_over
+            />
             <button
                 type="button"
                 hidden=is_over
                 prop:textContent=move || if is_cancelled.get() { "Resume" } else { "Cancel" }
-                on:click=move |_| if is_cancelled.get_untracked() { searching.resume() } else { searching.cancel() }
+                on:click=cancel_or_resume
             />
         </div>
     }

@@ -1,4 +1,5 @@
-//! A remedy as lines to copy or settings to look up, with its cost and its risk.
+//! Shows how to apply a remedy that the failure search has found to a real system: configuration
+//! lines to copy or links to the manual, followed by the remedy's cost and risk.
 
 use crate::web::widgets::copy_button::CopyButton;
 use explainer::faults::{Instruction, Recipe};
@@ -25,9 +26,13 @@ pub fn RecipeCard(recipe: Recipe) -> impl IntoView {
 fn instruction_view(instruction: Instruction) -> AnyView {
     match instruction {
         Instruction::Lines(lines) => view! { <pre translate="no">{lines}</pre> }.into_any(),
-        Instruction::Manual { text, url } => {
-            view! { <p>{text} " " <a href=url target="_blank" rel="noreferrer">"Read the manual, in a new tab ›"</a></p> }
-                .into_any()
+        Instruction::Manual { text, url } => view! {
+            <p>
+                {text}
+                " "
+                <a href=url target="_blank" rel="noreferrer">"Read the manual, in a new tab ›"</a>
+            </p>
         }
+        .into_any(),
     }
 }

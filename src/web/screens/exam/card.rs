@@ -1,4 +1,5 @@
-//! The card with an exam's title and size, and the three ways to give it to a class.
+//! The card beside the list of exercises. It has the exam's title and number of students, and the
+//! three ways to give the exam to a class: on paper, as homework, or as a quiz.
 
 use super::quiz::QuizExport;
 use super::secrecy::{SecretWarning, fresh_secret};
@@ -17,7 +18,7 @@ pub fn ExamCard(exam: State<Exam>, heading: NodeRef<html::H2>) -> impl IntoView 
         let exam = exam.get();
         if exam.exercises.is_empty() { "No questions yet".into() } else { exam.size() }
     });
-    let mistake = State::new(None);
+    let students_mistake = State::new(None);
     let renew = move |_| {
         let renewed = Exam { seed: fresh_seed(), secret: fresh_secret(), ..exam.get_untracked() };
         go_and(&renewed.fragment(Page::Choice), None);
@@ -25,10 +26,10 @@ pub fn ExamCard(exam: State<Exam>, heading: NodeRef<html::H2>) -> impl IntoView 
     view! {
         <div class="exam-card">
             <h2 node_ref=heading tabindex="-1" prop:textContent=size />
-            <Fields exam mistake />
+            <Fields exam students_mistake />
             <section>
                 <h3 class="kicker">"On paper"</h3>
-                <OnPaper exam mistake />
+                <OnPaper exam students_mistake />
                 <SecretWarning exam=move || exam.get_untracked() />
             </section>
             <section>
@@ -40,18 +41,20 @@ pub fn ExamCard(exam: State<Exam>, heading: NodeRef<html::H2>) -> impl IntoView 
                 <QuizExport exam />
             </section>
             <small>
-                "This page’s address is the exam, with its key: keep it, and show it to no student. "
+                "This page’s address is the exam, with its key: keep it, and show it to no \
+                 student. "
                 <button type="button" class="linkish" on:click=renew>"Draw other numbers"</button>
             </small>
         </div>
     }
 }
 
+/// The fields for the title and the number of students. Only valid input reaches `exam`.
 #[component]
 fn Fields(
     exam: State<Exam>,
     /// Why the typed number of students is refused.
-    mistake: State<Option<String>>,
+    students_mistake: State<Option<String>>,
 ) -> impl IntoView {
     let Exam { title, students, .. } = exam.get_untracked();
     let title_mistake = State::new(None::<String>);
@@ -68,7 +71,7 @@ fn Fields(
         if let Ok(students) = typed {
             exam.set(Exam { students, ..exam.get_untracked() });
         }
-        mistake.set(typed.err());
+        students_mistake.set(typed.err());
     };
     view! {
         <div class="exam-fields">
@@ -90,7 +93,7 @@ fn Fields(
                     name="students"
                     value=students
                     inputmode="numeric"
-                    aria-invalid=move || mistake.get().map(|_| "true")
+                    aria-invalid=move || students_mistake.get().map(|_| "true")
                     on:input=set_students
                 />
             </label>
@@ -104,19 +107,29 @@ fn open(exam: State<Exam>, page: Page) {
 }
 
 #[component]
-fn OnPaper(exam: State<Exam>, mistake: State<Option<String>>) -> impl IntoView {
-    let hindrance = move || mistake.get().or_else(|| paper::check(&exam.get()).err());
-    let is_hindered = move || hindrance().is_some();
+fn OnPaper(exam: State<Exam>, students_mistake: State<Option<String>>) -> impl IntoView {
+    let why_unprintable =
+        move || students_mistake.get().or_else(|| paper::check(&exam.get()).err());
+    let is_hindered = move || why_unprintable().is_some();
     let message = Memo::new(move |_| {
-        let why = if exam.get().exercises.is_empty() { mistake.get() } else { hindrance() };
+        // An exam that has no exercises yet cannot be printed, but that is not worth a message.
+        let is_empty = exam.get().exercises.is_empty();
+        let why = if is_empty { students_mistake.get() } else { why_unprintable() };
         sentence(&why.unwrap_or_default())
     });
     view! {
         <div class="exam-row">
-            <button type="button" class="primary" disabled=is_hindered on:click=move |_| open(exam, Page::Sheets)>
+            <button
+                type="button"
+                class="primary"
+                disabled=is_hindered
+                on:click=move |_| open(exam, Page::Sheets)
+            >
                 "Print the sheets"
             </button>
-            <button type="button" disabled=is_hindered on:click=move |_| open(exam, Page::Key)>"Print the key"</button>
+            <button type="button" disabled=is_hindered on:click=move |_| open(exam, Page::Key)>
+                "Print the key"
+            </button>
         </div>
         <p class="exam-mistake" role="alert" prop:textContent=message />
     }
@@ -125,11 +138,14 @@ fn OnPaper(exam: State<Exam>, mistake: State<Option<String>>) -> impl IntoView {
 #[component]
 fn AsHomework(exam: State<Exam>) -> impl IntoView {
     let fragment = move || {
-        Some(exam.get()).filter(|it| it.check().is_ok()).map(|it| link::write(&it.homework()))
+        let exam = exam.get();
+        exam.check().ok()?;
+        Some(link::write(&exam.homework()))
     };
     let address =
         move || fragment().map(|fragment| browser::address(&fragment)).unwrap_or_default();
     let status = State::new("");
+    // A change of the exam changes the link, so “Copied” no longer holds.
     effect(move || {
         exam.get();
         status.set("");
@@ -139,11 +155,15 @@ fn AsHomework(exam: State<Exam>) -> impl IntoView {
     view! {
         <div class="exam-row">
             <input class="text" readonly aria-label="Link to the homework" prop:value=address />
-            <button type="button" disabled=move || fragment().is_none() on:click=copy>"Copy the link"</button>
+            <button type="button" disabled=move || fragment().is_none() on:click=copy>
+                "Copy the link"
+            </button>
         </div>
         <p role="status" prop:textContent=move || status.get() />
         <div class="exam-row">
-            <button type="button" on:click=move |_| open(exam, Page::Marks)>"Mark a class’s files"</button>
+            <button type="button" on:click=move |_| open(exam, Page::Marks)>
+                "Mark a class’s files"
+            </button>
             <a class="exam-link" href=fragment target="_blank">"See it as a student"</a>
         </div>
         <small>{NO_PROOF}</small>

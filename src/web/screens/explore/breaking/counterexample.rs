@@ -1,4 +1,6 @@
-//! A counterexample, step by step, and the offer of a setting that withstands it.
+//! Shows a counterexample that the failure search has found, as a numbered list of steps that ends
+//! with the broken guarantee. If the search has also found a *remedy*, a setting under which the
+//! guarantee holds, a button replays the same steps with it.
 
 use super::Breaking;
 use super::marks::Mark;
@@ -18,7 +20,8 @@ use leptos::prelude::*;
 
 const CROSS: &str = "✕";
 
-/// None once the user has changed the steps, and no cross in a run that withstands them.
+/// The badges for the picture and the timeline: a number for each step, and a cross at the moment
+/// when `check` breaks, if it does. There are none once the user has changed the steps.
 fn marks(state: &PageState, check: &str, found: &Counterexample) -> Vec<Mark> {
     if !state.has_steps_of(found) {
         return Vec::new();
@@ -31,8 +34,8 @@ fn marks(state: &PageState, check: &str, found: &Counterexample) -> Vec<Mark> {
         subject: what.subject,
     };
     let mut marks: Vec<_> = (1..).zip(found.steps.clone()).map(mark).collect();
-    let verdict =
-        state.run().all_checks().into_iter().find(|it| it.key == check).map(|it| it.verdict);
+    let checks = state.run().all_checks();
+    let verdict = checks.into_iter().find(|other| other.key == check).map(|check| check.verdict);
     if let Some(Verdict::Broken(at, _)) = verdict {
         marks.push(Mark {
             sign: CROSS.into(),
@@ -46,9 +49,10 @@ fn marks(state: &PageState, check: &str, found: &Counterexample) -> Vec<Mark> {
     marks
 }
 
-/// Opens the counterexample's run when it appears.
+/// Lists the steps of `found`, the counterexample of the search's finding number `index`. Building
+/// this component also opens that run in the picture.
 #[component]
-pub fn Story(
+pub fn CounterexampleSteps(
     breaking: Breaking,
     searching: Searching,
     index: usize,
@@ -60,57 +64,39 @@ pub fn Story(
     let Counterexample { steps, why, random_steps, .. } = found.clone();
     let found = StoredValue::new(found);
     effect(move || {
-        _ = breaking
-            .marks
-            .set(page.with_input(|state| marks(state, finding.check, &found.read_value())))
+        let current = page.with_input(|state| marks(state, finding.check, &found.read_value()));
+        breaking.marks.set(current);
     });
     on_cleanup(move || _ = breaking.marks.set(Vec::new()));
 
-    let offer =
-        Memo::new(move |_| searching.report.get().findings.get(index).map(|it| it.offer.clone()));
+    let offer = Memo::new(move |_| {
+        searching.report.get().findings.get(index).map(|finding| finding.offer.clone())
+    });
+    // Whether the picture shows the same steps with the remedy's settings.
     let is_remedied = page.input_memo(move |state| match offer.get() {
         Some(Offer::Remedy(remedy)) => {
             state.has_settings_of(&remedy) && state.has_steps_of(&found.read_value())
         }
         _ => false,
     });
-    let origin = format!(
-        "Run {} of {RUNS}: {}, cut down to {}.",
-        finding.runs,
-        count(random_steps, "random step"),
-        steps.len()
-    );
-    let step = move |(number, ToldStep { at, what, sentence }): (usize, ToldStep)| {
-        let seek = move |state: &mut PageState| {
-            if !state.has_steps_of(&found.read_value()) {
-                state.show_counterexample(&found.read_value());
-            }
-            state.pause_at(at);
-        };
-        // A sentence tells consequences, which a remedy changes.
-        let text =
-            move || if is_remedied.get() { format!("{}.", what.label) } else { sentence.clone() };
-        view! {
-            <li>
-                <button type="button" on:click=move |_| page.update(seek)>
-                    <span class="step-number" data-bad=what.is_fault>{number.to_string()}</span>
-                    " "
-                    <span prop:textContent=text />
-                </button>
-            </li>
-        }
-    };
+    let run_number = finding.runs;
+    let random_steps = count(random_steps, "random step");
+    let step_count = steps.len();
+    let origin = format!("Run {run_number} of {RUNS}: {random_steps}, cut down to {step_count}.");
+    let title = move || if is_remedied.get() { "The same steps" } else { "How it breaks" };
+    let breach = with_links_only(&capitalised(why.trim_end_matches('.'))) + ".";
+    let step = move |(number, step)| view! { <StepButton number step found is_remedied /> };
     let replay = move |_| page.update(|state| state.replay_counterexample(&found.read_value()));
     Some(view! {
         <div class="counterexample">
             <div class="heading-row">
-                <h3 class="kicker" prop:textContent=move || if is_remedied.get() { "The same steps" } else { "How it breaks" } />
+                <h3 class="kicker" prop:textContent=title />
                 <button type="button" hidden=is_remedied on:click=replay>"Play it"</button>
             </div>
             <ol>{(1..).zip(steps).map(step).collect_view()}</ol>
             <div class="breach" hidden=is_remedied>
                 <span class="step-number" data-bad="" role="img" aria-label="Result">{CROSS}</span>
-                <Paragraph text=with_links_only(&capitalised(why.trim_end_matches('.'))) + "." class="" />
+                <Paragraph text=breach class="" />
             </div>
             <p class="soft" hidden=is_remedied>{origin}</p>
         </div>
@@ -118,6 +104,37 @@ pub fn Story(
     })
 }
 
+/// One step of the list. A click pauses the counterexample's run at that step.
+#[component]
+fn StepButton(
+    number: usize,
+    step: ToldStep,
+    found: StoredValue<Counterexample>,
+    is_remedied: Memo<bool>,
+) -> impl IntoView {
+    let page = use_page();
+    let ToldStep { at, what, sentence } = step;
+    let seek = move |state: &mut PageState| {
+        if !state.has_steps_of(&found.read_value()) {
+            state.show_counterexample(&found.read_value());
+        }
+        state.pause_at(at);
+    };
+    // The full sentence describes the step's consequences, which are different with a remedy.
+    let text =
+        move || if is_remedied.get() { format!("{}.", what.label) } else { sentence.clone() };
+    view! {
+        <li>
+            <button type="button" on:click=move |_| page.update(seek)>
+                <span class="step-number" data-bad=what.is_fault>{number.to_string()}</span>
+                " "
+                <span prop:textContent=text />
+            </button>
+        </li>
+    }
+}
+
+/// The remedy, and a button that switches between the failing run and the remedied one.
 #[component]
 fn RemedyOffer(
     found: StoredValue<Counterexample>,
@@ -130,10 +147,10 @@ fn RemedyOffer(
         1 => "Same fault",
         _ => "Same faults",
     };
-    let label = Memo::new(move |_| match offer.get() {
-        _ if is_remedied.get() => "Back to the failure".into(),
-        Some(Offer::Remedy(remedy)) => format!("{same} with {}", remedy.name),
-        _ => String::new(),
+    let label = Memo::new(move |_| match (offer.get(), is_remedied.get()) {
+        (_, true) => "Back to the failure".into(),
+        (Some(Offer::Remedy(remedy)), false) => format!("{same} with {}", remedy.name),
+        (_, false) => String::new(),
     });
     let remark = move || match offer.get() {
         Some(Offer::Remedy(remedy)) if is_remedied.get() => {
@@ -152,24 +169,33 @@ fn RemedyOffer(
         Some(Offer::Remedy(remedy)) => remedy.recipe,
         _ => None,
     });
+    // What the remedy gains and costs in this run, compared with the failing one.
     let differences = State::new(Vec::new());
     let shown = Memo::new(move |_| if is_remedied.get() { differences.get() } else { Vec::new() });
     let switch = move |_| match offer.get_untracked() {
         Some(Offer::Remedy(remedy)) if !is_remedied.get_untracked() => {
-            differences.set(
-                page.try_update(|state| state.show_remedy(&found.read_value(), &remedy))
-                    .unwrap_or_default(),
-            );
+            let changes = page.try_update(|state| state.show_remedy(&found.read_value(), &remedy));
+            differences.set(changes.unwrap_or_default());
         }
         _ => page.update(|state| state.show_counterexample(&found.read_value())),
     };
     view! {
-        <Remount on=recipe let:recipe>{recipe.map(|recipe| view! { <RecipeCard recipe /> })}</Remount>
+        <Remount on=recipe let:recipe>
+            {recipe.map(|recipe| view! { <RecipeCard recipe /> })}
+        </Remount>
         <div class="remedy-remark" role="status">
-            <Remount on=shown let:all>{all.into_iter().map(difference_line).collect_view()}</Remount>
+            <Remount on=shown let:lines>
+                {lines.into_iter().map(difference_line).collect_view()}
+            </Remount>
             <p prop:textContent=remark />
         </div>
-        <button type="button" class="remedy" hidden=move || label.with(String::is_empty) prop:textContent=label on:click=switch />
+        <button
+            type="button"
+            class="remedy"
+            hidden=move || label.with(String::is_empty)
+            prop:textContent=label
+            on:click=switch
+        />
     }
 }
 
