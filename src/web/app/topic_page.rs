@@ -36,7 +36,7 @@ pub fn TopicPage() -> impl IntoView {
     progress::record_progress(page);
     keys::listen(page, crate::web::state::way_back::go_on);
     effect(move || page.with_input(explored::remember));
-    // A bookmark means that this tab was presenting when it was reloaded or left.
+    // A bookmark means that this tab was presenting when it was reloaded.
     if frame::kind() == Kind::Present || bookmark::find(page).is_some() {
         page.present(true);
     }

@@ -73,11 +73,10 @@ fn show(load: Load) -> AnyView {
 
 #[component]
 fn Failure(why: &'static str, on_retry: impl Fn() + 'static) -> impl IntoView {
-    let needs_no_navigation = frame::embedded()
-        || site::only_figures().is_some()
-        || browser::exists("header, main, .ways-back");
+    let has_other_screens = !frame::embedded() && site::only_figures().is_none();
+    let needs_navigation = has_other_screens && !browser::exists("header, main, .ways-back");
     view! {
-        {(!needs_no_navigation).then(FallbackNavigation)}
+        {needs_navigation.then(FallbackNavigation)}
         <div class="note inside">
             <p>{why}</p>
             <button type="button" on:click=move |_| on_retry()>"Try again"</button>

@@ -1,4 +1,5 @@
-//! What one screen asks of the next, without knowing it.
+//! Lets a screen navigate to a topic's page and ask it to do something when it opens, such as
+//! showing a dialog. The request waits here, because screens may not import each other.
 
 use super::{Dialog, PageContext, Tab};
 use crate::front::setting_names::FIND;
@@ -9,12 +10,15 @@ use std::cell::Cell;
 /// What the next explainer's page does when it opens.
 #[derive(Clone)]
 pub enum Arrival {
+    /// Opens the form in which a teacher edits a slide.
     Write,
+    /// Starts presenting the lesson from its opening slide.
     Present,
+    // These three open the dialog of the same name.
     Share,
     FigureEditor,
     Data,
-    /// Gives its title the focus, which has gone with the article.
+    /// Gives the page's title the keyboard focus, which was lost when the article was removed.
     FromArticle,
     /// Replaces the editable text.
     Typed(String),
@@ -22,7 +26,8 @@ pub enum Arrival {
     Setting(String),
 }
 
-// Every figure loads this file, and `use_visit` would add to its download.
+// These are thread-locals because every embedded figure includes this code, and `use_visit` would
+// add to its download.
 thread_local! {
     static ARRIVAL: Cell<Option<Arrival>> = const { Cell::new(None) };
     /// Whether the next link gets a new page, even if the open one could show it.
@@ -39,7 +44,7 @@ pub fn go_and(fragment: &str, arrival: Option<Arrival>) {
     }
 }
 
-/// Whether `go_and` has made the latest change of the address. It says so only once.
+/// Whether `go_and` has made the latest change of the address. This resets the flag.
 pub fn take_is_anew() -> bool {
     IS_ANEW.take()
 }
@@ -47,14 +52,18 @@ pub fn take_is_anew() -> bool {
 /// Takes `find=` out of a link, for the page that it opens. Returns whether the link had it.
 pub fn take_sought_setting(link: &mut Link) -> bool {
     let Some(index) = link.parts.iter().position(|(key, _)| key == FIND) else { return false };
-    ARRIVAL.set(Some(Arrival::Setting(link.parts.remove(index).1)));
+    let (_, name) = link.parts.remove(index);
+    ARRIVAL.set(Some(Arrival::Setting(name)));
     true
 }
 
+/// Requests `Arrival::FromArticle`, unless something else has been requested.
 pub fn leave_article() {
     ARRIVAL.set(ARRIVAL.take().or(Some(Arrival::FromArticle)));
 }
 
+/// Carries out the waiting request. Without one, this reopens the dialog that was open before the
+/// page reloaded itself, if any.
 pub fn arrive(page: PageContext) {
     match ARRIVAL.take() {
         Some(Arrival::Write) => open_editor(page),
@@ -77,6 +86,7 @@ pub fn arrive(page: PageContext) {
                 state.set_text(&text);
                 state.has_worksheet()
             });
+            // A worksheet shows the text beside the picture. Otherwise the text is in a tab.
             if has_worksheet == Some(false) {
                 page.layout.tab.set(Tab::Text);
             }

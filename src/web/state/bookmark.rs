@@ -1,4 +1,6 @@
-//! Where a presentation stands, so that a reload stays on the slide. The URL has only the step.
+//! Stores the position of a presentation in the tab, so that a reload returns to the same slide.
+//! The URL has only the lesson's step, and not the slide or how far it has been played (its
+//! `Beat`).
 
 use super::{PageContext, Place};
 use crate::state::slideshow::{Beat, Position};
@@ -7,6 +9,7 @@ use crate::web::dom::storage::Store;
 
 /// Its value is the digest of the step's link, the slide's index in the deck, and the beat.
 const KEY: &str = "moving-parts.presenting.1";
+/// In the order of their discriminants, which are what is stored.
 const BEATS: [Beat; 3] = [Beat::Start, Beat::Played, Beat::Solved];
 
 fn digest_of(place: Place) -> u64 {
@@ -15,8 +18,9 @@ fn digest_of(place: Place) -> u64 {
 
 pub fn save(page: PageContext, position: Position) {
     let slide = page.with_untracked(|state| position.index(state));
-    Store::Tab
-        .set(KEY, &format!("{} {slide} {}", digest_of(position.place), position.beat as usize));
+    let digest = digest_of(position.place);
+    let beat = position.beat as usize;
+    Store::Tab.set(KEY, &format!("{digest} {slide} {beat}"));
 }
 
 pub fn forget() {

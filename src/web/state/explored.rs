@@ -1,4 +1,5 @@
-//! The reader's latest run in each topic's Explore. The tab keeps it while they read the article.
+//! Remembers the reader's latest run on each topic's Explore screen, in the tab's storage. They get
+//! it back when they return from the article.
 
 use super::{Host, PageState};
 use crate::web::dom::storage::Store;
@@ -17,13 +18,15 @@ pub fn instead_of(link: &Link) -> Option<Link> {
     Store::Tab.get(&key(&link.slug)).map(|fragment| link::parse(&fragment).0)
 }
 
-/// Notes the run as it is now, if the user explores. An untouched question plays anew each time.
+/// Stores the current run, if this is the Explore screen.
 pub fn remember(state: &PageState) {
     if state.environment.host != Host::Window || state.lesson.place.is_some() {
         return;
     }
     let key = key(state.entry.meta.slug);
     let mut link = state.address();
+    // For a prepared question that the reader has not touched, only its name is kept, so that it
+    // plays from the start again.
     if state.is_first_view() {
         link.parts.retain(|(key, _)| key == link::QUESTION_KEY);
         link = Link { slug: link.slug, parts: link.parts, ..Link::default() };

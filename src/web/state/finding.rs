@@ -1,4 +1,5 @@
-//! Finds a setting by its label or a real name, and leads to its control.
+//! Finds one of a topic's settings, and moves the focus to its control. A setting is found by its
+//! label, its key, or its *real name*, which is what a real product calls it.
 
 use super::{PageContext, PageState, Tab};
 use crate::front::setting_names::{asks_for, normalised};
@@ -13,7 +14,7 @@ pub struct FoundSetting {
     pub real: Option<RealName>,
 }
 
-/// The settings whose names have the query in them. A whole name comes first.
+/// The settings whose names contain the query. Exact matches come first.
 pub fn find_settings(state: &PageState, query: &str) -> Vec<FoundSetting> {
     let typed = normalised(query);
     if typed.is_empty() {
@@ -23,12 +24,15 @@ pub fn find_settings(state: &PageState, query: &str) -> Vec<FoundSetting> {
     let names = state.run().real_names();
     let is_whole = |name: &str| normalised(name) == typed;
     let is_part = |name: &str| normalised(name).contains(&typed) || asks_for(query, name);
+
+    let passes: [&dyn Fn(&str) -> bool; 2] = [&is_whole, &is_part];
     let mut found: Vec<FoundSetting> = Vec::new();
-    for fits in [&is_whole as &dyn Fn(&str) -> bool, &is_part] {
+    for matches in passes {
         for (index, spec) in schema.iter().enumerate() {
-            let real = names.iter().find(|it| it.key == spec.key && fits(it.name)).cloned();
-            let is_new = found.iter().all(|it| it.index != index);
-            if is_new && (real.is_some() || fits(spec.label) || fits(spec.key)) {
+            let real =
+                names.iter().find(|real| real.key == spec.key && matches(real.name)).cloned();
+            let is_new = found.iter().all(|earlier| earlier.index != index);
+            if is_new && (real.is_some() || matches(spec.label) || matches(spec.key)) {
                 found.push(FoundSetting { index, spec, real });
             }
         }
@@ -36,12 +40,13 @@ pub fn find_settings(state: &PageState, query: &str) -> Vec<FoundSetting> {
     found
 }
 
-/// Chooses what the setting needs, opens its fold, and gives its control the focus.
+/// Opens the setting's fold, and gives its control the focus. If its real name applies only with
+/// certain values of other settings (`RealName::needs`), those are set first.
 pub fn go_to_setting(page: PageContext, FoundSetting { index, spec, real }: FoundSetting) {
     page.layout.tab.set(Tab::Settings);
     page.layout.column.set(true);
     page.update(|state| {
-        state.set_settings(&real.map(|it| it.needs).unwrap_or_default());
+        state.set_settings(&real.map(|real| real.needs).unwrap_or_default());
         state.when_ready(move |state| {
             if state.edited_run().setting_matters(index) {
                 // The form may have yet to build the row.
@@ -57,9 +62,8 @@ pub fn go_to_setting(page: PageContext, FoundSetting { index, spec, real }: Foun
 
 fn focus_control(spec: &SettingSpec) {
     let control = format!("#knob-{}", spec.key);
-    if let Ok(Some(fold)) =
-        leptos::prelude::document().query_selector(&format!("details:has({control})"))
-    {
+    let enclosing_fold = format!("details:has({control})");
+    if let Ok(Some(fold)) = leptos::prelude::document().query_selector(&enclosing_fold) {
         let _ = fold.set_attribute("open", "");
     }
     browser::focus(&control);

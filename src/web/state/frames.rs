@@ -1,4 +1,5 @@
-//! The animation loop. Most frames only paint, and notify nobody.
+//! The animation loop: each frame advances the simulation, paints it, and requests the next frame.
+//! Most frames update no signal, so no component reruns.
 
 use super::notify::{command_after, notify};
 use super::{Host, PageContext, PageState};
@@ -34,26 +35,25 @@ pub(super) fn request(page: PageContext) {
         let painting = &devices.painting;
         // A figure is a part of a longer page, and costs nothing while it is out of view.
         let is_figure = page.host == Host::Article || state.environment.is_embedded();
-        if !state.playback.is_playing()
-            || painting.is_tab_hidden
-            || (painting.is_off_screen && is_figure)
-        {
+        let is_unseen = painting.is_tab_hidden || (painting.is_off_screen && is_figure);
+        if !state.playback.is_playing() || is_unseen {
             return None;
         }
-        // Without a picture in sight, the run goes on, because its caption and readouts may still
-        // be visible.
-        let idle_ms = if painting.is_off_screen {
-            Some(IDLE_MS)
-        } else {
-            painting.worker.wait(WORKER_TIME_MS)
-        };
+        // On a full page, the run goes on without a picture in sight, because its caption and
+        // readouts may still be visible.
+        if painting.is_off_screen {
+            return Some(NextFrame::Idle(IDLE_MS));
+        }
+        if let Some(ms) = painting.worker.wait(WORKER_TIME_MS) {
+            return Some(NextFrame::Idle(ms));
+        }
         let runs: Vec<_> = state.runs.iter().collect();
-        let by_motion = || panes::next(&runs, &painting.panes, state.rate(), painting.is_expensive);
-        Some(idle_ms.map_or_else(by_motion, NextFrame::Idle))
+        Some(panes::next(&runs, &painting.panes, state.rate(), painting.is_expensive))
     });
     schedule(page, next.flatten());
 }
 
+/// Replaces the pending request. `None` only cancels it.
 fn schedule(page: PageContext, next: Option<NextFrame>) {
     let after = |ms, then: fn(PageContext)| {
         Some(Request::Timer { _timer: Timeout::new(ms, move || then(page)) })
@@ -71,6 +71,7 @@ fn schedule(page: PageContext, next: Option<NextFrame>) {
 
 fn frame(page: PageContext) {
     let now_ms = browser::now_ms();
+    // While a change is still being computed, playback waits.
     if page.with_untracked(|state| state.runs.is_busy()) {
         return schedule(page, Some(NextFrame::Frame));
     }

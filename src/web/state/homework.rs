@@ -7,7 +7,7 @@ use crate::exam::received::{self, Received};
 use crate::web::dom::storage::Store;
 use std::cell::RefCell;
 
-const KEY: &str = "moving-parts.homework.1.";
+const ANSWERS_PREFIX: &str = "moving-parts.homework.1.";
 const RECEIVED_KEY: &str = "moving-parts.received.1";
 
 thread_local! {
@@ -15,6 +15,7 @@ thread_local! {
     static UNSTORED: RefCell<Option<Vec<Received>>> = const { RefCell::new(None) };
 }
 
+/// The students' files that a teacher has opened for marking.
 pub fn received() -> Vec<Received> {
     let stored = || received::read(&Store::Tab.get(RECEIVED_KEY).unwrap_or_default());
     UNSTORED.with_borrow(Option::clone).unwrap_or_else(stored)
@@ -37,27 +38,32 @@ pub fn would_reload_lose_received() -> bool {
     UNSTORED.with_borrow(Option::is_some)
 }
 
+/// `code` identifies the homework.
 fn key_of_answers(code: &str, name: &Name) -> String {
-    format!("{KEY}{code}.{}", name.key())
+    format!("{ANSWERS_PREFIX}{code}.{}", name.key())
+}
+
+fn key_of_last_name(code: &str) -> String {
+    format!("{ANSWERS_PREFIX}{code}")
 }
 
 /// The student who has last worked on the homework with this code.
 pub fn last_name(code: &str) -> Option<Name> {
-    Name::read(&Store::Lasting.get(&[KEY, code].concat())?).ok()
+    Name::read(&Store::Lasting.get(&key_of_last_name(code))?).ok()
 }
 
 pub fn stored(code: &str, name: &Name) -> Option<HandIn> {
     HandIn::read(&Store::Lasting.get(&key_of_answers(code, name))?).ok()
 }
 
-/// Returns whether the browser has kept it.
+/// Stores a student's answers and name. Returns `false` if the browser refuses.
 pub fn store(work: &HandIn) -> bool {
     let code = work.code();
     Store::Lasting.set(&key_of_answers(&code, &work.name), &work.write())
-        && Store::Lasting.set(&[KEY, &code].concat(), work.name.as_str())
+        && Store::Lasting.set(&key_of_last_name(&code), work.name.as_str())
 }
 
 pub fn erase(work: &HandIn) {
     Store::Lasting.remove(&key_of_answers(&work.code(), &work.name));
-    Store::Lasting.remove(&[KEY, &work.code()].concat());
+    Store::Lasting.remove(&key_of_last_name(&work.code()));
 }

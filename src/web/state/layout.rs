@@ -1,4 +1,5 @@
-//! View state that no rule of `PageState` depends on.
+//! The part of a page's state that only concerns its appearance, such as the open dialog and tab.
+//! `PageState` does not depend on it.
 
 use crate::state::OpenedLink;
 use crate::web::dom::signal::State;
@@ -36,7 +37,7 @@ pub struct Layout {
     pub tab: State<Tab>,
     /// The size of the picture’s text in pixels, where that does not follow from the window.
     pub text: State<f32>,
-    /// Only while the picture is a drawing board.
+    /// The zoom and position of a picture that the user can pan, such as a drawing board.
     pub camera: State<Option<Camera>>,
     /// The subject under the pointer, such as a server.
     pub focus: State<Option<Subject>>,
@@ -61,7 +62,8 @@ impl Layout {
     }
 }
 
-/// A calculator starts with its text, unless it answers a question.
+/// A topic with a form opens on that. A calculator opens on its text, unless that is collapsed or a
+/// prepared question is open. Everything else opens on its settings.
 fn first_tab(opened: &OpenedLink) -> Tab {
     let run = opened.runs.first();
     if !run.form_label().is_empty() {

@@ -1,5 +1,7 @@
-//! Connects `crate::state` to Leptos and the browser, and holds the state that screens pass to each
-//! other.
+//! Connects `crate::state::PageState`, which knows nothing of the browser, to Leptos, canvases,
+//! timers and workers. Components reach it through a `PageContext`.
+//!
+//! This layer also has the state that outlives a screen, such as the reader's progress.
 
 pub mod arrival;
 pub mod bookmark;

@@ -1,4 +1,6 @@
-//! Turns what a command has changed into notifications, painting, timers and a new URL.
+//! Carries out the effects of a command on `PageState`. The command only reports what it has
+//! changed (`Changes`). This module then notifies components, repaints, sets timers and updates the
+//! URL.
 
 use super::{PageContext, PageState, frames};
 use crate::state::{Changed, Changes, HistoryEntry};
@@ -11,13 +13,20 @@ const ADDRESS_MS: u32 = 350;
 /// The delay between a keystroke and the update of pictures and readouts.
 const TYPING_MS: u32 = 50;
 
+/// A page's pending timers. Replacing or dropping one cancels it.
 #[derive(Default)]
 pub(super) struct Timers {
+    /// Paints the next animation frame.
     pub frame: Option<frames::Request>,
+    /// Writes the URL.
     pub address: Option<Timeout>,
+    /// Computes the next slice of a heavy change.
     work: Option<Timeout>,
+    /// Plays a lesson's step after the time for reading it.
     wait: Option<Timeout>,
+    /// Applies what the user has typed.
     typing: Option<Timeout>,
+    /// Refines sampled results with more samples.
     sampling: Option<Timeout>,
 }
 
@@ -45,6 +54,8 @@ pub(super) fn notify(page: PageContext, changes: Changes) {
     }
     page.borrow_mut(|state, devices| {
         set_timers(page, state, &changes, &mut devices.timers);
+        // The command has moved to a new place in the browser's history. The entry that it has left
+        // is brought up to date first, so that Back returns to its latest state.
         if let Some(left) = &changes.left {
             write_entry(left);
             let entry = state.history_entry();

@@ -1,5 +1,5 @@
-//! Opens a link in the browser. A heavy run takes seconds, so the browser gets a turn now and then,
-//! and shows the progress.
+//! Computes the runs that a link describes. A heavy run takes seconds, so the computation regularly
+//! yields to the browser and reports its progress.
 
 use super::{Host, OpenedLink, OwnLesson, Place};
 use crate::state::Environment;
@@ -14,6 +14,7 @@ const QUIET_MS: f64 = 250.0;
 /// After that, the browser gets a turn this often.
 const SLICE_MS: f64 = 40.0;
 
+/// What `PageState` needs to know about the browser.
 pub fn environment(host: Host) -> Environment {
     Environment {
         host,
@@ -39,7 +40,8 @@ pub async fn open_link(
     crate::state::open_link(entry, own, link, complaints, &environment(Host::Window), compute).await
 }
 
-/// Opens one of our steps, with the user's changes if there are any.
+/// Opens a step of a built-in lesson. `run` is the step's run, with the user's changes if there are
+/// any.
 pub async fn open_step(
     entry: &'static Entry,
     place: Place,
@@ -48,9 +50,11 @@ pub async fn open_step(
 ) -> Option<OpenedLink> {
     let mut work =
         Work { percent, runs: 1.0, runs_done: 0.0, next_turn: browser::now_ms() + SLICE_MS };
-    Some(OpenedLink::of_step(entry, place, work.finish((entry.begin)(run)).await?))
+    let opened = work.finish((entry.begin)(run)).await?;
+    Some(OpenedLink::of_step(entry, place, opened))
 }
 
+/// The progress of computing one run, or two that are compared.
 struct Work {
     percent: State<Option<u8>>,
     runs: f64,
@@ -60,6 +64,7 @@ struct Work {
 }
 
 impl Work {
+    /// Computes one run to its end. `None` if the page is closed meanwhile.
     async fn finish(&mut self, mut opening: Box<dyn Opening>) -> Option<Opened> {
         while opening.step() {
             // A hidden tab has nobody waiting, and its timers fire only once a second.
@@ -69,7 +74,7 @@ impl Work {
             let percent = (100.0 * (self.runs_done + opening.progress()) / self.runs) as u8;
             self.percent.set(self.percent.get_untracked().max(Some(percent)));
             TimeoutFuture::new(0).await;
-            // The value is gone with the page that wanted this run.
+            // `percent` was just set, so it reads as `None` only if its page has been removed.
             self.percent.get_untracked()?;
             self.next_turn = browser::now_ms() + SLICE_MS;
         }

@@ -34,7 +34,7 @@ pub(super) struct Store {
     pub status: Status,
 }
 
-/// What the page holds of the browser. Canvases, timers and workers end with the page.
+/// The browser's resources that a page uses: canvases, timers and workers. They end with the page.
 #[derive(Default)]
 pub(super) struct Devices {
     pub painting: Painting,
@@ -49,7 +49,8 @@ impl PageContext {
         let state = RefCell::new(PageState::new(opened, opening::environment(host)));
         let store = Store { state, devices: RefCell::default(), status: Status::default() };
         let page = PageContext { host, layout, store: StoredValue::new_local(Rc::new(store)) };
-        reload::outlast(page);
+        reload::prepare_for_reload(page);
+        // An empty command publishes the initial state to `Status`.
         page.update(|_| ());
         page
     }
@@ -62,14 +63,14 @@ impl PageContext {
 
     pub fn with_untracked<T: Default>(&self, read: impl FnOnce(&PageState) -> T) -> T {
         let Some(store) = self.store() else { return T::default() };
-        store
-            .state
-            .try_borrow()
-            .inspect_err(|_| report_nested_access())
-            .map(|state| read(&state))
-            .unwrap_or_default()
+        let Ok(state) = store.state.try_borrow() else {
+            report_nested_access();
+            return T::default();
+        };
+        read(&state)
     }
 
+    /// Subscribes like `with`, without reading anything.
     pub fn track(&self) {
         if let Some(store) = self.store() {
             store.status.any.track();
@@ -84,9 +85,11 @@ impl PageContext {
         Memo::new(move |_| self.with(&read))
     }
 
-    /// Like `with`, but the caller reruns only when the input or the edited side changes, not as
-    /// time passes.
+    /// Like `with`, but the caller does not rerun as time passes. It reruns only when the run's
+    /// input (settings, seed, actions or data) changes, or the user edits the other of two compared
+    /// runs.
     pub fn with_input<T: Default>(&self, read: impl FnOnce(&PageState) -> T) -> T {
+        // These two getters are called to subscribe to them.
         self.input_changes();
         self.edited_side();
         self.with_untracked(read)
@@ -116,6 +119,7 @@ impl PageContext {
 
     /// Like `update`, and returns the command's result.
     pub fn try_update<T>(&self, command: impl FnOnce(&mut PageState) -> T) -> Option<T> {
+        // The `Option` lets an `FnMut` call this `FnOnce`.
         let mut command = Some(command);
         let mut result = None;
         self.update_erased(&mut |state| result = command.take().map(|command| command(state)));
@@ -130,6 +134,7 @@ impl PageContext {
         }
     }
 
+    /// The page's topic. `None` once the page is gone.
     pub fn entry(&self) -> Option<&'static Entry> {
         self.with_untracked(|state| Some(state.entry))
     }
@@ -165,7 +170,7 @@ impl PageContext {
         self.store.try_get_value()
     }
 
-    /// Notifies nobody.
+    /// Changes the state or the devices directly, without notifying any component.
     pub(super) fn borrow_mut<T>(
         &self,
         edit: impl FnOnce(&mut PageState, &mut Devices) -> T,
@@ -210,8 +215,8 @@ impl Run {
         self.page.with_untracked(|state| state.runs.get(self.side).map(read))
     }
 
-    /// Reads a calculator's text and the results of its lines. They follow a keystroke before
-    /// anything else does.
+    /// Like `with`, for a calculator's text and the results of its lines. The caller reruns right
+    /// after each keystroke, while the rest of the page follows with a delay.
     pub fn with_editor<T>(&self, read: impl FnOnce(&dyn Player) -> T) -> Option<T> {
         self.page.store()?.status.text.track();
         self.with_untracked(read)

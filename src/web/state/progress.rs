@@ -25,14 +25,19 @@ thread_local! {
     static UNSTORED: RefCell<Option<Progress>> = const { RefCell::new(None) };
 }
 
+/// The time in minutes since 1970.
 pub fn now() -> Minutes {
     (js_sys::Date::now() / 60_000.0) as Minutes
 }
 
 pub fn read_progress() -> Progress {
-    let text = || Store::Lasting.get(KEY).or_else(|| Store::Lasting.get(KEY_OF_FORMAT_1));
-    let stored = || text().map(|text| Progress::read(&text).0);
-    UNSTORED.with_borrow(Clone::clone).or_else(stored).unwrap_or_default()
+    if let Some(unstored) = UNSTORED.with_borrow(Clone::clone) {
+        return unstored;
+    }
+    let text = Store::Lasting.get(KEY).or_else(|| Store::Lasting.get(KEY_OF_FORMAT_1));
+    let Some(text) = text else { return Progress::default() };
+    let (progress, _) = Progress::read(&text);
+    progress
 }
 
 /// Whether the progress will still be there after a reload.
@@ -53,18 +58,23 @@ pub fn erase_progress() {
     UNSTORED.set(None);
 }
 
-/// Notes each step that the reader reaches, and each prediction. A presentation is the class's, so
-/// it notes nothing.
+/// Records each step of a lesson that the reader reaches, and each answer to a step's question (a
+/// *prediction*). Nothing is recorded during a presentation, where the answers are the class's.
 pub fn record_progress(page: PageContext) {
-    let noted = Cell::new(None);
+    let last_recorded = Cell::new(None);
     effect(move || {
         let place = page.place();
         let phase = page.phase();
         let is_reading = frame::kind() == Kind::Page && !page.is_presented() && !page.is_altered();
-        let Some(place) = place.filter(|_| is_reading) else { return };
-        if noted.replace(Some((place, phase))) == Some((place, phase)) {
+        if !is_reading {
             return;
         }
+        let Some(place) = place else { return };
+        let current = Some((place, phase));
+        if last_recorded.replace(current) == current {
+            return;
+        }
+
         if place.is_last() {
             storage::ask_to_persist(|| {});
         }
@@ -78,10 +88,11 @@ pub fn record_progress(page: PageContext) {
     });
 }
 
+/// Records the step at which the reader can continue the lesson.
 pub fn note_step(place: Place) {
     change_progress(|progress| {
         let visit = visit(progress, place);
-        // A question that a later version has dropped could never be got right.
+        // Forget missed questions that the lesson no longer has, or they would stay due for ever.
         visit.missed.retain(|missed| {
             place.lesson.steps.get(missed.step).is_some_and(|step| step.ask.is_some())
         });
@@ -105,6 +116,7 @@ fn note_answer(page: PageContext) {
     }
 }
 
+/// The record of this lesson, which is created if need be, and moved to this step.
 fn visit(progress: &mut Progress, place: Place) -> &mut Visit {
     progress.visit(LessonRef::of(place.lesson), place.lesson.title, place.step, now())
 }

@@ -1,4 +1,5 @@
-//! Keeps the reader's run and open dialog when the page reloads itself after a deploy.
+//! Preserves the reader's run and open dialog when the page reloads itself to get a new version of
+//! the site.
 
 use super::{Dialog, PageContext};
 use crate::web::dom::browser;
@@ -14,12 +15,14 @@ const DIALOGS: [Dialog; 6] = [
     Dialog::FigureEditor,
 ];
 
-/// The dialog that was open before the reload. It says so only once.
+/// The dialog that was open before the reload. Later calls return `None`.
 pub fn take_dialog() -> Option<Dialog> {
     hosting::take_note().and_then(|note| DIALOGS.into_iter().find(|dialog| *dialog as u8 == note))
 }
 
-pub(super) fn outlast(page: PageContext) {
+/// Just before such a reload, writes the page's state into the URL and records the open dialog.
+/// Cancels the reload if the run has data that does not fit into a URL.
+pub(super) fn prepare_for_reload(page: PageContext) {
     hosting::before_reload(move || {
         if page.run().with_untracked(|run| run.data_missing_from_link().is_some()) == Some(true) {
             return Reload::WouldLoseData;
@@ -27,10 +30,8 @@ pub(super) fn outlast(page: PageContext) {
         page.borrow_mut(|state, devices| {
             if state.writes_address() {
                 devices.timers.address = None;
-                browser::replace_fragment(&link::write(&Link {
-                    play: state.playback.is_playing(),
-                    ..state.address()
-                }));
+                let link = Link { play: state.playback.is_playing(), ..state.address() };
+                browser::replace_fragment(&link::write(&link));
             }
         });
         Reload::WithNote(page.layout.dialog.get_untracked().map(|dialog| dialog as u8))

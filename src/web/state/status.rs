@@ -1,5 +1,6 @@
-//! The values of a page's state that many components read. Each getter subscribes to its own value
-//! only.
+//! The reactive side of a page's state. `PageState` is a plain struct, so after each command the
+//! values that many components read are copied out of it into `Status`. Each getter subscribes to
+//! its own value only.
 
 use super::{Answer, Leaf, PageContext, PageState, Phase, Place, Side};
 use crate::web::dom::owned::unsubscribe_on_cleanup;
@@ -37,7 +38,8 @@ impl<T: Clone + PartialEq> Published<T> {
     }
 }
 
-/// Defines the struct `Values`, and a getter of `PageContext` for each of its fields.
+/// Takes entries of the form `name: Type = expression`. Defines the struct `Values` with a field
+/// for each, and a method of `PageContext` that reads that field and subscribes to it.
 macro_rules! values {
     ($state:ident; $($(#[$doc:meta])* $name:ident: $type:ty = $value:expr,)*) => {
         #[derive(Default)]
@@ -48,6 +50,7 @@ macro_rules! values {
         impl Values {
             /// Returns whether any value is new.
             fn publish(&self, $state: &PageState) -> bool {
+                // Unlike `||`, `|` does not stop at the first new value.
                 $(self.$name.set($value))|*
             }
         }
@@ -74,19 +77,27 @@ values! {
     is_comparing: bool = state.runs.are_compared(),
     /// The run whose settings and text the user edits.
     edited_side: Side = state.comparison.side,
+    /// The element of the picture that the user has selected.
     followed: Option<Subject> = state.run().followed(),
     /// The optional parts of the picture that are shown.
     parts: Parts = state.parts(),
     messages: Vec<Complaint> = state.messages.all().to_vec(),
+    /// A notice that the link was made with an earlier version of the topic's model.
     earlier_model: Option<String> = state.messages.earlier_model.clone(),
     /// The current step of a lesson.
     place: Option<Place> = state.lesson.place,
+    /// The step that the user has left in order to explore its run.
     waiting_place: Option<Place> = state.lesson.waiting,
+    /// Which page of the lesson is shown, such as its opening or a step.
     leaf: Leaf = state.lesson.leaf,
+    /// How far the step has got, from its question to its explanation.
     phase: Phase = state.phase(),
     given_answer: Option<Answer> = state.lesson.answer,
+    /// The step's run with the changes that the user has made through the step's controls.
     attempt: Option<Attempt> = state.lesson.attempt.clone(),
+    /// Whether the run is no longer the one that the step's text describes.
     is_altered: bool = state.lesson.is_altered,
+    /// Whether the user has solved the step's task.
     is_solved: bool = state.lesson.is_solved,
     is_presented: bool = state.lesson.is_presented,
 }
@@ -126,13 +137,13 @@ impl PageContext {
         self.with_untracked(|state| (state.runs.now(), state.runs.end()))
     }
 
-    /// How often settings, seed, actions or data have changed. It is the key for what is too costly
-    /// to derive anew while time passes.
+    /// How often settings, seed, actions or data have changed. Values that are too costly to
+    /// recompute during playback subscribe to this.
     pub fn input_changes(&self) -> u32 {
         unsubscribe_on_cleanup();
-        self.store()
-            .inspect(|store| store.status.input.track())
-            .map_or(0, |store| store.status.input_changes.get())
+        let Some(store) = self.store() else { return 0 };
+        store.status.input.track();
+        store.status.input_changes.get()
     }
 
     /// How much of a heavy change has been computed. `None` while there is none.

@@ -1,5 +1,5 @@
-//! Computations that take longer than a frame (`Study`). They run in a worker, or in slices on the
-//! page if there is no worker.
+//! Runs a page's *studies*: computations for charts that take longer than a frame. They run in a
+//! worker, or in short slices on the main thread if there is no worker.
 
 use super::{PageContext, PageState};
 use crate::web::dom::browser;
@@ -20,10 +20,11 @@ const PAUSE_MS: u32 = 30;
 pub(super) struct StudyList {
     /// The slug of the topic. Keys of studies are unique only within one.
     topic: &'static str,
-    all: Vec<Box<dyn Study>>,
+    studies: Vec<Box<dyn Study>>,
+    /// Whether the user has stopped the computations.
     stopped: bool,
     timer: Option<Timeout>,
-    helper: Option<WorkerHandle>,
+    worker: Option<WorkerHandle>,
     /// Whether computations run on the main thread, because the worker is unavailable or has
     /// failed.
     on_page: bool,
@@ -31,13 +32,19 @@ pub(super) struct StudyList {
 
 impl StudyList {
     fn is_unfinished(&self) -> bool {
-        !self.stopped && self.all.iter().any(|study| study.progress() < 1.0)
+        !self.stopped && self.studies.iter().any(|study| study.progress() < 1.0)
+    }
+
+    fn stop_worker(&self) {
+        if let Some(worker) = &self.worker {
+            worker.stop();
+        }
     }
 
     /// Works for some milliseconds on the first unfinished computation.
     fn slice(&mut self) {
         let begun = browser::now_ms();
-        if let Some(study) = self.all.iter_mut().find(|study| study.progress() < 1.0) {
+        if let Some(study) = self.studies.iter_mut().find(|study| study.progress() < 1.0) {
             while browser::now_ms() - begun < SLICE_MS && study.step() {}
         }
     }
@@ -45,11 +52,13 @@ impl StudyList {
 
 /// The studies of a page's first run.
 #[derive(Clone, Copy)]
-pub struct Studies(PageContext);
+pub struct Studies {
+    page: PageContext,
+}
 
 impl PageContext {
     pub fn studies(self) -> Studies {
-        Studies(self)
+        Studies { page: self }
     }
 }
 
@@ -58,102 +67,104 @@ impl Studies {
     /// take up to a second of processor time, so only a component that shows them calls this.
     pub fn keep_current(self) {
         effect(move || {
-            self.0.input_changes();
+            self.page.input_changes();
             self.begin();
         });
     }
 
     /// Starts the computations for the run's current input, keeping results that are still valid.
     fn begin(self) {
-        self.0.borrow_mut(|state, devices| {
+        self.page.borrow_mut(|state, devices| {
             let list = &mut devices.studies;
             if list.topic != state.entry.meta.slug {
                 *list = StudyList { topic: state.entry.meta.slug, ..StudyList::default() };
             }
-            let mut old = std::mem::take(&mut list.all);
-            let keep = |study: Box<dyn Study>| match old
-                .iter()
-                .position(|other| other.key() == study.key())
-            {
-                Some(index) => old.swap_remove(index),
-                None => study,
-            };
-            list.all = state.run().studies().into_iter().map(keep).collect();
+            // A study with the same key has the same input, so its results so far are still valid.
+            let mut old = std::mem::take(&mut list.studies);
+            for study in state.run().studies() {
+                let same = old.iter().position(|other| other.key() == study.key());
+                list.studies.push(same.map_or(study, |index| old.swap_remove(index)));
+            }
             list.stopped = false;
-            list.helper.iter().for_each(WorkerHandle::stop);
+            list.stop_worker();
         });
-        self.go_on_after(CALM_MS);
+        self.continue_after(CALM_MS);
     }
 
     fn update(self, edit: impl FnOnce(&mut StudyList)) {
-        self.0.borrow_mut(|_, devices| edit(&mut devices.studies));
-        self.0.store().inspect(|store| store.status.studies.notify());
+        self.page.borrow_mut(|_, devices| edit(&mut devices.studies));
+        self.page.store().inspect(|store| store.status.studies.notify());
     }
 
     fn read<T>(self, read: impl FnOnce(&StudyList) -> T) -> Option<T> {
-        self.0.store()?.status.studies.track();
-        self.0.borrow(|_, devices| read(&devices.studies))
+        self.page.store()?.status.studies.track();
+        self.page.borrow(|_, devices| read(&devices.studies))
     }
 
-    fn go_on_after(self, ms: u32) {
+    fn continue_after(self, ms: u32) {
         self.update(|list| {
             list.timer = if list.is_unfinished() {
-                Some(Timeout::new(ms, move || self.go_on()))
+                Some(Timeout::new(ms, move || self.continue_now()))
             } else {
                 None
             };
         });
     }
 
-    fn go_on(self) {
-        if self.0.borrow_mut(|state, devices| self.send_to_worker(state, &mut devices.studies))
-            == Some(false)
-        {
+    fn continue_now(self) {
+        let was_sent =
+            self.page.borrow_mut(|state, devices| self.send_to_worker(state, &mut devices.studies));
+        if was_sent == Some(false) {
             self.update(StudyList::slice);
-            self.go_on_after(PAUSE_MS);
+            self.continue_after(PAUSE_MS);
         }
     }
 
     /// Returns `false` if the page has to compute by itself.
     fn send_to_worker(self, state: &PageState, list: &mut StudyList) -> bool {
-        // A worker opens the run from its link, which large data is not in.
+        // A worker opens the run from its link, and large data does not fit into a link.
         if list.on_page || state.run().data_missing_from_link().is_some() {
             return false;
         }
-        if list.helper.is_none() {
-            list.helper = WorkerHandle::new(
+        if list.worker.is_none() {
+            list.worker = WorkerHandle::new(
                 move |key, found| self.receive(key, found),
                 move || self.worker_failed(),
             );
-            list.on_page = list.helper.is_none();
+            list.on_page = list.worker.is_none();
         }
-        let Some(helper) = &list.helper else { return false };
+        let Some(worker) = &list.worker else { return false };
         let unfinished =
-            list.all.iter().filter(|study| study.progress() < 1.0).map(|study| study.key());
-        helper.compute(&link::write(&state.link()), unfinished.collect());
+            list.studies.iter().filter(|study| study.progress() < 1.0).map(|study| study.key());
+        worker.compute(&link::write(&state.link()), unfinished.collect());
         true
     }
 
     fn worker_failed(self) {
         self.update(|list| {
             list.on_page = true;
-            list.helper = None;
+            list.worker = None;
         });
-        self.go_on_after(PAUSE_MS);
+        self.continue_after(PAUSE_MS);
     }
 
-    fn receive(self, key: u32, found: &[f64]) {
+    /// Takes over the results that the worker has so far for one study.
+    fn receive(self, key: u32, results: &[f64]) {
         self.update(|list| {
-            list.all.iter_mut().filter(|study| study.key() == key).for_each(|it| it.resume(found))
+            for study in list.studies.iter_mut().filter(|study| study.key() == key) {
+                study.resume(results);
+            }
         });
     }
 
     pub fn set_stopped(self, is_stopped: bool) {
         self.update(|list| {
             list.stopped = is_stopped;
-            list.helper.iter().filter(|_| is_stopped).for_each(WorkerHandle::stop);
+            if is_stopped {
+                list.stop_worker();
+            }
         });
-        self.go_on_after(PAUSE_MS);
+        self.continue_after(PAUSE_MS);
     }
 
     pub fn are_stopped(self) -> bool {
@@ -162,14 +173,15 @@ impl Studies {
 
     /// Reads one study, and subscribes to new results.
     pub fn with<T>(self, index: usize, read: impl FnOnce(&dyn Study) -> T) -> Option<T> {
-        self.read(|list| list.all.get(index).map(|study| read(&**study)))?
+        self.read(|list| list.studies.get(index).map(|study| read(&**study)))?
     }
 
-    /// There are none while a question is open, because their results would give the answer away.
+    /// The number of studies to show. It is 0 while a lesson's question is unanswered, because
+    /// their results would give the answer away.
     pub fn count(self) -> usize {
-        if self.0.phase() == super::Phase::Unanswered && !self.0.is_altered() {
+        if self.page.phase() == super::Phase::Unanswered && !self.page.is_altered() {
             return 0;
         }
-        self.read(|list| list.all.len()).unwrap_or(0)
+        self.read(|list| list.studies.len()).unwrap_or(0)
     }
 }

@@ -1,4 +1,6 @@
-//! Where a lesson ends, if the reader has opened it from a course or to try a question again.
+//! Remembers where the reader has come from, so that the page can lead them back there: from the
+//! end of a lesson to their course or to the list of missed questions, and from Explore to an
+//! article.
 
 use super::{NextAction, PageContext, Place};
 use crate::learning::LessonRef;
@@ -6,10 +8,12 @@ use crate::web::dom::browser;
 use crate::web::dom::visit::use_visit;
 use leptos::prelude::*;
 
+/// Makes the Next button leave a lesson for another page.
 pub struct WayBack {
     pub lesson: LessonRef,
     /// The only step that the reader has come for; `None` if it is the whole lesson.
     pub step: Option<usize>,
+    /// The page to return to.
     pub fragment: String,
 }
 
@@ -28,11 +32,10 @@ pub fn set(way: Option<WayBack>) {
 /// The fragment to which Next leads at this step, if it leaves the lesson.
 pub fn from(place: Place) -> Option<String> {
     use_visit::<Origin>().with_value(|origin| {
-        let way = origin
-            .way_back
-            .as_ref()
-            .filter(|way| way.step.map_or(place.is_last(), |step| step == place.step))?;
-        (way.lesson == LessonRef::of(place.lesson)).then(|| way.fragment.clone())
+        let way = origin.way_back.as_ref()?;
+        let is_final_step = way.step.map_or(place.is_last(), |step| step == place.step);
+        let leaves_here = is_final_step && way.lesson == LessonRef::of(place.lesson);
+        leaves_here.then(|| way.fragment.clone())
     })
 }
 
@@ -53,6 +56,8 @@ pub fn go_on(page: PageContext) {
     }
 }
 
+/// Records the step of an article from which the reader goes to Explore. `None` if they do not come
+/// from an article.
 pub fn leave_article_at(place: Option<Place>) {
     use_visit::<Origin>().update_value(|origin| origin.article_step = place);
 }

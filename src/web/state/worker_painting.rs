@@ -19,7 +19,7 @@ const AWAY_MS: f64 = 1_000.0;
 
 #[derive(Default)]
 pub struct WorkerPainting {
-    worker: Option<WorkerHandle>,
+    handle: Option<WorkerHandle>,
     /// Whether painting in a worker is unsupported in this browser or has failed.
     unavailable: bool,
     /// The sequence number of the latest paint request. The worker's replies to earlier requests
@@ -47,14 +47,20 @@ impl WorkerPainting {
     /// How many milliseconds the main thread can sleep: until playback ends, capped at `most`.
     /// `None` if the worker's canvas is not visible.
     pub fn wait(&self, most: f64) -> Option<u32> {
-        let clock = self.clock.filter(|_| self.seen)?;
+        if !self.seen {
+            return None;
+        }
+        let clock = self.clock?;
         let left = clock.until.saturating_sub(clock.now()) as f64 / clock.rate;
         Some(left.min(most).ceil() as u32)
     }
 
     /// Tells the worker what to highlight. Returns `false` if the user sees the page's own canvas.
     pub fn point_at(&self, subject: Option<Subject>) -> bool {
-        let Some(worker) = self.worker.as_ref().filter(|_| self.seen) else { return false };
+        if !self.seen {
+            return false;
+        }
+        let Some(worker) = &self.handle else { return false };
         worker.point(&subject.map(Subject::word).unwrap_or_default());
         true
     }
@@ -86,7 +92,7 @@ impl Painting {
         }
         self.worker.seen = false;
         self.worker.resumed = now_ms;
-        if let Some(worker) = &self.worker.worker {
+        if let Some(worker) = &self.worker.handle {
             worker.stop_painting();
         }
         self.panes.iter_mut().flatten().for_each(|pane| pane.cover = None);
@@ -102,7 +108,8 @@ impl Painting {
             && now_ms - self.worker.resumed >= CALM_MS
     }
 
-    /// `None` if the browser cannot paint in a worker.
+    /// Lays a canvas over each picture, and sends those canvases to the worker with the runs'
+    /// links. `None` if the browser cannot paint in a worker.
     fn start_worker(&mut self, state: &PageState) -> Option<()> {
         let until = state.playback.stop(state.runs.end());
         let clock =
@@ -123,7 +130,7 @@ impl Painting {
         let focus = self.focus.map(Subject::word).unwrap_or_default();
         self.worker.number += 1;
         let run = Run { links, focus, clock, look: self.look, sizes };
-        self.worker.worker.as_ref()?.paint(self.worker.number, &run, canvases);
+        self.worker.handle.as_ref()?.paint(self.worker.number, &run, canvases);
         Some(())
     }
 }
@@ -131,26 +138,26 @@ impl Painting {
 impl Pictures {
     /// Makes the page paint by itself, before anything changes the run.
     pub(super) fn take_back_from_worker(&self) {
-        if self.0.borrow(|_, devices| devices.painting.worker.clock.is_some()) == Some(true) {
+        if self.page.borrow(|_, devices| devices.painting.worker.clock.is_some()) == Some(true) {
             self.paint();
         }
     }
 
     /// Lets a worker paint if frames are expensive.
     pub(super) fn hand_over_to_worker(self, now_ms: f64) {
-        self.0.borrow_mut(|state, devices| {
+        self.page.borrow_mut(|state, devices| {
             let painting = &mut devices.painting;
-            if self.0.host != Host::Window
-                || state.playback.hurry.is_some()
-                || !painting.wants_worker(now_ms)
-                || !is_all_in_link(state)
-            {
+            // The worker plays at a constant rate, so it cannot take over a fast-forward.
+            let is_plain_playback =
+                self.page.host == Host::Window && state.playback.hurry.is_none();
+            if !(is_plain_playback && painting.wants_worker(now_ms) && is_all_in_link(state)) {
                 return;
             }
-            if painting.worker.worker.is_none() {
+            if painting.worker.handle.is_none() {
+                // See `WorkerHandle::paint` for the meaning of an empty result.
                 let on_report =
-                    move |number, more: &[f64]| self.worker_reported(number, more.is_empty());
-                painting.worker.worker = WorkerHandle::new(on_report, move || self.worker_failed());
+                    move |number, result: &[f64]| self.worker_reported(number, result.is_empty());
+                painting.worker.handle = WorkerHandle::new(on_report, move || self.worker_failed());
             }
             if painting.start_worker(state).is_none() {
                 painting.worker.unavailable = true;
@@ -160,9 +167,9 @@ impl Pictures {
     }
 
     fn worker_failed(&self) {
-        self.0.borrow_mut(|_, devices| {
+        self.page.borrow_mut(|_, devices| {
             devices.painting.worker.unavailable = true;
-            devices.painting.worker.worker = None;
+            devices.painting.worker.handle = None;
         });
         self.take_back_from_worker();
     }
@@ -172,17 +179,16 @@ impl Pictures {
     fn worker_reported(&self, number: u32, is_seen: bool) {
         let is_current =
             |worker: &WorkerPainting| worker.clock.is_some() && worker.number == number;
-        if self.0.borrow(|_, devices| is_current(&devices.painting.worker)) != Some(true) {
+        if self.page.borrow(|_, devices| is_current(&devices.painting.worker)) != Some(true) {
             return;
         }
         if !is_seen {
             return self.take_back_from_worker();
         }
-        self.0.borrow_mut(|_, devices| {
+        self.page.borrow_mut(|_, devices| {
             devices.painting.worker.seen = true;
-            for cover in
-                devices.painting.panes.iter_mut().flatten().filter_map(|pane| pane.cover.as_mut())
-            {
+            let panes = devices.painting.panes.iter_mut().flatten();
+            for cover in panes.filter_map(|pane| pane.cover.as_mut()) {
                 cover.hide();
             }
         });

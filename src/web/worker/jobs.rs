@@ -8,7 +8,8 @@ use questions::Job;
 use wasm_bindgen_futures::spawn_local;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-/// Drops the job before. Results carry the job's `number`.
+/// Starts the `Job` that is written in `text`, for the topic `slug`, and abandons any earlier job.
+/// Results are sent to the page with `number` as their key.
 pub fn begin(number: u32, slug: String, text: String) {
     REQUESTS.set(number);
     spawn_local(async move {
@@ -29,6 +30,7 @@ fn job_module(number: u32, entry: &'static Entry, text: String) -> Result<(), Sp
     Ok(())
 }
 
+/// Works for `SLICE_MS`, sends the results so far, and continues after reading new messages.
 fn compute_slice(number: u32, mut job: Job) {
     if REQUESTS.get() != number || job.is_done() {
         return;

@@ -1,5 +1,8 @@
-//! A web worker: the same app, running in another thread. It opens the same link as the page, and
-//! computes, measures or paints when the page asks for it. Its answers are lists of numbers.
+//! The web worker, which is the same program running in another thread.
+//!
+//! When the page asks for it, the worker opens the same link as the page, and computes charts, runs
+//! benchmarks or paints. It answers with a key and a list of numbers. The first half of this file
+//! is the page's side (`WorkerHandle`), and the second half is the worker's (`serve`).
 
 mod jobs;
 pub mod probes;
@@ -35,20 +38,20 @@ mod request {
     /// Highlight the subject under the pointer in the pictures that the worker paints.
     pub const POINT: f64 = 4.0;
     /// Stop painting.
-    pub const REST: f64 = 5.0;
+    pub const STOP_PAINTING: f64 = 5.0;
     /// Compute a `questions::Job`. The details are its number, its topic and its text.
     pub const JOB: f64 = 6.0;
 }
 
-/// A request that is kept until the worker is ready for messages, and the canvases that are handed
-/// over with it.
+/// A request that is kept until the worker is ready for messages, and the canvases that are
+/// transfer over with it.
 type WaitingRequest = (JsValue, Array);
 
 /// The page's side of a worker. Dropping it ends the worker.
 pub struct WorkerHandle {
     worker: Worker,
     waiting_request: Rc<RefCell<Option<WaitingRequest>>>,
-    listens: Rc<Cell<bool>>,
+    is_ready: Rc<Cell<bool>>,
     _on_message: Closure<dyn Fn(MessageEvent)>,
     _on_error: Closure<dyn Fn()>,
 }
@@ -64,28 +67,25 @@ impl WorkerHandle {
         options.set_type(WorkerType::Module);
         let worker = Worker::new_with_options("worker.js", &options).ok()?;
         let waiting_request = Rc::new(RefCell::new(None::<WaitingRequest>));
-        let listens = Rc::new(Cell::new(false));
+        let is_ready = Rc::new(Cell::new(false));
         let on_message = {
             let worker = worker.clone();
             let waiting_request = waiting_request.clone();
-            let listens = listens.clone();
+            let is_ready = is_ready.clone();
             Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
-                match event.data().dyn_into::<Array>() {
-                    Ok(result) => {
-                        if let (Some(key), Ok(numbers)) =
-                            (result.get(0).as_f64(), result.get(1).dyn_into::<Float64Array>())
-                        {
-                            on_result(key as u32, &numbers.to_vec());
-                        }
+                // Results are arrays. Any other message means that the worker is ready for
+                // requests.
+                let Ok(result) = event.data().dyn_into::<Array>() else {
+                    is_ready.set(true);
+                    if let Some((message, transfer)) = waiting_request.borrow_mut().take() {
+                        let _ = worker.post_message_with_transfer(&message, &transfer);
                     }
-                    // Results are arrays. Any other message means that the worker is now ready for
-                    // requests.
-                    Err(_) => {
-                        listens.set(true);
-                        if let Some((message, handed)) = waiting_request.borrow_mut().take() {
-                            let _ = worker.post_message_with_transfer(&message, &handed);
-                        }
-                    }
+                    return;
+                };
+                if let Some(key) = result.get(0).as_f64()
+                    && let Ok(numbers) = result.get(1).dyn_into::<Float64Array>()
+                {
+                    on_result(key as u32, &numbers.to_vec());
                 }
             })
         };
@@ -97,7 +97,7 @@ impl WorkerHandle {
         Some(WorkerHandle {
             worker,
             waiting_request,
-            listens,
+            is_ready,
             _on_message: on_message,
             _on_error: on_error,
         })
@@ -112,13 +112,11 @@ impl WorkerHandle {
 
     /// Asks the worker for the points of a question's chart, in place of any earlier ones.
     pub fn compute_job(&self, number: u32, slug: &str, job: &str) {
-        self.send(
-            request::JOB,
-            &Array::of2(&number.into(), &format!("{slug}\n{job}").into()),
-            Array::new(),
-        );
+        let details = Array::of2(&number.into(), &format!("{slug}\n{job}").into());
+        self.send(request::JOB, &details, Array::new());
     }
 
+    /// Asks the worker to run the benchmarks of the link's topic (see `probes`).
     pub fn measure(&self, fragment: &str) {
         self.send(request::MEASURE, &JsValue::from_str(fragment), Array::new());
     }
@@ -148,16 +146,17 @@ impl WorkerHandle {
 
     /// Tells the worker to stop painting.
     pub fn stop_painting(&self) {
-        self.send(request::REST, &JsValue::NULL, Array::new());
+        self.send(request::STOP_PAINTING, &JsValue::NULL, Array::new());
     }
 
-    fn send(&self, request: f64, what: &JsValue, handed: Array) {
-        let message = Array::of2(&JsValue::from_f64(request), what).into();
-        match self.listens.get() {
-            true => {
-                let _ = self.worker.post_message_with_transfer(&message, &handed);
-            }
-            false => *self.waiting_request.borrow_mut() = Some((message, handed)),
+    /// Until the worker is ready, only the latest request is kept. `transfer` has the objects whose
+    /// ownership moves to the worker.
+    fn send(&self, request: f64, details: &JsValue, transfer: Array) {
+        let message = Array::of2(&JsValue::from_f64(request), details).into();
+        if self.is_ready.get() {
+            let _ = self.worker.post_message_with_transfer(&message, &transfer);
+        } else {
+            *self.waiting_request.borrow_mut() = Some((message, transfer));
         }
     }
 }
@@ -171,10 +170,17 @@ impl Drop for WorkerHandle {
 }
 
 /// The studies that are not finished yet, and the timer that continues the first of them.
-type Queue = (Vec<Box<dyn Study>>, Option<Timeout>);
+struct Queue {
+    studies: Vec<Box<dyn Study>>,
+    timer: Option<Timeout>,
+}
+
+impl Queue {
+    const EMPTY: Queue = Queue { studies: Vec::new(), timer: None };
+}
 
 thread_local! {
-    static QUEUE: RefCell<Queue> = const { RefCell::new((Vec::new(), None)) };
+    static QUEUE: RefCell<Queue> = const { RefCell::new(Queue::EMPTY) };
     /// The number of the latest request for studies or for a job, so that an older one can be
     /// dropped.
     static REQUESTS: Cell<u32> = const { Cell::new(0) };
@@ -204,59 +210,73 @@ fn worker_module() -> Result<(), SplitLoaderError> {
 }
 
 fn handle_requests(scope: &DedicatedWorkerGlobalScope) {
-    let listen = Closure::<dyn Fn(MessageEvent)>::new(|event: MessageEvent| {
-        let Ok(asked) = event.data().dyn_into::<Array>() else { return };
-        let request = asked.get(0).as_f64().unwrap_or(-1.0);
-        let what = asked.get(1);
-        let text = || what.as_string().unwrap_or_default();
-        let pair =
-            || what.dyn_ref::<Array>().map(|pair| (pair.get(0), pair.get(1))).unwrap_or_default();
-        match request {
-            request::STUDY => {
-                let (fragment, keys) = pair();
-                let keys = keys.dyn_into::<Array>().unwrap_or_default();
-                let keys = keys.iter().filter_map(|key| Some(key.as_f64()? as u32)).collect();
-                begin_studies(fragment.as_string().unwrap_or_default(), keys);
-            }
-            request::JOB => {
-                let (number, text) = pair();
-                if let Some((slug, job)) = text.as_string().unwrap_or_default().split_once('\n') {
-                    jobs::begin(number.as_f64().unwrap_or(0.0) as u32, slug.into(), job.into());
-                }
-            }
-            request::MEASURE => measure(text()),
-            request::PING => post_result(probes::PONG, &[]),
-            request::PAINT => {
-                let (number, run) = pair();
-                let number = number.as_f64().unwrap_or(0.0) as u32;
-                offscreen::begin(&run, move |news| match news {
-                    WorkerEvent::Seen => post_result(number, &[]),
-                    WorkerEvent::Outgrown => post_result(number, &[1.0]),
-                });
-            }
-            request::POINT => offscreen::point(&text()),
-            request::REST => offscreen::end(),
-            _ => {}
+    let on_message = Closure::<dyn Fn(MessageEvent)>::new(|event: MessageEvent| {
+        if let Ok(message) = event.data().dyn_into::<Array>()
+            && let Some(kind) = message.get(0).as_f64()
+        {
+            handle_request(kind, &message.get(1));
         }
     });
-    scope.set_onmessage(Some(listen.as_ref().unchecked_ref()));
-    listen.forget();
+    scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
+    on_message.forget();
+
+    // This tells the page that the worker is ready.
     let _ = scope.post_message(&JsValue::NULL);
+}
+
+fn handle_request(kind: f64, details: &JsValue) {
+    // The details are either a string or an array of two values.
+    let text = || details.as_string().unwrap_or_default();
+    let pair =
+        || details.dyn_ref::<Array>().map(|pair| (pair.get(0), pair.get(1))).unwrap_or_default();
+
+    match kind {
+        request::STUDY => {
+            let (fragment, keys) = pair();
+            let keys = keys.dyn_into::<Array>().unwrap_or_default();
+            let keys = keys.iter().filter_map(|key| Some(key.as_f64()? as u32)).collect();
+            begin_studies(fragment.as_string().unwrap_or_default(), keys);
+        }
+        request::JOB => {
+            let (number, text) = pair();
+            if let Some((slug, job)) = text.as_string().unwrap_or_default().split_once('\n') {
+                jobs::begin(number.as_f64().unwrap_or(0.0) as u32, slug.into(), job.into());
+            }
+        }
+        request::MEASURE => measure(text()),
+        request::PING => post_result(probes::PONG, &[]),
+        request::PAINT => {
+            let (number, run) = pair();
+            let number = number.as_f64().unwrap_or(0.0) as u32;
+            offscreen::begin(&run, move |event| match event {
+                WorkerEvent::Seen => post_result(number, &[]),
+                WorkerEvent::Outgrown => post_result(number, &[1.0]),
+            });
+        }
+        request::POINT => offscreen::point(&text()),
+        request::STOP_PAINTING => offscreen::end(),
+        _ => {}
+    }
 }
 
 /// Begins to compute these studies of a run, and drops all studies of earlier requests.
 fn begin_studies(fragment: String, keys: Vec<u32>) {
-    QUEUE.with_borrow_mut(|todo| *todo = (Vec::new(), None));
+    QUEUE.set(Queue::EMPTY);
     let request = REQUESTS.get() + 1;
     REQUESTS.set(request);
+    if keys.is_empty() {
+        return;
+    }
+
     let (link, _) = link::parse(&fragment);
-    let Some(card) = topics::find(&link.slug).filter(|_| !keys.is_empty()) else { return };
+    let Some(card) = topics::find(&link.slug) else { return };
     spawn_local(async move {
         let Ok(entry) = card.load_whole().await else { return };
+        // A newer request may have arrived while the topic was loading.
         if REQUESTS.get() == request {
             let mut studies = (entry.open)(&link).0.studies();
             studies.retain(|study| keys.contains(&study.key()));
-            QUEUE.with_borrow_mut(|todo| todo.0 = studies);
+            QUEUE.with_borrow_mut(|queue| queue.studies = studies);
             compute_slice();
         }
     });
@@ -275,7 +295,8 @@ fn measure(fragment: String) {
     let Some(card) = topics::find(&link.slug) else { return };
     spawn_local(async move {
         let Ok(entry) = card.load_whole().await else { return };
-        let Some(next) = probes::measure((entry.open)(&link).0.probes()).await else { return };
+        let probes = (entry.open)(&link).0.probes();
+        let Some(next) = probes::measure(probes).await else { return };
         measure_next(next);
     });
 }
@@ -292,7 +313,7 @@ fn measure_next(mut next: probes::Measuring) {
 /// Works on the first unfinished study for a short time, and sends the results so far to the page.
 fn compute_slice() {
     let begun = browser::now_ms();
-    QUEUE.with_borrow_mut(|(studies, timer)| {
+    QUEUE.with_borrow_mut(|Queue { studies, timer }| {
         *timer = None;
         let Some(study) = studies.first_mut() else { return };
         let mut more = true;
