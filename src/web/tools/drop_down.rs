@@ -12,8 +12,8 @@ pub fn DropDown<T: Copy + PartialEq + Send + 'static>(
 ) -> impl IntoView {
     let values: Vec<_> = options.iter().map(|(value, _)| *value).collect();
     let choose = move |event| {
-        if let Some(value) =
-            event_target_value(&event).parse::<usize>().ok().and_then(|index| values.get(index))
+        if let Ok(index) = event_target_value(&event).parse::<usize>()
+            && let Some(value) = values.get(index)
         {
             on_choose(*value);
         }

@@ -1,5 +1,9 @@
-//! Runs the steps of the draft while the author writes: for the figures that the form offers, and
-//! for the mistakes that only a run can show.
+//! Checks the draft of a lecture in the background while the author writes.
+//!
+//! Most steps (slides) of a lecture show a run of a simulation. The checker computes these runs for
+//! two purposes: the selected step's form lists the readouts of its run, and some mistakes
+//! ("faults"), such as a misspelled readout, show only in a run. Results are cached by a hash of
+//! the step, so that only changed steps are run again.
 
 use super::desk::{Desk, use_desk};
 use crate::learning::writing::Writing;
@@ -17,11 +21,15 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Checking begins when the author has not typed for this many milliseconds.
-const CALM_MS: u32 = 400;
+const IDLE_MS: u32 = 400;
 
 /// The faults of the draft's steps, by `step_key`. They are kept when another topic's page opens.
 #[derive(Default)]
-struct KnownFaults(BTreeMap<u64, Vec<String>>);
+struct KnownFaults {
+    by_step: BTreeMap<u64, Vec<String>>,
+}
+
+/// What the checker has to compute.
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Wanted {
@@ -30,6 +38,7 @@ pub enum Wanted {
     FaultsAndRun,
 }
 
+/// The handle to the background checks and their results.
 #[derive(Clone, Copy)]
 pub struct Checker {
     desk: Desk,
@@ -37,40 +46,44 @@ pub struct Checker {
     known: StoredValue<KnownFaults, LocalStorage>,
     /// The run of the selected step, with its `run_key`.
     run: StoredValue<Option<(u64, Rc<StepRun>)>, LocalStorage>,
-    /// The key of that run.
-    ready: State<u64>,
+    /// The key of that run again, as a signal that tells the form when the run is ready.
+    ready_run_key: State<u64>,
     /// The number of the latest round of checks. Earlier rounds stop.
     round: State<u64>,
     /// Notifies whenever a step has been checked.
     checked: Trigger,
 }
 
+/// A hash of everything that determines a step's run.
 fn run_key(step: &DraftStep) -> u64 {
     sim::digest(&(&step.topic, &step.state, step.until))
 }
 
-/// Covers all that `StepRun::faults` looks at.
+/// A hash of every part of a step that `StepRun::faults` looks at.
 fn step_key(step: &DraftStep) -> u64 {
-    let question = step.question.as_ref().map(|it| {
-        (&it.text, &it.readout, it.choices.iter().map(|it| &it.remark).collect::<Vec<_>>())
+    let question = step.question.as_ref().map(|question| {
+        let remarks: Vec<_> = question.choices.iter().map(|choice| &choice.remark).collect();
+        (&question.text, &question.readout, remarks)
     });
-    let touched = (&step.controls, &step.task, step.after_action);
+    let interaction = (&step.controls, &step.task, step.after_action);
     sim::digest(&(
         run_key(step),
         &step.reference,
         [&step.lead, &step.text, &step.metadata.slide, &step.metadata.notes],
         question,
-        touched,
+        interaction,
         &step.fact,
         step.picture,
         [&step.breaks, &step.charts, &step.parts],
     ))
 }
 
+/// Runs a step's simulation to the step's end. `None` if its topic cannot be loaded.
 async fn run_of(step: &DraftStep) -> Option<StepRun> {
     // Without the glossary, terms are neither offered nor checked.
     let _ = load_glossary().await;
-    Some(StepRun::new(topics::find(&step.topic)?.load_whole().await.ok()?, step))
+    let entry = topics::find(&step.topic)?.load_whole().await.ok()?;
+    Some(StepRun::new(entry, step))
 }
 
 /// The mistakes that only a step's explainer can show. `None` if that cannot be loaded.
@@ -78,7 +91,8 @@ async fn faults_of_step(step: &DraftStep, known_run: Option<Rc<StepRun>>) -> Opt
     if !step.has_run() {
         return Some(Vec::new());
     }
-    let step = match step.resolved(&[use_desk().load_topic(&step.topic).await?]) {
+    let entry = use_desk().load_topic(&step.topic).await?;
+    let step = match step.resolved(&[entry]) {
         Ok(step) if step.kind == StepKind::BuiltIn => return Some(Vec::new()),
         Ok(step) => step,
         Err(why) => return Some(vec![why]),
@@ -91,17 +105,18 @@ async fn faults_of_step(step: &DraftStep, known_run: Option<Rc<StepRun>>) -> Opt
 
 /// The mistakes that the runs of these steps show.
 pub async fn faults_of(steps: &[DraftStep]) -> Vec<LineError> {
-    let mut all = Vec::new();
+    let mut faults = Vec::new();
     for step in steps {
-        all.extend(
-            faults_of_step(step, None).await.into_iter().flatten().map(|why| (step.line, why)),
-        );
+        let reasons = faults_of_step(step, None).await.unwrap_or_default();
+        faults.extend(reasons.into_iter().map(|why| (step.line, why)));
+        // Lets the browser handle input between two runs.
         TimeoutFuture::new(0).await;
     }
-    all
+    faults
 }
 
 impl Checker {
+    /// Begins a new round of checks now, and after every change of the draft.
     pub fn start(desk: Desk, wanted: Wanted) -> Checker {
         let round = State::new(0);
         let checker = Checker {
@@ -109,7 +124,7 @@ impl Checker {
             wanted,
             known: use_visit(),
             run: StoredValue::new_local(None),
-            ready: State::new(0),
+            ready_run_key: State::new(0),
             round,
             checked: Trigger::new(),
         };
@@ -124,42 +139,56 @@ impl Checker {
         checker
     }
 
-    /// Returns `None` as soon as a later round has begun, or the panel is gone.
+    /// One round of checks. Returns `None` as soon as a later round has begun, or the panel is
+    /// gone.
     async fn check(self, steps: Vec<DraftStep>, round: u64) -> Option<()> {
-        let pause = async |ms| {
-            TimeoutFuture::new(ms).await;
-            (self.round.get_untracked() == round).then_some(())
-        };
-        pause(0).await?;
-        if let Some(selected) = steps.get(self.desk.with_untracked(|writing| writing.selected)) {
+        self.pause(0, round).await?;
+        let selected_index = self.desk.with_untracked(|writing| writing.selected);
+        if let Some(selected) = steps.get(selected_index) {
             self.desk.load_topic(&selected.topic).await;
-            pause(0).await?;
+            self.pause(0, round).await?;
         }
-        let selected =
-            self.desk.with_untracked(Writing::step).filter(|_| self.wanted == Wanted::FaultsAndRun);
-        if let Some(step) = selected.as_ref().filter(|step| self.cached_run(step).is_none())
-            && let Some(run) = run_of(step).await
+
+        // The form waits for the selected step's run, so that comes first.
+        if self.wanted == Wanted::FaultsAndRun
+            && let Some(step) = self.desk.with_untracked(Writing::step)
+            && self.cached_run(&step).is_none()
+            && let Some(run) = run_of(&step).await
         {
-            pause(0).await?;
-            self.run.try_set_value(Some((run_key(step), Rc::new(run))));
-            self.ready.set(run_key(step));
+            self.pause(0, round).await?;
+            self.run.try_set_value(Some((run_key(&step), Rc::new(run))));
+            self.ready_run_key.set(run_key(&step));
         }
-        pause(CALM_MS).await?;
-        self.known.update_value(|known| {
-            known.0.retain(|key, _| steps.iter().any(|step| step_key(step) == *key))
-        });
+
+        self.pause(IDLE_MS, round).await?;
+        self.find_faults(&steps, round).await
+    }
+
+    /// Forgets the faults of steps that are gone, and checks the steps that are new or changed.
+    async fn find_faults(self, steps: &[DraftStep], round: u64) -> Option<()> {
+        let is_in_draft = |key: u64| steps.iter().any(|step| step_key(step) == key);
+        self.known.update_value(|known| known.by_step.retain(|key, _| is_in_draft(*key)));
+
         for step in steps.iter().take(explainer::lesson::own::MOST_STEPS) {
-            if self.known.with_value(|known| known.0.contains_key(&step_key(step))) {
+            let key = step_key(step);
+            if self.known.with_value(|known| known.by_step.contains_key(&key)) {
                 continue;
             }
-            let known_run = self.cached_run(step).filter(|_| step.reference.is_none());
+            // A step that refers to a built-in step gets its run from there.
+            let known_run = if step.reference.is_none() { self.cached_run(step) } else { None };
             if let Some(faults) = faults_of_step(step, known_run).await {
-                self.known.write_value().0.insert(step_key(step), faults);
+                self.known.write_value().by_step.insert(key, faults);
                 self.checked.notify();
             }
-            pause(0).await?;
+            self.pause(0, round).await?;
         }
         Some(())
+    }
+
+    /// Yields to the browser. Returns `None` if `round` is no longer the latest one afterwards.
+    async fn pause(self, ms: u32, round: u64) -> Option<()> {
+        TimeoutFuture::new(ms).await;
+        (self.round.get_untracked() == round).then_some(())
     }
 
     fn cached_run(self, step: &DraftStep) -> Option<Rc<StepRun>> {
@@ -177,17 +206,18 @@ impl Checker {
     pub fn faults(self) -> Vec<LineError> {
         self.checked.track();
         self.desk.with(|writing| {
-            let mut all =
+            let mut faults =
                 if writing.is_empty() { Vec::new() } else { writing.faults(&topics::slugs()) };
+
+            // Merges the faults of the runs into those of the text, in the order of their lines.
             for step in writing.steps() {
-                let known = self
-                    .known
-                    .with_value(|known| known.0.get(&step_key(step)).cloned())
-                    .unwrap_or_default();
-                let place = all.partition_point(|(line, _)| *line <= step.line);
-                all.splice(place..place, known.into_iter().map(|why| (step.line, why)));
+                let key = step_key(step);
+                let of_run = self.known.with_value(|known| known.by_step.get(&key).cloned());
+                let of_run = of_run.unwrap_or_default().into_iter().map(|why| (step.line, why));
+                let position = faults.partition_point(|(line, _)| *line <= step.line);
+                faults.splice(position..position, of_run);
             }
-            all
+            faults
         })
     }
 
@@ -205,7 +235,7 @@ where
     F: Fn(Rc<StepRun>, DraftStep) -> V + 'static,
 {
     let checker = expect_context::<Checker>();
-    let ready = Memo::new(move |_| checker.ready.get());
+    let ready = Memo::new(move |_| checker.ready_run_key.get());
     let content = move |_| checker.selected().map(|(run, step)| children(run, step));
     view! {
         <div class="contents">

@@ -1,6 +1,9 @@
-//! The editor's commands that involve the open run or lead to another page.
+//! The lecture editor's commands that involve the simulation on the screen or lead to another page.
+//!
+//! A lecture is a lesson in Markdown that a teacher writes, and its slides are the lesson's steps.
+//! The `Desk` holds the lecture that is being edited. A fragment is the part of a URL after `#`.
 
-use super::desk::{Desk, Keeping, use_desk};
+use super::desk::{Desk, Retention, use_desk};
 use super::{Task, files, lecture_fragment, receipt, way_back};
 use crate::learning::writing::library::Lecture;
 use crate::learning::writing::{READY_LECTURE, Writing};
@@ -18,12 +21,13 @@ use leptos::prelude::untrack;
 const NOT_SAVED: &str =
     " The browser’s storage is full or switched off: open the lecture, and download it.";
 
+/// Carries out what a button elsewhere in the app has requested.
 pub fn run(task: Task) {
     let desk = use_desk();
     notice::dismiss();
     match task {
-        Task::AddRun(page) => add(desk, run_as_slide(page).into_iter().collect::<Vec<_>>()),
-        Task::AddStep(place) => add(desk, step_as_slide(place).into_iter().collect::<Vec<_>>()),
+        Task::AddRun(page) => add(desk, run_as_slide(page).into_iter().collect()),
+        Task::AddStep(place) => add(desk, step_as_slide(place).into_iter().collect()),
         Task::AddChapter(lesson) => add(desk, authoring::draft_of(lesson).steps),
         Task::PresentReadyLecture => {
             let teachers = address::as_fragment(&address::on_front_page(address::TEACHERS));
@@ -32,7 +36,8 @@ pub fn run(task: Task) {
         Task::EditReadyLecture => edit(desk, READY_LECTURE.into(), 0),
         Task::StartFrom(page, lesson) => {
             let place = page.with_untracked(|state| state.lesson.step().and(state.lesson.place));
-            edit(desk, text_of(lesson), place.map_or(0, |place| lesson.position_of(place.step)));
+            let current_slide = place.map_or(0, |place| lesson.position_of(place.step));
+            edit(desk, markdown_of(lesson), current_slide);
         }
         Task::Edit(text) => edit(desk, text, 0),
         Task::OpenFiles(list) => files::open_files(list),
@@ -45,6 +50,7 @@ pub fn fragment_of(text: &str, slide: usize) -> String {
     link::write(&own::link(&link::packed::pack(text), slide))
 }
 
+/// Presents a lecture in full screen. Leaving the presentation returns to the editor.
 pub fn present(fragment: &str) {
     browser::fullscreen(true);
     present_from(lecture_fragment(), fragment);
@@ -55,13 +61,17 @@ fn present_from(origin: String, fragment: &str) {
     go_and(fragment, Some(Arrival::Present));
 }
 
+/// Opens a lecture with the Share dialog.
 pub fn share(fragment: &str) {
     way_back::set(lecture_fragment());
     go_and(fragment, Some(Arrival::Share));
 }
 
-fn text_of(lesson: &Lesson) -> String {
-    lesson.own.map_or_else(|| lesson::write(&authoring::draft_of(lesson)), |own| own.text.into())
+fn markdown_of(lesson: &Lesson) -> String {
+    match lesson.own {
+        Some(user_written) => user_written.text.into(),
+        None => lesson::write(&authoring::draft_of(lesson)),
+    }
 }
 
 /// Opens a text as a lecture of its own, at one of its slides.
@@ -87,28 +97,28 @@ pub fn add_lectures(desk: Desk, lectures: Vec<Lecture>) {
         }
         library.all().len() - before
     });
-    let status = match in_file - added {
-        0 => format!("Added {}.", count(added, "lecture")),
-        known => {
-            format!(
-                "Added {}. This browser already had {known} of the file’s {in_file}.",
-                count(added, "lecture")
-            )
-        }
+    let duplicates = in_file - added;
+    let added = count(added, "lecture");
+    let status = if duplicates == 0 {
+        format!("Added {added}.")
+    } else {
+        format!("Added {added}. This browser already had {duplicates} of the file’s {in_file}.")
     };
     show_lecture_page();
     desk.set_listing(Some(status));
 }
 
-/// Undoes or redoes a change. If the keyboard was among the thumbnails, it follows the selection.
-pub fn step_history(desk: Desk, step: fn(&mut Writing)) {
-    let follows = browser::focused_within(".lecture-slides, .receipt").is_some();
-    desk.restructure(step);
-    if follows {
+/// Calls `Writing::undo` or `Writing::redo`. If the keyboard focus was among the thumbnails, it
+/// moves to the slide that is selected afterwards.
+pub fn step_history(desk: Desk, undo_or_redo: fn(&mut Writing)) {
+    let had_focus = browser::focused_within(".lecture-slides, .receipt").is_some();
+    desk.restructure(undo_or_redo);
+    if had_focus {
         focus_selected();
     }
 }
 
+/// Focuses the selected thumbnail, or else the first button that adds a slide.
 pub fn focus_selected() {
     browser::after_ms(0, || browser::focus("[data-slide] [aria-current], .add-slides button"));
 }
@@ -121,10 +131,9 @@ pub fn tell_author(page: PageContext, message: &str) {
 pub fn step_on_screen(page: PageContext) -> Option<DraftStep> {
     page.update(|state| state.pause());
     if let Some(what) = page.with_untracked(|state| state.run().data_missing_from_link()) {
-        tell_author(
-            page,
-            &format!("a slide has its data in its link, and this is too large for one: {what}"),
-        );
+        let why =
+            format!("a slide has its data in its link, and this is too large for one: {what}");
+        tell_author(page, &why);
         return None;
     }
     if page.is_comparing() {
@@ -137,12 +146,13 @@ fn run_as_slide(page: PageContext) -> Option<DraftStep> {
     Some(DraftStep { title: page.entry()?.meta.title.into(), ..step_on_screen(page)? })
 }
 
+/// A slide that refers to a step of a built-in lesson, or a copy of a step that a user has written.
 fn step_as_slide(Place { lesson, step }: Place) -> Option<DraftStep> {
     if lesson.own.is_none() {
         return DraftStep::referring_to(lesson, step);
     }
     let mut step = authoring::draft_of(lesson).steps.into_iter().nth(step)?;
-    // These are about the order of the other lesson.
+    // These fields describe the step's position in the lesson that it is copied from.
     step.metadata.follows = None;
     step.metadata.is_retired = false;
     Some(step)
@@ -155,11 +165,12 @@ fn add(desk: Desk, steps: Vec<DraftStep>) {
     }
     match add_slides(desk, steps) {
         Ok(added) => {
-            // The page names no lecture, and the teacher may have many.
+            // The message names the lecture, because the teacher may have many.
             let title = desk.with_untracked(|writing| link::shorten(writing.title()));
             let warning =
-                if untrack(|| desk.keeping()) == Keeping::ThisTab { NOT_SAVED } else { "" };
-            receipt::show(desk, format!("{} of “{title}”.{warning}", added.trim_end_matches('.')));
+                if untrack(|| desk.retention()) == Retention::ThisTab { NOT_SAVED } else { "" };
+            let added = added.trim_end_matches('.');
+            receipt::show(desk, format!("{added} of “{title}”.{warning}"));
         }
         Err(refusal) => notice::announce(&refusal),
     }
@@ -180,15 +191,16 @@ pub fn not_added(why: &str) -> String {
     format!("Nothing was added: {why}.")
 }
 
-/// Opens the form of the selected slide's run, beside its last picture.
+/// Opens the selected slide's simulation, paused at the slide's end, with its form beside it.
 pub fn change_simulation(desk: Desk) {
-    if let Some(step) =
-        desk.with_untracked(Writing::step).filter(|step| topics::find(&step.topic).is_some())
-    {
-        let link = step.link();
-        let link =
-            link::Link { at: link.at.max(Some(step.until)), play: false, versus: None, ..link };
-        notice::dismiss();
-        go_and(&link::write(&link), Some(Arrival::Write));
+    let Some(step) = desk.with_untracked(Writing::step) else { return };
+    if topics::find(&step.topic).is_none() {
+        return;
     }
+
+    let link = step.link();
+    let at = link.at.max(Some(step.until));
+    let paused_at_end = link::Link { at, play: false, versus: None, ..link };
+    notice::dismiss();
+    go_and(&link::write(&paused_at_end), Some(Arrival::Write));
 }

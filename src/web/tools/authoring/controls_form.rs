@@ -1,12 +1,14 @@
-//! The part of a step's form that gives the reader controls and a task. The checker runs the task's
-//! solution.
+//! The part of a lesson step's form in which the author adds controls and a task.
+//!
+//! A control lets the reader change a setting or trigger an action of the simulation. A task asks
+//! the reader to reach a goal with these controls. The `checker` runs the task's solution.
 
 use super::desk::{NewField, use_desk};
 use super::fields::{Options, TextArea, TextField, focused_if_new, named_readouts};
 use crate::web::dom::signal::State;
 use explainer::lesson::draft::DraftStep;
 use explainer::lesson::{Control, StepRun, Task, own};
-use explainer::{Kind, SettingSpec};
+use explainer::{Kind, Readout, SettingSpec};
 use leptos::prelude::*;
 use std::rc::Rc;
 
@@ -36,23 +38,25 @@ pub fn ControlsForm(run: Rc<StepRun>, step: DraftStep) -> impl IntoView {
 /// `(target, label)`.
 fn possible_controls(run: &StepRun) -> Vec<(String, String)> {
     let player = &run.player;
-    let setting = |(_, spec): (usize, &SettingSpec)| match spec.kind {
-        Kind::Number { min, max, log: false, .. } => {
-            (format!("{}={min}..{max}", spec.key), spec.label.to_string())
+    let mut controls = Vec::new();
+    for (index, spec) in player.schema().iter().enumerate() {
+        if player.setting_matters(index) {
+            controls.push((target_of_setting(spec), spec.label.to_string()));
         }
-        _ => (spec.key.to_string(), spec.label.to_string()),
-    };
-    let settings = player
-        .schema()
-        .iter()
-        .enumerate()
-        .filter(|(index, _)| player.setting_matters(*index))
-        .map(setting);
-    let actions = player.action_buttons().into_iter().map(|offer| (offer.act, offer.label));
-    settings
-        .chain(actions)
-        .chain([(Control::HANDLES.into(), "Press a thing in the picture".into())])
-        .collect()
+    }
+    for button in player.action_buttons() {
+        controls.push((button.act, button.label));
+    }
+    controls.push((Control::HANDLES.into(), "Press a thing in the picture".into()));
+    controls
+}
+
+/// How a control names a setting: by its key, with the range if it is a number on a linear scale.
+fn target_of_setting(spec: &SettingSpec) -> String {
+    match spec.kind {
+        Kind::Number { min, max, log: false, .. } => format!("{}={min}..{max}", spec.key),
+        _ => spec.key.to_string(),
+    }
 }
 
 #[component]
@@ -62,10 +66,12 @@ fn AddControl(options: Vec<(String, String)>) -> impl IntoView {
     let choose = move |event| _ = chosen.set(event_target_value(&event));
     let controls = options.clone();
     let add = move |_| {
-        let control =
-            controls.iter().find(|(target, _)| *target == chosen.get_untracked()).cloned();
+        let chosen = chosen.get_untracked();
+        let control = controls.iter().find(|(target, _)| *target == chosen).cloned();
         desk.edit_step(|step| {
-            step.controls.extend(control.map(|(target, label)| Control { target, label }))
+            if let Some((target, label)) = control {
+                step.controls.push(Control { target, label });
+            }
         });
     };
     view! {
@@ -83,7 +89,9 @@ fn ControlRow(index: usize, control: Control) -> impl IntoView {
     let desk = use_desk();
     let setter = |name, set: fn(&mut Control, String)| {
         desk.step_setter(name, move |step, text| {
-            step.controls.get_mut(index).map_or((), |control| set(control, text))
+            if let Some(control) = step.controls.get_mut(index) {
+                set(control, text);
+            }
         })
     };
     let set_target = setter("control", |control, text| control.target = text);
@@ -97,9 +105,19 @@ fn ControlRow(index: usize, control: Control) -> impl IntoView {
     };
     view! {
         <div class="control-row">
-            <TextField label=format!("Control {}", index + 1) value=control.target on_input=set_target />
+            <TextField
+                label=format!("Control {}", index + 1)
+                value=control.target
+                on_input=set_target
+            />
             <TextField label="Its label" value=control.label on_input=set_label />
-            <button type="button" aria-label=format!("Remove control {}", index + 1) on:click=remove>"✕"</button>
+            <button
+                type="button"
+                aria-label=format!("Remove control {}", index + 1)
+                on:click=remove
+            >
+                "✕"
+            </button>
         </div>
     }
 }
@@ -109,7 +127,9 @@ fn TaskForm(run: Rc<StepRun>, task: Task) -> impl IntoView {
     let desk = use_desk();
     let setter = |name, set: fn(&mut Task, String)| {
         desk.step_setter(name, move |step, text| {
-            step.task.as_mut().map_or((), |task| set(task, text))
+            if let Some(task) = &mut step.task {
+                set(task, text);
+            }
         })
     };
     let set_text = setter("task", |task, text| task.text = text);
@@ -120,11 +140,24 @@ fn TaskForm(run: Rc<StepRun>, task: Task) -> impl IntoView {
     let remove = move |_| desk.edit_step(|step| step.task = None);
     view! {
         <div class="asking tasking">
-            <TextArea label="Task" value=task.text on_input=set_text node_ref=focused_if_new(NewField::Task) />
-            <TextField label="Goal, such as “refused = 3; good > 5”" value=task.goal.join("; ") on_input=set_goal />
+            <TextArea
+                label="Task"
+                value=task.text
+                on_input=set_text
+                node_ref=focused_if_new(NewField::Task)
+            />
+            <TextField
+                label="Goal, such as “refused = 3; good > 5”"
+                value=task.goal.join("; ")
+                on_input=set_goal
+            />
             <p class="soft">{names_for_goal(&run)}</p>
             <TextField label="Hint" value=task.hint on_input=set_hint />
-            <TextField label="Solution, such as “burst=9; crash(2)”" value=solution on_input=set_solution />
+            <TextField
+                label="Solution, such as “burst=9; crash(2)”"
+                value=solution
+                on_input=set_solution
+            />
             <button type="button" class="linkish" on:click=remove>"Remove the task"</button>
         </div>
     }
@@ -132,20 +165,20 @@ fn TaskForm(run: Rc<StepRun>, task: Task) -> impl IntoView {
 
 /// Tells the author which readouts and checks a goal can name.
 fn names_for_goal(run: &StepRun) -> String {
-    let readouts =
-        named_readouts(run, "").into_iter().map(|it| format!("{} = {}", it.key, it.text));
-    let checks = run.player.checks().iter().map(|check| check.key).collect::<Vec<_>>().join(", ");
-    let checks = if checks.is_empty() {
-        checks
+    let with_value = |readout: Readout| format!("{} = {}", readout.key, readout.text);
+    let readouts: Vec<_> = named_readouts(run, "").into_iter().map(with_value).collect();
+    let readouts = readouts.join("; ");
+
+    let checks: Vec<_> = run.player.checks().iter().map(|check| check.key).collect();
+    let about_checks = if checks.is_empty() {
+        String::new()
     } else {
-        format!(" Its checks, for “holds” or “fails”: {checks}.")
+        format!(" Its checks, for “holds” or “fails”: {}.", checks.join(", "))
     };
-    format!(
-        "Before the reader acts, the run has {}.{checks}",
-        readouts.into_iter().collect::<Vec<_>>().join("; ")
-    )
+    format!("Before the reader acts, the run has {readouts}.{about_checks}")
 }
 
+/// The items of a list that is separated by semicolons.
 fn items(list: &str) -> Vec<String> {
     list.split(';').map(str::trim).filter(|item| !item.is_empty()).map(String::from).collect()
 }

@@ -1,4 +1,8 @@
-//! The open lecture and the library of all lectures, which outlive the pages of explainers.
+//! The state of the lecture editor, which lasts while the user moves between pages.
+//!
+//! Components reach it through the handle `Desk`. It holds the open lecture (a `Writing`: the
+//! Markdown text, its parsed draft and its undo history) and the `Library` of all lectures in the
+//! browser's storage. Every change is stored at once, and changes by other tabs are taken in.
 
 use crate::learning::writing::Writing;
 use crate::learning::writing::library::{Lecture, LectureId, Library, Storage};
@@ -37,7 +41,7 @@ fn now() -> u64 {
 
 /// How long the browser keeps the open lecture.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Keeping {
+pub enum Retention {
     /// The storage is full or switched off.
     ThisTab,
     UntilBrowserErases,
@@ -46,28 +50,30 @@ pub enum Keeping {
 }
 
 thread_local! {
-    /// The browser's answer, which `storage` gives to a plain function.
+    /// Whether the browser has made the storage persistent. This is global because `storage`
+    /// reports the answer to a function pointer, which can capture nothing.
     static IS_PERSISTENT: ArcRwSignal<bool> = ArcRwSignal::new(false);
 }
 
 fn note_persistence() {
-    IS_PERSISTENT.with(|it| it.set(true));
+    IS_PERSISTENT.with(|is_persistent| is_persistent.set(true));
 }
 
-struct Kept {
+/// All lectures, and the one that is open.
+struct Lectures {
     library: Library<Store>,
     /// The open lecture. The library has it once it has a text.
     id: LectureId,
     writing: Writing,
 }
 
-impl Kept {
-    fn load() -> Kept {
+impl Lectures {
+    fn load() -> Lectures {
         let library = Library::open(Store::Lasting, Store::Tab);
         let id = library.current().unwrap_or_else(|| library.unused_id(now()));
-        let mut kept = Kept { library, id, writing: Writing::new(String::new()) };
-        kept.switch_to(id);
-        kept
+        let mut lectures = Lectures { library, id, writing: Writing::new(String::new()) };
+        lectures.switch_to(id);
+        lectures
     }
 
     fn stored_text(&self) -> String {
@@ -83,8 +89,9 @@ impl Kept {
     /// lecture differs now.
     fn catch_up(&mut self) -> bool {
         // A tab that has opened no lecture itself follows the others.
-        if let Some(id) =
-            self.library.current().filter(|id| *id != self.id && self.library.get(*id).is_some())
+        if let Some(id) = self.library.current()
+            && id != self.id
+            && self.library.get(id).is_some()
         {
             self.switch_to(id);
             return true;
@@ -107,19 +114,20 @@ pub enum NewField {
 /// The handle through which components read and change the draft. It lives as long as the app.
 #[derive(Clone, Copy)]
 pub struct Desk {
-    kept: StoredValue<Kept>,
+    lectures: StoredValue<Lectures>,
     changed: Trigger,
     /// Counts the changes after which the form is built anew: all but typing in it.
     form_version: State<u64>,
     to_focus: StoredValue<Option<NewField>>,
-    /// While “My lectures” is open: its line on what has just happened, which may be empty.
+    /// The status line of the dialog “My lectures”, which may be empty. `None` while the dialog is
+    /// closed.
     listing: State<Option<String>>,
 }
 
 impl Default for Desk {
     fn default() -> Desk {
         Desk {
-            kept: StoredValue::new(Kept::load()),
+            lectures: StoredValue::new(Lectures::load()),
             changed: Trigger::new(),
             form_version: State::new(0),
             to_focus: StoredValue::new(None),
@@ -133,11 +141,11 @@ pub fn use_desk() -> Desk {
 }
 
 impl Desk {
-    /// Makes the open lecture this tab's own, and takes other tabs' changes while the calling
-    /// component is shown.
+    /// Records the open lecture as this tab's current one, and takes in other tabs' changes for as
+    /// long as the calling component is shown.
     pub fn follow_storage(self) {
         self.catch_up();
-        self.kept.with_value(|kept| kept.library.set_current(kept.id));
+        self.lectures.with_value(|lectures| lectures.library.set_current(lectures.id));
         storage::if_persistent(note_persistence);
         listen(&window(), ev::storage, move |_| {
             self.catch_up();
@@ -146,7 +154,7 @@ impl Desk {
     }
 
     fn catch_up(self) {
-        if self.kept.write_value().catch_up() {
+        if self.lectures.write_value().catch_up() {
             self.changed.notify();
             self.rebuild_form();
         }
@@ -155,8 +163,9 @@ impl Desk {
     /// Loads an explainer with its lessons, so that its built-in steps can be shown and changed.
     pub async fn load_topic(self, topic: &str) -> Option<&'static Entry> {
         let entry = topics::find(topic)?.load_with_lessons().await?;
+        // A slide that refers to a built-in step has no form until that step's topic is loaded.
         let lacked_step = self.with_untracked(|writing| writing.step().is_none());
-        let is_new = self.kept.write_value().writing.learn(entry);
+        let is_new = self.lectures.write_value().writing.learn(entry);
         if is_new && lacked_step {
             self.rebuild_form();
         }
@@ -184,17 +193,17 @@ impl Desk {
     }
 
     pub fn with_untracked<T>(self, read: impl FnOnce(&Writing) -> T) -> T {
-        read(&self.kept.read_value().writing)
+        read(&self.lectures.read_value().writing)
     }
 
-    pub fn keeping(self) -> Keeping {
+    pub fn retention(self) -> Retention {
         self.changed.track();
-        if !self.kept.with_value(|kept| kept.library.is_lasting(kept.id)) {
-            Keeping::ThisTab
-        } else if IS_PERSISTENT.with(|it| it.get()) {
-            Keeping::Persistent
+        if !self.lectures.with_value(|lectures| lectures.library.is_lasting(lectures.id)) {
+            Retention::ThisTab
+        } else if IS_PERSISTENT.with(|is_persistent| is_persistent.get()) {
+            Retention::Persistent
         } else {
-            Keeping::UntilBrowserErases
+            Retention::UntilBrowserErases
         }
     }
 
@@ -202,9 +211,11 @@ impl Desk {
     pub fn update<T>(self, change: impl FnOnce(&mut Writing) -> T) -> T {
         self.catch_up();
         let before = self.with_untracked(|writing| writing.text().to_string());
-        let result = change(&mut self.kept.write_value().writing);
+        let result = change(&mut self.lectures.write_value().writing);
         if self.with_untracked(|writing| writing.text() != before) {
-            self.kept.update_value(|kept| kept.library.save(kept.id, kept.writing.text(), now()));
+            self.lectures.update_value(|lectures| {
+                lectures.library.save(lectures.id, lectures.writing.text(), now())
+            });
             storage::ask_to_persist(note_persistence);
         }
         self.changed.notify();
@@ -239,13 +250,14 @@ impl Desk {
         self.to_focus.set_value(Some(field));
     }
 
+    /// Whether the focus was requested for this field. If so, the request is cleared.
     pub fn take_focus_request(self, field: NewField) -> bool {
         self.to_focus.write_value().take_if(|requested| *requested == field).is_some()
     }
 
     pub fn open_id(self) -> LectureId {
         self.changed.track();
-        self.kept.read_value().id
+        self.lectures.read_value().id
     }
 
     /// Turns to another lecture, and closes the list.
@@ -258,13 +270,13 @@ impl Desk {
     pub fn open_text(self, text: String) {
         let added =
             self.change_library(|library, now| library.add(Lecture { saved_at: now, text }));
-        self.open(added.unwrap_or_else(|| self.kept.read_value().library.unused_id(now())));
+        self.open(added.unwrap_or_else(|| self.lectures.read_value().library.unused_id(now())));
     }
 
     fn switch_to(self, id: LectureId) {
-        self.kept.update_value(|kept| {
-            kept.library.set_current(id);
-            kept.switch_to(id);
+        self.lectures.update_value(|lectures| {
+            lectures.library.set_current(id);
+            lectures.switch_to(id);
         });
         self.changed.notify();
         self.rebuild_form();
@@ -273,16 +285,18 @@ impl Desk {
     /// Reads the library, and subscribes to its changes.
     pub fn with_library<T>(self, read: impl FnOnce(&Library<Store>) -> T) -> T {
         self.changed.track();
-        read(&self.kept.read_value().library)
+        read(&self.lectures.read_value().library)
     }
 
-    /// `change` gets the present time. If it leaves no lecture open, the newest one opens.
+    /// Changes the library. `change` also gets the current time. If the open lecture is not in the
+    /// library afterwards, the newest one opens.
     pub fn change_library<T>(self, change: impl FnOnce(&mut Library<Store>, u64) -> T) -> T {
-        let result = change(&mut self.kept.write_value().library, now());
-        let successor = self.kept.with_value(|kept| match kept.library.get(kept.id) {
-            Some(_) => None,
-            None => kept.library.all().first().map(|(id, _)| *id),
-        });
+        let result = change(&mut self.lectures.write_value().library, now());
+        let successor =
+            self.lectures.with_value(|lectures| match lectures.library.get(lectures.id) {
+                Some(_) => None,
+                None => lectures.library.all().first().map(|(id, _)| *id),
+            });
         match successor {
             Some(id) => self.switch_to(id),
             None => self.catch_up(),
@@ -296,7 +310,7 @@ impl Desk {
         self.listing.get()
     }
 
-    /// Opens “My lectures” with a line on what has happened, or closes it.
+    /// Opens the dialog “My lectures” with this status line. `None` closes it.
     pub fn set_listing(self, status: Option<String>) {
         self.listing.set(status);
     }

@@ -11,7 +11,7 @@ use crate::web::dom::{browser, frame};
 use crate::web::tools::data::{Source, offer_data};
 use leptos::ev;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{ClipboardEvent, DataTransfer, DragEvent, Event, FileList, HtmlInputElement};
 
 fn open_files(files: Option<FileList>) {
@@ -29,18 +29,26 @@ fn open(picked: Vec<Picked>) {
 /// A browser gives access to dropped folders only during the event.
 fn open_dropped(event: DragEvent) {
     let Some(data) = dragged_files(&event) else { return };
-    let picked = |item| match browser::call_method(&item, "webkitGetAsEntry", &[]).filter(is_folder)
+    let items = js_sys::Array::from(&browser::field(&data, "items"));
+    open(items.iter().filter_map(|item| folder_or_file(&item)).collect());
+}
+
+/// What a `DataTransferItem` holds. `None` if it is neither a folder nor a file.
+fn folder_or_file(item: &JsValue) -> Option<Picked> {
+    if let Some(entry) = browser::call_method(item, "webkitGetAsEntry", &[])
+        && is_folder(&entry)
     {
-        Some(folder) => Some(Picked::Entry(folder)),
-        None => browser::call_method(&item, "getAsFile", &[])?.dyn_into().ok().map(Picked::File),
-    };
-    open(js_sys::Array::from(&browser::field(&data, "items")).iter().filter_map(picked).collect());
+        return Some(Picked::Entry(entry));
+    }
+    let file = browser::call_method(item, "getAsFile", &[])?;
+    file.dyn_into().ok().map(Picked::File)
 }
 
 /// Lets readers drop or paste a lesson, a course, their progress or their data anywhere on the
 /// page.
 pub fn accept_files() {
     if !frame::embedded() {
+        // The browser allows a drop only if the default of `dragover` is prevented.
         listen(&window(), ev::dragover, |event| drop(dragged_files(&event)));
         listen(&window(), ev::drop, open_dropped);
         listen(&window(), ev::paste, paste);
@@ -48,24 +56,33 @@ pub fn accept_files() {
 }
 
 fn paste(event: ClipboardEvent) {
-    let Some(data) = event.clipboard_data().filter(|_| !event.default_prevented()) else { return };
+    if event.default_prevented() {
+        return;
+    }
+    let Some(data) = event.clipboard_data() else { return };
     let text = data.get_data("text").unwrap_or_default();
+
+    // A text field keeps what is pasted into it, except three or more lines in the search field.
     let is_too_long_for_search =
         target_of(&event, ".search").is_some() && text.trim().lines().nth(2).is_some();
     if browser::is_typing() && !is_too_long_for_search {
         return;
     }
     event.prevent_default();
-    match text.trim_start() {
-        "" => open_files(data.files()),
-        start if ["# ", hand_in::HEAD, backup::HEAD].iter().any(|head| start.starts_with(head)) => {
-            request(Task::OpenText(text));
-        }
-        _ => offer_data(Some(Source::Text(text))),
+
+    let trimmed = text.trim_start();
+    let document_starts = ["# ", hand_in::HEAD, backup::HEAD];
+    if trimmed.is_empty() {
+        open_files(data.files());
+    } else if document_starts.iter().any(|start| trimmed.starts_with(start)) {
+        request(Task::OpenText(text));
+    } else {
+        offer_data(Some(Source::Text(text)));
     }
 }
 
-/// Takes a drag away from the browser, if it has files and no field has taken them.
+/// The data of a drag that has files, unless a field has handled the event. This also keeps the
+/// browser from opening the files itself.
 fn dragged_files(event: &DragEvent) -> Option<DataTransfer> {
     if event.default_prevented() {
         return None;
@@ -80,7 +97,8 @@ fn dragged_files(event: &DragEvent) -> Option<DataTransfer> {
 pub fn FileButton(label: &'static str) -> impl IntoView {
     view! {
         <label class="filepick">
-            {label} <input type="file" multiple accept=".md,.markdown,.txt,.zip" on:change=open_picked />
+            {label}
+            <input type="file" multiple accept=".md,.markdown,.txt,.zip" on:change=open_picked />
         </label>
     }
 }
@@ -104,12 +122,11 @@ fn open_picked(event: Event) {
 pub fn save_markdown(title: &str, text: &str) {
     let words =
         title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
-    let name = words.take(8).collect::<Vec<_>>().join("-").to_ascii_lowercase();
-    if !browser::save(
-        &format!("{}.md", if name.is_empty() { "my-lesson" } else { &name }),
-        "text/markdown",
-        text,
-    ) {
+    let first_words: Vec<_> = words.take(8).collect();
+    let name = first_words.join("-").to_ascii_lowercase();
+    let name = if name.is_empty() { "my-lesson" } else { &name };
+
+    if !browser::save(&format!("{name}.md"), "text/markdown", text) {
         announce("The browser did not allow the download. Copy the Markdown by hand.");
     }
 }

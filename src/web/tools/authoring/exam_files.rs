@@ -1,4 +1,8 @@
-//! Where dropped exercises and hand-ins lead.
+//! Opens dropped exercises and hand-ins on the page that fits them.
+//!
+//! A hand-in is the file with a student's answers to a homework. A teacher drops hand-ins to mark
+//! them; a student drops their own to go on working. A homework's code identifies it, and tells
+//! which homework a hand-in belongs to.
 
 use super::files::refuse;
 use super::folders::Listed;
@@ -18,6 +22,7 @@ use practice::url::{self, EXAM, HOMEWORK, PRACTICE};
 pub const UNREADABLE: &str = "the browser could not read this. If it is a folder, use the button \
                               for folders under “Mark a class’s files”";
 
+/// The link of the open page.
 fn here() -> Link {
     link::parse(&browser::fragment()).0
 }
@@ -32,11 +37,11 @@ pub fn is_marking() -> bool {
     here.slug == EXAM && Page::of(&here) == Page::Marks
 }
 
-/// Each file is `(name, text)`. The exercises join the open exam, or else are asked.
+/// Adds exercises to the open exam, or else opens them for practice. Each file is `(name, text)`.
 pub async fn open_exercises(files: Vec<(String, String)>) {
     let mut exercises = Vec::new();
     for (name, text) in files {
-        match tried(&text).await {
+        match read_and_try(&text).await {
             Ok(exercise) => exercises.push(exercise),
             Err(why) => return refuse(&name, &why),
         }
@@ -52,12 +57,11 @@ pub async fn open_exercises(files: Vec<(String, String)>) {
 }
 
 /// Reads an exercise and draws a variant, which shows the mistakes in its formulas and runs.
-async fn tried(text: &str) -> Result<Exercise, String> {
+async fn read_and_try(text: &str) -> Result<Exercise, String> {
     let with_line = |(line, why)| format!("line {line}: {why}");
     let exercise = practice::read(text).map_err(with_line)?;
-    let Ok(entry) =
-        topics::find(&exercise.topic).ok_or_else(|| no_explainer(&exercise))?.load_whole().await
-    else {
+    let topic = topics::find(&exercise.topic).ok_or_else(|| no_explainer(&exercise))?;
+    let Ok(entry) = topic.load_whole().await else {
         return Err(hosting::recover().await.trim_end_matches('.').into());
     };
     exercise.variant(entry, 1).map_err(with_line)?;
@@ -82,35 +86,49 @@ pub async fn receive(Listed { path, file }: &Listed) -> Vec<Received> {
     }
 }
 
+/// Marks hand-ins, or lets a student resume their own, depending on the open page.
 pub fn open_hand_ins(files: Vec<Received>) {
     dismiss();
     let here = here();
-    let code = code_of(&here);
-    let has_exercises = here.parts.iter().any(|(key, _)| key == url::OURS || key == url::OWN);
-    match &files[..] {
-        [Received { file, content: Ok(work) }] if here.slug == HOMEWORK => resume(file, work),
-        _ if is_marking() && has_exercises => mark(here, files),
-        _ if here.slug == EXAM && files.iter().any(|file| file.is_for(&code)) => mark(here, files),
-        [Received { file, content: Err(why) }] => refuse(file, why),
-        _ => mark(
-            homeworks(&files).pop().or(Some(here).filter(|it| it.slug == EXAM)).unwrap_or_default(),
-            files,
-        ),
+    if here.slug == HOMEWORK
+        && let [Received { file, content: Ok(work) }] = &files[..]
+    {
+        return resume(file, work);
     }
+
+    let code = code_of(&here);
+    let is_on_exam = here.slug == EXAM;
+    let has_exercises = here.parts.iter().any(|(key, _)| key == url::OURS || key == url::OWN);
+    let is_for_open_exam = is_on_exam && files.iter().any(|file| file.is_for(&code));
+    if (is_marking() && has_exercises) || is_for_open_exam {
+        return mark(here, files);
+    }
+
+    if let [Received { file, content: Err(why) }] = &files[..] {
+        return refuse(file, why);
+    }
+
+    // Hand-ins name the homework that they answer.
+    let fallback = if is_on_exam { here } else { Link::default() };
+    let homework = homeworks(&files).pop().unwrap_or(fallback);
+    mark(homework, files);
 }
 
+/// Adds hand-ins to the table of marks, and opens it. Unless the table is open already, earlier
+/// hand-ins for other homeworks are dropped.
 fn mark(homework: Link, files: Vec<Received>) {
-    let mut all = homework::received();
     let code = code_of(&homework);
-    let is_adding = is_marking();
-    all.retain(|earlier| (is_adding || earlier.is_for(&code)) && !files.contains(earlier));
-    all.extend(files);
-    if all.len() > MOST_FILES {
+    let is_table_open = is_marking();
+    let mut hand_ins = homework::received();
+    hand_ins.retain(|earlier| (is_table_open || earlier.is_for(&code)) && !files.contains(earlier));
+    hand_ins.extend(files);
+
+    if hand_ins.len() > MOST_FILES {
         return announce(&format!(
             "A table holds at most {MOST_FILES} files. Save it, then erase its marks."
         ));
     }
-    homework::set_received(all);
+    homework::set_received(hand_ins);
     go_and(&Page::Marks.fragment(homework), None);
 }
 

@@ -21,7 +21,13 @@ pub fn TextField(
     view! {
         <label class="field">
             <span>{label}</span>
-            <input class="text" autocomplete="off" prop:value=value node_ref=node_ref on:input=typed />
+            <input
+                class="text"
+                autocomplete="off"
+                prop:value=value
+                node_ref=node_ref
+                on:input=typed
+            />
         </label>
     }
 }
@@ -105,13 +111,15 @@ pub fn focused_if_new<E: ElementType<Output: JsCast + Clone> + 'static>(
     node_ref
 }
 
-/// The readouts that have a value at the end of the step, and that the page names.
-pub fn named_readouts(run: &StepRun, also: &str) -> Vec<Readout> {
-    let mut all = run.player.readouts();
-    all.retain(|readout| {
-        (readout.value.is_some() && !readout.label.is_empty()) || readout.key == also
+/// The readouts (the numbers that a simulation reports) that have a label, and a value at the end
+/// of the step. The one with the key `always_included` is listed in any case.
+pub fn named_readouts(run: &StepRun, always_included: &str) -> Vec<Readout> {
+    let mut readouts = run.player.readouts();
+    readouts.retain(|readout| {
+        let is_usable = readout.value.is_some() && !readout.label.is_empty();
+        is_usable || readout.key == always_included
     });
-    all
+    readouts
 }
 
 /// A readout as an option of a list: its key, and its value with what it measures.

@@ -1,5 +1,8 @@
 //! Opens the lessons, courses, progress, exercises and hand-ins that a reader has dropped, picked
 //! or pasted.
+//!
+//! The kind of a file is recognised from its name and content. Hand-ins, which hold a student's
+//! answers to a homework, go to `exam_files`. Anything unknown is offered to the topics as data.
 
 use super::desk::use_desk;
 use super::folders::{self, Listed, Picked};
@@ -18,6 +21,7 @@ use crate::web::state::progress::change_progress;
 use crate::web::tools::data::{Source, offer_data};
 use explainer::lesson::{self, own};
 
+/// Tells the user why a file cannot be opened. An empty `name` means pasted text.
 pub fn refuse(name: &str, why: &str) {
     let name = if name.is_empty() { "The pasted text".into() } else { link::shorten(name) };
     let message = format!("{name}: {why}.");
@@ -36,6 +40,7 @@ pub fn open_files(picked: Vec<Picked>) {
         if listed.is_empty() {
             return announce("This folder has no files.");
         }
+        // Every file is first tried as a hand-in.
         let mut received = Vec::new();
         for file in &listed {
             received.extend(exam_files::receive(file).await);
@@ -44,7 +49,8 @@ pub fn open_files(picked: Vec<Picked>) {
             }
         }
         let has_archive = listed.iter().any(|file| is_archive(&file.path));
-        let has_hand_in = received.iter().any(|it| it.content.is_ok() || it.file.ends_with(ENDING));
+        let has_hand_in =
+            received.iter().any(|upload| upload.content.is_ok() || upload.file.ends_with(ENDING));
         if has_hand_in || exam_files::is_marking() || (has_archive && exam_files::is_exam_open()) {
             exam_files::open_hand_ins(received)
         } else {
@@ -53,6 +59,8 @@ pub fn open_files(picked: Vec<Picked>) {
     });
 }
 
+/// Opens files that are no valid hand-ins.
+///
 /// `received` says what is wrong with these files, in case one turns out to be a damaged hand-in.
 async fn open_listed(listed: Vec<Listed>, received: Vec<Received>) {
     let is_alone = listed.len() == 1;
@@ -60,10 +68,11 @@ async fn open_listed(listed: Vec<Listed>, received: Vec<Received>) {
     for Listed { path, file } in listed {
         let Some(file) = file else { return refuse(&path, exam_files::UNREADABLE) };
         let text = text_of(&file).await;
-        if is_hand_in(&path, text.as_deref().unwrap_or_default()) {
+        let content = text.as_deref().unwrap_or_default();
+        if is_hand_in(&path, content) {
             return exam_files::open_hand_ins(received);
         }
-        if is_alone && !files::is_for_learning(&path, text.as_deref().unwrap_or_default()) {
+        if is_alone && !files::is_for_learning(&path, content) {
             return if exam_files::is_exam_open() {
                 refuse(&path, "this is no exercise, homework or zip file")
             } else {
@@ -82,17 +91,14 @@ async fn text_of(file: &gloo_file::File) -> Result<String, &'static str> {
     if file.size() > files::MOST_BYTES as u64 {
         return Err("this is too large for a lesson. Drop logs and tables one at a time");
     }
-    files::text_of(
-        &gloo_file::futures::read_as_bytes(file).await.map_err(|_| "the file could not be read")?,
-    )
+    let bytes = gloo_file::futures::read_as_bytes(file).await;
+    files::text_of(&bytes.map_err(|_| "the file could not be read")?)
 }
 
 pub fn open_text(text: String) {
     if is_hand_in("", &text) {
-        return exam_files::open_hand_ins(vec![Received::new(
-            "The pasted text",
-            Ok(text.as_bytes()),
-        )]);
+        let hand_in = Received::new("The pasted text", Ok(text.as_bytes()));
+        return exam_files::open_hand_ins(vec![hand_in]);
     }
     if files::is_for_learning("", &text) {
         open(vec![(String::new(), text)])
@@ -101,7 +107,7 @@ pub fn open_text(text: String) {
     }
 }
 
-/// Each text has the name of its file, or none.
+/// Opens `(file name, text)` pairs. The name of a pasted text is empty.
 fn open(texts: Vec<(String, String)>) {
     let name = texts.first().map(|(name, _)| name.clone()).unwrap_or_default();
     match files::recognise(texts) {
@@ -127,19 +133,20 @@ fn open(texts: Vec<(String, String)>) {
 /// A lesson without mistakes plays. One with a mistake, or one that is opened while the author
 /// writes, opens in the editor.
 async fn open_lesson(mut text: String) {
-    // The files of our own lessons name no explainer. They fit the one that is open, if their runs
-    // do.
-    let here = link::parse(&browser::fragment()).0.slug;
-    if let (Err(_), Some(_), Ok(draft)) =
-        (lesson::parse(&text, ""), topics::find(&here), lesson::parse(&text, &here))
+    // The files of built-in lessons name no topic. If a text only parses with the open topic as its
+    // default, it is rewritten to name that topic.
+    let open_topic = link::parse(&browser::fragment()).0.slug;
+    if lesson::parse(&text, "").is_err()
+        && topics::find(&open_topic).is_some()
+        && let Ok(draft) = lesson::parse(&text, &open_topic)
     {
         text = lesson::write(&draft);
     }
+
+    let is_editor_open = browser::exists(".lecture, .writing");
     let is_playable = match own::read(&text, "", &topics::slugs()) {
-        Ok(draft) if !browser::exists(".lecture, .writing") => {
-            checker::faults_of(&draft.steps).await.is_empty()
-        }
-        _ => false,
+        Ok(draft) => !is_editor_open && checker::faults_of(&draft.steps).await.is_empty(),
+        Err(_) => false,
     };
     if is_playable {
         go_and(&link::write(&own::link(&text, 0)), None)

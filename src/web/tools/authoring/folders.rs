@@ -25,7 +25,7 @@ pub fn is_folder(entry: &JsValue) -> bool {
     field(entry, "isDirectory").is_truthy()
 }
 
-/// `None` if there are too many files or folders.
+/// Walks through all folders and lists their files. `None` if there are too many files or folders.
 pub async fn list(mut waiting: Vec<Picked>) -> Option<Vec<Listed>> {
     let mut listed = Vec::new();
     let mut folders = 0;
@@ -50,6 +50,7 @@ pub async fn list(mut waiting: Vec<Picked>) -> Option<Vec<Listed>> {
             return None;
         }
     }
+    // `waiting` was worked through from its end.
     listed.reverse();
     Some(listed)
 }
@@ -65,8 +66,8 @@ fn path_of(picked: &Picked) -> String {
     }
 }
 
-/// A browser gives a folder's entries in batches. This stops early only with more than `list`
-/// accepts.
+/// The entries of a folder, which a browser gives in batches. Reading stops early once there are
+/// more than `list` accepts.
 async fn entries_of(folder: &JsValue) -> Option<Vec<Picked>> {
     let reader = call_method(folder, "createReader", &[])?;
     let mut entries = Vec::new();

@@ -1,4 +1,5 @@
-//! Lists that put a readout, a term, or a pointer to a thing in the picture, into a step's words.
+//! Drop-down lists that insert markup at the caret in a lesson step's text: the value of a readout
+//! (`{lost}`), a link to an object in the picture, or a link to a term of the glossary.
 
 use super::fields::{Options, named_readouts, readout_option};
 use crate::web::dom::owned::Timer;
@@ -24,37 +25,47 @@ pub fn Insertions(
         on_input.run(area.value());
         let _ = area.focus();
     };
-    let readouts = named_readouts(&run, "")
-        .iter()
-        .map(readout_option)
-        .map(|(key, label)| (format!("{{{key}}}"), label))
-        .collect();
-    let thing = |subject| {
-        let name = run.player.subject_name(subject)?;
-        Some((format!("[{name}]({})", subject.word()), name))
-    };
-    let things: Vec<_> = run.player.followable().into_iter().filter_map(thing).collect();
-    let term = |term: &Term| {
-        (
-            format!("[{}](term:{})", term.title.split(':').next().unwrap_or_default(), term.name),
-            term.title.clone(),
-        )
-    };
-    let terms = glossary::terms().map(|all| all.iter().map(term).collect());
+    let readouts = readout_items(&run);
+    let subjects = subject_items(&run);
+    let terms = glossary::terms().map(|terms| terms.iter().map(term_item).collect());
     view! {
         <div class="pair even">
             <InsertList label="Insert a readout…" items=readouts on_insert />
-            {(!things.is_empty()).then(|| view! { <InsertList label="Point at…" items=things on_insert /> })}
+            {(!subjects.is_empty()).then(|| view! {
+                <InsertList label="Point at…" items=subjects on_insert />
+            })}
             {terms.map(|items| view! { <InsertList label="Insert a term…" items on_insert /> })}
         </div>
     }
 }
 
-/// Each item is `(markup, label)`.
+/// An entry of a list: the markup that it inserts, and its label.
+type Item = (String, String);
+
+fn readout_items(run: &StepRun) -> Vec<Item> {
+    let readouts = named_readouts(run, "");
+    readouts.iter().map(readout_option).map(|(key, label)| (format!("{{{key}}}"), label)).collect()
+}
+
+/// The objects in the picture that a text can point at, such as a server.
+fn subject_items(run: &StepRun) -> Vec<Item> {
+    let item = |subject| {
+        let name = run.player.subject_name(subject)?;
+        Some((format!("[{name}]({})", subject.word()), name))
+    };
+    run.player.followable().into_iter().filter_map(item).collect()
+}
+
+fn term_item(term: &Term) -> Item {
+    let short_title = term.title.split(':').next().unwrap_or_default();
+    (format!("[{short_title}](term:{})", term.name), term.title.clone())
+}
+
+/// A list that inserts the chosen item, and then shows its label again.
 #[component]
 fn InsertList(
     label: &'static str,
-    items: Vec<(String, String)>,
+    items: Vec<Item>,
     on_insert: impl Fn(String) + Copy + 'static,
 ) -> impl IntoView {
     let options = [(String::new(), label.to_string())].into_iter().chain(items).collect();
@@ -62,7 +73,8 @@ fn InsertList(
         on_insert(list.value());
         list.set_value("");
     };
-    // Keys change a closed list at once. Then the author is still choosing, and Enter inserts.
+    // Arrow keys fire `change` on a closed list while the author is still choosing. So a change
+    // that a key has caused inserts nothing, and Enter does.
     let is_key_down = State::new(false);
     let release = Timer::new();
     let key_down = move |event: ev::KeyboardEvent| {

@@ -1,4 +1,5 @@
-//! What is wrong with the lecture, or with the place where it is kept.
+//! The lecture editor's warnings: the list of mistakes in a lecture, and the notice that the
+//! browser cannot store it.
 
 use super::checker::Checker;
 use super::desk::use_desk;
@@ -60,7 +61,7 @@ pub fn SaveAllButton() -> impl IntoView {
 pub fn Mistakes() -> impl IntoView {
     let desk = use_desk();
     let checker = expect_context::<Checker>();
-    // A lecture without slides says by itself what to do.
+    // An empty lecture lists no mistakes, since its page already says how to add slides.
     let is_begun =
         move || desk.with(|writing| writing.draft().is_err() || !writing.steps().is_empty());
     let faults = Memo::new(move |_| if is_begun() { checker.faults() } else { Vec::new() });
@@ -75,7 +76,9 @@ pub fn Mistakes() -> impl IntoView {
         };
         view! {
             <li>
-                <button type="button" class="linkish" on:click=select>{format!("Slide {}, line {line}", index + 1)}</button>
+                <button type="button" class="linkish" on:click=select>
+                    {format!("Slide {}, line {line}", index + 1)}
+                </button>
                 {format!(": {why}.")}
             </li>
         }
@@ -88,6 +91,7 @@ pub fn Mistakes() -> impl IntoView {
     }
 }
 
+/// The mistakes of the selected slide only.
 #[component]
 pub fn MistakesOfSlide() -> impl IntoView {
     let desk = use_desk();

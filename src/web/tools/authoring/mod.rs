@@ -1,5 +1,8 @@
-//! Building a lecture, which is a lesson: its page, the tab “Slide” beside a picture, and the files
-//! that readers open.
+//! The lecture editor. A lecture is a lesson that a teacher writes, and its slides are the steps.
+//!
+//! The editor has a page of its own (`lecture`), and the tab “Slide” beside a topic's picture
+//! (`panel`). It also opens the files that readers drop (`files`). Its code is a separate
+//! WebAssembly module that is loaded on first use, through the entry points in this file.
 
 mod checker;
 mod commands;
@@ -31,7 +34,7 @@ use leptos::prelude::*;
 use panel::SlidePanel;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-/// What other parts of the page ask of this one, which is loaded only then.
+/// A command for the editor from elsewhere in the app. See `request`.
 pub enum Task {
     /// Makes the page's run and moment a slide.
     AddRun(PageContext),
@@ -49,6 +52,7 @@ pub enum Task {
     OpenText(String),
 }
 
+/// The entry points of the lazily loaded module.
 struct Authoring {
     page: fn() -> AnyView,
     panel: fn() -> AnyView,

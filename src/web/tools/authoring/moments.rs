@@ -1,4 +1,5 @@
-//! When the selected step begins and ends, and ways to change that.
+//! The part of a lesson step's form that shows and changes which span of simulated time it plays.
+//! The author types the end, or takes the beginning or the whole run from the simulation on screen.
 
 use super::checker::Checker;
 use super::commands::{step_on_screen, tell_author};
@@ -23,9 +24,10 @@ pub fn Moments(topic: String, until: Micros) -> impl IntoView {
     let begin = move |_| {
         page.update(|state| state.pause());
         let now = page.with_untracked(|state| state.runs.now());
+        let step_end = desk.with_untracked(|writing| writing.step().map_or(0, |step| step.until));
         if topic != page.topic() {
             tell_author(page, "this step’s run is of another explainer");
-        } else if now > desk.with_untracked(|writing| writing.step().map_or(0, |step| step.until)) {
+        } else if now > step_end {
             tell_author(page, "the step ends before this moment; go back on the time line");
         } else {
             desk.edit_step(|step| step.begin_at(now));
@@ -39,12 +41,19 @@ pub fn Moments(topic: String, until: Micros) -> impl IntoView {
     let end_hint = "Replaces the step’s run by the one on the screen, up to this moment";
     view! {
         <div class="moments">
-            <p class="soft">"Changes to the settings or the picture reach the slide when you press “Use this run”."</p>
+            <p class="soft">
+                "Changes to the settings or the picture reach the slide when you press “Use this \
+                 run”."
+            </p>
             <p class="soft" prop:textContent=move || span.get() />
             {is_playable.then(|| view! { <UntilField until /> })}
             <div class="row">
-                {is_playable.then(|| view! { <button type="button" on:click=begin>"Begin at this moment"</button> })}
-                <button type="button" title=end_hint on:click=end>"Use this run, up to here"</button>
+                {is_playable.then(|| view! {
+                    <button type="button" on:click=begin>"Begin at this moment"</button>
+                })}
+                <button type="button" title=end_hint on:click=end>
+                    "Use this run, up to here"
+                </button>
             </div>
         </div>
     }
@@ -63,10 +72,11 @@ fn UntilField(until: Micros) -> impl IntoView {
         if desk.form_version() != version {
             return;
         }
-        let selected = checker
-            .selected()
-            .ok_or_else(|| "the step’s run is still being computed; try again".into());
-        match selected.and_then(|(run, step)| ending_at(&event_target_value(&event), step, &run)) {
+        let result = match checker.selected() {
+            Some((run, step)) => ending_at(&event_target_value(&event), step, &run),
+            None => Err("the step’s run is still being computed; try again".into()),
+        };
+        match result {
             Ok(changed) => desk.update(|writing| writing.edit_step(None, |step| *step = changed)),
             Err(why) => _ = refusal.set(format!("Not changed: {why}.")),
         }
@@ -92,23 +102,22 @@ fn UntilField(until: Micros) -> impl IntoView {
 fn ending_at(typed_moment: &str, mut step: DraftStep, run: &StepRun) -> Result<DraftStep, String> {
     properties::set(&mut step, "until", typed_moment.trim())?;
     if step.until < step.begins() {
-        return Err(format!(
-            "the step begins at {}; write a later moment",
-            time::with_unit(step.begins())
-        ));
+        let beginning = time::with_unit(step.begins());
+        return Err(format!("the step begins at {beginning}; write a later moment"));
     }
     if step.until > run.player.end() {
-        return Err(format!(
-            "the run ends at {}; write an earlier moment",
-            time::with_unit(run.player.end())
-        ));
+        let end = time::with_unit(run.player.end());
+        return Err(format!("the run ends at {end}; write an earlier moment"));
     }
+
+    // A step lists the checks that it breaks, and these depend on where it ends.
     let (at_end, _) = run.player.open_beside(&Link { at: Some(step.until), ..step.link() });
     step.breaks = authoring::step_of_run(&*at_end, Parts::default()).breaks;
     Ok(step)
 }
 
 fn span_in_words(step: &DraftStep) -> String {
+    // Moments are rounded down to whole milliseconds.
     let at = |moment: Micros| time::with_unit(moment / sim::MS * sim::MS);
     if step.until > step.begins() {
         format!("The step plays from {} to {}.", at(step.begins()), at(step.until))

@@ -21,7 +21,8 @@ pub fn SlidePanel() -> impl IntoView {
     let version = Memo::new(move |_| desk.form_version());
     let form = move |_| {
         let Some(step) = desk.with_untracked(Writing::step).filter(DraftStep::has_run) else {
-            return view! { <p class="soft">"In your lecture, choose a slide with a simulation."</p> }.into_any();
+            let hint = "In your lecture, choose a slide with a simulation.";
+            return view! { <p class="soft">{hint}</p> }.into_any();
         };
         let number = desk.with_untracked(|writing| writing.selected + 1);
         view! {
@@ -35,7 +36,11 @@ pub fn SlidePanel() -> impl IntoView {
         <div class="writing" on:keydown=undo_by_key>
             <div class="row">
                 <a class="go-on" href=lecture_fragment()>"← Back to my lecture"</a>
-                <button type="button" aria-disabled=cannot_undo on:click=move |_| desk.restructure(Writing::undo)>
+                <button
+                    type="button"
+                    aria-disabled=cannot_undo
+                    on:click=move |_| desk.restructure(Writing::undo)
+                >
                     "Undo"
                 </button>
             </div>
@@ -50,10 +55,8 @@ pub fn SlidePanel() -> impl IntoView {
 
 /// In a field, Ctrl+Z undoes typing. Elsewhere it undoes a change of the lecture.
 pub fn undo_by_key(event: ev::KeyboardEvent) {
-    if (event.ctrl_key() || event.meta_key())
-        && !browser::is_typing()
-        && event.key().eq_ignore_ascii_case("z")
-    {
+    let has_modifier = event.ctrl_key() || event.meta_key();
+    if has_modifier && !browser::is_typing() && event.key().eq_ignore_ascii_case("z") {
         event.prevent_default();
         step_history(use_desk(), if event.shift_key() { Writing::redo } else { Writing::undo });
     }

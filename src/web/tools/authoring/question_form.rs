@@ -1,5 +1,8 @@
-//! The part of a step's form that asks for a prediction. The author never marks the right answer:
-//! the model computes it.
+//! The part of a lesson step's form in which the author asks the reader for a prediction.
+//!
+//! A question asks for the value of a readout (a number that the simulation reports) at the step's
+//! end. Readers type a number or pick a choice. Each choice has a label and a numeric value, and
+//! the one nearest to the computed value is right, so the author never marks the right answer.
 
 use super::desk::{Desk, NewField, use_desk};
 use super::fields::{SelectField, TextArea, focused_if_new, named_readouts, readout_option};
@@ -15,27 +18,39 @@ use std::rc::Rc;
 
 /// Changes the question of the selected step, and builds the form anew.
 fn edit_question(desk: Desk, change: impl FnOnce(&mut Question)) {
-    desk.edit_step(|step| step.question.as_mut().map_or((), change));
+    desk.edit_step(|step| {
+        if let Some(question) = &mut step.question {
+            change(question);
+        }
+    });
 }
 
 /// Changes an answer while the author types in its field `name`.
 fn edit_choice(desk: Desk, index: usize, name: &'static str, change: impl FnOnce(&mut Choice)) {
-    let of_step = |step: &mut DraftStep| {
-        step.question.as_mut().and_then(|it| it.choices.get_mut(index)).map_or((), change)
+    let change_step = |step: &mut DraftStep| {
+        if let Some(question) = &mut step.question
+            && let Some(choice) = question.choices.get_mut(index)
+        {
+            change(choice);
+        }
     };
-    desk.update(|writing| writing.edit_step(Some(name), of_step));
+    desk.update(|writing| writing.edit_step(Some(name), change_step));
 }
 
 fn suggested_choices(desk: Desk, readout: &Readout) -> Vec<Choice> {
-    authoring::choices_around(readout, desk.with_untracked(|writing| writing.text().len()))
+    // The length of the text varies the position of the right choice from question to question.
+    let variation = desk.with_untracked(|writing| writing.text().len());
+    authoring::choices_around(readout, variation)
 }
 
+/// The readout that the step shows, or else the first plain number, or else the first of all.
 fn suggested_readout(run: &StepRun, step: &DraftStep) -> Option<Readout> {
-    let all = named_readouts(run, "");
-    let is_shown =
-        |readout: &&Readout| matches!(&step.fact, Fact::Readout(key) if key == readout.key);
-    let number = all.iter().find(|readout| authoring::is_plain_number(readout));
-    all.iter().find(is_shown).or(number).or(all.first()).cloned()
+    let readouts = named_readouts(run, "");
+    let shown = readouts
+        .iter()
+        .find(|readout| matches!(&step.fact, Fact::Readout(key) if key == readout.key));
+    let first_number = readouts.iter().find(|readout| authoring::is_plain_number(readout));
+    shown.or(first_number).or(readouts.first()).cloned()
 }
 
 #[component]
@@ -74,16 +89,18 @@ fn QuestionFields(run: Rc<StepRun>, question: Question) -> impl IntoView {
     let desk = use_desk();
     let readouts = named_readouts(&run, &question.readout);
     let options = readouts.iter().map(readout_option).collect();
-    let answers =
-        readouts.iter().find(|readout| readout.key == question.readout).cloned().map(|answer| {
-            if question.choices.is_empty() {
-                view! { <NoChoices answer /> }.into_any()
-            } else {
-                view! { <Choices choices=question.choices answer /> }.into_any()
-            }
-        });
+    let answer = readouts.iter().find(|readout| readout.key == question.readout).cloned();
+    let answers = answer.map(|answer| {
+        if question.choices.is_empty() {
+            view! { <NoChoices answer /> }.into_any()
+        } else {
+            view! { <Choices choices=question.choices answer /> }.into_any()
+        }
+    });
     let set_text = desk.step_setter("question", |step, text| {
-        step.question.as_mut().map_or((), |it| it.text = text)
+        if let Some(question) = &mut step.question {
+            question.text = text;
+        }
     });
     let set_readout = Callback::new(move |key: String| {
         let Some(readout) = readouts.iter().find(|readout| readout.key == key) else { return };
@@ -138,15 +155,15 @@ fn Choices(choices: Vec<Choice>, answer: Readout) -> impl IntoView {
     let is_number = authoring::is_plain_number(&answer);
     let has_room = choices.len() < own::MOST_CHOICES;
     let right = Memo::new(move |_| {
-        desk.with(|writing| {
-            nearest(writing.step()?.question.as_ref()?.choices.iter().map(|it| it.value), truth)
-        })
+        let question = desk.with(|writing| writing.step()?.question)?;
+        nearest(question.choices.iter().map(|choice| choice.value), truth)
     });
     let row = |(index, choice)| view! { <ChoiceRow index choice is_number right /> };
     let add = move |_| {
         edit_question(desk, |question| {
-            let value =
-                question.choices.iter().map(|choice| choice.value).fold(0.0, f64::max) * 2.0 + 1.0;
+            // A new choice starts with a value well above all others.
+            let largest = question.choices.iter().map(|choice| choice.value).fold(0.0, f64::max);
+            let value = largest * 2.0 + 1.0;
             question.choices.push(Choice { value, ..Choice::default() });
         })
     };
@@ -166,8 +183,12 @@ fn Choices(choices: Vec<Choice>, answer: Readout) -> impl IntoView {
         <div class="contents">{choices.into_iter().enumerate().map(row).collect_view()}</div>
         <p class="soft">{how}</p>
         <div class="row">
-            {has_room.then(|| view! { <button type="button" class="linkish" on:click=add>"Add an answer"</button> })}
-            <button type="button" class="linkish" on:click=clear>"Let readers type a number"</button>
+            {has_room.then(|| view! {
+                <button type="button" class="linkish" on:click=add>"Add an answer"</button>
+            })}
+            <button type="button" class="linkish" on:click=clear>
+                "Let readers type a number"
+            </button>
         </div>
     }
 }
@@ -183,11 +204,12 @@ fn ChoiceRow(
 ) -> impl IntoView {
     let desk = use_desk();
     let value_field = NodeRef::<html::Input>::new();
+    // `None` until the author has typed a value.
     let is_invalid = State::new(None::<bool>);
     let set_label = move |event| {
         let label = event_target_value(&event);
         edit_choice(desk, index, "answer", |choice| {
-            // The number follows the words, unless the author has set another one.
+            // The value follows the number in the label, unless the author has set another value.
             let follows = is_number
                 && authoring::number_in(&choice.label).is_none_or(|number| number == choice.value);
             if follows
@@ -207,14 +229,15 @@ fn ChoiceRow(
             edit_choice(desk, index, "value", |choice| choice.value = value);
         }
     };
-    // When the author leaves a field that holds no number, it shows the number that counts again.
+    // When the author leaves a field that holds no number, an empty edit rebuilds the form, which
+    // shows the last valid value again.
     let restore_value = move |_| {
         if is_invalid.get_untracked() == Some(true) {
             desk.edit_step(|_| {});
         }
     };
     let set_remark = move |event| {
-        edit_choice(desk, index, "remark", |it| it.remark = event_target_value(&event))
+        edit_choice(desk, index, "remark", |choice| choice.remark = event_target_value(&event))
     };
     let remove = move |_| {
         edit_question(desk, |question| {
@@ -228,11 +251,16 @@ fn ChoiceRow(
     let value = authoring::value_text(&choice);
     view! {
         <div class="choice">
-            <input class="text" aria-label=format!("Answer {number}") value=choice.label on:input=set_label />
+            <input
+                class="text"
+                aria-label=format!("Answer {number}")
+                value=choice.label
+                on:input=set_label
+            />
             <input
                 class="text"
                 aria-label=format!("Answer {number} stands for")
-                aria-invalid=move || is_invalid.get().map(|it| it.to_string())
+                aria-invalid=move || is_invalid.get().map(|flag| flag.to_string())
                 inputmode="decimal"
                 value=value
                 node_ref=value_field
@@ -240,7 +268,9 @@ fn ChoiceRow(
                 on:change=restore_value
             />
             <span class="right" prop:textContent=mark />
-            <button type="button" aria-label=format!("Remove answer {number}") on:click=remove>"✕"</button>
+            <button type="button" aria-label=format!("Remove answer {number}") on:click=remove>
+                "✕"
+            </button>
             <input
                 class="text remark"
                 aria-label=format!("Reply to answer {number}")

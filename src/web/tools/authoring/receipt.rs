@@ -18,7 +18,7 @@ fn Receipt(desk: Desk, text: String) -> impl IntoView {
     // A timer of the notice itself, so that it cannot dismiss a later one.
     let timer = Timer::new();
     let close = move || timer.start(0, notice::dismiss);
-    // After another change, Undo would undo that one.
+    // The notice closes at the next change of the lecture, which its Undo would undo instead.
     let lecture = desk.with_untracked(|writing| writing.text().to_string());
     effect(move || {
         if desk.with(|writing| writing.text() != lecture) {
@@ -31,7 +31,9 @@ fn Receipt(desk: Desk, text: String) -> impl IntoView {
         <div class="receipt" role="alert">
             <p>{text}</p>
             {is_elsewhere.then(|| view! { <a href=lecture_fragment()>"Open my lecture"</a> })}
-            <button type="button" on:click=move |_| step_history(desk, Writing::undo)>"Undo"</button>
+            <button type="button" on:click=move |_| step_history(desk, Writing::undo)>
+                "Undo"
+            </button>
             <button type="button" aria-label="Dismiss" on:click=move |_| close()>"✕"</button>
         </div>
     }

@@ -35,7 +35,9 @@ pub fn StepForm(step: DraftStep) -> impl IntoView {
                 <ShownReadout run=run.clone() fact=step.fact />
                 <ShownPicture run picture=step.picture />
             </WithRun>
-            <WithRun let:run let:step>{step.task.is_none().then(|| view! { <QuestionForm run step /> })}</WithRun>
+            <WithRun let:run let:step>
+                {step.task.is_none().then(|| view! { <QuestionForm run step /> })}
+            </WithRun>
             <WithRun let:run let:step>
                 <ControlsForm run step />
             </WithRun>
@@ -47,28 +49,27 @@ pub fn StepForm(step: DraftStep) -> impl IntoView {
     }
 }
 
-/// The readout or check that stands beside the caption.
+/// The list in which the author chooses the readout or check that the step shows with its picture.
 #[component]
 fn ShownReadout(run: Rc<StepRun>, fact: Fact<String>) -> impl IntoView {
+    // An option's value is empty for the automatic choice, `NONE`, the key of a readout, or `CHECK`
+    // followed by the key of a check.
     const NONE: &str = "-";
     const CHECK: &str = "check ";
     let chosen = match &fact {
         Fact::Auto => String::new(),
         Fact::None => NONE.into(),
         Fact::Readout(key) | Fact::Named(key, _) => key.clone(),
-        Fact::Check(key) => [CHECK, key].concat(),
+        Fact::Check(key) => format!("{CHECK}{key}"),
     };
     let mut options = vec![
         (String::new(), "The answer, or the first in my words".into()),
         (NONE.into(), "None".into()),
     ];
     options.extend(named_readouts(&run, &chosen).iter().map(readout_option));
-    options.extend(
-        run.player
-            .checks()
-            .iter()
-            .map(|check| ([CHECK, check.key].concat(), format!("Check: {}", check.claim))),
-    );
+    for check in run.player.checks() {
+        options.push((format!("{CHECK}{}", check.key), format!("Check: {}", check.claim)));
+    }
     let on_change = use_desk().step_setter("readout", |step, value| {
         step.fact = match (&*value, value.strip_prefix(CHECK)) {
             ("", _) => Fact::Auto,

@@ -8,7 +8,7 @@ use crate::web::dom::visit::use_visit;
 use crate::web::state::PageContext;
 use leptos::prelude::*;
 
-/// Keeps the fragment during a reload.
+/// The storage key under which the origin's URL fragment survives a reload.
 const KEY: &str = "moving-parts.way-back.1";
 
 /// The fragment to which the page that opens next returns.
@@ -19,7 +19,8 @@ pub fn set(fragment: String) {
     use_visit::<Origin>().set_value(Origin(Some(fragment)));
 }
 
-/// Does nothing on a page that the lecture's editor or the front page has not opened.
+/// Goes back to the origin once the page neither presents nor shows a dialog. Does nothing if no
+/// origin was `set` before the page opened.
 pub fn return_when_done(page: PageContext) {
     let before_reload = || if browser::was_reloaded() { Store::Tab.get(KEY) } else { None };
     let origin = use_visit::<Origin>().write_value().0.take().or_else(before_reload);

@@ -1,4 +1,5 @@
-//! The advice under a finding.
+//! The advice under a finding about the user's pasted data: labelled texts, and a link to the
+//! procedure that they recommend.
 
 use explainer::own_data::Advice;
 use leptos::prelude::*;
@@ -17,7 +18,7 @@ pub fn AdviceList(advice: Vec<Advice>) -> impl IntoView {
         .then(|| view! { <dl class="advice">{advice.iter().map(entries).collect_view()}</dl> })
 }
 
-/// Shows what stands between backticks as code.
+/// A label and its text, in which anything between backticks is shown as code.
 #[component]
 fn Entry(label: &'static str, text: String) -> impl IntoView {
     let piece = |(index, piece): (usize, &str)| {
@@ -39,7 +40,9 @@ fn Procedure(url: &'static str) -> impl IntoView {
     view! {
         <dt>"Procedure"</dt>
         <dd>
-            <a href=url target="_blank" rel="noreferrer">{format!("Read it at {host}, in a new tab ›")}</a>
+            <a href=url target="_blank" rel="noreferrer">
+                {format!("Read it at {host}, in a new tab ›")}
+            </a>
         </dd>
     }
 }

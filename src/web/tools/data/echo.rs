@@ -1,4 +1,8 @@
-//! The paste, shown back. Pointing at a part explains it, and the chosen finding lights its cells.
+//! Shows the text that the user has pasted, such as a command's output, with annotations.
+//!
+//! The text is cut into cells. Cells with the same `Meaning`, such as those of one column, form a
+//! field, and pointing at one explains it in a card below. A finding is a result of analysing the
+//! paste; the cells that are evidence for the chosen finding are highlighted ("lit").
 
 use crate::web::dom::bind::{Bound, target_of};
 use crate::web::dom::owned::{Timer, effect};
@@ -23,7 +27,8 @@ enum Pointing {
     #[default]
     Nowhere,
     Over(usize),
-    /// By a click or a key. It stays while the pointer travels to the explanation's link.
+    /// Chosen by a click or a key. Hovering does not change it, so that the pointer can travel to
+    /// the explanation's link.
     Held(usize),
 }
 
@@ -55,6 +60,7 @@ pub fn PasteEcho(
     flag_matches(paste, "data-lit", lit_cells);
     flag_matches(paste, "data-quoted", move || format!("[data-quoted-by~='{}']", chosen.get()));
     flag_matches(paste, "data-pointed", move || {
+        // No cell has the index `usize::MAX`.
         cells_of(pointing.get().field().unwrap_or(usize::MAX))
     });
     let after_layout = Timer::new();
@@ -63,12 +69,12 @@ pub fn PasteEcho(
         after_layout.start(0, move || scroll_to(paste, &cells));
     });
     let hover = move |event: ev::MouseEvent| {
-        if let (Some(field), Pointing::Nowhere | Pointing::Over(_)) =
-            (field_at(&event), pointing.get_untracked())
-        {
+        let is_held = matches!(pointing.get_untracked(), Pointing::Held(_));
+        if !is_held && let Some(field) = field_at(&event) {
             pointing.set(Pointing::Over(field));
         }
     };
+    // A click holds a field. A second click on it, or one outside all fields, releases it.
     let click = move |event: ev::MouseEvent| {
         let held =
             field_at(&event).map(Pointing::Held).filter(|held| *held != pointing.get_untracked());
@@ -130,7 +136,8 @@ fn cells_of(field: usize) -> String {
     format!("[data-field='{field}']")
 }
 
-/// One effect serves thousands of cells.
+/// Keeps the attribute `flag` on exactly the cells that match `selector`. This takes one effect,
+/// where reactive attributes would take one for each of thousands of cells.
 fn flag_matches(
     paste: NodeRef<html::Div>,
     flag: &'static str,
@@ -153,8 +160,10 @@ fn scroll_to(paste: NodeRef<html::Div>, selector: &str) {
     let Ok(Some(cell)) = paste.query_selector(selector) else { return };
     let window = paste.get_bounding_client_rect();
     let cell = cell.get_bounding_client_rect();
+    // Along one axis: a cell that is out of sight moves to a quarter of the visible `room`.
     let shift = |start: f64, length: f64, room: f64| {
-        if start < 0.0 || start + length.min(room / 2.0) > room { start - room / 4.0 } else { 0.0 }
+        let is_out_of_sight = start < 0.0 || start + length.min(room / 2.0) > room;
+        if is_out_of_sight { start - room / 4.0 } else { 0.0 }
     };
     paste.scroll_by_with_x_and_y(
         shift(cell.left() - window.left(), cell.width(), window.width()),
@@ -165,7 +174,7 @@ fn scroll_to(paste: NodeRef<html::Div>, selector: &str) {
 fn line(shown: Shown, fields: &[Meaning]) -> AnyView {
     let cell = |piece: Piece| {
         let field =
-            piece.meaning().and_then(|meaning| fields.iter().position(|known| *known == meaning));
+            piece.meaning().and_then(|meaning| fields.iter().position(|field| *field == meaning));
         view! { <Cell piece field /> }
     };
     match shown {
@@ -188,6 +197,7 @@ fn line(shown: Shown, fields: &[Meaning]) -> AnyView {
 
 #[component]
 fn Cell(piece: Piece, field: Option<usize>) -> impl IntoView {
+    // A list of findings for an attribute, which the selector `~=` can search.
     let listed =
         |findings: &[usize]| findings.iter().map(|index| format!("{index} ")).collect::<String>();
     let label =
@@ -220,8 +230,12 @@ fn Explanation(meaning: Option<Meaning>) -> impl IntoView {
     .into_any()
 }
 
-/// Opens a new tab, because the paste is stored nowhere.
+/// A link to a lesson step. It opens a new tab, because leaving this page would lose the paste.
 #[component]
 pub fn LessonLink(step: &'static str) -> impl IntoView {
-    view! { <SiteLink fragment=format!("#/{step}") attr:target="_blank">"See it move, in a new tab ›"</SiteLink> }
+    view! {
+        <SiteLink fragment=format!("#/{step}") attr:target="_blank">
+            "See it move, in a new tab ›"
+        </SiteLink>
+    }
 }

@@ -11,18 +11,23 @@ pub fn Fields(read: Interpretation, on_choose: impl Fn(Choice) + Copy + 'static)
         read.picks.into_iter().partition(|pick| pick.question.is_some());
     let list = |pick| view! { <PickList pick on_choose /> };
     view! {
-        <p class="soft" hidden=read.format.is_empty()>{format!("Read as {}, with these fields:", read.format)}</p>
+        <p class="soft" hidden=read.format.is_empty()>
+            {format!("Read as {}, with these fields:", read.format)}
+        </p>
         <div class="picks">{sure.into_iter().chain(doubtful).map(list).collect_view()}</div>
     }
 }
 
-/// The list of a role's options, with its question if there is one.
+/// The drop-down list that assigns a role, such as the time of a log line, to a field. If the
+/// parser was unsure, its question is shown above.
 #[component]
 fn PickList(pick: Pick, on_choose: impl Fn(Choice) + 'static) -> impl IntoView {
     let Pick { role, options, chosen, question } = pick;
     let class = if question.is_some() { "pick asks" } else { "pick" };
     let option = |(index, option): (usize, &String)| {
-        view! { <option value=option.clone() prop:selected=index == chosen>{option.clone()}</option> }
+        view! {
+            <option value=option.clone() prop:selected=index == chosen>{option.clone()}</option>
+        }
     };
     let choose =
         move |event| on_choose(Choice { role: role.into(), option: event_target_value(&event) });

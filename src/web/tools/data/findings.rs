@@ -1,4 +1,6 @@
-//! The answer to a paste: its findings above the paste itself, and the small print.
+//! Shows the result of analysing text that the user has pasted. From top to bottom: the findings
+//! (faults, risks and notes, most severe first), tables of totals, the annotated paste itself, and
+//! small print on the limits of the analysis.
 
 use super::advice::AdviceList;
 use super::echo::{LessonLink, PasteEcho};
@@ -13,10 +15,11 @@ use leptos::prelude::*;
 use parsers::paste::Answer;
 use parsers::paste::echo::{Echo, Shown};
 
-/// Further findings are folded away, unless they warn, so that the paste stays in sight.
+/// Notes beyond this many findings are folded away, so that the paste stays in sight. Faults and
+/// risks are always shown.
 const OPEN_FINDINGS: usize = 3;
 
-/// What is shown of an `Answer`, which itself changes while it is analysed.
+/// A snapshot of what is shown of an `Answer`, which itself changes while it is analysed.
 pub struct Report {
     title: String,
     summary: String,
@@ -33,13 +36,15 @@ pub struct Report {
 impl Report {
     pub fn new(answer: &Answer, imported: &Imported) -> Report {
         let findings = answer.findings();
-        let (ranked, limits) =
-            findings.split_at(findings.partition_point(|finding| finding.rank < Rank::Limit));
+        // Findings are sorted by rank, and the limits of the analysis come last.
+        let first_limit = findings.partition_point(|finding| finding.rank < Rank::Limit);
+        let (ranked, limits) = findings.split_at(first_limit);
+
         let with_lesson = |finding: &Finding| {
-            let needs_lesson = finding.rank <= Rank::Risk
-                || !finding.advice.is_empty()
-                || finding.lesson.is_some();
-            Finding { lesson: answer.lesson(finding).filter(|_| needs_lesson), ..finding.clone() }
+            let is_warning = finding.rank <= Rank::Risk;
+            let needs_lesson = is_warning || !finding.advice.is_empty() || finding.lesson.is_some();
+            let lesson = if needs_lesson { answer.lesson(finding) } else { None };
+            Finding { lesson, ..finding.clone() }
         };
         Report {
             title: imported.title.clone(),
@@ -76,13 +81,13 @@ pub fn Findings(
     report: Report,
     /// Leads back to the text.
     on_edit: impl Fn() + 'static,
-    /// What stands next to the findings.
+    /// What is shown next to the findings.
     children: Children,
 ) -> impl IntoView {
     let chosen = State::new(0);
     let ranks = report.findings.iter().map(|finding| rank_name(finding.rank)).collect();
     let heading = NodeRef::<html::H3>::new();
-    // The form, which had the focus, is hidden now.
+    // The heading takes the focus, because the form that had it is hidden now.
     Timer::new().start(0, move || {
         if browser::focused_within(".outcome *").is_none()
             && let Some(heading) = heading.get_untracked()
@@ -109,7 +114,9 @@ pub fn Findings(
             {report.limits.into_iter().map(|limit| view! { <p>{limit}</p> }).collect_view()}
             <p>"Your paste stays in this browser."</p>
             <div class="row">
-                <button type="button" class="linkish edit-paste" on:click=move |_| on_edit()>"Edit the paste"</button>
+                <button type="button" class="linkish edit-paste" on:click=move |_| on_edit()>
+                    "Edit the paste"
+                </button>
                 <CopyButton label="Copy the findings" text=report.as_text />
             </div>
         </div>
@@ -126,10 +133,11 @@ fn rank_name(rank: Rank) -> &'static str {
 
 #[component]
 fn FindingList(findings: Vec<Finding>, chosen: State<usize>) -> impl IntoView {
-    let open =
-        findings.iter().filter(|finding| finding.rank <= Rank::Risk).count().max(OPEN_FINDINGS);
+    let warnings = findings.iter().filter(|finding| finding.rank <= Rank::Risk).count();
+    let open = warnings.max(OPEN_FINDINGS);
     let card = |(index, finding)| view! { <FindingCard index finding chosen /> };
     let mut cards: Vec<_> = findings.into_iter().enumerate().map(card).collect();
+    // Folding away a single card would save no room.
     if cards.len() <= open + 1 {
         return cards.into_any();
     }
@@ -151,7 +159,13 @@ fn FindingCard(index: usize, finding: Finding, chosen: State<usize>) -> impl Int
     let choose = move |_| _ = chosen.set(index);
     view! {
         <div class="finding-card" data-rank=rank>
-            <button type="button" class="finding" data-rank=rank aria-pressed=pressed on:click=choose>
+            <button
+                type="button"
+                class="finding"
+                data-rank=rank
+                aria-pressed=pressed
+                on:click=choose
+            >
                 <i>{index + 1} <span class="heard">{format!(", {rank}: ")}</span></i>
                 <span><b>{finding.head}</b> " " {finding.reason}</span>
             </button>
@@ -175,7 +189,9 @@ fn TotalsTable(totals: Totals) -> impl IntoView {
                 </thead>
                 <tbody>{totals.rows.into_iter().map(row).collect_view()}</tbody>
             </table>
-            {(totals.omitted > 0).then(|| view! { <p class="soft">{count(totals.omitted, "more row")}</p> })}
+            {(totals.omitted > 0).then(|| view! {
+                <p class="soft">{count(totals.omitted, "more row")}</p>
+            })}
         </div>
     }
 }
@@ -186,7 +202,11 @@ pub fn Rejections(rejected: Rejected) -> impl IntoView {
         <div class="note inside">
             <div>
                 <p>{rejected.summary}</p>
-                <ul>{rejected.reasons.into_iter().map(|reason| view! { <li>{reason}</li> }).collect_view()}</ul>
+                <ul>
+                    {rejected.reasons.into_iter().map(|reason| view! {
+                        <li>{reason}</li>
+                    }).collect_view()}
+                </ul>
             </div>
         </div>
     }

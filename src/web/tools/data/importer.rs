@@ -1,4 +1,8 @@
 //! Reads and analyses the user's data in time slices, and holds the state of its dialog.
+//!
+//! A topic has one or more imports, each of which reads one kind of data. The source, a text or a
+//! file, is parsed in chunks and then analysed. Both yield to the browser regularly, so that the
+//! page stays responsive and the user can cancel.
 
 use super::paste_dialog;
 use super::source::Source;
@@ -15,12 +19,12 @@ use parsers::paste::{Answer, Paste};
 use std::rc::Rc;
 
 /// The number of bytes that are read at a time.
-const PIECE: usize = 1 << 18;
+const CHUNK_BYTES: usize = 1 << 18;
 /// How long the import runs before it yields to the browser, in ms. Each yield costs 4 ms, however
 /// short the work was.
 const SLICE_MS: f64 = 20.0;
 /// The interval between updates of the progress bar, in ms.
-const SHOW_MS: f64 = 200.0;
+const PROGRESS_INTERVAL_MS: f64 = 200.0;
 
 /// The state of the dialog: the progress of reading, or the result.
 #[derive(Default)]
@@ -37,6 +41,7 @@ pub enum Reading {
     Read(Box<Answer>),
 }
 
+/// The import of one source.
 #[derive(Default)]
 pub struct Job {
     pub reading: Reading,
@@ -52,8 +57,8 @@ pub struct Job {
 }
 
 impl Job {
-    /// Whether the answer takes the place of the form. It does so, too, while other fields are
-    /// being read.
+    /// Whether the result is shown instead of the input form. This stays true while the source is
+    /// read again because the user has chosen other fields.
     pub fn is_answered(&self) -> bool {
         match &self.reading {
             Reading::Read(answer) => answer.result.is_ok(),
@@ -71,11 +76,14 @@ impl Job {
     /// Analyses for one time slice. Returns the progress, or `None` if nothing is left to do.
     fn analyse(&mut self) -> Option<f64> {
         let Reading::Read(answer) = &mut self.reading else { return None };
-        let begun = browser::now_ms();
-        while !answer.is_complete() && browser::now_ms() - begun < SLICE_MS {
+        let slice_start = browser::now_ms();
+        while !answer.is_complete() && browser::now_ms() - slice_start < SLICE_MS {
             answer.analyse();
         }
-        answer.analysis().filter(|_| !answer.is_complete()).map(ImportAnalysis::progress)
+        if answer.is_complete() {
+            return None;
+        }
+        answer.analysis().map(ImportAnalysis::progress)
     }
 }
 
@@ -150,6 +158,7 @@ impl Importer {
         self.notify();
     }
 
+    /// Finds out which other topics could read a new source, and then reads it.
     pub fn start(self, source: Rc<Source>) {
         self.clear();
         self.job.write_value().source = Some(source.clone());
@@ -168,6 +177,7 @@ impl Importer {
         });
     }
 
+    /// Reads the source again, with a field that the user has chosen.
     pub fn choose(self, choice: Choice) {
         self.job.update_value(|job| job.choices.push(choice));
         self.read_source();
@@ -201,28 +211,30 @@ impl Importer {
         let mut reader = Paste::new(self.imports(), self.kind.get_untracked())
             .choosing(&self.job.read_value().choices);
         let size = source.size();
-        let mut at = 0u64;
-        let mut begun = browser::now_ms();
-        while at < size && !reader.has_stopped() {
-            let piece = source.bytes(at, PIECE).await;
+        let mut offset = 0u64;
+        let mut slice_start = browser::now_ms();
+        while offset < size && !reader.has_stopped() {
+            let chunk = source.bytes(offset, CHUNK_BYTES).await;
             if self.generation() != generation {
                 return;
             }
-            match piece {
+            match chunk {
                 Ok(bytes) => reader.push(&bytes),
                 Err(why) => return self.set(Reading::Failed(why)),
             }
-            at = (at + PIECE as u64).min(size);
-            if at < size && browser::now_ms() - begun < SLICE_MS {
-                continue;
+            offset = (offset + CHUNK_BYTES as u64).min(size);
+
+            let is_slice_over = browser::now_ms() - slice_start >= SLICE_MS;
+            if offset == size || is_slice_over {
+                self.progress.set(offset as f64 / size as f64);
+                TimeoutFuture::new(0).await;
+                slice_start = browser::now_ms();
             }
-            self.progress.set(at as f64 / size as f64);
-            TimeoutFuture::new(0).await;
-            begun = browser::now_ms();
         }
         if self.generation() != generation {
             return;
         }
+
         let answer = reader.finish();
         if self.job.read_value().is_misplaced && answer.result.is_ok() {
             return self.set(Reading::Misplaced);
@@ -238,7 +250,7 @@ impl Importer {
 
     /// Runs the data's analysis. Stops early if another import starts or the user cancels.
     async fn analyse(self, generation: u32) {
-        let mut shown = browser::now_ms();
+        let mut last_update = browser::now_ms();
         loop {
             TimeoutFuture::new(0).await;
             if self.generation() != generation {
@@ -247,8 +259,8 @@ impl Importer {
             let Some(progress) = self.job.try_update_value(Job::analyse).flatten() else {
                 return self.notify();
             };
-            if browser::now_ms() - shown > SHOW_MS {
-                shown = browser::now_ms();
+            if browser::now_ms() - last_update > PROGRESS_INTERVAL_MS {
+                last_update = browser::now_ms();
                 self.progress.set(progress);
             }
         }

@@ -1,4 +1,5 @@
-//! The reader's own data, from pasted text or a file. All readers are one module of the program.
+//! The dialogs that import the user's own data, from pasted text or a file. Their code, with all
+//! parsers, is a separate WebAssembly module that is loaded on first use.
 
 mod advice;
 mod echo;
@@ -22,6 +23,7 @@ use wasm_split_helpers::{SplitLoaderError, wasm_split};
 pub const TITLE: &str = "Your data";
 const PRIVACY: &str = "Your data never leaves this page: your browser reads it here.";
 
+/// The entry points of the lazily loaded module.
 struct DataModule {
     panel: fn() -> AnyView,
     open_paste_dialog: fn(Option<Source>),

@@ -33,6 +33,7 @@ pub fn DataPanel() -> impl IntoView {
     page.update(|state| state.pause());
     let importer = Importer::new(page.topic());
     let input = SourceInput::new(move |source| importer.start(source));
+    // The user may have brought data along from the paste dialog of another page.
     if let Some(Carried { kind, source }) = use_carrier().take() {
         importer.kind.set(kind);
         if let Some(source) = source {
@@ -59,6 +60,7 @@ pub fn DataPanel() -> impl IntoView {
     }
 }
 
+/// A button for each kind of data that the topic reads.
 #[component]
 fn Kinds(importer: Importer) -> impl IntoView {
     let button = |(index, import): (usize, &Import)| {
@@ -76,19 +78,22 @@ fn Kinds(importer: Importer) -> impl IntoView {
     }
 }
 
+/// The progress or the result of the import. `on_edit` leads back to the input form.
 #[component]
 fn Outcome(importer: Importer, on_edit: Callback<()>) -> impl IntoView {
     let outcome = NodeRef::<html::Div>::new();
     let is_answered = move || importer.with(Job::is_answered) == Some(true);
-    // An equal interpretation counts as a change, so that a list does not keep a choice that was
-    // not taken.
+    // The lists of fields are rebuilt even for an equal interpretation. Otherwise a list would keep
+    // showing a choice that the parser has rejected.
     let interpretation =
         Memo::new_with_compare(move |_| importer.interpretation.get(), |_, _| true);
     let on_choose = move |choice| importer.choose(choice);
     let version = Memo::new(move |_| importer.version());
     let result = move |_| {
         importer.with(|job| {
-            if matches!(job.reading, Reading::Read(_) | Reading::Misplaced) && !job.is_answered() {
+            // A refusal appears below the form, where it may be out of sight.
+            let is_finished = matches!(job.reading, Reading::Read(_) | Reading::Misplaced);
+            if is_finished && !job.is_answered() {
                 outcome.on_load(|outcome| outcome.scroll_into_view_with_bool(true));
             }
             job_view(job, importer, on_edit)
@@ -97,7 +102,9 @@ fn Outcome(importer: Importer, on_edit: Callback<()>) -> impl IntoView {
     view! {
         <div class="outcome" data-answered=is_answered node_ref=outcome>
             <div class="interpretation">
-                <Remount on=interpretation let:read>{read.map(|read| view! { <Fields read on_choose /> })}</Remount>
+                <Remount on=interpretation let:read>
+                    {read.map(|read| view! { <Fields read on_choose /> })}
+                </Remount>
             </div>
             <div class="result" aria-live="polite">
                 <Remount on=version children=result />
@@ -109,7 +116,10 @@ fn Outcome(importer: Importer, on_edit: Callback<()>) -> impl IntoView {
 fn job_view(job: &Job, importer: Importer, on_edit: Callback<()>) -> AnyView {
     match &job.reading {
         Reading::Idle => ().into_any(),
-        Reading::Busy => view! { <Progress label="Reading" importer on_cancel=on_edit /> }.into_any(),
+        Reading::Busy => view! {
+            <Progress label="Reading" importer on_cancel=on_edit />
+        }
+        .into_any(),
         Reading::Applying => view! { <p>"Putting your data into the run…"</p> }.into_any(),
         Reading::Failed(why) => view! { <p>{why.clone()}</p> }.into_any(),
         Reading::Misplaced if recognition::is_credential(&job.elsewhere) => view! {
@@ -120,7 +130,9 @@ fn job_view(job: &Job, importer: Importer, on_edit: Callback<()>) -> AnyView {
         Reading::Misplaced => view! {
             <p>{recognition::MISPLACED}</p>
             <OffersElsewhere importer />
-            <button type="button" on:click=move |_| importer.read_here_anyway()>"Read it here anyway"</button>
+            <button type="button" on:click=move |_| importer.read_here_anyway()>
+                "Read it here anyway"
+            </button>
         }
         .into_any(),
         Reading::Read(answer) => answer_view(answer, importer, on_edit),
@@ -136,7 +148,9 @@ fn answer_view(answer: &Answer, importer: Importer, on_edit: Callback<()>) -> An
             let has_picture = answer.analysis().is_some() && answer.is_complete();
             view! {
                 <Findings report=Report::new(answer, imported) on_edit=move || on_edit.run(())>
-                    {is_busy.then(|| view! { <Progress label="Working out the answer" importer on_cancel=on_edit /> })}
+                    {is_busy.then(|| view! {
+                        <Progress label="Working out the answer" importer on_cancel=on_edit />
+                    })}
                     {has_data.then(|| view! { <ToSimulator importer is_configuration /> })}
                 </Findings>
                 {has_picture.then(|| view! { <AnalysisPicture importer /> })}
@@ -152,6 +166,7 @@ fn answer_view(answer: &Answer, importer: Importer, on_edit: Callback<()>) -> An
     }
 }
 
+/// Buttons that take the data to the other topics that can read it.
 #[component]
 fn OffersElsewhere(importer: Importer) -> impl IntoView {
     let carrier = use_carrier();
@@ -168,6 +183,7 @@ enum Destination {
     FailureSearch,
 }
 
+/// The buttons that close the dialog and load the data into the simulation.
 #[component]
 fn ToSimulator(importer: Importer, is_configuration: bool) -> impl IntoView {
     let page = use_page();
@@ -193,9 +209,13 @@ fn ToSimulator(importer: Importer, is_configuration: bool) -> impl IntoView {
     view! {
         <div class="to-simulator">
             <Thumbnail file=topic_thumbnail(page.topic()) />
-            <button type="button" class="primary" on:click=move |_| show(Destination::Run)>"Show it in the simulator"</button>
+            <button type="button" class="primary" on:click=move |_| show(Destination::Run)>
+                "Show it in the simulator"
+            </button>
             {can_break.then(|| view! {
-                <button type="button" on:click=move |_| show(Destination::FailureSearch)>"Try to break it"</button>
+                <button type="button" on:click=move |_| show(Destination::FailureSearch)>
+                    "Try to break it"
+                </button>
             })}
         </div>
     }
@@ -206,7 +226,11 @@ fn Progress(label: &'static str, importer: Importer, on_cancel: Callback<()>) ->
     view! {
         <div class="under-way">
             <p>{format!("{label}…")}</p>
-            <progress max="1" aria-label=label value=move || sim::decimal::fixed(importer.progress.get(), 3) />
+            <progress
+                max="1"
+                aria-label=label
+                value=move || sim::decimal::fixed(importer.progress.get(), 3)
+            />
             <button type="button" on:click=move |_| on_cancel.run(())>"Cancel"</button>
         </div>
     }

@@ -1,4 +1,8 @@
 //! The dialog that takes any data, on any screen, and offers it to the topics that read it.
+//!
+//! The start of the data is examined to recognise its kind. Each topic that can read it becomes an
+//! `Offer`, shown as a button. Pressing one opens that topic and carries the data along. In this
+//! file, a `Reading` describes a topic that reads data, and a `Way` is how the data enters it.
 
 use super::source::{Source, SourceField, SourceInput};
 use super::{PRIVACY, TITLE};
@@ -39,6 +43,7 @@ impl Carrier {
         self.0.write_value().take()
     }
 
+    /// Opens a topic, and hands it the data as typed text or through one of its imports.
     pub fn carry(self, topic: &'static Reading, way: Way, source: Option<Rc<Source>>) {
         let arrival = match way {
             Way::Typed(text) => Arrival::Typed(text),
@@ -48,26 +53,36 @@ impl Carrier {
             }
         };
         // A topic that is open already keeps its settings.
-        let here = Some(browser::fragment()).filter(|here| link::parse(here).0.slug == topic.slug);
-        go_and(&here.unwrap_or_else(|| format!("#/{}", topic.slug)), Some(arrival));
+        let current = browser::fragment();
+        let fragment =
+            if slug_of(&current) == topic.slug { current } else { format!("#/{}", topic.slug) };
+        go_and(&fragment, Some(arrival));
     }
 }
 
+fn slug_of(fragment: &str) -> String {
+    let (link, _complaints) = link::parse(fragment);
+    link.slug
+}
+
+/// The topics that can read a source, best fit first. Only its first `HEAD` bytes are examined.
 pub async fn offers_for(source: &Source) -> Result<Vec<Offer>, String> {
     let mut offers = recognition::of(&source.bytes(0, HEAD).await?);
     // Among equally good offers, those of the open topic come first.
-    let here = link::parse(&browser::fragment()).0.slug;
+    let open_slug = slug_of(&browser::fragment());
     offers.sort_by_key(|offer| {
-        std::cmp::Reverse((offer.fit, here.split('/').next() == Some(offer.topic.slug)))
+        let is_open_topic = open_slug.split('/').next() == Some(offer.topic.slug);
+        std::cmp::Reverse((offer.fit, is_open_topic))
     });
     Ok(offers)
 }
 
 pub fn open(source: Option<Source>) {
     let carrier = use_carrier();
-    notice::mount(|| view! { <Door first=source carrier /> });
+    notice::mount(|| view! { <PasteDialog initial_source=source carrier /> });
 }
 
+/// A source, and the topics that can read it or why it could not be read.
 #[derive(Clone)]
 struct Examined {
     source: Rc<Source>,
@@ -75,7 +90,7 @@ struct Examined {
 }
 
 #[component]
-fn Door(first: Option<Source>, carrier: Carrier) -> impl IntoView {
+fn PasteDialog(initial_source: Option<Source>, carrier: Carrier) -> impl IntoView {
     let dialog = NodeRef::<html::Dialog>::new();
     let removal = Timer::new();
     // The browser gives the focus back only if the dialog closes before it is removed.
@@ -85,6 +100,7 @@ fn Door(first: Option<Source>, carrier: Carrier) -> impl IntoView {
             removal.start(0, notice::dismiss);
         }
     };
+    // `version` counts the changes of `examined`, which is no signal itself.
     let examined = StoredValue::new_local(None::<Examined>);
     let version = State::new(0u64);
     let tasks = Tasks::new();
@@ -98,7 +114,7 @@ fn Door(first: Option<Source>, carrier: Carrier) -> impl IntoView {
     input.area.on_load(move |area| {
         let _ = dialog.get_untracked().map(|dialog| dialog.show_modal());
         let _ = area.focus();
-        if let Some(source) = first {
+        if let Some(source) = initial_source {
             input.fill(Rc::new(source));
         }
     });
@@ -118,7 +134,11 @@ fn Door(first: Option<Source>, carrier: Carrier) -> impl IntoView {
             <Sheet title=TITLE on_close>
                 <div class="sheet-body">
                     <p class="soft">{PRIVACY}</p>
-                    <SourceField input rows="5" placeholder="What a command printed, a log, a table, some SQL…" />
+                    <SourceField
+                        input
+                        rows="5"
+                        placeholder="What a command printed, a log, a table, some SQL…"
+                    />
                     <div class="result" aria-live="polite">
                         <Remount on=version children=answer />
                     </div>
@@ -144,7 +164,11 @@ pub fn Offers(
         }
         view! {
             <li>
-                <button type="button" node_ref=button on:click=move |_| on_choose(topic, way.clone())>
+                <button
+                    type="button"
+                    node_ref=button
+                    on:click=move |_| on_choose(topic, way.clone())
+                >
                     <Thumbnail file=topic_thumbnail(topic.slug) />
                     <span>
                         <b>{topic.title}</b>
@@ -160,7 +184,8 @@ pub fn Offers(
     }
 }
 
-/// For data that was not recognised, and for readers who wonder what they could paste.
+/// Lists all kinds of data by topic: for data that was not recognised, and for readers who wonder
+/// what they could paste.
 #[component]
 fn EveryKind(on_choose: impl Fn(&'static Reading, Way) + Copy + 'static) -> impl IntoView {
     let row = |topic: &'static Reading| {

@@ -1,4 +1,5 @@
-//! The picture of a completed analysis.
+//! The canvas that shows the picture of a completed analysis of the user's data. It is repainted
+//! when its width or the theme changes.
 
 use super::importer::Importer;
 use crate::web::dom::browser;

@@ -42,7 +42,7 @@ impl Source {
 #[derive(Clone, Copy)]
 pub struct SourceInput {
     pub area: NodeRef<html::Textarea>,
-    /// Names a source that is not in the area.
+    /// The name of a source whose text is not shown in the area, such as a file.
     name: State<String>,
     on_source: Callback<Rc<Source>>,
 }
@@ -56,7 +56,7 @@ impl SourceInput {
         }
     }
 
-    /// Shows a source that the reader has not typed here, and takes it.
+    /// Shows a source that was not typed here, such as a dropped file, and passes it to the parent.
     pub fn fill(self, source: Rc<Source>) {
         let name = match (&*source, self.area.get_untracked()) {
             // A browser needs seconds to lay out megabytes.
@@ -71,6 +71,7 @@ impl SourceInput {
         self.on_source.run(source);
     }
 
+    /// Passes the text of the area to the parent.
     fn take_typed(self) {
         if let Some(area) = self.area.get_untracked() {
             self.name.set(String::new());
@@ -119,7 +120,9 @@ pub fn SourceField(
             on:paste=move |_| after_paste.start(0, move || input.take_typed())
         />
         <div class="row">
-            <button type="button" class="primary" on:click=move |_| input.take_typed()>"Read"</button>
+            <button type="button" class="primary" on:click=move |_| input.take_typed()>
+                "Read"
+            </button>
             <label class="filepick">"Choose a file…" <input type="file" on:change=picked /></label>
             <span class="soft source-name" prop:textContent=move || input.name.get() />
             {children.map(|children| children())}

@@ -21,6 +21,8 @@ pub fn LessonsDialog() -> impl IntoView {
             <SlideDownloads source=move || Source::Lesson(lesson) />
         }
     };
+    let downloadable =
+        if frame::embedded() { None } else { page.with_untracked(|state| state.lesson_here()) };
     view! {
         <p>{page.with_untracked(|state| state.run().meta().question)}</p>
         <LessonList />
@@ -29,7 +31,7 @@ pub fn LessonsDialog() -> impl IntoView {
             {page.place().map(|place| view! { <OpenLessonButtons lesson=place.lesson /> })}
             <FileButton label="Open a lesson file" />
         </div>
-        {page.with_untracked(|state| state.lesson_here()).filter(|_| !frame::embedded()).map(downloads)}
+        {downloadable.map(downloads)}
     }
 }
 

@@ -34,15 +34,18 @@ pub fn Dialogs() -> impl IntoView {
                 }
             });
         } else if let Some(node) = node_ref.get_untracked() {
-            // At once, while the button that gets the focus back still exists.
+            // This closes at once, while the button that gets the focus back still exists.
             node.close();
         }
-        dialog.map(
-            |dialog| view! { <Sheet title=title(page, dialog) on_close>{content(dialog)}</Sheet> },
-        )
+        let dialog = dialog?;
+        Some(view! { <Sheet title=title(page, dialog) on_close>{content(dialog)}</Sheet> })
     };
     view! {
-        <Modal node_ref label=move || open_dialog.get().map_or("", |dialog| title(page, dialog)) on_close>
+        <Modal
+            node_ref
+            label=move || open_dialog.get().map_or("", |dialog| title(page, dialog))
+            on_close
+        >
             <Remount on=open_dialog children=sheet />
         </Modal>
     }
@@ -88,11 +91,10 @@ fn dialogs_module() -> Result<fn(Dialog) -> AnyView, SplitLoaderError> {
     Ok(|dialog| match dialog {
         Dialog::Lessons => view! { <LessonsDialog /> }.into_any(),
         Dialog::Share => view! { <ShareDialog /> }.into_any(),
-        Dialog::About => use_page()
-            .run()
-            .with_untracked(|run| run.meta())
-            .map(|meta| view! { <AboutModel meta /> })
-            .into_any(),
+        Dialog::About => {
+            let meta = use_page().run().with_untracked(|run| run.meta());
+            meta.map(|meta| view! { <AboutModel meta /> }).into_any()
+        }
         Dialog::Keys => view! { <ShortcutsDialog /> }.into_any(),
         // These have modules of their own.
         Dialog::Data | Dialog::FigureEditor => ().into_any(),

@@ -16,7 +16,7 @@ pub fn ShareDialog() -> impl IntoView {
     let page = use_page();
     page.update(PageState::pause);
     let own_lesson = page.place().map(|place| place.lesson).filter(|lesson| lesson.own.is_some());
-    // Students do not have this file, so a link to it would lead nowhere.
+    // If this site is a local file, students do not have it, so a link would lead nowhere.
     let has_link = own_lesson.is_none() || site::has_web_address();
     view! {
         {own_lesson.map(|lesson| view! { <LessonFiles lesson /> })}
@@ -26,22 +26,24 @@ pub fn ShareDialog() -> impl IntoView {
     }
 }
 
+/// The link to copy, with a sentence on what it contains and any warnings.
 #[component]
 fn SharedLink(is_own_lesson: bool) -> impl IntoView {
     let page = use_page();
     let address = match page.host {
-        Host::Window => browser::address(&link::write(&link_for_students(
-            page.with_untracked(PageState::shared_link),
-        ))),
+        Host::Window => {
+            let link = link_for_students(page.with_untracked(PageState::shared_link));
+            browser::address(&link::write(&link))
+        }
         Host::Article => site::public_address(&address::article(&written::shown())),
     };
-    let way_out = if is_own_lesson {
+    let alternative = if is_own_lesson {
         "Send the lesson’s file there"
     } else {
         "Send it there in a text file"
     };
-    let too_long =
-        destinations::too_long_for(&address).map(|warning| format!("{warning} {way_out} instead."));
+    let too_long = destinations::too_long_for(&address)
+        .map(|warning| format!("{warning} {alternative} instead."));
     let left_out = page.with_untracked(|state| state.run().data_missing_from_link()).map(|what| {
         format!(
             "Too large for a link: {what}. Whoever opens the link sees that this data is missing."
@@ -92,7 +94,13 @@ fn LinkToCopy(address: String) -> impl IntoView {
     };
     view! {
         <div class="copy">
-            <input class="text mono" aria-label="Link" readonly value=value on:focus:target=|it| it.target().select() />
+            <input
+                class="text mono"
+                aria-label="Link"
+                readonly
+                value=value
+                on:focus:target=|event| event.target().select()
+            />
             <button type="button" class="primary" on:click=copy>"Copy link"</button>
         </div>
         <p role="status" prop:textContent=move || status.get() />
@@ -102,9 +110,15 @@ fn LinkToCopy(address: String) -> impl IntoView {
 #[component]
 fn EditorButton() -> impl IntoView {
     let page = use_page();
+    let is_figure = link::figure::is_in(&page.link());
+    let label = if is_figure { "Edit this figure" } else { "Embed as your own figure" };
     view! {
-        <button type="button" class="to-editor" on:click=move |_| page.open_dialog(Dialog::FigureEditor)>
-            <b>{if link::figure::is_in(&page.link()) { "Edit this figure" } else { "Embed as your own figure" }}</b>
+        <button
+            type="button"
+            class="to-editor"
+            on:click=move |_| page.open_dialog(Dialog::FigureEditor)
+        >
+            <b>{label}</b>
             <span>"For a blog, a wiki or slides, with your own caption and controls."</span>
         </button>
     }

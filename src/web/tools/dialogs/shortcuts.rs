@@ -11,13 +11,13 @@ pub fn ShortcutsDialog() -> impl IntoView {
                          then have keys, too.";
 
     let page = use_page();
-    let rows =
-        page.with_untracked(|state| shortcuts(state.run())).into_iter().map(|(key, action)| {
-            view! {
-                <dt><kbd>{key}</kbd></dt>
-                <dd>{action}</dd>
-            }
-        });
+    let shortcuts = page.with_untracked(|state| shortcuts(state.run()));
+    let rows = shortcuts.into_iter().map(|(key, action)| {
+        view! {
+            <dt><kbd>{key}</kbd></dt>
+            <dd>{action}</dd>
+        }
+    });
     let hint =
         page.run().with_untracked(|player| player.stroke_hint()).filter(|hint| !hint.is_empty());
     view! {
@@ -29,13 +29,14 @@ pub fn ShortcutsDialog() -> impl IntoView {
 
 /// Each key that works in this run, and what it does.
 fn shortcuts(run: &dyn Player) -> Vec<(String, String)> {
+    // The list begins with the keys for playback, which a run without time does not need.
     let unused = if run.is_playable() { 0 } else { keys::TIME_KEYS };
     let common =
         keys::LIST.iter().skip(unused).map(|(key, action)| (key.to_string(), action.to_string()));
     let offered = run
         .action_buttons()
         .into_iter()
-        .filter(|offer| offer.subject.is_none() || offer.subject == run.followed())
-        .filter_map(|offer| Some((offer.key?.to_string(), offer.label)));
+        .filter(|button| button.subject.is_none() || button.subject == run.followed())
+        .filter_map(|button| Some((button.key?.to_string(), button.label)));
     common.chain(offered).collect()
 }

@@ -9,8 +9,9 @@ use web_sys::Blob;
 /// Resolves to whether the browser has taken the picture. Safari allows that only during the click,
 /// so the clipboard gets a promise of the picture at once.
 pub fn copy_png(png: impl Future<Output = Option<Blob>> + 'static) -> impl Future<Output = bool> {
-    let writing =
-        write(future_to_promise(async move { Ok(png.await.map_or(JsValue::NULL, JsValue::from)) }));
+    let promise =
+        future_to_promise(async move { Ok(png.await.map_or(JsValue::NULL, JsValue::from)) });
+    let writing = write(promise);
     async move {
         match writing {
             Some(writing) => JsFuture::from(writing).await.is_ok(),
@@ -19,7 +20,8 @@ pub fn copy_png(png: impl Future<Output = Option<Blob>> + 'static) -> impl Futur
     }
 }
 
-/// `None` if the page has no clipboard, as without HTTPS.
+/// Calls `navigator.clipboard.write([new ClipboardItem({"image/png": png})])`. `None` if the page
+/// has no clipboard, as without HTTPS.
 fn write(png: Promise) -> Option<Promise> {
     let window = js_sys::global();
     let item_class = field(&window, "ClipboardItem").dyn_into::<Function>().ok()?;

@@ -33,7 +33,12 @@ pub fn Checkbox(label: &'static str, field: Field<bool>) -> impl IntoView {
     let toggle = move |event| export.choose(field, event_target_checked(&event));
     view! {
         <label class="tick">
-            <input type="checkbox" aria-label=label prop:checked=move || export.chosen(field) on:change=toggle />
+            <input
+                type="checkbox"
+                aria-label=label
+                prop:checked=move || export.chosen(field)
+                on:change=toggle
+            />
             {label}
         </label>
     }

@@ -1,7 +1,9 @@
-//! The tab that makes a GIF or a video.
+//! The tab of the export panel that makes a film: a GIF or a video of a run or a lesson. Whenever
+//! an option changes, the film is planned, which gives its length and size before the user makes
+//! it.
 
 use super::fields::{Checkbox, ColoursField, ListField};
-use super::film::{self, Film, FilmError, Kind, Order, Plan};
+use super::film::{self, Film, FilmError, FilmRequest, Kind, Plan};
 use super::range;
 use super::state::{Export, Field, download_status, use_export};
 use crate::export::destinations;
@@ -38,7 +40,11 @@ pub fn FilmTab() -> impl IntoView {
         maker.plan_soon();
     });
     let make_button = move || {
-        view! { <button type="button" class="primary" on:click=move |_| maker.make()>"Make the film"</button> }
+        view! {
+            <button type="button" class="primary" on:click=move |_| maker.make()>
+                "Make the film"
+            </button>
+        }
     };
     // Without a value, the bar is indeterminate.
     let progress =
@@ -62,7 +68,7 @@ fn FilmFields() -> impl IntoView {
     let export = use_export();
     let spans = export
         .page
-        .with_untracked(|state| range::spans(state, &export.choices.get_untracked().ends));
+        .with_untracked(|state| range::spans(state, &export.choices.get_untracked().typed_range));
     let typed_span = spans.len().saturating_sub(1);
     let spans: Vec<_> = spans.into_iter().map(|(name, _)| name).enumerate().collect();
     let widths = Vec::from(WIDTHS.map(|width| (width, format!("{width} pixels"))));
@@ -70,12 +76,16 @@ fn FilmFields() -> impl IntoView {
         <div class="fields">
             <ListField label="What" options=spans field=|choices| &mut choices.span />
             <Show when=move || export.choices.get().span == typed_span>
-                <TimeField label="From" field=|choices| &mut choices.ends[0] />
-                <TimeField label="To" field=|choices| &mut choices.ends[1] />
+                <TimeField label="From" field=|choices| &mut choices.typed_range[0] />
+                <TimeField label="To" field=|choices| &mut choices.typed_range[1] />
             </Show>
             <ListField label="Kind" options=kinds() field=|choices| &mut choices.film_kind />
             <ListField label="Width" options=widths field=|choices| &mut choices.film_width />
-            <ListField label="Speed" options=options_of(&SPEEDS) field=|choices| &mut choices.speed_percent />
+            <ListField
+                label="Speed"
+                options=options_of(&SPEEDS)
+                field=|choices| &mut choices.speed_percent
+            />
             <ColoursField />
         </div>
         <div class="fields">
@@ -91,20 +101,24 @@ fn TimeField(label: &'static str, field: Field<String>) -> impl IntoView {
     view! {
         <label class="short">
             <span>{label}</span>
-            <input class="text" aria-label=label autocomplete="off" value=export.chosen(field) on:change=change />
+            <input
+                class="text"
+                aria-label=label
+                autocomplete="off"
+                value=export.chosen(field)
+                on:change=change
+            />
         </label>
     }
 }
 
 fn kinds() -> Vec<(Kind, String)> {
-    let mut all = options_of(&[(Kind::GIF, "GIF"), (Kind::SMOOTH_GIF, "GIF, smoother")]);
-    if let Some((_, ending)) = film::video_kind() {
-        all.push((
-            Kind::Video,
-            if ending == "webm" { "Video (WebM)" } else { "Video (MP4)" }.to_string(),
-        ));
+    let mut kinds = options_of(&[(Kind::GIF, "GIF"), (Kind::SMOOTH_GIF, "GIF, smoother")]);
+    if let Some((_, extension)) = film::video_kind() {
+        let name = if extension == "webm" { "Video (WebM)" } else { "Video (MP4)" };
+        kinds.push((Kind::Video, name.to_string()));
     }
-    all
+    kinds
 }
 
 /// Plans or makes one film at a time. A cancelled job is not dropped but ends by itself, so that it
@@ -145,6 +159,7 @@ impl FilmMaker {
         self.current_job.try_get_value() == Some(job)
     }
 
+    /// Runs `work` in the background, and shows its summary or error unless it was cancelled.
     fn run(self, job: u32, work: impl Future<Output = Result<String, FilmError>> + 'static) {
         spawn_local(async move {
             if let Ok(summary) | Err(FilmError::Impossible(summary)) = work.await
@@ -157,11 +172,12 @@ impl FilmMaker {
     }
 
     /// The chosen film, or what is wrong with the typed range.
-    fn order(self) -> Result<Order, String> {
+    fn request(self) -> Result<FilmRequest, String> {
         let choices = self.export.choices.get_untracked();
-        let spans = self.export.page.with_untracked(|state| range::spans(state, &choices.ends));
+        let spans =
+            self.export.page.with_untracked(|state| range::spans(state, &choices.typed_range));
         let (_, span) = spans.into_iter().nth(choices.span).ok_or_else(String::new)?;
-        Ok(Order {
+        Ok(FilmRequest {
             kind: choices.film_kind,
             span: span?,
             width: choices.film_width,
@@ -171,22 +187,23 @@ impl FilmMaker {
         })
     }
 
+    /// Cancels the running job. After a short delay, plans the chosen film and describes it.
     fn plan_soon(self) {
         let job = self.next_job();
         self.delay.start(DEBOUNCE_MS, move || {
-            let order = self.order();
+            let request = self.request();
             self.run(job, async move {
-                Ok(describe(
-                    &film::plan(self.export.page, order?, &|_| self.is_current(job)).await?,
-                ))
+                let plan =
+                    film::plan(self.export.page, request?, &|_| self.is_current(job)).await?;
+                Ok(describe(&plan))
             });
         });
     }
 
     fn make(self) {
         let job = self.next_job();
-        let order = match self.order() {
-            Ok(order) => order,
+        let request = match self.request() {
+            Ok(request) => request,
             Err(why) => {
                 self.summary.set(why);
                 return;
@@ -194,6 +211,7 @@ impl FilmMaker {
         };
         self.export.say("");
         self.progress.set(Some(0.0));
+        // Updates the progress bar now and then, and returns whether the job may go on.
         let shown_at = Cell::new(0.0);
         let report = move |done| {
             let now = browser::now_ms();
@@ -204,7 +222,7 @@ impl FilmMaker {
             self.is_current(job)
         };
         self.run(job, async move {
-            let plan = film::plan(self.export.page, order, &report).await?;
+            let plan = film::plan(self.export.page, request, &report).await?;
             Ok(save(self.export, &film::make(plan, &report).await?))
         });
     }
@@ -212,11 +230,11 @@ impl FilmMaker {
 
 /// Saves a film, and returns its summary.
 fn save(export: Export, film: &Film) -> String {
-    let name = export.file_name(&format!(".{}", film.ending));
+    let name = export.file_name(&format!(".{}", film.extension));
     export.say(&download_status(&name, browser::save_file(&name, &film.blob)));
     let size = film.blob.size() as u64;
     let warning =
-        if film.ending == "gif" { gif_warning(film.pictures, size) } else { String::new() };
+        if film.extension == "gif" { gif_warning(film.pictures, size) } else { String::new() };
     format!("{} pictures, {}.{warning}", film.pictures, bytes(size))
 }
 
@@ -224,7 +242,7 @@ fn describe(plan: &Plan) -> String {
     let seconds = decimal::fixed(plan.length as f64 / SECOND as f64, 1);
     let (width, height) = plan.size;
     let bytes = bytes(plan.bytes as u64);
-    match plan.order.kind {
+    match plan.request.kind {
         Kind::Video => {
             format!(
                 "{seconds} seconds, {width} × {height}, at most {bytes}. Recording takes as long \

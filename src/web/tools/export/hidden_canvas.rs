@@ -51,10 +51,11 @@ impl HiddenCanvas {
     /// The picture as a PNG file. `None`: the browser is out of memory.
     pub async fn png(&self) -> Option<Blob> {
         let canvas = self.canvas.clone();
+        // `toBlob` takes a callback, which is wrapped in a promise here.
         let made = Promise::new(&mut |resolve, _| {
-            let given = resolve.clone();
+            let resolve_with_blob = resolve.clone();
             let done = Closure::once_into_js(move |blob: JsValue| {
-                let _ = given.call1(&JsValue::NULL, &blob);
+                let _ = resolve_with_blob.call1(&JsValue::NULL, &blob);
             });
             if canvas.to_blob(done.unchecked_ref()).is_err() {
                 let _ = resolve.call1(&JsValue::NULL, &JsValue::NULL);

@@ -29,12 +29,13 @@ pub enum Tab {
     Picture,
     Film,
     Readouts,
-    Code,
+    QrCode,
 }
 
 /// A future that resolves to an export's status message.
 type ResultText = Pin<Box<dyn Future<Output = String>>>;
 
+/// The entry points of the lazily loaded WebAssembly module.
 struct ExportModule {
     panel: fn(Option<Tab>) -> AnyView,
     save_moment: fn(PageContext, String) -> ResultText,
@@ -67,7 +68,10 @@ pub async fn poster_pictures(page: PageContext) -> JsValue {
 pub fn ExportPanel(#[prop(optional)] first_tab: Option<Tab>) -> impl IntoView {
     view! {
         <div class="away">
-            <Lazy load=export_module children=move |module: ExportModule| (module.panel)(first_tab) />
+            <Lazy
+                load=export_module
+                children=move |module: ExportModule| (module.panel)(first_tab)
+            />
         </div>
     }
 }

@@ -16,7 +16,7 @@ pub async fn save_moment(page: PageContext, name: String) -> String {
     download_status(&name, blob.is_some_and(|blob| browser::save_file(&name, &blob)))
 }
 
-/// Without a width and height, the picture is as on the page.
+/// Lays out the current frame at a `(width, height)`, or else at its size on the page.
 pub fn draw(page: PageContext, size: Option<(u32, u32)>, caption: Vec<String>) -> Option<Sheet> {
     let (width_on_page, room) = page.pictures().size();
     let (width, height) = size.unzip();
@@ -37,6 +37,7 @@ pub fn draw(page: PageContext, size: Option<(u32, u32)>, caption: Vec<String>) -
     sheet
 }
 
+/// The same picture with twice as many pixels in each direction.
 pub fn doubled(sheet: Sheet) -> Sheet {
     Sheet { width: sheet.width * 2, height: sheet.height * 2, scale: sheet.scale * 2.0, ..sheet }
 }

@@ -14,7 +14,7 @@ const TABS: [(Tab, &str); 4] = [
     (Tab::Picture, "Picture"),
     (Tab::Film, "Film"),
     (Tab::Readouts, "Readouts"),
-    (Tab::Code, "QR code"),
+    (Tab::QrCode, "QR code"),
 ];
 
 #[component]
@@ -24,19 +24,22 @@ pub fn Panel(first_tab: Option<Tab>) -> impl IntoView {
     provide_context(export);
     let open_tab = RwSignal::new(first_tab);
     let is_playable = page.with_untracked(|state| state.run().is_playable());
-    let buttons = TABS.into_iter().filter(|(tab, _)| is_playable || *tab != Tab::Film).map(|(tab, name)| {
+    let tabs = TABS.into_iter().filter(|(tab, _)| is_playable || *tab != Tab::Film);
+
+    let buttons = tabs.map(|(tab, name)| {
         let is_open = move || open_tab.get() == Some(tab);
+        let is_pressed = move || is_open().to_string();
         let toggle = move |_| {
             open_tab.set(if is_open() { None } else { Some(tab) });
             export.say("");
         };
-        view! { <button type="button" aria-pressed=move || is_open().to_string() on:click=toggle>{name}</button> }
+        view! { <button type="button" aria-pressed=is_pressed on:click=toggle>{name}</button> }
     });
     let content = move |tab| match tab {
         Some(Tab::Picture) => view! { <PictureTab /> }.into_any(),
         Some(Tab::Film) => view! { <FilmTab /> }.into_any(),
         Some(Tab::Readouts) => view! { <ReadoutsTab /> }.into_any(),
-        Some(Tab::Code) => view! { <QrCode address=export.address() /> }.into_any(),
+        Some(Tab::QrCode) => view! { <QrCode address=export.address() /> }.into_any(),
         None => ().into_any(),
     };
     view! {

@@ -26,7 +26,11 @@ pub fn PictureTab() -> impl IntoView {
     let export = use_export();
     view! {
         <div class="fields">
-            <ListField label="Size" options=options_of(&SIZES) field=|choices| &mut choices.picture_size />
+            <ListField
+                label="Size"
+                options=options_of(&SIZES)
+                field=|choices| &mut choices.picture_size
+            />
             <ColoursField />
             <Show when=move || export.choices.get().picture_size == PictureSize::Typed>
                 <PixelsField label="Width" field=|choices| &mut choices.typed_width />
@@ -34,11 +38,16 @@ pub fn PictureTab() -> impl IntoView {
             </Show>
         </div>
         <div class="fields">
-            <Checkbox label="Question, moment and link below the picture" field=|choices| &mut choices.has_caption />
+            <Checkbox
+                label="Question, moment and link below the picture"
+                field=|choices| &mut choices.has_caption
+            />
             <Checkbox label="PNG twice as sharp" field=|choices| &mut choices.is_twice_as_sharp />
         </div>
         <div class="row">
-            <button type="button" class="primary" on:click=move |_| save_png(export)>"Save PNG"</button>
+            <button type="button" class="primary" on:click=move |_| save_png(export)>
+                "Save PNG"
+            </button>
             <button type="button" on:click=move |_| save_svg(export)>"Save SVG"</button>
             <button type="button" on:click=move |_| copy_png(export)>"Copy the picture"</button>
         </div>
@@ -56,16 +65,20 @@ fn PixelsField(label: &'static str, field: Field<u32>) -> impl IntoView {
     view! {
         <label class="short">
             <span>{label}</span>
-            <input class="text" inputmode="numeric" aria-label=label prop:value=value on:change=change />
+            <input
+                class="text"
+                inputmode="numeric"
+                aria-label=label
+                prop:value=value
+                on:change=change
+            />
         </label>
     }
 }
 
 fn parse_pixels(text: &str) -> Option<u32> {
-    let number = quantity::integer(
-        text.trim().trim_end_matches("px").trim_end(),
-        quantity::Separators::Typed,
-    )?;
+    let digits = text.trim().trim_end_matches("px").trim_end();
+    let number = quantity::integer(digits, quantity::Separators::Typed)?;
     u32::try_from(number).ok().filter(|pixels| (LEAST..=MOST).contains(pixels))
 }
 
@@ -121,13 +134,14 @@ fn save_png(export: Export) {
     let name = export.file_name(".png");
     // The file is saved even if the dialog closes meanwhile.
     spawn_local(async move {
-        export.say(&match moment::png(&sheet, choices.theme).await {
+        let status = match moment::png(&sheet, choices.theme).await {
             Some(blob) => download_status(&name, browser::save_file(&name, &blob)),
             None => format!(
                 "The browser has no room for a picture of {} × {} pixels. Choose a smaller size, \
                  or save an SVG.",
                 sheet.width, sheet.height
             ),
-        });
+        };
+        export.say(&status);
     });
 }

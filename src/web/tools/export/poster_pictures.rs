@@ -9,14 +9,17 @@ use wasm_bindgen::JsValue;
 
 /// An array with the SVG of each picture as it was last painted, in the order of the page.
 pub fn pictures(page: PageContext) -> JsValue {
-    let panes = [PaneKind::Stage, PaneKind::Diagram]
-        .map(|kind| Side::BOTH.map(|side| page.pane(side, kind)));
-    let scenes =
-        panes.as_flattened().iter().filter_map(|pane| pane.with_scene(|_, scene| scene.clone()));
-    Array::from_iter(
-        scenes.filter(|scene| scene.width > 0.0).map(|scene| JsValue::from(svg(scene))),
-    )
-    .into()
+    let pictures = Array::new();
+    for kind in [PaneKind::Stage, PaneKind::Diagram] {
+        for side in Side::BOTH {
+            if let Some(scene) = page.pane(side, kind).with_scene(|_, scene| scene.clone())
+                && scene.width > 0.0
+            {
+                pictures.push(&svg(scene).into());
+            }
+        }
+    }
+    pictures.into()
 }
 
 fn svg(scene: Scene) -> String {

@@ -8,7 +8,7 @@ use sim::time;
 
 /// The default start and end time of a film: the current lesson step's range, or else the whole
 /// run.
-pub fn usual(state: &PageState) -> [String; 2] {
+pub fn default_range(state: &PageState) -> [String; 2] {
     let end = state.runs.end();
     let range_of = |step: &Step| [step.link().at.unwrap_or(0).min(end), step.end().min(end)];
     let range =
@@ -17,32 +17,34 @@ pub fn usual(state: &PageState) -> [String; 2] {
 }
 
 /// The ranges that the user can export, each with its label. The last is the custom range typed
-/// into `ends`.
-pub fn spans(state: &PageState, ends: &[String; 2]) -> Vec<(String, Result<Span, String>)> {
+/// into `typed_range`.
+pub fn spans(state: &PageState, typed_range: &[String; 2]) -> Vec<(String, Result<Span, String>)> {
     let now = state.runs.now();
     let end = state.runs.end();
     let pace = state.pace();
     let at = |moment| time::label(moment, pace);
-    let mut all = Vec::new();
+    let mut spans = Vec::new();
     if let Some((Place { lesson, .. }, step)) = state.lesson.place.zip(state.lesson.step()) {
-        all.push(("This step".to_string(), Span::Step(step)));
-        all.push((
+        spans.push(("This step".to_string(), Span::Step(step)));
+        spans.push((
             format!("The whole lesson, {} steps", lesson.reading_order().len()),
             Span::Lesson(lesson),
         ));
     }
     if now > 0 {
-        all.push((format!("From the start to now, {}", at(now)), Span::Run(0, now)));
+        spans.push((format!("From the start to now, {}", at(now)), Span::Run(0, now)));
     }
+    // `pace` is the simulated time of one second of playback, so this is ten seconds later.
     let later = now.saturating_add(10 * pace).min(end);
     if later > now {
-        all.push((format!("From now to {}", at(later)), Span::Run(now, later)));
+        spans.push((format!("From now to {}", at(later)), Span::Run(now, later)));
     }
     if now > 0 || later < end {
-        all.push((format!("The whole run, {}", at(end)), Span::Run(0, end)));
+        spans.push((format!("The whole run, {}", at(end)), Span::Run(0, end)));
     }
-    let mut all: Vec<_> = all.into_iter().map(|(label, span)| (label, Ok(span))).collect();
-    let range = typed(&ends[0], &ends[1], end, pace);
-    all.push(("From … to …".to_string(), range.map(|(from, to)| Span::Run(from, to))));
-    all
+    // Only the typed range can be invalid.
+    let mut spans: Vec<_> = spans.into_iter().map(|(label, span)| (label, Ok(span))).collect();
+    let range = typed(&typed_range[0], &typed_range[1], end, pace);
+    spans.push(("From … to …".to_string(), range.map(|(from, to)| Span::Run(from, to))));
+    spans
 }

@@ -10,16 +10,12 @@ use explainer::Table;
 use explainer::csv::Dialect;
 use leptos::prelude::*;
 
+/// Calls `read` with the title and the player of each of the page's runs.
 fn with_runs<T: Default>(read: fn(&Runs) -> T) -> T {
     use_page().with_untracked(|state| {
-        read(
-            &state
-                .run_titles()
-                .iter()
-                .map(String::as_str)
-                .zip(state.runs.iter())
-                .collect::<Vec<_>>(),
-        )
+        let titles = state.run_titles();
+        let runs: Vec<_> = titles.iter().map(String::as_str).zip(state.runs.iter()).collect();
+        read(&runs)
     })
 }
 
@@ -64,7 +60,9 @@ fn RunTables() -> impl IntoView {
         (!table.rows.is_empty()).then(|| view! { <CsvButton label suffix table /> })
     };
     view! {
-        <p class="soft">"CSV files with the values at this moment, for a spreadsheet or a program."</p>
+        <p class="soft">
+            "CSV files with the values at this moment, for a spreadsheet or a program."
+        </p>
         <DialectField />
         <div class="row">
             {button("Readouts and checks", "-figures.csv", tables::readouts)}
@@ -78,7 +76,10 @@ fn RunTables() -> impl IntoView {
 fn DialectField() -> impl IntoView {
     view! {
         <div class="fields">
-            <Checkbox label="CSV with semicolons and decimal commas" field=|choices| &mut choices.has_semicolons />
+            <Checkbox
+                label="CSV with semicolons and decimal commas"
+                field=|choices| &mut choices.has_semicolons
+            />
         </div>
     }
 }

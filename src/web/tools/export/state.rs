@@ -1,4 +1,4 @@
-//! What the tabs of the export panel share.
+//! The state that the tabs of the export panel share: the user's choices and the status line.
 
 use super::film::Kind;
 use super::range;
@@ -29,7 +29,7 @@ pub struct Choices {
     /// An index in `range::spans`.
     pub span: usize,
     /// The film's start and end time, as the user typed them.
-    pub ends: [String; 2],
+    pub typed_range: [String; 2],
     pub film_width: u32,
     pub film_kind: Kind,
     pub speed_percent: u64,
@@ -60,7 +60,7 @@ impl Export {
             typed_height: 630,
             is_twice_as_sharp: false,
             span: 0,
-            ends: page.with_untracked(range::usual),
+            typed_range: page.with_untracked(range::default_range),
             film_width: 640,
             film_kind: Kind::GIF,
             speed_percent: 100,
@@ -78,6 +78,7 @@ impl Export {
         self.say("");
     }
 
+    /// Shows a message in the status line.
     pub fn say(self, message: &str) {
         self.status.set(message.into());
     }

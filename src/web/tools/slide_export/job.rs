@@ -1,4 +1,8 @@
-//! Makes one file of slides while the page stays usable.
+//! Exports a lesson's slides in one format, in time slices so that the page stays usable.
+//!
+//! A `Deck` divides the lesson into parts, which the user sees counted as slides. Each part gives
+//! one or more pages. For a PDF these are printed by the browser; for PowerPoint their pictures are
+//! painted and packed into a file.
 
 use super::{Format, PRINTED_SLIDES, Progress, Source, painting, remove_printed_slides, students};
 use crate::export::deck::animation::Visual;
@@ -14,6 +18,7 @@ use explainer::words::count;
 use explainer::{Entry, Lesson};
 use leptos::prelude::document;
 
+/// Why an export has ended early.
 pub enum Stop {
     Cancelled,
     /// With the message for the user.
@@ -28,9 +33,10 @@ impl From<String> for Stop {
 
 pub struct Job {
     progress: Progress,
+    /// The job is cancelled once `progress.current` differs from this.
     number: u32,
     slice: TimeSlice,
-    /// The index of the slide in work.
+    /// The index of the slide that is being drawn.
     slide: usize,
     slides: usize,
 }
@@ -74,6 +80,7 @@ async fn export(job: &mut Job, source: Source, format: Format) -> Result<String,
     }
 }
 
+/// The lesson, and the topics whose simulations its steps run.
 async fn load(source: Source) -> Result<(&'static Lesson, Vec<&'static Entry>), Stop> {
     let loaded = match source {
         Source::Lesson(lesson) => entries_of(lesson).await.map(|entries| (lesson, entries)),
@@ -92,14 +99,14 @@ async fn load(source: Source) -> Result<(&'static Lesson, Vec<&'static Entry>), 
 
 async fn entries_of(lesson: &Lesson) -> Result<Vec<&'static Entry>, Failure> {
     let mut entries = Vec::new();
-    for card in
-        topics::CARDS.iter().filter(|card| lesson.steps.iter().any(|step| step.topic == card.slug))
-    {
+    let is_used = |slug| lesson.steps.iter().any(|step| step.topic == slug);
+    for card in topics::CARDS.iter().filter(|card| is_used(card.slug)) {
         entries.push(card.load_whole().await.map_err(|_| Failure::Missing)?);
     }
     Ok(entries)
 }
 
+/// The pages of one part, once its charts are computed. `earlier` is the number of pages before it.
 async fn pages_of(
     job: &Job,
     deck: &Deck<'_>,
@@ -119,17 +126,17 @@ async fn pages_of(
 
 /// Adds the pages to the document, where only printing shows them.
 async fn print_pdf(job: &mut Job, deck: &Deck<'_>) -> Result<String, Stop> {
-    let mut all = div(PRINTED_SLIDES);
+    let mut html = div(PRINTED_SLIDES);
     let mut pages = 0;
     for (index, part) in deck.parts().into_iter().enumerate() {
         job.slide = index;
         for page in pages_of(job, deck, part, pages).await? {
-            all = all.child(print::page(&page));
+            html = html.child(print::page(&page));
             pages += 1;
         }
     }
     job.pause(1.0).await?;
-    let holder = markup::parse(&all.written());
+    let holder = markup::parse(&html.written());
     holder.set_attr("lang", Some(deck.lesson.language).filter(|language| !language.is_empty()));
     remove_printed_slides();
     if let Some((body, holder)) = document().body().zip(holder.element()) {

@@ -15,6 +15,7 @@ use sim::decimal;
 use std::pin::Pin;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
+/// The class of the element that holds the pages for printing as PDF.
 const PRINTED_SLIDES: &str = "printed-slides";
 const FOR_STUDENTS: &str = "One HTML file that plays the slides offline, without your notes";
 
@@ -35,7 +36,7 @@ enum Format {
 struct Progress {
     /// From 0 to 1, while an export runs.
     done: State<Option<f64>>,
-    /// The number of the export that may go on.
+    /// The number of the export that may go on. Incrementing it cancels a running export.
     current: State<u32>,
     message: State<String>,
 }
@@ -56,7 +57,7 @@ fn slide_export_module() -> Result<Export, SplitLoaderError> {
     Ok(|source, format, progress| Box::pin(job::run(source, format, progress)))
 }
 
-/// An export ends when this is removed.
+/// A button for each format, and a progress bar. Removing this component cancels a running export.
 #[component]
 pub fn SlideDownloads(source: impl Fn() -> Source + 'static) -> impl IntoView {
     let progress = Progress {
@@ -78,19 +79,23 @@ pub fn SlideDownloads(source: impl Fn() -> Source + 'static) -> impl IntoView {
         progress.message.set("Preparing the slides…".into());
         // The progress appears below the buttons, which may be at the lower edge of a dialog.
         timer.start(0, move || {
-            root.get_untracked().iter().for_each(|root| browser::scroll_to_show(root))
+            if let Some(root) = root.get_untracked() {
+                browser::scroll_to_show(&root);
+            }
         });
         tasks.spawn(async move {
             match slide_export_module().await {
                 Ok(export) if progress.current.get_untracked() == number => {
                     export(source, format, progress).await
                 }
+                // The user has cancelled while the code was loading.
                 Ok(_) => {}
                 Err(_) => progress.end(hosting::recover().await),
             }
         });
     };
-    // Not on `afterprint`: on a phone, that can come before the browser has read the pages.
+    // The printed pages are removed at the user's next input. `afterprint` would be too early: on a
+    // phone, it can come before the browser has read the pages.
     listen(&window(), ev::pointerdown, |_| remove_printed_slides());
     listen(&window(), ev::keydown, |_| remove_printed_slides());
     on_cleanup(remove_printed_slides);
@@ -99,17 +104,36 @@ pub fn SlideDownloads(source: impl Fn() -> Source + 'static) -> impl IntoView {
     view! {
         <div class="slide-downloads" lang="en" node_ref=root>
             <div class="row">
-                <button type="button" title=FOR_STUDENTS aria-disabled=busy on:click=move |_| start(Format::ForStudents)>
+                <button
+                    type="button"
+                    title=FOR_STUDENTS
+                    aria-disabled=busy
+                    on:click=move |_| start(Format::ForStudents)
+                >
                     "Download for students"
                 </button>
-                <button type="button" aria-disabled=busy on:click=move |_| start(Format::Pdf)>"Slides as PDF"</button>
-                <button type="button" aria-disabled=busy on:click=move |_| start(Format::PowerPoint)>
+                <button type="button" aria-disabled=busy on:click=move |_| start(Format::Pdf)>
+                    "Slides as PDF"
+                </button>
+                <button
+                    type="button"
+                    aria-disabled=busy
+                    on:click=move |_| start(Format::PowerPoint)
+                >
                     "Slides for PowerPoint"
                 </button>
             </div>
             <div class="row" hidden=move || !is_running()>
-                <progress max="1" aria-label="The slides" value=move || decimal::fixed(progress.done.get().unwrap_or(0.0), 3) />
-                <button type="button" data-cancel="" on:click=move |_| progress.end("Cancelled. Nothing was saved.")>
+                <progress
+                    max="1"
+                    aria-label="The slides"
+                    value=move || decimal::fixed(progress.done.get().unwrap_or(0.0), 3)
+                />
+                <button
+                    type="button"
+                    data-cancel=""
+                    on:click=move |_| progress.end("Cancelled. Nothing was saved.")
+                >
                     "Cancel"
                 </button>
             </div>

@@ -27,8 +27,9 @@ struct Painter {
 impl Painter {
     fn new(area: Area, still: &Scene) -> Result<Painter, String> {
         let scale = SCALE * area.width / still.width;
-        let [width, height] =
-            [area.width, area.height].map(|length| (length * SCALE).ceil().max(1.0) as u32);
+        let to_pixels = |length: f32| (length * SCALE).ceil().max(1.0) as u32;
+        let width = to_pixels(area.width);
+        let height = to_pixels(area.height);
         Ok(Painter {
             canvas: HiddenCanvas::new(width, height).ok_or(NO_ROOM)?,
             width,
@@ -63,6 +64,7 @@ async fn gif(
     painter: &Painter,
     job: &Job,
 ) -> Result<Vec<u8>, Stop> {
+    // The palette is chosen from the colours of the still picture and of a few sample frames.
     let mut counts = Counts::default();
     counts.add(still);
     for second in animation::sample_seconds(film.seconds()) {
@@ -72,7 +74,8 @@ async fn gif(
     let palette = Palette::of(&counts, &Token::ALL.map(|token| Theme::Light.rgb(token)));
     let mut gif = Gif::new(painter.width as u16, painter.height as u16, palette)?;
     let frames = animation::frames(film.seconds());
-    // A picture is painted once it is known how long it stays.
+    // Equal consecutive frames are merged. So a scene waits here, with how long it is held, until a
+    // different one follows.
     let mut waiting: Option<(Scene, u16)> = None;
     for (index, &Frame { second, hold }) in frames.iter().enumerate() {
         job.pause(index as f64 / frames.len() as f64).await?;
@@ -86,5 +89,6 @@ async fn gif(
     if let Some((last, held)) = waiting {
         gif.add(&painter.pixels(last)?, held)?;
     }
-    Ok(gif.finish()?.0)
+    let (bytes, _frame_count) = gif.finish()?;
+    Ok(bytes)
 }

@@ -20,7 +20,7 @@ pub fn Grid() -> impl IntoView {
     let desk = use_desk();
     let reorder = Reorder::start(desk);
     let count = Memo::new(move |_| desk.with(|writing| writing.steps().len().min(MOST_SHOWN)));
-    let has_no_order = move || count.get() < 2;
+    let has_nothing_to_move = move || count.get() < 2;
     view! {
         <div class="lecture-slides" hidden=move || desk.with(|writing| writing.draft().is_err())>
             <ol class="bare" aria-label="Slides">
@@ -29,12 +29,13 @@ pub fn Grid() -> impl IntoView {
                 </For>
                 <AddSlides />
             </ol>
-            <p class="soft" id="how-to-move" hidden=has_no_order>{HOW_TO_MOVE}</p>
+            <p class="soft" id="how-to-move" hidden=has_nothing_to_move>{HOW_TO_MOVE}</p>
         </div>
     }
 }
 
-/// A place in the grid. Slides move through the places, which stay.
+/// The thumbnail at one position of the grid. When slides are reordered, the cells stay and show
+/// other slides.
 #[component]
 fn Cell(index: usize, reorder: Reorder) -> impl IntoView {
     let desk = use_desk();
@@ -77,9 +78,15 @@ fn AddSlides() -> impl IntoView {
     let is_picking = State::new(false);
     view! {
         <li class="add-slides">
-            <button type="button" on:click=move |_| _ = is_picking.set(true)>"+ A step from any topic"</button>
-            <button type="button" on:click=move |_| add_slide(desk, Writing::add_text_slide)>"+ A text slide"</button>
-            <button type="button" on:click=move |_| add_slide(desk, Writing::add_title_slide)>"+ A title slide"</button>
+            <button type="button" on:click=move |_| _ = is_picking.set(true)>
+                "+ A step from any topic"
+            </button>
+            <button type="button" on:click=move |_| add_slide(desk, Writing::add_text_slide)>
+                "+ A text slide"
+            </button>
+            <button type="button" on:click=move |_| add_slide(desk, Writing::add_title_slide)>
+                "+ A title slide"
+            </button>
             <Show when=move || is_picking.get()>
                 <Picker on_close=move || _ = is_picking.set(false) />
             </Show>

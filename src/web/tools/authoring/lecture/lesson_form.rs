@@ -10,6 +10,7 @@ use leptos::prelude::*;
 #[component]
 pub fn LessonForm(draft: Draft) -> impl IntoView {
     let desk = use_desk();
+    // Makes the input handler of a field. Typing under one `name` is undone as a whole.
     let setter = |name, set: fn(&mut Draft, String)| {
         Callback::new(move |text| {
             desk.update(|writing| writing.edit(Some(name), |draft| set(draft, text)))
@@ -28,16 +29,30 @@ pub fn LessonForm(draft: Draft) -> impl IntoView {
             <TextField label="Your name" value=draft.author on_input=set_author />
             <details>
                 <summary>"Opening and recap"</summary>
-                <TextArea label="Opening: the problem, in everyday words" value=draft.opening on_input=set_opening />
+                <TextArea
+                    label="Opening: the problem, in everyday words"
+                    value=draft.opening
+                    on_input=set_opening
+                />
                 <TextArea label=RECAP value=draft.recap on_input=set_recap />
                 <TextArea label=IN_PRACTICE value=draft.in_practice on_input=set_practice />
             </details>
             <details>
                 <summary>"In another language"</summary>
                 <LanguageField value=draft.language on_input=set_language />
-                <TextField label=heading_for(RECAP) value=draft.recap_title on_input=set_recap_title />
-                <TextField label=heading_for(IN_PRACTICE) value=draft.in_practice_title on_input=set_practice_title />
-                <p class="soft">"For a value without its English unit, write {lost:number} in place of {lost}."</p>
+                <TextField
+                    label=heading_for(RECAP)
+                    value=draft.recap_title
+                    on_input=set_recap_title
+                />
+                <TextField
+                    label=heading_for(IN_PRACTICE)
+                    value=draft.in_practice_title
+                    on_input=set_practice_title
+                />
+                <p class="soft">
+                    "For a value without its English unit, write {lost:number} in place of {lost}."
+                </p>
             </details>
         </div>
     }
@@ -56,7 +71,10 @@ fn LanguageField(value: String, on_input: Callback<String>) -> impl IntoView {
             <TextField label="Language code, such as de or pt-BR" value on_input />
             <div class="soft" role="status">
                 <Show when=move || is_wrong.get()>
-                    <p>"This is no language code, so it is not saved. Write de for German, or zh for Chinese."</p>
+                    <p>
+                        "This is no language code, so it is not saved. Write de for German, or zh \
+                         for Chinese."
+                    </p>
                 </Show>
             </div>
         </div>

@@ -35,11 +35,13 @@ fn rows(desk: Desk) -> Vec<Row> {
         let row = |(id, Lecture { saved_at, text }): (LectureId, Lecture)| {
             let writing = Writing::new(text);
             let has_mistake = writing.draft().is_err();
-            let mut facts = vec![if has_mistake {
+            let size_or_mistake = if has_mistake {
                 "has a mistake".into()
             } else {
                 count(writing.steps().len(), "slide")
-            }];
+            };
+
+            let mut facts = vec![size_or_mistake];
             if saved_at > 0 {
                 facts.push(date_of(saved_at));
             }
@@ -64,7 +66,7 @@ fn date_of(milliseconds: u64) -> String {
     js_sys::Date::new(&(milliseconds as f64).into()).to_locale_string("en-GB", &style).into()
 }
 
-/// Opens and closes with `Desk::is_listing`.
+/// The dialog, which `Desk::set_listing` opens and closes.
 #[component]
 pub fn LibraryDialog() -> impl IntoView {
     let desk = use_desk();
@@ -107,10 +109,17 @@ fn LectureList() -> impl IntoView {
     view! {
         <div class="library">
             <div class="row">
-                <button type="button" class="primary" on:click=move |_| commands::edit(desk, String::new(), 0)>
+                <button
+                    type="button"
+                    class="primary"
+                    on:click=move |_| commands::edit(desk, String::new(), 0)
+                >
                     "New lecture"
                 </button>
-                <button type="button" on:click=move |_| commands::edit(desk, READY_LECTURE.into(), 0)>
+                <button
+                    type="button"
+                    on:click=move |_| commands::edit(desk, READY_LECTURE.into(), 0)
+                >
                     "Start from the ready lecture"
                 </button>
             </div>
@@ -118,10 +127,19 @@ fn LectureList() -> impl IntoView {
             <ul class="bare library-list" aria-label=TITLE>
                 <Remount on=rows children=list />
             </ul>
-            <p class="soft" hidden=move || !rows.with(Vec::is_empty)>"This browser has no lectures yet."</p>
+            <p class="soft" hidden=move || !rows.with(Vec::is_empty)>
+                "This browser has no lectures yet."
+            </p>
             <div class="library-status">
-                <p role="status" prop:textContent=move || desk.listing_status().unwrap_or_default() />
-                <button type="button" hidden=move || !desk.with_library(|library| library.can_undo()) on:click=undo>
+                <p
+                    role="status"
+                    prop:textContent=move || desk.listing_status().unwrap_or_default()
+                />
+                <button
+                    type="button"
+                    hidden=move || !desk.with_library(|library| library.can_undo())
+                    on:click=undo
+                >
                     "Undo"
                 </button>
             </div>
@@ -147,7 +165,8 @@ fn LectureRow(row: Row) -> impl IntoView {
     let short_title = link::shorten(&title);
     let label = |verb: &str| format!("{verb} “{short_title}”");
 
-    // The second half of a double click would hit the lecture that has moved into this row.
+    // `detail` counts clicks. The second half of a double click is ignored, because it would hit
+    // the lecture that has moved into this row.
     let duplicated = label("Duplicated") + ".";
     let duplicate = move |event: ev::MouseEvent| {
         if event.detail() <= 1 {
@@ -170,14 +189,26 @@ fn LectureRow(row: Row) -> impl IntoView {
                     <RenameForm id title=old_title.clone() is_renaming />
                 </Show>
             </div>
-            <button type="button" class="open" aria-current=is_open.then_some("true") on:click=move |_| desk.open(id)>
+            <button
+                type="button"
+                class="open"
+                aria-current=is_open.then_some("true")
+                on:click=move |_| desk.open(id)
+            >
                 <b>{title}</b>
                 <small>{about}</small>
             </button>
-            <button type="button" aria-label=label("Rename") disabled=has_mistake on:click=move |_| _ = is_renaming.set(true)>
+            <button
+                type="button"
+                aria-label=label("Rename")
+                disabled=has_mistake
+                on:click=move |_| _ = is_renaming.set(true)
+            >
                 "Rename"
             </button>
-            <button type="button" aria-label=label("Duplicate") on:click=duplicate>"Duplicate"</button>
+            <button type="button" aria-label=label("Duplicate") on:click=duplicate>
+                "Duplicate"
+            </button>
             <button type="button" aria-label=label("Delete") on:click=delete>"Delete"</button>
         </li>
     }
@@ -217,7 +248,13 @@ fn RenameForm(id: LectureId, title: String, is_renaming: State<bool>) -> impl In
     };
     view! {
         <form on:submit=rename on:keydown=cancel_by_key>
-            <input class="text" aria-label="The lecture’s new title" autocomplete="off" prop:value=title node_ref=field />
+            <input
+                class="text"
+                aria-label="The lecture’s new title"
+                autocomplete="off"
+                prop:value=title
+                node_ref=field
+            />
             <button type="submit">"Save"</button>
             <button type="button" on:click=move |_| cancel()>"Cancel"</button>
         </form>

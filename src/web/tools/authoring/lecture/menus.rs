@@ -2,7 +2,7 @@
 
 use super::super::checker::Checker;
 use super::super::commands::{self, fragment_of};
-use super::super::desk::use_desk;
+use super::super::desk::{Desk, use_desk};
 use super::super::dropping::save_markdown;
 use crate::learning::speaker_notes::{self, link_for_students};
 use crate::learning::writing::Writing;
@@ -17,6 +17,7 @@ use crate::web::widgets::top_bar::{SearchMenu, close_when_done};
 use leptos::html::Details;
 use leptos::prelude::*;
 
+/// A reference for a `<details>` menu, which makes it close after use.
 fn menu() -> NodeRef<Details> {
     let menu = NodeRef::new();
     close_when_done(menu);
@@ -31,7 +32,12 @@ pub fn TopBar() -> impl IntoView {
             {markup(skip_link(address::FRONT), |_| ())}
             <div class="trail">
                 {markup(logo(), |logo| _ = logo.set_attr("href", Some("#/")))}
-                <button type="button" class="to-library" aria-haspopup="dialog" on:click=move |_| desk.set_listing(Some(String::new()))>
+                <button
+                    type="button"
+                    class="to-library"
+                    aria-haspopup="dialog"
+                    on:click=move |_| desk.set_listing(Some(String::new()))
+                >
                     <span class="topic">"My lectures"</span> <Icon path=CHEVRON />
                 </button>
             </div>
@@ -55,9 +61,24 @@ fn MoreMenu() -> impl IntoView {
         <details class="menu more-menu" node_ref=menu()>
             <summary aria-label="More"><Icon path=DOTS /></summary>
             <div class="menu-list">
-                <button type="button" aria-disabled=disabled_unless(Writing::can_undo) on:click=undo>"Undo"</button>
-                <button type="button" aria-disabled=disabled_unless(Writing::can_redo) on:click=redo>"Redo"</button>
-                <OpenButton label="Step by step, as a student" open=|fragment| go_and(fragment, None) />
+                <button
+                    type="button"
+                    aria-disabled=disabled_unless(Writing::can_undo)
+                    on:click=undo
+                >
+                    "Undo"
+                </button>
+                <button
+                    type="button"
+                    aria-disabled=disabled_unless(Writing::can_redo)
+                    on:click=redo
+                >
+                    "Redo"
+                </button>
+                <OpenButton
+                    label="Step by step, as a student"
+                    open=|fragment| go_and(fragment, None)
+                />
             </div>
         </details>
     }
@@ -80,13 +101,15 @@ pub fn DownloadMenu() -> impl IntoView {
         save_markdown(&title, &untrack(without_notes).unwrap_or_default());
     };
     let print = |fragment: &str| {
-        browser::open_in_new_tab(
-            "handout",
-            &link::write(&link_for_students(link::parse(fragment).0)),
-        )
+        let (link, _complaints) = link::parse(fragment);
+        browser::open_in_new_tab("handout", &link::write(&link_for_students(link)))
     };
     view! {
-        <details class="menu download-menu" hidden=move || desk.with(Writing::is_empty) node_ref=menu()>
+        <details
+            class="menu download-menu"
+            hidden=move || desk.with(Writing::is_empty)
+            node_ref=menu()
+        >
             <summary>"Download" <Icon path=CHEVRON /></summary>
             <div class="menu-list">
                 <div data-keeps-menu="">
@@ -94,7 +117,11 @@ pub fn DownloadMenu() -> impl IntoView {
                 </div>
                 <OpenButton label="Handout, to print" open=print />
                 <button type="button" on:click=save>"The lecture’s file (Markdown)"</button>
-                <button type="button" hidden=move || without_notes().is_none() on:click=save_without_notes>
+                <button
+                    type="button"
+                    hidden=move || without_notes().is_none()
+                    on:click=save_without_notes
+                >
                     "The Markdown without my notes"
                 </button>
             </div>
@@ -102,7 +129,8 @@ pub fn DownloadMenu() -> impl IntoView {
     }
 }
 
-/// Gives the lecture's address to `open`, or leads to its first mistake.
+/// A button that passes the lecture's URL fragment to `open`. If the lecture cannot be shown yet,
+/// it moves the focus to what has to be mended instead.
 #[component]
 pub fn OpenButton(
     label: &'static str,
@@ -118,16 +146,24 @@ pub fn OpenButton(
         if untrack(|| checker.can_be_shown()) {
             notice::dismiss();
             open(&desk.with_untracked(|writing| fragment_of(writing.text(), slide)));
-        } else if desk
-            .with_untracked(|writing| writing.draft().is_ok_and(|draft| draft.steps.is_empty()))
-        {
-            browser::focus(".add-slides button");
-        } else if browser::exists(".to-do button") {
-            browser::focus(".to-do button");
         } else {
-            browser::focus(".lecture-title:enabled, .writing-markdown textarea");
+            focus_first_problem(desk);
         }
     };
     let disabled = move || (!checker.can_be_shown()).then_some("true");
-    view! { <button type="button" class=class aria-disabled=disabled on:click=click>{label}</button> }
+    view! {
+        <button type="button" class=class aria-disabled=disabled on:click=click>{label}</button>
+    }
+}
+
+fn focus_first_problem(desk: Desk) {
+    let has_no_slides =
+        desk.with_untracked(|writing| writing.draft().is_ok_and(|draft| draft.steps.is_empty()));
+    if has_no_slides {
+        browser::focus(".add-slides button");
+    } else if browser::exists(".to-do button") {
+        browser::focus(".to-do button");
+    } else {
+        browser::focus(".lecture-title:enabled, .writing-markdown textarea");
+    }
 }

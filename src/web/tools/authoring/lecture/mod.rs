@@ -10,7 +10,7 @@ mod slide_form;
 mod thumbnail;
 
 use super::checker::{Checker, Wanted};
-use super::desk::{Keeping, use_desk};
+use super::desk::{Retention, use_desk};
 use super::mistakes::{Mistakes, StorageWarning};
 use super::panel::undo_by_key;
 use crate::web::dom::browser;
@@ -40,7 +40,12 @@ pub fn LecturePage() -> impl IntoView {
         <main class="lecture">
             <div class="lecture-head">
                 <div>
-                    <h1 class="heard" tabindex="-1" data-landing="" prop:textContent=move || title.get() />
+                    <h1
+                        class="heard"
+                        tabindex="-1"
+                        data-landing=""
+                        prop:textContent=move || title.get()
+                    />
                     <TitleField />
                     <Summary />
                 </div>
@@ -56,7 +61,7 @@ pub fn LecturePage() -> impl IntoView {
             <div class="lecture-more">
                 <WholeLecture />
                 <Markdown />
-                <p class="soft" prop:textContent=move || where_kept(desk.keeping()) />
+                <p class="soft" prop:textContent=move || storage_note(desk.retention()) />
             </div>
         </main>
         <LibraryDialog />
@@ -70,7 +75,7 @@ fn TitleField() -> impl IntoView {
     effect(move || {
         let title = desk
             .with(|writing| writing.draft().map(|draft| draft.title.clone()).unwrap_or_default());
-        // The file drops the space that the teacher has just typed.
+        // The stored title is trimmed. Writing it back would drop a space that was just typed.
         if let Some(field) = field.get().filter(|field| field.value().trim() != title) {
             field.set_value(&title);
         }
@@ -83,7 +88,9 @@ fn TitleField() -> impl IntoView {
             autocomplete="off"
             disabled=move || desk.with(|writing| writing.draft().is_err())
             node_ref=field
-            on:input=move |event| desk.restructure(|writing| writing.rename(event_target_value(&event)))
+            on:input=move |event| {
+                desk.restructure(|writing| writing.rename(event_target_value(&event)))
+            }
         />
     }
 }
@@ -91,27 +98,32 @@ fn TitleField() -> impl IntoView {
 #[component]
 fn Summary() -> impl IntoView {
     let desk = use_desk();
-    let summary = move || match (desk.with(|writing| writing.steps().len()), desk.keeping()) {
-        (0, _) if desk.with(|writing| writing.draft().is_err()) => {
+    let summary = move || {
+        let slides = desk.with(|writing| writing.steps().len());
+        let has_mistake = desk.with(|writing| writing.draft().is_err());
+        let is_saved = desk.retention() != Retention::ThisTab;
+        if slides > 0 {
+            let storage = if is_saved { "saved in this browser" } else { "not saved" };
+            format!("{} · {storage}", count(slides, "slide"))
+        } else if has_mistake {
             "The slides are back when the Markdown has no mistake.".into()
+        } else {
+            "No slides yet. Add them here, or with “Add to my lecture” in any topic.".into()
         }
-        (0, _) => "No slides yet. Add them here, or with “Add to my lecture” in any topic.".into(),
-        (slides, Keeping::ThisTab) => format!("{} · not saved", count(slides, "slide")),
-        (slides, _) => format!("{} · saved in this browser", count(slides, "slide")),
     };
     view! { <p class="lecture-summary" prop:textContent=summary /> }
 }
 
 /// Says how safe the lectures are.
-fn where_kept(keeping: Keeping) -> &'static str {
-    match keeping {
-        Keeping::ThisTab => "",
-        Keeping::UntilBrowserErases => {
+fn storage_note(retention: Retention) -> &'static str {
+    match retention {
+        Retention::ThisTab => "",
+        Retention::UntilBrowserErases => {
             "Your lectures are only in this browser, which may erase them: Safari after seven days \
              without a visit, a private window when it closes. To keep them, download them all \
              under “My lectures”."
         }
-        Keeping::Persistent => {
+        Retention::Persistent => {
             "Your lectures are only in this browser, which has agreed to keep them, unless this is \
              a private window. For a copy of your own, download them all under “My lectures”."
         }

@@ -1,5 +1,7 @@
-//! The dialog in which a teacher finds our steps, by the site's search or by topic. It stays open
-//! while they add.
+//! The dialog in which a teacher adds steps of the built-in lessons to a lecture, as slides.
+//!
+//! It has a search field and a choice of topics at the top, and below them the matching steps as
+//! thumbnails, grouped by chapter. It stays open while the teacher adds steps.
 
 use super::super::commands::add_slides;
 use super::super::desk::use_desk;
@@ -22,7 +24,7 @@ use leptos::prelude::*;
 
 const TITLE: &str = "Add a step from any topic";
 /// The search begins when the teacher has not typed for this many milliseconds.
-const CALM_MS: u32 = 250;
+const IDLE_MS: u32 = 250;
 
 /// What the dialog lists.
 #[derive(Clone, PartialEq)]
@@ -36,39 +38,40 @@ struct Group {
     title: String,
     /// Whether the steps belong together, so that one press adds them all.
     is_chapter: bool,
-    steps: Vec<Offer>,
+    steps: Vec<Candidate>,
 }
 
-struct Offer {
+/// A step that can be added to the lecture.
+struct Candidate {
     step: DraftStep,
     /// The line under its thumbnail.
     about: &'static str,
 }
 
+/// A group for each lesson of a topic.
 fn chapters_of(entry: &Entry) -> Vec<Group> {
     let outline = Outline::of((entry.lessons)());
-    let group = |lesson: &Lesson| {
-        let offer = |(step, (_, ours)): (DraftStep, (usize, &explainer::Step))| match (
-            &ours.ask, &ours.task,
-        ) {
-            (Some(_), _) => Offer { step, about: "With a question" },
-            (None, Some(_)) => Offer { step, about: "With a task" },
-            (None, None) => Offer { step, about: "" },
+    outline.main.iter().chain(outline.in_short).chain(outline.offered()).map(chapter).collect()
+}
+
+fn chapter(lesson: &Lesson) -> Group {
+    let drafts = authoring::draft_of(lesson).steps;
+    let mut steps = Vec::new();
+    for (step, (_, built_in)) in drafts.into_iter().zip(lesson.reading_order()) {
+        let about = match (&built_in.ask, &built_in.task) {
+            (Some(_), _) => "With a question",
+            (None, Some(_)) => "With a task",
+            (None, None) => "",
         };
-        let steps = authoring::draft_of(lesson)
-            .steps
-            .into_iter()
-            .zip(lesson.reading_order())
-            .map(offer)
-            .collect();
-        Group { title: lesson.title.into(), is_chapter: true, steps }
-    };
-    outline.main.iter().chain(outline.in_short).chain(outline.offered()).map(group).collect()
+        steps.push(Candidate { step, about });
+    }
+    Group { title: lesson.title.into(), is_chapter: true, steps }
 }
 
 /// The steps that answer a query best, and then the chapters of the best topic.
 async fn search_steps(query: &str) -> Result<Vec<Group>, Missing> {
-    let hits = search::load().await?(query).hits;
+    let search = search::load().await?;
+    let hits = search(query).hits;
     let links = hits
         .iter()
         .map(|hit| link::parse(&hit.link()).0)
@@ -82,7 +85,7 @@ async fn search_steps(query: &str) -> Result<Vec<Group>, Missing> {
             let lesson = (entry.lessons)().iter().find(|lesson| lesson.slug == slug)?;
             DraftStep::referring_to(lesson, number.checked_sub(1)?)
         });
-        steps.extend(step.map(|step| Offer { step, about: entry.meta.title }));
+        steps.extend(step.map(|step| Candidate { step, about: entry.meta.title }));
     }
     let mut groups = best_topic.map(chapters_of).unwrap_or_default();
     if !steps.is_empty() {
@@ -106,8 +109,12 @@ pub fn Picker(on_close: impl Fn() + Copy + Send + Sync + 'static) -> impl IntoVi
             browser::focus(".step-picker input");
         }
     });
-    // Closing the dialog itself gives the focus back.
-    let close = move || dialog.get_untracked().iter().for_each(|dialog| dialog.close());
+    // Closing the `<dialog>`, unlike just removing it, returns the focus to where it was.
+    let close = move || {
+        if let Some(dialog) = dialog.get_untracked() {
+            dialog.close();
+        }
+    };
     let closed = move || {
         close();
         on_close();
@@ -121,6 +128,7 @@ pub fn Picker(on_close: impl Fn() + Copy + Send + Sync + 'static) -> impl IntoVi
     }
 }
 
+/// The content of the dialog.
 #[component]
 fn Finder(on_done: impl Fn() + 'static) -> impl IntoView {
     let topic = State::new(HEADLINES[0].figure.topic);
@@ -130,14 +138,21 @@ fn Finder(on_done: impl Fn() + 'static) -> impl IntoView {
     let timer = Timer::new();
     let typed = move |event| {
         let text = event_target_value(&event);
-        timer.start(CALM_MS, move || _ = query.set(text.trim().into()));
+        timer.start(IDLE_MS, move || _ = query.set(text.trim().into()));
     };
+    // Choosing a topic ends the search. The entry “All topics” has an empty slug.
     let choose = move |slug: &'static str| {
         timer.cancel();
-        field.get_untracked().iter().for_each(|field| field.set_value(""));
+        if let Some(field) = field.get_untracked() {
+            field.set_value("");
+        }
         query.set(String::new());
-        topic.set(if slug.is_empty() { topic.get_untracked() } else { slug });
+        if !slug.is_empty() {
+            topic.set(slug);
+        }
     };
+
+    // The slug of the listed topic, which is empty during a search.
     let chosen = move || if query.get().is_empty() { topic.get() } else { "" };
     let listing = Memo::new(move |_| {
         if chosen().is_empty() { Listing::Search(query.get()) } else { Listing::Topic(chosen()) }
@@ -151,15 +166,22 @@ fn Finder(on_done: impl Fn() + 'static) -> impl IntoView {
             </div>
         }
     };
+    // The headline topics have a button each. All others are chosen in a drop-down list.
     let headlines = HEADLINES.iter().filter_map(|headline| topics::find(headline.figure.topic));
     let chip = |card: &'static topics::Card| {
         let is_pressed = move || (chosen() == card.slug).to_string();
-        view! { <button type="button" aria-pressed=is_pressed on:click=move |_| choose(card.slug)>{card.title}</button> }
+        view! {
+            <button type="button" aria-pressed=is_pressed on:click=move |_| choose(card.slug)>
+                {card.title}
+            </button>
+        }
     };
     let mut options = vec![("", format!("All {} topics", topics::CARDS.len()))];
     options.extend(topics::CARDS.iter().map(|card| (card.slug, card.title.to_string())));
-    let in_list =
-        move || if HEADLINES.iter().any(|it| it.figure.topic == chosen()) { "" } else { chosen() };
+    let chosen_in_list = move || {
+        let has_button = HEADLINES.iter().any(|headline| headline.figure.topic == chosen());
+        if has_button { "" } else { chosen() }
+    };
     view! {
         <div class="step-picker">
             <input
@@ -173,7 +195,7 @@ fn Finder(on_done: impl Fn() + 'static) -> impl IntoView {
             />
             <div class="row" role="group" aria-label="Topics">
                 {headlines.map(chip).collect_view()}
-                <DropDown label="Any topic" options chosen=in_list on_choose=choose />
+                <DropDown label="Any topic" options chosen=chosen_in_list on_choose=choose />
             </div>
             <Remount on=listing children=list />
             <div class="picker-foot">
@@ -184,7 +206,7 @@ fn Finder(on_done: impl Fn() + 'static) -> impl IntoView {
     }
 }
 
-/// What came of the latest press, if there was one.
+/// The message about the latest attempt to add or remove steps, if there was one.
 type Outcome = State<Option<Result<String, String>>>;
 
 #[component]
@@ -193,7 +215,13 @@ fn Status(outcome: Outcome) -> impl IntoView {
         Some(Ok(text) | Err(text)) => text,
         None => "Press a step to add it. It comes with its question and its notes.".into(),
     };
-    view! { <p role="status" class:warning=move || matches!(outcome.get(), Some(Err(_))) prop:textContent=text /> }
+    view! {
+        <p
+            role="status"
+            class:warning=move || matches!(outcome.get(), Some(Err(_)))
+            prop:textContent=text
+        />
+    }
 }
 
 #[component]
@@ -201,31 +229,40 @@ fn Groups(groups: Vec<Group>, outcome: Outcome) -> impl IntoView {
     let desk = use_desk();
     let is_empty = groups.is_empty();
     let section = |Group { title, is_chapter, steps }| {
-        let all: Vec<_> = steps.iter().map(|offer: &Offer| offer.step.clone()).collect();
+        let all: Vec<_> =
+            steps.iter().map(|candidate: &Candidate| candidate.step.clone()).collect();
         let label = (is_chapter && all.len() > 1).then(|| format!("Add all {}", all.len()));
         let add_all = move |_| _ = outcome.set(Some(add_slides(desk, all.clone())));
         view! {
             <section>
                 <h3>{title}</h3>
-                {label.map(|label| view! { <button type="button" on:click=add_all>{label}</button> })}
-                <ul class="bare">{steps.into_iter().map(|offer| view! { <OfferedStep offer outcome /> }).collect_view()}</ul>
+                {label.map(|label| view! {
+                    <button type="button" on:click=add_all>{label}</button>
+                })}
+                <ul class="bare">
+                    {steps.into_iter().map(|candidate| view! {
+                        <CandidateStep candidate outcome />
+                    }).collect_view()}
+                </ul>
             </section>
         }
     };
     view! {
-        {is_empty.then(|| view! { <p class="soft">"No step matches. Try other words, or choose a topic."</p> })}
+        {is_empty.then(|| view! {
+            <p class="soft">"No step matches. Try other words, or choose a topic."</p>
+        })}
         {groups.into_iter().map(section).collect_view()}
     }
 }
 
 /// A press adds the step, and a second one takes it out again.
 #[component]
-fn OfferedStep(offer: Offer, outcome: Outcome) -> impl IntoView {
+fn CandidateStep(candidate: Candidate, outcome: Outcome) -> impl IntoView {
     let desk = use_desk();
-    let Offer { step, about } = offer;
+    let Candidate { step, about } = candidate;
     let step = Memo::new(move |_| step.clone());
-    // A slide that the teacher has edited does not count, so that no press here can remove their
-    // words.
+    // Finds the step in the lecture. A slide that the teacher has edited does not match, so that
+    // this button never removes their own text.
     let is_same = move |slide: &DraftStep| {
         step.with(|step| *slide == DraftStep { line: slide.line, ..step.clone() })
     };
@@ -243,7 +280,12 @@ fn OfferedStep(offer: Offer, outcome: Outcome) -> impl IntoView {
         move || index.get().map_or(about.into(), |index| format!("✓ Slide {}", index + 1));
     view! {
         <li>
-            <button type="button" class="picker-step" aria-pressed=move || index.get().is_some().to_string() on:click=toggle>
+            <button
+                type="button"
+                class="picker-step"
+                aria-pressed=move || index.get().is_some().to_string()
+                on:click=toggle
+            >
                 <SlideThumbnail step />
                 <span prop:textContent=caption />
             </button>

@@ -16,9 +16,12 @@ const LEAST_DRAG: i32 = 6;
 const SCROLL_MARGIN: f32 = 48.0;
 const SCROLL_STEP: f64 = 16.0;
 
+/// A press on a thumbnail that has not been released yet.
 #[derive(Clone, Copy, PartialEq)]
 struct Drag {
+    /// The index of the pressed slide.
     from: usize,
+    /// The index at which the slide would land.
     to: usize,
     /// Where on the page the pointer was pressed.
     start: (i32, i32),
@@ -30,7 +33,7 @@ struct Drag {
 pub struct Reorder {
     desk: Desk,
     drag: State<Option<Drag>>,
-    /// The browser may end a drag with a click on the place where it began.
+    /// Whether a drag has just ended. The browser may follow it with a click, which is ignored.
     has_dragged: State<bool>,
 }
 
@@ -57,7 +60,9 @@ impl Reorder {
     }
 
     pub fn click(self, index: usize) {
-        if !self.has_dragged.set(false) {
+        let ends_drag = self.has_dragged.get_untracked();
+        self.has_dragged.set(false);
+        if !ends_drag {
             self.desk.select(index);
             focus_selected();
         }
@@ -65,8 +70,9 @@ impl Reorder {
 
     fn follow(self, event: &ev::PointerEvent) {
         let Some(drag) = self.drag.get_untracked() else { return };
-        let x = event.page_x() - drag.start.0;
-        let y = event.page_y() - drag.start.1;
+        let (start_x, start_y) = drag.start;
+        let x = event.page_x() - start_x;
+        let y = event.page_y() - start_y;
         if drag.offset.is_none() && x.abs().max(y.abs()) < LEAST_DRAG {
             return;
         }
@@ -105,7 +111,7 @@ fn slide_under(event: &ev::PointerEvent) -> Option<usize> {
 }
 
 fn scroll_at_edge(y: f32) {
-    let height = browser::window_size().1;
+    let (_, height) = browser::window_size();
     if y < SCROLL_MARGIN {
         window().scroll_by_with_x_and_y(0.0, -SCROLL_STEP);
     } else if y > height - SCROLL_MARGIN {
@@ -113,7 +119,7 @@ fn scroll_at_edge(y: f32) {
     }
 }
 
-/// How many slides stand in a row.
+/// The number of columns of the grid: how many thumbnails have the same top as the first.
 fn columns() -> usize {
     let cells = bind::body().find_all("[data-slide]");
     let tops: Vec<_> = cells

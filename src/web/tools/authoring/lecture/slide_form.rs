@@ -1,4 +1,4 @@
-//! The fields of the selected slide.
+//! The form beside a lecture's thumbnails, with the fields and buttons of the selected slide.
 
 use super::super::commands::{change_simulation, present};
 use super::super::desk::{NewField, use_desk};
@@ -16,8 +16,8 @@ use explainer::lesson::draft::DraftStep;
 use leptos::html::Textarea;
 use leptos::prelude::*;
 
-/// A slide's usual question needs its run, which is not computed for a slide that the teacher only
-/// passes.
+/// How long a slide must be selected before its default question is filled in. That takes a run of
+/// its simulation, which would be wasted on a slide that the teacher only steps past.
 const SETTLED_MS: u32 = 60;
 
 #[component]
@@ -25,11 +25,11 @@ pub fn SlideForm() -> impl IntoView {
     let desk = use_desk();
     let version = Memo::new(move |_| desk.form_version());
     let form = move |_| {
-        let (index, count) =
-            desk.with_untracked(|writing| (writing.selected, writing.steps().len()));
-        let topic =
-            desk.with_untracked(|writing| Some(topics::find(&writing.steps().get(index)?.topic)));
-        let source = topic?.map(|card| format!(" from {}", card.title));
+        let index = desk.with_untracked(|writing| writing.selected);
+        let count = desk.with_untracked(|writing| writing.steps().len());
+        let topic = desk
+            .with_untracked(|writing| writing.steps().get(index).map(|step| step.topic.clone()))?;
+        let source = topics::find(&topic).map(|card| format!(" from {}", card.title));
         let step = desk.with_untracked(Writing::step);
         let has_run = step.as_ref().is_some_and(DraftStep::has_run);
         let other_layout = match step.as_ref().map(|step| step.kind) {
@@ -47,13 +47,19 @@ pub fn SlideForm() -> impl IntoView {
             {step.map(|step| view! { <Fields step /> })}
             <div class="slide-actions">
                 <OpenButton label="Present from here" open=present slide=index />
-                <button type="button" hidden=other_layout.is_none() on:click=move |_| desk.restructure(Writing::switch_layout)>
+                <button
+                    type="button"
+                    hidden=other_layout.is_none()
+                    on:click=move |_| desk.restructure(Writing::switch_layout)
+                >
                     {other_layout}
                 </button>
                 <button type="button" hidden=!has_run on:click=move |_| change_simulation(desk)>
                     "Change the simulation"
                 </button>
-                <button type="button" on:click=move |_| add_slide(desk, Writing::duplicate_step)>"Duplicate"</button>
+                <button type="button" on:click=move |_| add_slide(desk, Writing::duplicate_step)>
+                    "Duplicate"
+                </button>
                 <button type="button" on:click=move |_| remove_selected(desk)>"Remove"</button>
             </div>
         })
@@ -74,7 +80,11 @@ fn MoveButton(sign: &'static str, label: &'static str, to: Option<usize>) -> imp
         }
     };
     let disabled = to.is_none().then_some("true");
-    view! { <button type="button" aria-label=label title=label aria-disabled=disabled on:click=click>{sign}</button> }
+    view! {
+        <button type="button" aria-label=label title=label aria-disabled=disabled on:click=click>
+            {sign}
+        </button>
+    }
 }
 
 #[component]
@@ -100,8 +110,8 @@ fn Fields(step: DraftStep) -> impl IntoView {
     }
 }
 
-/// The text under the slide's picture. Until the teacher writes their own, it is the step's
-/// question.
+/// The field for the text under the slide's picture. Until the teacher writes their own, it shows
+/// the step's default question.
 #[component]
 fn QuestionField(step: DraftStep) -> impl IntoView {
     let desk = use_desk();

@@ -1,4 +1,5 @@
-//! A slide in small: its title, and its text or its last picture.
+//! The thumbnail of a slide: its title, and either its text or the last picture of its simulation.
+//! Pictures are rendered as SVG when they come into view, and cached.
 
 use super::super::desk::use_desk;
 use crate::previews::with_fewer_dots;
@@ -19,43 +20,40 @@ use std::collections::VecDeque;
 /// Enough for a full lecture and two topics in the picker.
 const MOST_PICTURES: usize = 200;
 
-/// The addresses of the latest pictures, by `picture_key`.
+/// The cache of pictures, newest first: the `picture_key` and the URL of each.
 #[derive(Default)]
 struct Pictures(VecDeque<(u64, String)>);
 
+/// A hash of everything that a slide's picture depends on.
 fn picture_key(step: &DraftStep) -> u64 {
     let run = (&step.topic, &step.reference, &step.state, step.until);
     let solution =
         step.task.as_ref().map(|task| (&task.solution, &step.controls, step.after_action));
-    sim::digest(&(
-        run,
-        solution,
-        &step.parts,
-        &step.charts,
-        step.picture,
-        browser::theme() == Theme::Dark,
-    ))
+    let is_dark = browser::theme() == Theme::Dark;
+    sim::digest(&(run, solution, &step.parts, &step.charts, step.picture, is_dark))
 }
 
 fn known_picture(key: u64) -> Option<String> {
     let pictures = use_visit::<Pictures>();
-    pictures.with_value(|Pictures(all)| {
-        all.iter().find(|(known, _)| *known == key).map(|(_, it)| it.clone())
+    pictures.with_value(|Pictures(cache)| {
+        let (_, address) = cache.iter().find(|(cached_key, _)| *cached_key == key)?;
+        Some(address.clone())
     })
 }
 
-/// `None` if the step's explainer cannot be loaded, or has no such step.
+/// Renders and caches the last picture of a step, and returns its URL. `None` if the step's topic
+/// cannot be loaded, or has no such step.
 async fn draw_picture(step: &DraftStep) -> Option<String> {
     let entry = use_desk().load_topic(&step.topic).await?;
     // The browser gets a turn between two pictures.
     TimeoutFuture::new(0).await;
-    let whole = step.resolved(&[entry]).ok()?.publish(&|_| None);
-    let mut film = Film::of(entry, &whole);
+    let published = step.resolved(&[entry]).ok()?.publish(&|_| None);
+    let mut film = Film::of(entry, &published);
     let scene = with_fewer_dots(film.scene_at(film.seconds()));
     let address = site::svg_address(&draw::svg::svg(&scene, browser::theme(), ""));
-    use_visit::<Pictures>().update_value(|Pictures(all)| {
-        all.push_front((picture_key(step), address.clone()));
-        all.truncate(MOST_PICTURES);
+    use_visit::<Pictures>().update_value(|Pictures(cache)| {
+        cache.push_front((picture_key(step), address.clone()));
+        cache.truncate(MOST_PICTURES);
     });
     Some(address)
 }
@@ -85,6 +83,7 @@ pub fn SlideThumbnail(step: Memo<DraftStep>) -> impl IntoView {
         if is_missing && is_seen.get() {
             tasks.spawn(async move {
                 let drawn = draw_picture(&step.get_untracked()).await;
+                // The step may have changed while its picture was drawn.
                 if key.get_untracked() == wanted {
                     picture.set(drawn);
                 }
@@ -95,10 +94,19 @@ pub fn SlideThumbnail(step: Memo<DraftStep>) -> impl IntoView {
     let text =
         move || step.with(|step| if step.has_run() { String::new() } else { lines_of(&step.text) });
     view! {
-        <span class="slide-thumbnail" data-title-slide=move || step.with(|step| step.kind == StepKind::Title) node_ref=frame>
+        <span
+            class="slide-thumbnail"
+            data-title-slide=move || step.with(|step| step.kind == StepKind::Title)
+            node_ref=frame
+        >
             <b title=title prop:textContent=title />
             <span aria-hidden="true" prop:textContent=text />
-            <img alt="" draggable="false" hidden=move || picture.get().is_none() src=move || picture.get() />
+            <img
+                alt=""
+                draggable="false"
+                hidden=move || picture.get().is_none()
+                src=move || picture.get()
+            />
         </span>
     }
 }

@@ -1,4 +1,5 @@
-//! The chart of a question that the reader sees below the picture.
+//! The section of the figure editor in which the author chooses a chart to show below the picture.
+//! A chart shows how the answer to one of the topic's questions depends on one setting.
 
 use super::inputs::Heading;
 use super::state::use_editor;
@@ -12,7 +13,7 @@ fn offered(state: &PageState) -> Vec<(String, String)> {
     let Some(question) = state.question() else { return Vec::new() };
     let offer = |setting| {
         let scale = Scale::of(question, setting, state.run(), None)
-            .filter(|it| it.has_effect(state.run()))?;
+            .filter(|scale| scale.has_effect(state.run()))?;
         Some((question.chart_name(setting), scale.label))
     };
     question.charted_settings().filter_map(offer).collect()
@@ -22,13 +23,16 @@ fn offered(state: &PageState) -> Vec<(String, String)> {
 pub fn ChartChoice() -> impl IntoView {
     let editor = use_editor();
     let offered = editor.page.with_untracked(offered);
-    // A figure that is edited again may have another chart. It keeps a button that removes it.
-    let all = Memo::new(move |before: Option<&Vec<(String, String)>>| {
-        let mut all = before.unwrap_or(&offered).clone();
-        let other =
-            editor.draft.get().chart.filter(|name| all.iter().all(|(known, _)| known != name));
-        all.extend(other.map(|name| (name.clone(), name)));
-        all
+    // A reopened figure may have a chart that is not offered here. That gets a button too, which
+    // stays after the chart has been switched off.
+    let charts = Memo::new(move |previous: Option<&Vec<(String, String)>>| {
+        let mut charts = previous.unwrap_or(&offered).clone();
+        if let Some(chosen) = editor.draft.get().chart
+            && charts.iter().all(|(name, _)| *name != chosen)
+        {
+            charts.push((chosen.clone(), chosen));
+        }
+        charts
     });
     let button = move |(name, label): (String, String)| {
         let chart = Some(name);
@@ -42,10 +46,10 @@ pub fn ChartChoice() -> impl IntoView {
         view! { <button type="button" aria-pressed=is_chosen on:click=toggle>{label}</button> }
     };
     view! {
-        <section hidden=move || all.with(Vec::is_empty)>
+        <section hidden=move || charts.with(Vec::is_empty)>
             <Heading title="Chart" remark="what one setting does" />
             <div class="editor-parts editor-charts">
-                <For each=move || all.get() key=|it| it.clone() children=button />
+                <For each=move || charts.get() key=|chart| chart.clone() children=button />
             </div>
         </section>
     }

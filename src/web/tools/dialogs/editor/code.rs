@@ -1,4 +1,5 @@
-//! The pane “Code”: the figure's code and weight, and a field that reopens an earlier figure.
+//! The pane “Code” of the editor for embeddable figures: the code to paste into one's own site, the
+//! figure's download size ("weight"), and a field that reopens an earlier figure from its code.
 
 use super::inputs::{Mistake, Row};
 use super::poster::PosterFolderField;
@@ -28,7 +29,7 @@ pub fn CodePane() -> impl IntoView {
     let on_choose = move |uses_card| _ = editor.uses_card.set(uses_card);
     let has_own_lesson = move || {
         editor.form() == Form::Element
-            && editor.embedded_lesson().is_some_and(|it| it.own.is_some())
+            && editor.embedded_lesson().is_some_and(|lesson| lesson.own.is_some())
     };
     let is_busy = move || editor.is_measuring().to_string();
     let has_card = move || editor.form() == Form::Markdown && editor.upload == Upload::Site;
@@ -55,7 +56,16 @@ fn CodeField(
     rows: u32,
     code: impl Fn() -> String + Send + 'static,
 ) -> impl IntoView {
-    view! { <textarea class="mono" aria-label=label rows=rows spellcheck="false" readonly prop:value=code /> }
+    view! {
+        <textarea
+            class="mono"
+            aria-label=label
+            rows=rows
+            spellcheck="false"
+            readonly
+            prop:value=code
+        />
+    }
 }
 
 /// Says how much the figure downloads.
@@ -71,12 +81,16 @@ fn Weight() -> impl IntoView {
         Tasks::new().spawn(async move { _ = sentence.set(weighing.await.unwrap_or_default()) });
     });
     view! {
-        <div class="contents" hidden=move || !editor.form().is_live() || editor.form() == Form::File>
+        <div
+            class="contents"
+            hidden=move || !editor.form().is_live() || editor.form() == Form::File
+        >
             <p class="soft weight" prop:textContent=move || sentence.get() />
         </div>
     }
 }
 
+/// The file that defines the shortcode for the site generator Hugo.
 #[component]
 fn HugoFile() -> impl IntoView {
     let editor = use_editor();
@@ -91,7 +105,9 @@ fn HugoFile() -> impl IntoView {
             <p class="soft">"Save this as layouts/shortcodes/moving-parts.html."</p>
             <CodeField label="The shortcode’s file" rows=3 code />
             <div class="row">
-                <button type="button" on:click=move |_| editor.copy(code())>"Copy the file’s text"</button>
+                <button type="button" on:click=move |_| editor.copy(code())>
+                    "Copy the file’s text"
+                </button>
             </div>
         </section>
     }
@@ -131,10 +147,8 @@ fn EarlierFigure() -> impl IntoView {
 fn reopen(editor: Editor, text: &str) -> Result<(), String> {
     let (link, options) = pasted_code::read(text, &html_parser::find_tag)?;
     if topics::find(&link.slug).is_none() {
-        return Err(format!(
-            "This site has no explainer “{}”. Paste the link of a figure.",
-            link::shorten(&link.slug)
-        ));
+        let slug = link::shorten(&link.slug);
+        return Err(format!("This site has no explainer “{slug}”. Paste the link of a figure."));
     }
     editor.drafts.update_value(|drafts| drafts.pasted = Some(options));
     arrival::go_and(&link::write(&link), Some(Arrival::FigureEditor));

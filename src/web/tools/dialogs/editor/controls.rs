@@ -1,5 +1,8 @@
-//! The controls that the reader gets: a chip for each, a list of the others, and fields for the
-//! label and values of one.
+//! The section of the figure editor in which the author chooses the figure's controls: the sliders
+//! and buttons with which a reader changes the simulation.
+//!
+//! Each chosen control is shown as a chip. “+ Add” lists the others. Pressing a chip opens fields
+//! for that control's label, range and options.
 
 use super::inputs::{Heading, Mistake};
 use super::named_run::NamedRun;
@@ -13,6 +16,7 @@ use explainer::lesson::Control;
 use leptos::prelude::*;
 use leptos::{ev, html};
 
+/// The state that the components of this section share.
 #[derive(Clone, Copy)]
 struct Chooser {
     editor: Editor,
@@ -58,7 +62,8 @@ pub fn Controls(run: NamedRun) -> impl IntoView {
     let has_room = move || count.get() < MOST_CONTROLS;
     let add_button = NodeRef::<html::Button>::new();
     let close_list = move |event: ev::KeyboardEvent| {
-        if event.key() == "Escape" && is_listing.set(false) {
+        if event.key() == "Escape" && is_listing.get_untracked() {
+            is_listing.set(false);
             event.prevent_default();
             editor.focus_soon(add_button);
         }
@@ -87,7 +92,7 @@ pub fn Controls(run: NamedRun) -> impl IntoView {
             <p class="soft" hidden=move || count.get() == 0 || editing.get().is_some()>
                 "Press one to change its label, range or options."
             </p>
-            <Offers chooser />
+            <AddableControls chooser />
             <div class="contents">
                 <Remount on=Memo::new(move |_| editing.get()) children=fields />
             </div>
@@ -112,11 +117,14 @@ fn Chip(chooser: Chooser, index: usize) -> impl IntoView {
                 prop:textContent=move || label.get()
                 on:click=toggle
             />
-            <button type="button" aria-label=remove_label on:click=move |_| chooser.remove(index)>"✕"</button>
+            <button type="button" aria-label=remove_label on:click=move |_| chooser.remove(index)>
+                "✕"
+            </button>
         </span>
     }
 }
 
+/// The fields of the control that is being edited.
 #[component]
 fn ControlFields(chooser: Chooser, index: usize) -> impl IntoView {
     let node_ref = NodeRef::<html::Input>::new();
@@ -128,23 +136,42 @@ fn ControlFields(chooser: Chooser, index: usize) -> impl IntoView {
                 range => format!("{setting}={range}"),
             };
         };
-        view! { <ControlField chooser index id="control-range" label="Range" placeholder="such as 1..10" value set /> }
+        view! {
+            <ControlField
+                chooser
+                index
+                id="control-range"
+                label="Range"
+                placeholder="such as 1..10"
+                value
+                set
+            />
+        }
     });
     let set = |control: &mut Control, text: &str| control.label = text.into();
     view! {
-        <ControlField chooser index id="control-label" label="Label" value=chooser.run.label(index) set node_ref />
+        <ControlField
+            chooser
+            index
+            id="control-label"
+            label="Label"
+            value=chooser.run.label(index)
+            set
+            node_ref
+        />
         {range_field}
         <Choices chooser index />
     }
 }
 
-/// Narrows a choice to some of its options.
+/// For a setting with named options: toggle buttons for the options that the reader gets.
 #[component]
 fn Choices(chooser: Chooser, index: usize) -> impl IntoView {
     let buttons = Memo::new(move |_| chooser.run.choices(index));
-    let button = move |place: usize| {
-        let current = move || buttons.get().into_iter().nth(place).unwrap_or_default();
+    let button = move |position: usize| {
+        let current = move || buttons.get().into_iter().nth(position).unwrap_or_default();
         let press = move |_| {
+            // `target` is what the control becomes if this option is toggled.
             let Some(target) = current().target else {
                 chooser.editor.status.set(
                     "Your run uses this option, so it is always offered. Press the others that \
@@ -161,19 +188,29 @@ fn Choices(chooser: Chooser, index: usize) -> impl IntoView {
         };
         let is_pressed = move || current().is_pressed.to_string();
         view! {
-            <button type="button" aria-pressed=is_pressed prop:textContent=move || current().label on:click=press />
+            <button
+                type="button"
+                aria-pressed=is_pressed
+                prop:textContent=move || current().label
+                on:click=press
+            />
         }
     };
     view! {
         <div class="editor-row" hidden=move || buttons.with(Vec::is_empty)>
             <span class="soft">"Options"</span>
             <div class="editor-parts editor-choices" role="group" aria-label="Options">
-                <For each=move || 0..buttons.with(Vec::len) key=|place| *place children=button />
+                <For
+                    each=move || 0..buttons.with(Vec::len)
+                    key=|position| *position
+                    children=button
+                />
             </div>
         </div>
     }
 }
 
+/// A text field that applies `set` to the control at `index`. Enter and Escape end the editing.
 #[component]
 fn ControlField(
     chooser: Chooser,
@@ -218,7 +255,7 @@ fn ControlField(
 
 /// The list of the controls that can be added.
 #[component]
-fn Offers(chooser: Chooser) -> impl IntoView {
+fn AddableControls(chooser: Chooser) -> impl IntoView {
     let node_ref = NodeRef::<html::Div>::new();
     let offers = Memo::new(move |_| chooser.is_listing.get().then(|| chooser.run.offered()));
     let delay = Timer::new();
@@ -230,7 +267,7 @@ fn Offers(chooser: Chooser) -> impl IntoView {
         }
     });
     let groups = move |offers: Option<Vec<Offered>>| {
-        offers.map(|offers| view! { <OfferGroups chooser offers /> })
+        offers.map(|offers| view! { <ControlGroups chooser offers /> })
     };
     view! {
         <div class="editor-offers" node_ref=node_ref hidden=move || !chooser.is_listing.get()>
@@ -240,10 +277,14 @@ fn Offers(chooser: Chooser) -> impl IntoView {
 }
 
 #[component]
-fn OfferGroups(chooser: Chooser, offers: Vec<Offered>) -> impl IntoView {
+fn ControlGroups(chooser: Chooser, offers: Vec<Offered>) -> impl IntoView {
     let button = |offer: &Offered| {
         let control = offer.control.clone();
-        view! { <button type="button" on:click=move |_| chooser.add(&control)>{offer.control.label.clone()}</button> }
+        view! {
+            <button type="button" on:click=move |_| chooser.add(&control)>
+                {offer.control.label.clone()}
+            </button>
+        }
     };
     let group = |kind: ControlKind| {
         let buttons: Vec<_> =

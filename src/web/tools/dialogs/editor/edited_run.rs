@@ -1,4 +1,5 @@
-//! The figure's run outside the preview's frames, for exports and for a still picture.
+//! Runs the simulation of the figure that is being edited in this page itself. The live preview
+//! runs in iframes, which exports and the still preview cannot read from.
 
 use super::state::use_editor;
 use crate::export::draft::Content;
@@ -31,6 +32,7 @@ pub fn EditedRun(children: ChildrenFn) -> impl IntoView {
             let keys: Vec<_> = keys.iter().map(String::as_str).collect();
             page.update(|state| state.set_parts(Parts::named(state.run().parts(), &keys)));
         }
+        // No canvas gives this page a size, so it takes that of a figure in an article.
         let view = Screen::ARTICLE.view();
         page.pane(Side::First, PaneKind::Stage).resize(view.width, view.height);
         provide_page(page);

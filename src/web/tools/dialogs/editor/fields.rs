@@ -1,4 +1,6 @@
-//! The pane “Edit”: names, things, note, caption, controls, readouts and opening moment.
+//! The pane “Edit” of the editor for embeddable figures. Its sections set the names in the picture,
+//! the note in it, the caption, the reader's controls, the readouts and the moment at which the
+//! figure opens. Each writes to the editor's draft.
 
 use super::chart::ChartChoice;
 use super::controls::Controls;
@@ -32,12 +34,15 @@ pub fn EditPane() -> impl IntoView {
         {warning.map(|text| view! { <p class="warning">{text}</p> })}
         <section hidden=move || editor.content() != Content::Lesson>
             <ContentSwitch />
-            <p class="soft">"A lesson brings its own words and controls. Choose its steps and size under “More”."</p>
+            <p class="soft">
+                "A lesson brings its own words and controls. Choose its steps and size under \
+                 “More”."
+            </p>
         </section>
         <div class="contents" hidden=move || editor.content() == Content::Lesson>
             <OwnNumbers />
             <Names />
-            {has_shop.then(Things)}
+            {has_shop.then(ShopOrPlain)}
             <NoteSection />
         </div>
         <div class="contents" hidden=move || editor.content() != Content::Figure>
@@ -50,7 +55,8 @@ pub fn EditPane() -> impl IntoView {
     }
 }
 
-/// The run's settings belong to the simulator, so this only leads there.
+/// A link to the simulator, where the run's settings are changed. The editor has no fields for
+/// them.
 #[component]
 fn OwnNumbers() -> impl IntoView {
     let page = use_page();
@@ -87,12 +93,18 @@ fn Names() -> impl IntoView {
     })
 }
 
+/// Chooses between the example of a shop and plain, abstract items in the picture.
 #[component]
-fn Things() -> impl IntoView {
+fn ShopOrPlain() -> impl IntoView {
     let choices = &[(false, "Shop"), (true, "Plain")];
     view! {
         <Row title="Things">
-            <Switch label="Things" choices field=|draft| &mut draft.is_plain class:editor-things=true />
+            <Switch
+                label="Things"
+                choices
+                field=|draft| &mut draft.is_plain
+                class:editor-things=true
+            />
         </Row>
     }
 }
@@ -116,7 +128,12 @@ fn NoteSection() -> impl IntoView {
     view! {
         <section>
             <Heading title=TITLE remark />
-            <Switch label=TITLE choices field=|draft| &mut draft.note on:click=move |_| editor.focus_soon(node_ref) />
+            <Switch
+                label=TITLE
+                choices
+                field=|draft| &mut draft.note
+                on:click=move |_| editor.focus_soon(node_ref)
+            />
             <div class="contents" hidden=move || !is_own()>
                 <TextArea key=NOTE_KEY id="own-note" label="Your note" placeholder node_ref />
             </div>
@@ -137,12 +154,14 @@ fn CaptionSection() -> impl IntoView {
     }
 }
 
+/// Chooses whether the figure opens at its start or at a moment, and which.
 #[component]
 fn Opening() -> impl IntoView {
     let page = use_page();
     let editor = use_editor();
     let choices = &[(Opens::Moment, "This moment"), (Opens::Start, "The start")];
     let end = page.with_untracked(|state| state.runs.end());
+    // The simulated time between two positions of the slider.
     let tick = (page.pace() / POSITIONS_PER_SECOND).max(1);
     let moment = Memo::new(move |_| editor.draft.get().moment);
     let label = move || time::label(moment.get(), page.pace());
@@ -155,7 +174,10 @@ fn Opening() -> impl IntoView {
             <Row title="Opens at">
                 <Switch label="Opens at" choices field=|draft| &mut draft.opens />
             </Row>
-            <label class="editor-row editor-moment" hidden=move || editor.draft.get().opens == Opens::Start>
+            <label
+                class="editor-row editor-moment"
+                hidden=move || editor.draft.get().opens == Opens::Start
+            >
                 <span class="soft">"Moment"</span>
                 <input
                     type="range"
@@ -172,7 +194,8 @@ fn Opening() -> impl IntoView {
     }
 }
 
-/// Says that the editor has moved on from the moment on the page, and leads back to it.
+/// If the user's last action has had no effect yet, the editor proposes a later moment than the one
+/// on the page. This note says so, and has a button that goes back.
 #[component]
 fn SettledNote() -> impl IntoView {
     let editor = use_editor();
@@ -188,7 +211,9 @@ fn SettledNote() -> impl IntoView {
     Some(view! {
         <div class="editor-settled" hidden=is_hidden>
             <p class="soft">"Moved on until your last action has had its effect."</p>
-            <button type="button" on:click=go_back>{format!("Back to {}", time::label(on_page, editor.page.pace()))}</button>
+            <button type="button" on:click=go_back>
+                {format!("Back to {}", time::label(on_page, editor.page.pace()))}
+            </button>
         </div>
     })
 }

@@ -1,4 +1,4 @@
-//! What a figure weighs, and saving it as one file.
+//! The download size of an embedded figure, and saving a figure as one self-contained HTML file.
 
 use crate::web::dom::{browser, hosting, site};
 use crate::web::loading;
@@ -8,6 +8,9 @@ use link::Link;
 use link::frame::{self, Frame};
 
 /// A sentence on how much the figure downloads in a post, from the build's `figures.txt`.
+///
+/// A line of that file has a topic's slug, then four sizes in bytes with Brotli, then the same four
+/// with gzip: a plain figure, one with a lesson, the part that figures share, and the text editor.
 pub async fn weight(page: PageContext, has_extras: bool) -> Option<String> {
     let has_editor = page.run().with_untracked(|player| !player.text_label().is_empty())?;
     let slug = page.topic();
@@ -15,15 +18,15 @@ pub async fn weight(page: PageContext, has_extras: bool) -> Option<String> {
     let line = file.lines().find_map(|line| line.strip_prefix(slug)?.strip_prefix(' '))?;
     let sizes: Vec<_> = line.split(' ').filter_map(|bytes| bytes.parse::<u32>().ok()).collect();
     let kilobytes = |&[plain, with_lesson, shared, editor]: &[u32; 4]| {
-        let own = match (has_extras, has_editor) {
+        let total = match (has_extras, has_editor) {
             (true, _) => with_lesson,
             (false, true) => plain + editor,
             (false, false) => plain,
         };
-        [own, shared].map(|bytes| bytes.div_ceil(1_000))
+        (total.div_ceil(1_000), shared.div_ceil(1_000))
     };
-    let [brotli, shared] = kilobytes(sizes.first_chunk()?);
-    let [gzip, shared_gzip] = kilobytes(sizes.last_chunk()?);
+    let (brotli, shared) = kilobytes(sizes.first_chunk()?);
+    let (gzip, shared_gzip) = kilobytes(sizes.last_chunk()?);
     Some(format!(
         "With its usual parts, the figure downloads about {brotli} KB with Brotli, or {gzip} KB \
          with gzip, as from GitHub Pages. Other figures on the same page reuse {shared} or \
@@ -55,10 +58,8 @@ pub async fn save(
     ]);
     match hosting::figure_file(&figure).await {
         Some(file) if browser::save(&name, "text/html", &file) => {
-            format!(
-                "Saved {name}, {} KB.",
-                sim::decimal::grouped(file.len().div_ceil(1_000) as i64)
-            )
+            let kilobytes = sim::decimal::grouped(file.len().div_ceil(1_000) as i64);
+            format!("Saved {name}, {kilobytes} KB.")
         }
         Some(_) => "The browser did not allow the download.".into(),
         None => hosting::recover().await.into(),

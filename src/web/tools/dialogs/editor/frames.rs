@@ -17,7 +17,7 @@ use web_sys::{Document, Window};
 /// How often the hidden frame is asked whether it has painted.
 const POLL_MS: u32 = 40;
 /// After this long, a frame is shown as it is, with its progress bar or its error message.
-const PATIENCE_MS: f64 = 5_000.0;
+const TIMEOUT_MS: f64 = 5_000.0;
 
 /// What the frames tell the preview.
 #[derive(Clone, Copy)]
@@ -47,34 +47,42 @@ pub fn Frames(address: State<String>, reports: Reports) -> impl IntoView {
     keep(Interval::new(POLL_MS, move || buffers.borrow_mut().poll()));
     view! {
         <div class="editor-frames">
-            <Iframe place=back />
-            <Iframe place=front />
+            <Iframe buffer_slot=back />
+            <Iframe buffer_slot=front />
         </div>
     }
 }
 
-/// Each load gets a new element, because a new `src` on the old one would add an entry to the
-/// browser's history.
+/// The iframe of one slot. Each load gets a new element, because a new `src` on the old one would
+/// add an entry to the browser's history.
 #[component]
-fn Iframe(place: Slot) -> impl IntoView {
-    let Slot { node_ref, src, loads, is_shown } = place;
+fn Iframe(buffer_slot: Slot) -> impl IntoView {
+    let Slot { node_ref, src, loads, is_shown } = buffer_slot;
     let is_inert = move || !is_shown.get();
     let iframe = move |_| {
         let src = src.get()?;
-        // `boot.js` takes the query from the name if a redirect has dropped it.
-        let name = src.split('#').next()?.trim_start_matches(|letter| letter != '?').to_string();
-        Some(
-            view! { <iframe node_ref=node_ref name=name title="Preview of the figure" inert=is_inert src=src /> },
-        )
+        // The frame is named after its query, which `boot.js` restores if a redirect drops it.
+        let before_fragment = src.split('#').next()?;
+        let query = before_fragment.trim_start_matches(|letter| letter != '?').to_string();
+        Some(view! {
+            <iframe
+                node_ref=node_ref
+                name=query
+                title="Preview of the figure"
+                inert=is_inert
+                src=src
+            />
+        })
     };
     view! { <Remount on=Memo::new(move |_| loads.get()) children=iframe /> }
 }
 
-/// The place of one iframe.
+/// The signals through which one of the two iframes is controlled.
 #[derive(Clone, Copy)]
 struct Slot {
     node_ref: NodeRef<html::Iframe>,
     src: State<Option<String>>,
+    /// Counts the loads, each of which builds a new element.
     loads: State<u32>,
     is_shown: State<bool>,
 }
@@ -95,6 +103,7 @@ impl Slot {
     }
 }
 
+/// An iframe, and what it has reported about the address that it shows or is opening.
 struct Buffer {
     slot: Slot,
     address: String,
@@ -122,24 +131,37 @@ impl Buffer {
         self.property("contentDocument").map(JsCast::unchecked_into)
     }
 
-    /// Opens an address in the running page. `None` if the page would not build itself anew and say
-    /// so: for the address that it has, and from one step of a lesson to another.
+    /// Opens an address by changing only the fragment of the running page, which is faster than a
+    /// load. Returns `None` where the page would not rebuild itself and report "ready": for the
+    /// address that it already has, and for a step of a lesson.
     fn navigate(&self, address: &str) -> Option<()> {
-        let location = self.window().filter(|_| self.is_ready)?.location();
-        let (page, fragment) = address.split_once('#')?;
-        let is_same_page = self.address.split_once('#')?.0 == page;
-        let (link, _) = link::parse(fragment);
-        if !is_same_page || link.lesson.is_some() || link::parse(&location.hash().ok()?).0 == link {
+        if !self.is_ready {
             return None;
         }
+        let location = self.window()?.location();
+        let (page, fragment) = address.split_once('#')?;
+        let (current_page, _) = self.address.split_once('#')?;
+        let (link, _) = link::parse(fragment);
+        if page != current_page || link.lesson.is_some() {
+            return None;
+        }
+        let (current_link, _) = link::parse(&location.hash().ok()?);
+        if link == current_link {
+            return None;
+        }
+
         // After a redirect, the page has another path than the one that was asked for.
-        location.replace(&format!("{}#{fragment}", location.href().ok()?.split('#').next()?)).ok()
+        let href = location.href().ok()?;
+        let actual_page = href.split('#').next()?;
+        location.replace(&format!("{actual_page}#{fragment}")).ok()
     }
 }
 
+/// The visible iframe (`front`) and the hidden one (`back`).
 struct Buffers {
     editor: Editor,
     reports: Reports,
+    /// The address that the preview should show.
     wanted: State<String>,
     front: Buffer,
     back: Buffer,
@@ -148,6 +170,7 @@ struct Buffers {
 }
 
 impl Buffers {
+    /// Starts loading a new address, or swaps the frames once the hidden one has painted.
     fn poll(&mut self) {
         let Some(since_ms) = self.loading_since_ms else { return self.load_wanted() };
         let Some(document) = self.back.document() else {
@@ -157,7 +180,7 @@ impl Buffers {
         let is_quiet = std::mem::replace(&mut self.back.is_quiet, true);
         let has_painted =
             self.back.is_ready && matches!(document.query_selector("canvas[width]"), Ok(Some(_)));
-        if (has_painted && is_quiet) || browser::now_ms() - since_ms > PATIENCE_MS {
+        if (has_painted && is_quiet) || browser::now_ms() - since_ms > TIMEOUT_MS {
             self.swap();
         }
     }
@@ -181,8 +204,8 @@ impl Buffers {
         self.back.slot.is_shown.set(false);
         self.report_height();
         if let Some(hidden) = self.back.window() {
-            let _ = hidden
-                .post_message(&object(&[("movingParts", 1.into()), ("call", "pause".into())]), "/");
+            let pause = object(&[("movingParts", 1.into()), ("call", "pause".into())]);
+            let _ = hidden.post_message(&pause, "/");
         }
     }
 
@@ -192,11 +215,12 @@ impl Buffers {
         }
     }
 
+    /// Handles a `message` event, if it comes from one of the two frames.
     fn receive(&mut self, event: &JsValue) {
         let sender = Some(field(event, "source"));
         let found = [&mut self.front, &mut self.back]
             .into_iter()
-            .find(|it| it.property("contentWindow") == sender);
+            .find(|buffer| buffer.property("contentWindow") == sender);
         let Some(buffer) = found else { return };
         let message = field(event, "data");
         match field(&message, "event").as_string().as_deref() {

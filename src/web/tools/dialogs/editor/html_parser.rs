@@ -16,11 +16,11 @@ extern "C" {
     fn parse(this: &DomParser, text: &str, media_type: &str) -> Result<Document, JsValue>;
 }
 
+/// The attributes of the first element in `html` that matches the selector.
 pub fn find_tag(html: &str, selector: &str) -> Option<Tag> {
     let element =
         DomParser::new().parse(html, "text/html").ok()?.query_selector(selector).ok()??;
     let names = element.get_attribute_names().into_iter().filter_map(|name| name.as_string());
-    Some(Tag(names
-        .filter_map(|name| element.get_attribute(&name).map(|value| (name, value)))
-        .collect()))
+    let with_value = |name: String| element.get_attribute(&name).map(|value| (name, value));
+    Some(Tag(names.filter_map(with_value).collect()))
 }

@@ -1,4 +1,4 @@
-//! The kinds of input that the editor's panes share.
+//! The kinds of input that the figure editor's panes share.
 
 use super::state::use_editor;
 use crate::export::draft::Draft;
@@ -41,7 +41,9 @@ pub fn Switch<T: Copy + PartialEq + Send + 'static>(
         let choose = move |_| editor.edit(&|draft| *field(draft) = choice);
         view! { <button type="button" aria-pressed=is_pressed on:click=choose>{name}</button> }
     });
-    view! { <div class="editor-switch" role="group" aria-label=label>{buttons.collect_view()}</div> }
+    view! {
+        <div class="editor-switch" role="group" aria-label=label>{buttons.collect_view()}</div>
+    }
 }
 
 /// The line below a field that says what is wrong with it.

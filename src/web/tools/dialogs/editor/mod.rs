@@ -1,5 +1,9 @@
 //! The figure editor: a preview of the embedded figure, the author's choices, and the code for
 //! their site.
+//!
+//! A figure is a simulation that an author embeds in their own page, such as a blog post. The
+//! dialog has the preview, four tabbed panes beside it, and a footer that copies or saves the
+//! result. All parts share the `Editor` of `state`. The code is loaded when the dialog first opens.
 
 mod chart;
 mod code;
@@ -85,7 +89,11 @@ fn TabButton(
     let editor = use_editor();
     let is_pressed = move || (editor.pane.get() == pane).to_string();
     let open = move |_| editor.open(pane);
-    view! { <button type="button" node_ref=node_ref aria-pressed=is_pressed on:click=open>{name}</button> }
+    view! {
+        <button type="button" node_ref=node_ref aria-pressed=is_pressed on:click=open>
+            {name}
+        </button>
+    }
 }
 
 #[component]
@@ -94,7 +102,8 @@ fn TabContent(pane: Pane, children: Children) -> impl IntoView {
     view! { <div class="editor-pane" hidden=move || editor.pane.get() != pane>{children()}</div> }
 }
 
-/// Its run is computed only while the pane is open, and again when the figure's link changes.
+/// The pane that exports the figure as an image or a film. Its run is computed only while the pane
+/// is open, and again when the figure's link changes.
 #[component]
 fn ExportPane() -> impl IntoView {
     let editor = use_editor();

@@ -1,5 +1,8 @@
-//! The run with the author's names at their moment. It decides which controls a figure can have,
-//! and their labels.
+//! The simulation run that the figure editor consults while the author edits.
+//!
+//! It is computed with the names that the author has given to servers, keys and the like, up to the
+//! moment that they have chosen. It decides which controls and readouts the figure can have, and
+//! their labels, which may contain these names.
 
 use super::state::{Editor, debounced};
 use crate::export::draft::{Draft, Note, renamed};
@@ -11,10 +14,12 @@ use explainer::words::capitalised;
 use explainer::{Kind, Player};
 use leptos::prelude::*;
 
+/// The handle to that run. Its methods return defaults until the run has been computed.
 #[derive(Clone, Copy)]
 pub struct NamedRun {
     editor: Editor,
     player: StoredValue<Option<Box<dyn Player>>, LocalStorage>,
+    /// Notifies whenever `player` is replaced.
     computed: Trigger,
 }
 
@@ -27,24 +32,21 @@ impl NamedRun {
         run
     }
 
+    /// Computes the run anew whenever the draft changes it.
     fn follow_draft(self) {
         let editor = self.editor;
         let wanted = debounced(move || {
-            link::write(
-                &Draft { note: Note::Ours, ..editor.valid.get() }
-                    .run_link(&editor.source.get().run),
-            )
+            // The author's note is left out, so that typing it computes nothing.
+            let draft = Draft { note: Note::Ours, ..editor.valid.get() };
+            link::write(&draft.run_link(&editor.source.get().run))
         });
         effect(move || {
             let (link, _) = link::parse(&wanted.get());
             // The next run of this effect cancels the computation.
             let progress = State::new(None);
             Tasks::new().spawn(async move {
-                let Some(player) =
-                    editor.compute(&link, progress).await.map(|it| it.runs.into_first())
-                else {
-                    return;
-                };
+                let Some(opened) = editor.compute(&link, progress).await else { return };
+                let player = opened.runs.into_first();
                 editor.renames.set(renames(&*player));
                 self.update_labels(&*player);
                 self.player.try_set_value(Some(player));
@@ -56,15 +58,18 @@ impl NamedRun {
     /// The label of a button may have a name in it, so it follows the run unless the author has
     /// changed it.
     fn update_labels(self, player: &dyn Player) {
-        let mut earlier = untrack(|| self.with_player(figure::offered));
-        earlier.extend(self.editor.page.run().with_untracked(figure::offered).unwrap_or_default());
-        let now = figure::offered(player);
+        // A control is unchanged if the previous run or the page's run offers exactly that control.
+        let mut defaults = untrack(|| self.with_player(figure::offered));
+        defaults.extend(self.editor.page.run().with_untracked(figure::offered).unwrap_or_default());
+        let offered_now = figure::offered(player);
+
         let mut controls = self.editor.draft.get_untracked().controls;
-        for control in
-            controls.iter_mut().filter(|control| earlier.iter().any(|it| it.control == **control))
-        {
-            if let Some(offered) = now.iter().find(|it| it.control.target == control.target) {
-                control.label.clone_from(&offered.control.label);
+        for control in &mut controls {
+            let is_unchanged = defaults.iter().any(|default| default.control == *control);
+            let current =
+                offered_now.iter().find(|offered| offered.control.target == control.target);
+            if is_unchanged && let Some(current) = current {
+                control.label.clone_from(&current.control.label);
             }
         }
         if controls != self.editor.draft.get_untracked().controls {
@@ -80,6 +85,7 @@ impl NamedRun {
             .unwrap_or_default()
     }
 
+    /// The first problem with the chosen controls: a bad label, or a control that does not work.
     fn mistake(self) -> Option<String> {
         let controls = self.editor.draft.get().controls;
         let in_label = controls.iter().find_map(|control| figure::label_error(&control.label));
@@ -88,6 +94,7 @@ impl NamedRun {
         in_label.or(in_run.first().map(|mistake| format!("{}: {}", mistake.part, mistake.why)))
     }
 
+    /// The label that readers will see on the chosen control at `index`.
     pub fn label(self, index: usize) -> String {
         let Some(mut control) = self.editor.draft.get().controls.into_iter().nth(index) else {
             return String::new();
@@ -116,31 +123,40 @@ impl NamedRun {
 
     /// The id and the name of each readout. `None` until the run is computed.
     pub fn readouts(self) -> Option<Vec<(String, String)>> {
-        let all = self.with_player(|player| Some(readouts::offered(player)))?;
-        Some(all.iter().map(|it| (it.id().into(), capitalised(&it.name))).collect())
+        let offered = self.with_player(|player| Some(readouts::offered(player)))?;
+        Some(
+            offered
+                .iter()
+                .map(|readout| (readout.id().into(), capitalised(&readout.name)))
+                .collect(),
+        )
     }
 
     /// The controls that are not chosen yet.
     pub fn offered(self) -> Vec<figure::Offered> {
         let chosen = self.editor.draft.get().controls;
-        let mut all = self.with_player(figure::offered);
-        all.retain(|it| {
-            !chosen.iter().any(|control| figure::name_of(control) == figure::name_of(&it.control))
+        let mut offered = self.with_player(figure::offered);
+        offered.retain(|candidate| {
+            let name = figure::name_of(&candidate.control);
+            chosen.iter().all(|control| figure::name_of(control) != name)
         });
-        all
+        offered
     }
 }
 
-/// Our name and the author's, for everything that they have named.
+/// `(default name, author's name)` for everything that the author has renamed.
 fn renames(player: &dyn Player) -> Vec<(String, String)> {
-    let mut all = Vec::new();
+    let mut renames = Vec::new();
     for group in player.name_groups() {
-        for (index, ours) in group.defaults.into_iter().enumerate() {
-            all.extend(player.overlay().names.get(group.key, index).map(|theirs| (ours, theirs)));
+        for (index, default) in group.defaults.into_iter().enumerate() {
+            if let Some(custom) = player.overlay().names.get(group.key, index) {
+                renames.push((default, custom));
+            }
         }
     }
-    // A name that the author uses, too, may already be theirs in a label.
-    let own_names: Vec<_> = all.iter().map(|(_, theirs)| theirs.clone()).collect();
-    all.retain(|(ours, _)| !own_names.contains(ours));
-    all
+
+    // If the author reuses a default name, a label with that name may be renamed already.
+    let custom_names: Vec<_> = renames.iter().map(|(_, custom)| custom.clone()).collect();
+    renames.retain(|(default, _)| !custom_names.contains(default));
+    renames
 }

@@ -1,4 +1,6 @@
-//! The pane “More”: whole lessons, rows and panels, size, theme and playback.
+//! The pane “More” of the editor for embeddable figures: what to embed (one figure, the simulator
+//! or a whole lesson), which parts of the interface to show with it, and its size, theme and
+//! playback.
 
 use super::inputs::{Row, Switch};
 use super::state::{Editor, Pane, use_editor};
@@ -90,17 +92,25 @@ fn ResetButton() -> impl IntoView {
     let editor = use_editor();
     let discarded = State::new(None::<Draft>);
     let fresh = move || editor.source.get().fresh_draft();
-    let restorable = move || discarded.get().filter(|_| editor.draft.get() == fresh());
+    let restorable = move || {
+        let discarded = discarded.get()?;
+        let is_unedited = editor.draft.get() == fresh();
+        is_unedited.then_some(discarded)
+    };
     let press = move |_| {
-        let restored = restorable();
-        discarded.set(restored.is_none().then(|| editor.draft.get()));
-        editor.edit(&|draft| *draft = restored.clone().unwrap_or_else(fresh));
+        if let Some(restored) = restorable() {
+            discarded.set(None);
+            editor.edit(&|draft| *draft = restored.clone());
+        } else {
+            discarded.set(Some(editor.draft.get()));
+            editor.edit(&|draft| *draft = fresh());
+        }
     };
     let label = Memo::new(move |_| if restorable().is_some() { "Undo" } else { "Start over" });
     view! { <button type="button" prop:textContent=move || label.get() on:click=press /> }
 }
 
-/// What `Show::USUAL` amounts to for this content.
+/// The parts of the interface that the default, `Show::USUAL`, shows for the chosen content.
 fn usual_parts(editor: Editor) -> Show {
     Show::USUAL
         .with(Show::LESSON, editor.content() == Content::Lesson)
@@ -139,19 +149,25 @@ fn SizeList() -> impl IntoView {
 #[component]
 fn StepRange(count: usize) -> impl IntoView {
     let editor = use_editor();
-    let steps = move || editor.draft.get().options.frame.steps.unwrap_or((1, count));
+    let whole_lesson = (1, count);
+    let steps = move || editor.draft.get().options.frame.steps.unwrap_or(whole_lesson);
+    let first = move || steps().0;
+    let last = move || steps().1;
+
     let set = move |steps| {
-        editor.edit(&|draft| draft.options.frame.steps = Some(steps).filter(|it| *it != (1, count)))
+        let range = if steps == whole_lesson { None } else { Some(steps) };
+        editor.edit(&|draft| draft.options.frame.steps = range)
     };
-    let set_first = move |first| set((first, steps().1.max(first)));
-    let set_last = move |last| set((steps().0.min(last), last));
+    // Moving one end past the other takes that along.
+    let set_first = move |new_first| set((new_first, last().max(new_first)));
+    let set_last = move |new_last| set((first().min(new_last), new_last));
     let numbers = move || (1..=count).map(|step| (step, step.to_string())).collect::<Vec<_>>();
     view! {
         <Row title="Steps" attr:hidden=move || editor.content() != Content::Lesson>
             <div class="row">
-                <DropDown label="First step" options=numbers() chosen=move || steps().0 on_choose=set_first />
+                <DropDown label="First step" options=numbers() chosen=first on_choose=set_first />
                 <span>"to"</span>
-                <DropDown label="Last step" options=numbers() chosen=move || steps().1 on_choose=set_last />
+                <DropDown label="Last step" options=numbers() chosen=last on_choose=set_last />
             </div>
         </Row>
     }
@@ -164,12 +180,15 @@ fn PartButtons() -> impl IntoView {
         <section hidden=move || editor.content() == Content::Figure>
             <h3>"Parts besides the picture"</h3>
             <div class="editor-parts">
-                {CONTROLS.iter().map(|&(_, part, name)| view! { <PartButton part name /> }).collect_view()}
+                {CONTROLS.iter().map(|&(_, part, name)| view! {
+                    <PartButton part name />
+                }).collect_view()}
             </div>
         </section>
     }
 }
 
+/// Shows or hides one part of the interface. There is no button for a part that the run lacks.
 #[component]
 fn PartButton(part: Show, name: &'static str) -> impl IntoView {
     let editor = use_editor();
@@ -186,7 +205,12 @@ fn PartButton(part: Show, name: &'static str) -> impl IntoView {
         editor.edit(&|draft| draft.options.frame.show = show);
     };
     view! {
-        <button type="button" aria-pressed=move || is_shown().to_string() hidden=move || !exists() on:click=toggle>
+        <button
+            type="button"
+            aria-pressed=move || is_shown().to_string()
+            hidden=move || !exists()
+            on:click=toggle
+        >
             {name}
         </button>
     }

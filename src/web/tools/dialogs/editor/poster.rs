@@ -1,5 +1,8 @@
-//! The figure's poster and heights. `assets/poster.js` takes both from the real figure, in a hidden
-//! iframe.
+//! What an embedded figure shows until it has loaded: a poster, in a box of the right height.
+//!
+//! The poster is an SVG picture of the figure, which the author saves and uploads. The heights are
+//! measured at several widths, so that the author's page does not jump when the figure appears.
+//! `assets/poster.js` takes both from the real figure, in a hidden iframe.
 
 use super::inputs::Heading;
 use super::state::{Editor, debounced, use_editor};
@@ -21,7 +24,8 @@ const FOLDER_KEY: &str = "moving-parts.poster-folder";
 
 #[derive(Clone, Copy)]
 pub struct Poster {
-    /// The latest measurement. It is a good estimate for a changed figure, too.
+    /// The latest measurement, as `(width, height)`. It is a good estimate for a changed figure,
+    /// too.
     heights: State<Vec<(u32, u32)>>,
     /// The `poster_name` of the figure that was measured last.
     measured: State<String>,
@@ -43,12 +47,12 @@ impl Poster {
 }
 
 impl Editor {
-    /// The single file's security policy allows no frames.
+    /// The single-file build of this site makes no posters: its security policy allows no frames.
     pub fn can_have_poster(self) -> bool {
         matches!(self.form(), Form::Element | Form::Shortcode) && !site::is_single_file()
     }
 
-    /// The figure at rest. A poster has both themes, whichever the figure has.
+    /// The URL of the figure without playback. A poster has both themes, whichever the figure has.
     fn still_address(self) -> String {
         self.address_with(&Frame {
             theme: Some(Theme::Light),
@@ -58,38 +62,31 @@ impl Editor {
         })
     }
 
-    /// The embedded page on this site.
+    /// The URL of the embedded page on this site.
     pub fn address_with(self, frame: &Frame) -> String {
         let page = browser::page_address();
-        format!(
-            "{}app.html{}{}",
-            page.trim_end_matches(|letter| letter != '/'),
-            frame::write(frame),
-            self.fragment()
-        )
+        let folder = page.trim_end_matches(|letter| letter != '/');
+        let query = frame::write(frame);
+        let fragment = self.fragment();
+        format!("{folder}app.html{query}{fragment}")
     }
 
     /// Each version of a figure has a name of its own, so that its code never shows the poster of
     /// another run.
     fn poster_name(self) -> String {
         let Size { width, height } = self.draft.get().options.size;
-        format!(
-            "{}-{:08x}.svg",
-            self.page.topic(),
-            sim::digest(&(self.still_address(), width, height)) as u32
-        )
+        let version = sim::digest(&(self.still_address(), width, height)) as u32;
+        format!("{}-{version:08x}.svg", self.page.topic())
     }
 
     /// A `PosterRequest` of `.ci/types/site.d.ts`.
     fn poster_request(self) -> JsValue {
         let Size { width, height } = self.draft.get().options.size;
+        let widths: Array = placeholder::widths(width).into_iter().map(JsValue::from).collect();
         browser::object(&[
             ("address", self.still_address().into()),
             ("title", self.title().into()),
-            (
-                "widths",
-                Array::from_iter(placeholder::widths(width).into_iter().map(JsValue::from)).into(),
-            ),
+            ("widths", widths.into()),
             ("height", height.unwrap_or(0).into()),
         ])
     }
@@ -121,10 +118,10 @@ impl Editor {
 
     /// Measures the figure whenever it has changed.
     pub fn follow_heights(self) {
-        let wanted =
-            debounced(
-                move || if self.can_have_poster() { self.poster_name() } else { String::new() },
-            );
+        // The name changes with the figure, and is empty if there is nothing to measure.
+        let current_name =
+            move || if self.can_have_poster() { self.poster_name() } else { String::new() };
+        let wanted = debounced(current_name);
         effect(move || {
             let name = wanted.get();
             if name.is_empty() {
@@ -133,13 +130,9 @@ impl Editor {
             let request = untrack(|| self.poster_request());
             let widths = placeholder::widths(self.draft.get_untracked().options.size.width);
             Tasks::new().spawn(async move {
-                let heights = hosting::ask("figureHeights", &request)
-                    .await
-                    .map(|it| Array::from(&it).to_vec());
-                let heights = heights
-                    .into_iter()
-                    .flatten()
-                    .filter_map(|height| Some(height.as_f64()? as u32));
+                let answer = hosting::ask("figureHeights", &request).await;
+                let values = answer.map(|list| Array::from(&list).to_vec()).unwrap_or_default();
+                let heights = values.iter().filter_map(|height| Some(height.as_f64()? as u32));
                 self.poster.heights.set(widths.into_iter().zip(heights).collect());
                 self.poster.measured.set(name);
             });
@@ -151,10 +144,8 @@ impl Editor {
         let request = self.poster_request();
         self.status.set("Drawing the poster…".into());
         spawn_local(async move {
-            let status = match hosting::ask("figurePoster", &request)
-                .await
-                .and_then(|svg| svg.as_string())
-            {
+            let answer = hosting::ask("figurePoster", &request).await;
+            let status = match answer.and_then(|svg| svg.as_string()) {
                 Some(svg) if browser::save(&name, "image/svg+xml", &svg) => {
                     self.poster.saved.set(name.clone());
                     format!("Saved {name}. Now copy the code.")

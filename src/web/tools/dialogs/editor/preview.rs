@@ -1,4 +1,5 @@
-//! The preview: the embedded page itself, at the width of a blog's column, a wide page or a phone.
+//! The figure editor's preview: the embedded page itself, at the width of a blog's column, a wide
+//! page or a phone.
 
 use super::edited_run::EditedRun;
 use super::frames::{Frames, Reports};
@@ -32,10 +33,13 @@ const ONLY_A_TRIAL: &str = "What you try in the preview is not kept. To change t
 pub fn Preview() -> impl IntoView {
     let editor = use_editor();
     let column = State::new(if browser::is_narrow() { PHONE_WIDTH } else { BLOG_WIDTH });
-    let buttons = [(WIDE_WIDTH, "Wide"), (BLOG_WIDTH, "Blog"), (PHONE_WIDTH, "Phone")].map(|(width, name)| {
+    let width_button = |(width, name): (u32, &'static str)| {
         let is_pressed = move || (column.get() == width).to_string();
-        view! { <button type="button" aria-pressed=is_pressed on:click=move |_| _ = column.set(width)>{name}</button> }
-    });
+        let choose = move |_| _ = column.set(width);
+        view! { <button type="button" aria-pressed=is_pressed on:click=choose>{name}</button> }
+    };
+    let buttons =
+        [(WIDE_WIDTH, "Wide"), (BLOG_WIDTH, "Blog"), (PHONE_WIDTH, "Phone")].map(width_button);
     let about = Memo::new(move |_| {
         if editor.form().is_live() {
             "As your readers will see it"
@@ -46,7 +50,9 @@ pub fn Preview() -> impl IntoView {
     view! {
         <div class="editor-widths">
             <span prop:textContent=move || about.get() />
-            <div class="editor-switch" role="group" aria-label="Width of the preview">{buttons.collect_view()}</div>
+            <div class="editor-switch" role="group" aria-label="Width of the preview">
+                {buttons.collect_view()}
+            </div>
         </div>
         <ScaledFigure column />
     }
@@ -56,9 +62,9 @@ pub fn Preview() -> impl IntoView {
 #[component]
 fn ScaledFigure(column: State<u32>) -> impl IntoView {
     let editor = use_editor();
-    // The single file's security policy allows no frames.
     let reports = Reports {
         height: State::new(None),
+        // The security policy of the site's single-file build allows no frames.
         is_refused: State::new(site::is_single_file()),
         is_tried: State::new(false),
     };
@@ -76,11 +82,10 @@ fn ScaledFigure(column: State<u32>) -> impl IntoView {
     let room_size = State::new((0, 0));
     on_resize(room, move |width, height| _ = room_size.set((width, height)));
     let size = move || editor.draft.get().options.size;
-    let width = move || {
-        size()
-            .width
-            .filter(|width| column.get() == WIDE_WIDTH || *width < column.get())
-            .unwrap_or(column.get())
+    // A fixed width is capped at the column's, except in the wide preview.
+    let width = move || match size().width {
+        Some(fixed) if column.get() == WIDE_WIDTH || fixed < column.get() => fixed,
+        _ => column.get(),
     };
     let height = move || size().height.or(reports.height.get()).unwrap_or(FIRST_HEIGHT);
     // The frames follow the address by themselves. A still picture is built anew for each.
@@ -105,9 +110,13 @@ fn ScaledFigure(column: State<u32>) -> impl IntoView {
     }
 }
 
+/// The factor, at most 1, by which a figure shrinks to fit the room. Its width always fits, and its
+/// height as far as `LEAST_SCALE` allows.
 fn scale((room_width, room_height): (i32, i32), width: u32, height: u32) -> f64 {
     let share = |room: i32, length: u32| (f64::from(room) / f64::from(length.max(1))).min(1.0);
-    share(room_height - 1, height).max(LEAST_SCALE).min(share(room_width, width))
+    let to_fit_height = share(room_height - 1, height).max(LEAST_SCALE);
+    let to_fit_width = share(room_width, width);
+    to_fit_height.min(to_fit_width)
 }
 
 /// The picture and its caption, for a page that cannot frame itself.
@@ -120,14 +129,16 @@ fn Still() -> impl IntoView {
             view! { <Diagram side=Side::First class="stage-side" fit=Fit::Width /> }.into_any()
         }
     };
-    let address =
-        [browser::page_address(), frame::write(&editor.frame()), editor.fragment()].concat();
+    let query = frame::write(&editor.frame());
+    let address = format!("{}{query}{}", browser::page_address(), editor.fragment());
     view! {
         <div class="card editor-still">
             <EditedRun>{picture()}</EditedRun>
             <p prop:textContent=editor.valid.get().caption() />
             <p class="soft">
-                <span>"Readers also get your controls and numbers, which this preview cannot show. "</span>
+                <span>
+                    "Readers also get your controls and numbers, which this preview cannot show. "
+                </span>
                 <a href=address target="_blank" rel="noopener">"Try the figure in a new tab"</a>
             </p>
         </div>

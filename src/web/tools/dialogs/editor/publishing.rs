@@ -1,4 +1,8 @@
-//! How a figure leaves the editor: its destination, its code and its files.
+//! The figure editor's footer, where the author chooses a destination and copies or saves the
+//! result.
+//!
+//! A destination is a kind of site, such as a blog engine or a wiki. It determines the `Form` of
+//! the code: an HTML element, a shortcode, Markdown with a picture, a plain link, and so on.
 
 use super::edited_run::EditedRun;
 use super::state::{Editor, Pane, use_editor};
@@ -15,6 +19,7 @@ use leptos::task::spawn_local;
 use link::snippet::Figure;
 
 impl Editor {
+    /// The figure's caption, or else the title of the author's own lesson, or the topic's question.
     pub fn title(self) -> String {
         let caption = self.valid.get().caption();
         if self.content() == Content::Figure && !caption.is_empty() {
@@ -29,14 +34,13 @@ impl Editor {
         self.page.with_untracked(|state| state.file_stem(self.draft.get().moment))
     }
 
+    /// The code that the author pastes into their site.
     pub fn code(self) -> String {
         let Size { width, height } = self.draft.get().options.size;
+        let first_step = self.embedded_lesson().and_then(|lesson| lesson.steps.first());
         let figure = Figure {
             page: &self.hosted_page(),
-            slug: self
-                .embedded_lesson()
-                .and_then(|lesson| lesson.steps.first())
-                .map_or(self.page.topic(), |step| step.topic),
+            slug: first_step.map_or(self.page.topic(), |step| step.topic),
             fragment: &self.fragment(),
             title: &self.title(),
             frame: &self.frame(),
@@ -59,14 +63,14 @@ impl Editor {
         let copied =
             self.address_warning().map_or("Copied.".into(), |warning| format!("Copied. {warning}"));
         spawn_local(async move {
-            if !browser::copy(text).await {
+            if browser::copy(text).await {
+                self.status.set(copied);
+            } else {
                 self.pane.set(Pane::Code);
                 self.status.set(
                     "The browser did not allow copying. Select the code and copy it by hand."
                         .into(),
                 );
-            } else {
-                self.status.set(copied);
             }
         });
     }
@@ -76,10 +80,8 @@ impl Editor {
             self.status.set("Only a release build can save figures.".into());
             return;
         }
-        self.edit(&|draft| {
-            draft.destination =
-                DESTINATIONS.iter().position(|it| it.form == Form::File).unwrap_or(0)
-        });
+        let as_file = DESTINATIONS.iter().position(|destination| destination.form == Form::File);
+        self.edit(&|draft| draft.destination = as_file.unwrap_or(0));
         self.status.set("Saving…".into());
         let saving = figure_file::save(
             self.file_stem() + ".html",
@@ -97,11 +99,14 @@ impl Editor {
 #[component]
 pub fn Footer() -> impl IntoView {
     let editor = use_editor();
-    let possible = DESTINATIONS
-        .iter()
-        .enumerate()
-        .filter(|(_, it)| it.form != Form::File || !site::is_single_file());
-    let options: Vec<_> = possible.map(|(index, it)| (index, it.name.to_string())).collect();
+    let mut options = Vec::new();
+    for (index, destination) in DESTINATIONS.iter().enumerate() {
+        // The single-file build of this site cannot save a figure as a file.
+        let is_impossible = destination.form == Form::File && site::is_single_file();
+        if !is_impossible {
+            options.push((index, destination.name.to_string()));
+        }
+    }
     let chosen = Memo::new(move |_| editor.draft.get().destination);
     let on_choose = move |index| {
         editor.edit(&|draft| draft.destination = index);
@@ -125,6 +130,7 @@ pub fn Footer() -> impl IntoView {
     }
 }
 
+/// The buttons that save or copy the figure. Which are shown depends on the destination.
 #[component]
 fn Results() -> impl IntoView {
     let editor = use_editor();
@@ -143,17 +149,32 @@ fn Results() -> impl IntoView {
     let copy = move || editor.copy(editor.code());
     view! {
         <div class="editor-results">
-            <ResultButton label="Save the poster" on_press=move || editor.save_poster() attr:hidden=has_no_poster />
-            <ResultButton label="Save as a file" on_press=move || editor.save_figure() attr:hidden=has_no_file />
+            <ResultButton
+                label="Save the poster"
+                on_press=move || editor.save_poster()
+                attr:hidden=has_no_poster
+            />
+            <ResultButton
+                label="Save as a file"
+                on_press=move || editor.save_figure()
+                attr:hidden=has_no_file
+            />
             <div class="contents" hidden=is_live>
-                <ResultButton label="Save the picture" on_press=move || _ = is_saving_picture.set(true) />
+                <ResultButton
+                    label="Save the picture"
+                    on_press=move || _ = is_saving_picture.set(true)
+                />
                 <Show when=move || is_saving_picture.get()>
                     <EditedRun>
                         <PictureDownload on_done=move || _ = is_saving_picture.set(false) />
                     </EditedRun>
                 </Show>
             </div>
-            <ResultButton label="Make a GIF" on_press=make_gif attr:hidden=move || is_live() || !editor.is_playable />
+            <ResultButton
+                label="Make a GIF"
+                on_press=make_gif
+                attr:hidden=move || is_live() || !editor.is_playable
+            />
             <ResultButton label=move || copy_label.get() on_press=copy class:primary=true />
         </div>
     }
@@ -168,10 +189,12 @@ fn ResultButton(#[prop(into)] label: TextProp, on_press: impl Fn() + 'static) ->
             on_press();
         }
     };
-    view! { <button type="button" prop:textContent=move || label.get().to_string() on:click=press /> }
+    view! {
+        <button type="button" prop:textContent=move || label.get().to_string() on:click=press />
+    }
 }
 
-/// Saves the picture of the page around it, and shows nothing.
+/// Saves the picture of the enclosing `EditedRun` as soon as it is mounted. It renders nothing.
 #[component]
 fn PictureDownload(on_done: impl FnOnce() + 'static) -> impl IntoView {
     let editor = use_editor();

@@ -1,4 +1,5 @@
-//! The numbers that the reader sees below the picture.
+//! The section of the figure editor in which the author chooses the readouts: the numbers that
+//! readers see below the picture. Each is a toggle button.
 
 use super::inputs::{Heading, Mistake};
 use super::named_run::NamedRun;
@@ -11,23 +12,21 @@ use leptos::prelude::*;
 pub fn Readouts(run: NamedRun) -> impl IntoView {
     let editor = use_editor();
     let offered = Memo::new(move |_| run.readouts());
-    // After a change of the run, the draft may have readouts that the run lacks. They keep a button
-    // that removes them. Not a memo: an effect that reads an unchanged memo before that memo's
-    // source can miss the source's change.
+    // After a change of the run, the draft may have readouts that the run lacks. They keep a
+    // button, so that they can be removed. This is a closure and not a memo, because an effect that
+    // reads an unchanged memo before that memo's source can miss the source's change.
     let missing = move || {
         let Some(offered) = offered.get() else { return Vec::new() };
-        editor
-            .draft
-            .get()
-            .readouts
-            .into_iter()
-            .filter(|id| offered.iter().all(|it| it.0 != *id))
-            .collect::<Vec<_>>()
+        let mut ids = editor.draft.get().readouts;
+        ids.retain(|id| offered.iter().all(|(offered_id, _)| offered_id != id));
+        ids
     };
-    let all = move || {
+    // `(id, name)` for each button. A missing readout is named by its id.
+    let buttons = move || {
         let missing = missing().into_iter().map(|id| (id.clone(), id));
         offered.get().into_iter().flatten().chain(missing).collect::<Vec<_>>()
     };
+
     effect(move || {
         let mistake = missing()
             .first()
@@ -35,10 +34,14 @@ pub fn Readouts(run: NamedRun) -> impl IntoView {
         editor.readout_mistake.set(mistake);
     });
     view! {
-        <section hidden=move || all().is_empty()>
+        <section hidden=move || buttons().is_empty()>
             <Heading title="Numbers to show" remark="up to three" />
             <div class="editor-parts editor-readouts">
-                <For each=all key=|it| it.clone() children=|(id, name)| view! { <ReadoutButton id name /> } />
+                <For
+                    each=buttons
+                    key=|button| button.clone()
+                    children=|(id, name)| view! { <ReadoutButton id name /> }
+                />
             </div>
             <Mistake text=move || editor.readout_mistake.get() />
         </section>
@@ -56,14 +59,19 @@ fn ReadoutButton(id: String, name: String) -> impl IntoView {
         let id = id.get_value();
         editor.edit(&|draft| {
             if draft.readouts.contains(&id) {
-                draft.readouts.retain(|known| *known != id);
+                draft.readouts.retain(|chosen| *chosen != id);
             } else {
                 draft.readouts.push(id.clone());
             }
         });
     };
     view! {
-        <button type="button" aria-pressed=move || is_chosen().to_string() disabled=lacks_room on:click=toggle>
+        <button
+            type="button"
+            aria-pressed=move || is_chosen().to_string()
+            disabled=lacks_room
+            on:click=toggle
+        >
             {name}
         </button>
     }

@@ -1,4 +1,8 @@
-//! The run of which a figure is made, its first draft, and where later drafts are kept.
+//! What the figure editor starts from, and how it stores the author's edits.
+//!
+//! The `Source` is the run or lesson step that the page showed when the editor opened. A `Draft`
+//! holds the author's choices. The "fresh" draft is the one that the source gives without any
+//! edits.
 
 use crate::export::draft::{Content, Draft, Options, is_authors_key};
 use crate::learning::speaker_notes::link_for_students;
@@ -24,6 +28,7 @@ pub struct Drafts {
 pub struct Source {
     pub run: Link,
     pub figure: Figure,
+    /// The link to the open lesson, for embedding the whole of it.
     pub lesson: Option<Link>,
     /// When the actions so far have had their effect, if that is later than the moment on the page.
     pub settled: Option<Micros>,
@@ -73,7 +78,7 @@ impl Source {
         draft
     }
 
-    /// The draft with which the editor opens.
+    /// The draft with which the editor opens: that of pasted code, or a stored one, or a fresh one.
     pub fn opening_draft(&self, drafts: &mut Drafts) -> Draft {
         let moment = self.run.at.unwrap_or(0);
         let pasted =
@@ -86,14 +91,11 @@ impl Source {
         draft
     }
 
-    /// Where the author has left the moment or the controls alone, they follow the page. So does
-    /// the moment after the author has moved it there.
+    /// The stored draft, adapted to the page as it is now. If the page's moment has changed since,
+    /// the draft takes it. Controls that the author has not edited follow the page too.
     fn stored_draft(&self, drafts: &Drafts) -> Option<Draft> {
-        let text = drafts
-            .stored
-            .get(&self.storage_key)
-            .cloned()
-            .or_else(|| Store::Tab.get(&self.storage_key))?;
+        let in_memory = drafts.stored.get(&self.storage_key).cloned();
+        let text = in_memory.or_else(|| Store::Tab.get(&self.storage_key))?;
         let (fresh_then, edited) = text.split_once('\n')?;
         let fresh_then = Draft::read(fresh_then);
         let fresh = self.fresh_draft();
@@ -107,6 +109,7 @@ impl Source {
         Some(draft)
     }
 
+    /// Stores two lines, the fresh draft and the edited one, so that the edits can be told apart.
     pub fn store(&self, draft: &Draft, drafts: &mut Drafts) {
         let text = [self.fresh_draft().write(), draft.write()].join("\n");
         Store::Tab.set(&self.storage_key, &text);
@@ -119,21 +122,25 @@ impl Source {
 fn settled_moment(state: &PageState) -> Micros {
     let now = state.runs.now();
     let mut link = state.link();
-    let Some(next_action) = link.actions.iter().map(|(at, _)| *at).find(|at| *at > now) else {
-        return if link.actions.is_empty() {
-            now
-        } else {
-            state.run().settled_at().min(state.runs.end())
-        };
-    };
+    let next_action = link.actions.iter().map(|(at, _)| *at).find(|at| *at > now);
     link.actions.retain(|(at, _)| *at <= now);
     if link.actions.is_empty() {
         return now;
     }
-    let settled = (state.entry.open)(&link).0.settled_at();
-    if settled < next_action { settled } else { state.run().settled_at().min(state.runs.end()) }
+
+    // If more actions follow, a run without them shows whether it settles before the next one.
+    if let Some(next_action) = next_action {
+        let (without_later_actions, _) = (state.entry.open)(&link);
+        let settled = without_later_actions.settled_at();
+        if settled < next_action {
+            return settled;
+        }
+    }
+    state.run().settled_at().min(state.runs.end())
 }
 
+/// The figure for a run outside any lesson: the suggested controls, and the optional parts of the
+/// picture if the user has changed them.
 fn explored_figure(state: &PageState) -> Figure {
     let player = state.run();
     let parts = state.parts();

@@ -1,4 +1,8 @@
-//! The editor's signals, and what follows from the draft: its mistakes, its link and its run.
+//! The state of the editor for embeddable figures, which all its components share.
+//!
+//! The `Draft` holds what the author has typed and chosen. From it and from the `Source`, the run
+//! that was on the page, the `Editor` derives the figure's link, its frame options and its
+//! mistakes.
 
 use super::poster::Poster;
 use super::source::{Drafts, Source};
@@ -42,11 +46,12 @@ pub struct Editor {
     pub draft: State<Draft>,
     /// The draft with the latest valid text of each field.
     pub valid: State<Draft>,
-    /// Our names, each with the author's.
+    /// `(default name, author's name)` for everything in the picture that the author has renamed.
     pub renames: State<Vec<(String, String)>>,
     /// Why one of the chosen controls does not work in this run.
     pub control_mistake: State<Option<String>>,
     pub readout_mistake: State<Option<String>>,
+    /// What the author has to host: a copy of this site, or a single file.
     pub upload: Upload,
     /// The address of the upload, as it was typed.
     pub address: State<String>,
@@ -55,6 +60,7 @@ pub struct Editor {
     pub export_tab: State<Tab>,
     /// Whether Markdown shows the topic's card instead of a saved picture.
     pub uses_card: State<bool>,
+    /// The message in the footer.
     pub status: State<String>,
     pub drafts: StoredValue<Drafts, LocalStorage>,
     /// Each field with its key in `Draft::texts`. After a change of the run, the draft may have
@@ -105,10 +111,12 @@ impl Editor {
         editor
     }
 
+    /// Changes and stores the draft, and updates `valid`.
     pub fn edit(self, change: &dyn Fn(&mut Draft)) {
         let mut draft = self.draft.get_untracked();
         change(&mut draft);
         self.drafts.update_value(|drafts| self.source.get_untracked().store(&draft, drafts));
+        // A text with a mistake keeps its last valid value, and a bad label is dropped.
         let earlier = self.valid.get_untracked();
         let mut valid = draft.clone();
         for (key, text) in &mut valid.texts {
@@ -116,27 +124,29 @@ impl Editor {
                 *text = earlier.text(key).into();
             }
         }
-        for control in valid
-            .controls
-            .iter_mut()
-            .filter(|control| figure::label_error(&control.label).is_some())
-        {
-            control.label.clear();
+        for control in &mut valid.controls {
+            if figure::label_error(&control.label).is_some() {
+                control.label.clear();
+            }
         }
+
         self.draft.set(draft);
         self.valid.set(valid);
         self.status.set(String::new());
     }
 
     pub fn text_mistake(self, draft: &Draft, key: &str) -> Option<String> {
-        match draft.text(key).trim() {
-            "" => None,
-            _ if key == CAPTION => figure::caption_error(&draft.caption()),
-            text => self.page.run().with_untracked(|player| player.parameter_error(key, text))?,
+        let text = draft.text(key).trim();
+        if text.is_empty() {
+            return None;
         }
+        if key == CAPTION {
+            return figure::caption_error(&draft.caption());
+        }
+        self.page.run().with_untracked(|player| player.parameter_error(key, text))?
     }
 
-    /// Whether the result has all that the author has typed. If not, leads them to the mistake.
+    /// Whether the draft has no mistake. If it has one, this shows it and focuses its field.
     pub fn validate(self) -> bool {
         let draft = self.draft.get_untracked();
         let fields = self.text_fields.try_get_value().unwrap_or_default();
@@ -145,9 +155,11 @@ impl Editor {
             .filter(|(key, _)| draft.uses_text(key))
             .find_map(|(key, field)| Some((self.text_mistake(&draft, &key)?, field)))
             .unzip();
-        let in_figure =
-            self.control_mistake.get_untracked().or(self.readout_mistake.get_untracked());
-        let in_figure = in_figure.filter(|_| draft.options.content == Content::Figure);
+        let in_figure = if draft.options.content == Content::Figure {
+            self.control_mistake.get_untracked().or(self.readout_mistake.get_untracked())
+        } else {
+            None
+        };
         let Some(mistake) = in_text.or(in_figure) else { return true };
         self.status.set(format!("Correct this first: {mistake}"));
         self.pane.set(Pane::Edit);
@@ -166,6 +178,7 @@ impl Editor {
         });
     }
 
+    /// Switches to a pane. Those that show results open only if the draft has no mistake.
     pub fn open(self, pane: Pane) {
         if matches!(pane, Pane::Edit | Pane::More) || self.validate() {
             self.pane.set(pane);
@@ -194,9 +207,11 @@ impl Editor {
 
     /// The open lesson, if the whole of it is embedded.
     pub fn embedded_lesson(self) -> Option<&'static Lesson> {
-        self.open_lesson().filter(|_| self.content() == Content::Lesson)
+        let lesson = self.open_lesson()?;
+        (self.content() == Content::Lesson).then_some(lesson)
     }
 
+    /// The link that the embedded page opens.
     pub fn link(self) -> Link {
         let source = self.source.get();
         let mut draft = self.valid.get();
@@ -210,8 +225,9 @@ impl Editor {
             Content::Simulator => draft.run_link(&source.run),
             Content::Lesson => {
                 let mut link = source.lesson.unwrap_or_default();
-                if let Some(((_, step), (first, last))) =
-                    link.lesson.as_mut().zip(draft.options.frame.steps)
+                // The lesson has to open within the chosen range of steps.
+                if let Some((_, step)) = &mut link.lesson
+                    && let Some((first, last)) = draft.options.frame.steps
                     && !(first..=last).contains(step)
                 {
                     *step = first;
@@ -230,7 +246,7 @@ impl Editor {
         let options = self.draft.get().options;
         Frame {
             show: if options.content == Content::Figure { Show::USUAL } else { options.frame.show },
-            steps: options.frame.steps.filter(|_| options.content == Content::Lesson),
+            steps: if options.content == Content::Lesson { options.frame.steps } else { None },
             fit: options.size.height.is_some(),
             ..options.frame
         }

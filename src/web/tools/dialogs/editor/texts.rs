@@ -1,4 +1,5 @@
-//! The fields for the draft's texts, each with a line for its mistake.
+//! The figure editor's text fields, for the caption, the note and lists of names. Each is bound to
+//! one entry of `Draft::texts`, and has a line below it that shows a mistake.
 
 use super::inputs::Mistake;
 use super::state::{Editor, use_editor};
@@ -25,10 +26,11 @@ impl DraftText {
     fn new(key: String, field: impl Fn() -> Option<HtmlElement> + Copy + 'static) -> DraftText {
         let editor = use_editor();
         let key = StoredValue::new(key);
+        // Registers the field, so that `Editor::validate` can focus it.
         effect(move || {
-            editor
-                .text_fields
-                .update_value(|all| all.extend(field().map(|it| (key.get_value(), it))))
+            if let Some(field) = field() {
+                editor.text_fields.update_value(|fields| fields.push((key.get_value(), field)));
+            }
         });
         effect(move || {
             if let Some(field) = field() {
@@ -84,6 +86,7 @@ pub fn TextArea(
     }
 }
 
+/// The field for the names of one group of objects, such as the servers, with their colours.
 #[component]
 pub fn NamesField(group: NameGroup) -> impl IntoView {
     let node_ref = NodeRef::<html::Input>::new();
@@ -123,12 +126,17 @@ pub fn NamesField(group: NameGroup) -> impl IntoView {
     }
 }
 
-/// A browser would join pasted lines with spaces, which makes one name of a column of names.
+/// Pastes several lines or table cells as a list with commas. A browser would join them with
+/// spaces, which makes a single name. Returns `None` if it leaves the paste to the browser.
 fn paste_lines_as_list(event: &ClipboardEvent) -> Option<()> {
     let text = event.clipboard_data()?.get_data("text").ok()?;
     let lines = text.split(['\n', '\t']).map(|line| line.trim().trim_end_matches(','));
     let names: Vec<_> = lines.filter(|name| !name.is_empty()).collect();
-    let field = event.target()?.dyn_into::<HtmlInputElement>().ok().filter(|_| names.len() > 1)?;
+    if names.len() < 2 {
+        return None;
+    }
+
+    let field = event.target()?.dyn_into::<HtmlInputElement>().ok()?;
     let start = field.selection_start().ok()??;
     let end = field.selection_end().ok()??;
     let list = names.join(", ");

@@ -1,4 +1,5 @@
-//! What the author uploads, and the address by which the code finds it.
+//! Where an embedded figure is hosted. The author uploads a copy of this site, or its single-file
+//! build, and may type that copy's address, to which the figure's code then refers.
 
 use super::inputs::{Heading, Mistake};
 use super::state::{Editor, use_editor};
@@ -10,7 +11,8 @@ use leptos::prelude::*;
 
 const STORAGE_KEY: &str = "moving-parts.figure-address";
 
-/// On a disk, a single file that was built with `--url` stands for that site.
+/// What the author has to upload. A single file that is opened from disk and was built with `--url`
+/// counts as the site at that URL.
 pub fn needed() -> Upload {
     let names_site =
         browser::page_address().starts_with("file:") && browser::exists("link[rel=canonical]");
@@ -28,6 +30,7 @@ fn default_page() -> String {
 }
 
 impl Editor {
+    /// The page at the typed address, or why that is invalid. `None` if none is typed or needed.
     fn typed_page(self) -> Option<Result<String, &'static str>> {
         let typed = self.address.get();
         if typed.trim().is_empty() || self.form() == Form::File {
@@ -37,6 +40,7 @@ impl Editor {
         }
     }
 
+    /// The page to which the figure's code refers.
     pub fn hosted_page(self) -> String {
         self.typed_page().and_then(Result::ok).unwrap_or_else(default_page)
     }
@@ -48,17 +52,26 @@ impl Editor {
     /// Why the code will not work for readers.
     pub fn address_warning(self) -> Option<&'static str> {
         let is_path = !self.hosted_page().starts_with("http");
-        match self.form() {
-            Form::File => None,
-            Form::Address | Form::Markdown | Form::PictureAndLink if is_path => Some(
-                "On another site, this link needs your copy’s full address: enter it under “Code”.",
-            ),
-            _ if is_path || site::is_public() || self.typed_page().is_some() => None,
-            _ => Some(
-                "This site runs on your computer, so the figure works only for you. Enter your \
-                 copy’s address under “Code”.",
-            ),
+        let form = self.form();
+        if form == Form::File {
+            return None;
         }
+
+        let is_link = matches!(form, Form::Address | Form::Markdown | Form::PictureAndLink);
+        if is_link && is_path {
+            return Some(
+                "On another site, this link needs your copy’s full address: enter it under “Code”.",
+            );
+        }
+
+        let is_reachable = is_path || site::is_public() || self.typed_page().is_some();
+        if is_reachable {
+            return None;
+        }
+        Some(
+            "This site runs on your computer, so the figure works only for you. Enter your \
+             copy’s address under “Code”.",
+        )
     }
 
     /// What the author has to do with the code.
@@ -70,7 +83,7 @@ impl Editor {
             return self.destination().advice.into();
         }
         let bytes =
-            browser::of_page("data-bytes").and_then(|it| it.parse::<u32>().ok()).unwrap_or(0);
+            browser::of_page("data-bytes").and_then(|text| text.parse::<u32>().ok()).unwrap_or(0);
         let megabytes = sim::decimal::fixed(f64::from(bytes) / 1e6, 1);
         format!(
             "Publish this HTML file as {} (change that under “Code”), and paste the code as HTML. \

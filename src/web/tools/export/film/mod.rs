@@ -1,4 +1,8 @@
 //! Exports a run as a GIF or video, frame by frame to keep the page responsive.
+//!
+//! A film is made in two stages. `plan` turns a `FilmRequest` into a `Plan`: the list of frames
+//! ("shots"), their size, and an estimate of the file's size. `make` then draws each frame as a
+//! `Sheet`, which is a layout of pictures and caption, and encodes it.
 
 mod planning;
 mod video;
@@ -29,6 +33,7 @@ const VIDEO_RATE: u64 = 30;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Kind {
+    /// With its frames per second.
     Gif(u64),
     Video,
 }
@@ -57,8 +62,9 @@ pub enum Span {
     Lesson(&'static Lesson),
 }
 
+/// The film that the user has asked for.
 #[derive(Clone)]
-pub struct Order {
+pub struct FilmRequest {
     pub kind: Kind,
     pub span: Span,
     pub width: u32,
@@ -70,14 +76,16 @@ pub struct Order {
 
 /// Everything that is known about a film before it is made.
 pub struct Plan {
-    pub order: Order,
+    pub request: FilmRequest,
     shots: Vec<VideoFrame>,
     runs: FilmedRuns,
-    wish: PictureOptions,
+    options: PictureOptions,
+    /// How often each colour occurs in the sampled frames, for a GIF's palette.
     counts: Counts,
     pub length: Micros,
     /// The estimated size of the file.
     pub bytes: usize,
+    /// Width and height in pixels.
     pub size: (u32, u32),
 }
 
@@ -90,7 +98,7 @@ impl Plan {
 /// A finished GIF or video: its data, file extension and frame count.
 pub struct Film {
     pub blob: Blob,
-    pub ending: &'static str,
+    pub extension: &'static str,
     pub pictures: usize,
 }
 
@@ -98,8 +106,11 @@ pub struct Film {
 /// page.
 struct FilmedRuns {
     page: PageContext,
+    /// The lesson steps to film, each with its own run. Empty for a film of the page's own run.
     steps: Vec<&'static Step>,
+    /// The index of the open run, and its players: two if the page compares two runs.
     open: Option<(usize, Vec<Box<dyn Player>>)>,
+    /// The title above each player's picture.
     names: Vec<String>,
 }
 
@@ -120,52 +131,64 @@ impl FilmedRuns {
         FilmedRuns { page, steps, open: None, names }
     }
 
+    /// The players of the run with this index, which is opened unless it is the open one.
     fn open(&mut self, run: usize) -> &mut Vec<Box<dyn Player>> {
-        if self.open.as_ref().is_none_or(|open| open.0 != run) {
-            let runs = match self.steps.get(run) {
-                Some(step) => self
-                    .page
-                    .with_untracked(|state| state.entry_of(step))
-                    .map(|entry| handout::opened(entry, step))
-                    .into_iter()
-                    .collect::<Vec<_>>(),
-                None => self.page.with_untracked(|state| state.runs.copies()),
-            };
-            self.open = Some((run, runs));
+        let is_open = self.open.as_ref().is_some_and(|(index, _)| *index == run);
+        if !is_open {
+            self.open = Some((run, self.new_players(run)));
         }
-        &mut self.open.get_or_insert_with(|| (run, Vec::new())).1
+        let (_, players) = self.open.get_or_insert_with(|| (run, Vec::new()));
+        players
     }
 
-    fn sheet(&mut self, shot: VideoFrame, wish: &PictureOptions) -> Sheet {
-        let mut wish = wish.clone();
+    /// Empty if the topic of the step is not loaded.
+    fn new_players(&self, run: usize) -> Vec<Box<dyn Player>> {
+        let Some(step) = self.steps.get(run) else {
+            return self.page.with_untracked(|state| state.runs.copies());
+        };
+        match self.page.with_untracked(|state| state.entry_of(step)) {
+            Some(entry) => vec![handout::opened(entry, step)],
+            None => Vec::new(),
+        }
+    }
+
+    /// Lays out one frame of the film.
+    fn sheet(&mut self, shot: VideoFrame, options: &PictureOptions) -> Sheet {
+        let mut options = options.clone();
         let names = self.names.clone();
         let step = self.steps.get(shot.run).copied();
         let runs = self.open(shot.run);
-        if let (Some(first), Some(player)) = (wish.caption.first_mut(), runs.first()) {
+        // The caption's first line names the step, if there is one, and the frame's moment.
+        if let (Some(first), Some(player)) = (options.caption.first_mut(), runs.first()) {
             if let Some(step) = step {
                 *first = step.title.to_string();
             }
             first.push_str(&format!(" · {}", time::label(shot.at, player.meta().pace)));
         }
         if let (Some(step), Some(player)) = (step, runs.first()) {
-            wish.parts = Parts::named(player.parts(), step.parts);
+            options.parts = Parts::named(player.parts(), step.parts);
         }
         for player in runs.iter_mut() {
             player.seek(shot.at);
         }
-        let shows =
-            names.iter().zip(runs).map(|(name, player)| NamedRun { name, player: &mut **player });
-        export::sheet(&mut shows.collect::<Vec<_>>(), &wish)
+        let mut named_runs: Vec<_> = names
+            .iter()
+            .zip(runs)
+            .map(|(name, player)| NamedRun { name, player: &mut **player })
+            .collect();
+        export::sheet(&mut named_runs, &options)
     }
 }
 
 /// Yields to the browser every few milliseconds during an export, and checks for cancellation.
-struct Pauses<'a> {
+struct Yielder<'a> {
+    /// When the current time slice began, in milliseconds.
     since: f64,
-    wanted: &'a dyn Fn(f64) -> bool,
+    /// Receives the progress from 0 to 1, and returns `false` to cancel.
+    on_progress: &'a dyn Fn(f64) -> bool,
 }
 
-impl Pauses<'_> {
+impl Yielder<'_> {
     /// Yields to the browser if the time slice is used up. `done` is the export's progress. Fails
     /// if the export was cancelled.
     async fn pause_if_due(&mut self, done: f64) -> Result<(), FilmError> {
@@ -173,7 +196,7 @@ impl Pauses<'_> {
             TimeoutFuture::new(0).await;
             self.since = browser::now_ms();
         }
-        if (self.wanted)(done) { Ok(()) } else { Err(FilmError::Cancelled) }
+        if (self.on_progress)(done) { Ok(()) } else { Err(FilmError::Cancelled) }
     }
 }
 
@@ -200,33 +223,35 @@ fn palette(counts: &Counts, theme: Theme) -> Palette {
     Palette::of(counts, &Token::ALL.map(|token| theme.rgb(token)))
 }
 
-/// Renders and encodes the film. The callback `wanted` receives the progress and returns `false` to
-/// cancel.
-pub async fn make(plan: Plan, wanted: &dyn Fn(f64) -> bool) -> Result<Film, FilmError> {
-    match plan.order.kind {
-        Kind::Gif(_) => gif(plan, wanted).await,
-        Kind::Video => video::record(plan, wanted).await,
+/// Renders and encodes the film. The callback `on_progress` receives the progress and returns
+/// `false` to cancel.
+pub async fn make(plan: Plan, on_progress: &dyn Fn(f64) -> bool) -> Result<Film, FilmError> {
+    match plan.request.kind {
+        Kind::Gif(_) => gif(plan, on_progress).await,
+        Kind::Video => video::record(plan, on_progress).await,
     }
 }
 
-async fn gif(mut plan: Plan, wanted: &dyn Fn(f64) -> bool) -> Result<Film, FilmError> {
-    let canvas = HiddenCanvas::new(plan.size.0, plan.size.1).ok_or_else(|| impossible(NO_ROOM))?;
-    let mut gif =
-        Gif::new(plan.size.0 as u16, plan.size.1 as u16, palette(&plan.counts, plan.order.theme))?;
-    let mut pauses = Pauses { since: browser::now_ms(), wanted };
-    let all = plan.shots.len().max(1) as f64;
-    for (i, shot) in std::mem::take(&mut plan.shots).into_iter().enumerate() {
-        canvas.draw(&plan.runs.sheet(shot, &plan.wish), plan.order.theme);
+async fn gif(mut plan: Plan, on_progress: &dyn Fn(f64) -> bool) -> Result<Film, FilmError> {
+    let (width, height) = plan.size;
+    let canvas = HiddenCanvas::new(width, height).ok_or_else(|| impossible(NO_ROOM))?;
+    let mut gif = Gif::new(width as u16, height as u16, palette(&plan.counts, plan.request.theme))?;
+    let mut yielder = Yielder { since: browser::now_ms(), on_progress };
+
+    let shot_count = plan.shots.len().max(1) as f64;
+    for (index, shot) in std::mem::take(&mut plan.shots).into_iter().enumerate() {
+        canvas.draw(&plan.runs.sheet(shot, &plan.options), plan.request.theme);
         let pixels = canvas.pixels().ok_or_else(|| impossible(NO_ROOM))?;
-        gif.add(&pixels, (shot.hold / 10_000) as u16)?;
+        let hold_centiseconds = (shot.hold / 10_000) as u16;
+        gif.add(&pixels, hold_centiseconds)?;
         if gif.size() > MAX_BYTES {
             return Err(impossible(
                 "The film is larger than 48 MB. Choose a shorter range or a smaller width.",
             ));
         }
-        pauses.pause_if_due((i + 1) as f64 / all).await?;
+        yielder.pause_if_due((index + 1) as f64 / shot_count).await?;
     }
     let (bytes, pictures) = gif.finish()?;
     let blob = browser::blob(&js_sys::Uint8Array::from(&bytes[..]), "image/gif");
-    Ok(Film { blob: blob.ok_or_else(|| impossible(NO_ROOM))?, ending: "gif", pictures })
+    Ok(Film { blob: blob.ok_or_else(|| impossible(NO_ROOM))?, extension: "gif", pictures })
 }

@@ -1,7 +1,13 @@
 //! Selects a film's frames, and estimates its size from a few of them.
+//!
+//! A film consists of segments, each a range of simulated time in one run. These are cut into
+//! frames ("shots"). A few frames are then drawn as samples, which give the film's height and, for
+//! a GIF, its palette and the bytes that a frame takes.
 
 use super::video::video_bits;
-use super::{FilmError, FilmedRuns, Kind, NO_ROOM, Order, Pauses, Plan, Span, impossible, palette};
+use super::{
+    FilmError, FilmRequest, FilmedRuns, Kind, NO_ROOM, Plan, Span, Yielder, impossible, palette,
+};
 use crate::export::PictureOptions;
 use crate::export::film::{VideoFrame, VideoSegment, count, length, rate, shots};
 use crate::web::dom::browser;
@@ -20,96 +26,96 @@ const MAX_LENGTH: Micros = 180 * SECOND;
 /// estimated file size.
 const SAMPLED_PAIRS: usize = 5;
 
-/// Plans a film from a few sample frames. The callback `wanted` receives the progress and returns
-/// `false` to cancel.
+/// Plans a film from a few sample frames. The callback `on_progress` receives the progress and
+/// returns `false` to cancel.
 pub async fn plan(
     page: PageContext,
-    order: Order,
-    wanted: &dyn Fn(f64) -> bool,
+    request: FilmRequest,
+    on_progress: &dyn Fn(f64) -> bool,
 ) -> Result<Plan, FilmError> {
-    let mut pauses = Pauses { since: browser::now_ms(), wanted };
-    let mut runs = FilmedRuns::new(page, order.span);
-    let takes = segments(&mut runs, &order, &mut pauses).await?;
-    let length = checked_length(&takes, order.kind)?;
-    let shots = shots(&takes, order.kind.per_second());
+    let mut yielder = Yielder { since: browser::now_ms(), on_progress };
+    let mut runs = FilmedRuns::new(page, request.span);
+    let segments = film_segments(&mut runs, &request, &mut yielder).await?;
+    let length = checked_length(&segments, request.kind)?;
+    let shots = shots(&segments, request.kind.per_second());
     let last = shots.len().saturating_sub(1);
     let mut sampler =
-        Sampler { runs: &mut runs, shots: &shots, indices: sample_indices(last), pauses };
-    let mut wish = picture_options(page, &order);
-    let (height, has_diagram) = sampler.common_layout(&wish).await?;
-    wish.height = Some(height);
-    wish.diagram = Some(has_diagram);
-    let canvas = HiddenCanvas::new(order.width, height).ok_or_else(|| impossible(NO_ROOM))?;
-    let (counts, bytes) = match order.kind {
+        Sampler { runs: &mut runs, shots: &shots, indices: sample_indices(last), yielder };
+    let mut options = picture_options(page, &request);
+    let (height, has_diagram) = sampler.common_layout(&options).await?;
+    options.height = Some(height);
+    options.diagram = Some(has_diagram);
+    let canvas = HiddenCanvas::new(request.width, height).ok_or_else(|| impossible(NO_ROOM))?;
+    let (counts, bytes) = match request.kind {
         Kind::Video => {
-            (Counts::default(), (video_bits(order.width, height) * length / SECOND / 8) as usize)
+            let bits = video_bits(request.width, height) * length / SECOND;
+            (Counts::default(), (bits / 8) as usize)
         }
         Kind::Gif(_) => {
-            let (counts, pictures) = sampler.paint(&canvas, &wish, order.theme).await?;
-            let trial = Gif::new(order.width as u16, height as u16, palette(&counts, order.theme))?;
+            let (counts, pictures) = sampler.paint(&canvas, &options, request.theme).await?;
+            let trial =
+                Gif::new(request.width as u16, height as u16, palette(&counts, request.theme))?;
             let frame_bytes = sampler.encode(trial, &pictures).await?;
-            (counts, frame_bytes.first * takes.len() + frame_bytes.following * last)
+            // Each segment begins with a wholly new picture.
+            (counts, frame_bytes.first * segments.len() + frame_bytes.following * last)
         }
     };
-    Ok(Plan { size: (order.width, height), order, shots, runs, wish, counts, length, bytes })
+    Ok(Plan { size: (request.width, height), request, shots, runs, options, counts, length, bytes })
 }
 
 /// One segment for a range of the current run, or one for each step.
-async fn segments(
+async fn film_segments(
     runs: &mut FilmedRuns,
-    order: &Order,
-    pauses: &mut Pauses<'_>,
+    request: &FilmRequest,
+    yielder: &mut Yielder<'_>,
 ) -> Result<Vec<VideoSegment>, FilmError> {
-    if let Span::Run(from, to) = order.span {
-        let rate = rate(runs.page.pace(), order.percent);
+    if let Span::Run(from, to) = request.span {
+        let rate = rate(runs.page.pace(), request.percent);
         return Ok(vec![VideoSegment { run: 0, from, to: to.max(from), rate, rest: SECOND }]);
     }
-    let mut takes = Vec::new();
+    let mut segments = Vec::new();
     for (run, step) in runs.steps.clone().into_iter().enumerate() {
         let player =
             runs.open(run).first().ok_or_else(|| impossible("This step could not be opened."))?;
-        takes.push(VideoSegment::of_step(
+        segments.push(VideoSegment::of_step(
             run,
             step,
             player.now(),
             player.end(),
             player.meta().pace,
-            order.percent,
+            request.percent,
         ));
-        pauses.pause_if_due(0.0).await?;
+        yielder.pause_if_due(0.0).await?;
     }
-    Ok(takes)
+    Ok(segments)
 }
 
 /// The film's length, unless it is too long.
-fn checked_length(takes: &[VideoSegment], kind: Kind) -> Result<Micros, FilmError> {
+fn checked_length(segments: &[VideoSegment], kind: Kind) -> Result<Micros, FilmError> {
     let per_second = kind.per_second();
-    let pictures = count(takes, per_second);
-    let length = length(takes, per_second);
-    let gif = matches!(kind, Kind::Gif(_));
-    let too_long = if gif { pictures > MAX_PICTURES } else { length > MAX_LENGTH };
-    if too_long {
-        let seconds = length / SECOND;
-        let most = if gif {
-            format!("{MAX_PICTURES} pictures")
-        } else {
-            format!("{} seconds", MAX_LENGTH / SECOND)
-        };
-        let fewer = if gif { ", fewer pictures a second" } else { "" };
-        return Err(FilmError::Impossible(format!(
-            "The film would have {seconds} seconds and {pictures} pictures; the most is {most}. \
-             Choose a shorter range{fewer} or a higher speed."
-        )));
-    }
-    Ok(length)
+    let pictures = count(segments, per_second);
+    let length = length(segments, per_second);
+    let (limit, further_remedy) = match kind {
+        Kind::Gif(_) if pictures > MAX_PICTURES => {
+            (format!("{MAX_PICTURES} pictures"), ", fewer pictures a second")
+        }
+        Kind::Video if length > MAX_LENGTH => (format!("{} seconds", MAX_LENGTH / SECOND), ""),
+        Kind::Gif(_) | Kind::Video => return Ok(length),
+    };
+    let seconds = length / SECOND;
+    Err(FilmError::Impossible(format!(
+        "The film would have {seconds} seconds and {pictures} pictures; the most is {limit}. \
+         Choose a shorter range{further_remedy} or a higher speed."
+    )))
 }
 
-fn picture_options(page: PageContext, order: &Order) -> PictureOptions {
+fn picture_options(page: PageContext, request: &FilmRequest) -> PictureOptions {
     let title = page.run().with_untracked(|player| player.meta().question).unwrap_or_default();
-    let caption = if order.caption { vec![title.to_string()] } else { Vec::new() };
-    let room = (order.width as f32 * 0.62).clamp(300.0, 600.0);
+    let caption = if request.caption { vec![title.to_string()] } else { Vec::new() };
+    // The height to which the picture is limited.
+    let room = (request.width as f32 * 0.62).clamp(300.0, 600.0);
     PictureOptions {
-        width: order.width,
+        width: request.width,
         height: None,
         room,
         parts: page.parts(),
@@ -121,13 +127,15 @@ fn picture_options(page: PageContext, order: &Order) -> PictureOptions {
 
 /// Evenly spread pairs of consecutive frames, and the last frame.
 fn sample_indices(last: usize) -> Vec<usize> {
+    let pair_starts = (0..SAMPLED_PAIRS).map(|pair| pair * last / SAMPLED_PAIRS);
+    let candidates = pair_starts.flat_map(|start| [start, start + 1]).chain([last]);
+
+    // In a short film, candidates repeat or lie beyond the end.
     let mut samples: Vec<usize> = Vec::new();
-    for i in (0..SAMPLED_PAIRS)
-        .flat_map(|i| [i * last / SAMPLED_PAIRS, i * last / SAMPLED_PAIRS + 1])
-        .chain([last])
-    {
-        if i <= last && samples.last().is_none_or(|before| *before < i) {
-            samples.push(i);
+    for index in candidates {
+        let is_new = samples.last().is_none_or(|previous| *previous < index);
+        if index <= last && is_new {
+            samples.push(index);
         }
     }
     samples
@@ -137,8 +145,9 @@ fn sample_indices(last: usize) -> Vec<usize> {
 struct Sampler<'a> {
     runs: &'a mut FilmedRuns,
     shots: &'a [VideoFrame],
+    /// The indices of the sampled shots, in rising order.
     indices: Vec<usize>,
-    pauses: Pauses<'a>,
+    yielder: Yielder<'a>,
 }
 
 /// The bytes of a GIF's frames. After the first, it stores only the changes from the previous
@@ -151,19 +160,19 @@ struct FrameBytes {
 impl Sampler<'_> {
     /// The height of the tallest sample, and whether any has a diagram. All frames reserve that
     /// space.
-    async fn common_layout(&mut self, wish: &PictureOptions) -> Result<(u32, bool), FilmError> {
+    async fn common_layout(&mut self, options: &PictureOptions) -> Result<(u32, bool), FilmError> {
         let mut height = 1;
         let mut has_picture = false;
         let mut has_diagram = false;
-        for &i in &self.indices {
-            let without = self
-                .runs
-                .sheet(self.shots[i], &PictureOptions { diagram: Some(false), ..wish.clone() });
-            let sheet = self.runs.sheet(self.shots[i], wish);
-            has_diagram |= sheet.parts.len() > without.parts.len();
+        for &index in &self.indices {
+            let shot = self.shots[index];
+            let no_diagram = PictureOptions { diagram: Some(false), ..options.clone() };
+            let without_diagram = self.runs.sheet(shot, &no_diagram);
+            let sheet = self.runs.sheet(shot, options);
+            has_diagram |= sheet.parts.len() > without_diagram.parts.len();
             has_picture |= !sheet.parts.is_empty();
             height = height.max(sheet.height);
-            self.pauses.pause_if_due(0.0).await?;
+            self.yielder.pause_if_due(0.0).await?;
         }
         if !has_picture {
             return Err(impossible("There is no picture here to film."));
@@ -176,21 +185,23 @@ impl Sampler<'_> {
     async fn paint(
         &mut self,
         canvas: &HiddenCanvas,
-        wish: &PictureOptions,
+        options: &PictureOptions,
         theme: Theme,
     ) -> Result<(Counts, Vec<Vec<u8>>), FilmError> {
         let mut counts = Counts::default();
         let mut pictures = Vec::new();
         for &i in &self.indices {
-            canvas.draw(&self.runs.sheet(self.shots[i], wish), theme);
+            canvas.draw(&self.runs.sheet(self.shots[i], options), theme);
             let pixels = canvas.pixels().ok_or_else(|| impossible(NO_ROOM))?;
             counts.add(&pixels);
             pictures.push(pixels);
-            self.pauses.pause_if_due(0.0).await?;
+            self.yielder.pause_if_due(0.0).await?;
         }
         Ok((counts, pictures))
     }
 
+    /// Encodes the samples into a trial GIF, and measures the first frame and the average frame
+    /// that directly follows another.
     async fn encode(
         &mut self,
         mut trial: Gif,
@@ -213,7 +224,7 @@ impl Sampler<'_> {
                 }
                 Some(_) => {}
             }
-            self.pauses.pause_if_due(0.0).await?;
+            self.yielder.pause_if_due(0.0).await?;
         }
         Ok(FrameBytes { first, following: following.checked_div(pairs).unwrap_or(0) })
     }
