@@ -1,5 +1,7 @@
-//! A figure's bar of actions. It keeps its height, so that the picture stands still: what does not
-//! fit is behind “More”.
+//! The bar of buttons with which the reader acts on a simulation, such as “Crash a server”.
+//!
+//! The buttons that a run currently offers ("offers") change while it plays. The bar keeps its
+//! height, so that the picture does not move: rows that do not fit are behind “More”.
 
 use super::follow::FollowList;
 use super::typing::TextFields;
@@ -21,7 +23,7 @@ pub fn Actions() -> impl IntoView {
             <TextFields />
             <div class="actions">
                 <span class="what-if">"What if…"</span>
-                <Offers />
+                <ActionRows />
                 <AnotherSample />
                 <FollowList />
                 <StrokeHint />
@@ -33,12 +35,14 @@ pub fn Actions() -> impl IntoView {
 /// After a press, the buttons keep their places until the pointer has been gone for this long.
 const HOLD_MS: u32 = 2_000;
 
-/// The run's offers, which do not slide away under the pointer.
+/// The run's action buttons. After a press they are held in their positions, so that they do not
+/// slide away under the pointer.
 #[derive(Clone, Copy)]
 pub struct HeldOffers {
     pub offers: Memo<Vec<ButtonSlot>>,
     page: PageContext,
-    /// What was followed when the hold began, for as long as it lasts.
+    /// `Some` during a hold, with the subject that the reader followed when it began, if any.
+    /// Following another subject ends the hold.
     held_for: State<Option<Option<Subject>>>,
     release: Timer,
 }
@@ -50,7 +54,10 @@ impl HeldOffers {
         let offers = Memo::new(move |shown: Option<&Vec<ButtonSlot>>| {
             let current = page.with(|state| current_buttons(state.run()));
             let is_held = held_for.get() == Some(page.followed());
-            in_same_places(shown.filter(|_| is_held).map_or(&[], Vec::as_slice), current)
+            match shown {
+                Some(shown) if is_held => in_same_places(shown, current),
+                _ => in_same_places(&[], current),
+            }
         });
         HeldOffers { offers, page, held_for, release: Timer::new() }
     }
@@ -74,8 +81,9 @@ pub fn OfferButtons(held: HeldOffers, offers: Memo<Vec<ButtonSlot>>) -> impl Int
     view! { <div class="contents" node_ref=buttons on:pointerup=move |_| held.hold() /> }
 }
 
+/// The action buttons, the fields of actions that take a text, and the “More” button.
 #[component]
-fn Offers() -> impl IntoView {
+fn ActionRows() -> impl IntoView {
     let page = use_page();
     let rows = NodeRef::<html::Div>::new();
     let held = HeldOffers::new();
@@ -85,15 +93,21 @@ fn Offers() -> impl IntoView {
     let text_actions = page.with_untracked(|state| state.run().text_actions());
     let (main, other): (Vec<_>, Vec<_>) = text_actions.iter().partition(|action| action.is_main);
     let form = |action| view! { <TextActionForm action /> };
-    // The Tab key scrolls to a hidden row. Then all rows are shown, so that the first does not go
-    // away.
+    // Tabbing to a button in a hidden row scrolls the first row out of sight. So this opens the
+    // bar.
     let open_if_scrolled = move |_| {
         if rows.get_untracked().is_some_and(|rows| rows.scroll_top() > 0) {
             is_open.set(true);
         }
     };
     view! {
-        <div class="offers" data-open=move || is_open.get() node_ref=rows on:keyup=open_if_scrolled on:pointerleave=move |_| held.release_soon()>
+        <div
+            class="offers"
+            data-open=move || is_open.get()
+            node_ref=rows
+            on:keyup=open_if_scrolled
+            on:pointerleave=move |_| held.release_soon()
+        >
             {main.into_iter().map(form).collect_view()}
             <OfferButtons held offers />
             {other.into_iter().map(form).collect_view()}
@@ -120,14 +134,18 @@ fn watch_overflow(
     let is_laid_out = State::new(true);
     effect(move || {
         page.track_theme();
+        // Subscribes to the buttons.
         offers.with(|_| ());
         if !is_laid_out.get() {
             // The bar is not on the page yet, so the next event measures it again.
             page.track();
         }
+        let Some(rows) = rows.get() else { return };
         // An open bar never overflows. Measuring it would hide “More”, with the focus, when the bar
         // closes.
-        let Some(rows) = rows.get().filter(|_| !is_open.get()) else { return };
+        if is_open.get() {
+            return;
+        }
         request_animation_frame(move || {
             is_laid_out.set(rows.client_height() > 0);
             overflows.set(rows.scroll_height() > rows.client_height() + 1);
@@ -145,7 +163,8 @@ fn OfferButton(offer: ButtonSlot, last_pressed: State<String>) -> impl IntoView 
     let act = move |event: ev::MouseEvent| {
         // The second half of a double click is not meant for a button that has just taken this
         // place.
-        if event.detail() <= 1 || last_pressed.get_untracked() == offer.label {
+        let is_single_click = event.detail() <= 1;
+        if is_single_click || last_pressed.get_untracked() == offer.label {
             last_pressed.set(offer.label.clone());
             page.update(|state| state.act_named(&offer.act, &offer.label));
         }
@@ -161,17 +180,25 @@ pub fn TextActionForm(action: &'static TextAction) -> impl IntoView {
     let draft = State::new(String::new());
     let submit = move |event: ev::SubmitEvent| {
         event.prevent_default();
-        page.update(|state| match draft.get_untracked().trim() {
-            "" => state.messages.refuse(label, hint),
-            text if let Err(why) = super::field::check_length(text) => {
-                state.messages.refuse(label, why)
+        let typed = draft.get_untracked();
+        let text = typed.trim();
+        page.update(|state| {
+            if text.is_empty() {
+                state.messages.refuse(label, hint);
+            } else if let Err(why) = super::field::check_length(text) {
+                state.messages.refuse(label, why);
+            } else {
+                let call = format!("{act}({})", link::encode(text));
+                state.act_named(&call, &format!("{label}: {text}"));
             }
-            text => state
-                .act_named(&format!("{act}({})", link::encode(text)), &format!("{label}: {text}")),
         });
     };
     view! {
-        <form class="give" hidden=move || page.with_input(|state| !state.run().has_use_for(act)) on:submit=submit>
+        <form
+            class="give"
+            hidden=move || page.with_input(|state| !state.run().has_use_for(act))
+            on:submit=submit
+        >
             <input
                 class="text"
                 aria-label=label
@@ -206,8 +233,9 @@ pub fn StrokeHint() -> impl IntoView {
     let page = use_page();
     // A hint that no longer applies keeps its room, so that the buttons stay in place.
     let current = page.input_memo(|state| state.run().stroke_hint().to_string());
-    let hint = Memo::new(move |last| {
-        Some(current.get()).filter(|it| !it.is_empty()).or(last.cloned()).unwrap_or_default()
+    let hint = Memo::new(move |last: Option<&String>| {
+        let hint = current.get();
+        if hint.is_empty() { last.cloned().unwrap_or_default() } else { hint }
     });
     let is_stale = move || current.with(String::is_empty);
     let draws_lines = move || {
@@ -215,5 +243,12 @@ pub fn StrokeHint() -> impl IntoView {
             state.run().gesture(&Screen::DESK.view(), (0.0, 0.0)) == Some(Gesture::Line)
         })
     };
-    view! { <p class="stroke-hint soft" data-lines=draws_lines data-stale=is_stale prop:textContent=move || hint.get() /> }
+    view! {
+        <p
+            class="stroke-hint soft"
+            data-lines=draws_lines
+            data-stale=is_stale
+            prop:textContent=move || hint.get()
+        />
+    }
 }

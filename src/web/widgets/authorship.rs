@@ -14,14 +14,15 @@ fn has_authors_words(run: &dyn Player) -> bool {
         || run.link().parts.iter().any(|(key, _)| key == CAPTION_KEY || key == CONTROL_KEY)
 }
 
-/// Hidden in the author's page and in the author's own files.
+/// The notice. It is hidden where the author hosts the figure: embedded in their page, or as a
+/// file.
 #[component]
 pub fn AuthorshipNotice() -> impl IntoView {
     let page = use_page();
-    let is_at_authors =
+    let is_hosted_by_author =
         (frame::embedded() && host::window().is_some()) || site::only_figures().is_some();
     let is_needed = move || {
-        !is_at_authors
+        !is_hosted_by_author
             && page.sides().any(|side| page.run_on(side).with(has_authors_words) == Some(true))
     };
     view! {

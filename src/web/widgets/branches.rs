@@ -8,9 +8,10 @@ use leptos::prelude::*;
 #[component]
 pub fn Branches() -> impl IntoView {
     let branches = use_page().memo(|state| state.run().branches());
-    let has_choice = move || branches.with(|all| all.len() > 1);
-    let lines = |all: Vec<BranchLine>| {
-        all.into_iter()
+    let has_choice = move || branches.with(|lines| lines.len() > 1);
+    let lines = |lines: Vec<BranchLine>| {
+        lines
+            .into_iter()
             .enumerate()
             .map(|(index, line)| view! { <Branch index line /> })
             .collect_view()
@@ -20,7 +21,10 @@ pub fn Branches() -> impl IntoView {
             <Show when=has_choice>
                 <section class="runs">
                     <h2 class="small">"Runs"</h2>
-                    <p class="soft">"You changed the past. That started a new run, and the old one is kept here."</p>
+                    <p class="soft">
+                        "You changed the past. That started a new run, and the old one is kept \
+                         here."
+                    </p>
                     <ul class="bare">
                         <Remount on=branches children=lines />
                     </ul>

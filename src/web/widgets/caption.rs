@@ -11,8 +11,9 @@ use leptos::prelude::*;
 use std::cell::Cell;
 
 /// Milliseconds between two announcements to screen readers while a run plays.
-const HEARD_MS: f64 = 2_000.0;
+const ANNOUNCE_INTERVAL_MS: f64 = 2_000.0;
 
+/// The CSS class that colours an event.
 pub fn tone(event: &Event) -> &'static str {
     match event.tone {
         Tone::Minor | Tone::Plain => "",
@@ -54,15 +55,15 @@ fn CaptionLine(event: Event, run: Option<&'static str>) -> impl IntoView {
     view! {
         <p class=[tone(&event), size].join(" ")>
             {run.map(|run| view! { <span class="which">{run}</span> })}
-            <b>{[&event.head, closing_stop(&event.head)].concat()}</b>
+            <b>{format!("{}{}", event.head, closing_stop(&event.head))}</b>
             {format!(" {}", event.text)}
         </p>
     }
 }
 
-/// Announces the caption to screen readers: immediately when paused, and at most every `HEARD_MS`
-/// during playback. The announcement is removed shortly afterwards, because it duplicates the
-/// caption.
+/// Announces the caption to screen readers: immediately when paused, and at most every
+/// `ANNOUNCE_INTERVAL_MS` during playback. The announcement is removed shortly afterwards, because
+/// it duplicates the caption.
 #[component]
 pub fn Announcer() -> impl IntoView {
     let page = use_page();
@@ -74,12 +75,14 @@ pub fn Announcer() -> impl IntoView {
     let announce = move || {
         let sentence =
             |event: &Event| format!("{}{} {}", event.head, closing_stop(&event.head), event.text);
-        announcement.set(events.get_untracked().iter().map(sentence).collect::<Vec<_>>().join(" "));
+        let sentences: Vec<_> = events.get_untracked().iter().map(sentence).collect();
+        announcement.set(sentences.join(" "));
         announced_at.set_value(browser::now_ms());
-        removal.start(HEARD_MS as u32, move || _ = announcement.set(String::new()));
+        removal.start(ANNOUNCE_INTERVAL_MS as u32, move || _ = announcement.set(String::new()));
     };
     let is_first = Cell::new(true);
     effect(move || {
+        // Subscribes to the events.
         events.with(|_| ());
         // A screen reader reads the first caption with the rest of the page, so it is not
         // announced.
@@ -87,7 +90,7 @@ pub fn Announcer() -> impl IntoView {
             return;
         }
         let passed = browser::now_ms() - announced_at.get_value();
-        let wait = if page.is_playing() { (HEARD_MS - passed).max(0.0) } else { 0.0 };
+        let wait = if page.is_playing() { (ANNOUNCE_INTERVAL_MS - passed).max(0.0) } else { 0.0 };
         delay.start(wait as u32, announce);
     });
     view! { <div class="heard" role="status" prop:textContent=move || announcement.get() /> }

@@ -31,6 +31,7 @@ pub fn RunCard(
 ) -> impl IntoView {
     let page = use_page();
     let opened_compared = page.is_comparing();
+    // An embedded figure keeps the layout with which it has opened.
     let has_strip = move || if frame::embedded() { opened_compared } else { page.is_comparing() };
     view! {
         <section class="card stage-card" aria-label="The picture">
@@ -49,33 +50,33 @@ pub fn RunCard(
     }
 }
 
-/// A picture that has a note needs no caption, unless a figure's author asks for it, two runs are
-/// compared, or the caption may have the verdict on what the reader has built, typed or pasted.
+/// The caption, which describes the latest event.
+///
+/// A picture with a note of its own needs no caption, unless a figure's author asks for it, two
+/// runs are compared, or the caption may have the verdict on what the reader has built, typed or
+/// pasted.
 #[component]
 fn CaptionIfNeeded() -> impl IntoView {
     let page = use_page();
-    let has_verdict = |it: &dyn Player| {
-        !it.is_text_collapsed()
-            && (!it.form_label().is_empty() || !it.text_label().is_empty() || it.has_own_data())
-    };
-    let question = page.memo(|state| state.question().map_or("", |it| it.name).to_string());
+    let question = page.memo(|state| state.question().map_or("", |open| open.name).to_string());
     let is_wanted = move || {
         frame::asks_for(Show::CAPTION) || page.is_comparing() || page.layout.tab.get() == Tab::Text
     };
     let has_note = move || untrack(|| page.pictures().has_note());
     let opens_without_note = Memo::new(move |_| {
-        // Each question has its own picture.
+        // Each question has its own picture, so this is checked anew for each.
         question.with(|_| ());
         !has_note()
     });
     let has_room = move || {
         opens_without_note.get() || is_wanted() || page.run().with(has_verdict) == Some(true)
     };
-    // A story can bring a note later. The caption then keeps its room, so that the picture keeps
-    // its size.
-    let occasion = page.memo(|state| (state.captions(), state.playback.is_playing()));
+
+    // A note may appear later in the run. The caption then falls silent but keeps its room, so that
+    // the picture keeps its size. This is checked at each event, and when playback starts or stops.
+    let progress = page.memo(|state| (state.captions(), state.playback.is_playing()));
     let is_silent = move || {
-        occasion.with(|_| ());
+        progress.with(|_| ());
         !question.with(String::is_empty) && has_room() && !is_wanted() && has_note()
     };
     view! {
@@ -85,6 +86,14 @@ fn CaptionIfNeeded() -> impl IntoView {
             </Show>
         </div>
     }
+}
+
+/// Whether the run has input from the reader on which its caption may comment.
+fn has_verdict(run: &dyn Player) -> bool {
+    if run.is_text_collapsed() {
+        return false;
+    }
+    !run.form_label().is_empty() || !run.text_label().is_empty() || run.has_own_data()
 }
 
 /// How many runs have a picture, and whether their diagram is shown.
@@ -120,7 +129,9 @@ fn Pictures() -> impl IntoView {
             Fit::Width
         };
         view! {
-            {Side::BOTH.into_iter().take(runs).map(|side| view! { <Stage side fit /> }).collect_view()}
+            {Side::BOTH.into_iter().take(runs).map(|side| view! {
+                <Stage side fit />
+            }).collect_view()}
             {has_diagram.then(|| view! { <Diagram side=Side::First class="diagram-side" fit /> })}
         }
     };
@@ -138,6 +149,7 @@ fn Timeline() -> impl IntoView {
     let is_still =
         Memo::new(move |_| page.run().with(|player| player.is_playable()) == Some(false));
     let arrangement = Memo::new(move |_| {
+        // Subscribes to the followed subject, on which the diagram may depend.
         page.followed();
         let has_diagram = page.with(|state| {
             state.run().is_diagram_below()
@@ -148,9 +160,11 @@ fn Timeline() -> impl IntoView {
     });
     let lanes = |Arrangement { runs, has_diagram }| {
         let diagram = |side| view! { <Diagram side class="lanes" fit=Fit::Place /> };
-        has_diagram.then(
-            || view! { <div class="lanes-place">{Side::BOTH.into_iter().take(runs).map(diagram).collect_view()}</div> },
-        )
+        if !has_diagram {
+            return None;
+        }
+        let diagrams = move || Side::BOTH.into_iter().take(runs).map(diagram).collect_view();
+        Some(view! { <div class="lanes-place">{diagrams()}</div> })
     };
     view! {
         <div class="timeline" hidden=move || is_still.get()>

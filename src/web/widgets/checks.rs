@@ -1,4 +1,5 @@
-//! What a model promises, and whether the run has kept it.
+//! The list of checks: the invariants that a model promises, and whether the run has kept each so
+//! far. A check has held (✓), is broken (✕), or is pending (?).
 
 use super::words::Paragraph;
 use crate::web::dom::remount::Remount;
@@ -18,7 +19,8 @@ struct Line {
 fn lines_of(run: &dyn Player) -> Vec<Line> {
     let at_end = run.all_checks();
     let line = |check: Check| {
-        let breaks = at_end.iter().any(|it| it.key == check.key && it.verdict != Verdict::Holds);
+        let breaks =
+            at_end.iter().any(|last| last.key == check.key && last.verdict != Verdict::Holds);
         let is_pending =
             check.verdict == Verdict::Holds && (breaks || run.pending_reason(&check).is_some());
         Line { check, is_pending }
@@ -70,10 +72,14 @@ fn CheckList(side: Side, lines: Vec<Line>) -> impl IntoView {
         .into_any()
 }
 
-/// One run proves nothing about others.
+/// A check that has held. Its text says "in this run", because one run proves nothing about others.
 #[component]
 fn HeldCheck(claim: &'static str) -> impl IntoView {
-    view! { <li class="check"><Sign holds=true /> <span>{claim} <p class="soft">"It held in this run."</p></span></li> }
+    view! {
+        <li class="check">
+            <Sign holds=true /> <span>{claim} <p class="soft">"It held in this run."</p></span>
+        </li>
+    }
 }
 
 #[component]
@@ -91,6 +97,8 @@ fn PendingCheck(side: Side, check: Check) -> impl IntoView {
     }
 }
 
+/// A broken check, with a button that goes to the moment at which it broke.
+///
 /// Under the pointer, it highlights the subjects in its counterexample, if the topic supports that.
 #[component]
 fn BrokenCheck(index: usize, breach: &'static str, at: Micros, why: String) -> impl IntoView {
@@ -103,7 +111,11 @@ fn BrokenCheck(index: usize, breach: &'static str, at: Micros, why: String) -> i
     // `pointerover` also fires when the pointer comes back from a child that has a highlight of its
     // own.
     view! {
-        <li class="check" on:pointerover=move |_| highlight(subject) on:pointerleave=move |_| highlight(None)>
+        <li
+            class="check"
+            on:pointerover=move |_| highlight(subject)
+            on:pointerleave=move |_| highlight(None)
+        >
             <Sign holds=false />
             <span>{breach} <Paragraph text=with_links_only(&why) class="soft" /></span>
             <button

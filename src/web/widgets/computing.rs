@@ -3,14 +3,15 @@
 use crate::web::state::use_page;
 use leptos::prelude::*;
 
-/// Lies over the picture.
+/// The progress bar of a computation, and the notice that playback is fast-forwarding. Both lie
+/// over the picture.
 #[component]
 pub fn Computing() -> impl IntoView {
     let page = use_page();
     let percent = move || page.percent_computed();
     let awaited = page.memo(|state| match &state.playback.hurry {
         None => String::new(),
-        // It shares the row of the question's title.
+        // The notice is short where it shares a row with a question's title.
         Some(_) if state.question().is_some() => "Fast-forward".into(),
         Some(hurry) => format!("Fast-forward to: {}", hurry.awaited),
     });

@@ -1,4 +1,7 @@
-//! Ties a step's controls and its task to its run. `crate::markup` has their elements.
+//! Connects the controls of a lesson step, and its task, to the step's simulation.
+//!
+//! `crate::markup` renders the elements, often at build time. This file finds them in the page and
+//! adds their behaviour. A change by the reader is an "attempt": the step's run with that change.
 
 use super::{slider, transport};
 use crate::web::dom::bind::{Bound, target_of};
@@ -22,13 +25,8 @@ pub fn bind(root: &Bound, page: PageContext, step: &'static Step) {
             Ok(Input::Slider { index, spec }) => bind_slider(element, page, spec, index),
             Ok(Input::Choice { index, spec, .. }) => bind_choice(element, page, spec, index),
             Ok(Input::Toggle { index, spec, options }) => {
-                let next = move || {
+                bind_toggle(element, page, spec, move || {
                     option_after(&options, setting(page, index)).cloned().unwrap_or_default()
-                };
-                let label = next.clone();
-                element.text(move || label().1).on(ev::click, move |_| {
-                    let (value, _) = next();
-                    page.update(|state| state.replay_with_setting(spec.key, &spec.write(value)));
                 });
             }
             Ok(Input::Button { action }) => {
@@ -54,7 +52,7 @@ fn setting(page: PageContext, index: usize) -> i64 {
 /// What is in a prerendered field or list. The reader may have entered it before the figure had its
 /// run.
 fn value_of(field: &Bound) -> String {
-    field.element().and_then(|it| browser::field(it, "value").as_string()).unwrap_or_default()
+    field.element().and_then(|input| browser::field(input, "value").as_string()).unwrap_or_default()
 }
 
 fn bind_slider(element: &Bound, page: PageContext, spec: SettingSpec, index: usize) {
@@ -62,6 +60,25 @@ fn bind_slider(element: &Bound, page: PageContext, spec: SettingSpec, index: usi
     let shown =
         slider::bind_slider(&element.find("input"), spec, move || setting(page, index), set, || ());
     element.find(".value").text(move || spec.show(shown.get()));
+}
+
+/// A button that cycles through a setting's options. `next` gives the value and the label of the
+/// option that a press chooses.
+fn bind_toggle(
+    element: &Bound,
+    page: PageContext,
+    spec: SettingSpec,
+    next: impl Fn() -> (i64, String) + Clone + 'static,
+) {
+    let next_for_label = next.clone();
+    element.text(move || {
+        let (_, label) = next_for_label();
+        label
+    });
+    element.on(ev::click, move |_| {
+        let (value, _) = next();
+        page.update(|state| state.replay_with_setting(spec.key, &spec.write(value)));
+    });
 }
 
 /// A choice is either a list or a row of buttons.
@@ -73,31 +90,35 @@ fn bind_choice(element: &Bound, page: PageContext, spec: SettingSpec, index: usi
     }
     for button in element.find_all(".switch button") {
         let value = button.get_attr("value").unwrap_or_default();
-        let own = value.clone();
+        let button_value = value.clone();
         button
-            .attr("aria-pressed", move || Some((chosen() == own).to_string()))
+            .attr("aria-pressed", move || Some((chosen() == button_value).to_string()))
             .on(ev::click, move |_| choose(&value));
     }
 }
 
+/// A slider with named positions ("stops"). It starts at the position of the step's own run.
 fn bind_stops(element: &Bound, page: PageContext, stops: Stops<'static>) {
     let labels = (0..=stops.last()).map(|position| stops.label(position).into()).collect();
-    let own = stops.own;
+    let initial = stops.own;
     let stops = StoredValue::new(stops);
     let position = move || {
         page.attempt()
-            .and_then(|attempt| stops.try_with_value(|it| it.position_in(&attempt)))
-            .unwrap_or(own)
+            .and_then(|attempt| stops.try_with_value(|stops| stops.position_in(&attempt)))
+            .unwrap_or(initial)
     };
     let set = move |to| {
         page.update(|state| {
-            state.attempt_anew(&|attempt| _ = stops.try_with_value(|it| it.choose(to, attempt)))
+            state.attempt_anew(&|attempt| {
+                _ = stops.try_with_value(|stops| stops.choose(to, attempt))
+            })
         })
     };
     let word = slider::bind_word_slider(&element.find("input"), labels, position, set);
     element.find(".value").text(move || word.get());
 }
 
+/// A slider for the number with this name in a calculator's text.
 fn bind_sheet_number(element: &Bound, page: PageContext, name: &'static str) {
     let Some(Ok(number)) = page.run().with_untracked(|run| SheetNumber::find(run, name)) else {
         return;
@@ -106,11 +127,15 @@ fn bind_sheet_number(element: &Bound, page: PageContext, name: &'static str) {
     let first = page.run().with_untracked(|run| number.position_in(run)).flatten().unwrap_or(0);
     let number = StoredValue::new(number);
     let position = move || {
-        page.run().with_editor(|run| number.try_with_value(|it| it.position_in(run))?).flatten()
+        page.run()
+            .with_editor(|run| number.try_with_value(|number| number.position_in(run))?)
+            .flatten()
     };
     let set = move |to| {
         page.update(|state| {
-            if let Some(Err(why)) = number.try_with_value(|it| state.attempt_sheet_number(it, to)) {
+            if let Some(Err(why)) =
+                number.try_with_value(|number| state.attempt_sheet_number(number, to))
+            {
                 state.messages.refuse(name, &why);
             }
         });
@@ -122,11 +147,12 @@ fn bind_sheet_number(element: &Bound, page: PageContext, name: &'static str) {
         set,
     );
     let value = move || {
-        page.run().with_editor(|run| number.try_with_value(|it| it.value_in(run))).flatten()
+        page.run().with_editor(|run| number.try_with_value(|number| number.value_in(run))).flatten()
     };
     element.find(".value").text(move || value().unwrap_or_default());
 }
 
+/// A text field whose content completes the action that begins with `start`.
 fn bind_text(root: &Bound, element: &Bound, page: PageContext, start: &'static str) {
     let field = element.find("input");
     let typed = field.clone();
@@ -141,8 +167,8 @@ fn bind_text(root: &Bound, element: &Bound, page: PageContext, start: &'static s
         }
     });
     element.find(".pill").on(ev::click, move |_| send());
-    // Such a picture has a drawn field, on which readers click. A tap would open a keyboard over
-    // the picture.
+    // The picture of such a step shows a text field too, so a click in it focuses the real one. A
+    // tap does not, because it would open a keyboard over the picture.
     root.on(ev::pointerup, move |event| {
         if event.pointer_type() == "mouse" && target_of(&event, "canvas").is_some() {
             // The picture stays in view, even if the field is below the window.
@@ -153,6 +179,8 @@ fn bind_text(root: &Bound, element: &Bound, page: PageContext, start: &'static s
     });
 }
 
+/// A list of the actions that clicks in the picture can take ("handles"), and a button that takes
+/// the chosen one.
 fn bind_handles(element: &Bound, page: PageContext) {
     let list = element.find("select");
     list.fill(HandleOptions);
@@ -168,8 +196,13 @@ fn bind_handles(element: &Bound, page: PageContext) {
 fn HandleOptions() -> impl IntoView {
     let page = use_page();
     let options = move || {
-        let all: Vec<_> = handles(page).into_iter().map(|offer| (offer.act, offer.label)).collect();
-        if all.is_empty() { vec![(String::new(), "Nothing to press now".into())] } else { all }
+        let options: Vec<_> =
+            handles(page).into_iter().map(|button| (button.act, button.label)).collect();
+        if options.is_empty() {
+            vec![(String::new(), "Nothing to press now".into())]
+        } else {
+            options
+        }
     };
     let option =
         |(action, label): (String, String)| view! { <option value=action>{label}</option> };
@@ -179,8 +212,9 @@ fn HandleOptions() -> impl IntoView {
 /// Binds `.task-help` within `root`. `is_solved` becomes true when the goal is met or skipped, and
 /// stays so.
 pub fn bind_task(root: &Bound, page: PageContext, step: &'static Step) {
+    // There is no verdict before the reader's first attempt.
     let meets_goal =
-        page.memo(|state| state.lesson.attempt.as_ref().and_then(|_| state.meets_goal()));
+        page.memo(|state| if state.lesson.attempt.is_some() { state.meets_goal() } else { None });
     effect(move || {
         if meets_goal.get() == Some(true) && !page.is_solved() {
             page.update(|state| state.lesson.is_solved = true);

@@ -16,5 +16,13 @@ pub fn CopyButton(label: &'static str, text: String) -> impl IntoView {
         });
     };
     let label = move || label.get();
-    view! { <button type="button" class="linkish" aria-live="polite" prop:textContent=label on:click=copy /> }
+    view! {
+        <button
+            type="button"
+            class="linkish"
+            aria-live="polite"
+            prop:textContent=label
+            on:click=copy
+        />
+    }
 }

@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use link::Link;
 use practice::url::REVISE;
 
-/// Its switch leads to the other page of the course that `here` names.
+/// The bar. Its switch leads between the lessons and the revision of the course that `here` names.
 #[component]
 pub fn CourseBar(here: Link) -> impl IntoView {
     let course: Vec<_> =
@@ -24,14 +24,16 @@ pub fn CourseBar(here: Link) -> impl IntoView {
             {markup(skip_link(address::FRONT), |_| ())}
             <div class="trail">
                 {markup(logo(), |logo| _ = logo.set_attr("href", Some("#/")))}
-                <a href=["#/", course::SLUG].concat() class="to-courses">"Courses"</a>
+                <a href=format!("#/{}", course::SLUG) class="to-courses">"Courses"</a>
             </div>
             <nav class="switch" aria-label="Ways to learn">
                 <a href=href(course::SLUG) aria-current=current(course::SLUG)>"Lessons"</a>
                 <a href=href(REVISE) aria-current=current(REVISE)>"Revise"</a>
             </nav>
             <nav class="bar-tools" aria-label="This site">
-                <a href=site::href(&address::on_front_page(address::ALL_TOPICS)) class="hide">"All topics"</a>
+                <a href=site::href(&address::on_front_page(address::ALL_TOPICS)) class="hide">
+                    "All topics"
+                </a>
                 {markup(to_practice().class("hide"), |_| ())}
                 <SearchMenu />
             </nav>

@@ -1,4 +1,7 @@
-//! Opening a course's lessons, and finding the reader's course.
+//! Links to the lessons of a course, and loading the course that the reader is taking.
+//!
+//! A course is an ordered list of lessons. Opening a lesson through it records it in the reader's
+//! progress as their course, and lets the lesson lead back to it.
 
 use crate::front::courses::{self, Courses};
 use crate::learning::LessonRef;
@@ -14,13 +17,15 @@ use leptos::prelude::*;
 use std::sync::OnceLock;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
+/// The built-in courses, which are fetched once.
 pub async fn load() -> Result<&'static Courses<'static>, Missing> {
     static COURSES: OnceLock<Courses> = OnceLock::new();
     load_once(&COURSES, "courses", courses::read).await
 }
 
-/// Our lessons are read in their article, and a teacher's own step by step. Both open within this
-/// page, which has the progress if the browser stores none.
+/// The link to a step of a lesson. Built-in lessons open in their article, and a teacher's own step
+/// by step. Both open without a page load, which would lose the progress if the browser stores
+/// none.
 pub fn lesson_href(lesson: &LessonRef, step: usize) -> String {
     match lesson {
         LessonRef::Ours { .. } => {
@@ -98,12 +103,15 @@ fn reader_module() -> Result<LoadCourse, SplitLoaderError> {
     Ok(|fragment| Box::pin(async move { Ok(course_at(&fragment, load().await?)) }))
 }
 
-pub fn course_at(fragment: &str, all: &Courses) -> Option<Course> {
-    all.in_link(&link::parse(fragment).0)?.ok()
+/// The course that a URL fragment opens, if it is a valid one.
+pub fn course_at(fragment: &str, courses: &Courses) -> Option<Course> {
+    let (link, _complaints) = link::parse(fragment);
+    courses.in_link(&link)?.ok()
 }
 
 async fn load_course(fragment: String) -> Result<Option<Course>, Missing> {
-    reader_module().await.map_err(|_| Missing)?(fragment).await
+    let load = reader_module().await.map_err(|_| Missing)?;
+    load(fragment).await
 }
 
 /// Loads the reader's course, if they have one. `on_load` gets it with the fragment that opens it.

@@ -1,5 +1,5 @@
-//! The settings that a demonstration has left behind, and the button that gives them their real
-//! defaults.
+//! Lists the "leftovers": settings that a lesson or a question has changed for its demonstration,
+//! and that are unlike a typical real system. A button gives them their real defaults.
 
 use crate::web::dom::remount::Remount;
 use crate::web::state::{Leftover, PageState, use_page};
@@ -15,16 +15,13 @@ pub fn Leftovers(
     page.update(PageState::note_choices_of_link);
     let leftovers = page.input_memo(PageState::leftovers);
     let title = Memo::new(move |_| {
-        title(leftovers.with(Vec::len), page.with_input(|state| state.run().real_defaults().system))
+        let system = page.with_input(|state| state.run().real_defaults().system);
+        title(leftovers.with(Vec::len), system)
     });
     let label = page.input_memo(|state| {
         let defaults = state.run().real_defaults();
-        if defaults.system.is_empty() && defaults.values.is_empty() {
-            "Defaults"
-        } else {
-            "Real defaults"
-        }
-        .to_string()
+        let has_real_defaults = !defaults.system.is_empty() || !defaults.values.is_empty();
+        String::from(if has_real_defaults { "Real defaults" } else { "Defaults" })
     });
     let restore = move |_| {
         if let Some(next) = next.get_untracked() {
@@ -39,8 +36,10 @@ pub fn Leftovers(
                 <button type="button" prop:textContent=move || label.get() on:click=restore />
             </div>
             <ul class="bare">
-                <Remount on=leftovers let:all>
-                    {all.into_iter().map(|leftover| view! { <LeftoverLine leftover /> }).collect_view()}
+                <Remount on=leftovers let:settings>
+                    {settings.into_iter().map(|leftover| view! {
+                        <LeftoverLine leftover />
+                    }).collect_view()}
                 </Remount>
             </ul>
         </div>
@@ -61,8 +60,11 @@ fn LeftoverLine(leftover: Leftover) -> impl IntoView {
     let Leftover { spec, value, default, .. } = leftover;
     view! {
         <li>
-            <span>{[spec.label, ": "].concat()}</span>
-            <span>{spec.show(value)} <span class="soft">{[", not ", &spec.show(default)].concat()}</span></span>
+            <span>{format!("{}: ", spec.label)}</span>
+            <span>
+                {spec.show(value)}
+                <span class="soft">{format!(", not {}", spec.show(default))}</span>
+            </span>
         </li>
     }
 }

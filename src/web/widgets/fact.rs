@@ -9,11 +9,12 @@ use explainer::fact::{Evidence, evidence};
 use leptos::prelude::*;
 
 /// Shows the metric or check that supports the lesson step's claim, or “?” until the step's
-/// question is answered. A number that the text has is shown only when the reader has changed the
-/// run.
+/// question is answered. A number that the step's text already states is shown only once the reader
+/// has changed the run.
 #[component]
 pub fn Fact() -> impl IntoView {
     let page = use_page();
+    // The second closure says whether the evidence has changed.
     let shown = Memo::new_with_compare(
         move |_| shown_evidence(page),
         |old, new| match (old, new) {
@@ -36,30 +37,34 @@ pub fn Fact() -> impl IntoView {
 }
 
 /// A readout's exact value changes more often than its rounded text.
-fn look_alike(one: &Readout, other: &Readout) -> bool {
-    one.text == other.text && one.unit == other.unit && one.label == other.label
+fn look_alike(old: &Readout, new: &Readout) -> bool {
+    old.text == new.text && old.unit == new.unit && old.label == new.label
 }
 
 fn shown_evidence(page: PageContext) -> Option<Evidence> {
     let step = page.place()?.get()?;
     let outcome = page.with_untracked(PageState::outcome);
     let found = page.run().with(|player| evidence(player, step, &outcome))??;
-    if page.attempt().is_none() && !page.is_altered() && found.is_told_by(step) {
+    let is_original_run = page.attempt().is_none() && !page.is_altered();
+    if is_original_run && found.is_told_by(step) {
         return None;
     }
-    match step.ask.as_ref().filter(|_| page.phase() != Phase::Explained && !page.is_altered()) {
-        Some(ask) => found.hidden(
-            step,
-            &ask.correct_answer(&outcome).map(|truth| truth.shown).unwrap_or_default(),
-        ),
-        None if page.time().0 < page.with_untracked(|state| state.lesson.step_end()) => {
-            Some(so_far(found.pending()))
-        }
-        None => Some(found),
+
+    // While the step's question is open, the evidence must not give the answer away.
+    if let Some(ask) = &step.ask
+        && page.phase() != Phase::Explained
+        && !page.is_altered()
+    {
+        let answer = ask.correct_answer(&outcome).map(|truth| truth.shown).unwrap_or_default();
+        return found.hidden(step, &answer);
     }
+
+    let (now, _) = page.time();
+    let step_end = page.with_untracked(|state| state.lesson.step_end());
+    Some(if now < step_end { so_far(found.pending()) } else { found })
 }
 
-/// Marks a share that the rest of the step may still change: one read of one is not 100%.
+/// Marks a percentage as provisional while the step plays, since it may rest on very few events.
 fn so_far(evidence: Evidence) -> Evidence {
     match evidence {
         Evidence::Readout(readout) if readout.unit == "%" => {

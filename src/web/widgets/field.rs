@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use leptos::{ev, html};
 use std::rc::Rc;
 
-/// Refuses too long a line. The attribute `maxlength` would cut a paste without a word.
+/// Refuses too long a line. The attribute `maxlength` would silently cut a paste.
 pub fn check_length(text: &str) -> Result<(), &'static str> {
     const MOST_CHARACTERS: usize = 250;
     if text.chars().count() > MOST_CHARACTERS {
@@ -30,8 +30,8 @@ pub fn after_typing(commit: impl Fn(String) + 'static) -> impl Fn(ev::Event) {
     }
 }
 
-/// Lets a field show `value`, and commits what is typed. A text that changes nothing, or is
-/// refused, gives way to the value again.
+/// Lets a field show `value`, and commits what is typed. If the typed text changes nothing or is
+/// refused, the field shows the value again.
 pub fn bind_value(
     field: NodeRef<html::Input>,
     value: impl Fn() -> String + 'static,

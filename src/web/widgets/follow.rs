@@ -1,4 +1,5 @@
-//! The list from which the reader picks a subject to follow.
+//! The list from which the reader picks a subject to follow. A subject is an object in the
+//! simulation, such as a server or a key. Following it highlights it in all pictures.
 
 use crate::web::dom::owned::effect;
 use crate::web::dom::rows::bind_rows;

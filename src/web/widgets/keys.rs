@@ -10,6 +10,7 @@ use leptos::ev;
 use wasm_bindgen::JsCast;
 use web_sys::{KeyboardEvent, MouseEvent};
 
+/// Each shortcut's keys and what it does, for the dialog that lists them.
 pub const LIST: &[(&str, &str)] = &[
     ("Space", "play or pause"),
     ("→ ←", "go to the next event, to the previous event"),
@@ -32,7 +33,7 @@ pub fn listen(page: PageContext, on_next: fn(PageContext)) {
     let Some(window) = web_sys::window() else { return };
     owned::listen(&window, ev::keydown, move |event| {
         // A browser's autofill sends this event without a key.
-        if event.has_type::<KeyboardEvent>() && pressed(page, &event, on_next) {
+        if event.has_type::<KeyboardEvent>() && handle_key(page, &event, on_next) {
             event.prevent_default();
         }
     });
@@ -41,6 +42,7 @@ pub fn listen(page: PageContext, on_next: fn(PageContext)) {
     if let Some(document) = window.document() {
         let first = EventListenerOptions::run_in_capture_phase();
         keep(EventListener::new_with_options(&document, "click", first, |event| {
+            // A click that a key has caused has a `detail` of 0.
             if event.dyn_ref::<MouseEvent>().is_some_and(|event| event.detail() > 0) {
                 browser::leave_button();
             }
@@ -55,8 +57,8 @@ pub fn listen(page: PageContext, on_next: fn(PageContext)) {
         }
         // Scroll the focused element into view only after keys that can change the layout. Other
         // keys, such as the arrows, may be meant to scroll the page.
-        let field = matches!(browser::active_tag().as_str(), "SELECT" | "INPUT");
-        if key == "Enter" || key.len() == 1 || field {
+        let is_in_field = matches!(browser::active_tag().as_str(), "SELECT" | "INPUT");
+        if key == "Enter" || key.len() == 1 || is_in_field {
             browser::after_ms(50, browser::keep_focus_on_screen);
         }
     }));
@@ -90,19 +92,20 @@ pub fn follow_window(page: PageContext) {
     keep(EventListener::new(&window, "resize", move |_| page.pictures().refresh()));
 }
 
-fn pressed(page: PageContext, event: &KeyboardEvent, on_next: fn(PageContext)) -> bool {
-    if event.ctrl_key()
-        || event.alt_key()
-        || event.meta_key()
-        || event.default_prevented()
-        || browser::is_typing()
-    {
+/// Returns whether the key was a shortcut.
+fn handle_key(page: PageContext, event: &KeyboardEvent, on_next: fn(PageContext)) -> bool {
+    let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
+    if has_modifier || event.default_prevented() || browser::is_typing() {
         return false;
     }
     if page.is_presented() {
         // In a presentation, the `present` module handles all key presses.
         return false;
     }
+
+    let is_in_lesson = || {
+        page.with_untracked(|state| state.lesson.place.is_some() && state.lesson.step().is_some())
+    };
     let tag = browser::active_tag();
     let key = event.key();
     match key.as_str() {
@@ -112,9 +115,7 @@ fn pressed(page: PageContext, event: &KeyboardEvent, on_next: fn(PageContext)) -
         " " => page.update(|state| state.toggle()),
         "ArrowRight" => page.update(|state| state.step(HistoryDirection::Forward)),
         "ArrowLeft" => page.update(|state| state.step(HistoryDirection::Back)),
-        "Home" => {
-            page.update(|state| state.pause_at(0));
-        }
+        "Home" => page.update(|state| state.pause_at(0)),
         "End" => {
             page.update(|state| state.pause());
             // A change that is still being computed may move the end.
@@ -130,56 +131,47 @@ fn pressed(page: PageContext, event: &KeyboardEvent, on_next: fn(PageContext)) -
         "]" => page.update(|state| state.playback.set_speed(state.playback.speed() + 1)),
         "0" => page.update(|state| state.start_over()),
         "u" => page.update(|state| state.undo_action()),
-        "n" if page
-            .with_untracked(|state| state.lesson.place.zip(state.lesson.step()))
-            .is_some() =>
-        {
-            on_next(page)
-        }
-        "p" if page
-            .with_untracked(|state| state.lesson.place.zip(state.lesson.step()))
-            .is_some() =>
-        {
-            page.update(|state| state.go_back())
-        }
-        "1" | "2" | "3" | "4" if answer(page, &key) => {}
+        "n" if is_in_lesson() => on_next(page),
+        "p" if is_in_lesson() => page.update(|state| state.go_back()),
+        "1" | "2" | "3" | "4" => return answer(page, &key) || take_action_with_key(page, &key),
         "Escape" => page.update(|state| state.follow(None)),
         "?" => page.open_dialog(Dialog::Keys),
-        _ => return offered(page, &key),
+        _ => return take_action_with_key(page, &key),
     }
     true
 }
 
-/// Answers the open question with the option whose number was pressed.
+/// Answers the open question with the option whose number was pressed. Returns whether it has.
 fn answer(page: PageContext, key: &str) -> bool {
-    let is_asked = page.leaf() == Leaf::Step;
-    let Some(ask) = page.with_untracked(|state| state.open_question()).filter(|_| is_asked) else {
+    if page.leaf() != Leaf::Step {
         return false;
-    };
-    let option =
-        key.parse::<usize>().ok().and_then(|n| n.checked_sub(1)).filter(|i| *i < ask.options.len());
-    if option.is_some() {
-        page.update(|state| state.answer(Answer { option, number: None }));
     }
-    option.is_some()
+    let Some(ask) = page.with_untracked(|state| state.open_question()) else { return false };
+    let Ok(number) = key.parse::<usize>() else { return false };
+    if !(1..=ask.options.len()).contains(&number) {
+        return false;
+    }
+    page.update(|state| state.answer(Answer { option: Some(number - 1), number: None }));
+    true
 }
 
-/// Performs the action that the explainer offers for this key.
-fn offered(page: PageContext, key: &str) -> bool {
+/// Takes the simulation's action that has this key. An action on a subject, such as a server,
+/// counts only while the reader follows that subject. Returns whether there was such an action.
+fn take_action_with_key(page: PageContext, key: &str) -> bool {
     let mut letters = key.chars();
     let (Some(letter), None) = (letters.next(), letters.next()) else { return false };
-    let follow = page.followed();
-    let offers = page.run().with_untracked(|player| player.action_buttons()).unwrap_or_default();
-    let fits = offers.into_iter().find(|offer| {
-        offer.key == Some(letter) && (offer.subject.is_none() || offer.subject == follow)
+
+    let followed = page.followed();
+    let buttons = page.run().with_untracked(|player| player.action_buttons()).unwrap_or_default();
+    let matching = buttons.into_iter().find(|button| {
+        button.key == Some(letter) && (button.subject.is_none() || button.subject == followed)
     });
-    let found = fits.is_some();
-    if let Some(offer) = fits {
-        page.update(|state| state.act(&offer.act));
-    }
-    found
+    let Some(button) = matching else { return false };
+    page.update(|state| state.act(&button.act));
+    true
 }
 
+/// Whether a key press means Undo (`Back`) or Redo (`Forward`).
 pub fn undo_direction(press: &ev::KeyboardEvent) -> Option<HistoryDirection> {
     if press.alt_key() || !(press.ctrl_key() || press.meta_key()) {
         return None;

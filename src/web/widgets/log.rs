@@ -1,4 +1,5 @@
-//! What has happened in a run.
+//! The log of a run: its latest events, or the history ("story") of the one subject, such as a
+//! server, that the reader follows. Each line has a button that goes to its moment.
 
 use super::caption::tone;
 use crate::web::dom::owned::effect;
@@ -17,7 +18,7 @@ const MAX_LINES: usize = 60;
 #[component]
 pub fn Log() -> impl IntoView {
     let page = use_page();
-    // A story covers the whole run and is costly, so it is told anew when the run changes, but not
+    // A story covers the whole run and is costly, so it is rebuilt when the run changes, but not
     // as time passes.
     let followed = page.memo(|state| {
         let run = state.run();
@@ -56,7 +57,11 @@ fn Story(name: String, states: Vec<(Micros, String)>) -> impl IntoView {
 fn SeekButton(at: Micros) -> impl IntoView {
     let page = use_page();
     view! {
-        <button type="button" class="moment" on:click=move |_| page.update(|state| state.pause_at(at))>
+        <button
+            type="button"
+            class="moment"
+            on:click=move |_| page.update(|state| state.pause_at(at))
+        >
             {time::label(at, page.pace())}
         </button>
     }
@@ -79,7 +84,9 @@ fn EventList() -> impl IntoView {
         }
     });
     bind_rows(list, latest, |(index, event)| view! { <EventLine index event /> });
-    view! { <ol class="log" node_ref=list on:pointerleave=move |_| page.pictures().set_focus(None) /> }
+    view! {
+        <ol class="log" node_ref=list on:pointerleave=move |_| page.pictures().set_focus(None) />
+    }
 }
 
 #[component]
@@ -88,7 +95,11 @@ fn EventLine(index: usize, event: Event) -> impl IntoView {
     let class = line_class(&event, page.highlighted_subject());
     let Event { at, head, subject, .. } = event;
     view! {
-        <li class=class data-n=index.to_string() on:pointerover=move |_| page.pictures().set_focus(subject)>
+        <li
+            class=class
+            data-n=index.to_string()
+            on:pointerover=move |_| page.pictures().set_focus(subject)
+        >
             <SeekButton at />
             <span>{head}</span>
         </li>
@@ -97,13 +108,14 @@ fn EventLine(index: usize, event: Event) -> impl IntoView {
 
 fn line_class(event: &Event, highlighted: Option<Subject>) -> String {
     let is_lit = highlighted.is_some() && highlighted == event.subject;
-    [tone(event), if is_lit { " lit" } else { "" }].concat()
+    let lit = if is_lit { " lit" } else { "" };
+    format!("{}{lit}", tone(event))
 }
 
 fn highlight_lines(list: &web_sys::Element, state: &PageState, highlighted: Option<Subject>) {
-    for line in
-        std::iter::successors(list.first_element_child(), |line| line.next_element_sibling())
-    {
+    let lines =
+        std::iter::successors(list.first_element_child(), |line| line.next_element_sibling());
+    for line in lines {
         let index = line.get_attribute("data-n").and_then(|index| index.parse::<usize>().ok());
         let Some(event) = index.and_then(|index| state.run().events().get(index)) else { continue };
         let class = line_class(event, highlighted);

@@ -25,7 +25,11 @@ pub fn Modal(
         }
     };
     let label = move || Some(label.get().to_string()).filter(|label| !label.is_empty());
-    view! { <dialog node_ref=node_ref aria-label=label on:close=closed on:click=clicked>{children()}</dialog> }
+    view! {
+        <dialog node_ref=node_ref aria-label=label on:close=closed on:click=clicked>
+            {children()}
+        </dialog>
+    }
 }
 
 /// A dialog's content under its title.

@@ -15,7 +15,11 @@ pub fn Notes() -> impl IntoView {
     let notes = Memo::new(move |_| page.messages());
     let on_dismiss = move || page.update(|state| state.messages.clear());
     view! {
-        <div class="notes" role="alert" data-refusal=move || page.with(|state| state.messages.is_only_refusal())>
+        <div
+            class="notes"
+            role="alert"
+            data-refusal=move || page.with(|state| state.messages.is_only_refusal())
+        >
             <Remount on=notes let:complaints>
                 <Messages complaints on_dismiss />
             </Remount>
@@ -74,7 +78,11 @@ pub fn EarlierModel() -> impl IntoView {
     view! {
         <div class="contents">
             <Show when=move || page.earlier_model().is_some()>
-                <p class="earlier-model" role="status" prop:textContent=move || page.earlier_model().unwrap_or_default() />
+                <p
+                    class="earlier-model"
+                    role="status"
+                    prop:textContent=move || page.earlier_model().unwrap_or_default()
+                />
             </Show>
         </div>
     }

@@ -1,4 +1,8 @@
-//! The pointer in a picture: highlights, the tooltip, clicks and strokes.
+//! Handles the mouse and touch in a simulation's picture.
+//!
+//! Hovering over an object highlights it and shows a tooltip. A click selects the object, or takes
+//! an action if the object is a "handle". In some pictures the reader can also drag an object or
+//! draw a line; such a gesture is a "stroke", which `stroke` tracks.
 
 use super::stroke::{SHORTEST_LINE, Stroke, StrokeLine};
 use crate::web::dom::owned::{effect, listen};
@@ -19,7 +23,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, PointerEvent};
 
 /// The hit-test radius in pixels, for a mouse and for touch.
-const POINTER_TOLERANCE: (f32, f32) = (7.0, 16.0);
+const MOUSE_TOLERANCE: f32 = 7.0;
+const TOUCH_TOLERANCE: f32 = 16.0;
+/// Closer than this many pixels to the picture's top, the tooltip goes below the pointer.
+const TOOLTIP_ROOM: f32 = 60.0;
 const DOUBLE_CLICK_MS: f64 = 350.0;
 
 /// Makes a picture's canvas answer the pointer, and shows the tooltip and the line of a stroke over
@@ -53,7 +60,7 @@ pub fn PointerOverlay(side: Side, which: PaneKind, canvas: NodeRef<html::Canvas>
     }
 }
 
-/// A point in a picture, and how far from it a thing is still hit.
+/// A point in a picture, and how far from it an object is still hit.
 #[derive(Clone, Copy)]
 struct Spot {
     x: f32,
@@ -68,6 +75,7 @@ impl Spot {
     }
 }
 
+/// The state of the pointer over one canvas.
 struct Pointer {
     page: PageContext,
     side: Side,
@@ -76,7 +84,7 @@ struct Pointer {
     tooltip: NodeRef<html::Div>,
     stroke: Stroke,
     pressed_at: Cell<Option<(f32, f32)>>,
-    /// Where the pointer is, if its last move ended on a thing.
+    /// Where the pointer is, if its last move ended on an object.
     resting_at: Cell<Option<Spot>>,
     last_handle: Cell<Option<HandleClick>>,
 }
@@ -84,14 +92,15 @@ struct Pointer {
 impl Pointer {
     fn listen_to(self: &Rc<Self>, canvas: &HtmlElement) {
         listen(canvas, ev::pointerdown, self.handler(Pointer::press));
-        listen(canvas, ev::touchstart, self.handler(Pointer::keep_finger));
-        listen(canvas, ev::touchmove, self.handler(Pointer::keep_finger));
+        listen(canvas, ev::touchstart, self.handler(Pointer::prevent_scrolling));
+        listen(canvas, ev::touchmove, self.handler(Pointer::prevent_scrolling));
         listen(canvas, ev::pointermove, self.handler(Pointer::move_to));
         listen(canvas, ev::pointerleave, self.handler(|pointer, _| pointer.leave()));
         listen(canvas, ev::pointercancel, self.handler(|pointer, _| pointer.cancel()));
         listen(canvas, ev::pointerup, self.handler(Pointer::release));
     }
 
+    /// Turns a method into an event listener.
     fn handler<E: AsRef<Event>>(
         self: &Rc<Self>,
         method: fn(&Pointer, &Event),
@@ -100,7 +109,7 @@ impl Pointer {
         move |event| method(&pointer, event.as_ref())
     }
 
-    fn thing_at(&self, spot: Spot) -> Option<Pointed> {
+    fn object_at(&self, spot: Spot) -> Option<Pointed> {
         self.page.pane(self.side, self.which).at(spot.x, spot.y, spot.tolerance)
     }
 
@@ -115,7 +124,7 @@ impl Pointer {
     fn repeat_hit_test(&self) {
         self.page.run_on(self.side).with(|_| ());
         if let Some(spot) = self.resting_at.get() {
-            self.highlight(self.thing_at(spot).map(|pointed| (pointed, spot)));
+            self.highlight(self.object_at(spot).map(|pointed| (pointed, spot)));
         }
     }
 
@@ -139,7 +148,7 @@ impl Pointer {
     }
 
     /// Keeps a finger that makes a stroke from scrolling the page.
-    fn keep_finger(&self, event: &Event) {
+    fn prevent_scrolling(&self, event: &Event) {
         if self.stroke.holds_page(event) && event.cancelable() {
             event.prevent_default();
         }
@@ -153,7 +162,7 @@ impl Pointer {
         }
         // Nothing is highlighted during a stroke.
         let spot = if self.stroke.extend(event) { None } else { Spot::of(event) };
-        let found = spot.and_then(|spot| Some((self.thing_at(spot)?, spot)));
+        let found = spot.and_then(|spot| Some((self.object_at(spot)?, spot)));
         self.resting_at.set(found.as_ref().map(|(_, spot)| *spot));
         self.highlight(found);
     }
@@ -169,10 +178,10 @@ impl Pointer {
     }
 
     fn release(&self, event: &Event) {
-        // A drag that held nothing is no click on what lies at its end.
-        let way = self.pressed_at.take().zip(place(event));
-        let is_near = way.is_some_and(|(from, to)| {
-            (to.0 - from.0).abs().max((to.1 - from.1).abs()) < SHORTEST_LINE
+        // A pointer that has travelled makes no click, even if it has dragged nothing.
+        let path = self.pressed_at.take().zip(place(event));
+        let is_near = path.is_some_and(|((from_x, from_y), (to_x, to_y))| {
+            (to_x - from_x).abs().max((to_y - from_y).abs()) < SHORTEST_LINE
         });
         if let Some((gesture, drag)) = self.stroke.end() {
             self.page.pane(self.side, PaneKind::Stage).stroke(gesture, drag);
@@ -189,16 +198,19 @@ impl Pointer {
                 .stroke(Gesture::Click, Drag { from: at, to: at });
         }
         let Some(spot) = Spot::of(event) else { return };
-        let found = self.thing_at(spot);
+        let found = self.object_at(spot);
         // The second half of a double click may repeat an action. It must not hit whatever has
         // replaced the handle, such as its opposite.
-        let first_half = self.last_handle.take().filter(|last| last.is_doubled_by(event, spot));
-        let click = found.as_ref().and_then(|pointed| pointed.click.as_ref());
-        if first_half
-            .is_some_and(|first| !matches!(click, Some(Click::Act(act)) if *act == first.act))
+        if let Some(first_half) = self.last_handle.take()
+            && first_half.is_doubled_by(event, spot)
         {
-            return;
+            let click = found.as_ref().and_then(|pointed| pointed.click.as_ref());
+            let repeats_action = matches!(click, Some(Click::Act(act)) if *act == first_half.act);
+            if !repeats_action {
+                return;
+            }
         }
+
         match found {
             Some(Pointed { click: Some(Click::Act(act)), label, .. }) => {
                 self.last_handle.set(Some(HandleClick {
@@ -208,12 +220,13 @@ impl Pointer {
                 }));
                 page.update(|state| state.act_named(&act, &label));
             }
-            Some(Pointed { click: Some(Click::Open(link)), .. }) => open_paste_dialog(&link),
+            Some(Pointed { click: Some(Click::Open(link)), .. }) => open_topic(&link),
             found => page.update(|state| state.select(found.and_then(|pointed| pointed.subject))),
         }
     }
 }
 
+/// A click that has taken an action, kept to recognise a double click.
 struct HandleClick {
     at_ms: f64,
     spot: Spot,
@@ -234,30 +247,36 @@ fn show_tooltip(
 ) {
     node.set_text_content(Some(&label));
     // Centre the tooltip on the pointer, above it if there is room, and keep it inside the picture.
-    let wide = node.parent_element().map_or(0, |parent| parent.client_width()) as f32;
-    let half = node.offset_width() as f32 / 2.0 + 4.0;
-    let x = x.min((wide - half).max(wide / 2.0)).max(half.min(wide / 2.0));
+    let picture_width = node.parent_element().map_or(0, |parent| parent.client_width()) as f32;
+    let half_tooltip = node.offset_width() as f32 / 2.0 + 4.0;
+    let leftmost = half_tooltip.min(picture_width / 2.0);
+    let rightmost = (picture_width - half_tooltip).max(picture_width / 2.0);
+    let x = x.min(rightmost).max(leftmost);
+
     let style = node.style();
     let _ = style.set_property("left", &format!("{}px", fixed(f64::from(x), 1)));
     let _ = style.set_property("top", &format!("{}px", fixed(f64::from(y), 1)));
     let _ = node.toggle_attribute_with_force("data-handle", click.is_some());
-    node.set_class_name(if y < 60.0 { "tip below" } else { "tip" });
+    node.set_class_name(if y < TOOLTIP_ROOM { "tip below" } else { "tip" });
 }
 
-/// A figure in a post and a presentation stay as they are, and open the other explainer in a new
-/// tab.
-fn open_paste_dialog(link: &str) {
+/// Follows a link to another topic. An embedded figure and a presentation open it in a new tab.
+fn open_topic(link: &str) {
     let fragment = current_fragment(link::parse(link).0);
     match frame::kind() {
         Kind::Page => browser::go_to(&fragment),
-        _ => site::whole_site(&fragment).iter().for_each(|address| browser::open(address)),
+        _ => {
+            if let Some(address) = site::whole_site(&fragment) {
+                browser::open(&address);
+            }
+        }
     }
 }
 
 fn pointer_tolerance(event: &Event) -> f32 {
     let touch =
         event.dyn_ref::<PointerEvent>().is_some_and(|event| event.pointer_type() == "touch");
-    if touch { POINTER_TOLERANCE.1 } else { POINTER_TOLERANCE.0 }
+    if touch { TOUCH_TOLERANCE } else { MOUSE_TOLERANCE }
 }
 
 /// Whether an event comes from the primary mouse button. The other buttons open the browser's menu

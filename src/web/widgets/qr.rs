@@ -29,7 +29,13 @@ pub fn QrPicture(modules: Modules) -> impl IntoView {
     let side = modules.side + 2 * QUIET;
     let view_box = format!("0 0 {side} {side}");
     view! {
-        <svg viewBox=view_box shape-rendering="crispEdges" class="qr" role="img" aria-label="QR code of the link">
+        <svg
+            viewBox=view_box
+            shape-rendering="crispEdges"
+            class="qr"
+            role="img"
+            aria-label="QR code of the link"
+        >
             <rect width=side height=side fill="#fff" />
             <path d=modules.path() fill="#000" />
         </svg>

@@ -14,7 +14,7 @@ use leptos::prelude::*;
 use practice::typed::Field;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-/// Only a question without options needs the arithmetic.
+/// The field for a typed answer is loaded on demand, because it needs the parser for numbers.
 #[wasm_split(prediction, fallible)]
 fn prediction_module() -> Result<fn(&'static Predict) -> AnyView, SplitLoaderError> {
     Ok(|ask| view! { <TypedPrediction ask /> }.into_any())
@@ -33,9 +33,10 @@ pub fn Question(ask: &'static Predict) -> impl IntoView {
     } else {
         view! { <Options ask /> }.into_any()
     };
+    let (_introduction, question) = ask.parts();
     view! {
         <div class="guess" data-phase=move || phase_word(page.phase())>
-            <Paragraph text=ask.parts().1 class="ask" />
+            <Paragraph text=question class="ask" />
             {answers}
         </div>
     }
@@ -56,16 +57,21 @@ fn Options(ask: &'static Predict) -> impl IntoView {
     })
 }
 
-/// `None` until the reader has answered.
+/// The CSS class of an option. `None` until the reader has answered.
 fn option_class(page: PageContext, ask: &Predict, index: usize) -> Option<&'static str> {
     let is_chosen = page.given_answer()?.option == Some(index);
-    let truth = || ask.correct_answer(&page.with_untracked(PageState::outcome));
-    Some(match page.phase() {
-        Phase::Explained if truth()?.right == Some(index) => "right",
-        Phase::Explained if is_chosen => "wrong",
-        _ if is_chosen => "chosen",
-        _ => "past",
-    })
+    if page.phase() != Phase::Explained {
+        return Some(if is_chosen { "chosen" } else { "past" });
+    }
+
+    let truth = ask.correct_answer(&page.with_untracked(PageState::outcome))?;
+    if truth.right == Some(index) {
+        Some("right")
+    } else if is_chosen {
+        Some("wrong")
+    } else {
+        Some("past")
+    }
 }
 
 #[component]
@@ -100,7 +106,11 @@ fn TypedPrediction(ask: &'static Predict) -> impl IntoView {
                 on:input=edit
                 on:keydown=submit_on_enter
             />
-            <button type="button" aria-disabled=move || is_answered().then_some("true") on:click=move |_| submit()>
+            <button
+                type="button"
+                aria-disabled=move || is_answered().then_some("true")
+                on:click=move |_| submit()
+            >
                 "Guess"
             </button>
             <AnswerReading typed on_choice=answer hidden=is_answered />
@@ -108,6 +118,7 @@ fn TypedPrediction(ask: &'static Predict) -> impl IntoView {
     }
 }
 
+/// Answers the open question with a typed number. A guess is also kept for the lesson's summary.
 fn take_number(state: &mut PageState, ask: &Predict, number: f64) {
     if state.open_question().is_none() {
         return;
@@ -130,7 +141,8 @@ pub fn Reply(ask: &'static Predict) -> impl IntoView {
     let remark = answer.option.and_then(|option| ask.remarks.get(option));
     let write = |words: Words| {
         let verdict = tag("b").class("verdict").text(&verdict);
-        tag("p").class("replied").child(verdict).text(" ").children(remark.map(|it| words.line(it)))
+        let remark = remark.map(|text| words.line(text));
+        tag("p").class("replied").child(verdict).text(" ").children(remark)
     };
     Some(about_run(&outcome, &write, &|_| ()))
 }
@@ -156,7 +168,8 @@ fn verdict(ask: &Predict, answer: Answer, outcome: &[Readout]) -> Option<String>
         (Some(option), _) if Some(option) == truth.right => format!("Right: {right}."),
         // The remark that follows is about the chosen answer.
         (Some(option), _) if !ask.remarks.get(option)?.is_empty() => {
-            format!("Not “{}”.", ask.options.get(option)?.0)
+            let (label, _) = ask.options.get(option)?;
+            format!("Not “{label}”.")
         }
         (Some(_), _) => format!("The answer is “{right}”."),
         (None, Some(guess)) => match ask.guess {
@@ -182,7 +195,10 @@ pub fn SumOfGuesses(ask: &'static Predict) -> impl IntoView {
     let is_last = after.iter().all(|step| {
         step.metadata.is_retired || step.ask.as_ref().is_none_or(|ask| ask.guess.is_none())
     });
-    let sum =
-        (how.sum)(&page.with_untracked(|state| state.lesson.guesses())).filter(|_| is_last)?;
+    if !is_last {
+        return None;
+    }
+    let guesses = page.with_untracked(|state| state.lesson.guesses());
+    let sum = (how.sum)(&guesses)?;
     Some(view! { <p class="soft">{sum}</p> })
 }

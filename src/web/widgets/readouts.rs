@@ -1,4 +1,5 @@
-//! The numbers that a run reports.
+//! Shows readouts: the numbers that a run reports, each with a unit and a label. When two runs are
+//! compared, their corresponding readouts share a row.
 
 use crate::markup::{Html, div, tag};
 use crate::web::dom::markup::markup;
@@ -75,51 +76,67 @@ impl Value {
     }
 }
 
+/// A row for each labelled readout of either run.
 fn rows(state: &PageState, shorten: fn(Readout) -> Readout) -> Vec<Row> {
-    let read = |side| {
-        state
-            .runs
-            .get(side)
-            .into_iter()
-            .flat_map(|run| run.readouts())
-            .map(shorten)
-            .collect::<Vec<_>>()
+    let readouts_of = |side| -> Vec<Readout> {
+        let readouts = state.runs.get(side).map(|run| run.readouts()).unwrap_or_default();
+        readouts.into_iter().map(shorten).collect()
     };
-    let [first, second] = Side::BOTH.map(read);
+    let first_run = readouts_of(Side::First);
+    let second_run = readouts_of(Side::Second);
     let is_labelled = |readout: &&Readout| !readout.label.is_empty();
-    let shown = first.iter().filter(is_labelled);
-    let of_first =
-        shown.clone().map(|one| [Some(one), second.iter().find(|other| other.pairs(one))]);
-    // The second run may have readouts that the first lacks.
-    let further = second
-        .iter()
-        .filter(is_labelled)
-        .filter(|one| shown.clone().all(|known| !known.pairs(one)));
-    let of_second = further.map(|one| [first.iter().find(|other| other.pairs(one)), Some(one)]);
-    let row = |pair| Row::new(pair, state.runs.are_compared());
-    of_first.chain(of_second).map(row).collect()
+    let is_compared = state.runs.are_compared();
+
+    let mut rows = Vec::new();
+    for first in first_run.iter().filter(is_labelled) {
+        let second = second_run.iter().find(|second| second.pairs(first));
+        rows.push(Row::new(Some(first), second, is_compared));
+    }
+    // The second run may have readouts that the first lacks, or has without a label.
+    for second in second_run.iter().filter(is_labelled) {
+        let has_row = first_run.iter().filter(is_labelled).any(|first| first.pairs(second));
+        if !has_row {
+            let first = first_run.iter().find(|first| first.pairs(second));
+            rows.push(Row::new(first, Some(second), is_compared));
+        }
+    }
+    rows
 }
 
 impl Row {
-    fn new(pair: [Option<&Readout>; 2], is_compared: bool) -> Row {
-        let value = |(readout, side): (Option<&Readout>, Side)| {
-            readout.map(|it| Value {
-                side: is_compared.then_some(side),
-                text: it.text.clone(),
-                unit: unit_suffix(it),
-            })
+    fn new(first: Option<&Readout>, second: Option<&Readout>, is_compared: bool) -> Row {
+        let mut values = Vec::new();
+        for (side, readout) in [(Side::First, first), (Side::Second, second)] {
+            if let Some(readout) = readout {
+                values.push(Value {
+                    side: is_compared.then_some(side),
+                    text: readout.text.clone(),
+                    unit: unit_suffix(readout),
+                });
+            }
+        }
+
+        let label_of = |readout: Option<&Readout>| {
+            readout.map(|readout| readout.label.clone()).filter(|label| !label.is_empty())
         };
-        let values = pair.into_iter().zip(Side::BOTH).filter_map(value).collect();
-        let [first, second] = pair
-            .map(|readout| readout.map(|it| it.label.clone()).filter(|label| !label.is_empty()));
-        // “1 request” and “6 requests” share the plural.
-        let singular =
-            |label: &Option<String>| label.as_ref().map(|label| Readout::count("", 1, label).label);
-        let first = first.filter(|label| singular(&second).as_ref() != Some(label));
-        let second = second.filter(|label| singular(&first).as_ref() != Some(label));
-        let second_label =
-            second.clone().filter(|second| first.as_ref().is_some_and(|first| first != second));
-        Row { values, label: first.or(second), second_label }
+        let (label, second_label) = match (label_of(first), label_of(second)) {
+            (Some(first), Some(second)) => merged_labels(first, second),
+            (first, second) => (first.or(second), None),
+        };
+        Row { values, label, second_label }
+    }
+}
+
+/// The labels of two runs, of which the second is `None` if one label serves both. “1 request” and
+/// “6 requests” share the plural.
+fn merged_labels(first: String, second: String) -> (Option<String>, Option<String>) {
+    let singular = |label: &str| Readout::count("", 1, label).label;
+    if first == singular(&second) {
+        (Some(second), None)
+    } else if second == first || second == singular(&first) {
+        (Some(first), None)
+    } else {
+        (Some(first), Some(second))
     }
 }
 

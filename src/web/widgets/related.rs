@@ -19,16 +19,22 @@ pub fn RelatedTopics() -> impl IntoView {
         links.extend(related);
         links
     });
+    // Without the whole site, there is nothing to link to.
     site::whole_site("")?;
     let list = NodeRef::<html::Div>::new();
     bind_rows(list, links, |(text, fragment)| view! { <SiteLink fragment>{text}</SiteLink> });
     Some(view! {
-        <nav class="neighbours" aria-label="Related explainers" hidden=move || links.with(Vec::is_empty)>
+        <nav
+            class="neighbours"
+            aria-label="Related explainers"
+            hidden=move || links.with(Vec::is_empty)
+        >
             <div class="contents" node_ref=list />
         </nav>
     })
 }
 
+/// The text and the URL fragment of a link to each other topic that can run with this run's input.
 fn links_with_same_input(state: &PageState) -> Vec<(String, String)> {
     let slug = state.entry.meta.slug;
     let Some(input) = topics::find(slug).and_then(|card| card.shared_input) else {
@@ -55,11 +61,12 @@ fn links_to(neighbour: RelatedLink) -> Vec<(String, String)> {
     match neighbour {
         RelatedLink::Link(text, to) => vec![(text, current_fragment(link::parse(&to).0))],
         RelatedLink::Component(component) => {
-            let door = |card: &Card| {
-                let (_, name) = card.map_link.filter(|(at, _)| *at == component)?;
+            // Some topics declare that they explain this component of a system.
+            let link_to = |card: &Card| {
+                let (_, name) = card.map_link.filter(|(explained, _)| *explained == component)?;
                 Some((format!("{}: {name}", component.names()[0]), format!("#/{}", card.slug)))
             };
-            CARDS.iter().filter_map(door).collect()
+            CARDS.iter().filter_map(link_to).collect()
         }
     }
 }

@@ -10,14 +10,15 @@ pub fn save() {
     }
 }
 
-/// Stands beside the date of the next review, which may come after the browser has erased its
-/// storage.
+/// The button is shown beside the date of the next review, which may come after the browser has
+/// erased its storage.
 #[component]
 pub fn SaveProgress() -> impl IntoView {
     view! {
         <div class="save-progress">
             <button type="button" on:click=|_| save()>"Save progress as a file"</button>
-            "Safari can erase it after seven days without a visit. Open the file under Courses to restore it."
+            "Safari can erase it after seven days without a visit. Open the file under Courses to \
+             restore it."
         </div>
     }
 }

@@ -1,5 +1,8 @@
 //! The search field and its list of results. It is a combobox: the focus stays in the field, and
 //! arrow keys select.
+//!
+//! The search's code and its index are loaded on first use. To quote the sentence that a result has
+//! matched, the "bundle" of that result's topic is fetched too: one file with all its lessons.
 
 use crate::front::search::{self, Found, Hit, Index};
 use crate::markup::{address, top_bar};
@@ -32,7 +35,7 @@ const TYPING_PAUSE_MS: u32 = 250;
 /// Finds the pages for a query.
 pub type Find = fn(&str) -> Found<'static>;
 
-/// The functions of the search's module.
+/// The entry points of the lazily loaded WebAssembly module that searches.
 #[derive(Clone, Copy)]
 struct Finder {
     read: fn(&'static str) -> Option<Index<'static>>,
@@ -65,7 +68,7 @@ pub async fn load() -> Result<Find, Missing> {
 
 fn bundle(topic: &str) -> Option<&'static str> {
     let bundles = BUNDLES.lock().unwrap_or_else(PoisonError::into_inner);
-    bundles.iter().find(|(known, _)| *known == topic).map(|(_, bundle)| *bundle)
+    bundles.iter().find(|(slug, _)| *slug == topic).map(|(_, bundle)| *bundle)
 }
 
 /// If the file cannot be loaded, the topic's results show no sentence.
@@ -78,6 +81,7 @@ async fn load_bundle(topic: &'static str) {
     }
 }
 
+/// The state of one search field.
 #[derive(Clone, Copy)]
 struct Search {
     query: State<String>,
@@ -88,20 +92,21 @@ struct Search {
 }
 
 impl Search {
-    fn ask(self, query: String) {
+    fn set_query(self, query: String) {
         self.is_open.set(!query.trim().is_empty());
         self.selected.set(0);
         self.query.set(query);
     }
 
-    fn press(self, event: &ev::Event) {
+    fn handle_key(self, event: &ev::Event) {
         let selected = self.selected.get_untracked();
         let result_count = self.result_count.get_untracked().max(1);
         // The browser's autofill sends a `keydown` that has no key.
         let step = match event.dyn_ref().map(ev::KeyboardEvent::key).as_deref() {
             Some("ArrowDown") => 1,
+            // One step back, modulo the number of results.
             Some("ArrowUp") => result_count - 1,
-            Some("Escape") => return self.ask(String::new()),
+            Some("Escape") => return self.set_query(String::new()),
             Some("Enter") => return spawn_local(open(self.query.get_untracked(), selected)),
             _ => return,
         };
@@ -130,18 +135,18 @@ pub fn bind(field: &Bound) {
         .set_attr("aria-controls", Some("results"))
         .attr("aria-expanded", move || Some(has_list().to_string()))
         .attr("aria-activedescendant", move || has_list().then(|| result_id(search.selected.get())))
-        .on(ev::input, move |event| search.ask(event_target_value(&event)))
+        .on(ev::input, move |event| search.set_query(event_target_value(&event)))
         .on(ev::focus, move |event| {
             spawn_local(async { drop(load().await) });
-            search.ask(event_target_value(&event));
+            search.set_query(event_target_value(&event));
         })
         .on(ev::blur, move |_| _ = search.is_open.set(false))
-        .on(ev::keydown, move |event| search.press(&event));
+        .on(ev::keydown, move |event| search.handle_key(&event));
     // The reader may have typed before the program had arrived.
-    if let Some(input) = input.element().and_then(|it| it.dyn_ref::<HtmlInputElement>())
+    if let Some(input) = input.element().and_then(|element| element.dyn_ref::<HtmlInputElement>())
         && has_focus(input)
     {
-        search.ask(input.value());
+        search.set_query(input.value());
     }
     field.mount(|| view! { <Popup search /> });
 }
@@ -175,6 +180,7 @@ fn Popup(search: Search) -> impl IntoView {
 #[derive(Clone, PartialEq)]
 struct Matches {
     rows: Vec<Row>,
+    /// The words of the query that the best topic does not mention.
     missing_words: Vec<String>,
 }
 
@@ -225,9 +231,8 @@ fn sentences(search: Search, finder: Finder) -> Memo<Vec<String>> {
     effect(move || {
         let query = search.query.get();
         let fetch = async move {
-            for hit in
-                (finder.find)(&query).hits.iter().take(QUOTED_RESULTS).filter(|hit| hit.has_text())
-            {
+            let found = (finder.find)(&query);
+            for hit in found.hits.iter().take(QUOTED_RESULTS).filter(|hit| hit.has_text()) {
                 load_bundle(hit.page.topic).await;
                 arrived.notify();
             }
@@ -258,7 +263,11 @@ fn Results(search: Search, finder: Finder) -> impl IntoView {
     let links =
         move |matches: Matches| matches.rows.into_iter().enumerate().map(link).collect_view();
     view! {
-        <p role="status" data-partial=move || matches.with(Matches::is_partial) prop:textContent=move || status.get() />
+        <p
+            role="status"
+            data-partial=move || matches.with(Matches::is_partial)
+            prop:textContent=move || status.get()
+        />
         <div id="results" role="listbox" aria-label="Results">
             <Remount on=matches children=links />
         </div>
@@ -272,10 +281,17 @@ fn ResultLink(
     selected: State<usize>,
     sentences: Memo<Vec<String>>,
 ) -> impl IntoView {
-    let sentence = move || sentences.with(|all| all.get(index).cloned().unwrap_or_default());
+    let sentence =
+        move || sentences.with(|sentences| sentences.get(index).cloned().unwrap_or_default());
     let is_selected = move || (selected.get() == index).to_string();
     view! {
-        <a id=result_id(index) href=site::href(&row.address) role="option" tabindex="-1" aria-selected=is_selected>
+        <a
+            id=result_id(index)
+            href=site::href(&row.address)
+            role="option"
+            tabindex="-1"
+            aria-selected=is_selected
+        >
             <Thumbnail file=address::topic_thumbnail(row.topic) />
             <b>{row.title}</b>
             <small>{row.about}</small>

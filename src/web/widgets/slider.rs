@@ -1,4 +1,8 @@
-//! The slider of a setting, in Explore and in a step.
+//! Binds a range input to a setting of a simulation.
+//!
+//! Every change of a setting recomputes the run, which may be slow. So the slider shows the new
+//! value at once and applies it through a timer: immediately while runs are fast, and otherwise
+//! only when the slider rests.
 
 use crate::markup::controls::{from_slider, rounding_step, to_slider};
 use crate::web::dom::bind::Bound;
@@ -45,6 +49,7 @@ pub fn bind_word_slider(
     position: impl Fn() -> usize + 'static,
     set: impl Fn(usize) + 'static,
 ) -> Memo<String> {
+    // A nameless setting whose values are the positions.
     let kind = Kind::linear(0, words.len().saturating_sub(1) as i64);
     let spec = SettingSpec { key: "", label: "", kind, default: 0 };
     let value = Box::new(move || position() as i64);
@@ -70,6 +75,7 @@ struct Slider {
     on_release: Box<dyn Fn()>,
     timer: Timer,
     pending: Cell<Pending>,
+    /// Whether the last `set` took longer than `SLOW_MS`.
     is_slow: Cell<bool>,
 }
 
@@ -89,6 +95,7 @@ impl Slider {
             pending: Cell::new(Pending::Nothing),
             is_slow: Cell::new(false),
         });
+        // The slider follows the setting, unless it has a value of its own that is not applied yet.
         let follower = slider.clone();
         effect(move || {
             let value = value();
@@ -99,10 +106,14 @@ impl Slider {
         slider
     }
 
+    /// `spoken` gives the value as screen readers announce it.
     fn bind(self: Rc<Self>, input: Element, spoken: Box<dyn Fn() -> Option<String>>) {
         let Slider { spec, shown, .. } = *self;
-        let [low, high] = <[i64; 2]>::from(spec.range()).map(|end| to_slider(&spec, end));
+        let (min, max) = spec.range();
+        let low = to_slider(&spec, min);
+        let high = to_slider(&spec, max);
         let position = move || to_slider(&spec, shown.get());
+        // The style sheet fills the track up to `--done`.
         let style = HtmlElement::style(input.unchecked_ref());
         effect(move || {
             let percent = 100 * (position() - low) / (high - low).max(1);

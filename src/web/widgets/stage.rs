@@ -1,4 +1,7 @@
 //! The interactive pictures, and their text for screen readers and translation.
+//!
+//! A run has a main picture, the "stage", and may have a second one, the "diagram". Each is a
+//! canvas, painted by a pane of the page's state. `Side` tells two compared runs apart.
 
 use super::overlays::Overlays;
 use super::pointer::PointerOverlay;
@@ -37,7 +40,11 @@ fn ChangeButton(side: Side) -> impl IntoView {
     let page = use_page();
     let is_open = move || page.layout.column.get() && page.edited_side() == side;
     view! {
-        <button type="button" aria-pressed=move || is_open().to_string() on:click=move |_| change_side(page, side)>
+        <button
+            type="button"
+            aria-pressed=move || is_open().to_string()
+            on:click=move |_| change_side(page, side)
+        >
             {if side == Side::First { "Change both" } else { "Change run 2" }}
         </button>
     }
@@ -85,9 +92,8 @@ fn PictureFrame(class: &'static str, children: Children) -> impl IntoView {
     }
     let name = move || {
         let title = page.place().and_then(|place| place.get()).map(|step| step.title);
-        Some(
-            title.filter(|title| !title.is_empty()).unwrap_or(page.entry()?.meta.title).to_string(),
-        )
+        let topic_title = page.entry()?.meta.title;
+        Some(title.filter(|title| !title.is_empty()).unwrap_or(topic_title).to_string())
     };
     view! { <div class=class role="figure" aria-label=name>{children()}</div> }.into_any()
 }
@@ -99,18 +105,27 @@ const HEIGHTS: (f32, f32) = (300.0, 560.0);
 /// An author's own figure has about the same height at every width, so that it fits a plain iframe.
 const OWN_FIGURE_HEIGHTS: (f32, f32) = (380.0, 440.0);
 
+/// The height of a picture that does not fill a given place.
+fn natural_height(page: PageContext, fit: Fit, width: f32) -> f32 {
+    let (least, most) = if page.with_untracked(|state| state.lesson.own_figure).is_some() {
+        OWN_FIGURE_HEIGHTS
+    } else if fit == Fit::Pair && browser::is_narrow() {
+        // On a phone, the two pictures of a pair are stacked, so each stays low.
+        let (least, _) = HEIGHTS;
+        (least, least)
+    } else {
+        HEIGHTS
+    };
+    (width * HEIGHT_SHARE).max(least).min(most)
+}
+
+/// The canvas of one pane, with the layer that handles the pointer.
 #[component]
 fn Picture(side: Side, which: PaneKind, fit: Fit) -> impl IntoView {
     let page = use_page();
     let on_resize = Rc::new(move |width: f32, height| {
-        let most = if fit == Fit::Pair && browser::is_narrow() { HEIGHTS.0 } else { HEIGHTS.1 };
-        let (least, most) = if page.with_untracked(|state| state.lesson.own_figure).is_some() {
-            OWN_FIGURE_HEIGHTS
-        } else {
-            (HEIGHTS.0, most)
-        };
-        let natural = (width * HEIGHT_SHARE).max(least).min(most);
-        page.pane(side, which).resize(width, if fit == Fit::Place { height } else { natural });
+        let height = if fit == Fit::Place { height } else { natural_height(page, fit, width) };
+        page.pane(side, which).resize(width, height);
     });
     let canvas_ref = CanvasRef::new();
     canvas_ref.on_load(move |painter| page.pane(side, which).attach(painter));
@@ -120,12 +135,12 @@ fn Picture(side: Side, which: PaneKind, fit: Fit) -> impl IntoView {
     let label = Memo::new(move |_| {
         after_note(&note.get(), &description(page, side, which).unwrap_or_default())
     });
-    let overlays =
-        use_context::<Overlays>().filter(|_| side == Side::First && which == PaneKind::Stage);
+    let is_main_picture = side == Side::First && which == PaneKind::Stage;
+    let overlays = if is_main_picture { use_context::<Overlays>() } else { None };
     view! {
         <Canvas canvas_ref fit on_resize label=move || label.get()>
             <PointerOverlay side which canvas=canvas_ref.top />
-            {overlays.map(|it| it.picture.run())}
+            {overlays.map(|overlays| overlays.picture.run())}
         </Canvas>
         <div class="picture-note">
             <Remount on=note let:note>
@@ -157,13 +172,13 @@ fn description(page: PageContext, side: Side, which: PaneKind) -> Option<String>
                 page.run_on(side).with(|player| player.describe_subject(lit)).flatten()
             });
             let whole = page.run_on(side).with(|player| player.describe());
-            whole.map(|whole| [whole, about.unwrap_or_default()].join(" "))
+            whole.map(|whole| format!("{whole} {}", about.unwrap_or_default()))
         }
         PaneKind::Diagram => {
             let what = page.run().with(|player| player.diagram_description()).unwrap_or_default();
             let things = page.pane(side, which).list_things();
-            let all = if things.is_empty() { "It is still empty" } else { &things };
-            Some(format!("{what} {all}."))
+            let content = if things.is_empty() { "It is still empty" } else { &things };
+            Some(format!("{what} {content}."))
         }
     }
 }

@@ -1,5 +1,5 @@
-//! The way of a pressed pointer across a picture: a line that the reader draws, or a thing that
-//! they drag.
+//! Tracks a stroke: the movement of a pressed pointer across a picture, with which the reader draws
+//! a line or drags an object. Points are `(x, y)` in the picture's pixels.
 
 use crate::web::dom::signal::State;
 use crate::web::paint::canvas::place;
@@ -58,12 +58,10 @@ impl Stroke {
     }
 
     pub fn begin(&self, gesture: Gesture, event: &Event) {
-        self.press.set(place(event).map(|from| Press {
-            gesture,
-            from,
-            since_ms: event.time_stamp(),
-            to: None,
-        }));
+        let since_ms = event.time_stamp();
+        self.press.set(place(event).map(|from| Press { gesture, from, since_ms, to: None }));
+
+        // The stroke goes on even if the pointer leaves the canvas.
         if let (Some(pointer), Some(target)) = (event.dyn_ref::<PointerEvent>(), event.target())
             && let Ok(target) = target.dyn_into::<Element>()
         {
@@ -71,7 +69,7 @@ impl Stroke {
         }
     }
 
-    /// Follows the pointer. `false`: there is no stroke, or it is still a click.
+    /// Follows the pointer. Returns `false` if there is no stroke, or it is still a click.
     pub fn extend(&self, event: &Event) -> bool {
         let (Some(press), Some(to)) = (self.press.get(), place(event)) else { return false };
         let shortest = if press.gesture == Gesture::Line { SHORTEST_LINE } else { SHORTEST_DRAG };
@@ -93,6 +91,7 @@ impl Stroke {
         Some((gesture, drag))
     }
 
+    /// A dragged object is painted by the picture itself, and a line by `StrokeLine`.
     fn show(&self, gesture: Gesture, drag: Option<Drag>) {
         if gesture == Gesture::Drag {
             return self.page.pane(self.side, PaneKind::Stage).set_drag(drag);
@@ -108,7 +107,12 @@ pub fn StrokeLine(line: State<Option<Drag>>) -> impl IntoView {
     let visibility = move || if line.get().is_some() { "visible" } else { "hidden" }.to_string();
     view! {
         <svg class="stroke" aria-hidden="true" visibility=visibility>
-            <line x1=at(|it| it.from.0) y1=at(|it| it.from.1) x2=at(|it| it.to.0) y2=at(|it| it.to.1) />
+            <line
+                x1=at(|drag| drag.from.0)
+                y1=at(|drag| drag.from.1)
+                x2=at(|drag| drag.to.0)
+                y2=at(|drag| drag.to.1)
+            />
         </svg>
     }
 }

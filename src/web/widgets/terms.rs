@@ -1,4 +1,4 @@
-//! The definition that opens when the reader taps a term.
+//! The card with a definition from the glossary, which opens when the reader taps a term in a text.
 
 use crate::markup::{Words, address, tag};
 use crate::web::dom::bind::{Bound, target_of};
@@ -50,6 +50,7 @@ fn DefinitionCard(
     for kind in ["scroll", "resize"] {
         capture(kind, move |_| _ = position.set(word.with_value(Position::beside)));
     }
+    // The card closes when the reader clicks or tabs elsewhere, or presses Escape.
     for kind in ["pointerdown", "focusin"] {
         capture(kind, move |event| {
             let is_on_word = target_of(event, ".term")
@@ -81,7 +82,7 @@ fn DefinitionCard(
     }
 }
 
-/// Hears an event anywhere in the window, before its target does.
+/// Listens for an event anywhere in the window, before its target does.
 fn capture(kind: &'static str, run: impl Fn(&Event) + 'static) {
     keep(EventListener::new_with_options(
         &window(),
@@ -96,10 +97,12 @@ fn Definition(name: String) -> impl IntoView {
     let Some(term) = glossary::find(&name) else {
         return view! { <span>"The glossary does not have this term."</span> }.into_any();
     };
+    // The link to the lesson step that teaches the term.
     let (title, step) = &term.taught;
     let label = format!("{title} ›");
     let taught = if frame::embedded() {
-        view! { <SiteLink fragment=address::as_fragment(&address::in_article(step))>{label}</SiteLink> }.into_any()
+        let fragment = address::as_fragment(&address::in_article(step));
+        view! { <SiteLink fragment>{label}</SiteLink> }.into_any()
     } else {
         view! { <a href=site::article_href(step)>{label}</a> }.into_any()
     };
@@ -123,21 +126,24 @@ struct Position {
 impl Position {
     /// In the right margin if there is one, and otherwise below or above the word.
     fn beside(word: &Element) -> Position {
-        let (width, height) = browser::window_size();
-        let width = f64::from(width);
-        let at = word.get_bounding_client_rect();
-        let column = word
-            .closest(".prose, .guess-card")
-            .ok()
-            .flatten()
-            .map(|it| it.get_bounding_client_rect().right());
-        let (left, below, above) = match column.filter(|right| right + WIDTH + 3.0 * GAP <= width) {
-            Some(right) => (right + 2.0 * GAP, at.top() - GAP, at.bottom() + GAP),
-            None => {
-                (at.left().min(width - WIDTH - GAP), at.bottom() + GAP / 2.0, at.top() - GAP / 2.0)
+        let (window_width, window_height) = browser::window_size();
+        let window_width = f64::from(window_width);
+        let word_box = word.get_bounding_client_rect();
+        let column = word.closest(".prose, .guess-card").ok().flatten();
+        let column_right = column.map(|column| column.get_bounding_client_rect().right());
+
+        // The card extends either downwards from `below` or upwards from `above`.
+        let (left, below, above) = match column_right {
+            Some(right) if right + WIDTH + 3.0 * GAP <= window_width => {
+                (right + 2.0 * GAP, word_box.top() - GAP, word_box.bottom() + GAP)
+            }
+            _ => {
+                let left = word_box.left().min(window_width - WIDTH - GAP);
+                (left, word_box.bottom() + GAP / 2.0, word_box.top() - GAP / 2.0)
             }
         };
-        let is_above = below + HEIGHT > f64::from(height) && above > HEIGHT;
+        let overflows_window = below + HEIGHT > f64::from(window_height);
+        let is_above = overflows_window && above > HEIGHT;
         Position { left, top: if is_above { above } else { below }, is_above }
     }
 }

@@ -17,6 +17,7 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent};
 
+/// A topic as the bar's menus list it.
 pub fn listed(card: &Card) -> Topic {
     Topic { slug: card.slug, title: card.title, category: card.category }
 }
@@ -38,7 +39,7 @@ pub fn bind_top_bar<V: IntoView + 'static>(bar: &Bound, more: impl FnOnce() -> V
 fn SiteLinks() -> impl IntoView {
     let offline = || view! { <a href=address::on_front_page(address::OFFLINE)>"Keep offline"</a> };
     view! {
-        <a href=["#/", writing::SLUG].concat()>"My lecture"</a>
+        <a href=format!("#/{}", writing::SLUG)>"My lecture"</a>
         {markup(to_practice(), |_| ())}
         {(!site::is_single_file()).then(offline)}
     }
@@ -52,6 +53,7 @@ pub fn SearchMenu() -> impl IntoView {
     })
 }
 
+/// The search field exists only while its menu is open, and takes the focus then.
 fn bind_search_menu(menu: &Bound) {
     let is_open = State::new(false);
     let timer = Timer::new();
@@ -84,7 +86,7 @@ pub fn close_when_done(menu: impl Target) {
                 && target_of(event, "[data-keeps-menu]").is_none()
         });
         close_at(&menu, "keydown", |event| {
-            event.dyn_ref::<KeyboardEvent>().is_some_and(|it| it.key() == "Escape")
+            event.dyn_ref::<KeyboardEvent>().is_some_and(|press| press.key() == "Escape")
         });
     }));
 }
@@ -103,7 +105,9 @@ fn close_when_left(menu: Bound) {
     listen(&window(), ev::hashchange, move |event| close_if_outside(&event));
 }
 
-/// This comes before a line's own work, so that a dialog gives the focus back to the menu.
+/// Closes the menu and focuses its button at each event for which `is_done` holds. This runs before
+/// the chosen line's own handler, so that a dialog that opens later gives the focus back to the
+/// menu.
 fn close_at(menu: &Element, event_name: &'static str, is_done: fn(&Event) -> bool) {
     let bound = Bound::from(menu.clone());
     let close = move |event: &Event| {

@@ -29,7 +29,7 @@ const SLIDER_STEP: u64 = 100;
 
 /// The current moment, and the end of the timeline. A lesson's timeline ends with its step, because
 /// the text speaks of that moment.
-fn span(page: PageContext) -> (Micros, Micros) {
+fn now_and_end(page: PageContext) -> (Micros, Micros) {
     let (now, end) = page.time();
     (now, timeline_end(page).unwrap_or(end))
 }
@@ -38,10 +38,11 @@ fn timeline_end(page: PageContext) -> Option<Micros> {
     page.with(|state| state.timeline_end())
 }
 
+/// A tick on the timeline, for an event or a broken check.
 #[derive(Clone, PartialEq)]
 struct Mark {
     /// In thousandths of the timeline.
-    place: u64,
+    permille: u64,
     is_bad: bool,
     headline: String,
 }
@@ -50,28 +51,33 @@ struct Mark {
 /// give the answer away.
 fn marks(page: PageContext) -> Vec<Mark> {
     let end = timeline_end(page).unwrap_or(page.with_untracked(|state| state.runs.end())).max(1);
-    let asked = page.phase() == Phase::Unanswered && !page.is_altered();
-    let shown = if asked {
+    let is_question_open = page.phase() == Phase::Unanswered && !page.is_altered();
+    let shown_until = if is_question_open {
         page.with_untracked(|state| state.runs.now())
     } else {
         timeline_end(page).unwrap_or(Micros::MAX)
     };
+
     let mut marks: Vec<Mark> = Vec::new();
     page.run().with(|player| {
-        for event in player.all_events().iter().filter(|event| (1..=shown).contains(&event.at)) {
-            let place = event.at.saturating_mul(1_000) / end;
+        for event in
+            player.all_events().iter().filter(|event| (1..=shown_until).contains(&event.at))
+        {
+            let permille = event.at.saturating_mul(1_000) / end;
             let is_bad = event.tone == Tone::Bad;
             match marks.last_mut() {
-                Some(last) if place.saturating_sub(last.place) < MIN_GAP => last.is_bad |= is_bad,
-                _ => marks.push(Mark { place, is_bad, headline: event.head.clone() }),
+                Some(last) if permille.saturating_sub(last.permille) < MIN_GAP => {
+                    last.is_bad |= is_bad
+                }
+                _ => marks.push(Mark { permille, is_bad, headline: event.head.clone() }),
             }
         }
         for check in player.all_checks() {
             if let Verdict::Broken(at, _) = check.verdict
-                && at <= shown
+                && at <= shown_until
             {
                 marks.push(Mark {
-                    place: at.saturating_mul(1_000) / end,
+                    permille: at.saturating_mul(1_000) / end,
                     is_bad: true,
                     headline: check.breach.into(),
                 });
@@ -91,19 +97,42 @@ fn slider_unit(page: PageContext) -> u64 {
     (page.pace() / 1_000).max(1)
 }
 
-const PLAY: &str = "M5 3l10 6-10 6z";
-const PAUSE: &str = "M4 3h4v12H4zM10 3h4v12h-4z";
-const AGAIN: &str = "M4 9a5 5 0 1 0 1.6-3.7M4 3v3.4h3.4";
-const BACK: &str = "M13 3v12L5 9zM3 3h2v12H3z";
-const NEXT: &str = "M5 3v12l8-6zM13 3h2v12h-2z";
+// SVG paths in a square of 18 by 18.
+const PLAY_ICON: &str = "M5 3l10 6-10 6z";
+const PAUSE_ICON: &str = "M4 3h4v12H4zM10 3h4v12h-4z";
+const AGAIN_ICON: &str = "M4 9a5 5 0 1 0 1.6-3.7M4 3v3.4h3.4";
+const BACK_ICON: &str = "M13 3v12L5 9zM3 3h2v12H3z";
+const NEXT_ICON: &str = "M5 3v12l8-6zM13 3h2v12h-2z";
 
-/// Has only the controls that a figure's author has left on. Explore has “Play” and “Start over”
-/// among its actions.
+/// The bar below a run's picture. In an embedded figure, it has only the controls that the author
+/// has left on. On the screen “Explore”, “Play” and “Start over” are among the actions instead.
 #[component]
 pub fn PlayBar() -> impl IntoView {
-    let back = || view! { <IconButton class="icon by-event" label="Back one event" key="←" path=BACK command=|page| page.update(|state| state.step(HistoryDirection::Back)) /> };
-    let next = || view! { <IconButton class="icon by-event" label="Next event" key="→" path=NEXT command=|page| page.update(|state| state.step(HistoryDirection::Forward)) /> };
-    let restart = || view! { <IconButton class="icon again" label="Start over" key="0" path=AGAIN command=|page| page.update(|state| state.start_over()) /> };
+    let back = || {
+        let command = |page: PageContext| page.update(|state| state.step(HistoryDirection::Back));
+        view! {
+            <IconButton
+                class="icon by-event"
+                label="Back one event"
+                key="←"
+                path=BACK_ICON
+                command
+            />
+        }
+    };
+    let next = || {
+        let command =
+            |page: PageContext| page.update(|state| state.step(HistoryDirection::Forward));
+        view! {
+            <IconButton class="icon by-event" label="Next event" key="→" path=NEXT_ICON command />
+        }
+    };
+    let restart = || {
+        let command = |page: PageContext| page.update(|state| state.start_over());
+        view! {
+            <IconButton class="icon again" label="Start over" key="0" path=AGAIN_ICON command />
+        }
+    };
     view! {
         <div class="transport">
             {frame::shows(Show::STEP).then(back)}
@@ -136,7 +165,12 @@ pub fn LessonBar(moves: bool) -> impl IntoView {
     };
     let explore = || {
         view! {
-            <button type="button" class="try" title="Explore a copy of this run" on:click=move |_| way_back::explore_a_copy(page)>
+            <button
+                type="button"
+                class="try"
+                title="Explore a copy of this run"
+                on:click=move |_| way_back::explore_a_copy(page)
+            >
                 "Open in Explore"
             </button>
         }
@@ -164,7 +198,13 @@ fn IconButton(
     let page = use_page();
     let title = format!("{label} ({key})");
     view! {
-        <button type="button" class=class aria-label=label title=title on:click=move |_| command(page)>
+        <button
+            type="button"
+            class=class
+            aria-label=label
+            title=title
+            on:click=move |_| command(page)
+        >
             <Glyph path />
         </button>
     }
@@ -182,17 +222,18 @@ fn TimeSlider() -> impl IntoView {
     let slider = NodeRef::<html::Input>::new();
     let marks = Memo::new(move |_| marks(page));
     let spoken = move || {
-        let (now, end) = span(page);
+        let (now, end) = now_and_end(page);
         format!("{} of {}", time::label(now, page.pace()), time::label(end, page.pace()))
     };
     let played = move || {
-        let (now, end) = span(page);
+        let (now, end) = now_and_end(page);
         format!("{}%", decimal::fixed(now as f64 / end.max(1) as f64 * 100.0, 2))
     };
-    // One effect sets both, because the browser limits a new value to the old maximum.
+    // One effect sets the maximum and the value, because the browser limits a new value to the old
+    // maximum.
     effect(move || {
         let Some(slider) = slider.get() else { return };
-        let (now, end) = span(page);
+        let (now, end) = now_and_end(page);
         let max = (end / slider_unit(page)).to_string();
         if slider.max() != max {
             slider.set_max(&max);
@@ -206,7 +247,7 @@ fn TimeSlider() -> impl IntoView {
         let value = event_target_value(&event).parse::<u64>().unwrap_or(0);
         page.update(|state| state.pause());
         let unit = slider_unit(page);
-        let (_, end) = untrack(|| span(page));
+        let (_, end) = untrack(|| now_and_end(page));
         // The slider moves in steps, so its last position may be a little before the end.
         let is_last = value.saturating_add(SLIDER_STEP) > end / unit;
         page.update(|state| state.seek(if is_last { end } else { value.saturating_mul(unit) }));
@@ -228,14 +269,14 @@ fn TimeSlider() -> impl IntoView {
                     {marks.into_iter().map(|mark| view! { <EventMark mark /> }).collect_view()}
                 </Remount>
             </svg>
-            {use_context::<Overlays>().map(|it| it.timeline.run())}
+            {use_context::<Overlays>().map(|overlays| overlays.timeline.run())}
         </div>
     }
 }
 
 #[component]
 fn EventMark(mark: Mark) -> impl IntoView {
-    let x = format!("{}%", decimal::fixed(mark.place as f64 / 10.0, 1));
+    let x = format!("{}%", decimal::fixed(mark.permille as f64 / 10.0, 1));
     let (class, width) = if mark.is_bad { ("bad", "3") } else { ("", "2") };
     view! { <rect class=class x=x width=width height="100%"><title>{mark.headline}</title></rect> }
 }
@@ -245,12 +286,22 @@ fn EventMark(mark: Mark) -> impl IntoView {
 #[component]
 fn Moment() -> impl IntoView {
     let page = use_page();
-    let now = Memo::new(move |_| time::label(page.time().0, page.pace()));
-    let width = move || format!("{}ch", time::label(page.time().1, page.pace()).chars().count());
+    let now = Memo::new(move |_| {
+        let (now, _) = page.time();
+        time::label(now, page.pace())
+    });
+    let width = move || {
+        let (_, end) = page.time();
+        format!("{}ch", time::label(end, page.pace()).chars().count())
+    };
     // `textContent` would replace the text node ten times a second, and each time Chromium would
     // compute the style of the whole page anew, because of its `:has()` selectors. A reactive text
     // node is safe where nothing is translated.
-    view! { <span class="t" aria-hidden="true" translate="no" style:min-width=width>{move || now.get()}</span> }
+    view! {
+        <span class="t" aria-hidden="true" translate="no" style:min-width=width>
+            {move || now.get()}
+        </span>
+    }
 }
 
 #[component]
@@ -259,7 +310,10 @@ fn SpeedButton() -> impl IntoView {
     let speed = move || match page.speed_percent() {
         25 => "¼×".to_string(),
         50 => "½×".to_string(),
-        n => format!("{}×", n / 100),
+        percent => format!("{}×", percent / 100),
+    };
+    let next_speed = move |_| {
+        page.update(|state| state.playback.set_speed((state.playback.speed() + 1) % SPEEDS.len()))
     };
     view! {
         <button
@@ -268,67 +322,78 @@ fn SpeedButton() -> impl IntoView {
             title="Speed ([ and ])"
             aria-label=move || format!("Speed {}; click for the next speed", speed())
             prop:textContent=speed
-            on:click=move |_| page.update(|state| state.playback.set_speed((state.playback.speed() + 1) % SPEEDS.len()))
+            on:click=next_speed
         />
     }
 }
 
-/// What the play button offers.
+/// What pressing the play button would do: its name, and the path of its icon.
 #[derive(Clone, Copy, PartialEq)]
-struct Offer {
+struct PlayAction {
     name: &'static str,
     path: &'static str,
     /// How long the step waits for its words to be read.
     waits_ms: Option<u32>,
 }
 
-fn offer(page: PageContext) -> Memo<Offer> {
+fn play_action(page: PageContext) -> Memo<PlayAction> {
     Memo::new(move |_| {
         let (now, _) = page.time();
         let (name, path) = if page.is_playing() {
-            ("Pause", PAUSE)
-        } else if (1..=now).contains(&page.with_untracked(|state| state.lesson.step_end()))
-            && page.with_untracked(|state| state.lesson.own_figure).is_none()
-        {
-            ("Play this step again", AGAIN)
+            ("Pause", PAUSE_ICON)
+        } else if has_finished_step(page, now) {
+            ("Play this step again", AGAIN_ICON)
         } else {
-            ("Play", PLAY)
+            ("Play", PLAY_ICON)
         };
-        Offer { name, path, waits_ms: page.wait_ms() }
+        PlayAction { name, path, waits_ms: page.wait_ms() }
     })
+}
+
+/// Whether a lesson's step has played to its end. An author's own figure just plays on.
+fn has_finished_step(page: PageContext, now: Micros) -> bool {
+    let step_end = page.with_untracked(|state| state.lesson.step_end());
+    let is_own_figure = page.with_untracked(|state| state.lesson.own_figure).is_some();
+    (1..=now).contains(&step_end) && !is_own_figure
 }
 
 #[component]
 pub fn PlayButton() -> impl IntoView {
     let page = use_page();
-    let offer = offer(page);
+    let action = play_action(page);
     view! {
         <button
             type="button"
             class="icon play"
             title="Play or pause (space)"
-            aria-label=move || offer.get().name.to_string()
+            aria-label=move || action.get().name.to_string()
             on:click=move |_| page.update(|state| state.toggle())
         >
-            <PlaySign offer label="" />
+            <PlaySign action label="" />
         </button>
     }
 }
 
+/// The play button's icon. While a step waits to be read, a ring around it shows the time passing.
 #[component]
-fn PlaySign(offer: Memo<Offer>, label: &'static str) -> impl IntoView {
+fn PlaySign(action: Memo<PlayAction>, label: &'static str) -> impl IntoView {
     let closing_ring = |ms| {
         view! {
-            <svg class="wait" viewBox="0 0 40 40" aria-hidden="true" style:animation-duration=format!("{ms}ms")>
+            <svg
+                class="wait"
+                viewBox="0 0 40 40"
+                aria-hidden="true"
+                style:animation-duration=format!("{ms}ms")
+            >
                 <path d="M20 1a19 19 0 1 1-.01 0" pathLength="100" />
             </svg>
         }
     };
     view! {
-        <Remount on=offer let:offer>
-            <Glyph path=offer.path class=if offer.path == AGAIN { "stroked" } else { "" } />
+        <Remount on=action let:action>
+            <Glyph path=action.path class=if action.path == AGAIN_ICON { "stroked" } else { "" } />
             {(!label.is_empty()).then(|| view! { <span>{label}</span> })}
-            {offer.waits_ms.map(closing_ring)}
+            {action.waits_ms.map(closing_ring)}
         </Remount>
     }
 }
@@ -336,13 +401,13 @@ fn PlaySign(offer: Memo<Offer>, label: &'static str) -> impl IntoView {
 /// Makes a prerendered button play, pause, or play a step again. With a `label`, it has that beside
 /// its sign.
 pub fn bind_play_button(button: &Bound, page: PageContext, label: &'static str) {
-    let offer = offer(page);
+    let action = play_action(page);
     button
         .attr("aria-label", move || {
-            (label.is_empty() || page.is_playing()).then(|| offer.get().name.into())
+            (label.is_empty() || page.is_playing()).then(|| action.get().name.into())
         })
         .on(ev::click, move |_| page.update(|state| state.toggle()))
-        .fill(|| view! { <PlaySign offer label /> });
+        .fill(|| view! { <PlaySign action label /> });
 }
 
 /// Makes a button take the reader's changes out of a step. It then vanishes, and `next` gets the

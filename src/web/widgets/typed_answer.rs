@@ -1,5 +1,8 @@
 //! The line under an answer's field: how the answer was read, the readings to choose from, or what
 //! is wrong with it.
+//!
+//! A typed number can be obvious, interpreted (as when a unit is converted), or ambiguous. An
+//! ambiguous one counts as an answer only after the reader has chosen one of its meanings.
 
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
@@ -40,8 +43,8 @@ impl TypedAnswer {
     /// Reads a finished text. A reading that the reader has chosen for it stays.
     pub fn finish(self, text: &str, field: &Field) -> Option<f64> {
         match (typed::read(text, field), self.reading.get_untracked()) {
-            (Ok(Reading::Ambiguous(all)), Some(Reading::Interpreted(chosen)))
-                if all.contains(&chosen) =>
+            (Ok(Reading::Ambiguous(meanings)), Some(Reading::Interpreted(chosen)))
+                if meanings.contains(&chosen) =>
             {
                 Some(chosen.value)
             }
@@ -58,8 +61,8 @@ impl TypedAnswer {
         !self.error.get().is_empty() || matches!(self.reading.get(), Some(Reading::Ambiguous(_)))
     }
 
-    /// Moves the keyboard's focus to the readings, if there are several. None is chosen by a second
-    /// Enter.
+    /// Moves the keyboard's focus to the readings, if there are several. Their container takes it,
+    /// so that a second Enter chooses none by accident.
     pub fn point_at_choices(self) {
         if let Some(Reading::Ambiguous(_)) = self.reading.get_untracked()
             && let Some(choices) = self.choices.get_untracked()
@@ -118,6 +121,6 @@ fn meanings(reading: Option<Reading>) -> Vec<Meaning> {
     match reading {
         None | Some(Reading::Obvious(_)) => Vec::new(),
         Some(Reading::Interpreted(meaning)) => vec![meaning],
-        Some(Reading::Ambiguous(all)) => all,
+        Some(Reading::Ambiguous(meanings)) => meanings,
     }
 }

@@ -1,4 +1,6 @@
-//! The input fields for the texts of the world, such as the replicas of a document.
+//! Input fields for texts that belong to the simulation ("world"), such as the replicas of a shared
+//! document. Each edit becomes an action. The simulation may change the text too, as when another
+//! replica's edit arrives, and the field then follows without losing the reader's selection.
 
 use crate::web::dom::focus::has_focus;
 use crate::web::dom::owned::effect;
@@ -11,8 +13,9 @@ use web_sys::HtmlInputElement;
 
 #[component]
 pub fn TextFields() -> impl IntoView {
-    let labels = use_page()
-        .memo(|state| state.run().text_fields().into_iter().map(|it| it.label).collect::<Vec<_>>());
+    let labels = use_page().memo(|state| {
+        state.run().text_fields().into_iter().map(|field| field.label).collect::<Vec<_>>()
+    });
     let input = |(index, label)| view! { <TextInput index label /> };
     view! {
         <div class="typing">
@@ -85,19 +88,20 @@ impl Field {
     /// Shows the text of the world, and keeps the selection on the same characters.
     fn show(&self) {
         let Some(input) = self.input.get() else { return };
-        let Some(TextField { text, .. }) =
-            self.in_world().filter(|_| !self.is_composing.get_value())
-        else {
+        if self.is_composing.get_value() {
             return;
-        };
+        }
+        let Some(TextField { text, .. }) = self.in_world() else { return };
+
         let typed = input.value();
         if typed != text {
             let arrived = Edit::between(&typed, &text, 0);
-            let units = |position| {
-                text.chars().take(arrived.moves(position)).map(char::len_utf16).sum::<usize>()
-                    as u32
+            // Where a position in the old text is in the new one, in UTF-16 units.
+            let moved = |position| {
+                let before = text.chars().take(arrived.moves(position));
+                before.map(char::len_utf16).sum::<usize>() as u32
             };
-            let [start, end] = selection(&input, &typed).map(units);
+            let [start, end] = selection(&input, &typed).map(moved);
             input.set_value(&text);
             // Safari gives the focus to a field whose selection is set.
             if has_focus(&input) {
@@ -107,15 +111,18 @@ impl Field {
         self.shown.set_value(text);
     }
 
+    /// Passes the reader's latest edit to the simulation.
     fn send_edit(&self) {
-        // Removing the input ends its composition.
+        // The input may be gone, since removing it ends its composition, which also calls this.
         let Some(input) = self.input.try_get_untracked().flatten() else { return };
         let typed = input.value();
         let shown = self.shown.get_value();
         self.shown.set_value(typed.clone());
         let [_, caret] = selection(&input, &typed);
         let edit = Edit::between(&shown, &typed, caret);
-        if let Some(field) = self.in_world().filter(|_| !edit.is_empty()) {
+        if !edit.is_empty()
+            && let Some(field) = self.in_world()
+        {
             self.page.update(|state| {
                 state.act_named(&field.action(&shown, &edit), &field.label);
                 // Until the run has the edit, `show` would take it back and leave the caret before
@@ -129,7 +136,7 @@ impl Field {
 
     fn set_composing(&self, on: bool) {
         self.is_composing.set_value(on);
-        // Some browsers tell the last edit of a composition only after its end.
+        // Some browsers report the last edit of a composition only after its end.
         self.send_edit();
     }
 }

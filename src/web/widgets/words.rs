@@ -1,5 +1,6 @@
-//! Brings a lesson's texts to life: words that point into the picture, terms, and the running line
-//! of a rule.
+//! Shows a lesson's texts and makes them interactive: words that highlight an object in the
+//! picture, terms that open a definition, and lines of a rule that are marked while their condition
+//! holds.
 
 use super::terms;
 use crate::markup::{self, Html, Words, tag};
@@ -56,7 +57,11 @@ pub fn bind_words(root: &Bound, page: PageContext) {
         let name = word.get_attr("data-thing").unwrap_or_default();
         let subject = page.run().with_untracked(|player| player.parse_subject(&name)).flatten();
         word.on_press(move || {
-            page.update(|state| state.follow(subject.filter(|_| state.run().followed() != subject)))
+            // A second press stops following.
+            page.update(|state| {
+                let is_followed = state.run().followed() == subject;
+                state.follow(if is_followed { None } else { subject })
+            })
         })
         .flag("data-lit", move || subject.is_some() && page.highlighted_subject() == subject)
         .on(ev::pointerenter, move |_| page.pictures().set_focus(subject))
@@ -67,9 +72,11 @@ pub fn bind_words(root: &Bound, page: PageContext) {
     for line in root.find_all("[data-when]") {
         let condition = line.get_attr("data-when").unwrap_or_default();
         line.attr("aria-current", move || {
+            // Subscribes to the passing of time.
             page.time();
             let condition = Condition::read(&condition).ok()?;
-            page.run().with_untracked(|player| condition.is_met(player))?.then(|| "step".into())
+            let is_met = page.run().with_untracked(|player| condition.is_met(player))?;
+            is_met.then(|| "step".into())
         });
     }
     if frame::embedded() {

@@ -1,5 +1,7 @@
-//! The buttons around a calculator's text: answers to its questions, examples, known numbers, and
-//! copying.
+//! The buttons around a calculator's editor, in which the reader writes one calculation per line.
+//!
+//! Most of them change the text: they resolve an ambiguous line, add an example or a well-known
+//! number, begin a new line, or clear everything. Others copy the text in another format.
 
 use super::editor::{Editor, use_editor};
 use crate::markup::drawing;
@@ -13,19 +15,24 @@ use explainer::SettingSpec;
 use explainer::page::{Clarification, Example, KnownNumber, Rewrite};
 use leptos::prelude::*;
 
-/// The field keeps the focus during a press. Losing it changes the details, which may move the
-/// button away.
+/// A button that changes the text. It leaves the focus in the text field, because losing the focus
+/// changes the details below the editor, which may move the button away in the middle of a press.
 #[component]
 fn WritingButton(write: impl Fn(Editor) + 'static, children: Children) -> impl IntoView {
     let editor = use_editor();
     view! {
-        <button type="button" on:mousedown=|event| event.prevent_default() on:click=move |_| write(editor)>
+        <button
+            type="button"
+            on:mousedown=|event| event.prevent_default()
+            on:click=move |_| write(editor)
+        >
             {children()}
         </button>
     }
 }
 
-/// The questions about ambiguous lines. They are not part of the rows, which lie behind the field.
+/// The questions about ambiguous lines, each with buttons that rewrite the line. They cannot be in
+/// the lines' own rows, which lie behind the text field and get no clicks.
 #[component]
 pub fn Questions() -> impl IntoView {
     let editor = use_editor();
@@ -39,7 +46,9 @@ pub fn Questions() -> impl IntoView {
     view! {
         <div class="pad-questions">
             <Remount on=questions let:questions>
-                {questions.into_iter().map(|(index, asked)| view! { <Question index asked /> }).collect_view()}
+                {questions.into_iter().map(|(index, asked)| view! {
+                    <Question index asked />
+                }).collect_view()}
             </Remount>
         </div>
     }
@@ -48,18 +57,28 @@ pub fn Questions() -> impl IntoView {
 #[component]
 fn Question(index: usize, asked: Clarification) -> impl IntoView {
     let choice = |Rewrite { label, line }| {
-        view! { <WritingButton write=move |editor| editor.replace_line(index, &line)>{label}</WritingButton> }
+        view! {
+            <WritingButton write=move |editor| editor.replace_line(index, &line)>
+                {label}
+            </WritingButton>
+        }
     };
     let place = format!("Line {}: ", index + 1);
-    let label = [&*place, &asked.question].concat();
+    let label = format!("{place}{}", asked.question);
     view! {
-        <div class="pad-question" role="group" aria-label=label style=("--index", index.to_string())>
+        <div
+            class="pad-question"
+            role="group"
+            aria-label=label
+            style=("--index", index.to_string())
+        >
             <b><span>{place}</span> {asked.question}</b>
             {asked.choices.into_iter().map(choice).collect_view()}
         </div>
     }
 }
 
+/// A titled group of buttons that each add a line.
 #[component]
 fn Shelf(class: &'static str, title: &'static str, children: Children) -> impl IntoView {
     view! {
@@ -87,9 +106,8 @@ pub fn Examples() -> impl IntoView {
             </WritingButton>
         }
     };
-    Some(
-        view! { <Shelf class="pad-examples" title="Examples">{examples.iter().map(button).collect_view()}</Shelf> },
-    )
+    let buttons = move || examples.iter().map(button).collect_view();
+    Some(view! { <Shelf class="pad-examples" title="Examples">{buttons()}</Shelf> })
 }
 
 #[component]
@@ -112,17 +130,21 @@ pub fn KnownNumbers() -> impl IntoView {
             .map(button)
             .collect_view()
     };
-    view! { <Shelf class="pad-known" title="Known numbers"><Remount on=set children=buttons /></Shelf> }
+    view! {
+        <Shelf class="pad-known" title="Known numbers"><Remount on=set children=buttons /></Shelf>
+    }
 }
 
-/// The setting that `Worksheet::number_set` names, with its index.
+/// The setting that chooses between sets of known numbers (`Worksheet::number_set`), with its
+/// index.
 fn number_set(state: &PageState) -> Option<(usize, &'static SettingSpec)> {
     let key = state.run().worksheet()?.number_set;
     state.run().schema().iter().enumerate().find(|(_, spec)| spec.key == key)
 }
 
 fn chosen_number_set(state: &PageState) -> Option<i64> {
-    Some(state.edited_run().setting_value(number_set(state)?.0))
+    let (index, _) = number_set(state)?;
+    Some(state.edited_run().setting_value(index))
 }
 
 #[component]
@@ -132,11 +154,13 @@ pub fn NumberSetSwitch() -> impl IntoView {
     let chosen = page.input_memo(chosen_number_set);
     let button = move |value| {
         let is_pressed = move || (chosen.get() == Some(value)).to_string();
-        view! { <button type="button" aria-pressed=is_pressed on:click=move |_| page.commit_setting(index, value)>{spec.show(value)}</button> }
+        let choose = move |_| page.commit_setting(index, value);
+        let label = spec.show(value);
+        view! { <button type="button" aria-pressed=is_pressed on:click=choose>{label}</button> }
     };
-    Some(
-        view! { <div class="switch" role="group" aria-label=spec.label>{(0..=spec.range().1).map(button).collect_view()}</div> },
-    )
+    let (_, last_value) = spec.range();
+    let buttons = (0..=last_value).map(button).collect_view();
+    Some(view! { <div class="switch" role="group" aria-label=spec.label>{buttons}</div> })
 }
 
 #[component]
@@ -148,7 +172,9 @@ pub fn NextLineButton() -> impl IntoView {
         editor.focus();
     };
     view! {
-        <WritingButton write attr:class="pad-next" attr:data-begun=has_empty_line>"Type the next step"</WritingButton>
+        <WritingButton write attr:class="pad-next" attr:data-begun=has_empty_line>
+            "Type the next step"
+        </WritingButton>
     }
 }
 

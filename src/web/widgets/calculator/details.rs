@@ -1,4 +1,6 @@
-//! What stands below a calculator's editor: a line's step-by-step calculation, and the errors.
+//! The text below a calculator's editor: a line's step-by-step calculation, and the errors.
+//!
+//! The editor's content is a `Page`: the text, and a `Note` for each line with its result or error.
 
 use super::editor::use_editor;
 use crate::web::dom::remount::Remount;
@@ -14,7 +16,7 @@ const MAX_ERRORS: usize = 3;
 
 #[derive(Clone, PartialEq)]
 enum Paragraph {
-    Working(Vec<Piece>),
+    Calculation(Vec<Piece>),
     Result { name: String, value: String, estimates: String },
     Plain(String),
     Soft(String),
@@ -26,8 +28,8 @@ enum Paragraph {
 pub fn Details(class: &'static str) -> impl IntoView {
     let page = use_page();
     let editor = use_editor();
-    // A line's calculation includes the results of other lines, but not their ranges, which change
-    // with each sample.
+    // The paragraphs are rebuilt only when these inputs change. They include the results of other
+    // lines, but not their ranges, which change with every random sample.
     let inputs = Memo::new(move |_| {
         let content = editor.content();
         let selected = editor.selected_line().map(|line| (line, content.notes.get(line).cloned()));
@@ -69,7 +71,7 @@ fn Paragraphs(paragraphs: Memo<Vec<Paragraph>>) -> impl IntoView {
         }
     };
     let paragraph = move |paragraph| match paragraph {
-        Paragraph::Working(pieces) => {
+        Paragraph::Calculation(pieces) => {
             view! { <p class="whiteboard">{pieces.into_iter().map(piece).collect_view()}</p> }
                 .into_any()
         }
@@ -81,9 +83,12 @@ fn Paragraphs(paragraphs: Memo<Vec<Paragraph>>) -> impl IntoView {
         Paragraph::Caveat(text) => view! { <p class="caveat">{text}</p> }.into_any(),
         Paragraph::Error(text) => view! { <p class="wrong">{text}</p> }.into_any(),
     };
-    view! { <Remount on=paragraphs let:all>{all.into_iter().map(paragraph).collect_view()}</Remount> }
+    view! {
+        <Remount on=paragraphs let:shown>{shown.into_iter().map(paragraph).collect_view()}</Remount>
+    }
 }
 
+/// The selected line's calculation or error. Without a selection: an example, and errors or a hint.
 fn details(run: &dyn Player, content: &Page, selected_line: Option<usize>) -> Vec<Paragraph> {
     let Some(line) = selected_line else {
         return [example(run, content), errors_or_hint(content)].concat();
@@ -104,16 +109,20 @@ fn line_text(content: &Page, line: usize) -> &str {
 fn example(run: &dyn Player, content: &Page) -> Vec<Paragraph> {
     let subject = run.events().last().and_then(|event| event.subject);
     let latest = content.notes.iter().position(|note| subject.is_some() && note.subject == subject);
-    let found = latest
-        .into_iter()
-        .chain((0..content.notes.len()).rev())
-        .filter(|line| !content.notes[*line].result.is_empty())
-        .filter_map(|line| Some((line, run.line_details(line)?)))
-        .find(|(_, note)| note.working.len() > 1);
-    let mut parts =
-        found.map(|(line, note)| calculation(line_text(content, line), note)).unwrap_or_default();
-    parts.truncate(2);
-    parts
+    let from_last_line = (0..content.notes.len()).rev();
+
+    for line in latest.into_iter().chain(from_last_line) {
+        if !content.notes[line].result.is_empty()
+            && let Some(note) = run.line_details(line)
+            && note.working.len() > 1
+        {
+            // Only the calculation and its result, without comments and warnings.
+            let mut paragraphs = calculation(line_text(content, line), note);
+            paragraphs.truncate(2);
+            return paragraphs;
+        }
+    }
+    Vec::new()
 }
 
 fn errors_or_hint(content: &Page) -> Vec<Paragraph> {
@@ -122,17 +131,22 @@ fn errors_or_hint(content: &Page) -> Vec<Paragraph> {
 }
 
 fn problems(content: &Page) -> Vec<Paragraph> {
-    let warning =
-        |(i, note): (usize, &Note)| Some(format!("Line {}: {}", i + 1, note.doubt.as_ref()?));
+    let warning = |(index, note): (usize, &Note)| {
+        Some(format!("Line {}: {}", index + 1, note.doubt.as_ref()?))
+    };
     let warnings = content.notes.iter().enumerate().filter_map(warning).map(Paragraph::Plain);
     errors(content).into_iter().chain(warnings).collect()
 }
 
 /// Errors are repeated here in full, because there may be no room for them beside the line.
 fn errors(content: &Page) -> Vec<Paragraph> {
-    let error = |(i, note): (usize, &Note)| {
-        let fault = note.error.as_ref().filter(|_| note.clarification.is_none())?;
-        Some(format!("Line {}: {}", i + 1, fault.why))
+    let error = |(index, note): (usize, &Note)| {
+        // An ambiguous line gets a question instead.
+        if note.clarification.is_some() {
+            return None;
+        }
+        let fault = note.error.as_ref()?;
+        Some(format!("Line {}: {}", index + 1, fault.why))
     };
     let mut errors: Vec<_> = content.notes.iter().enumerate().filter_map(error).collect();
     if errors.len() > MAX_ERRORS {
@@ -149,25 +163,26 @@ fn calculation(text: &str, note: Note) -> Vec<Paragraph> {
         return vec![Paragraph::Error(fault.why)];
     }
     let (text, remark) = text.split_once('#').unwrap_or((text, ""));
-    let mut parts = Vec::new();
+    let mut paragraphs = Vec::new();
     if !note.working.is_empty() {
-        parts.push(Paragraph::Working(note.working));
+        paragraphs.push(Paragraph::Calculation(note.working));
     }
     if !note.result.is_empty() {
         let name = text.split(['=', ':']).next().unwrap_or_default().trim().into();
-        let estimates = [note.rough, note.range]
-            .iter()
-            .filter(|it| !it.is_empty())
-            .flat_map(|it| [", ", it])
-            .collect();
-        parts.push(Paragraph::Result { name, value: note.result, estimates });
+        let mut estimates = String::new();
+        for estimate in [&note.rough, &note.range] {
+            if !estimate.is_empty() {
+                estimates.push_str(", ");
+                estimates.push_str(estimate);
+            }
+        }
+        paragraphs.push(Paragraph::Result { name, value: note.result, estimates });
     }
-    parts.extend(
-        [note.reading, remark.trim().into()]
-            .into_iter()
-            .filter(|it| !it.is_empty())
-            .map(Paragraph::Soft),
-    );
-    parts.extend(note.doubt.map(Paragraph::Caveat));
-    parts
+    for comment in [note.reading, remark.trim().into()] {
+        if !comment.is_empty() {
+            paragraphs.push(Paragraph::Soft(comment));
+        }
+    }
+    paragraphs.extend(note.doubt.map(Paragraph::Caveat));
+    paragraphs
 }

@@ -1,5 +1,5 @@
-//! Keeps the reader's texts in the browser's storage, where they outlive the tab, and offers them
-//! again.
+//! Keeps the texts that the reader writes into a calculator in the browser's storage, where they
+//! outlive the tab, and offers them again.
 
 use super::editor::use_editor;
 use crate::state::drafts::Drafts;
@@ -47,6 +47,7 @@ impl DraftStore {
         self.changed.notify();
     }
 
+    /// Stores the text `now`, which the reader has made by editing `before`.
     pub fn record(self, before: &str, now: &str) {
         // A form's text is only a part of its data, all of which is in the link.
         if self.page.with_untracked(PageState::has_form) {
@@ -59,15 +60,15 @@ impl DraftStore {
         self.changed.notify();
     }
 
-    /// Notes a text that has replaced `before` without typing, if no link holds it.
+    /// Stores a text that has replaced `before` without typing, if it is too long for the link.
     pub fn note_change(self, before: &str, now: &str) {
         if self.page.with_untracked(|state| state.edited_run().data_missing_from_link().is_some()) {
             self.record(before, now);
         }
     }
 
-    /// Says when a link can no longer hold the text, and where it is kept. The readers of a figure
-    /// share no link.
+    /// Shows a message while the text is too long for a link, which says where it is kept. An
+    /// embedded figure shows none, since its readers share no links.
     pub fn warn_of_long_text(self) {
         const TOO_LONG: &str = "Your text is too long for a link";
         const STORED: &str = "this browser keeps it. To share it, copy the text itself";
@@ -99,7 +100,8 @@ pub fn EarlierTexts() -> impl IntoView {
     let texts = Memo::new(move |_| {
         store.changed.track();
         let shown = editor.text();
-        store.load().0.into_iter().filter(|text| *text != shown).collect::<Vec<_>>()
+        let Drafts(stored) = store.load();
+        stored.into_iter().filter(|text| *text != shown).collect::<Vec<_>>()
     });
     let last_erased = State::new(None);
     let buttons = move |text: String| {

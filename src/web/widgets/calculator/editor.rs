@@ -1,4 +1,8 @@
 //! What the components of a calculator's editor share: the text, its notes, and the caret.
+//!
+//! The run owns the text, and annotates each line with a note, such as its result. `Editor` keeps
+//! the `<textarea>` and the run in step: typing is passed to the run, and a text that the run gets
+//! elsewhere, from a preset or a slider, is written into the field.
 
 use super::drafts::DraftStore;
 use super::own_lines::OwnLines;
@@ -29,6 +33,7 @@ pub struct Editor {
     caret_line: State<Option<usize>>,
 }
 
+/// Creates the editor's state, and provides it to the calling component's children.
 pub fn provide_editor() -> Editor {
     let page = use_page();
     let editor = Editor {
@@ -47,7 +52,7 @@ pub fn provide_editor() -> Editor {
     editor.drafts.warn_of_long_text();
     body()
         .on(ev::keydown, move |event| editor.revert(&event, undo_direction(&event)))
-        .on(ev::beforeinput, move |event| editor.revert(&event, direction_of_menu(&event)));
+        .on(ev::beforeinput, move |event| editor.revert(&event, undo_direction_of_menu(&event)));
     provide_context(editor);
     editor
 }
@@ -88,6 +93,7 @@ impl Editor {
         }
     }
 
+    /// Passes what the reader has typed to the run. If that refuses it, the field is reset.
     pub fn type_text(self, text: &str) {
         let before = self.draft.get_untracked();
         if self.page.try_update(|state| state.type_text(text)) == Some(true) {
@@ -107,18 +113,20 @@ impl Editor {
     pub fn add_line(self, line: &str) {
         let text = self.draft.get_untracked();
         let separator = if text.is_empty() || text.ends_with('\n') { "" } else { "\n" };
-        self.set_text(&[&text, separator, line].concat());
+        self.set_text(&format!("{text}{separator}{line}"));
     }
 
     pub fn replace_line(self, index: usize, line: &str) {
         let text = self.draft.get_untracked();
-        let lines =
-            text.split('\n').enumerate().map(|(nth, old)| if nth == index { line } else { old });
-        self.set_text(&lines.into_iter().collect::<Vec<_>>().join("\n"));
+        let mut lines: Vec<_> = text.split('\n').collect();
+        if let Some(old_line) = lines.get_mut(index) {
+            *old_line = line;
+        }
+        self.set_text(&lines.join("\n"));
         self.focus();
     }
 
-    /// In UTF-16 units.
+    /// The caret's position, in UTF-16 units.
     pub fn caret(self) -> Option<u32> {
         self.element()?.selection_start().ok()?
     }
@@ -133,6 +141,7 @@ impl Editor {
         self.set_caret_line(self.caret().map(|caret| line_at(&self.draft.get_untracked(), caret)));
     }
 
+    /// Selects a line, and highlights its quantity in the picture.
     pub fn set_caret_line(self, line: Option<usize>) {
         self.caret_line.set(line);
         let subject = line.and_then(|line| self.content.get_untracked().notes.get(line)?.subject);
@@ -143,6 +152,7 @@ impl Editor {
         self.field.try_get_untracked()?
     }
 
+    /// Records an edit that the run has accepted.
     fn keep(self, before: &str, text: &str) {
         self.draft.set(text.into());
         self.own_lines.keep(text);
@@ -165,18 +175,24 @@ impl Editor {
         }
     }
 
-    /// The browser's own Undo knows only typing, and would apply it to a text that a preset has
-    /// replaced since.
+    /// Undoes or redoes through the page's history, if `direction` is given. The browser's own Undo
+    /// knows only typing, and would apply it to a text that a preset has replaced since.
     fn revert(self, event: &ev::Event, direction: Option<HistoryDirection>) {
-        let Some(direction) = direction.filter(|_| !event.default_prevented()) else { return };
-        // A preset or a slider leaves the focus outside the field. Forms and other fields handle
-        // these keys themselves.
-        let is_for_other = self.page.with_untracked(|state| state.has_form())
-            || target_of(event, "input:not([type=range], [type=radio]), textarea, dialog")
-                .is_some();
-        if is_for_other && target_of(event, ".pad").is_none() {
+        let Some(direction) = direction else { return };
+        if event.default_prevented() {
             return;
         }
+
+        // A preset or a slider leaves the focus outside the field, so events from anywhere count.
+        // The exceptions are forms, dialogs and other text fields, which have an Undo of their own.
+        let has_own_undo = self.page.with_untracked(|state| state.has_form())
+            || target_of(event, "input:not([type=range], [type=radio]), textarea, dialog")
+                .is_some();
+        let is_in_editor = target_of(event, ".pad").is_some();
+        if has_own_undo && !is_in_editor {
+            return;
+        }
+
         event.prevent_default();
         let text = self.page.try_update(|state| {
             state.revert(direction);
@@ -205,23 +221,24 @@ impl Editor {
     }
 }
 
-/// Browsers count the caret's position in UTF-16 units.
+/// The index of the line that has the caret. Browsers count the caret's position in UTF-16 units.
 fn line_at(text: &str, caret: u32) -> usize {
     // A field drops the carriage returns of Windows' line ends.
     let units = text.encode_utf16().filter(|unit| *unit != u16::from(b'\r'));
     units.take(caret as usize).filter(|unit| *unit == u16::from(b'\n')).count()
 }
 
-/// The caret's position after what has changed.
+/// The position in `text`, in UTF-16 units, just after the part that differs from `before`.
 fn end_of_change(before: &str, text: &str) -> u32 {
-    let unchanged =
+    let common_suffix =
         before.chars().rev().zip(text.chars().rev()).take_while(|(old, new)| old == new).count();
-    let after_caret =
-        if text.starts_with(before) || before.starts_with(text) { 0 } else { unchanged };
+    let has_changed_at_end = text.starts_with(before) || before.starts_with(text);
+    let after_caret = if has_changed_at_end { 0 } else { common_suffix };
     text.chars().rev().skip(after_caret).map(char::len_utf16).sum::<usize>() as u32
 }
 
-fn direction_of_menu(event: &ev::InputEvent) -> Option<HistoryDirection> {
+/// Recognises Undo and Redo from the browser's menu, which arrive as `beforeinput` events.
+fn undo_direction_of_menu(event: &ev::InputEvent) -> Option<HistoryDirection> {
     match browser::field(event, "inputType").as_string()?.as_str() {
         "historyUndo" => Some(HistoryDirection::Back),
         "historyRedo" => Some(HistoryDirection::Forward),

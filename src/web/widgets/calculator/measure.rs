@@ -1,4 +1,8 @@
 //! The panel that measures operations on the reader's machine.
+//!
+//! A web worker does the work. First the page times round trips to it (ping and pong). Then the
+//! worker measures the step of the clock and runs the topic's probes, which are small benchmarks,
+//! and reports the quartiles of each.
 
 use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
@@ -15,7 +19,7 @@ const MESSAGES: usize = 400;
 const WARM_UP: usize = 40;
 /// Round trips to the worker are timed in batches of this size, because a single one may last only
 /// about one clock tick.
-const GROUP: usize = 20;
+const BATCH: usize = 20;
 
 /// Writes a duration in nanoseconds as text, with a suitable unit.
 fn nanoseconds(ns: f64) -> String {
@@ -52,10 +56,17 @@ pub fn MeasurementPanel() -> impl IntoView {
             <div class="row">
                 <Show when=is_running fallback=move || view! { <StartButton meter /> }>
                     <button type="button" on:click=move |_| meter.stop()>"Stop"</button>
-                    <progress max=meter.count().to_string() value=done aria-label="Measured so far" />
+                    <progress
+                        max=meter.count().to_string()
+                        value=done
+                        aria-label="Measured so far"
+                    />
                 </Show>
                 <Show when=move || meter.phase.get() == Phase::Failed>
-                    <p class="soft">"This browser gives the page no second thread here, so nothing can be measured."</p>
+                    <p class="soft">
+                        "This browser gives the page no second thread here, so nothing can be \
+                         measured."
+                    </p>
                 </Show>
             </div>
             <Results probes=meter.probes />
@@ -78,15 +89,21 @@ fn Results(probes: &'static [Probe]) -> impl IntoView {
     let results = use_page().memo(move |state| {
         let titles =
             BUILT_IN.into_iter().chain(probes.iter().map(|probe| (probe.key, probe.title)));
-        let found = |key| state.calculator.measurements.iter().find(|(known, _)| known == key);
-        titles.filter_map(|(key, title)| Some((title, found(key)?.1))).collect::<Vec<_>>()
+        let with_result = |(key, title)| {
+            let measurements = &state.calculator.measurements;
+            let (_, measured) = measurements.iter().find(|(stored_key, _)| stored_key == key)?;
+            Some((title, *measured))
+        };
+        titles.filter_map(with_result).collect::<Vec<_>>()
     });
     let line = |(title, Measured { low, middle, high })| {
         view! {
             <dt>{title}</dt>
             <dd>
                 <b>{nanoseconds(middle)}</b>
-                <span class="soft">{format!(" ({} to {})", nanoseconds(low), nanoseconds(high))}</span>
+                <span class="soft">
+                    {format!(" ({} to {})", nanoseconds(low), nanoseconds(high))}
+                </span>
             </dd>
         }
     };
@@ -105,6 +122,7 @@ enum Phase {
     Failed,
 }
 
+/// Starts and stops the measurements, and stores their results in the page's state.
 #[derive(Clone, Copy)]
 struct Meter {
     page: PageContext,
@@ -112,7 +130,7 @@ struct Meter {
     phase: State<Phase>,
     /// The number of finished measurements.
     done: State<usize>,
-    work: StoredValue<Option<Work>, LocalStorage>,
+    session: StoredValue<Option<Session>, LocalStorage>,
 }
 
 impl Meter {
@@ -123,7 +141,7 @@ impl Meter {
             probes,
             phase: State::new(Phase::Idle),
             done: State::new(0),
-            work: StoredValue::new_local(None),
+            session: StoredValue::new_local(None),
         }
     }
 
@@ -136,9 +154,9 @@ impl Meter {
         let receive = move |number, values: &[f64]| self.receive(number, values);
         let Some(worker) = WorkerHandle::new(receive, fail) else { return fail() };
         worker.ping();
-        self.work.try_set_value(Some(Work {
+        self.session.try_set_value(Some(Session {
             worker,
-            group_sent_ms: browser::now_ms(),
+            batch_start_ms: browser::now_ms(),
             trips: Vec::new(),
             pongs: 0,
         }));
@@ -147,10 +165,11 @@ impl Meter {
     }
 
     fn stop(self) {
-        self.work.try_set_value(None);
+        self.session.try_set_value(None);
         self.phase.set(Phase::Idle);
     }
 
+    /// Handles a message from the worker. `number` is `PONG`, `CLOCK_STEP` or a probe's index.
     fn receive(self, number: u32, values: &[f64]) {
         if number == PONG {
             self.receive_pong();
@@ -165,20 +184,24 @@ impl Meter {
         }
     }
 
-    /// The probes follow the messages.
+    /// Counts a round trip. After the last one, stores the result and starts the probes.
     fn receive_pong(self) {
-        let Some(found) = self.work.try_update_value(|work| work.as_mut()?.count_pong()).flatten()
+        let Some(measured) =
+            self.session.try_update_value(|session| session.as_mut()?.count_pong()).flatten()
         else {
             return;
         };
-        self.store("message", found);
+        self.store("message", measured);
         let fragment = link::write(&self.page.link());
-        self.work
-            .try_with_value(|work| work.iter().for_each(|work| work.worker.measure(&fragment)));
+        self.session.try_with_value(|session| {
+            if let Some(session) = session {
+                session.worker.measure(&fragment);
+            }
+        });
     }
 
-    fn store(self, key: &str, found: Measured) {
-        self.page.update(|state| state.store_measurement(key, found));
+    fn store(self, key: &str, measured: Measured) {
+        self.page.update(|state| state.store_measurement(key, measured));
         self.done.set(self.done.get_untracked() + 1);
         if self.done.get_untracked() >= self.count() {
             self.stop();
@@ -186,26 +209,27 @@ impl Meter {
     }
 }
 
-struct Work {
+/// A measurement in progress.
+struct Session {
     worker: WorkerHandle,
     /// When the current batch of pings started.
-    group_sent_ms: f64,
+    batch_start_ms: f64,
     /// The mean round-trip time to the worker for each batch of pings, in nanoseconds.
     trips: Vec<f64>,
     /// The number of messages that were answered.
     pongs: usize,
 }
 
-impl Work {
+impl Session {
     /// Records a reply from the worker and sends the next ping. Returns the result after the last
     /// reply.
     fn count_pong(&mut self) -> Option<Measured> {
         self.pongs += 1;
-        if self.pongs.is_multiple_of(GROUP) {
+        if self.pongs.is_multiple_of(BATCH) {
             if self.pongs > WARM_UP {
-                self.trips.push((browser::now_ms() - self.group_sent_ms) * 1e6 / GROUP as f64);
+                self.trips.push((browser::now_ms() - self.batch_start_ms) * 1e6 / BATCH as f64);
             }
-            self.group_sent_ms = browser::now_ms();
+            self.batch_start_ms = browser::now_ms();
         }
         if self.pongs >= MESSAGES + WARM_UP {
             return Some(quartiles(&self.trips));

@@ -1,5 +1,6 @@
-//! What only calculators have: the editor and the sliders of their text, and measurements on the
-//! reader's machine.
+//! The widgets of calculators: topics in which the reader writes a text with one calculation per
+//! line. These are the text's editor, sliders for its numbers, and measurements on the reader's
+//! machine. This file has their entry points; the code behind them is loaded on first use.
 
 mod buttons;
 mod details;

@@ -1,4 +1,5 @@
-//! The list of names below the line that is being typed.
+//! Autocompletion in a calculator's editor: the list of known names that appears below the line
+//! that is being typed.
 
 use super::editor::{Editor, use_editor};
 use crate::state::completion::Completion;
@@ -16,7 +17,7 @@ use web_sys::HtmlElement;
 pub const LIST_ID: &str = "pad-names";
 
 #[derive(Clone, Copy)]
-pub struct Names {
+pub struct Autocomplete {
     page: PageContext,
     editor: Editor,
     completion: State<Completion>,
@@ -26,9 +27,9 @@ pub struct Names {
     top_px: State<i32>,
 }
 
-impl Names {
-    pub fn new() -> Names {
-        Names {
+impl Autocomplete {
+    pub fn new() -> Autocomplete {
+        Autocomplete {
             page: use_page(),
             editor: use_editor(),
             completion: State::new(Completion::default()),
@@ -37,15 +38,15 @@ impl Names {
         }
     }
 
-    /// Follows a keystroke. `lines` has an element for each line.
-    pub fn offer(self, lines: NodeRef<html::Div>) {
+    /// Updates the list and its position after a keystroke. `lines` has an element for each line.
+    pub fn update(self, lines: NodeRef<html::Div>) {
         let Some((line, caret)) = self.editor.selected_line().zip(self.editor.caret()) else {
             return;
         };
         let known = self.page.with_untracked(|state| state.edited_run().known_names(line));
         let row = lines
             .get_untracked()
-            .and_then(|it| it.children().item(line as u32)?.dyn_into::<HtmlElement>().ok());
+            .and_then(|lines| lines.children().item(line as u32)?.dyn_into::<HtmlElement>().ok());
         // A line that was just pasted has no row yet, and needs no names.
         let Some(row) = row else { return self.close() };
         self.top_px.set(row.offset_top() + row.offset_height());
@@ -94,21 +95,28 @@ fn option_id(nth: usize) -> String {
 }
 
 #[component]
-pub fn NameList(names: Names) -> impl IntoView {
-    let all = Memo::new(move |_| names.completion.get().names);
+pub fn NameList(names: Autocomplete) -> impl IntoView {
+    let matches = Memo::new(move |_| names.completion.get().names);
     // A button may change the text while the field keeps the focus.
     listen(&document(), ev::click, move |_| names.close());
     let list = NodeRef::<html::Div>::new();
     let after_rendering = Timer::new();
     effect(move || {
-        if let Some(list) = list.get().filter(|_| !all.with(Vec::is_empty)) {
+        if let Some(list) = list.get()
+            && !matches.with(Vec::is_empty)
+        {
             after_rendering.start(0, move || browser::scroll_to_show(&list));
         }
     });
     let option = move |(nth, KnownName { name, value })| {
         let is_chosen = move || (names.chosen.get() == Some(nth)).to_string();
         view! {
-            <div role="option" id=option_id(nth) aria-selected=is_chosen on:click=move |_| names.accept(nth)>
+            <div
+                role="option"
+                id=option_id(nth)
+                aria-selected=is_chosen
+                on:click=move |_| names.accept(nth)
+            >
                 <code>{name}</code>
                 <small>{value}</small>
             </div>
@@ -121,11 +129,13 @@ pub fn NameList(names: Names) -> impl IntoView {
             node_ref=list
             role="listbox"
             aria-label="Known names"
-            hidden=move || all.with(Vec::is_empty)
+            hidden=move || matches.with(Vec::is_empty)
             style:top=move || format!("{}px", names.top_px.get())
             on:mousedown=|event| event.prevent_default()
         >
-            <Remount on=all let:all>{all.into_iter().enumerate().map(option).collect_view()}</Remount>
+            <Remount on=matches let:matches>
+                {matches.into_iter().enumerate().map(option).collect_view()}
+            </Remount>
         </div>
     }
 }

@@ -1,5 +1,5 @@
-//! The lines that the reader has written. They are kept when an example, a question or a lesson
-//! replaces them.
+//! Remembers the lines that the reader has written into a calculator, so that they can be put back
+//! after an example, a question or a lesson has replaced them.
 
 use crate::web::dom::visit::use_visit;
 use crate::web::state::{PageContext, PageState, Side, use_page};
@@ -8,12 +8,12 @@ use leptos::prelude::*;
 
 /// A topic's slug, and the reader's lines there. A link opens a new page, which finds them here.
 #[derive(Default)]
-struct Kept(Vec<(&'static str, String)>);
+struct LinesByTopic(Vec<(&'static str, String)>);
 
 #[derive(Clone, Copy)]
 pub struct OwnLines {
     page: PageContext,
-    kept: StoredValue<Kept, LocalStorage>,
+    kept: StoredValue<LinesByTopic, LocalStorage>,
 }
 
 impl OwnLines {
@@ -23,8 +23,8 @@ impl OwnLines {
 
     fn get(self) -> Option<String> {
         let topic = self.page.topic();
-        self.kept.with_value(|Kept(all)| {
-            all.iter().find(|(slug, _)| *slug == topic).map(|(_, text)| text.clone())
+        self.kept.with_value(|LinesByTopic(by_topic)| {
+            by_topic.iter().find(|(slug, _)| *slug == topic).map(|(_, text)| text.clone())
         })
     }
 
@@ -35,34 +35,36 @@ impl OwnLines {
             return;
         }
         let topic = self.page.topic();
-        self.kept.update_value(|Kept(all)| {
-            all.retain(|(slug, _)| *slug != topic);
-            all.push((topic, text.into()));
+        self.kept.update_value(|LinesByTopic(by_topic)| {
+            by_topic.retain(|(slug, _)| *slug != topic);
+            by_topic.push((topic, text.into()));
         });
     }
 
     /// Notes a text that has replaced `before` without typing: by a link, a paste, a slider or a
-    /// button in the picture. It is the reader's if it goes on from their lines, or if they have
-    /// none yet.
+    /// button in the picture. It counts as the reader's own if it continues their lines, or if they
+    /// have none yet, unless it comes from a lesson or a question.
     pub fn note_change(self, before: &str, now: &str) {
-        let goes_on = self.page.place().is_none() && self.get().is_none_or(|kept| kept == before);
-        let is_own = |run: &dyn Player| run.has_own_data() && !is_from_lesson(run);
-        if goes_on
-            && self
-                .page
-                .with_untracked(|state| state.question().is_none() && is_own(state.edited_run()))
-        {
+        let is_in_lesson = self.page.place().is_some();
+        if is_in_lesson || self.get().is_some_and(|kept| kept != before) {
+            return;
+        }
+        let is_own = self.page.with_untracked(|state| {
+            let run = state.edited_run();
+            state.question().is_none() && run.has_own_data() && !is_from_lesson(run)
+        });
+        if is_own {
             self.keep(now);
         }
     }
 
     /// The reader's lines, unless the editor shows them or the other run of a comparison has them.
     pub fn replaced(self, shown: &str) -> Option<String> {
-        let other = self.page.run_on(if self.page.edited_side() == Side::First {
-            Side::Second
-        } else {
-            Side::First
-        });
+        let other_side = match self.page.edited_side() {
+            Side::First => Side::Second,
+            Side::Second => Side::First,
+        };
+        let other = self.page.run_on(other_side);
         let other_has = |text: &str| {
             other.with_untracked(|run| run.annotated_text().text == text) == Some(true)
         };
@@ -70,7 +72,7 @@ impl OwnLines {
     }
 }
 
-/// Whether a run's text is that of one of our steps.
+/// Whether a run's text is that of a step in one of the topic's lessons.
 fn is_from_lesson(player: &dyn Player) -> bool {
     let text = player.link().parts.into_iter().find(|(key, _)| key == player.text_link_key());
     let mut steps = player.lessons().iter().flat_map(|lesson| lesson.steps);

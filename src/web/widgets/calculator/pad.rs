@@ -5,7 +5,7 @@ use super::buttons::{CopyButtons, Examples, Questions};
 use super::details::Details;
 use super::drafts::EarlierTexts;
 use super::editor::{provide_editor, use_editor};
-use super::names::{LIST_ID, NameList, Names};
+use super::names::{Autocomplete, LIST_ID, NameList};
 use super::rows::{self, Line};
 use crate::web::dom::remount::Remount;
 use crate::web::dom::rows::bind_rows;
@@ -38,10 +38,14 @@ pub fn Pad() -> impl IntoView {
 pub fn Heading() -> impl IntoView {
     let page = use_page();
     let label = use_editor().label;
-    let title = move || match page.edited_side() {
-        _ if !page.is_comparing() => label.to_string(),
-        Side::First => format!("{label}: A"),
-        Side::Second => format!("{label}: B"),
+    let title = move || {
+        if !page.is_comparing() {
+            return label.to_string();
+        }
+        match page.edited_side() {
+            Side::First => format!("{label}: A"),
+            Side::Second => format!("{label}: B"),
+        }
     };
     view! {
         <h2 class="small" prop:textContent=title />
@@ -49,13 +53,14 @@ pub fn Heading() -> impl IntoView {
     }
 }
 
-/// It stands above the results, which are built anew while they are sampled. Among them, it would
-/// lose a press.
+/// Restores the reader's own lines after something has replaced them. It is in the heading because
+/// the results are rebuilt while they are sampled, and a button among them would lose clicks.
 #[component]
 fn PutBackButton() -> impl IntoView {
     let page = use_page();
     let editor = use_editor();
     let replaced = Memo::new(move |_| {
+        // Subscribes to changes of either run.
         page.input_changes();
         editor.own_lines.replaced(&editor.content().text)
     });
@@ -67,14 +72,16 @@ fn PutBackButton() -> impl IntoView {
     view! {
         <div class="contents">
             <Show when=move || replaced.with(Option::is_some)>
-                <button type="button" class="linkish" on:click=put_back>"Put my own lines back"</button>
+                <button type="button" class="linkish" on:click=put_back>
+                    "Put my own lines back"
+                </button>
             </Show>
         </div>
     }
 }
 
-/// The field is transparent. Rows behind it show the text, so that results and error marks can
-/// appear inline.
+/// The text field, which is transparent. Rows behind it show the text, so that results and error
+/// marks can appear inline.
 #[component]
 pub fn Paper() -> impl IntoView {
     let page = use_page();
@@ -87,10 +94,10 @@ pub fn Paper() -> impl IntoView {
         Line::all(&editor.content(), editor.selected_line(), page.highlighted_subject())
     });
     bind_rows(lines_ref, lines, |line| view! { <rows::Row line /> });
-    let names = Names::new();
+    let names = Autocomplete::new();
     let typed = move |event: ev::Event| {
         editor.type_text(&event_target_value(&event));
-        names.offer(lines_ref);
+        names.update(lines_ref);
     };
     view! {
         <div class="pad-paper" class:ranged=move || rows::has_wide_results(&editor.content())>

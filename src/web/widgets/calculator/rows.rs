@@ -1,4 +1,7 @@
 //! The visible lines of a calculator's editor, each with its result.
+//!
+//! These rows lie behind a transparent text field. A line's `Note` has what the calculator has made
+//! of it: a result, an error or a warning ("doubt"), and the ranges of the text to mark.
 
 use draw::scene::Subject;
 use explainer::page::ParseError;
@@ -14,8 +17,8 @@ const WIDE_RESULT: usize = 20;
 /// height is unknown. The class tells the browser not to skip that line's layout.
 const LONG_LINES: [(usize, &str); 2] = [(55, " long longer"), (27, " long")];
 
-/// A row is built anew only if this changes: a sheet may have hundreds of lines, and a keystroke
-/// changes few.
+/// All that a row shows. A row is built anew only if this changes: a sheet may have hundreds of
+/// lines, and a keystroke changes few.
 #[derive(Clone, PartialEq)]
 pub struct Line {
     index: usize,
@@ -31,7 +34,7 @@ impl Line {
         highlighted: Option<Subject>,
     ) -> Vec<Line> {
         let line = |(index, text): (usize, &str)| {
-            let note = content.notes.get(index).filter(|_| index < MAX_RESULTS);
+            let note = if index < MAX_RESULTS { content.notes.get(index) } else { None };
             let is_highlighted =
                 highlighted.is_some() && note.is_some_and(|note| note.subject == highlighted);
             let is_lit = selected_line == Some(index) || is_highlighted;
@@ -40,18 +43,18 @@ impl Line {
         content.text.split('\n').enumerate().map(line).collect()
     }
 
-    /// In `ch`. East Asian letters take two.
+    /// The text's width in the CSS unit `ch`. East Asian letters take two.
     fn width(&self) -> usize {
         self.text.chars().map(|letter| if letter < '\u{1100}' { 1 } else { 2 }).sum()
     }
 
     fn class(&self) -> String {
         let note = self.note.as_ref();
-        let is_alone = note.is_none_or(|note| {
+        let has_nothing_beside = note.is_none_or(|note| {
             note.error.is_none() && note.result.is_empty() && note.doubt.is_none()
         });
         let lit = if self.is_lit { " lit" } else { "" };
-        let alone = if is_alone { " alone" } else { "" };
+        let alone = if has_nothing_beside { " alone" } else { "" };
         let long =
             LONG_LINES.iter().find(|(most, _)| self.width() > *most).map_or("", |(_, class)| class);
         let asks = if note.is_some_and(|note| note.clarification.is_some()) { " asks" } else { "" };
@@ -76,6 +79,7 @@ pub fn Row(line: Line) -> impl IntoView {
         .and_then(|note| note.colour)
         .map(|colour| format!("var(--{colour:?})").to_ascii_lowercase());
     let reading = note.map(|note| note.reading.clone()).filter(|reading| !reading.is_empty());
+    // A comment begins at `#`.
     let (body, remark) = line.text.split_at(line.text.find('#').unwrap_or(line.text.len()));
     let code = match note.and_then(|note| note.error.as_ref()) {
         Some(fault) => with_error(body, fault),
@@ -96,10 +100,14 @@ pub fn Row(line: Line) -> impl IntoView {
 
 #[component]
 fn LineResult(note: Note) -> impl IntoView {
-    let summary =
-        || format!("{} {} {}", note.result, note.range, note.doubt.as_deref().unwrap_or_default());
-    let title =
-        note.error.as_ref().map_or_else(summary, |fault| fault.why.clone()).trim().to_string();
+    let title = match &note.error {
+        Some(fault) => fault.why.clone(),
+        None => {
+            let doubt = note.doubt.as_deref().unwrap_or_default();
+            format!("{} {} {doubt}", note.result, note.range)
+        }
+    };
+    let title = title.trim().to_string();
     let content = if let Some(fault) = note.error {
         view! { <span class="wrong">{fault.why}</span> }.into_any()
     } else if note.result.is_empty() {
@@ -121,6 +129,7 @@ fn LineResult(note: Note) -> impl IntoView {
     view! { <span class="gives" title=title>{content}</span> }
 }
 
+/// The text, with the range of the error underlined.
 fn with_error(text: &str, fault: &ParseError) -> AnyView {
     let from = boundary(text, fault.from);
     let to = boundary(text, fault.to.max(fault.from + 1));
@@ -130,6 +139,7 @@ fn with_error(text: &str, fault: &ParseError) -> AnyView {
     view! { {part(0..from)} <u>{wrong}</u> {part(to..text.len())} }.into_any()
 }
 
+/// The text, with these byte ranges marked.
 fn with_operands(text: &str, operands: &[Range<usize>]) -> AnyView {
     let mut pieces = Vec::new();
     let mut done = 0;

@@ -14,6 +14,7 @@ use leptos::{ev, html};
 use std::ops::Range;
 use web_sys::Element;
 
+/// The number of sliders that are always shown. The rest are under “More numbers”.
 const UNFOLDED: usize = 5;
 
 #[component]
@@ -55,7 +56,7 @@ fn MoreNumbers(sliders: Memo<Vec<Slider>>) -> impl IntoView {
     }
 }
 
-/// An embedded figure may have no editor, so it has no such button.
+/// Clears the text and opens the editor. Embedded figures, which may have no editor, leave it out.
 #[component]
 fn EmptySheetButton() -> impl IntoView {
     let page = use_page();
@@ -71,41 +72,42 @@ fn EmptySheetButton() -> impl IntoView {
 fn Numbers(sliders: Memo<Vec<Slider>>, range: Range<usize>) -> impl IntoView {
     let Range { start, end } = range;
     let labels = Memo::new(move |_| {
-        sliders.with(|all| {
-            all.iter()
-                .map(|it| it.label.clone())
-                .enumerate()
-                .take(end)
-                .skip(start)
-                .collect::<Vec<_>>()
+        sliders.with(|sliders| {
+            let in_range = sliders.iter().enumerate().take(end).skip(start);
+            in_range.map(|(nth, slider)| (nth, slider.label.clone())).collect::<Vec<_>>()
         })
     });
     view! {
         <div class="contents">
             <Remount on=labels let:labels>
-                {labels.into_iter().map(|(nth, label)| view! { <Number sliders nth label /> }).collect_view()}
+                {labels.into_iter().map(|(nth, label)| view! {
+                    <Number sliders nth label />
+                }).collect_view()}
             </Remount>
         </div>
     }
 }
 
+/// The label, the text field and the slider of the `nth` number.
 #[component]
 fn Number(sliders: Memo<Vec<Slider>>, nth: usize, label: String) -> impl IntoView {
     let page = use_page();
     let value = move || {
-        sliders.with(|all| all.get(nth).map(|slider| slider.value.clone()).unwrap_or_default())
+        sliders
+            .with(|sliders| sliders.get(nth).map(|slider| slider.value.clone()).unwrap_or_default())
     };
+    // Why the latest value was refused. Any change of the sliders clears it.
     let refusal = State::new(String::new());
     effect(move || {
         sliders.with(|_| ());
         refusal.set(String::new());
     });
     let set = move |value: String| {
-        refusal.set(
-            page.try_update(|state| state.slide(nth, &value).err()).flatten().unwrap_or_default(),
-        );
+        let error = page.try_update(|state| state.slide(nth, &value).err()).flatten();
+        refusal.set(error.unwrap_or_default());
     };
-    // The stops stay while the slider moves, or the track would run away under the thumb.
+    // The stops are the values at which the slider can rest. They are kept as long as the value is
+    // one of them, or else the scale would shift under the thumb during a drag.
     let stops = Memo::new(move |before: Option<&Vec<String>>| {
         let value = value();
         let kept = before.filter(|stops| stops.contains(&value)).cloned();

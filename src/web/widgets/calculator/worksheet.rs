@@ -1,4 +1,5 @@
-//! The editor as Explore shows it beside the picture (`explainer::page::Worksheet`).
+//! A calculator's editor as the screen “Explore” shows it, beside the picture
+//! (`explainer::page::Worksheet`).
 
 use super::buttons::{
     ClearButton, Examples, KnownNumbers, NextLineButton, NumberSetSwitch, Questions,
@@ -16,12 +17,8 @@ pub fn WorksheetPad() -> impl IntoView {
     let page = use_page();
     let editor = provide_editor();
     let has_rows = move || {
-        let is_shown = page
-            .run()
-            .with_editor(|player| player.worksheet())
-            .flatten()
-            .is_some_and(|it| it.has_rows);
-        is_shown && !page.is_comparing()
+        let worksheet = page.run().with_editor(|player| player.worksheet()).flatten();
+        worksheet.is_some_and(|worksheet| worksheet.has_rows) && !page.is_comparing()
     };
     view! {
         <section

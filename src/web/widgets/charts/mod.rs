@@ -12,6 +12,7 @@ use leptos::prelude::*;
 use panel::{ChartPanel, Source};
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
+/// The charts of each run, and then those of the studies, which are long computations.
 #[component]
 fn RunPanels() -> impl IntoView {
     let page = use_page();
@@ -36,13 +37,20 @@ fn RunPanels() -> impl IntoView {
 fn StepPanels() -> impl IntoView {
     let page = use_page();
     page.studies().keep_current();
-    let explained = Memo::new(move |_| page.place().filter(|_| page.phase() == Phase::Explained));
+    // The current step, once it is explained.
+    let explained = Memo::new(move |_| {
+        let place = page.place()?;
+        (page.phase() == Phase::Explained).then_some(place)
+    });
     let panel = |key| view! { <ChartPanel from=Source::Named(key) /> };
-    let panels = move |place: Option<_>| match place
-        .and(page.with_untracked(|state| state.lesson.step()))
-    {
-        Some(step) => step.charts.iter().map(|key| panel(key)).collect_view().into_any(),
-        None => view! { <p class="soft coming">"The chart comes with the answer."</p> }.into_any(),
+    let panels = move |explained: Option<_>| {
+        if explained.is_some()
+            && let Some(step) = page.with_untracked(|state| state.lesson.step())
+        {
+            step.charts.iter().map(|key| panel(key)).collect_view().into_any()
+        } else {
+            view! { <p class="soft coming">"The chart comes with the answer."</p> }.into_any()
+        }
     };
     view! {
         <div class="step-charts">

@@ -20,35 +20,35 @@ pub enum Source {
     Named(&'static str),
 }
 
-fn find(page: PageContext, from: Source) -> Option<Chart> {
+fn find_chart(page: PageContext, from: Source) -> Option<Chart> {
     match from {
-        Source::Run(side, i) => {
-            page.run_on(side).with(|player| player.charts().into_iter().nth(i)).flatten()
+        Source::Run(side, index) => {
+            page.run_on(side).with(|player| player.charts().into_iter().nth(index)).flatten()
         }
-        Source::Study(i) => page.studies().with(i, |study| study.chart()),
+        Source::Study(index) => page.studies().with(index, |study| study.chart()),
         Source::Named(key) => {
             let of_run = page
                 .run()
                 .with(|player| player.charts().into_iter().find(|chart| chart.key == key))
                 .flatten();
-            of_run.or_else(|| find(page, Source::Study(computed(page, key)?)))
+            of_run.or_else(|| find_chart(page, Source::Study(study_index(page, key)?)))
         }
     }
 }
 
 /// The index of the long computation (`Study`) that produces the chart with this key.
-fn computed(page: PageContext, key: &str) -> Option<usize> {
+fn study_index(page: PageContext, key: &str) -> Option<usize> {
     (0..page.studies().count())
-        .find(|i| page.studies().with(*i, |study| study.chart().key == key) == Some(true))
+        .find(|index| page.studies().with(*index, |study| study.chart().key == key) == Some(true))
 }
 
 /// The progress of an unfinished computation, from 0 to 1.
 fn progress(page: PageContext, from: Source) -> Option<f64> {
     match from {
-        Source::Study(i) => {
-            page.studies().with(i, |study| study.progress()).filter(|progress| *progress < 1.0)
+        Source::Study(index) => {
+            page.studies().with(index, |study| study.progress()).filter(|progress| *progress < 1.0)
         }
-        Source::Named(key) => progress(page, Source::Study(computed(page, key)?)),
+        Source::Named(key) => progress(page, Source::Study(study_index(page, key)?)),
         Source::Run(..) => None,
     }
 }
@@ -65,7 +65,7 @@ pub fn ChartPanel(from: Source) -> impl IntoView {
         // the screen.
         let is_away = !is_on_screen.get() && chart.with_untracked(Option::is_some);
         if !is_away || !page.is_playing() || browser::printing() {
-            set_chart.set(find(page, from));
+            set_chart.set(find_chart(page, from));
         }
     });
     let title = Memo::new(move |_| {
@@ -110,7 +110,9 @@ fn StopButton() -> impl IntoView {
         <button
             type="button"
             class="linkish"
-            prop:textContent=move || if are_stopped.get() { "Continue measuring" } else { "Stop measuring" }
+            prop:textContent=move || {
+                if are_stopped.get() { "Continue measuring" } else { "Stop measuring" }
+            }
             on:click=move |_| studies.set_stopped(!are_stopped.get_untracked())
         />
     }

@@ -1,4 +1,5 @@
-//! The canvas of a chart.
+//! The canvas of a chart. Pointing at a part of the chart highlights its subject, such as a server,
+//! in all pictures, and a click follows that subject.
 
 use crate::web::dom::browser;
 use crate::web::dom::observers::on_screen;

@@ -1,4 +1,4 @@
-//! The state that the components of one question share.
+//! The state that the components of one question of an exercise share.
 
 use super::Question;
 use crate::markup::Words;
@@ -8,6 +8,7 @@ use leptos::prelude::*;
 use practice::Answer;
 use std::sync::Arc;
 
+/// When the reader learns whether their answer is right: at once in practice, later for homework.
 #[derive(Clone, Copy)]
 pub enum Marking {
     AtOnce { is_marked: State<bool> },
@@ -17,7 +18,7 @@ pub enum Marking {
 #[derive(Clone, Copy)]
 pub struct Answering {
     question: StoredValue<Arc<Question>>,
-    /// The run whose things give the words their colours.
+    /// The run before the answer. Names in the text take the colours of their objects in it.
     run: StoredValue<Option<Box<dyn Player>>, LocalStorage>,
     /// The answer that counts.
     pub given: State<Option<Answer>>,
@@ -32,11 +33,10 @@ impl Answering {
         given: Option<Answer>,
         on_answer: Callback<Option<Answer>>,
     ) -> Answering {
-        // A key has the colour of its server, so the solved run's colours could give the answer
-        // away.
-        let run = StoredValue::new_local(
-            question.variant.before.as_ref().and_then(|run| run.open(question.entry).ok()),
-        );
+        // This is not the solved run, whose colours could give the answer away: a key has the
+        // colour of its server, for example.
+        let before = question.variant.before.as_ref();
+        let run = StoredValue::new_local(before.and_then(|run| run.open(question.entry).ok()));
         Answering {
             question: StoredValue::new(question),
             run,
@@ -57,6 +57,7 @@ impl Answering {
         self.run.with_value(|run| Words { readouts: &[], run: run.as_deref() }.line(text).written())
     }
 
+    /// Whether there is a picture to show before the answer.
     pub fn has_still(self) -> bool {
         self.run.with_value(Option::is_some)
     }
@@ -69,7 +70,7 @@ impl Answering {
         matches!(self.marking, Marking::AtOnce { is_marked } if is_marked.get())
     }
 
-    /// `None`: the reader gives no answer.
+    /// Reports an answer, or `None` for no answer. After marking, it no longer changes `given`.
     pub fn give(self, answer: Option<Answer>) {
         if !self.is_marked() {
             self.given.set(answer);

@@ -1,4 +1,5 @@
-//! Why the right answer is right.
+//! The explanation that appears once an exercise's question is answered: a remark on the reader's
+//! answer, if the exercise has one, and why the right answer is right.
 
 use super::Question;
 use crate::markup::{Words, div, tag};
@@ -27,14 +28,16 @@ pub fn Explanation(question: Arc<Question>, given: Option<Answer>) -> impl IntoV
     markup(text, terms::bind_terms)
 }
 
-/// Focuses the explanation, and scrolls until it stands above the button that goes on, as far as
-/// the verdict stays in sight.
+/// Focuses the explanation, and scrolls down until it and the “Next” button are in sight. It stops
+/// earlier if the verdict, at the bottom of `form`, would leave the window.
 pub fn bring_into_view(form: &Element, explanation: &HtmlElement) {
     const ROOM_FOR_BUTTON: f64 = 84.0;
     const ROOM_FOR_VERDICT: f64 = 64.0;
     let bottom = |part: &Element| part.get_bounding_client_rect().bottom();
-    let hidden = bottom(explanation) + ROOM_FOR_BUTTON - f64::from(browser::window_size().1);
-    let top = browser::scroll_y() + hidden.min(bottom(form) - ROOM_FOR_VERDICT).max(0.0);
+    let (_, window_height) = browser::window_size();
+    let needed = bottom(explanation) + ROOM_FOR_BUTTON - f64::from(window_height);
+    let allowed = bottom(form) - ROOM_FOR_VERDICT;
+    let top = browser::scroll_y() + needed.min(allowed).max(0.0);
     let _ = explanation.focus();
     browser::scroll_to(top);
 }

@@ -1,4 +1,8 @@
-//! The field, the slider or the options with which a reader answers.
+//! The field, the slider or the options with which a reader answers an exercise's question.
+//!
+//! In practice, a button submits the answer and a verdict appears at once. In homework, every
+//! change is recorded and nothing is marked. A `Variant` is the question with its concrete numbers,
+//! and its candidates are the options or the positions of the slider.
 
 use super::QUESTION_ID;
 use super::answering::Answering;
@@ -46,14 +50,17 @@ fn verdict_name(answering: Answering) -> impl Fn() -> Option<&'static str> {
     }
 }
 
-/// Where the focus starts in the input, a screen reader has to read the question with it.
+/// The input's `aria-describedby`. In practice on a wide screen, the focus starts in the input, so
+/// a screen reader has to read the question with it.
 fn described_by(answering: Answering) -> Option<&'static str> {
     if answering.is_homework() || browser::is_narrow() { None } else { Some(QUESTION_ID) }
 }
 
 #[component]
 fn CheckButton(answering: Answering, label: &'static str) -> impl IntoView {
-    view! { <button class="primary check-answer" hidden=move || answering.is_marked()>{label}</button> }
+    view! {
+        <button class="primary check-answer" hidden=move || answering.is_marked()>{label}</button>
+    }
 }
 
 #[component]
@@ -81,6 +88,7 @@ fn NumberForm(
             }
         }
     };
+    // Homework has no button, so leaving the field is what reports an unreadable number.
     let leave = {
         let question = question.clone();
         move |_| {
@@ -143,9 +151,9 @@ fn SliderForm(
 ) -> impl IntoView {
     let Variant { candidates, label, .. } = &answering.question().variant;
     let given = answering.given;
-    let position = State::new(
-        candidates.iter().position(|it| Some(it.answer) == given.get_untracked()).unwrap_or(0),
-    );
+    let earlier_position =
+        candidates.iter().position(|candidate| Some(candidate.answer) == given.get_untracked());
+    let position = State::new(earlier_position.unwrap_or(0));
     let answers: Vec<_> = candidates.iter().map(|candidate| candidate.answer).collect();
     let chosen = Memo::new(move |_| answers.get(position.get()).copied());
     let question = answering.question();
@@ -153,6 +161,7 @@ fn SliderForm(
         chosen.get().map(|answer| question.variant.in_words(answer)).unwrap_or_default()
     });
     let hand_in = move || answering.give(chosen.try_get_untracked().flatten());
+    // In practice, only the first answer needs the button. Later positions are run on release.
     let release = move |_| {
         if answering.is_marked() || answering.is_homework() {
             hand_in();
@@ -165,8 +174,12 @@ fn SliderForm(
     // A slider has a value before it is moved, but that is no answer yet.
     let confirm = if answering.is_homework() {
         let has_answer = move || given.get().is_some();
-        view! { <button type="button" hidden=has_answer on:click=move |_| hand_in()>"Take this value"</button> }
-            .into_any()
+        view! {
+            <button type="button" hidden=has_answer on:click=move |_| hand_in()>
+                "Take this value"
+            </button>
+        }
+        .into_any()
     } else {
         view! { <CheckButton answering label="Run it" /> }.into_any()
     };
@@ -182,7 +195,9 @@ fn SliderForm(
                     value=position.get_untracked()
                     aria-valuetext=value
                     aria-describedby=described_by(answering)
-                    on:input=move |event| _ = position.set(event_target_value(&event).parse().unwrap_or(0))
+                    on:input=move |event| {
+                        _ = position.set(event_target_value(&event).parse().unwrap_or(0))
+                    }
                     on:change=release
                 />
             </label>
@@ -210,7 +225,12 @@ fn Options(answering: Answering, children: Children) -> impl IntoView {
     };
     view! {
         <div class="exercise-form" data-verdict=verdict_name(answering)>
-            <div class="exercise-options" role="group" aria-label="Answers" data-things=variant.is_pointed_at()>
+            <div
+                class="exercise-options"
+                role="group"
+                aria-label="Answers"
+                data-things=variant.is_pointed_at()
+            >
                 {variant.candidates.iter().map(option).collect_view()}
             </div>
             {children()}
@@ -218,6 +238,7 @@ fn Options(answering: Answering, children: Children) -> impl IntoView {
     }
 }
 
+/// Says whether the answer is right, and gives the right one unless it reads the same.
 #[component]
 fn Verdict(answering: Answering) -> impl IntoView {
     let variant = &answering.question().variant;

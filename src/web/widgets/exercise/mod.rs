@@ -1,4 +1,8 @@
-//! One question of an exercise: its words, its picture, the reader's answer, and what comes of it.
+//! The card that asks one question of an exercise: its text, a picture, and the form for the
+//! answer.
+//!
+//! `HomeworkCard` only records the answer. `PracticeCard` marks it at once, replaces the still
+//! picture by a running simulation, and shows the explanation.
 
 mod answering;
 mod explanation;
@@ -30,6 +34,7 @@ use still::Still;
 const LONG_QUESTION: usize = 150;
 const QUESTION_ID: &str = "question";
 
+/// An exercise with its topic, and the variant of it that is asked.
 pub struct Question {
     pub exercise: Exercise,
     pub entry: &'static Entry,
@@ -93,7 +98,8 @@ pub fn PracticeCard(
     // Only the first answer counts. Later ones are just run.
     let answered = Callback::new(move |answer| {
         playing.set(answer);
-        if is_marked.set(true) {
+        let is_first_answer = is_marked.set(true);
+        if is_first_answer {
             on_answer.run(answer);
             after_render.start(0, reveal);
         }
@@ -116,7 +122,12 @@ pub fn PracticeCard(
             <div class="exercise-asks">
                 <QuestionText answering id=QUESTION_ID node_ref=text />
                 <AnswerForm answering input verdict />
-                <button type="button" class="exercise-link give-up" hidden=move || is_marked.get() on:click=give_up>
+                <button
+                    type="button"
+                    class="exercise-link give-up"
+                    hidden=move || is_marked.get()
+                    on:click=give_up
+                >
                     "I don’t know"
                 </button>
             </div>
@@ -148,15 +159,18 @@ pub fn PracticeCard(
     }
 }
 
-/// On a desk, the reader can type at once. A phone's keyboard would cover the picture, and a figure
-/// must not take the focus from its host.
+/// Focuses the input on a wide screen, so that the reader can type at once. On a phone, whose
+/// keyboard would cover the picture, it focuses the question. An embedded figure must not take the
+/// focus from its host.
 fn take_focus(text: NodeRef<html::P>, input: NodeRef<html::Input>) {
     if frame::embedded() {
         return;
     }
     Timer::new().start(0, move || {
         browser::scroll_to(0.0);
-        if let Some(input) = input.get_untracked().filter(|_| !browser::is_narrow()) {
+        if !browser::is_narrow()
+            && let Some(input) = input.get_untracked()
+        {
             let _ = input.focus();
         } else if let Some(text) = text.get_untracked() {
             let _ = text.focus();
@@ -177,16 +191,27 @@ fn QuestionText(
     node_ref.with_element(Box::new(|text| terms::bind_terms(&Bound::from(text))));
     view! {
         <p class="kicker">{entry.meta.title}</p>
-        <p node_ref=node_ref id=id class="exercise-question" data-long=is_long tabindex="-1" inner_html=html />
+        <p
+            node_ref=node_ref
+            id=id
+            class="exercise-question"
+            data-long=is_long
+            tabindex="-1"
+            inner_html=html
+        />
     }
 }
 
 #[component]
 fn Figure(children: Children) -> impl IntoView {
-    view! { <div class="exercise-stage" role="figure" aria-label="The picture for this question">{children()}</div> }
+    view! {
+        <div class="exercise-stage" role="figure" aria-label="The picture for this question">
+            {children()}
+        </div>
+    }
 }
 
-/// What follows a question.
+/// The button that leads on after a question: its label, and what it does.
 #[derive(Clone, Copy)]
 pub struct Next {
     pub label: Signal<&'static str>,

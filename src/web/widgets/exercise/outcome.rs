@@ -1,4 +1,7 @@
-//! The live run after an answer: with the reader's own value, if the exercise can run that.
+//! The simulation that plays after an exercise's question is answered.
+//!
+//! A `Candidate` is a possible answer with its run. If the exercise can run the reader's own
+//! answer, that plays first, and a button switches to the right one. Otherwise the right one plays.
 
 use super::answering::Answering;
 use crate::markup::icon;
@@ -16,7 +19,7 @@ use leptos::prelude::*;
 use practice::{Answer, Candidate, QuestionKind, Run, Variant};
 use sim::Micros;
 
-const AGAIN: &str = "M5 12a7 7 0 1 0 2.5-5.4M7 3v4h4";
+const REPLAY_ICON: &str = "M5 12a7 7 0 1 0 2.5-5.4M7 3v4h4";
 
 #[component]
 pub fn Outcome(
@@ -45,24 +48,33 @@ fn CandidateRun(
     let variant = &question.variant;
     let given = answering.given.get_untracked();
     let (subject, result) = headline(variant, &candidate, given);
-    let other = [variant.right.answer, played(variant, given).answer]
+    let other_answer = [variant.right.answer, played(variant, given).answer]
         .into_iter()
-        .find(|it| *it != candidate.answer);
+        .find(|answer| *answer != candidate.answer);
     let switch = |answer| {
         let play = move |_| _ = playing.set(Some(answer));
-        view! { <button type="button" class="pill" on:click=play>{switch_label(variant, answer)}</button> }
+        view! {
+            <button type="button" class="pill" on:click=play>
+                {switch_label(variant, answer)}
+            </button>
+        }
     };
     let page = RwSignal::new(None);
     let (start, end) = time_span(&candidate.run);
     view! {
         <p class="exercise-head"><b>{subject}</b> {result}</p>
-        <LiveRun entry=question.entry run=candidate.run on_open=move |opened| page.set(Some(opened)) />
-        {other.map(switch)}
+        <LiveRun
+            entry=question.entry
+            run=candidate.run
+            on_open=move |opened| page.set(Some(opened))
+        />
+        {other_answer.map(switch)}
         <p class="exercise-caption" inner_html=answering.html_of(&candidate.caption) />
         <ReplayButton page start end />
     }
 }
 
+/// The candidate whose run is shown for an answer: its own if that can be run, or the right one.
 fn played(variant: &Variant, answer: Option<Answer>) -> &Candidate {
     match answer.and_then(|answer| variant.candidate(answer)) {
         Some(candidate) if variant.runs_the_answer() => candidate,
@@ -78,26 +90,39 @@ fn headline(variant: &Variant, candidate: &Candidate, given: Option<Answer>) -> 
             .unwrap_or_default();
         return ("What really happens. ".into(), said);
     }
-    let whose = match candidate.answer {
-        answer if given == Some(answer) => "Your answer: ",
-        answer if variant.accepts(answer) => "The right answer: ",
-        _ => "Another try: ",
+    let whose = if given == Some(candidate.answer) {
+        "Your answer: "
+    } else if variant.accepts(candidate.answer) {
+        "The right answer: "
+    } else {
+        "Another try: "
     };
-    let place_of =
-        |candidate: &Candidate| variant.candidates.iter().position(|known| known == candidate);
-    let result = match variant.question_kind {
-        QuestionKind::Choice => ", put to the test",
-        _ if variant.accepts(candidate.answer) => " meets the goal",
-        _ if !candidate.meets_goal => " misses the goal",
-        _ if place_of(candidate) < place_of(&variant.right) => " works, but so does more",
-        _ => " works, but so does less",
+    if variant.question_kind == QuestionKind::Choice {
+        let option = variant.in_words(candidate.answer);
+        return (format!("{whose}“{option}”"), ", put to the test".into());
+    }
+
+    let value = if variant.label.ends_with(':') {
+        variant.in_words(candidate.answer)
+    } else {
+        candidate.words.clone()
     };
-    let words = match variant.question_kind {
-        QuestionKind::Choice => format!("“{}”", variant.in_words(candidate.answer)),
-        _ if variant.label.ends_with(':') => variant.in_words(candidate.answer),
-        _ => candidate.words.clone(),
-    };
-    ([whose, &words].concat(), result.into())
+    (format!("{whose}{value}"), result_of_value(variant, candidate).into())
+}
+
+/// How a value does against the goal. The right answer is the most or the least that meets it.
+fn result_of_value(variant: &Variant, candidate: &Candidate) -> &'static str {
+    let position_of =
+        |wanted: &Candidate| variant.candidates.iter().position(|each| each == wanted);
+    if variant.accepts(candidate.answer) {
+        " meets the goal"
+    } else if !candidate.meets_goal {
+        " misses the goal"
+    } else if position_of(candidate) < position_of(&variant.right) {
+        " works, but so does more"
+    } else {
+        " works, but so does less"
+    }
 }
 
 fn switch_label(variant: &Variant, answer: Answer) -> String {
@@ -114,6 +139,7 @@ fn time_span(run: &Run) -> (Micros, Micros) {
     (run.attempt.link.at.unwrap_or(0), run.attempt.until)
 }
 
+/// Computes a run and plays it. `on_open` gets the state of its page.
 #[component]
 fn LiveRun(
     entry: &'static Entry,
@@ -171,8 +197,14 @@ fn ReplayButton(
         }
     };
     view! {
-        <button type="button" class="exercise-replay" aria-label="Play it again" hidden=is_still on:click=replay>
-            {markup(icon(AGAIN), |_| ())}
+        <button
+            type="button"
+            class="exercise-replay"
+            aria-label="Play it again"
+            hidden=is_still
+            on:click=replay
+        >
+            {markup(icon(REPLAY_ICON), |_| ())}
         </button>
     }
 }

@@ -1,5 +1,6 @@
-//! The picture beside an open question. It is no live run, whose tooltips and handles would give
-//! the answer away.
+//! The still picture beside an exercise's unanswered question, in which the reader may be able to
+//! click on the answer. It is a plain SVG, because the tooltips and handles of a live run would
+//! give the answer away.
 
 use super::answering::Answering;
 use crate::markup::drawing;
@@ -18,8 +19,8 @@ use practice::{Answer, Candidate, Run, Variant};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// A press may miss a thing by this many pixels.
-const GRACE: f32 = 12.0;
+/// A press may miss an object by this many pixels.
+const POINTER_REACH: f32 = 12.0;
 
 #[component]
 pub fn Still(answering: Answering) -> impl IntoView {
@@ -47,10 +48,8 @@ fn FittedStill(answering: Answering, run: Run, player: Box<dyn Player>) -> impl 
             return None;
         }
         let mut player = player.borrow_mut();
-        let scene = run.scene(
-            &mut **player,
-            Screen { width: width as f32, height: height as f32, ..Screen::ARTICLE },
-        );
+        let screen = Screen { width: width as f32, height: height as f32, ..Screen::ARTICLE };
+        let scene = run.scene(&mut **player, screen);
         note.set(note_of(&scene).unwrap_or_default());
         let description = description::of_scene(&scene, &**player);
         Some(view! { <Drawing answering scene description /> })
@@ -99,27 +98,26 @@ fn Drawing(answering: Answering, scene: Scene, description: String) -> impl Into
     })
 }
 
-/// The option whose thing, or whose name, is nearest. Other things may lie over it.
+/// The answer whose object or label is nearest to a point, within `POINTER_REACH`. Other objects
+/// are ignored, even if they lie on top.
 fn answer_at(variant: &Variant, scene: &Scene, x: f32, y: f32) -> Option<Answer> {
-    let distance = |candidate: &Candidate| {
-        let (name, thing) = candidate.thing()?;
-        let parts = scene
-            .hits()
-            .filter(|(_, hit)| hit.subject.is_some_and(|subject| subject.word() == thing));
-        let labels = scene
-            .shapes()
-            .filter(|shape| matches!(shape, Shape::Text { text, .. } if text == name));
-        let nearest = parts
-            .map(|(shape, _)| shape)
-            .chain(labels)
-            .map(|shape| shape.distance(x, y))
-            .reduce(f32::min)?;
-        (nearest <= GRACE).then_some((nearest, candidate.answer))
+    let within_reach = |candidate: &Candidate| {
+        let distance = distance_to(candidate, scene, x, y)?;
+        (distance <= POINTER_REACH).then_some((distance, candidate.answer))
     };
-    variant
-        .candidates
-        .iter()
-        .filter_map(distance)
-        .min_by(|one, other| one.0.total_cmp(&other.0))
-        .map(|(_, answer)| answer)
+    let reachable = variant.candidates.iter().filter_map(within_reach);
+    let (_, answer) = reachable.min_by(|(left, _), (right, _)| left.total_cmp(right))?;
+    Some(answer)
+}
+
+/// The distance from a point to the nearest shape that draws or names a candidate's object.
+fn distance_to(candidate: &Candidate, scene: &Scene, x: f32, y: f32) -> Option<f32> {
+    let (name, subject_word) = candidate.thing()?;
+    let parts = scene
+        .hits()
+        .filter(|(_, hit)| hit.subject.is_some_and(|subject| subject.word() == subject_word))
+        .map(|(shape, _)| shape);
+    let labels =
+        scene.shapes().filter(|shape| matches!(shape, Shape::Text { text, .. } if text == name));
+    parts.chain(labels).map(|shape| shape.distance(x, y)).reduce(f32::min)
 }

@@ -8,7 +8,8 @@ use leptos::prelude::*;
 use leptos::{ev, html};
 use questions::Plan;
 
-/// `body` listens and holds the pointer, because the curves in it are drawn anew for each stop.
+/// Lets the reader drag the dot between the stops, which are the setting's values on the x axis.
+/// `body` listens and captures the pointer, because the curves in it are drawn anew for each stop.
 pub fn drag_dot(body: NodeRef<html::Div>, plan: State<Option<Plan>>, dot: Memo<Option<usize>>) {
     let page = use_page();
     let move_dot = move |event: &ev::PointerEvent| {
@@ -39,10 +40,11 @@ pub fn drag_dot(body: NodeRef<html::Div>, plan: State<Option<Plan>>, dot: Memo<O
         });
         let holder = body.clone();
         let follow = move |event: ev::PointerEvent| {
-            let is_sideways = event.pointer_type() != "touch"
+            // A finger that moves up or down scrolls the page instead.
+            let is_meant_for_dot = event.pointer_type() != "touch"
                 || event.type_() == "pointerup"
                 || is_mostly_sideways(&event);
-            if holder.has_pointer_capture(event.pointer_id()) && is_sideways {
+            if holder.has_pointer_capture(event.pointer_id()) && is_meant_for_dot {
                 move_dot(&event);
             }
         };

@@ -1,4 +1,5 @@
-//! The chart of a question, in Explore and in an author's figure. It is a module of its own.
+//! The chart that shows how the answer to one of a topic's questions depends on one setting. It
+//! appears on the screen “Explore” and in embedded figures. Its code is loaded on first use.
 
 mod computation;
 mod dragging;

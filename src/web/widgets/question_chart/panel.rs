@@ -1,4 +1,8 @@
-//! The author's sentence, the curves or rows, and what they are typical of.
+//! The panel of a question's chart, which shows how results depend on one setting.
+//!
+//! It has a heading that sums up the result, the chart, and a note on how it was computed. A
+//! numeric setting gets curves, with a dot at its current value. A setting with options gets a row
+//! for each.
 
 use super::Charted;
 use super::computation::Computation;
@@ -12,36 +16,35 @@ use crate::web::dom::signal::State;
 use crate::web::state::use_page;
 use leptos::prelude::*;
 use link::figure::CHART_KEY;
-use questions::{Chart, Plan, Question, Scale};
+use questions::{Chart, Plan, Scale};
 
 const LEFT_CHART: &str = "The chart does not cover your last action. Undo it, or move a setting.";
 
+/// The panel of the chart with this name. If there is none, a message lists the valid names.
 #[component]
 pub fn NamedPanel(name: String) -> impl IntoView {
     let page = use_page();
-    let with_settings = |question: &'static Question| {
-        question.settings.iter().filter(|it| it.has_chart()).map(move |it| (question, it))
-    };
-    let all: Vec<_> =
-        questions::with_retired(page.entry()?).iter().flat_map(with_settings).collect();
+    let mut charts = Vec::new();
+    for question in questions::with_retired(page.entry()?) {
+        for setting in question.settings.iter().filter(|setting| setting.has_chart()) {
+            charts.push((question, setting));
+        }
+    }
     let names: Vec<_> =
-        all.iter().map(|(question, setting)| question.chart_name(setting)).collect();
-    let Some((question, setting)) =
-        names.iter().position(|known| *known == name).map(|index| all[index])
-    else {
+        charts.iter().map(|(question, setting)| question.chart_name(setting)).collect();
+
+    let Some(index) = names.iter().position(|chart_name| *chart_name == name) else {
         let part = format!("{CHART_KEY}={}", link::shorten(&name));
-        page.update(|state| {
-            state.messages.say(&part, &format!("this topic’s charts are: {}", names.join(", ")))
-        });
+        let why = format!("this topic’s charts are: {}", names.join(", "));
+        page.update(|state| state.messages.say(&part, &why));
         return None;
     };
-    let charted = Memo::new(move |before: Option<&Option<Charted>>| {
-        let before = before.and_then(Option::as_ref).map(|it| &it.scale);
-        Some(Charted {
-            question,
-            setting,
-            scale: page.with(|state| Scale::of(question, setting, state.run(), before))?,
-        })
+    let (question, setting) = charts[index];
+
+    let charted = Memo::new(move |previous: Option<&Option<Charted>>| {
+        let previous_scale = previous.and_then(Option::as_ref).map(|charted| &charted.scale);
+        let scale = page.with(|state| Scale::of(question, setting, state.run(), previous_scale))?;
+        Some(Charted { question, setting, scale })
     });
     Some(view! { <Panel charted /> })
 }
@@ -58,6 +61,8 @@ pub fn Panel(charted: Memo<Option<Charted>>) -> impl IntoView {
     });
     let chart = State::new(None);
     effect(move || _ = chart.set(plan.get().and_then(|plan| computation.chart(&plan))));
+    // `position` is the index of the setting's current value on the scale. The dot is there too,
+    // unless the reader has taken an action that the chart does not cover.
     let position = page.memo(move |state| plan.get()?.scale.position(state.edited_run()));
     // An author's figure has actions of its own, and its author has chosen the chart for them.
     let dot = page.memo(move |state| match state.question() {
@@ -71,17 +76,21 @@ pub fn Panel(charted: Memo<Option<Charted>>) -> impl IntoView {
         if has_left_chart.get() {
             LEFT_CHART.into()
         } else {
-            plan.get().map(|it| it.note).unwrap_or_default()
+            plan.get().map(|plan| plan.note).unwrap_or_default()
         }
     };
-    let progress = Memo::new(move |_| chart.get().map_or(100, |it| (100.0 * it.progress) as u8));
+    let progress =
+        Memo::new(move |_| chart.get().map_or(100, |chart| (100.0 * chart.progress) as u8));
     let is_complete = move || progress.get() == 100;
-    // The rows are radio buttons, so they outlive their numbers.
+    // The rows are radio buttons, which must keep the focus. So they are rebuilt only for another
+    // setting or scale, and not for new numbers.
     let choice = Memo::new(move |_| {
-        chart.get().map(|it| (it.setting, it.scale)).filter(|(_, it)| it.is_choice())
+        let chart = chart.get()?;
+        chart.scale.is_choice().then_some((chart.setting, chart.scale))
     });
     let drawn = Memo::new(move |_| {
-        chart.get().filter(|it| !it.scale.is_choice()).map(|it| (it, dot.get()))
+        let chart = chart.get().filter(|chart| !chart.scale.is_choice())?;
+        Some((chart, dot.get()))
     });
     let spoken =
         Memo::new(move |_| Some(chart.get().filter(Chart::is_complete)?.values_at(dot.get()?)));
@@ -91,20 +100,39 @@ pub fn Panel(charted: Memo<Option<Charted>>) -> impl IntoView {
         <h2>
             <Remount on=heading children=emphasised />
         </h2>
-        <div class="chart-body" aria-busy=move || (!is_complete()).to_string() data-left=has_left_chart node_ref=body>
-            <Remount on=choice let:choice>{choice.map(|(_, scale)| view! { <Rows scale chart position /> })}</Remount>
-            <Remount on=drawn let:drawn>{drawn.map(|(chart, dot)| markup(curves(&chart, dot), |_| ()))}</Remount>
-            <progress aria-label="Computing the chart" max="100" value=move || progress.get().to_string() hidden=is_complete />
+        <div
+            class="chart-body"
+            aria-busy=move || (!is_complete()).to_string()
+            data-left=has_left_chart
+            node_ref=body
+        >
+            <Remount on=choice let:choice>
+                {choice.map(|(_, scale)| view! { <Rows scale chart position /> })}
+            </Remount>
+            <Remount on=drawn let:drawn>
+                {drawn.map(|(chart, dot)| markup(curves(&chart, dot), |_| ()))}
+            </Remount>
+            <progress
+                aria-label="Computing the chart"
+                max="100"
+                value=move || progress.get().to_string()
+                hidden=is_complete
+            />
         </div>
         <p class="chart-note" prop:textContent=note />
-        <p class="heard" aria-live="polite" prop:textContent=move || spoken.get().unwrap_or_default() />
+        <p
+            class="heard"
+            aria-live="polite"
+            prop:textContent=move || spoken.get().unwrap_or_default()
+        />
     }
 }
 
+/// The plan of the chart's computation, kept up to date with the run's input.
 fn watch_plan(charted: Memo<Option<Charted>>) -> State<Option<Plan>> {
     let page = use_page();
-    // A heavy run has its new settings long before it is computed, and actions change numbers and
-    // quantities later.
+    // Two things change without counting as input: a heavy run finishes computing long after its
+    // settings have changed, and actions change the run's current values while it plays.
     let other_inputs = Memo::new(move |_| {
         let numbers =
             page.with(|state| (state.edited_run().sliders(), state.edited_run().present_values()));
@@ -115,7 +143,8 @@ fn watch_plan(charted: Memo<Option<Charted>>) -> State<Option<Plan>> {
         other_inputs.with(|_| ());
         let charted = charted.get();
         plan.set(page.with_input(|state| {
-            charted.and_then(|it| Plan::new(it.question, it.setting, it.scale, state.edited_run()))
+            let Charted { question, setting, scale } = charted?;
+            Plan::new(question, setting, scale, state.edited_run())
         }));
     });
     plan
@@ -130,6 +159,7 @@ fn heading(chart: Option<Chart>) -> String {
     chart.sentence().unwrap_or_else(|| format!("What **{label}** changes"))
 }
 
+/// Shows what is between `**` in bold.
 fn emphasised(text: String) -> impl IntoView {
     let piece = |(text, is_bold): (&str, bool)| {
         let text = text.to_string();

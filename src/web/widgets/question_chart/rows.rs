@@ -13,7 +13,7 @@ pub fn Rows(
     position: Memo<Option<usize>>,
 ) -> impl IntoView {
     let page = use_page();
-    let all = chart.get_untracked()?.series;
+    let columns = chart.get_untracked()?.series;
     let row = |(stop, Stop { label, value }): (usize, Stop)| {
         let scale = scale.clone();
         let choose = move |_| {
@@ -25,41 +25,58 @@ pub fn Rows(
         view! {
             <label>
                 <span class="option">
-                    <input type="radio" name="charted" value=value prop:checked=move || position.get() == Some(stop) on:change=choose />
+                    <input
+                        type="radio"
+                        name="charted"
+                        value=value
+                        prop:checked=move || position.get() == Some(stop)
+                        on:change=choose
+                    />
                     {label}
                 </span>
-                <span class="cells">{(0..all.len()).map(|column| view! { <Bar chart column stop /> }).collect_view()}</span>
+                <span class="cells">
+                    {(0..columns.len()).map(|column| view! {
+                        <Bar chart column stop />
+                    }).collect_view()}
+                </span>
             </label>
         }
     };
     Some(view! {
         <div class="chart-rows" role="radiogroup" aria-label=scale.label.clone()>
             <b aria-hidden="true">{scale.label.clone()}</b>
-            <p class="cells" aria-hidden="true">{all.iter().map(column_head).collect_view()}</p>
+            <p class="cells" aria-hidden="true">{columns.iter().map(column_head).collect_view()}</p>
             {scale.stops.iter().cloned().enumerate().map(row).collect_view()}
         </div>
     })
 }
 
 fn column_head(series: &Series) -> impl IntoView + use<> {
-    view! { <span>{[series.metric.label, Axis::of(series).remark()].concat()}</span> }
+    view! { <span>{format!("{}{}", series.metric.label, Axis::of(series).remark())}</span> }
 }
 
+/// The bar and the value of one result (`column`) for one option (`stop`).
 #[component]
 fn Bar(chart: State<Option<Chart>>, column: usize, stop: usize) -> impl IntoView {
     let series = Memo::new(move |_| chart.get()?.series.into_iter().nth(column));
     let first = series.get_untracked()?;
+    // The bar's length, from 0 to 1. It is 0 until the value has been computed.
     let share = move || {
-        let share = |(chart, series): (Chart, Series)| {
-            Some(Axis::of_bars(&chart, &series).share(series.mean(stop)?))
-        };
-        chart.get().zip(series.get()).and_then(share).unwrap_or(0.0)
+        let (Some(chart), Some(series)) = (chart.get(), series.get()) else { return 0.0 };
+        series.mean(stop).map_or(0.0, |mean| Axis::of_bars(&chart, &series).share(mean))
     };
     Some(view! {
         <span class=colour_class(&first)>
-            <span class="heard">{[", ", first.metric.label, ": "].concat()}</span>
-            <i hidden=move || share() == 0.0 style=("--share", move || sim::decimal::fixed(share(), 3)) />
-            <span prop:textContent=move || series.get().map(|it| it.text(stop)).unwrap_or_default() />
+            <span class="heard">{format!(", {}: ", first.metric.label)}</span>
+            <i
+                hidden=move || share() == 0.0
+                style=("--share", move || sim::decimal::fixed(share(), 3))
+            />
+            <span
+                prop:textContent=move || {
+                    series.get().map(|series| series.text(stop)).unwrap_or_default()
+                }
+            />
         </span>
     })
 }

@@ -1,4 +1,5 @@
-//! The form for a topic's settings, made from its schema.
+//! The form for a topic's settings, made from its schema: the list of its settings with their
+//! kinds and ranges. Settings are identified by their index in that list.
 
 mod number;
 mod row;
@@ -16,7 +17,7 @@ pub use row::SeedRow;
 /// The form of a figure: the main settings, and the others under “More settings”.
 #[component]
 pub fn Settings(
-    /// Stands under the fold.
+    /// Is shown below “More settings”.
     #[prop(into)]
     footer: ViewFn,
 ) -> impl IntoView {
@@ -48,8 +49,8 @@ pub fn SettingRows(indices: Vec<usize>) -> impl IntoView {
         let run = state.edited_run();
         indices
             .iter()
-            .filter(|it| run.setting_matters(**it))
-            .filter_map(|it| Row::new(run, *it))
+            .filter(|index| run.setting_matters(**index))
+            .filter_map(|index| Row::new(run, *index))
             .collect::<Vec<_>>()
     });
     let last_input = State::new(None);
@@ -62,10 +63,10 @@ pub fn SettingRows(indices: Vec<usize>) -> impl IntoView {
     }
 }
 
-/// Adds to a fold's name how many of its settings the user has changed.
+/// The title of a collapsible group: its name, and how many of its settings the user has changed.
 pub fn fold_title(name: &'static str, indices: Vec<usize>) -> Memo<String> {
     use_page().input_memo(move |state| {
-        // The first view is nothing that the reader has changed.
+        // The values with which the topic first opens do not count as changed.
         let first = state.first_settings();
         let run = state.edited_run();
         let is_changed = |&(index, spec): &(usize, &'static SettingSpec)| {
@@ -100,65 +101,76 @@ pub fn SideChoice() -> impl IntoView {
     }
 }
 
+/// The model's warnings about the current settings.
 #[component]
 pub fn Caveats() -> impl IntoView {
-    // We do not warn about values that we have chosen.
     let page = use_page();
-    let ours =
+    // Warnings about the settings with which the topic first opens are left out, since the reader
+    // has not chosen those.
+    let initial =
         page.with_untracked(
-            |state| if state.is_first_view() { state.run().caveats() } else { Vec::new() },
+            |state| {
+                if state.is_first_view() { state.run().caveats() } else { Vec::new() }
+            },
         );
     let caveats = page.input_memo(move |state| {
-        caveats_of(state.edited_run())
-            .into_iter()
-            .filter(|caveat| !ours.contains(caveat))
-            .collect::<Vec<_>>()
+        let mut caveats = caveats_of(state.edited_run());
+        caveats.retain(|caveat| !initial.contains(caveat));
+        caveats
     });
     view! {
         <div class="caveats" aria-live="polite">
-            <Remount on=caveats let:all>
-                {all.into_iter().map(|caveat| view! { <p class="caveat">{caveat}</p> }).collect_view()}
+            <Remount on=caveats let:caveats>
+                {caveats.into_iter().map(|caveat| view! {
+                    <p class="caveat">{caveat}</p>
+                }).collect_view()}
             </Remount>
         </div>
     }
 }
 
 fn caveats_of(player: &dyn Player) -> Vec<String> {
-    let mut all = player.caveats();
+    let mut caveats = player.caveats();
     match player.skipped_actions() {
         0 => {}
-        1 => all.push("1 earlier action does not fit these settings, and is skipped.".into()),
-        count => {
-            all.push(format!("{count} earlier actions do not fit these settings, and are skipped."))
-        }
+        1 => caveats.push("1 earlier action does not fit these settings, and is skipped.".into()),
+        count => caveats
+            .push(format!("{count} earlier actions do not fit these settings, and are skipped.")),
     }
-    all
+    caveats
 }
 
 /// Buttons for the optional parts of the picture.
 #[component]
 pub fn PartButtons() -> impl IntoView {
     let page = use_page();
-    let all = page.with_untracked(|state| state.run().parts());
-    if all.is_empty() {
+    let parts = page.with_untracked(|state| state.run().parts());
+    if parts.is_empty() {
         return None;
     }
-    let offered = move || all.iter().filter(|part| part.has_button());
+    let offered = move || parts.iter().filter(|part| part.has_button());
     let is_useful = move |part: &Part| page.with_input(|state| state.run().has_use_for(part.key));
     let button = move |part: &'static Part| {
         view! {
             <button
                 type="button"
-                aria-pressed=move || page.parts().has_listed(all, part).to_string()
+                aria-pressed=move || page.parts().has_listed(parts, part).to_string()
                 hidden=move || !is_useful(part)
-                on:click=move |_| page.update(|state| state.set_parts(state.parts().toggled(all, part)))
+                on:click=move |_| {
+                    page.update(|state| state.set_parts(state.parts().toggled(parts, part)))
+                }
             >
                 {part.label}
             </button>
         }
     };
     Some(view! {
-        <div class="parts" role="group" aria-label="Show in the picture" hidden=move || !offered().any(is_useful)>
+        <div
+            class="parts"
+            role="group"
+            aria-label="Show in the picture"
+            hidden=move || !offered().any(is_useful)
+        >
             <p>"Show in the picture"</p>
             <div class="row">{offered().map(button).collect_view()}</div>
         </div>

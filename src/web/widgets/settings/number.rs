@@ -1,5 +1,5 @@
 //! The field and slider of a numeric setting, and the note below them that says how an input was
-//! read, or asks.
+//! read, or suggests what may have been meant.
 
 use super::row::control_id;
 use crate::web::dom::browser;
@@ -36,7 +36,7 @@ pub fn NumberControls(
     limit: Option<i64>,
     unit: &'static str,
     last_input: State<Option<LastInput>>,
-    /// Stands between the field and the slider.
+    /// Is shown between the field and the slider.
     children: Children,
 ) -> impl IntoView {
     let page = use_page();
@@ -46,9 +46,8 @@ pub fn NumberControls(
 
     let value = move || page.with_input(|state| state.edited_run().setting_value(index));
     let drag = move |wanted| page.update(|state| state.choose_setting(index, wanted));
-    let shown = bind_slider(slider, spec.limited_to(limit), value, drag, move || {
-        page.update(PageState::end_series)
-    });
+    let end_drag = move || page.update(PageState::end_series);
+    let shown = bind_slider(slider, spec.limited_to(limit), value, drag, end_drag);
 
     let scrolling = Timer::new();
     let interpret = move |text: String| {
@@ -69,6 +68,7 @@ pub fn NumberControls(
     };
     bind_value(field, move || grouped(shown.get()), interpret);
 
+    // The last input, if it was into this field and has a message that still applies.
     let noted = Memo::new(move |_| {
         last_input.get().filter(|last| {
             last.index == index && last.value == shown.get() && !last.read.message.is_empty()
@@ -84,7 +84,8 @@ pub fn NumberControls(
     };
     // A phone's numeric keyboard has no letters for a unit.
     let keyboard = if matches!(unit, "" | "%") { "numeric" } else { "text" };
-    let width = grouped(spec.range().1).len().max(LEAST_WIDTH);
+    let (_, largest) = spec.range();
+    let width = grouped(largest).len().max(LEAST_WIDTH);
     view! {
         <span class="field">
             <input

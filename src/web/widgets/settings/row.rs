@@ -1,4 +1,4 @@
-//! One row of the form: a setting's name, control and help.
+//! One row of a topic's settings form: a setting's name, control and help.
 
 use super::number::{LastInput, NumberControls};
 use crate::web::dom::signal::State;
@@ -22,8 +22,8 @@ pub struct Row {
 impl Row {
     pub fn new(run: &dyn Player, index: usize) -> Option<Row> {
         let spec = run.schema().get(index)?;
-        let real_names =
-            run.real_names().iter().filter(|it| it.key == spec.key).map(|it| it.name).collect();
+        let of_setting = run.real_names().into_iter().filter(|real| real.key == spec.key);
+        let real_names = of_setting.map(|real| real.name).collect();
         Some(Row {
             index,
             spec,
@@ -81,15 +81,18 @@ fn Labelled(
             >
                 "?"
             </button>
-            {remark.map(|text| view! { <small class="setting-remark" title=text prop:textContent=text /> })}
+            {remark.map(|text| view! {
+                <small class="setting-remark" title=text prop:textContent=text />
+            })}
         </span>
         {children()}
         <p class="help" hidden=move || !is_open.get()>{help}</p>
     }
 }
 
-/// Shows “Custom” while the reader's own text replaces the example, so that any example can be
-/// chosen again.
+/// The drop-down list of a setting with options. In a calculator the options are example texts, and
+/// the list shows “Custom” while the reader's own text replaces them, so that any can be chosen
+/// again.
 #[component]
 fn ChoiceList(
     index: usize,
@@ -110,7 +113,9 @@ fn ChoiceList(
         };
         view! { <option value=value.to_string() prop:selected=is_chosen>{label}</option> }
     };
-    let custom = || view! { <option value="" hidden disabled prop:selected=move || is_custom.get()>"Custom"</option> };
+    let is_selected = move || is_custom.get();
+    let custom =
+        || view! { <option value="" hidden disabled prop:selected=is_selected>"Custom"</option> };
     let choose = move |event: ev::Event| {
         page.commit_setting(index, event_target_value(&event).parse().unwrap_or(0))
     };
@@ -139,7 +144,10 @@ pub fn SeedRow() -> impl IntoView {
     };
     bind_value(field, move || seed.get(), set_seed);
     view! {
-        <div class="knob inline" hidden=move || page.with_input(|state| !state.run().has_use_for("seed"))>
+        <div
+            class="knob inline"
+            hidden=move || page.with_input(|state| !state.run().has_use_for("seed"))
+        >
             <Labelled id="seed" label="Seed" help=HELP>
                 <input id="seed" class="text" inputmode="numeric" node_ref=field />
             </Labelled>

@@ -23,6 +23,7 @@ pub fn StepCard() -> impl IntoView {
     let page = use_page();
     let step = move || page.place()?.get();
     let fit = if frame::embedded() && !frame::fit() { Fit::Width } else { Fit::Place };
+    // Each of these memos rebuilds one part of the card when it changes.
     let arrangement = Memo::new(move |_| {
         (step().map_or(Picture::Stage, |step| step.picture), page.is_comparing())
     });
@@ -41,7 +42,10 @@ pub fn StepCard() -> impl IntoView {
         >
             <Computing />
             <div class="pictures">
-                <Remount on=arrangement children=move |(picture, _)| view! { <StepPicture picture fit /> } />
+                <Remount
+                    on=arrangement
+                    children=move |(picture, _)| view! { <StepPicture picture fit /> }
+                />
             </div>
             <div class="contents">
                 <Remount on=charts let:charts>{(!charts.is_empty()).then(StepCharts)}</Remount>
@@ -58,8 +62,8 @@ pub fn StepCard() -> impl IntoView {
     }
 }
 
-/// A step's controls. A step without any has the caption there, unless the picture's note says what
-/// happens.
+/// A step's controls. A step without any, or whose run a link has altered, shows the caption
+/// instead, unless the picture's note already says what happens.
 #[component]
 fn UnderPicture(step: &'static Step, is_altered: bool) -> impl IntoView {
     let page = use_page();

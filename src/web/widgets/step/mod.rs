@@ -18,9 +18,10 @@ use leptos::prelude::*;
 #[component]
 pub fn LessonScreen() -> impl IntoView {
     let page = use_page();
-    // A title slide and a text slide have no picture.
+    // The card is rebuilt for each topic. A title slide and a text slide have no run, and no card.
     let topic = Memo::new(move |_| {
-        page.place().and_then(Place::get).is_none_or(Step::has_run).then(|| page.topic())
+        let has_run = page.place().and_then(Place::get).is_none_or(Step::has_run);
+        has_run.then(|| page.topic())
     });
     let card = |topic: Option<&str>| topic.map(|_| StepCard());
     view! {

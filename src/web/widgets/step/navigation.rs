@@ -1,4 +1,7 @@
-//! The ways to other steps and lessons.
+//! The Back and Next buttons of a lesson, its progress dots, and the list of all lessons.
+//!
+//! A `Place` is a step in a lesson. The `Leaf` says whether that step itself is shown, or the
+//! lesson's opening or recap.
 
 use crate::web::dom::{browser, frame};
 use crate::web::state::{Leaf, PageState, Phase, Place, use_page, way_back};
@@ -37,7 +40,9 @@ pub fn Navigation(place: Place, leaf: Leaf, heading: NodeRef<H1>) -> impl IntoVi
     };
     view! {
         <nav class="steps" aria-label="Steps">
-            <button type="button" class="back" disabled=move || !can_go_back.get() on:click=go_back>"← Back"</button>
+            <button type="button" class="back" disabled=move || !can_go_back.get() on:click=go_back>
+                "← Back"
+            </button>
             <Dots place />
             <button type="button" class=next_class on:click=go_on>
                 {page.with_untracked(|state| next_label(state, place))}
@@ -47,9 +52,14 @@ pub fn Navigation(place: Place, leaf: Leaf, heading: NodeRef<H1>) -> impl IntoVi
 }
 
 fn next_label(state: &PageState, place: Place) -> &'static str {
+    if state.lesson.leaf == Leaf::Opening || state.is_before_recap() {
+        return "Next →";
+    }
+    // The reader has come from elsewhere, such as a course, and returns there.
+    if way_back::from(place).is_some() {
+        return "Done →";
+    }
     match state.next_place(place) {
-        _ if state.lesson.leaf == Leaf::Opening || state.is_before_recap() => "Next →",
-        _ if way_back::from(place).is_some() => "Done →",
         Some(next) if !next.is_in(place.lesson) => "Next lesson",
         Some(_) => "Next →",
         None if frame::embedded() => "From the start",
@@ -76,7 +86,11 @@ pub fn LessonList() -> impl IntoView {
     let page = use_page();
     let own = page.place().map(|place| place.lesson).filter(|lesson| lesson.own.is_some());
     let lessons = own.into_iter().chain(page.with_untracked(PageState::offered_lessons));
-    view! { <ol class="bare chapters">{lessons.map(|lesson| view! { <LessonLine lesson /> }).collect_view()}</ol> }
+    view! {
+        <ol class="bare chapters">
+            {lessons.map(|lesson| view! { <LessonLine lesson /> }).collect_view()}
+        </ol>
+    }
 }
 
 #[component]
@@ -86,12 +100,17 @@ fn LessonLine(lesson: &'static Lesson) -> impl IntoView {
     let open = move |_| {
         page.layout.dialog.set(None);
         page.update(|state| state.enter_lesson(lesson));
-        // By then, this list is gone.
+        // The heading takes the focus once this list is gone.
         browser::after_ms(0, || browser::focus(".lesson h1"));
     };
     view! {
         <li>
-            <button type="button" class="chapter" aria-current=is_current.then_some("true") on:click=open>
+            <button
+                type="button"
+                class="chapter"
+                aria-current=is_current.then_some("true")
+                on:click=open
+            >
                 <span>{lesson.title}</span>
                 <span class="soft">{format!("{} steps", lesson.reading_order().len())}</span>
             </button>

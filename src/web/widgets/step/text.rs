@@ -1,4 +1,5 @@
-//! The lesson's text, and its question or task.
+//! The column beside a lesson's picture: the step's title and text, its question or task, and the
+//! navigation. A step's explanation stays hidden until its question is answered or its task solved.
 
 use super::navigation::{LessonList, Navigation};
 use crate::markup::{self, Words, prompts, tag};
@@ -44,19 +45,21 @@ fn LeafText(place: Place, step: &'static Step, leaf: Leaf, is_altered: bool) -> 
     let column = NodeRef::new();
     let heading = NodeRef::new();
     let explanation = NodeRef::new();
-    let (title, text) = match leaf {
-        _ if is_altered => (step.title, view! { <AlteredNotice place /> }.into_any()),
-        Leaf::Opening => (lesson.title, view! { <Prose text=lesson.opening /> }.into_any()),
-        Leaf::Step => (step.title, view! { <StepText step column explanation /> }.into_any()),
-        Leaf::Recap => {
-            let title =
-                if lesson.recap.is_empty() { lesson.in_practice_title } else { lesson.recap_title };
-            (
-                title,
-                view! { <Prose text=lesson.recap /> <Prose text=lesson.in_practice /> }.into_any(),
-            )
+    let (title, text) = if is_altered {
+        (step.title, view! { <AlteredNotice place /> }.into_any())
+    } else {
+        match leaf {
+            Leaf::Opening => (lesson.title, view! { <Prose text=lesson.opening /> }.into_any()),
+            Leaf::Step => (step.title, view! { <StepText step column explanation /> }.into_any()),
+            Leaf::Recap => {
+                let has_recap = !lesson.recap.is_empty();
+                let title = if has_recap { lesson.recap_title } else { lesson.in_practice_title };
+                let text = view! { <Prose text=lesson.recap /> <Prose text=lesson.in_practice /> };
+                (title, text.into_any())
+            }
         }
     };
+
     let prompt = || match &step.ask {
         Some(ask) => view! { <Question ask /> }.into_any(),
         None => view! { <Task step /> }.into_any(),
@@ -67,7 +70,15 @@ fn LeafText(place: Place, step: &'static Step, leaf: Leaf, is_altered: bool) -> 
         <div class="tell" node_ref=column data-changed=move || page.with(PageState::has_left_text)>
             <LessonName lesson />
             {byline.map(|byline| view! { <p class="where byline">{byline}</p> })}
-            <h1 node_ref=heading lang=language dir=language.and(Some("auto")) tabindex="-1" data-landing="">{title}</h1>
+            <h1
+                node_ref=heading
+                lang=language
+                dir=language.and(Some("auto"))
+                tabindex="-1"
+                data-landing=""
+            >
+                {title}
+            </h1>
             {text}
         </div>
         <div class="do">
@@ -93,23 +104,23 @@ fn LessonName(lesson: &'static Lesson) -> impl IntoView {
 #[component]
 fn StepText(step: &'static Step, column: NodeRef<Div>, explanation: NodeRef<Div>) -> impl IntoView {
     let page = use_page();
-    let is_told = Memo::new(move |_| {
+    let is_explained = Memo::new(move |_| {
         page.phase() == Phase::Explained && (step.task.is_none() || page.is_solved())
     });
     let has_prompt = !step.prompt().is_empty();
     let timer = Timer::new();
     effect(move || {
-        if has_prompt && is_told.get() {
+        if has_prompt && is_explained.get() {
             timer.start(0, move || scroll_to_explanation(column, explanation));
         }
     });
     view! {
-        <div class="premise" data-past=move || has_prompt && is_told.get()>
+        <div class="premise" data-past=move || has_prompt && is_explained.get()>
             <Prose text=step.lead readouts=page.with_untracked(PageState::outcome) />
             {step.ask.as_ref().map(|ask| view! { <Introduction ask /> })}
         </div>
         <div class="told" aria-live="polite" node_ref=explanation>
-            <Show when=move || is_told.get()>
+            <Show when=move || is_explained.get()>
                 {step.ask.as_ref().map(|ask| view! { <Reply ask /> })}
                 <Prose text=step.text readouts=page.with_untracked(PageState::outcome) />
                 {step.ask.as_ref().map(|ask| view! { <SumOfGuesses ask /> })}
@@ -134,7 +145,8 @@ fn scroll_to_explanation(column: NodeRef<Div>, explanation: NodeRef<Div>) {
 fn Introduction(ask: &'static Predict) -> impl IntoView {
     let write = |words: Words| {
         let recalled = tag("span").class("recalled").text(&format!(" {}", ask.asked()));
-        tag("p").child(words.line(ask.parts().0)).child(recalled)
+        let (introduction, _question) = ask.parts();
+        tag("p").child(words.line(introduction)).child(recalled)
     };
     about_run(&[], &write, &|_| ())
 }
@@ -147,9 +159,8 @@ fn Task(step: &'static Step) -> impl IntoView {
         markup::div("step-task")
             .children([prompts::task(task, words), prompts::task_help(task, words)])
     };
-    Some(about_run(&page.with_untracked(PageState::outcome), &write, &|card| {
-        controls::bind_task(card, page, step)
-    }))
+    let outcome = page.with_untracked(PageState::outcome);
+    Some(about_run(&outcome, &write, &|card| controls::bind_task(card, page, step)))
 }
 
 /// Replaces a step's text when the URL has altered the step's settings or actions, so that the text
@@ -159,14 +170,20 @@ fn AlteredNotice(place: Place) -> impl IntoView {
     let page = use_page();
     view! {
         <p>
-            "This link opens the step with settings or actions that are not the lesson’s. The lesson’s text would not \
-            fit them, so only the picture is shown."
+            "This link opens the step with settings or actions that are not the lesson’s. \
+            The lesson’s text would not fit them, so only the picture is shown."
         </p>
         <div class="row">
-            <button type="button" class="primary" on:click=move |_| page.update(|state| state.enter(place))>
+            <button
+                type="button"
+                class="primary"
+                on:click=move |_| page.update(|state| state.enter(place))
+            >
                 "Show the lesson’s run"
             </button>
-            <button type="button" on:click=move |_| way_back::explore_a_copy(page)>"Explore this run"</button>
+            <button type="button" on:click=move |_| way_back::explore_a_copy(page)>
+                "Explore this run"
+            </button>
         </div>
     }
 }

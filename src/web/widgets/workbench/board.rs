@@ -22,11 +22,13 @@ pub fn ToolsIfNeeded(pictures: Bound) -> impl IntoView {
     let board = State::new(Board::default());
     let has_camera = State::new(false);
     effect(move || {
-        let now = form_of(page).board;
-        if has_camera.set(now.is_some()) {
-            page.pictures().set_camera(now.as_ref().map(|_| Camera::WHOLE));
+        let current = form_of(page).board;
+        // The camera, which pans and zooms, is reset when a board appears or disappears.
+        let has_toggled = has_camera.set(current.is_some());
+        if has_toggled {
+            page.pictures().set_camera(current.is_some().then_some(Camera::WHOLE));
         }
-        board.set(now.unwrap_or_default());
+        board.set(current.unwrap_or_default());
     });
     on_cleanup(move || _ = page.layout.camera.set(None));
     let is_shown = Memo::new(move |_| has_camera.get());
@@ -43,7 +45,7 @@ pub fn ToolsIfNeeded(pictures: Bound) -> impl IntoView {
 fn Tools(board: State<Board>, pictures: Bound) -> impl IntoView {
     let page = use_page();
     camera::follow_pointer(page, &pictures);
-    // The document hears a key before the window does, where the arrows step through the run.
+    // The document gets a key before the window does, whose listener steps through the run.
     listen(&document(), ev::keydown, move |press| handle_key(page, board, &press));
     let is_wide = State::new(false);
     view! {
@@ -72,15 +74,24 @@ fn handle_key(page: PageContext, board: State<Board>, press: &ev::KeyboardEvent)
         return;
     }
     let key = press.key();
-    match (key.as_str(), options::ARROWS.iter().find(|arrow| press.shift_key() && arrow.key == key))
+    if press.shift_key()
+        && let Some(arrow) = options::ARROWS.iter().find(|arrow| arrow.key == key)
     {
-        (_, Some(arrow)) if board.get_untracked().options.is_empty() => {
-            camera::pan_towards(page, arrow.way)
+        // Shift and an arrow key move the selected object, or else the view.
+        let has_selection = !board.get_untracked().options.is_empty();
+        if has_selection {
+            options::nudge(page, arrow.direction);
+        } else {
+            camera::pan_towards(page, arrow.direction);
         }
-        (_, Some(arrow)) => options::nudge(page, arrow.way),
-        ("+" | "=", _) => camera::zoom(page, camera::STEP),
-        ("-", _) => camera::zoom(page, 1.0 / camera::STEP),
-        ("Delete" | "Backspace", _) => options::remove(page, board),
+        press.prevent_default();
+        return;
+    }
+
+    match key.as_str() {
+        "+" | "=" => camera::zoom(page, camera::ZOOM_STEP),
+        "-" => camera::zoom(page, 1.0 / camera::ZOOM_STEP),
+        "Delete" | "Backspace" => options::remove(page, board),
         _ => return,
     }
     press.prevent_default();

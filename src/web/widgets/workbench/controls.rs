@@ -1,4 +1,8 @@
-//! The controls of a form as HTML.
+//! Renders the controls of a topic's form (`explainer::form`) as HTML.
+//!
+//! The topic describes its form as a list of `Control`s. `rows` turns them into rows, each of which
+//! is rebuilt only if it changes. The elements have no listeners: they carry the key of their
+//! command in `data-key`, and `form` handles their events.
 
 use crate::web::loading::topics::current_fragment;
 use explainer::form::{Button, Cell, Command, Control, Input, Style, TextStyle, Words};
@@ -17,7 +21,8 @@ pub struct Refusal {
 
 #[derive(Clone, PartialEq)]
 pub enum Row {
-    /// A refused tick box is drawn anew, because the browser has ticked it.
+    /// `refused_key` makes the row differ after a refusal. A refused tick box is then drawn anew,
+    /// which takes back the browser's tick.
     Control {
         control: Control,
         refused_key: Option<String>,
@@ -36,21 +41,20 @@ pub enum Row {
     Alert(Words),
 }
 
-/// A refusal stands below the control that caused it.
+/// The rows of a form. A refusal becomes an alert below the control that caused it.
 pub fn rows(controls: Vec<Control>, refusal: Option<Refusal>, now_s: u64) -> Vec<Row> {
     let alert = |refusal: &Refusal| Row::Alert(TextStyle::Bad.words(&as_sentence(&refusal.why)));
     let mut rows = Vec::new();
     for control in controls {
-        let refused = refusal
-            .as_ref()
-            .filter(|it| control.commands().iter().any(|own| own.key == it.command.key));
+        let has_command = |key: &str| control.commands().iter().any(|command| command.key == key);
+        let refused = refusal.as_ref().filter(|refusal| has_command(&refusal.command.key));
         match control {
             Control::Inputs(inputs) => {
                 for input in inputs {
-                    let refused = refused.filter(|it| it.command.key == input.key);
+                    let refused = refused.filter(|refusal| refusal.command.key == input.key);
                     rows.push(Row::Input {
                         input,
-                        refused: refused.map(|it| it.command.value.clone()),
+                        refused: refused.map(|refusal| refusal.command.value.clone()),
                     });
                     rows.extend(refused.map(alert));
                 }
@@ -60,7 +64,7 @@ pub fn rows(controls: Vec<Control>, refusal: Option<Refusal>, now_s: u64) -> Vec
             control => {
                 rows.push(Row::Control {
                     control,
-                    refused_key: refused.map(|it| it.command.key.clone()),
+                    refused_key: refused.map(|refusal| refusal.command.key.clone()),
                 });
                 rows.extend(refused.map(alert));
             }
@@ -72,7 +76,9 @@ pub fn rows(controls: Vec<Control>, refusal: Option<Refusal>, now_s: u64) -> Vec
 fn as_sentence(why: &str) -> String {
     let mut letters = why.chars();
     let first = letters.next().unwrap_or(' ').to_ascii_uppercase();
-    format!("{first}{}{}", letters.as_str(), if why.ends_with(['.', '?', '!']) { "" } else { "." })
+    let rest = letters.as_str();
+    let full_stop = if why.ends_with(['.', '?', '!']) { "" } else { "." };
+    format!("{first}{rest}{full_stop}")
 }
 
 #[component]
@@ -101,12 +107,16 @@ fn FormControl(control: Control) -> impl IntoView {
         Control::Links(links) => view! { <Links links /> }.into_any(),
         Control::Progress { label, percent } => {
             let value = percent.to_string();
-            view! { <label class="bench-progress">{label} <progress max="100" value=value /></label> }.into_any()
+            view! {
+                <label class="bench-progress">{label} <progress max="100" value=value /></label>
+            }
+            .into_any()
         }
         Control::PrintAndShare => {
             let buttons = vec![Button::new(PRINT, "Print"), Button::new(SHARE, "Share")];
             view! { <Buttons class="bench-buttons" buttons /> }.into_any()
         }
+        // `rows` has turned these into rows of their own.
         Control::Inputs(_) | Control::Clock { .. } => ().into_any(),
     }
 }
@@ -134,7 +144,11 @@ fn styled(Words { text, text_style }: Words) -> (&'static str, impl IntoView) {
 
 #[component]
 fn Buttons(class: &'static str, buttons: Vec<Button>) -> impl IntoView {
-    view! { <div class=class>{buttons.into_iter().map(|button| view! { <FormButton button /> }).collect_view()}</div> }
+    view! {
+        <div class=class>
+            {buttons.into_iter().map(|button| view! { <FormButton button /> }).collect_view()}
+        </div>
+    }
 }
 
 #[component]
@@ -146,7 +160,11 @@ fn FormButton(button: Button) -> impl IntoView {
         Style::Pressed => Some("true"),
         Style::Released => Some("false"),
     };
-    view! { <button type="button" data-key=key class:primary=is_primary aria-pressed=pressed>{label}</button> }
+    view! {
+        <button type="button" data-key=key class:primary=is_primary aria-pressed=pressed>
+            {label}
+        </button>
+    }
 }
 
 #[component]
@@ -154,7 +172,11 @@ fn TickBoxes(legend: String, boxes: Vec<Button>) -> impl IntoView {
     let tick_box = |Button { key, label, style }| {
         let id = id_of(&key);
         let is_ticked = style == Style::Pressed;
-        view! { <label class="tick"><input type="checkbox" data-key=key id=id checked=is_ticked /> {label}</label> }
+        view! {
+            <label class="tick">
+                <input type="checkbox" data-key=key id=id checked=is_ticked /> {label}
+            </label>
+        }
     };
     view! {
         <fieldset>
@@ -164,7 +186,7 @@ fn TickBoxes(legend: String, boxes: Vec<Button>) -> impl IntoView {
     }
 }
 
-/// The focus finds a control again by its id.
+/// A stable id, by which the focus is restored after a control has been rebuilt.
 fn id_of(control_key: &str) -> String {
     format!("bench-{:x}", sim::digest(&control_key))
 }
@@ -229,7 +251,9 @@ fn Table(head: Vec<String>, rows: Vec<Vec<Cell>>) -> impl IntoView {
     let row = |cells: Vec<Cell>| view! { <tr>{cells.into_iter().map(cell).collect_view()}</tr> };
     view! {
         <table>
-            {(!head.is_empty()).then(|| view! { <thead><tr>{head.into_iter().map(name).collect_view()}</tr></thead> })}
+            {(!head.is_empty()).then(|| view! {
+                <thead><tr>{head.into_iter().map(name).collect_view()}</tr></thead>
+            })}
             <tbody>{rows.into_iter().map(row).collect_view()}</tbody>
         </table>
     }
@@ -237,10 +261,14 @@ fn Table(head: Vec<String>, rows: Vec<Vec<Cell>>) -> impl IntoView {
 
 #[component]
 fn Links(links: Vec<(String, String)>) -> impl IntoView {
-    let link = |(text, to): (String, String)| view! { <a href=current_fragment(link::parse(&to).0)>{text}</a> };
+    let link = |(text, to): (String, String)| {
+        let (target, _complaints) = link::parse(&to);
+        view! { <a href=current_fragment(target)>{text}</a> }
+    };
     view! { <div class="bench-links">{links.into_iter().map(link).collect_view()}</div> }
 }
 
+/// A countdown. Both times are in seconds since 1970.
 #[component]
 fn Clock(ends_s: u64, now_s: u64) -> impl IntoView {
     let seconds = ends_s.abs_diff(now_s);

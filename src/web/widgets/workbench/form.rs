@@ -1,5 +1,5 @@
 //! A form that follows the run and sends its commands. Its controls have no listeners: the form
-//! hears their events, and finds the command's key in the attribute `data-key`.
+//! handles their events, and finds the command's key in the attribute `data-key`.
 
 use super::controls::{self, FormRow, PRINT, Refusal, SHARE};
 use super::options;
@@ -22,6 +22,7 @@ use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 
 const CLOCK_TICK_MS: u32 = 1_000;
 
+/// The form's controls, with Undo and Redo above them.
 #[component]
 pub fn FormPanel() -> impl IntoView {
     let page = use_page();
@@ -48,7 +49,12 @@ pub fn FormPanel() -> impl IntoView {
             if page.with(|state| state.can_revert(direction)) { None } else { Some("true") }
         };
         view! {
-            <button type="button" class="linkish" aria-disabled=disabled on:click=move |_| revert(direction)>
+            <button
+                type="button"
+                class="linkish"
+                aria-disabled=disabled
+                on:click=move |_| revert(direction)
+            >
                 {label}
             </button>
         }
@@ -66,10 +72,11 @@ pub fn FormPanel() -> impl IntoView {
 #[component]
 pub fn Controls(refusal: State<Option<Refusal>>, pick: fn(Form) -> Vec<Control>) -> impl IntoView {
     let page = use_page();
-    let press = press::ending_by_itself();
+    let press = press::track_release();
+    // During a press the form does not change, so that the button stays under the pointer.
     let shown = Memo::new(move |before: Option<&(Vec<Control>, Option<Refusal>)>| {
         match (press.get(), before) {
-            (Press::Held | Press::Void, Some(before)) => before.clone(),
+            (Press::Held | Press::Cancelled, Some(before)) => before.clone(),
             _ => (pick(form_of(page)), refusal.get()),
         }
     });
@@ -92,7 +99,7 @@ pub fn Controls(refusal: State<Option<Refusal>>, pick: fn(Form) -> Vec<Control>)
             .and_then(|()| submit(page, command.clone()))
             .err();
         if why.is_some() && press.get_untracked() == Press::Held {
-            press.set(Press::Void);
+            press.set(Press::Cancelled);
         }
         refusal.set(why.map(|why| Refusal { command, why }));
     };
@@ -101,19 +108,31 @@ pub fn Controls(refusal: State<Option<Refusal>>, pick: fn(Form) -> Vec<Control>)
             press.set(Press::Held);
         }
     };
-    let clicked = move |event: ev::MouseEvent| match key_of(&event, "button").as_deref() {
-        _ if press.get_untracked() == Press::Void => event.prevent_default(),
-        Some(PRINT) => browser::print(),
-        Some(SHARE) => page.open_dialog(Dialog::Share),
-        Some(key) => send(Command::new(key, "")),
-        None => {}
+    let clicked = move |event: ev::MouseEvent| {
+        if press.get_untracked() == Press::Cancelled {
+            return event.prevent_default();
+        }
+        match key_of(&event, "button").as_deref() {
+            Some(PRINT) => browser::print(),
+            Some(SHARE) => page.open_dialog(Dialog::Share),
+            Some(key) => send(Command::new(key, "")),
+            None => {}
+        }
     };
     let changed = move |event: ev::Event| {
         if let Some(key) = key_of(&event, "input, select") {
             send(Command::new(&key, &value_of(&event)));
         }
     };
-    view! { <div node_ref=rows_ref class="bench-rows" on:mousedown=pressed on:click=clicked on:change=changed /> }
+    view! {
+        <div
+            node_ref=rows_ref
+            class="bench-rows"
+            on:mousedown=pressed
+            on:click=clicked
+            on:change=changed
+        />
+    }
 }
 
 /// Subscribes the caller to everything that the form can depend on.
@@ -126,8 +145,8 @@ pub fn form_of(page: PageContext) -> Form {
 pub fn submit(page: PageContext, command: Command) -> Result<(), String> {
     let command = Command { clock_s: browser::clock_s(), ..command };
     if let Some(reveal) = page.try_update(|state| state.submit(command)).transpose()? {
-        // The form shows the result first. The command may remove the component that has sent it,
-        // and so its timers.
+        // Scrolling waits until the form shows the result. This is no `Timer`, because the command
+        // may remove the component that has sent it, and its timers with it.
         browser::after_ms(0, move || scroll_to(reveal));
     }
     Ok(())
@@ -167,7 +186,7 @@ fn scroll_to(reveal: Reveal) {
     element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
-/// A new page of the form is read from its top.
+/// Scrolls the panel to its top when the form's title changes, which means a new page of the form.
 fn scroll_to_top_when_changed(
     title: impl Fn() -> Option<String> + 'static,
     rows: NodeRef<html::Div>,
@@ -175,12 +194,13 @@ fn scroll_to_top_when_changed(
     let shown = RefCell::new(None);
     effect(move || {
         let title = title();
-        let has_turned = shown.replace(title.clone()).is_some_and(|before| Some(before) != title);
-        if has_turned
+        let previous_title = shown.replace(title.clone());
+        let is_new_page = previous_title.is_some() && previous_title != title;
+        if is_new_page
             && let Some(panel) =
                 rows.get_untracked().and_then(|rows| rows.closest(".side > .panel").ok()?)
         {
-            // The new rows come first.
+            // This waits until the new rows are in the page.
             queue_microtask(move || {
                 panel.set_scroll_top(0);
                 // On a phone, the whole page scrolls.

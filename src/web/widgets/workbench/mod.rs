@@ -1,4 +1,7 @@
 //! A topic's form (`explainer::form`), and its picture as a drawing board.
+//!
+//! In some topics the reader builds something: they fill in a form, and add, move and remove
+//! objects in the picture. The code for both is a WebAssembly module that is loaded on first use.
 
 mod board;
 mod camera;
@@ -30,7 +33,7 @@ fn workbench_module() -> Result<Module, SplitLoaderError> {
     })
 }
 
-/// The tools of a drawing board, which appear while the form has a `Board`. It must stand directly
+/// The tools of a drawing board, which appear while the form has a `Board`. It must come directly
 /// after the pictures that it pans and zooms.
 #[component]
 pub fn DrawingBoard() -> impl IntoView {
@@ -46,7 +49,7 @@ pub fn DrawingBoard() -> impl IntoView {
     })
 }
 
-/// The topic's form. Its place has its width before the form has loaded.
+/// The topic's form. Its container gets its width before the form has loaded.
 #[component]
 pub fn Workbench() -> impl IntoView {
     let page = use_page();

@@ -1,4 +1,5 @@
-//! The options of the selected thing. They open beside it, and on a phone below the picture.
+//! The panel with the options of the object that is selected on a drawing board, and buttons that
+//! move or remove it. It opens beside it, and on a phone below the picture.
 
 use super::form::{Controls, submit};
 use crate::web::dom::bind::body;
@@ -14,24 +15,25 @@ use leptos::{ev, html};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 
-/// How far a key or a button moves a thing, as a share of the board.
+/// How far a key or a button moves an object, as a share of the board.
 const NUDGE: f32 = 0.02;
 
 pub struct Arrow {
     pub key: &'static str,
     sign: &'static str,
     label: &'static str,
-    pub way: (f32, f32),
+    /// A unit vector, with y pointing down.
+    pub direction: (f32, f32),
 }
 
 pub const ARROWS: [Arrow; 4] = [
-    Arrow { key: "ArrowLeft", sign: "←", label: "Move left", way: (-1.0, 0.0) },
-    Arrow { key: "ArrowUp", sign: "↑", label: "Move up", way: (0.0, -1.0) },
-    Arrow { key: "ArrowDown", sign: "↓", label: "Move down", way: (0.0, 1.0) },
-    Arrow { key: "ArrowRight", sign: "→", label: "Move right", way: (1.0, 0.0) },
+    Arrow { key: "ArrowLeft", sign: "←", label: "Move left", direction: (-1.0, 0.0) },
+    Arrow { key: "ArrowUp", sign: "↑", label: "Move up", direction: (0.0, -1.0) },
+    Arrow { key: "ArrowDown", sign: "↓", label: "Move down", direction: (0.0, 1.0) },
+    Arrow { key: "ArrowRight", sign: "→", label: "Move right", direction: (1.0, 0.0) },
 ];
 
-/// Left, top, right and bottom of the selected thing in the picture.
+/// Left, top, right and bottom of the selected object in the picture.
 fn bounds(page: PageContext) -> Option<(f32, f32, f32, f32)> {
     let selected = page.followed()?;
     page.pane(Side::First, PaneKind::Stage).with_scene(|_, scene| {
@@ -39,19 +41,18 @@ fn bounds(page: PageContext) -> Option<(f32, f32, f32, f32)> {
     })?
 }
 
-/// Moves the selected thing as a short drag would.
-pub fn nudge(page: PageContext, way: (f32, f32)) {
+/// Moves the selected object as a short drag would.
+pub fn nudge(page: PageContext, direction: (f32, f32)) {
     let Some((left, top, right, bottom)) = bounds(page) else { return };
     let Some(camera) = page.layout.camera.get_untracked() else { return };
     let (width, height) = page.pictures().size();
     let step = NUDGE * camera.zoom;
     let from = (left.midpoint(right), top.midpoint(bottom));
-    page.pane(Side::First, PaneKind::Stage).stroke(
-        Gesture::Drag,
-        Drag { from, to: (from.0 + way.0 * step * width, from.1 + way.1 * step * height) },
-    );
+    let to = (from.0 + direction.0 * step * width, from.1 + direction.1 * step * height);
+    page.pane(Side::First, PaneKind::Stage).stroke(Gesture::Drag, Drag { from, to });
 }
 
+/// Removes the selected object, if it can be removed.
 pub fn remove(page: PageContext, board: State<Board>) {
     let Some(key) = board.get_untracked().removal else { return };
     browser::move_focus(".board-options", ".board-bar");
@@ -60,12 +61,14 @@ pub fn remove(page: PageContext, board: State<Board>) {
     }
 }
 
-/// A single field, such as the words of a note, is ready to be typed over.
+/// Focuses the panel. If it has a single text field, that is selected, ready to be typed over.
 pub fn focus() {
     match &body().find_all(".board-options input.text")[..] {
         [only] => {
             only.focus();
-            if let Some(field) = only.element().and_then(|it| it.dyn_ref::<HtmlInputElement>()) {
+            if let Some(field) =
+                only.element().and_then(|element| element.dyn_ref::<HtmlInputElement>())
+            {
                 field.select();
             }
         }
@@ -76,13 +79,16 @@ pub fn focus() {
 #[component]
 pub fn Options(board: State<Board>) -> impl IntoView {
     let page = use_page();
-    let opened_for =
-        Memo::new(
-            move |_| if board.get().options.is_empty() { None } else { Some(page.followed()) },
-        );
+    // `Some` while there are options. It holds the selection, so that a new one rebuilds the panel.
+    let opened_for = Memo::new(move |_| {
+        let has_options = !board.get().options.is_empty();
+        has_options.then(|| page.followed())
+    });
     view! {
         <div class="contents">
-            <Remount on=opened_for let:subject>{subject.map(|_| view! { <OptionsSheet board /> })}</Remount>
+            <Remount on=opened_for let:subject>
+                {subject.map(|_| view! { <OptionsSheet board /> })}
+            </Remount>
         </div>
     }
 }
@@ -97,15 +103,20 @@ struct Anchor {
     has_more_room_before: bool,
 }
 
-/// Follows the selected thing, but stands still under a pointer that presses the arrows in `foot`.
+/// Follows the selected object, except while the pointer is over the arrow buttons in `foot`, which
+/// would otherwise move away from under it.
 fn use_anchor(foot: NodeRef<html::Div>) -> State<Option<Anchor>> {
     let page = use_page();
     let anchor = State::new(None);
     effect(move || {
+        // Subscribes to the camera and to changes of the run.
         page.layout.camera.get();
         page.run().with_editor(|_| ());
         let is_held = foot.get_untracked().is_some_and(|foot| foot.matches(":hover") == Ok(true));
-        let Some((left, top, right, _)) = bounds(page).filter(|_| !is_held) else { return };
+        let Some((left, top, right, _)) = bounds(page) else { return };
+        if is_held {
+            return;
+        }
         let (width, picture_height) = page.pictures().size();
         anchor.set(Some(Anchor {
             left,
@@ -142,23 +153,25 @@ fn OptionsSheet(board: State<Board>) -> impl IntoView {
     let foot = NodeRef::new();
     let anchor = use_anchor(foot);
     let px = |measure: fn(Anchor) -> f32| {
-        move || anchor.get().map(|it| format!("{}px", measure(it) as i32))
+        move || anchor.get().map(|anchor| format!("{}px", measure(anchor) as i32))
     };
     view! {
         <section
             class="bench board-options"
             aria-label="Options"
             tabindex="-1"
-            data-before=move || anchor.get().is_some_and(|it| it.has_more_room_before)
-            style=("--left", px(|it| it.left))
-            style=("--top", px(|it| it.top))
-            style=("--right", px(|it| it.right))
-            style=("--height", px(|it| it.picture_height))
+            data-before=move || anchor.get().is_some_and(|anchor| anchor.has_more_room_before)
+            style=("--left", px(|anchor| anchor.left))
+            style=("--top", px(|anchor| anchor.top))
+            style=("--right", px(|anchor| anchor.right))
+            style=("--height", px(|anchor| anchor.picture_height))
             on:keydown=close_at_escape
         >
             <div class="board-head">
                 <h2 prop:textContent=move || name.get().unwrap_or_default() />
-                <button type="button" aria-label="Close the options" on:click=move |_| close()>"✕"</button>
+                <button type="button" aria-label="Close the options" on:click=move |_| close()>
+                    "✕"
+                </button>
             </div>
             <Controls refusal=State::new(None) pick=|form| form.board.unwrap_or_default().options />
             <div node_ref=foot class="board-foot">
@@ -179,12 +192,18 @@ fn OptionsSheet(board: State<Board>) -> impl IntoView {
 #[component]
 fn ArrowButton(arrow: Arrow) -> impl IntoView {
     let page = use_page();
-    let Arrow { sign, label, way, .. } = arrow;
+    let Arrow { sign, label, direction, .. } = arrow;
     let title = format!("{label} (Shift {sign})");
-    // A wire lies where its parts put it.
-    let is_wire = move || page.followed().is_some_and(|it| it.kind == "wire");
+    // A wire cannot be moved: it follows the parts that it connects.
+    let is_wire = move || page.followed().is_some_and(|subject| subject.kind == "wire");
     view! {
-        <button type="button" aria-label=label title=title hidden=is_wire on:click=move |_| nudge(page, way)>
+        <button
+            type="button"
+            aria-label=label
+            title=title
+            hidden=is_wire
+            on:click=move |_| nudge(page, direction)
+        >
             {sign}
         </button>
     }

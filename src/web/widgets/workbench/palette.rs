@@ -1,4 +1,5 @@
-//! The palette of a drawing board. A tool is pressed, or dragged into the picture.
+//! The palette of a drawing board. Each tool adds an object to the board when it is pressed, or
+//! dragged into the picture.
 
 use super::form::submit;
 use crate::web::dom::remount::Remount;
@@ -8,9 +9,10 @@ use explainer::form::{Board, Command, Tool};
 use leptos::prelude::*;
 use leptos::{ev, html};
 
-/// A shorter way, in pixels, is a click.
+/// A pointer that moves less than this many pixels makes a click.
 const SHORTEST_DRAG: i32 = 8;
 
+/// The state of dragging a tool. Positions are in the window's pixels.
 #[derive(Clone, Copy, Default, PartialEq)]
 enum Grip {
     #[default]
@@ -57,7 +59,9 @@ fn ToolButton(tool: Tool) -> impl IntoView {
     let grip = State::new(Grip::None);
     let button = NodeRef::<html::Button>::new();
     let pressed = move |event: ev::PointerEvent| {
-        if let Some(button) = button.get_untracked().filter(|_| event.button() == 0) {
+        if event.button() == 0
+            && let Some(button) = button.get_untracked()
+        {
             let _ = button.set_pointer_capture(event.pointer_id());
             grip.set(Grip::Pressed(in_window(&event)));
         }
@@ -88,7 +92,9 @@ fn ToolButton(tool: Tool) -> impl IntoView {
                 aria-label=format!("Add: {label}")
                 title=format!("{help} Press it, or drag it onto the board.")
                 on:pointerdown=pressed
-                on:pointermove=move |event| _ = grip.set(grip.get_untracked().moved_to(in_window(&event)))
+                on:pointermove=move |event| {
+                    _ = grip.set(grip.get_untracked().moved_to(in_window(&event)))
+                }
                 on:pointerup=released
                 on:pointercancel=move |_| _ = grip.set(Grip::None)
                 on:keydown=move |_| _ = grip.set(Grip::None)
@@ -96,7 +102,11 @@ fn ToolButton(tool: Tool) -> impl IntoView {
             >
                 <Face icon label />
             </button>
-            <div class="board-ghost" hidden=move || grip.get().carried_to().is_none() style:translate=offset>
+            <div
+                class="board-ghost"
+                hidden=move || grip.get().carried_to().is_none()
+                style:translate=offset
+            >
                 <Face icon label />
             </div>
         </div>

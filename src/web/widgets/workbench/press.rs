@@ -1,4 +1,4 @@
-//! A press on a button ends the typing in a field, and that changes the form. The form stands still
+//! A press on a button ends the typing in a field, and that changes the form. So the form is frozen
 //! until the press is over, so that the button does not move away from under the pointer.
 
 use crate::web::dom::owned::{Timer, listen};
@@ -13,11 +13,11 @@ pub enum Press {
     Held,
     /// What was typed before the press has been refused. The click does nothing, so that the reader
     /// sees why.
-    Void,
+    Cancelled,
 }
 
 /// A state that returns to `Press::None` when a press is over.
-pub fn ending_by_itself() -> State<Press> {
+pub fn track_release() -> State<Press> {
     let press = State::new(Press::None);
     let timer = Timer::new();
     let end = move || {
