@@ -63,6 +63,7 @@ pub fn too_few(needed: usize, downs: &[f64]) -> f64 {
     let mut chance = Vec::with_capacity(downs.len() + 1);
     chance.push(1.0);
     for downtime in downs {
+        // With this part, k are down if k − 1 were and it is down, or if k were and it is up.
         chance.push(0.0);
         let mut one_less = 0.0;
         for entry in &mut chance {
@@ -94,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn k_of_n_has_the_others_as_its_ends() {
+    fn n_of_n_is_a_series_and_one_of_n_is_parallel() {
         let parts = || vec![Block::Part(0.01), Block::Part(0.02), Block::Part(0.005)];
         assert!(near(Block::Of(3, parts()).downtime(), Block::Series(parts()).downtime()));
         assert!(near(Block::Of(1, parts()).downtime(), Block::Parallel(parts()).downtime()));
@@ -129,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_lost_of_many_nines() {
+    fn tiny_downtimes_keep_their_precision() {
         let five = Block::Series(vec![Block::Part(1e-9), Block::Part(1e-9)]);
         assert!(near(five.downtime(), 2e-9 - 1e-18));
         assert!(near(nines(0.001), 3.0));

@@ -35,8 +35,8 @@ pub enum Call {
 /// every keystroke.
 const MAX_VALUES: usize = 1_000;
 
-/// A function's signature: (name, variant, minimum arguments, maximum arguments, hint shown for too
-/// few arguments).
+/// A function's signature: (name, variant, minimum arguments, maximum arguments, description of the
+/// arguments for error messages).
 type Row = (&'static str, Call, usize, usize, &'static str);
 
 const ROWS: &[Row] = &[
@@ -63,33 +63,38 @@ const ROWS: &[Row] = &[
     ("downtime", Call::Downtime, 1, 1, "one availability"),
 ];
 
+/// The function with this name, in upper or lower case.
 pub fn named(word: &str) -> Option<Call> {
-    ROWS.iter().find(|row| row.0.eq_ignore_ascii_case(word)).map(|row| row.1)
+    let (_, call, ..) = ROWS.iter().find(|(name, ..)| name.eq_ignore_ascii_case(word))?;
+    Some(*call)
 }
 
 impl Call {
     fn row(self) -> &'static Row {
-        ROWS.iter().find(|row| row.1 == self).unwrap_or(&ROWS[0])
+        let row = ROWS.iter().find(|(_, call, ..)| *call == self);
+        debug_assert!(row.is_some(), "every function has a row");
+        row.unwrap_or(&ROWS[0])
     }
 
     pub fn name(self) -> &'static str {
-        self.row().0
+        let (name, ..) = self.row();
+        name
     }
 
     /// An error message if the function does not accept `given` arguments; otherwise `None`.
     pub fn refuses(self, given: usize) -> Option<String> {
         let (name, _, least, most, wants) = self.row();
-        match given {
-            _ if (*least..=*most).contains(&given) => None,
-            _ if *most == MAX_VALUES && given > MAX_VALUES => {
-                let given = super::number::words(given as f64);
-                Some(format!(
-                    "“{name}” takes 1,000 values at most, and these are {given}: put some into a \
-                     line of their own"
-                ))
-            }
-            _ => Some(format!("“{name}” takes {wants}")),
+        if (*least..=*most).contains(&given) {
+            return None;
         }
+        if *most == MAX_VALUES && given > MAX_VALUES {
+            let given = super::number::words(given as f64);
+            return Some(format!(
+                "“{name}” takes 1,000 values at most, and these are {given}: put some into a line \
+                 of their own"
+            ));
+        }
+        Some(format!("“{name}” takes {wants}"))
     }
 
     pub fn rounds(self) -> bool {
@@ -109,8 +114,39 @@ impl Call {
     }
 }
 
-fn is_share(v: f64) -> bool {
-    (0.0..=1.0).contains(&v)
+fn is_share(value: f64) -> bool {
+    (0.0..=1.0).contains(&value)
+}
+
+/// Snaps a near-integer to that integer, so that floating-point error cannot make `ceil` add a
+/// whole server.
+fn near_whole(value: f64) -> f64 {
+    let nearest = libm::round(value);
+    if (value - nearest).abs() <= nearest.abs() * 1e-12 { nearest } else { value }
+}
+
+/// The fewest digits in this base that give `ids` distinct ids.
+fn digits_needed(ids: f64, base: f64) -> f64 {
+    if base.is_nan() || base < 2.0 || !ids.is_finite() {
+        return f64::NAN;
+    }
+    let mut digits = 1.0;
+    let mut distinct_ids = base;
+    while distinct_ids < ids {
+        digits += 1.0;
+        distinct_ids *= base;
+    }
+    digits
+}
+
+/// The downtime of a system that needs `needed` of the parts with these downtimes.
+fn downtime_of_k_of_n(needed: f64, parts: &[f64]) -> f64 {
+    let is_count = (0.0..=parts.len() as f64).contains(&needed) && libm::trunc(needed) == needed;
+    if is_count && parts.iter().all(|downtime| is_share(*downtime)) {
+        availability::too_few(needed as usize, parts)
+    } else {
+        f64::NAN
+    }
 }
 
 /// Evaluates a function; NaN if it is undefined for these arguments. Rounding functions take the
@@ -118,12 +154,6 @@ fn is_share(v: f64) -> bool {
 pub fn called(call: Call, given: &[f64]) -> f64 {
     let first = given.first().copied().unwrap_or(f64::NAN);
     let second = given.get(1).copied().unwrap_or(f64::NAN);
-    // Snap near-integers before rounding, so that floating-point error cannot make `ceil` add a
-    // whole server.
-    let near_whole = |v: f64| {
-        let near = libm::round(v);
-        if (v - near).abs() <= near.abs() * 1e-12 { near } else { v }
-    };
     let unit = if second.is_nan() { 1.0 } else { second };
     match call {
         Call::Min => given.iter().copied().fold(f64::INFINITY, f64::min),
@@ -134,33 +164,13 @@ pub fn called(call: Call, given: &[f64]) -> f64 {
         Call::Log2 => libm::log2(first),
         Call::Log10 => libm::log10(first),
         Call::Sqrt => libm::sqrt(first),
-        Call::Digits => {
-            let base = second;
-            if base.is_nan() || base < 2.0 || first.is_nan() || !first.is_finite() {
-                return f64::NAN;
-            }
-            // `places` digits give base^places distinct ids.
-            let mut places = 1.0;
-            let mut room = base;
-            while room < first {
-                (places, room) = (places + 1.0, room * base);
-            }
-            places
-        }
+        Call::Digits => digits_needed(first, second),
         Call::Series | Call::Parallel if !given.iter().all(|downtime| is_share(*downtime)) => {
             f64::NAN
         }
         Call::Series => availability::in_series(given),
         Call::Parallel => given.iter().product(),
-        Call::Of => {
-            let parts = given.get(1..).unwrap_or_default();
-            let possible =
-                (0.0..=parts.len() as f64).contains(&first) && libm::trunc(first) == first;
-            match possible && parts.iter().all(|downtime| is_share(*downtime)) {
-                true => availability::too_few(first as usize, parts),
-                false => f64::NAN,
-            }
-        }
+        Call::Of => downtime_of_k_of_n(first, given.get(1..).unwrap_or_default()),
         Call::Up if first < 0.0 || second < 0.0 => f64::NAN,
         Call::Up => availability::down_of(first, second),
         Call::Nines if !is_share(first) => f64::NAN,

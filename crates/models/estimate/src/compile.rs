@@ -1,4 +1,8 @@
 //! Checks the dimensions of an expression, compiles it for the stack machine, and runs it once.
+//!
+//! A *dimension* is the kind of a quantity, such as bytes per second. A `Fault` is an error message
+//! with the span of text that it is about. Availabilities are computed and stored as *downtimes*
+//! (1 − availability), which keeps the precision of many nines.
 
 use super::call::Call;
 use super::dim::{Base, Dim};
@@ -22,6 +26,7 @@ pub struct Outcome {
 
 /// The lines whose results an expression may use.
 pub trait Scope {
+    /// The index of the line with this name.
     fn find(&self, name: &str) -> Option<usize>;
     fn outcome(&self, line: usize) -> Option<&Outcome>;
     fn is_percent(&self, line: usize) -> bool;
@@ -69,18 +74,18 @@ pub fn compile(
     let stored = compiler.run(&compiler.program);
     let Compiler { program, literals, has_range, .. } = compiler;
     let outcome = inferred.and(dim).and_then(|dim| {
-        let whole = |why: String| Fault { from: parsed.expr.from, to: parsed.expr.to, why };
+        let line_fault = |why: String| fault_at(&parsed.expr, why);
         if let Some(unit) = &mut parsed.shown_in {
-            let suits =
+            let unit_fits =
                 unit.dim.is_comparable_to(&dim) || (unit.is_percent() && dim.is_ratio_of_counts());
-            if !suits {
-                let fault =
-                    whole(format!("{} cannot be shown in {}", dim.words(), unit.dim.words()));
-                *unit = units::with_nouns_of(unit, &dim).ok_or(fault)?;
+            if !unit_fits {
+                // The requested unit may only lack the nouns of the result.
+                let why = format!("{} cannot be shown in {}", dim.words(), unit.dim.words());
+                *unit = units::with_nouns_of(unit, &dim).ok_or(line_fault(why))?;
             }
         }
         if !stored.is_finite() {
-            return Err(whole(reason_for_no_number(&parsed.expr)));
+            return Err(line_fault(reason_for_no_number(&parsed.expr)));
         }
         let value = if is_availability { 1.0 - stored } else { stored };
         Ok(Outcome { value, dim, has_range, downtime: is_availability.then_some(stored) })
@@ -95,8 +100,13 @@ pub fn value_of(expr: &Expr, scope: &dyn Scope) -> Result<(f64, Dim), Fault> {
     Ok((compiler.run(&compiler.program), dim))
 }
 
+fn fault_at(expr: &Expr, why: String) -> Fault {
+    Fault { from: expr.from, to: expr.to, why }
+}
+
 struct Compiler<'a> {
     scope: &'a dyn Scope,
+    /// The whole line, unless only a part of it is compiled.
     parsed: Option<&'a Parsed>,
     first_literal: usize,
     program: Vec<Op>,
@@ -116,6 +126,7 @@ impl<'a> Compiler<'a> {
         }
     }
 
+    /// Runs a program with every range at its midpoint.
     fn run(&self, program: &[Op]) -> f64 {
         let stored = |line| {
             self.scope.outcome(line).map_or(f64::NAN, |used| used.downtime.unwrap_or(used.value))
@@ -125,11 +136,10 @@ impl<'a> Compiler<'a> {
 
     /// Puts the stored result of a line on the stack.
     fn load(&mut self, name: &str, expr: &Expr) -> Result<&'a Outcome, Fault> {
-        let fault = |why: String| Fault { from: expr.from, to: expr.to, why };
-        let line = self
-            .scope
-            .find(name)
-            .ok_or_else(|| fault(format!("“{name}” is not a number or a known name")))?;
+        let fault = |why: String| fault_at(expr, why);
+        let Some(line) = self.scope.find(name) else {
+            return Err(fault(format!("“{name}” is not a number or a known name")));
+        };
         self.program.push(Op::Line(line));
         let Some(outcome) = self.scope.outcome(line) else {
             return Err(fault(format!("“{name}” has no value yet: see line {}", line + 1)));
@@ -140,7 +150,6 @@ impl<'a> Compiler<'a> {
 
     /// Compiles an expression, and returns its dimension.
     fn compile(&mut self, expr: &Expr) -> Result<Dim, Fault> {
-        let fault = |why: String| Err(Fault { from: expr.from, to: expr.to, why });
         match &expr.kind {
             Kind::Literal(literal) => {
                 self.program.push(Op::Literal(self.first_literal + self.literals.len()));
@@ -174,126 +183,108 @@ impl<'a> Compiler<'a> {
                     (Op::Sub, "subtracted")
                 };
                 self.program.push(op);
-                match left.common(&right) {
-                    Some(dim) => Ok(dim),
-                    None => {
-                        fault(format!("{} and {} cannot be {word}", left.words(), right.words()))
-                    }
-                }
+                left.common(&right).ok_or_else(|| {
+                    let why = format!("{} and {} cannot be {word}", left.words(), right.words());
+                    fault_at(expr, why)
+                })
             }
             Kind::Mul(amount, price) | Kind::Mul(price, amount) if self.scope.is_price(price) => {
                 let amount = self.compile(amount)?;
-                let price = self
-                    .scope
-                    .load_price(price, &amount, &mut self.program)
-                    .transpose()?
-                    .unwrap_or_default();
+                let price = self.scope.load_price(price, &amount, &mut self.program);
+                let price = price.unwrap_or_else(|| Ok(Dim::plain()))?;
                 self.program.push(Op::Mul);
                 Ok(amount.times(&price))
             }
             Kind::Mul(a, b) | Kind::Div(a, b) => {
                 let left = self.compile(a)?;
                 let right = self.compile(b)?;
-                let over = matches!(expr.kind, Kind::Div(..));
-                self.program.push(if over { Op::Div } else { Op::Mul });
-                Ok(if over { left.over(&right) } else { left.times(&right) })
+                let divides = matches!(expr.kind, Kind::Div(..));
+                self.program.push(if divides { Op::Div } else { Op::Mul });
+                Ok(if divides { left.over(&right) } else { left.times(&right) })
             }
-            Kind::Power(base, exponent) => {
-                let dim = self.compile(base)?;
-                let power = self.compile(exponent)?;
-                self.program.push(Op::Power);
-                if !power.is_plain() {
-                    return fault(format!(
-                        "an exponent must be a plain number, not {}",
-                        power.words()
-                    ));
-                }
-                if dim.is_plain() {
-                    return Ok(dim);
-                }
-                match as_whole_number(exponent) {
-                    Some(n) => Ok(dim.power(n)),
-                    None => fault(format!(
-                        "{} can only be raised to a whole number from −9 to 9",
-                        dim.words()
-                    )),
-                }
-            }
+            Kind::Power(base, exponent) => self.compile_power(expr, base, exponent),
             Kind::Call(call, _) if call.is_availability() => {
                 let dim = self.compile_downtime(expr)?;
                 self.program.push(Op::OneMinus);
                 Ok(dim)
             }
-            Kind::Call(call, given) => {
-                let mut dims = Vec::new();
-                let from = self.program.len();
-                for value in given {
-                    dims.push(match call.takes_availabilities() {
-                        true => self.compile_downtime(value)?,
-                        false => self.compile(value)?,
-                    });
-                }
-                let first = dims.first().cloned().unwrap_or_default();
-                let unit = match given.first().filter(|_| call.rounds()) {
-                    Some(of) => self.rounding_unit(
-                        expr,
-                        of,
-                        &first,
-                        self.program.get(from..).unwrap_or_default(),
-                    ),
-                    None => 1.0,
-                };
-                if unit == 1.0 {
-                    self.program.push(Op::Call(*call, given.len()));
-                } else {
-                    self.program
-                        .extend([Op::Size(unit.to_bits()), Op::Call(*call, given.len() + 1)]);
-                }
-                match call {
-                    Call::Min | Call::Max => {
-                        dims.iter().try_fold(first, |all, next| match all.common(next) {
-                            Some(dim) => Ok(dim),
-                            None => fault(format!(
-                                "{} and {} cannot be compared",
-                                all.words(),
-                                next.words()
-                            )),
-                        })
-                    }
-                    Call::Ceil | Call::Floor | Call::Round => Ok(first),
-                    Call::Log2 | Call::Log10 | Call::Digits if dims.iter().all(Dim::is_count) => {
-                        Ok(Dim::plain())
-                    }
-                    Call::Sqrt | Call::Nines | Call::Downtime if first.is_plain() => Ok(first),
-                    _ => {
-                        fault(format!("this function takes a plain number, not {}", first.words()))
-                    }
-                }
-            }
+            Kind::Call(call, arguments) => self.compile_call(expr, *call, arguments),
         }
+    }
+
+    fn compile_power(&mut self, expr: &Expr, base: &Expr, exponent: &Expr) -> Result<Dim, Fault> {
+        let base_dim = self.compile(base)?;
+        let exponent_dim = self.compile(exponent)?;
+        self.program.push(Op::Power);
+
+        if !exponent_dim.is_plain() {
+            let why = format!("an exponent must be a plain number, not {}", exponent_dim.words());
+            return Err(fault_at(expr, why));
+        }
+        if base_dim.is_plain() {
+            return Ok(base_dim);
+        }
+        let Some(exponent) = as_whole_number(exponent) else {
+            let unit = base_dim.words();
+            let why = format!("{unit} can only be raised to a whole number from −9 to 9");
+            return Err(fault_at(expr, why));
+        };
+        Ok(base_dim.power(exponent))
+    }
+
+    /// Compiles a call of a function whose result is not an availability.
+    fn compile_call(&mut self, expr: &Expr, call: Call, arguments: &[Expr]) -> Result<Dim, Fault> {
+        let start = self.program.len();
+        let mut dims = Vec::new();
+        for argument in arguments {
+            let dim = if call.takes_availabilities() {
+                self.compile_downtime(argument)?
+            } else {
+                self.compile(argument)?
+            };
+            dims.push(dim);
+        }
+
+        // A rounding function gets the size of its unit as an extra argument.
+        let mut unit_size = 1.0;
+        if call.rounds()
+            && let (Some(argument), Some(dim)) = (arguments.first(), dims.first())
+        {
+            let program = self.program.get(start..).unwrap_or_default();
+            unit_size = self.rounding_unit(expr, argument, dim, program);
+        }
+        if unit_size == 1.0 {
+            self.program.push(Op::Call(call, arguments.len()));
+        } else {
+            self.program.push(Op::Size(unit_size.to_bits()));
+            self.program.push(Op::Call(call, arguments.len() + 1));
+        }
+
+        dimension_of_call(call, &dims).map_err(|why| fault_at(expr, why))
     }
 
     /// The size of the unit in which a function such as `ceil` rounds. This is the unit in which
     /// the result is shown, so `ceil(2.4 TB)` is 3 TB. For counted things, it is 1.
-    fn rounding_unit(&self, call: &Expr, of: &Expr, dim: &Dim, program: &[Op]) -> f64 {
-        let whole =
-            self.parsed.filter(|parsed| (parsed.expr.from, parsed.expr.to) == (call.from, call.to));
-        if let Some(unit) = whole
-            .and_then(|parsed| parsed.shown_in.as_ref())
-            .filter(|unit| unit.dim.is_comparable_to(dim))
+    /// `program` computes `argument`, whose dimension is `dim`.
+    fn rounding_unit(&self, call: &Expr, argument: &Expr, dim: &Dim, program: &[Op]) -> f64 {
+        // If the call is the whole calculation, a final `in GB` gives the unit.
+        if let Some(parsed) = self.parsed
+            && (parsed.expr.from, parsed.expr.to) == (call.from, call.to)
+            && let Some(unit) = &parsed.shown_in
+            && unit.dim.is_comparable_to(dim)
         {
             return unit.factor;
         }
         if dim.is_count() {
             return 1.0;
         }
-        let of_line = match &of.kind {
+        let unit_of_line = match &argument.kind {
             Kind::Literal(literal) => return literal.unit.factor,
             Kind::Name(name) => self.scope.find(name).and_then(|used| self.scope.unit_size(used)),
             _ => None,
         };
         let value = self.run(program);
-        of_line.unwrap_or_else(|| {
+        unit_of_line.unwrap_or_else(|| {
             if value.is_finite() { show::size(&show::show(value, dim)) } else { 1.0 }
         })
     }
@@ -312,7 +303,7 @@ impl<'a> Compiler<'a> {
     /// Compiles an availability expression to compute its downtime (1 − availability), which
     /// preserves precision.
     fn compile_downtime(&mut self, expr: &Expr) -> Result<Dim, Fault> {
-        let fault = |why: String| Err(Fault { from: expr.from, to: expr.to, why });
+        let fault = |why: String| Err(fault_at(expr, why));
         match &expr.kind {
             Kind::Name(name) if self.is_availability(expr) => {
                 self.load(name, expr).map(|_| Dim::plain())
@@ -332,10 +323,10 @@ impl<'a> Compiler<'a> {
             }
             Kind::Call(call, given) if call.is_availability() => {
                 for (i, value) in given.iter().enumerate() {
-                    let dim = match *call == Call::Of && i == 0 {
-                        true => self.compile(value)?,
-                        false => self.compile_downtime(value)?,
-                    };
+                    // The first argument of `of` is the number of parts that are needed.
+                    let is_count = *call == Call::Of && i == 0;
+                    let dim =
+                        if is_count { self.compile(value)? } else { self.compile_downtime(value)? };
                     if !dim.is_plain() {
                         return fault(format!(
                             "an availability is a plain number such as 99.9%, not {}",
@@ -355,17 +346,34 @@ impl<'a> Compiler<'a> {
     }
 }
 
+/// The dimension of a function's result, or why it cannot take arguments of these dimensions.
+fn dimension_of_call(call: Call, dims: &[Dim]) -> Result<Dim, String> {
+    let first = dims.first().cloned().unwrap_or_default();
+    match call {
+        Call::Min | Call::Max => dims.iter().try_fold(first, |so_far, next| {
+            let why = || format!("{} and {} cannot be compared", so_far.words(), next.words());
+            so_far.common(next).ok_or_else(why)
+        }),
+        Call::Ceil | Call::Floor | Call::Round => Ok(first),
+        Call::Log2 | Call::Log10 | Call::Digits if dims.iter().all(Dim::is_count) => {
+            Ok(Dim::plain())
+        }
+        Call::Sqrt | Call::Nines | Call::Downtime if first.is_plain() => Ok(first),
+        _ => Err(format!("this function takes a plain number, not {}", first.words())),
+    }
+}
+
 /// Explains why the result of an expression is not a finite number.
 fn reason_for_no_number(expr: &Expr) -> String {
-    let needed = |first: &Expr| match &first.kind {
-        Kind::Literal(number) if number.low == number.high => Some(number.low),
+    let as_number = |argument: &Expr| match &argument.kind {
+        Kind::Literal(number) if !number.is_range() => Some(number.low),
         _ => None,
     };
     let text = match &expr.kind {
         Kind::Call(Call::Of, parts) => {
             let given = parts.len().saturating_sub(1);
-            if let Some(needed) =
-                parts.first().and_then(needed).filter(|needed| *needed > given as f64)
+            if let Some(needed) = parts.first().and_then(as_number)
+                && needed > given as f64
             {
                 let needed = super::number::digits(needed);
                 return format!(
@@ -384,6 +392,7 @@ fn reason_for_no_number(expr: &Expr) -> String {
     text.into()
 }
 
+/// The value of an expression that is a literal whole number from −9 to 9.
 fn as_whole_number(expr: &Expr) -> Option<i16> {
     match &expr.kind {
         Kind::Literal(literal) if !literal.is_range() && literal.unit.dim.is_plain() => {

@@ -1,4 +1,7 @@
 //! Dimensions of quantities: time, data, money, and things that are counted.
+//!
+//! A dimension is a product of powers of base dimensions: `posts/user/day` has post¹ · user⁻¹ ·
+//! time⁻¹. Multiplying two quantities adds the exponents, which is how units cancel.
 
 use super::shorthand::is_among;
 use quantity::Dimension;
@@ -18,15 +21,31 @@ pub enum Base {
     Thing(Box<str>),
 }
 
+impl Base {
+    fn is_noun(&self) -> bool {
+        matches!(self, Base::Thing(_))
+    }
+
+    /// The name of the base unit, in the singular.
+    fn unit_name(&self) -> &str {
+        match self {
+            Base::Time => "second",
+            Base::Data => "byte",
+            Base::Dollar => "dollar",
+            Base::Euro => "euro",
+            Base::Thing(noun) => noun,
+        }
+    }
+}
+
 /// A dimension: its base dimensions in order, each with an exponent that is not 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Dim(Vec<(Base, i16)>);
 
 impl From<Dimension> for Dim {
     fn from(dimension: Dimension) -> Dim {
-        Dim::of(Base::Time)
-            .power(dimension.time.into())
-            .with(&Dim::of(Base::Data), dimension.data.into())
+        let time = Dim::of(Base::Time).power(dimension.time.into());
+        time.times_power(&Dim::of(Base::Data), dimension.data.into())
     }
 }
 
@@ -58,29 +77,34 @@ impl Dim {
         self.0.iter().find(|(known, _)| known == base).map_or(0, |(_, exponent)| *exponent)
     }
 
-    fn with(&self, other: &Dim, times: i16) -> Dim {
-        let mut all = self.0.clone();
+    /// `self` × `other`^`power`.
+    fn times_power(&self, other: &Dim, power: i16) -> Dim {
+        let mut parts = self.0.clone();
         for (base, exponent) in &other.0 {
-            let more = exponent.saturating_mul(times);
-            match all.binary_search_by(|(known, _)| known.cmp(base)) {
-                Ok(i) => all[i].1 = all[i].1.saturating_add(more),
-                Err(i) => all.insert(i, (base.clone(), more)),
+            let added = exponent.saturating_mul(power);
+            match parts.binary_search_by(|(present, _)| present.cmp(base)) {
+                Ok(index) => {
+                    let (_, exponent) = &mut parts[index];
+                    *exponent = exponent.saturating_add(added);
+                }
+                Err(index) => parts.insert(index, (base.clone(), added)),
             }
         }
-        all.retain(|(_, exponent)| *exponent != 0);
-        Dim(all)
+        parts.retain(|(_, exponent)| *exponent != 0);
+        Dim(parts)
     }
 
     pub fn times(&self, other: &Dim) -> Dim {
-        self.with(other, 1)
+        self.times_power(other, 1)
     }
 
+    /// `self` ÷ `other`.
     pub fn over(&self, other: &Dim) -> Dim {
-        self.with(other, -1)
+        self.times_power(other, -1)
     }
 
     pub fn power(&self, exponent: i16) -> Dim {
-        Dim::plain().with(self, exponent)
+        Dim::plain().times_power(self, exponent)
     }
 
     /// Drops counted nouns from the numerator if it also contains time, data or money, so that 800
@@ -88,11 +112,12 @@ impl Dim {
     /// cancel.
     pub fn without_counts(&self) -> Dim {
         // Only the numerator matters here, so that `requests/s` keeps its noun.
-        let measures =
-            self.0.iter().any(|(base, exponent)| *exponent > 0 && !matches!(base, Base::Thing(_)));
-        let kept =
-            |(base, exponent): &&(Base, i16)| *exponent < 0 || !matches!(base, Base::Thing(_));
-        if measures { Dim(self.0.iter().filter(kept).cloned().collect()) } else { self.clone() }
+        let has_measure = self.0.iter().any(|(base, exponent)| *exponent > 0 && !base.is_noun());
+        if !has_measure {
+            return self.clone();
+        }
+        let kept = self.0.iter().filter(|(base, exponent)| *exponent < 0 || !base.is_noun());
+        Dim(kept.cloned().collect())
     }
 
     /// The counted nouns, each with its exponent.
@@ -104,7 +129,7 @@ impl Dim {
     }
 
     pub(crate) fn without_nouns(&self) -> Dim {
-        Dim(self.0.iter().filter(|(base, _)| !matches!(base, Base::Thing(_))).cloned().collect())
+        Dim(self.0.iter().filter(|(base, _)| !base.is_noun()).cloned().collect())
     }
 
     /// Whether this has no time, data or money.
@@ -112,8 +137,8 @@ impl Dim {
         self.nouns().count() == self.0.len()
     }
 
-    /// The dimension of a sum or a maximum, if there is one. In `10 servers + 2`, the noun is said
-    /// once, and reads and writes add up to requests.
+    /// The dimension of a sum or a maximum, if there is one. Dimensions may differ in their
+    /// nouns in two cases: only one has nouns (`10 servers + 2`), or both count kinds of requests.
     pub(crate) fn common(&self, other: &Dim) -> Option<Dim> {
         if self.is_comparable_to(other) {
             return Some(if self == other { self.clone() } else { self.without_counts() });
@@ -147,10 +172,8 @@ impl Dim {
     /// Whether this is the dimension of a ratio of counts, such as clicks per query. People read
     /// such ratios in per cent.
     pub fn is_ratio_of_counts(&self) -> bool {
-        let counted = self.0.iter().all(|(base, _)| matches!(base, Base::Thing(_)));
-        counted
-            && !self.0.is_empty()
-            && self.0.iter().map(|(_, exponent)| i32::from(*exponent)).sum::<i32>() == 0
+        let exponent_sum: i32 = self.0.iter().map(|(_, exponent)| i32::from(*exponent)).sum();
+        self.is_count() && !self.is_plain() && exponent_sum == 0
     }
 
     /// The dimension in words: “bytes per second”, “a plain number”.
@@ -158,76 +181,65 @@ impl Dim {
         if self.is_plain() {
             return "a plain number".into();
         }
-        let name = |base: &Base, many: bool| match base {
-            Base::Time => if many { "seconds" } else { "second" }.to_string(),
-            Base::Data => if many { "bytes" } else { "byte" }.to_string(),
-            Base::Dollar => if many { "dollars" } else { "dollar" }.to_string(),
-            Base::Euro => if many { "euros" } else { "euro" }.to_string(),
-            Base::Thing(noun) => {
-                if many {
-                    plural(noun)
-                } else {
-                    noun.to_string()
-                }
+        let with_exponent = |name: String, exponent: i16| match exponent.unsigned_abs() {
+            1 => name,
+            n => format!("{name}^{n}"),
+        };
+        let mut numerators = Vec::new();
+        let mut denominators = Vec::new();
+        for (base, exponent) in &self.0 {
+            if *exponent > 0 {
+                numerators.push(with_exponent(plural(base.unit_name()), *exponent));
+            } else {
+                denominators.push(with_exponent(base.unit_name().to_string(), *exponent));
             }
-        };
-        let power = |text: String, exponent: i16| match exponent.unsigned_abs() {
-            1 => text,
-            n => format!("{text}^{n}"),
-        };
-        let over: Vec<String> = self
-            .0
-            .iter()
-            .filter(|part| part.1 > 0)
-            .map(|(base, n)| power(name(base, true), *n))
-            .collect();
-        let under: Vec<String> = self
-            .0
-            .iter()
-            .filter(|part| part.1 < 0)
-            .map(|(base, n)| power(name(base, false), *n))
-            .collect();
-        let over = if over.is_empty() { "something".to_string() } else { over.join("·") };
-        if under.is_empty() { over } else { format!("{over} per {}", under.join(" per ")) }
+        }
+
+        let numerator =
+            if numerators.is_empty() { "something".to_string() } else { numerators.join("·") };
+        if denominators.is_empty() {
+            return numerator;
+        }
+        format!("{numerator} per {}", denominators.join(" per "))
     }
 }
 
 /// The singular of a noun, so that `posts` and `post` are the same dimension.
 pub fn singular(noun: &str) -> String {
-    if noun.ends_with("series") {
+    // Short words such as “bus” and “ms” are not plurals.
+    if noun.ends_with("series") || noun.chars().count() <= 3 {
         return noun.into();
     }
-    let long = noun.chars().count() > 3;
-    if let Some(stem) =
-        noun.strip_suffix("ies").filter(|_| long && !is_among(noun, "movies cookies"))
+    if let Some(stem) = noun.strip_suffix("ies")
+        && !is_among(noun, "movies cookies")
     {
         return format!("{stem}y");
     }
     // In the singular, “caches” loses one letter and “boxes” loses two.
-    for ending in ["xes", "sses", "shes", "ches"] {
-        if noun.ends_with(ending) && long && !noun.ends_with("aches") {
-            return noun[..noun.len() - 2].to_string();
-        }
+    if ends_with_any(noun, &["xes", "sses", "shes", "ches"]) && !noun.ends_with("aches") {
+        return noun[..noun.len() - 2].to_string();
     }
-    match noun.strip_suffix('s') {
-        Some(stem)
-            if long && !noun.ends_with("ss") && !noun.ends_with("us") && !noun.ends_with("is") =>
-        {
-            stem.into()
-        }
-        _ => noun.into(),
+    if ends_with_any(noun, &["ss", "us", "is"]) {
+        return noun.into();
     }
+    noun.strip_suffix('s').unwrap_or(noun).into()
+}
+
+fn ends_with_any(word: &str, endings: &[&str]) -> bool {
+    endings.iter().any(|ending| word.ends_with(ending))
 }
 
 pub fn plural(noun: &str) -> String {
-    let vowel = |c: Option<char>| c.is_some_and(|c| "aeiou".contains(c));
-    if noun.ends_with('y') && !vowel(noun.chars().rev().nth(1)) {
-        return format!("{}ies", &noun[..noun.len() - 1]);
-    }
-    match ["x", "ss", "sh", "ch"].iter().any(|end| noun.ends_with(end)) {
-        true => format!("{noun}es"),
-        false if noun.ends_with('s') => noun.into(),
-        false => format!("{noun}s"),
+    if let Some(stem) = noun.strip_suffix('y')
+        && !stem.ends_with(['a', 'e', 'i', 'o', 'u'])
+    {
+        format!("{stem}ies")
+    } else if ends_with_any(noun, &["x", "ss", "sh", "ch"]) {
+        format!("{noun}es")
+    } else if noun.ends_with('s') {
+        noun.into()
+    } else {
+        format!("{noun}s")
     }
 }
 
@@ -249,12 +261,12 @@ mod tests {
     }
 
     #[test]
-    fn what_is_only_counted_does_not_hinder() {
+    fn a_noun_that_multiplies_a_size_is_ignored_in_comparisons() {
         let list = thing("post").times(&Dim::of(Base::Data));
         assert!(list.is_comparable_to(&Dim::of(Base::Data)));
         assert!(
             !list.over(&thing("user")).is_comparable_to(&Dim::of(Base::Data)),
-            "what it is per has to cancel"
+            "a noun in the denominator has to cancel"
         );
         assert!(!thing("request").is_comparable_to(&thing("user")));
         assert!(

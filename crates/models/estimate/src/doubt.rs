@@ -1,6 +1,11 @@
 //! Finds values in an estimate that look wrong by a factor of ten or a hundred, and says why.
+//!
+//! A warning leaves the line's result as it is. There are two kinds of cause: the result exceeds a
+//! real-world limit (`RULES`), or the line was probably not read as its author meant it.
 
-use super::compile::value_of;
+mod typos;
+
+use super::compile::{Outcome, value_of};
 use super::dim::{Base, Dim, plural, singular};
 use super::line::without_remark;
 use super::parse::{Expr, Kind};
@@ -106,79 +111,64 @@ pub fn plausibility_warnings(sheet: &Sheet) -> Vec<(usize, String)> {
 /// Like `plausibility_warnings`, with the kind of each warning.
 pub fn classified_warnings(sheet: &Sheet) -> Vec<(usize, WarningKind, String)> {
     use WarningKind::{Other, ReadAsBits, UnusuallyHigh};
-    let mut all: Vec<_> =
-        misspelt(sheet).into_iter().map(|(line, why)| (line, Other, why)).collect();
+    let mut warnings = Vec::new();
+    for (line, why) in typos::misspelt_nouns(sheet) {
+        warnings.push((line, Other, why));
+    }
     for (i, line) in sheet.lines.iter().enumerate() {
         let Some(outcome) = sheet.outcome(i) else { continue };
-        all.extend(super::ambiguity::warning(sheet, i).map(|why| (i, Other, why)));
-        if let Some(word) = bits_for_bytes(without_remark(&line.text)) {
-            let prefix = &word[..1];
-            all.push((
-                i,
-                ReadAsBits,
-                format!(
-                    "“{word}” is read as bits: write {prefix}bit for bits, {prefix}B for bytes"
-                ),
-            ));
+        let checks = [
+            (Other, super::ambiguity::warning(sheet, i)),
+            (ReadAsBits, bits_for_bytes(without_remark(&line.text))),
+            (Other, unknown_unit(sheet, i)),
+            (Other, bytes_or_billions(sheet, i)),
+            (Other, divided_rate(sheet, i)),
+            (Other, denominator_names_line(sheet, i)),
+            (Other, uptime_for_downtime(sheet, i, outcome)),
+            (Other, surplus_time(&outcome.dim)),
+            (Other, negative(outcome)),
+            (UnusuallyHigh, unusually_high(outcome)),
+        ];
+        for (kind, found) in checks {
+            if let Some(why) = found {
+                warnings.push((i, kind, why));
+            }
         }
-        all.extend(unknown_unit(sheet, i).map(|why| (i, Other, why)));
-        all.extend(bytes_or_billions(sheet, i).map(|why| (i, Other, why)));
-        if let Some(of) = line.parsed.as_ref().and_then(|parsed| divided_rate(sheet, &parsed.expr))
-        {
-            let unit = count(2.0, &of).replacen('2', "", 1);
-            let unit = unit.trim();
-            all.push((
-                i,
-                Other,
-                format!(
-                    "the value that is divided here is already a rate: write “in {unit}” instead"
-                ),
-            ));
-        }
-        if let Some(word) = ambiguous(sheet, i) {
-            let why = format!(
-                "“/{word}” is read as per {word}: to divide by the line “{word}”, write “/ \
-                 {word}” with a space"
-            );
-            all.push((i, Other, why));
-        }
-        let shown_in = line.parsed.as_ref().and_then(|parsed| parsed.shown_in.as_ref());
-        if outcome.downtime.is_some()
-            && shown_in.is_some_and(|unit| unit.words.iter().any(|(_, n)| *n < 0))
-        {
-            all.push((i, Other, "this is the time up: write downtime(…) for the time down".into()));
-        }
-        let time = outcome.dim.exponent(&Base::Time);
-        if time.abs() > 1 {
-            all.push((
-                i,
-                Other,
-                "this has a time twice: leave one out, such as the hours in 30 days × 24 hours"
-                    .into(),
-            ));
-        } else if time == 1 && outcome.dim.exponent(&Base::Data) != 0 {
-            all.push((
-                i,
-                Other,
-                "an amount of data is multiplied by a time: only a rate such as MB/day makes \
-                 sense there"
-                    .into(),
-            ));
-        }
-        if outcome.value < 0.0 {
-            all.push((i, Other, format!("{} is negative", count(outcome.value, &outcome.dim))));
-        }
-        let found =
-            RULES.iter().find(|rule| rule.is_about(&outcome.dim) && outcome.value > rule.above);
-        all.extend(found.map(|rule| {
-            (
-                i,
-                UnusuallyHigh,
-                format!("{} is unusually high: {}", count(outcome.value, &outcome.dim), rule.why),
-            )
-        }));
     }
-    all
+    warnings
+}
+
+/// Warns of an availability that is shown in a unit such as `min/month`.
+fn uptime_for_downtime(sheet: &Sheet, i: usize, outcome: &Outcome) -> Option<String> {
+    let shown_in = sheet.lines[i].parsed.as_ref()?.shown_in.as_ref()?;
+    let is_quotient = shown_in.words.iter().any(|(_, exponent)| *exponent < 0);
+    if outcome.downtime.is_none() || !is_quotient {
+        return None;
+    }
+    Some("this is the time up: write downtime(…) for the time down".into())
+}
+
+/// Warns of a result in seconds², or in bytes × seconds.
+fn surplus_time(dim: &Dim) -> Option<String> {
+    let time = dim.exponent(&Base::Time);
+    let why = if time.abs() > 1 {
+        "this has a time twice: leave one out, such as the hours in 30 days × 24 hours"
+    } else if time == 1 && dim.exponent(&Base::Data) != 0 {
+        "an amount of data is multiplied by a time: only a rate such as MB/day makes sense there"
+    } else {
+        return None;
+    };
+    Some(why.into())
+}
+
+fn negative(outcome: &Outcome) -> Option<String> {
+    (outcome.value < 0.0).then(|| format!("{} is negative", count(outcome.value, &outcome.dim)))
+}
+
+fn unusually_high(outcome: &Outcome) -> Option<String> {
+    let rule =
+        RULES.iter().find(|rule| rule.is_about(&outcome.dim) && outcome.value > rule.above)?;
+    Some(format!("{} is unusually high: {}", count(outcome.value, &outcome.dim), rule.why))
 }
 
 /// Warns of a counted noun that looks like a unit, as in `10g`.
@@ -201,61 +191,66 @@ fn bytes_or_billions(sheet: &Sheet, i: usize) -> Option<String> {
     let line = sheet.lines.get(i)?;
     let parsed = line.parsed.as_ref()?;
     let text = line.calculation();
-    let at = text.match_indices('B').find(|(at, _)| {
-        let alone = !text[at + 1..].starts_with(char::is_alphanumeric);
-        alone && text[..*at].trim_end().ends_with(|letter: char| letter.is_ascii_digit())
-    });
-    let (end, _) = at?;
-    let digits = text[..end].trim_end();
-    let from = digits
-        .rfind(|letter: char| !letter.is_ascii_digit() && !".,".contains(letter))
-        .map_or(0, |at| at + 1);
-    let number = digits.get(from..)?;
-    let written = text.get(from..=end)?;
-    let noun = line
-        .name
-        .as_deref()
-        .map(|name| plural(&singular(name)))
-        .unwrap_or_default()
-        .replace('_', " ");
     let outcome = sheet.outcome(i)?;
+    let (amount, after) = amount_with_b(text)?;
+    let number = amount.trim_end_matches('B').trim_end();
+    let name = line.name.as_deref();
+    let noun = name.map(|name| plural(&singular(name)).replace('_', " ")).unwrap_or_default();
     let is_literal = matches!(parsed.expr.kind, Kind::Literal(_));
-    let as_bytes = || {
-        let noun = if is_literal { format!(" {noun}") } else { String::new() };
-        Some(format!("“{written}” is read as bytes: for billions, write {number} billion{noun}"))
-    };
+
     if outcome.dim.exponent(&Base::Data) == 0 {
         // An amount such as `100B` was read as 100 billion, but may well be meant as a size,
         // because a message has about a hundred bytes.
-        let large = number.replace(',', "").len() > 1 && is_literal && !number.contains('.');
-        let said = format!(
-            "“{written}” is read as {number} billion {noun}: for a size, write {number} bytes"
-        );
-        return (large
-            && line.name.is_some()
-            && outcome.dim.is_plain()
-            && !comes_in_billions(&noun))
-        .then_some(said);
+        let is_large_integer = number.replace(',', "").len() > 1 && !number.contains('.');
+        let is_named_count = is_literal && name.is_some() && outcome.dim.is_plain();
+        if !is_large_integer || !is_named_count || comes_in_billions(&noun) {
+            return None;
+        }
+        return Some(format!(
+            "“{amount}” is read as {number} billion {noun}: for a size, write {number} bytes"
+        ));
     }
-    // If B is read as bytes and the result is only a few bytes a day, billions were probably meant,
+    if parsed.shown_in.is_some() {
+        return None;
+    }
+
+    // B was read as bytes. Billions were probably meant if the result is only a few bytes a day,
     // because nobody calculates with so little data.
-    let rate = outcome.dim == Dim::of(Base::Data).over(&Dim::of(Base::Time))
+    let is_tiny_rate = outcome.dim == Dim::of(Base::Data).over(&Dim::of(Base::Time))
         && outcome.value * 86_400.0 < 1_000.0;
-    let per_unit =
-        text[end + 1..].strip_prefix('/').is_some_and(|rest| rest.starts_with(char::is_alphabetic));
-    if rate && parsed.shown_in.is_none() && !per_unit {
-        return as_bytes();
+    let is_per_unit =
+        after.strip_prefix('/').is_some_and(|rest| rest.starts_with(char::is_alphabetic));
+    let is_lone_amount = is_literal && text.ends_with('B');
+    let means_billions =
+        (is_tiny_rate && !is_per_unit) || (is_lone_amount && is_used_as_count(sheet, i));
+    if !means_billions {
+        return None;
     }
-    let name = line
-        .name
-        .as_deref()
-        .filter(|_| is_literal && parsed.shown_in.is_none() && text.ends_with('B'))?;
-    let squared = |user: usize| {
-        sheet.outcome(user).is_some_and(|outcome| outcome.dim.exponent(&Base::Data) > 1)
+    let noun = if is_literal { format!(" {noun}") } else { String::new() };
+    Some(format!("“{amount}” is read as bytes: for billions, write {number} billion{noun}"))
+}
+
+/// The first amount such as `1.5 B` in a text, and the text after it.
+fn amount_with_b(text: &str) -> Option<(&str, &str)> {
+    let (b_at, _) = text.match_indices('B').find(|&(at, _)| {
+        let ends_word = !text[at + 1..].starts_with(char::is_alphanumeric);
+        ends_word && text[..at].trim_end().ends_with(|c: char| c.is_ascii_digit())
+    })?;
+    let before = text[..b_at].trim_end();
+    let start =
+        before.rfind(|c: char| !c.is_ascii_digit() && !".,".contains(c)).map_or(0, |at| at + 1);
+    Some((text.get(start..=b_at)?, &text[b_at + 1..]))
+}
+
+/// Whether a line has a plural as its name, or another line multiplies it by a size.
+fn is_used_as_count(sheet: &Sheet, i: usize) -> bool {
+    let Some(name) = sheet.lines[i].name.as_deref() else { return false };
+    let is_plural = singular(name) != name && unit(name).is_none();
+    let squares_bytes = |other: usize| {
+        sheet.lines[other].uses.contains(&i)
+            && sheet.outcome(other).is_some_and(|outcome| outcome.dim.exponent(&Base::Data) > 1)
     };
-    let mut users = (0..sheet.lines.len()).filter(|user| sheet.lines[*user].uses.contains(&i));
-    let several = singular(name) != name && unit(name).is_none();
-    (several || users.any(squared)).then(as_bytes).flatten()
+    is_plural || (0..sheet.lines.len()).any(squares_bytes)
 }
 
 fn comes_in_billions(noun: &str) -> bool {
@@ -265,13 +260,22 @@ fn comes_in_billions(noun: &str) -> bool {
 }
 
 /// Finds a rate that is divided by the seconds of a day or an hour, although it is per second
-/// already. Returns its dimension.
-fn divided_rate(sheet: &Sheet, expr: &Expr) -> Option<Dim> {
-    expr.nodes().into_iter().find_map(|node| {
-        let Kind::Div(rate, divisor) = &node.kind else { return None };
-        plain(divisor).filter(|by| *by == 86_400.0 || *by == 3_600.0)?;
-        Some(value_of(rate, sheet).ok()?.1).filter(|of| of.exponent(&Base::Time) == -1)
-    })
+/// already.
+fn divided_rate(sheet: &Sheet, i: usize) -> Option<String> {
+    let nodes = sheet.lines[i].parsed.as_ref()?.expr.nodes();
+    let rate = nodes.into_iter().find_map(|node| {
+        let Kind::Div(dividend, divisor) = &node.kind else { return None };
+        if !matches!(plain(divisor)?, 86_400.0 | 3_600.0) {
+            return None;
+        }
+        let (_, dim) = value_of(dividend, sheet).ok()?;
+        (dim.exponent(&Base::Time) == -1).then_some(dim)
+    })?;
+
+    // To get the unit in the plural, format two of it and remove the number.
+    let unit = count(2.0, &rate).replacen('2', "", 1);
+    let unit = unit.trim();
+    Some(format!("the value that is divided here is already a rate: write “in {unit}” instead"))
 }
 
 /// The value of a number without a unit, or of a product of such numbers.
@@ -288,181 +292,58 @@ fn plain(expr: &Expr) -> Option<f64> {
 /// Finds a noun in a denominator that is also the name of another line, such as `chunk` in
 /// `5 MB/chunk`. It could mean the noun or the value of that line. If the other line is itself
 /// `chunk = 5 MB/chunk`, the meaning is clear.
-fn ambiguous(sheet: &Sheet, i: usize) -> Option<&str> {
-    let literals = sheet.literals.iter().filter(|(line, _)| *line == i).map(|(_, literal)| literal);
-    let per = literals.flat_map(|literal| {
-        literal.unit.words.iter().filter(|(word, n)| *n < 0 && is_counted(word))
-    });
-    let other = |word: &&str| {
-        let line = sheet.find(word).filter(|line| *line != i && plural(word) != **word);
-        line.is_some_and(|line| !sheet.lines[line].text.contains(&format!("/{word}")))
-    };
-    per.map(|(word, _)| word.as_str()).find(other)
+fn denominator_names_line(sheet: &Sheet, i: usize) -> Option<String> {
+    let literals = sheet.literals.iter().filter(|(line, _)| *line == i);
+    let mut denominators = literals
+        .flat_map(|(_, literal)| &literal.unit.words)
+        .filter(|(word, exponent)| *exponent < 0 && is_counted(word))
+        .map(|(word, _)| word.as_str());
+    let word = denominators.find(|word| {
+        let Some(other) = sheet.find(word) else { return false };
+        other != i
+            && plural(word) != *word
+            && !sheet.lines[other].text.contains(&format!("/{word}"))
+    })?;
+    Some(format!(
+        "“/{word}” is read as per {word}: to divide by the line “{word}”, write “/ {word}” with a \
+         space"
+    ))
 }
 
-/// Finds `Kb` in texts such as `5 Kb`. It means kilobits, but many people write it for kilobytes.
-/// In `Kb/s`, everybody reads it as bits.
-fn bits_for_bytes(text: &str) -> Option<&str> {
-    let word = |c: char| c.is_alphanumeric() || c == '_';
-    let mut from = 0;
-    while let Some(at) = text.get(from..)?.find(['k', 'K', 'M', 'G', 'T', 'P']).map(|at| from + at)
-    {
-        let before = text.get(..at)?;
-        let found = text.get(at..at + 2);
-        let after = text.get(at + 2..).unwrap_or("");
-        let alone =
-            !before.ends_with(|c: char| word(c) && !c.is_ascii_digit()) && !after.starts_with(word);
-        let number = before.trim_end().ends_with(|c: char| c.is_ascii_digit());
-        if found.is_some_and(|found| found.ends_with('b'))
-            && alone
-            && number
-            && !after.starts_with("/s")
-        {
-            return found;
-        }
-        from = at + 1;
-    }
-    None
-}
-
-/// Common words that resemble other common words and must never be flagged as typos.
-const PLAIN: &[&str] = &[
-    "page", "note", "code", "core", "cell", "call", "file", "tile", "item", "image", "like",
-    "line", "cache",
-];
-
-/// Finds lines with a noun that is probably misspelt, such as `usres` beside `users`. If one were
-/// divided by the other, they would not cancel.
-fn misspelt(sheet: &Sheet) -> Vec<(usize, String)> {
-    // Each noun of the sheet, with the lines that use it. A line is listed once for each use.
-    let mut nouns: Vec<(&str, Vec<usize>)> = Vec::new();
-    for (line, literal) in &sheet.literals {
-        for (word, _) in literal.unit.words.iter().filter(|(word, _)| is_counted(word)) {
-            match nouns.iter_mut().find(|(known, _)| known == word) {
-                Some((_, lines)) => lines.push(*line),
-                None => nouns.push((word, vec![*line])),
-            }
-        }
-    }
-    let common = || RULES.iter().flat_map(|rule| rule.of.iter().chain(rule.per)).chain(TEXTS);
-    let known = |word: &str| common().chain(PLAIN).any(|known| *known == word);
-    let named = |word: &str| {
-        sheet
-            .lines
-            .iter()
-            .any(|line| line.name.as_deref().is_some_and(|name| singular(name) == word))
-    };
-    // Rank the nouns to decide which of two similar ones is spelt correctly. Prefer a common word,
-    // then a line's name, then the more frequent noun, then the earlier one.
-    let trust: Vec<_> = nouns
-        .iter()
-        .zip(0..)
-        .map(|((word, lines), n)| (known(word), named(word), lines.len(), -n))
-        .collect();
-    let times = ["second", "minute", "hour", "day", "week", "month", "year"];
-    let mut all = Vec::new();
-    for ((word, lines), trusted) in nouns.iter().zip(&trust).filter(|(_, trusted)| !trusted.0) {
-        let better = nouns
-            .iter()
-            .zip(&trust)
-            .filter(|(_, other)| *other > trusted)
-            .map(|((other, _), _)| *other);
-        let found = better.chain(times).find(|other| mistyped(word, other));
-        let found = found.or_else(|| common().copied().find(|known| swapped(word, known)));
-        if let Some(meant) = found {
-            let mut lines = lines.clone();
-            lines.dedup();
-            all.extend(lines.into_iter().map(|line| {
-                // The message repeats the misspelt noun as it was typed, in the singular or the
-                // plural.
-                let many = plural(word);
-                let several = sheet.lines[line]
-                    .text
-                    .split(|c: char| !c.is_alphanumeric())
-                    .any(|typed| typed == many);
-                let (typed, meant) = if several {
-                    (many, plural(meant))
-                } else {
-                    (word.to_string(), meant.to_string())
-                };
-                (
-                    line,
-                    format!(
-                        "“{typed}” is counted as something of its own: did you mean “{meant}”?"
-                    ),
-                )
-            }));
-        }
-    }
-    all
-}
-
-/// Whether two words differ only by a transposition of adjacent letters.
-fn swapped(a: &str, b: &str) -> bool {
-    let a: Vec<char> = a.chars().collect();
-    let b: Vec<char> = b.chars().collect();
-    let at = a.iter().zip(&b).take_while(|(a, b)| a == b).count();
-    let pair = |of: &[char]| of.get(at).copied().zip(of.get(at + 1).copied());
-    let turned = pair(&a).is_some_and(|(x, y)| x != y && pair(&b) == Some((y, x)));
-    turned && a.get(at + 2..) == b.get(at + 2..)
-}
-
-/// Whether `word` is probably a typo for `meant`. Transposed letters always count. Otherwise the
-/// first letters must match, with at most one edit for words of four to seven letters, or two edits
-/// for longer words.
-fn mistyped(word: &str, meant: &str) -> bool {
-    if word == meant || swapped(word, meant) {
-        return word != meant;
-    }
-    // “writer” is not a typo for “write”, nor “tier1” for “tier2”.
-    let doer = |a: &str, b: &str| a.strip_suffix('r') == Some(b);
-    if doer(word, meant)
-        || doer(meant, word)
-        || [word, meant].concat().contains(|c: char| c.is_ascii_digit())
-    {
-        return false;
-    }
-    let a: Vec<char> = word.chars().collect();
-    let b: Vec<char> = meant.chars().collect();
-    let most = match a.len().min(b.len()) {
-        0..=3 => 0,
-        4..=7 => 1,
-        _ => 2,
-    };
-    a.first() == b.first() && a.len().abs_diff(b.len()) <= most && edit_distance(&a, &b) <= most
-}
-
-/// The least number of letters to add, leave out or change (Levenshtein distance).
-fn edit_distance(a: &[char], b: &[char]) -> usize {
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (i, x) in a.iter().enumerate() {
-        let mut before = i;
-        row[0] = i + 1;
-        for (j, y) in b.iter().enumerate() {
-            let here = if x == y { before } else { before.min(row[j]).min(row[j + 1]) + 1 };
-            before = std::mem::replace(&mut row[j + 1], here);
-        }
-    }
-    row[b.len()]
+/// Warns of the `Kb` in texts such as `5 Kb`. It means kilobits, but many people write it for
+/// kilobytes. In `Kb/s`, everybody reads it as bits.
+fn bits_for_bytes(text: &str) -> Option<String> {
+    let (_, prefix) = text.match_indices(['k', 'K', 'M', 'G', 'T', 'P']).find(|&(at, _)| {
+        let Some(after) = text[at + 1..].strip_prefix('b') else { return false };
+        let follows_number = text[..at].trim_end().ends_with(|c: char| c.is_ascii_digit());
+        let ends_word = !after.starts_with(|c: char| c.is_alphanumeric() || c == '_');
+        follows_number && ends_word && !after.starts_with("/s")
+    })?;
+    Some(format!("“{prefix}b” is read as bits: write {prefix}bit for bits, {prefix}B for bytes"))
 }
 
 impl Rule {
+    /// Whether the rule applies to quantities of this dimension.
     fn is_about(&self, dim: &Dim) -> bool {
-        let noun = |sign: i16, nouns: &[&str]| {
-            let mut found = dim.parts().iter().filter_map(|(base, n)| match base {
-                Base::Thing(noun) if n.signum() == sign => Some(&**noun),
-                _ => None,
-            });
-            let first = found.next();
-            let second = found.next();
-            second.is_none()
-                && first.is_none_or(|noun| nouns.contains(&noun))
-                && first.is_some() != nouns.is_empty()
-        };
-        let data = dim.exponent(&Base::Data) == i16::from(self.is_data);
-        let time = dim.exponent(&Base::Time) == -i16::from(self.is_per_second);
-        let money = dim.exponent(&Base::Dollar) != 0 || dim.exponent(&Base::Euro) != 0;
-        data && time && !money && noun(1, self.of) && noun(-1, self.per)
+        let data_exponent = if self.is_data { 1 } else { 0 };
+        let time_exponent = if self.is_per_second { -1 } else { 0 };
+        let has_money = dim.exponent(&Base::Dollar) != 0 || dim.exponent(&Base::Euro) != 0;
+        dim.exponent(&Base::Data) == data_exponent
+            && dim.exponent(&Base::Time) == time_exponent
+            && !has_money
+            && has_one_of(dim, 1, self.of)
+            && has_one_of(dim, -1, self.per)
+    }
+}
+
+/// Whether the numerator (`sign` 1) or denominator (`sign` −1) has exactly one noun, which is in
+/// `allowed`. If `allowed` is empty, it must have none.
+fn has_one_of(dim: &Dim, sign: i16, allowed: &[&str]) -> bool {
+    let mut nouns = dim.nouns().filter(|(_, exponent)| exponent.signum() == sign);
+    match (nouns.next(), nouns.next()) {
+        (None, _) => allowed.is_empty(),
+        (Some((noun, _)), None) => allowed.contains(&noun),
+        (Some(_), Some(_)) => false,
     }
 }
 
@@ -470,14 +351,13 @@ impl Rule {
 mod tests {
     use super::*;
 
+    /// All warnings about a sheet, as one text.
+    fn says(text: &str) -> String {
+        plausibility_warnings(&Sheet::read(text)).into_iter().map(|(_, why)| why).collect()
+    }
+
     #[test]
-    fn what_is_hard_to_believe() {
-        let says = |text: &str| {
-            plausibility_warnings(&Sheet::read(text))
-                .into_iter()
-                .map(|(_, why)| why)
-                .collect::<String>()
-        };
+    fn implausible_and_ambiguous_values_get_a_warning() {
         assert!(says("a = 10 M requests/s/server").contains("a million"));
         assert!(says("a = 1 GB/post").contains("a few hundred bytes"));
         assert!(says("site = series(99.9%; 99.9%)\nleft = site in min/month").contains("downtime"));
@@ -506,6 +386,10 @@ mod tests {
             ""
         );
         assert!(says("a = 100 posts/user/s").contains("per day?"));
+    }
+
+    #[test]
+    fn a_misspelt_noun_gets_a_suggestion() {
         for (text, meant) in [
             ("users = 5 M users\na = users × 3 posts/usres/day", "users"),
             ("users = 5 M users\na = users × 3 posts/usre/day", "user"),
@@ -521,6 +405,10 @@ mod tests {
                 says(text)
             );
         }
+    }
+
+    #[test]
+    fn dividing_a_rate_by_the_seconds_of_a_day_gets_a_warning() {
         for text in [
             "requests / 86400",
             "2 × requests / 3600",
@@ -536,9 +424,14 @@ mod tests {
         }
         assert_eq!(says("requests = 5 M requests\nqps = requests / 86400"), "");
         assert!(says("a = 5 M requests/day / 86400 s").contains("has a time twice"));
-        let two = "hosts = 5 hosts\nposts = 9 posts\npage = 3 pages\npaper = 2 papers\nnote = 1 note\na = 4 notes/node\n\
-                   y1 = 3 writes/writer\nz = 4 tier1 / 3 tier2";
-        assert_eq!(says(two), "");
+    }
+
+    #[test]
+    fn similar_nouns_and_plausible_values_get_no_warning() {
+        let similar_nouns = "hosts = 5 hosts\nposts = 9 posts\npage = 3 pages\npaper = 2 papers\n\
+                             note = 1 note\na = 4 notes/node\n\
+                             y1 = 3 writes/writer\nz = 4 tier1 / 3 tier2";
+        assert_eq!(says(similar_nouns), "");
         for plain in [
             "a = 10 M requests/s",
             "a = 5,000 requests/s/server",

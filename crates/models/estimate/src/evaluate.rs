@@ -48,6 +48,7 @@ pub fn evaluate(text: &str) -> Result<Evaluation, Fault> {
     evaluate_with(text, &[])
 }
 
+/// Like `evaluate`, for an expression that may use variables.
 pub fn evaluate_with(text: &str, variables: &[Variable]) -> Result<Evaluation, Fault> {
     let names: Vec<_> =
         variables.iter().zip(0..).map(|(variable, index)| (variable.name, index)).collect();
@@ -60,12 +61,11 @@ pub fn evaluate_with(text: &str, variables: &[Variable]) -> Result<Evaluation, F
     let scope = Variables { names: Names::new(&names), outcomes: outcomes.collect() };
     let (parsed, outcome) = scope.evaluate(text, Reading::default())?;
     let swapped = scope.evaluate(text, Reading { swaps_separators: true, ..Reading::default() });
+    let swapped_value = swapped.ok().map(|(_, swapped)| swapped.value);
+
     Ok(Evaluation {
         value: outcome.value,
-        alternative: swapped
-            .ok()
-            .map(|(_, other)| other.value)
-            .filter(|other| *other != outcome.value),
+        alternative: swapped_value.filter(|value| *value != outcome.value),
         dimension: outcome.dim.dimension(),
         dim: outcome.dim,
         has_range: outcome.has_range,
@@ -90,6 +90,8 @@ pub fn calculate(function: &str, terms: &[Term]) -> Result<(f64, Dimension), Fau
     if function.is_empty() && terms.len() > MAX_OPERATORS + 1 {
         return Err(fault(TOO_MANY_OPERATORS));
     }
+    // Each chunk is one operand: a term and its exponents. An operator joins it to the argument
+    // that is being built, from left to right.
     let mut arguments = Vec::new();
     for powers in terms.chunk_by(|_, next| next.operator == "^") {
         let operator = match powers[0].operator {
@@ -100,12 +102,15 @@ pub fn calculate(function: &str, terms: &[Term]) -> Result<(f64, Dimension), Fau
             _ => None,
         };
         let right = power(&powers[0], &powers[1..]);
-        let left = operator.and_then(|operator| Some((operator, arguments.pop()?)));
-        arguments.push(match left {
-            Some((operator, left)) => operator.join(left, right),
-            None => right,
-        });
+        if let Some(operator) = operator
+            && let Some(left) = arguments.pop()
+        {
+            arguments.push(operator.join(left, right));
+        } else {
+            arguments.push(right);
+        }
     }
+
     let expr = match function {
         "" => arguments.pop().ok_or_else(|| fault("there is nothing to calculate"))?,
         _ => Expr::call(function, arguments, 0..0)?,
@@ -115,6 +120,7 @@ pub fn calculate(function: &str, terms: &[Term]) -> Result<(f64, Dimension), Fau
     Ok((outcome.value, outcome.dim.dimension()))
 }
 
+/// The expression `base ^ exponents[0] ^ exponents[1] …`, which associates to the right.
 fn power(base: &Term, exponents: &[Term]) -> Expr {
     let unit = Unit { dim: base.dimension.into(), ..Unit::none() };
     let node = |kind| Expr { kind, from: 0, to: 0 };
@@ -137,9 +143,10 @@ struct Variables {
 impl Variables {
     fn evaluate(&self, text: &str, reading: Reading) -> Result<(Parsed, Outcome), Fault> {
         let mut parsed = parse(text, 0..text.len(), &self.names, reading)?;
-        // Only a sheet can warn of a number in a remark.
-        let remark =
-            text.get(parsed.expr.to..).and_then(|rest| rest.split_once('(')).unwrap_or_default().1;
+        // The parser skips a remark in brackets. A sheet warns if that has a number, but a single
+        // expression has no warnings, so this is an error.
+        let after_expr = text.get(parsed.expr.to..).unwrap_or_default();
+        let remark = after_expr.split_once('(').map_or("", |(_, remark)| remark);
         if remark.contains(|letter: char| letter.is_ascii_digit()) {
             let why = "an operator such as × or + is missing before these brackets".into();
             return Err(Fault { from: text.len() - remark.len() - 1, to: text.len(), why });

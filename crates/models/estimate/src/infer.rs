@@ -15,15 +15,18 @@ pub const ACTORS: &str = "user dau customer client device sensor server node hos
 /// added as points.
 const LARGEST_FACTOR: f64 = 2.0;
 
-/// The byte ranges of `expr` refer to `text`.
+/// Rewrites `expr` from the leaves up. Its byte ranges refer to `text`.
 pub fn infer(expr: &mut Expr, text: &str, scope: &dyn Scope) -> Result<(), Fault> {
     let operator =
         if matches!(expr.kind, Kind::Sub(..)) { Operator::Subtract } else { Operator::Add };
-    expr.operands_mut().into_iter().try_for_each(|operand| infer(operand, text, scope))?;
+    for operand in expr.operands_mut() {
+        infer(operand, text, scope)?;
+    }
     match &expr.kind {
         Kind::Add(a, b) | Kind::Sub(a, b) if is_percent(b, scope) && !is_share(a, scope)? => {
-            // `growth − 100%` is what a factor adds. Nobody means zero.
-            let subtracts_all = operator == Operator::Subtract && value_of(b, scope)?.0 == 1.0;
+            // `growth − 100%` stays a plain subtraction: as a factor, it would always give zero.
+            let subtracts_all =
+                operator == Operator::Subtract && matches!(value_of(b, scope)?, (1.0, _));
             if !subtracts_all {
                 let factor = operator.join(Expr::number(1.0, b.from..b.from), (**b).clone());
                 expr.kind = Kind::Mul(a.clone(), Box::new(factor));
@@ -31,8 +34,9 @@ pub fn infer(expr: &mut Expr, text: &str, scope: &dyn Scope) -> Result<(), Fault
         }
         Kind::Mul(a, b) => {
             let Some(word) = preposition(a, b, text) else { return Ok(()) };
-            let Some(operator) = meaning(word, &value_of(a, scope)?.1, &value_of(b, scope)?.1)
-            else {
+            let (_, left) = value_of(a, scope)?;
+            let (_, right) = value_of(b, scope)?;
+            let Some(operator) = meaning(word, &left, &right) else {
                 let why = format!("“{word}” may multiply or divide here: write × or /");
                 return Err(Fault { from: a.to, to: b.from, why });
             };
@@ -50,28 +54,34 @@ pub fn preposition<'a>(left: &Expr, right: &Expr, text: &'a str) -> Option<&'a s
     is_among(word, PREPOSITIONS).then_some(word)
 }
 
-/// The operator with which units cancel. If none do, only the word can tell.
+/// Whether a preposition multiplies or divides operands of these dimensions. The operator that
+/// makes units cancel is preferred. `None` if it is unclear.
 fn meaning(word: &str, left: &Dim, right: &Dim) -> Option<Operator> {
-    let agreement =
+    // A base unit counts +1 if it is on the same side of the fraction bar in both operands, so that
+    // a division cancels it, and −1 if a multiplication does.
+    let side =
         |(base, power): &(Base, i16)| i32::from(power.signum() * right.exponent(base).signum());
-    let shared: i32 = left.parts().iter().map(agreement).sum();
-    let is_actor =
-        |(base, _): &(Base, i16)| matches!(base, Base::Thing(noun) if is_among(noun, ACTORS));
-    let is_rate = |dim: &Dim| dim.without_nouns() == quantity::Dimension::RATE.into();
-    let is_of_each = match is_rate(right) {
-        true => left.parts().iter().any(is_actor),
-        false => !right.is_count() && (left.is_count() || is_rate(left)),
-    };
-    match word {
-        _ if shared < 0 => Some(Operator::Multiply),
-        "over" | "in" => Some(Operator::Divide),
-        "for" => None,
-        _ if shared > 0 && (left.dimension().data == right.dimension().data) => {
-            Some(Operator::Divide)
-        }
-        _ if shared == 0 && is_of_each => Some(Operator::Multiply),
-        _ => None,
+    let same_side: i32 = left.parts().iter().map(side).sum();
+    if same_side < 0 {
+        return Some(Operator::Multiply);
     }
+    match word {
+        "over" | "in" => return Some(Operator::Divide),
+        "for" => return None,
+        _ => {}
+    }
+    if same_side > 0 {
+        return (left.dimension().data == right.dimension().data).then_some(Operator::Divide);
+    }
+
+    // Nothing cancels. Multiply if the right operand applies to each of the left.
+    let is_rate = |dim: &Dim| dim.without_nouns() == quantity::Dimension::RATE.into();
+    let applies_to_each = if is_rate(right) {
+        left.nouns().any(|(noun, _)| is_among(noun, ACTORS))
+    } else {
+        !right.is_count() && (left.is_count() || is_rate(left))
+    };
+    applies_to_each.then_some(Operator::Multiply)
 }
 
 fn is_percent(expr: &Expr, scope: &dyn Scope) -> bool {
@@ -85,9 +95,13 @@ fn is_percent(expr: &Expr, scope: &dyn Scope) -> bool {
 /// Whether per cent are added to this as points, as in `80% + 5%` and `1 − 20% − 10%`.
 fn is_share(expr: &Expr, scope: &dyn Scope) -> Result<bool, Fault> {
     let (value, dim) = value_of(expr, scope)?;
+    if !dim.is_plain() {
+        return Ok(dim.is_ratio_of_counts() && value <= 1.0);
+    }
+    if is_percent(expr, scope) {
+        return Ok(true);
+    }
     Ok(match &expr.kind {
-        _ if !dim.is_plain() => dim.is_ratio_of_counts() && value <= 1.0,
-        _ if is_percent(expr, scope) => true,
         Kind::Add(_, last) | Kind::Sub(_, last) if is_percent(last, scope) => true,
         Kind::Literal(_) => value <= 1.0,
         _ => value.abs() < LARGEST_FACTOR,

@@ -6,6 +6,23 @@
 //! functions; `in GB/day` at its end says how to show it. `ceil`, `floor` and `round` round in the
 //! unit that is shown. `20% of users` and `3x average` are products. Decimal prefixes are powers of
 //! 1,000 (kB), binary ones of 1,024 (KiB); a year has 365 days, and a month is a twelfth of a year.
+//!
+//! # How it works
+//!
+//! Estimates usually go wrong in their units: bits for bytes, or per day for per second. So every
+//! value is stored in base units (bytes, seconds) together with its dimension, and is converted
+//! only for display. Any noun is a dimension of its own, so `users × posts/user` gives posts.
+//!
+//! `Sheet::read` takes each line through these steps:
+//!
+//! 1. `line` splits it into a name, a calculation and perhaps a result that the author claims.
+//! 2. `parse` turns the calculation into a tree, and `infer` resolves words such as `at`.
+//! 3. `compile` checks the dimensions, and emits a `program` for a stack machine. The program runs
+//!    once for the result, and many times to `sample` the ranges or to `solve` for an input.
+//! 4. `show` picks a unit for the result, and `working` spells out the steps.
+//!
+//! An error belongs to one line and a byte range in it, and the lines that do not depend on that
+//! line keep their results. Where a line has two plausible readings, `doubt` says which was taken.
 
 mod ambiguity;
 mod amount;

@@ -13,17 +13,18 @@ pub struct TextLimit {
 }
 
 impl TextLimit {
+    /// Returns a message for the user if the text is too long.
     pub fn check(self, text: &str) -> Result<(), String> {
-        let sizes =
-            [(text.lines().count(), self.lines, "lines"), (text.len(), self.bytes, "bytes")];
-        match sizes.into_iter().find(|(size, most, _)| size > most) {
-            Some((size, most, unit)) => Err(format!(
-                "the text has {} {unit}, and only {} fit; split it into several",
-                digits(size as f64),
-                digits(most as f64)
-            )),
-            None => Ok(()),
-        }
+        let check_size = |size: usize, limit: usize, unit: &str| {
+            if size <= limit {
+                return Ok(());
+            }
+            let size = digits(size as f64);
+            let limit = digits(limit as f64);
+            Err(format!("the text has {size} {unit}, and only {limit} fit; split it into several"))
+        };
+        check_size(text.lines().count(), self.lines, "lines")?;
+        check_size(text.len(), self.bytes, "bytes")
     }
 
     /// As much of a text as passes `check`, so that it can be edited further. A remark marks the

@@ -1,8 +1,10 @@
 //! Splits an input line into name, calculation and result. Accepts forms such as
 //! `peak = 2 × 3,500 = 7,000`, `- Daily active users: 10 M # a comment`, and table rows.
 
+mod names;
+
 use super::units;
-use sim::spelling::Lowercase;
+pub use names::{Names, joined_name};
 use std::borrow::Cow;
 use std::ops::Range;
 
@@ -44,10 +46,11 @@ pub fn clipped(text: &str, most_lines: usize, most_bytes: usize) -> Cow<'_, str>
 
 /// The byte offset at which a line's comment begins: at `#`, or at `//` after a space.
 pub fn remark_at(line: &str) -> usize {
-    let slashes =
-        |(at, _): &(usize, &str)| line[..*at].chars().next_back().is_none_or(char::is_whitespace);
-    let slashes = line.match_indices("//").find(slashes).map_or(line.len(), |(at, _)| at);
-    line.find('#').unwrap_or(line.len()).min(slashes)
+    let follows_space =
+        |at: &usize| line[..*at].chars().next_back().is_none_or(char::is_whitespace);
+    let slashes = line.match_indices("//").map(|(at, _)| at).find(follows_space);
+    let hash = line.find('#');
+    hash.unwrap_or(line.len()).min(slashes.unwrap_or(line.len()))
 }
 
 /// Strips the trailing comment from a line.
@@ -71,30 +74,42 @@ fn trimmed(line: &str, range: Range<usize>) -> Range<usize> {
 /// If a line begins with a bullet (`-`, `•`), a number (`1.`, `2)`) or a checkbox (`[x]`), finds
 /// where the text after it begins.
 pub fn after_bullet(line: &str, from: usize) -> usize {
-    let rest = line.get(from..).unwrap_or_default();
-    let word = rest.split(char::is_whitespace).next().unwrap_or_default();
-    let number =
-        word.trim_start_matches(['(', '[']).strip_suffix(['.', ')', ']']).unwrap_or_default();
-    let numbered =
-        (1..=3).contains(&number.len()) && number.bytes().all(|byte| byte.is_ascii_digit());
-    let bullet = [
+    const BULLETS: [&str; 18] = [
         "-", "*", "+", "•", "·", "◦", "▪", "‣", "–", "—", ">", "[", "[]", "[x]", "[X]", "]", "☐",
         "☑",
-    ]
-    .contains(&word);
-    let is_operand = rest[word.len()..]
-        .trim_start()
-        .strip_prefix(['*', '×', '/', '+', '-', 'x', '@'])
-        .is_some_and(|next| {
-            next.starts_with(' ') && is_figure(next.trim_start_matches([' ', '(', '-']))
-        });
-    if ((numbered && !is_operand) || bullet) && word.len() < rest.len() {
-        return after_bullet(line, trimmed(line, from + word.len()..line.len()).start);
+    ];
+    // A bullet may be followed by another one, as in `- [x]`.
+    let skip = |length: usize| after_bullet(line, trimmed(line, from + length..line.len()).start);
+
+    let rest = line.get(from..).unwrap_or_default();
+    let word = rest.split(char::is_whitespace).next().unwrap_or_default();
+    let after_word = &rest[word.len()..];
+    // In `2. × 3`, the number is an operand.
+    let is_numbered = is_list_number(word) && !begins_with_operation(after_word);
+    if (is_numbered || BULLETS.contains(&word)) && !after_word.is_empty() {
+        return skip(word.len());
     }
+
     // Signs such as `•` are always bullets, even without a space after them.
-    let sign = rest.chars().next().filter(|sign| "•◦▪‣☐☑".contains(*sign));
-    sign.map_or(from, |sign| {
-        after_bullet(line, trimmed(line, from + sign.len_utf8()..line.len()).start)
+    match rest.chars().next() {
+        Some(sign) if "•◦▪‣☐☑".contains(sign) => skip(sign.len_utf8()),
+        _ => from,
+    }
+}
+
+/// Whether a word is like `1.`, `2)` or `[3]`.
+fn is_list_number(word: &str) -> bool {
+    let Some(number) = word.trim_start_matches(['(', '[']).strip_suffix(['.', ')', ']']) else {
+        return false;
+    };
+    (1..=3).contains(&number.len()) && number.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Whether a text begins with an operator, a space and a number.
+fn begins_with_operation(text: &str) -> bool {
+    let operand = text.trim_start().strip_prefix(['*', '×', '/', '+', '-', 'x', '@']);
+    operand.is_some_and(|operand| {
+        operand.starts_with(' ') && is_figure(operand.trim_start_matches([' ', '(', '-']))
     })
 }
 
@@ -116,7 +131,10 @@ pub fn equals(text: &str) -> Vec<(usize, usize)> {
     let mut found: Vec<(usize, usize)> = Vec::new();
     for (at, _) in text.char_indices().filter(|(_, letter)| "=-≈≅→⇒".contains(*letter)) {
         let sign = EQUALS.iter().find(|sign| text[at..].starts_with(**sign));
-        if let Some(sign) = sign.filter(|_| found.last().is_none_or(|(_, end)| *end <= at)) {
+        let overlaps_previous = found.last().is_some_and(|(_, end)| at < *end);
+        if let Some(sign) = sign
+            && !overlaps_previous
+        {
             found.push((at, at + sign.len()));
         }
     }
@@ -126,15 +144,12 @@ pub fn equals(text: &str) -> Vec<(usize, usize)> {
 /// Finds the colon between a name and its calculation. Ignores the colons in `100:1`,
 /// `read:write ratio` and URLs.
 pub fn colon(text: &str) -> Option<usize> {
-    let stands = |(at, _): &(usize, &str)| {
-        let before = text[..*at].chars().next_back();
-        let after = text[at + 1..].chars().next();
-        let figure = |letter: char| letter.is_ascii_digit() || "~$€*".contains(letter);
-        after.is_none_or(|after| {
-            after.is_whitespace() || (figure(after) && !before.is_some_and(|b| b.is_ascii_digit()))
-        })
-    };
-    text.match_indices(':').find(stands).map(|(at, _)| at)
+    text.match_indices(':').map(|(at, _)| at).find(|&at| {
+        let Some(next) = text[at + 1..].chars().next() else { return true };
+        let begins_number = next.is_ascii_digit() || "~$€*".contains(next);
+        let follows_digit = text[..at].ends_with(|c: char| c.is_ascii_digit());
+        next.is_whitespace() || (begins_number && !follows_digit)
+    })
 }
 
 /// Whether a text begins with a number, perhaps after signs such as `~` or `$`.
@@ -151,126 +166,139 @@ fn is_calculation(text: &str, result: &str) -> bool {
     if text.contains(['*', '×', '÷', '^']) || divides {
         return true;
     }
-    let digits =
-        text.trim_start_matches(|letter: char| letter.is_ascii_digit() || ",. ".contains(letter));
-    let amount = digits.len() < text.len() && digits.chars().all(char::is_alphabetic);
-    amount && is_figure(result) && !result.contains(['*', '×', '÷', '^', '+'])
+    let after_number = text.trim_start_matches(|c: char| c.is_ascii_digit() || ",. ".contains(c));
+    let is_amount =
+        after_number.len() < text.len() && after_number.chars().all(char::is_alphabetic);
+    is_amount && is_figure(result) && !result.contains(['*', '×', '÷', '^', '+'])
 }
 
 /// Finds the name, the calculation and the result in a line.
 pub fn parts(line: &str) -> Parts {
-    let all = trimmed(line, 0..remark_at(line));
-    let text = line.get(all.clone()).unwrap_or_default();
+    let content = trimmed(line, 0..remark_at(line));
+    let text = line.get(content.clone()).unwrap_or_default();
     if text.is_empty() || crate::notepad::is_rule(text) {
-        return Parts { calculation: all.end..all.end, ..Parts::default() };
+        return Parts { calculation: content.end..content.end, ..Parts::default() };
     }
-    let from = after_bullet(line, all.start).min(all.end);
-    let text = line.get(from..all.end).unwrap_or_default();
+    let from = after_bullet(line, content.start).min(content.end);
+    let text = line.get(from..content.end).unwrap_or_default();
+
+    // After a calculation, a final `= ?` or `-> GB` asks for the result and separates nothing.
     let mut signs = equals(text);
     if signs.len() > 1 || is_figure(text) || is_calculation(text, "") || text.contains(['+', '/']) {
         signs.pop_if(|(at, _)| is_question(&text[*at..]));
     }
-    let mut found = match signs.first() {
-        Some(first) => with_equals(text, *first, &signs),
+    let in_text = match signs.first() {
+        Some(&(first_sign, _)) => with_equals(text, first_sign, &signs),
         None => with_colon(text)
-            .or_else(|| cells(text))
+            .or_else(|| table_row(text))
             .unwrap_or(Parts { calculation: 0..text.len(), ..Parts::default() }),
     };
-    let moved = |range: Range<usize>| range.start + from..range.end + from;
-    found.name = found.name.map(|name| without_markup(line, moved(name)));
-    found.calculation = without_markup(line, moved(found.calculation));
-    found.result = found
-        .result
-        .map(|result| without_markup(line, moved(result)))
-        .filter(|result| !result.is_empty());
-    found
+
+    let in_line = |range: Range<usize>| without_markup(line, range.start + from..range.end + from);
+    Parts {
+        name: in_text.name.map(in_line),
+        calculation: in_line(in_text.calculation),
+        result: in_text.result.map(in_line).filter(|result| !result.is_empty()),
+    }
 }
 
-fn with_equals(text: &str, first: (usize, usize), signs: &[(usize, usize)]) -> Parts {
-    let before = &text[..first.0];
+/// Splits a text at `signs`, the spans of its separators. The first one begins at `first_sign`.
+fn with_equals(text: &str, first_sign: usize, signs: &[(usize, usize)]) -> Parts {
     // Collect the segment after each separator such as `=`, skipping empty segments as in `a == 5`.
-    let ends = signs.iter().skip(1).map(|sign| sign.0).chain([text.len()]);
-    let mut behind = signs.iter().map(|sign| sign.1).zip(ends).map(|(from, to)| from..to);
-    let mut filled = behind.by_ref().filter(|part| !text[part.clone()].trim().is_empty());
-    let next = filled.next();
-    let last = filled.last();
-    let next = next.unwrap_or(text.len()..text.len());
-    let last_of = |last: Option<Range<usize>>| last.or(Some(next.clone()));
-    if let Some(at) = colon(before) {
-        let between = &before[at + 1..];
-        if is_calculation(between, "") {
-            return Parts {
-                name: Some(0..at),
-                calculation: at + 1..first.0,
-                result: last_of(last),
-            };
-        }
-        if !between.trim().is_empty() {
-            return Parts { name: Some(at + 1..first.0), calculation: next, result: last };
-        }
-        return Parts { name: Some(0..at), calculation: next, result: last };
+    let starts = signs.iter().map(|&(_, sign_end)| sign_end);
+    let ends = signs.iter().skip(1).map(|&(sign_start, _)| sign_start).chain([text.len()]);
+    let mut segments = starts
+        .zip(ends)
+        .map(|(start, end)| start..end)
+        .filter(|segment| !text[segment.clone()].trim().is_empty());
+    let second = segments.next().unwrap_or(text.len()..text.len());
+    let last = segments.last();
+
+    // The text before the first sign is a calculation or a name, perhaps after a label.
+    let before = &text[..first_sign];
+    let Some(colon) = colon(before) else {
+        return if is_calculation(before, &text[second.clone()]) {
+            Parts { name: None, calculation: 0..first_sign, result: last.or(Some(second)) }
+        } else {
+            Parts { name: Some(0..first_sign), calculation: second, result: last }
+        };
+    };
+    let after_colon = colon + 1..first_sign;
+    if is_calculation(&text[after_colon.clone()], "") {
+        // `Total: 2 × 3 = 6`
+        Parts { name: Some(0..colon), calculation: after_colon, result: last.or(Some(second)) }
+    } else if text[after_colon.clone()].trim().is_empty() {
+        // `a := 5`
+        Parts { name: Some(0..colon), calculation: second, result: last }
+    } else {
+        // `Assumption: dau = 10M`
+        Parts { name: Some(after_colon), calculation: second, result: last }
     }
-    if is_calculation(before, &text[next.clone()]) {
-        return Parts { name: None, calculation: 0..first.0, result: last_of(last) };
-    }
-    Parts { name: Some(0..first.0), calculation: next, result: last }
 }
 
 /// Splits a line such as `dau: 10 M` at its colon. If nothing follows the colon, the line is a
 /// heading.
 fn with_colon(text: &str) -> Option<Parts> {
     let at = colon(text)?;
-    let empty = text[at + 1..].trim_matches(['*', ' ', '`']).is_empty();
-    let name = (!empty).then_some(0..at);
-    Some(Parts { name, calculation: if empty { at..at } else { at + 1..text.len() }, result: None })
+    let is_heading = text[at + 1..].trim_matches(['*', ' ', '`']).is_empty();
+    if is_heading {
+        return Some(Parts { name: None, calculation: at..at, result: None });
+    }
+    Some(Parts { name: Some(0..at), calculation: at + 1..text.len(), result: None })
 }
 
 /// Finds the name and the calculation in a line that is a row of a table. Bars, tabs or several
 /// spaces separate the cells.
-fn cells(text: &str) -> Option<Parts> {
-    let between = ["|", "\t", "  "].into_iter().find(|sign| text.contains(sign))?;
+fn table_row(text: &str) -> Option<Parts> {
+    let separator = ["|", "\t", "  "].into_iter().find(|sign| text.contains(sign))?;
     let mut from = 0;
-    let mut all = text.split(between).map(|cell| {
-        let place = trimmed(text, from..from + cell.len());
-        from += cell.len() + between.len();
-        place
+    let all_cells = text.split(separator).map(|cell| {
+        let range = trimmed(text, from..from + cell.len());
+        from += cell.len() + separator.len();
+        range
     });
-    let mut filled = all.by_ref().filter(|cell| !cell.is_empty());
-    let name = filled.next()?;
-    let amount = filled.next();
-    let named =
-        text[name.clone()].starts_with(|letter: char| letter.is_alphabetic() || letter == '*');
-    let operator = ["x", "X", "per", "in", "of", "to", "as"];
-    let joined = text[name.clone()]
-        .split_whitespace()
-        .next_back()
-        .is_some_and(|word| operator.contains(&word));
-    let calculates = between == "  "
-        && (text[name.clone()].contains(['+', '-', '−', '/', '÷', '×', '^', '('])
-            || text[name.clone()].ends_with(" *"));
-    // In a table, the unit of an amount may have a cell of its own.
-    let is_unit = |cell: &Range<usize>| {
-        let word = text[cell.clone()].split('/').next().unwrap_or_default();
-        units::unit(word).is_some() || units::scale(word).is_some()
-    };
-    let amount = amount.map(|amount| match filled.next().filter(is_unit) {
-        Some(unit) if !text[amount.clone()].contains(char::is_alphabetic) => amount.start..unit.end,
-        _ => amount,
-    });
-    let is_value = |cell: &str| {
-        is_figure(cell)
-            || (between == "|" && [" * ", " × ", " / ", " + "].iter().any(|it| cell.contains(it)))
-    };
-    match amount.filter(|amount| is_value(&text[amount.clone()])) {
-        Some(amount) if named && !joined && !calculates => {
-            Some(Parts { name: Some(name), calculation: amount, result: None })
-        }
-        // The header row of a table has no figures, so there is nothing to calculate.
-        None if between == "|" && !text.contains(|letter: char| letter.is_ascii_digit()) => {
-            Some(Parts::default())
-        }
-        _ => None,
+    let mut cells = all_cells.filter(|cell| !cell.is_empty());
+    let name = cells.next()?;
+    let mut amount = cells.next();
+
+    // The unit of an amount may have a cell of its own.
+    if let Some(amount) = &mut amount
+        && let Some(next) = cells.next()
+        && begins_with_unit(&text[next.clone()])
+        && !text[amount.clone()].contains(char::is_alphabetic)
+    {
+        amount.end = next.end;
     }
+
+    let is_markdown = separator == "|";
+    let is_value = |cell: &str| {
+        let has_operator = [" * ", " × ", " / ", " + "].iter().any(|sign| cell.contains(sign));
+        is_figure(cell) || (is_markdown && has_operator)
+    };
+    let Some(amount) = amount.filter(|amount| is_value(&text[amount.clone()])) else {
+        // The header row of a table has no figures, so there is nothing to calculate.
+        let is_header = is_markdown && !text.contains(|c: char| c.is_ascii_digit());
+        return is_header.then(Parts::default);
+    };
+    if !is_row_name(&text[name.clone()], separator) {
+        return None;
+    }
+    Some(Parts { name: Some(name), calculation: amount, result: None })
+}
+
+fn begins_with_unit(cell: &str) -> bool {
+    let word = cell.split('/').next().unwrap_or_default();
+    units::unit(word).is_some() || units::scale(word).is_some()
+}
+
+/// Whether a row's first cell is a name, and not the start of a widely spaced calculation.
+fn is_row_name(cell: &str, separator: &str) -> bool {
+    let begins_like_name = cell.starts_with(|c: char| c.is_alphabetic() || c == '*');
+    let last_word = cell.split_whitespace().next_back();
+    let ends_in_operator = matches!(last_word, Some("x" | "X" | "per" | "in" | "of" | "to" | "as"));
+    let has_sign = cell.contains(['+', '-', '−', '/', '÷', '×', '^', '(']) || cell.ends_with(" *");
+    let is_spaced_calculation = separator == "  " && has_sign;
+    begins_like_name && !ends_in_operator && !is_spaced_calculation
 }
 
 /// Narrows a byte range of `line` to exclude Markdown bold or code markers, and a trailing comma or
@@ -278,150 +306,20 @@ fn cells(text: &str) -> Option<Parts> {
 fn without_markup(line: &str, range: Range<usize>) -> Range<usize> {
     let range = trimmed(line, range);
     let text = line.get(range.clone()).unwrap_or_default();
-    let marked = (line.contains("**") && line.matches("**").count().is_multiple_of(2))
-        || line.matches('`').count() > 1;
-    let signs = |letter: char| marked && (letter == '*' || letter == '`');
-    let start = text.trim_start_matches(signs);
-    let from = range.start + text.len() - start.len();
-    let mut end = start.trim_end_matches(signs).trim_end();
-    if let Some(short) =
-        end.strip_suffix([',', ';', '.']).filter(|short| !short.ends_with(['.', ',', ';']))
+    let has_bold = line.contains("**") && line.matches("**").count().is_multiple_of(2);
+    let has_code = line.matches('`').count() > 1;
+    let is_marker = |c: char| (has_bold || has_code) && (c == '*' || c == '`');
+
+    let after_markers = text.trim_start_matches(is_marker);
+    let from = range.start + text.len() - after_markers.len();
+    let mut kept = after_markers.trim_end_matches(is_marker).trim_end();
+    // Only a single mark is punctuation: `..` belongs to a range.
+    if let Some(shorter) = kept.strip_suffix([',', ';', '.'])
+        && !shorter.ends_with(['.', ',', ';'])
     {
-        end = short;
+        kept = shorter;
     }
-    trimmed(line, from..from + end.len())
-}
-
-/// Joins the words of a name: `Daily active users` becomes `Daily_active_users`.
-pub fn joined_name(typed: &str) -> String {
-    let is_word = |letter: char| letter.is_alphanumeric() || letter == '_';
-    if typed.chars().all(is_word) {
-        return typed.to_string();
-    }
-    let words = typed.split(|letter| !is_word(letter)).filter(|word| !word.is_empty());
-    words.collect::<Vec<_>>().join("_")
-}
-
-/// The names of a sheet's lines.
-#[derive(Clone, Debug, Default)]
-pub struct Names {
-    /// All names in alphabetical order, each with the index of the first line that has this name.
-    lines: Vec<(String, usize)>,
-    /// Each name in lower case, together with the name as it was written. If several names differ
-    /// only in case, the first one is kept.
-    small: Vec<(String, String)>,
-    /// Multi-word names as (lower-case words, name joined with underscores), sorted by descending
-    /// word count.
-    phrases: Vec<(Vec<String>, String)>,
-}
-
-impl Names {
-    /// Collects the names of a sheet's lines as they were typed, each with the index of its line.
-    pub fn new(typed: &[(&str, usize)]) -> Names {
-        // `Daily active users (DAU)` also answers to both of its parts.
-        let mut typed = typed.to_vec();
-        for (name, line) in typed.clone() {
-            let Some((long, short)) = name.strip_suffix(')').and_then(|it| it.split_once(" ("))
-            else {
-                continue;
-            };
-            let is_acronym = short.chars().all(|letter| letter.is_ascii_uppercase())
-                && !units::is_reserved(short);
-            for alias in [long, short].into_iter().take(1 + usize::from(is_acronym)) {
-                let is_taken = |(other, at): &(&str, usize)| {
-                    *at != line
-                        && other.split(" (").next().is_some_and(|it| it.eq_ignore_ascii_case(alias))
-                };
-                if !typed.iter().any(is_taken) {
-                    typed.push((alias, line));
-                }
-            }
-        }
-        let mut names = Names::default();
-        typed.iter().for_each(|(name, line)| names.add(name, *line));
-        names
-    }
-
-    pub(crate) fn add(&mut self, typed: &str, line: usize) {
-        let name = joined_name(typed);
-        let small = name.lowercase();
-        if name != typed {
-            let words: Vec<_> = small.split('_').map(String::from).collect();
-            let place = self.phrases.partition_point(|(other, _)| other.len() >= words.len());
-            self.phrases.insert(place, (words, name.clone()));
-        }
-        match self.small.binary_search_by(|(known, _)| known.cmp(&small)) {
-            Ok(place) if name < self.small[place].1 => self.small[place].1.clone_from(&name),
-            Ok(_) => {}
-            Err(place) => self.small.insert(place, (small, name.clone())),
-        }
-        if let Err(place) = self.lines.binary_search_by(|(known, _)| known.cmp(&name)) {
-            self.lines.insert(place, (name, line));
-        }
-    }
-
-    /// The first line that has this name.
-    pub fn find(&self, name: &str) -> Option<usize> {
-        let place = self.lines.binary_search_by(|(known, _)| known.as_str().cmp(name)).ok()?;
-        self.lines.get(place).map(|(_, line)| *line)
-    }
-
-    /// Finds the name of a line, ignoring upper and lower case.
-    pub fn find_in_any_case(&self, name: &str) -> Option<&str> {
-        let name = name.lowercase();
-        let place = self.small.binary_search_by(|(known, _)| known.cmp(&name)).ok()?;
-        self.small.get(place).map(|(_, name)| name.as_str())
-    }
-
-    /// The line with whose name a text begins, and the length of that name in bytes.
-    pub fn at_start(&self, text: &str) -> Option<(usize, usize)> {
-        let word = text.split(|letter: char| !letter.is_alphanumeric() && letter != '_').next()?;
-        let (name, length) = self.phrase(text).unwrap_or((word, word.len()));
-        Some((self.find(name).or_else(|| self.find(self.find_in_any_case(name)?))?, length))
-    }
-
-    /// If `text` starts with a multi-word line name, returns that name and the length of the match
-    /// in bytes.
-    pub fn phrase(&self, text: &str) -> Option<(&str, usize)> {
-        self.phrases
-            .iter()
-            .find_map(|(words, name)| Some((name.as_str(), begins_with(text, words)?)))
-    }
-}
-
-/// If `text` starts with `words`, returns the length of the match in bytes.
-fn begins_with(text: &str, words: &[String]) -> Option<usize> {
-    let mut at = 0;
-    let mut open = 0;
-    for (i, word) in words.iter().enumerate() {
-        if i > 0 {
-            let rest = text.get(at..)?;
-            // Punctuation can also join the words of a name, as in “Posts per user (peak)”,
-            // “read-heavy” and “requests/day”. But in `reads / writes`, the slash is a division.
-            let after_abbreviation = rest.strip_prefix(". ").unwrap_or(rest);
-            let spaces =
-                rest.len() - after_abbreviation.trim_start_matches([' ', '\u{a0}', '_', '(']).len();
-            let gap = if spaces > 0 {
-                spaces
-            } else {
-                rest.chars().next().filter(|sign| "-/.’'&:".contains(*sign))?.len_utf8()
-            };
-            open += rest.get(..gap)?.matches('(').count();
-            at += gap;
-        }
-        let rest = text.get(at..)?;
-        let end = rest.find(|letter: char| !letter.is_alphanumeric()).unwrap_or(rest.len());
-        let typed = rest.get(..end)?;
-        if typed.len() > 4 * word.len() || typed.lowercase() != *word {
-            return None;
-        }
-        at += end;
-    }
-    for _ in 0..open {
-        at += usize::from(text.get(at..)?.starts_with(')'));
-    }
-    (!text.get(at..)?.starts_with(|letter: char| letter.is_alphanumeric() || letter == '_'))
-        .then_some(at)
+    trimmed(line, from..from + kept.len())
 }
 
 #[cfg(test)]
@@ -429,7 +327,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn parts_of_a_line() {
+    fn a_line_is_split_into_name_calculation_and_result() {
+        // The name "-" stands for a line that needs none.
         for (line, name, calculation, result) in [
             ("a = 5 # b = 7", "a", "5", ""),
             ("dau: 10 M", "dau", "10 M", ""),

@@ -1,5 +1,8 @@
-//! The grammar of whole sheets, for both calculators: layout, labels, and references between lines.
+//! The grammar of whole sheets: layout (headings, tables, continued lines), labels, and references
+//! such as `total`. The calculators of the capacity and latency topics share it, and
 //! `docs/notepad.md` describes it.
+//!
+//! Lists of words are written as one string with spaces, and matched in any case (`is_among`).
 
 pub use crate::evaluate::{Term, calculate};
 pub use crate::line::Names;
@@ -24,13 +27,15 @@ pub enum Layout {
     Plain,
 }
 
+/// The layout of each line.
 pub fn layout(lines: &[&str]) -> Vec<Layout> {
-    let mut all = Vec::new();
+    let mut layouts = Vec::new();
+    // The header of the current table, which ends at the first line without its cell separator.
     let mut header: Option<usize> = None;
     for (index, line) in lines.iter().enumerate() {
         let text = line.trim_start_matches('\u{feff}').trim();
         header = header.filter(|header| text.contains(cell_separator(lines[*header])));
-        all.push(if text.is_empty() {
+        layouts.push(if text.is_empty() {
             Layout::Blank
         } else if text.starts_with('#') {
             Layout::Heading
@@ -47,7 +52,7 @@ pub fn layout(lines: &[&str]) -> Vec<Layout> {
             Layout::Plain
         });
     }
-    all
+    layouts
 }
 
 /// Markdown underlines a header. A spreadsheet's header is known by a title that explains the bare
@@ -67,6 +72,7 @@ fn is_header(line: &str, next: &str) -> bool {
         && cells(line).into_iter().zip(cells(next)).any(explains)
 }
 
+/// Whether a line is a horizontal rule, such as `---` or `|---|---|`.
 pub(crate) fn is_rule(text: &str) -> bool {
     text.len() > 2 && text.chars().all(|letter| "-=_*~`|:+─ ".contains(letter))
 }
@@ -78,25 +84,30 @@ fn leading_operator(line: &str) -> Option<(&str, &str)> {
     OPERATORS.split('|').find_map(|sign| Some((sign, text.strip_prefix(sign)?.trim_start())))
 }
 
-/// `*`, `+` and `-` may also be bullets. They are operators below a value, if no item of their list
-/// has a label.
+/// Whether a line continues the calculation above it, as `× 30 days` does.
+///
+/// `*`, `+` and `-` may also be bullets.
+/// They are operators below a value, if no item of their list has a label.
 fn continues(lines: &[&str], index: usize) -> bool {
     /// The first items of a list decide for all.
     const MOST_ITEMS: usize = 12;
     let Some((sign, operand)) = leading_operator(lines[index]) else { return false };
     let is_operand = |text: &str| {
         let is_name = !text.contains(char::is_numeric)
-            && lines[..index].iter().any(|it| it.starts_with(text));
-        (is_figure(text.trim_start_matches('(')) || is_name)
-            && !text.starts_with('*')
-            && !text.contains(": ")
+            && lines[..index].iter().any(|line| line.starts_with(text));
+        let is_number = is_figure(text.trim_start_matches('('));
+        let is_bold_or_labelled = text.starts_with('*') || text.contains(": ");
+        (is_number || is_name) && !is_bold_or_labelled
     };
+
+    // Find the run of lines that begin with the same sign, and the line above it.
     let is_sibling = |line: &&&str| leading_operator(line).is_some_and(|(other, _)| other == sign);
     let first = index - lines[..index].iter().rev().take_while(is_sibling).count();
     let above = lines[..first].last().map_or("", |line| without_remark(line).trim());
-    let has_value = above.contains(|it: char| it.is_numeric() || "=*×/+".contains(it))
+    let has_value = above.contains(|c: char| c.is_numeric() || "=*×/+".contains(c))
         || words(above).any(|word| Reference::at_start(word).is_some());
     let is_below_value = has_value && !above.ends_with([':', '*']);
+
     match sign {
         "in " | "to " => {
             is_below_value && operand.rsplit('/').next().and_then(shorthand::unit).is_some()
@@ -112,6 +123,7 @@ fn continues(lines: &[&str], index: usize) -> bool {
             is_below_value && items.all(|(_, item)| is_operand(item) && !is_sentence(item))
         }
         "x" => {
+            // `x86` is a processor.
             is_below_value
                 && is_operand(operand)
                 && !operand.starts_with("86")
@@ -139,10 +151,13 @@ pub fn cells(row: &str) -> Vec<&str> {
 /// The unit in a column's header, such as `Size (GB)`. As the first word, `Min` means the minimum.
 pub fn column_unit(header: &str) -> Option<&str> {
     let is_unit = |word: &&str| word.split('/').all(|part| shorthand::unit(part).is_some());
+    if header.contains("per ") {
+        return None;
+    }
     let parts = header
         .split([' ', '(', ')', '[', ']', '_'])
         .skip_while(|word| word.eq_ignore_ascii_case("min"));
-    parts.filter(is_unit).last().filter(|_| !header.contains("per "))
+    parts.filter(is_unit).last()
 }
 
 /// Whether a column says how many there are of a row's item.
@@ -171,41 +186,49 @@ pub fn agrees(stated: f64, calculated: f64) -> bool {
     (stated - calculated).abs() <= ROUNDING * calculated
 }
 
-/// Splits `row size 2 KB` before its value. Neither a calculation nor a sentence has such a label.
+/// Splits `row size 2 KB` into its label and its value. `None` for a calculation or a sentence.
 pub fn split_label<'a>(text: &'a str, names: &Names) -> Option<(&'a str, &'a str)> {
+    let mut word_starts = text.match_indices(' ').map(|(at, _)| at + 1);
+    let start = word_starts.find(|at| begins_value(&text[*at..], names))?;
+    let label = text[..start].trim_end_matches([' ', '.', '-', '–', '—']);
+    let label = [" is", " are"].iter().find_map(|verb| label.strip_suffix(verb)).unwrap_or(label);
+    if is_label(label) { Some((label, &text[start..])) } else { None }
+}
+
+/// Whether a text begins with a number, a function call, or a name and an operator.
+fn begins_value(text: &str, names: &Names) -> bool {
+    const OPERATORS: [&str; 6] = [" * ", " × ", " x ", " / ", " + ", "*"];
+    let text = text.trim_start_matches('(');
+    let name_length = match names.at_start(text) {
+        Some((_, length)) => Some(length),
+        None => Reference::at_start(text).map(|(_, length)| length),
+    };
+    let is_operand = name_length
+        .is_some_and(|length| OPERATORS.iter().any(|sign| text[length..].starts_with(sign)));
+    let is_call = text.split_once('(').is_some_and(|(name, _)| crate::call::named(name).is_some());
+    let is_number = is_figure(text) && !text.starts_with('*');
+    is_number || is_operand || is_call
+}
+
+fn is_label(text: &str) -> bool {
     const MOST_WORDS: usize = 5;
     const NOT_IN_LABELS: &str = "we i it that this is are was has have so need needs makes means \
                                  gives about around roughly approx approximately say convert x \
                                  times plus minus by the if";
-    let start = text.match_indices(' ').map(|(at, _)| at + 1).find(|at| {
-        let value = text[*at..].trim_start_matches('(');
-        let name =
-            names.at_start(value).map(|it| it.1).or(Reference::at_start(value).map(|it| it.1));
-        let is_operand = name.is_some_and(|length| {
-            [" * ", " × ", " x ", " / ", " + ", "*"]
-                .iter()
-                .any(|it| value[length..].starts_with(it))
-        });
-        let is_call =
-            value.split_once('(').is_some_and(|(name, _)| crate::call::named(name).is_some());
-        (is_figure(value) && !value.starts_with('*')) || is_operand || is_call
-    })?;
-    let label = text[..start].trim_end_matches([' ', '.', '-', '–', '—']);
-    let label = [" is", " are"].iter().find_map(|verb| label.strip_suffix(verb)).unwrap_or(label);
-    let last = words(label).last()?;
-    let is_label = label.starts_with(char::is_alphabetic)
-        && label.ends_with(|letter: char| letter.is_alphanumeric() || letter == ')')
-        && !label.contains(['*', '×', '^', '=', ','])
-        && ![" / ", " - "].iter().any(|sign| label.contains(sign))
-        && words(label).count() <= MOST_WORDS
-        && !says(label, NOT_IN_LABELS)
-        && (label.contains('_')
-            || !is_among(last, "of at for over in to per every across with and or line"))
-        && (label.len() == 1 || !units::is_reserved(label));
-    if is_label { Some((label, &text[start..])) } else { None }
+    let Some(last_word) = words(text).last() else { return false };
+
+    let is_shaped_like_name = text.starts_with(char::is_alphabetic)
+        && text.ends_with(|c: char| c.is_alphanumeric() || c == ')');
+    let has_operator =
+        text.contains(['*', '×', '^', '=', ',']) || text.contains(" / ") || text.contains(" - ");
+    let is_sentence = words(text).count() > MOST_WORDS || says(text, NOT_IN_LABELS);
+    let is_unfinished = !text.contains('_')
+        && is_among(last_word, "of at for over in to per every across with and or line");
+    let is_unit = text.len() > 1 && units::is_reserved(text);
+    is_shaped_like_name && !has_operator && !is_sentence && !is_unfinished && !is_unit
 }
 
-/// A word that stands for other lines, unless a line has it as its name.
+/// A word that refers to other lines, unless a line has it as its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reference {
     Previous,
@@ -235,6 +258,7 @@ impl Reference {
         } else {
             return None;
         };
+        // `sum(…)` is a function, and `total2` a name.
         let goes_on =
             text[word.len()..].starts_with(|letter: char| letter == '(' || letter.is_numeric());
         if goes_on { None } else { Some((reference, word.len())) }
@@ -261,9 +285,9 @@ pub fn line_numbers(lines: &[usize]) -> String {
         [first, .., last] if first + lines.len() == last + 1 => {
             format!("lines {}–{}", first + 1, last + 1)
         }
-        _ => format!(
-            "lines {}",
-            lines.iter().map(|line| (line + 1).to_string()).collect::<Vec<_>>().join(", ")
-        ),
+        _ => {
+            let numbers: Vec<String> = lines.iter().map(|line| (line + 1).to_string()).collect();
+            format!("lines {}", numbers.join(", "))
+        }
     }
 }

@@ -25,8 +25,9 @@ pub fn magnitude(v: f64) -> i32 {
 
 /// Ten to the power of `power`. The result is exact for powers from 0 to 22.
 pub fn ten(power: i32) -> f64 {
-    let all = |n: i32| (0..n.min(330)).fold(1.0, |v, _| v * 10.0);
-    if power < 0 { 1.0 / all(-power) } else { all(power) }
+    // Beyond 10^308 the product is infinite, so more steps would only take time.
+    let multiplied = |times: i32| (0..times.min(330)).fold(1.0, |product, _| product * 10.0);
+    if power < 0 { 1.0 / multiplied(-power) } else { multiplied(power) }
 }
 
 /// Rounds to one significant digit, as in mental arithmetic, but also allows 1.5, 15, 150 and so
@@ -43,13 +44,16 @@ pub fn rough(v: f64) -> f64 {
 
 /// Rounds to this many significant digits.
 pub fn to_digits(v: f64, digits: i32) -> f64 {
+    if !v.is_finite() {
+        return v;
+    }
+    // Dividing by a whole number such as 100 rounds once. Multiplying by a fraction such as 0.01
+    // would round twice.
     let power = magnitude(v) - digits + 1;
-    match power {
-        _ if !v.is_finite() => v,
-        // Dividing by a whole number such as 100 rounds once. Multiplying by a fraction such as
-        // 0.01 would round twice.
-        1.. => libm::round(v / ten(power)) * ten(power),
-        _ => libm::round(v * ten(-power)) / ten(-power),
+    if power >= 1 {
+        libm::round(v / ten(power)) * ten(power)
+    } else {
+        libm::round(v * ten(-power)) / ten(-power)
     }
 }
 
@@ -84,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn few_digits() {
+    fn numbers_are_written_with_four_significant_digits() {
         for (v, text) in [
             (1_271.0, "1,271"),
             (12.71, "12.71"),
@@ -116,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn mental_arithmetic() {
+    fn rough_keeps_one_significant_digit_or_one_and_a_half() {
         for (v, near) in [
             (86_400.0, 9e4),
             (3_472.0, 3e3),

@@ -1,4 +1,7 @@
 //! Reads operators, as signs (`×`) and as words (`times`, `divided by`, `at`).
+//!
+//! The parser is `Copy`, so a function looks ahead on a copy. `Parser::word` returns the next word
+//! as `(start, end, text)` without consuming it, and the `eat…` methods consume what they match.
 
 use super::parse::{Expr, Fault, Kind, Parser};
 use super::shorthand::{self, is_among};
@@ -58,6 +61,7 @@ impl Parser<'_> {
         }
     }
 
+    /// Consumes an operator that multiplies or divides the operand `left`.
     pub(super) fn product_operator(&mut self, left: &Expr) -> Result<Option<Operator>, Fault> {
         if self.eat(&["*", "×", "·", "⋅", "✕", "✖", "∗", "@"])
             || self.is_bracketed_factor_next(left)
@@ -80,6 +84,7 @@ impl Parser<'_> {
         }
         if let Some((from, to, "of")) = self.word() {
             self.at = to;
+            // After a number, “of” is only accepted in `20% of users` and `1M rows of 2 KB`.
             if let Kind::Literal(literal) = &left.kind {
                 let dim = &literal.unit.dim;
                 let is_share = literal.percent || (literal.high <= 1.0 && dim.is_plain());
@@ -105,14 +110,19 @@ impl Parser<'_> {
     /// `at peak`, there is none.
     pub(super) fn operator_word(&self) -> Option<(Operator, usize)> {
         let mut ahead = *self;
+        ahead.space();
+
         // As in `50,000 devices each sending 200 bytes`.
         let mut verb = ahead;
         verb.eat_word("each");
-        if let Some((_, to, _)) = verb.word().filter(|(.., word)| is_among(word, PARTICIPLES)) {
+        if let Some((_, to, word)) = verb.word()
+            && is_among(word, PARTICIPLES)
+        {
             verb.at = to;
             verb.space();
             return verb.is_digit().then_some((Operator::Multiply, verb.at));
         }
+        // As in `with 3 replicas` and `with 20% overhead`.
         if ahead.eat_word("with") {
             let operator = match ahead.rest().split_whitespace().nth(1)? {
                 "replicas" | "replication" | "copies" => Operator::Multiply,
@@ -127,25 +137,29 @@ impl Parser<'_> {
         })?;
         ahead.at += words.len();
         ahead.space();
-        let is_operand = match *words {
-            "in" => {
-                ahead.is_number_next()
-                    && !ahead.rest().trim_start_matches(['1', ' ']).starts_with('/')
-            }
-            "times" if ahead.period_ahead().is_some() => false,
-            // In `5 servers at peak`, a line that is called `peak` is no operand.
-            _ if is_among(words, PREPOSITIONS) => {
-                ahead.is_number_next() || ahead.rest().starts_with(['$', '€', '~'])
-            }
-            _ => {
-                ahead.is_number_next()
-                    || ahead.is_name_next()
-                    || ahead.rest().starts_with(['(', '$', '€', '~'])
-            }
-        };
-        is_operand.then_some((*operator, ahead.at))
+        ahead.is_operand_next(words).then_some((*operator, ahead.at))
     }
 
+    /// Whether an operand follows the operator that is spelt `operator`.
+    fn is_operand_next(&mut self, operator: &str) -> bool {
+        if operator == "in" {
+            // `in 1/s` chooses the unit of the result.
+            let is_unit = self.rest().trim_start_matches(['1', ' ']).starts_with('/');
+            return self.is_number_next() && !is_unit;
+        }
+        // `3 times a day` is a rate.
+        if operator == "times" && self.period_ahead().is_some() {
+            return false;
+        }
+        let is_amount = self.is_number_next() || self.rest().starts_with(['$', '€', '~']);
+        // In `5 servers at peak`, a line that is called `peak` is no operand.
+        if is_among(operator, PREPOSITIONS) {
+            return is_amount;
+        }
+        is_amount || self.is_name_next() || self.rest().starts_with('(')
+    }
+
+    /// Whether the name of a line comes next.
     pub(super) fn is_name_next(&mut self) -> bool {
         let names = self.context.names;
         self.word().is_some_and(|(.., word)| names.find_in_any_case(word).is_some())
@@ -170,7 +184,7 @@ impl Parser<'_> {
         let ends_with_period = |period: &str| {
             before
                 .strip_suffix(period)
-                .is_some_and(|it| ["/", "per ", " a "].iter().any(|sign| it.ends_with(sign)))
+                .is_some_and(|rest| ["/", "per ", " a "].iter().any(|sign| rest.ends_with(sign)))
         };
         matches!(self.rest().trim(), "per second" | "per sec")
             && ["hour", "day", "week", "month", "year"].into_iter().any(ends_with_period)
@@ -181,7 +195,9 @@ impl Parser<'_> {
         let is_digit = |letter: char| letter.is_ascii_digit();
         let found = self.follows_digit()
             && self.rest().strip_prefix(':').is_some_and(|rest| rest.starts_with(is_digit));
-        self.at += usize::from(found);
+        if found {
+            self.at += 1;
+        }
         found
     }
 

@@ -1,6 +1,14 @@
 //! Parses a line's calculation into an expression tree, or an error with its byte range.
+//!
+//! This is a recursive-descent parser that works on the text, without a tokenizer. From the loosest
+//! binding to the tightest, the rules are `sum`, `product`, `sign`, `power` and `primary`. The
+//! modules `amount`, `numeral` and `operator` add more methods to `Parser`.
 
-use super::call::{self, Call};
+mod tree;
+
+pub use tree::{Expr, Kind, Literal, Parsed};
+
+use super::call;
 use super::dim::singular;
 use super::line::{CONVERSION_SIGNS, Names};
 use super::notepad::Reference;
@@ -17,129 +25,6 @@ pub struct Fault {
     pub from: usize,
     pub to: usize,
     pub why: String,
-}
-
-/// A number, or a range, with its unit.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Literal {
-    /// The two ends of a range as they were written, without the factor of the unit. For a single
-    /// number, `low` and `high` are equal.
-    pub low: f64,
-    pub high: f64,
-    pub unit: Unit,
-    /// Whether the number was written in per cent, such as `20%`.
-    pub percent: bool,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub enum Kind {
-    Literal(Literal),
-    Name(String),
-    Negative(Box<Expr>),
-    Add(Box<Expr>, Box<Expr>),
-    Sub(Box<Expr>, Box<Expr>),
-    Mul(Box<Expr>, Box<Expr>),
-    Div(Box<Expr>, Box<Expr>),
-    Power(Box<Expr>, Box<Expr>),
-    Call(Call, Vec<Expr>),
-}
-
-/// An expression with its byte range in the source line.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Expr {
-    pub kind: Kind,
-    pub from: usize,
-    pub to: usize,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct Parsed {
-    pub expr: Expr,
-    /// The unit in which the result is shown, if the line ends with one, as in `in GB/day`.
-    pub shown_in: Option<Unit>,
-}
-
-impl Parsed {
-    pub(crate) fn is_percent(&self) -> bool {
-        match (&self.shown_in, &self.expr.kind) {
-            (Some(unit), _) => unit.is_percent(),
-            (None, kind) => {
-                matches!(kind, Kind::Literal(literal) if literal.percent && literal.unit.dim.is_plain())
-            }
-        }
-    }
-}
-
-impl Expr {
-    pub(crate) fn amount(value: f64, unit: Unit, place: Range<usize>) -> Expr {
-        let literal = Literal { low: value, high: value, unit, percent: false };
-        Expr { kind: Kind::Literal(literal), from: place.start, to: place.end }
-    }
-
-    pub(crate) fn number(value: f64, place: Range<usize>) -> Expr {
-        Expr::amount(value, Unit::none(), place)
-    }
-
-    /// Logarithms to any base, `exp` and `pow` are written out with other operations.
-    pub(crate) fn call(name: &str, given: Vec<Expr>, place: Range<usize>) -> Result<Expr, Fault> {
-        let Range { start: from, end: to } = place;
-        let fail = |why: String| Err(Fault { from, to, why });
-        if let Some(call) = call::named(name) {
-            return call
-                .refuses(given.len())
-                .map_or(Ok(Expr { kind: Kind::Call(call, given), from, to }), fail);
-        }
-        let euler = Expr::number(std::f64::consts::E, to..to);
-        let log2 =
-            |of: &Expr| Box::new(Expr { kind: Kind::Call(Call::Log2, vec![of.clone()]), from, to });
-        let kind = match (name, given.as_slice()) {
-            ("ln", [value]) => Kind::Div(log2(value), log2(&euler)),
-            ("log", [value, base]) => Kind::Div(log2(value), log2(base)),
-            ("log", [_]) => Kind::Call(Call::Log10, given),
-            ("exp", [exponent]) => Kind::Power(euler.into(), exponent.clone().into()),
-            ("pow", [base, exponent]) => Kind::Power(base.clone().into(), exponent.clone().into()),
-            _ => {
-                return fail(
-                    "the number of values is wrong: write ln(8), log(8; 2), exp(3) or pow(2; 3)"
-                        .into(),
-                );
-            }
-        };
-        Ok(Expr { kind, from, to })
-    }
-
-    pub(crate) fn operands_mut(&mut self) -> Vec<&mut Expr> {
-        match &mut self.kind {
-            Kind::Literal(_) | Kind::Name(_) => Vec::new(),
-            Kind::Negative(inner) => vec![inner],
-            Kind::Add(a, b)
-            | Kind::Sub(a, b)
-            | Kind::Mul(a, b)
-            | Kind::Div(a, b)
-            | Kind::Power(a, b) => vec![a, b],
-            Kind::Call(_, given) => given.iter_mut().collect(),
-        }
-    }
-
-    /// This expression and all within it, from left to right.
-    pub(crate) fn nodes(&self) -> Vec<&Expr> {
-        let mut nodes = Vec::new();
-        let mut open = vec![self];
-        while let Some(node) = open.pop() {
-            nodes.push(node);
-            match &node.kind {
-                Kind::Literal(_) | Kind::Name(_) => {}
-                Kind::Negative(inner) => open.push(inner),
-                Kind::Add(a, b)
-                | Kind::Sub(a, b)
-                | Kind::Mul(a, b)
-                | Kind::Div(a, b)
-                | Kind::Power(a, b) => open.extend([&**b, &**a]),
-                Kind::Call(_, given) => open.extend(given.iter().rev()),
-            }
-        }
-        nodes
-    }
 }
 
 /// How many levels deep parentheses may be nested.
@@ -193,15 +78,19 @@ pub fn parse(
     })
 }
 
+/// Whether an expression is a product of literals without time, of which one is a size.
 fn is_count_times_size(expr: &Expr) -> bool {
-    let sizes = expr.nodes().into_iter().map(|node| match &node.kind {
-        Kind::Literal(literal) if literal.unit.dim.dimension().time == 0 => {
-            Some(i32::from(literal.unit.dim.dimension().data))
+    let mut data_exponent = 0;
+    for node in expr.nodes() {
+        match &node.kind {
+            Kind::Literal(literal) if literal.unit.dim.dimension().time == 0 => {
+                data_exponent += i32::from(literal.unit.dim.dimension().data);
+            }
+            Kind::Mul(..) => {}
+            _ => return false,
         }
-        Kind::Mul(..) => Some(0),
-        _ => None,
-    });
-    sizes.sum::<Option<i32>>() == Some(1)
+    }
+    data_exponent == 1
 }
 
 fn parse_as(
@@ -237,22 +126,25 @@ fn parse_as(
         ]);
     }
     let mut expr = parser.sum()?;
-    for (words, function) in
-        [([", rounded up", ", round up"], "ceil"), ([", rounded down", ", round down"], "floor")]
-    {
-        if parser.eat(&words) {
-            expr = Expr::call(function, vec![expr], at..parser.at)?;
-        }
+    if parser.eat(&[", rounded up", ", round up"]) {
+        expr = Expr::call("ceil", vec![expr], at..parser.at)?;
     }
-    let shown_in = match parser.word() {
+    if parser.eat(&[", rounded down", ", round down"]) {
+        expr = Expr::call("floor", vec![expr], at..parser.at)?;
+    }
+
+    let asks_for_unit = match parser.word() {
         Some((_, to, "in" | "to" | "as" | "into")) => {
             parser.at = to;
-            Some(parser.unit_after_in()?)
+            true
         }
-        Some((.., "per")) => Some(parser.unit_after_in()?),
-        _ if parser.eat(&CONVERSION_SIGNS) => Some(parser.unit_after_in()?),
-        _ => None,
+        // The “per” of `per second` is a part of the unit.
+        Some((.., "per")) => true,
+        _ => parser.eat(&CONVERSION_SIGNS),
     };
+    let shown_in = if asks_for_unit { Some(parser.unit_after_in()?) } else { None };
+
+    // Only a remark may be left.
     parser.space();
     if parser.is_remark() {
         return Ok(Parsed { expr, shown_in });
@@ -283,6 +175,7 @@ pub(super) struct Context<'a> {
 pub(super) struct Parser<'a> {
     /// The text of the line, up to the end of its calculation.
     pub(super) text: &'a str,
+    /// The byte offset of the next character to read.
     pub(super) at: usize,
     pub(super) context: &'a Context<'a>,
     /// How many parentheses are open.
@@ -302,6 +195,7 @@ impl<'a> Parser<'a> {
         self.text.get(self.at..).unwrap_or("")
     }
 
+    /// Skips whitespace.
     pub(super) fn space(&mut self) {
         let rest = self.rest();
         // Treat `|` as whitespace, because in a table row it can separate an amount from its unit.
@@ -319,6 +213,7 @@ impl<'a> Parser<'a> {
         Fault { from: self.at, to, why: why.into() }
     }
 
+    /// Consumes the first of `signs` that comes next. Returns whether there was one.
     pub(super) fn eat(&mut self, signs: &[&str]) -> bool {
         self.space();
         let found = signs.iter().find(|sign| self.rest().starts_with(**sign));
@@ -330,22 +225,31 @@ impl<'a> Parser<'a> {
     pub(super) fn word(&mut self) -> Option<(usize, usize, &'a str)> {
         self.space();
         let rest = self.rest();
-        let inside = |c: char| c.is_alphanumeric() || "_%µμ".contains(c);
-        let end = rest.find(|c| !inside(c)).unwrap_or(rest.len());
+        let first = rest.chars().next()?;
+        if first.is_ascii_digit() {
+            return None;
+        }
+
         // `$`, `€` and `%` are tokens of their own, even when attached to a number as in `$5` or
         // `10%`.
-        let sign = rest.chars().next().filter(|c| "$€%".contains(*c));
-        let end = sign.map_or(end, char::len_utf8);
-        let end = before_attached_x(&rest[..end])
-            .filter(|_| !(self.context.known)(&rest[..end]))
-            .map_or(end, str::len);
-        let first = rest.chars().next()?;
+        let is_in_word = |c: char| c.is_alphanumeric() || "_%µμ".contains(c);
+        let mut end = if "$€%".contains(first) {
+            first.len_utf8()
+        } else {
+            rest.find(|c| !is_in_word(c)).unwrap_or(rest.len())
+        };
+        if let Some(unit) = before_attached_x(&rest[..end])
+            && !(self.context.known)(&rest[..end])
+        {
+            end = unit.len();
+        }
+
         let word = match &rest[..end] {
             word @ ("Per" | "PER") if !(self.context.known)(word) => "per",
             "IN" if !(self.context.known)("IN") => "in",
             word => word,
         };
-        (end > 0 && !first.is_ascii_digit()).then(|| (self.at, self.at + end, word))
+        (end > 0).then_some((self.at, self.at + end, word))
     }
 
     /// Whether the rest of the line is a remark in parentheses, as in `10 M users (assumed)` and
@@ -357,18 +261,18 @@ impl<'a> Parser<'a> {
             let mut words = inner.split(|c: char| !c.is_alphanumeric() && c != '_');
             // The parentheses in `2 (3)` and `2 (a + 1)` may be factors of a product, so they do
             // not count as comments.
-            let says = inner.contains(|c: char| c.is_alphabetic() || c == '%')
+            let is_prose = inner.contains(|c: char| c.is_alphabetic() || c == '%')
                 && !inner.contains(['+', '×', '*', '^', '(']);
-            says && !words.any(|word| (self.context.known)(word))
+            is_prose && !words.any(|word| (self.context.known)(word))
         })
     }
 
     fn one_more_operator(&mut self) -> Result<(), Fault> {
         self.operators += 1;
-        match self.operators > MAX_OPERATORS {
-            true => Err(self.fault(TOO_MANY_OPERATORS)),
-            false => Ok(()),
+        if self.operators > MAX_OPERATORS {
+            return Err(self.fault(TOO_MANY_OPERATORS));
         }
+        Ok(())
     }
 
     fn sum(&mut self) -> Result<Expr, Fault> {
@@ -381,6 +285,7 @@ impl<'a> Parser<'a> {
     }
 
     fn product(&mut self) -> Result<Expr, Fault> {
+        // In a line such as `× 30 days`, the first operand is the line above.
         let is_continued = self.context.reading.continues && self.operators == 0 && self.depth == 0;
         let mut left = if is_continued {
             Expr { kind: Kind::Name("prev".into()), from: self.at, to: self.at }
@@ -398,17 +303,21 @@ impl<'a> Parser<'a> {
     }
 
     pub(super) fn eat_word(&mut self, wanted: &str) -> bool {
-        let found = self.word().filter(|(_, _, word)| *word == wanted);
-        self.at = found.map_or(self.at, |(_, to, _)| to);
-        found.is_some()
+        match self.word() {
+            Some((_, to, word)) if word == wanted => {
+                self.at = to;
+                true
+            }
+            _ => false,
+        }
     }
 
     /// Skips words and signs that only say “about”, as in “~10 M” and “about 10 M”.
     fn skip_about(&mut self) {
         while self.eat(&["~", "≈", "≅", "±"]) {}
         let words = ["about", "approx", "approximately", "around", "roughly", "ca", "circa", "say"];
-        if let Some((_, to, word)) =
-            self.word().filter(|(_, _, word)| words.contains(&word.lowercase().as_str()))
+        if let Some((_, to, word)) = self.word()
+            && words.contains(&word.lowercase().as_str())
         {
             let rest = self.text.get(to..).unwrap_or_default().trim_start_matches(['.', ' ', '~']);
             if !(self.context.known)(word) && rest.starts_with(|c: char| c.is_ascii_digit()) {
@@ -432,12 +341,12 @@ impl<'a> Parser<'a> {
 
     fn deeper(&mut self) -> Result<(), Fault> {
         self.depth += 1;
-        match self.depth > MAX_DEPTH {
-            true => {
-                Err(self.fault("this is nested too deeply: put a part of it on a line of its own"))
-            }
-            false => Ok(()),
+        if self.depth > MAX_DEPTH {
+            return Err(
+                self.fault("this is nested too deeply: put a part of it on a line of its own")
+            );
         }
+        Ok(())
     }
 
     fn power(&mut self) -> Result<Expr, Fault> {
@@ -455,6 +364,7 @@ impl<'a> Parser<'a> {
         })
     }
 
+    /// Parses one operand: a name, an amount, a function call or an expression in brackets.
     fn primary(&mut self) -> Result<Expr, Fault> {
         self.space();
         let from = self.at;
@@ -472,24 +382,11 @@ impl<'a> Parser<'a> {
                 to: self.at,
             });
         }
-        let (opening, closing) = if self.rest().starts_with('[') { ("[", "]") } else { ("(", ")") };
-        if self.eat(&[opening]) {
-            self.deeper()?;
-            let open_calls = std::mem::take(&mut self.open_calls);
-            self.is_divisor = false;
-            let mut inner = self.sum()?;
-            self.open_calls = open_calls;
-            if !self.eat(&[closing]) {
-                return Err(Fault {
-                    from,
-                    to: from + 1,
-                    why: format!("this “{opening}” is never closed"),
-                });
-            }
-            self.depth -= 1;
-            inner.from = from;
-            inner.to = self.at;
-            return self.with_unit_after(inner);
+        if self.eat(&["("]) {
+            return self.bracketed(from, "(", ")");
+        }
+        if self.eat(&["["]) {
+            return self.bracketed(from, "[", "]");
         }
         if let Some(amount) = self.compound_duration().or_else(|| self.units_in_unit()) {
             return Ok(amount);
@@ -498,9 +395,10 @@ impl<'a> Parser<'a> {
             return self.literal(from, Unit::none());
         }
         let Some((_, to, word)) = self.word() else {
-            let why = match self.rest().is_empty() {
-                true => "a number or a name is missing at the end",
-                false => "a number or a name was expected",
+            let why = if self.rest().is_empty() {
+                "a number or a name is missing at the end"
+            } else {
+                "a number or a name was expected"
             };
             return Err(self.fault(why));
         };
@@ -514,21 +412,61 @@ impl<'a> Parser<'a> {
             return Err(self.fault("an amount of money was expected"));
         }
         self.at = to;
-        if self.rest().trim_start().starts_with('(') {
-            if let Some(call) =
-                call::named(word).filter(|call| call.name() == word || !(self.context.known)(word))
-            {
-                let given = self.arguments(call.refuses(2).is_none())?;
-                return Expr::call(word, given, from..self.at);
-            }
-            if is_among(word, "ln log exp pow") && self.rest().starts_with('(') {
-                let given = self.arguments(is_among(word, "log pow"))?;
-                return Expr::call(&word.lowercase(), given, from..self.at);
-            }
-            if is_among(word, "sum avg average mean") && self.rest().starts_with('(') {
-                return self.sum_or_mean(from, word);
-            }
+        match self.function_call(from, word)? {
+            Some(call) => Ok(call),
+            None => self.name_or_unit(from, to, word),
         }
+    }
+
+    /// Parses the rest of an expression in brackets, whose `opening` at `from` has been consumed.
+    fn bracketed(&mut self, from: usize, opening: &str, closing: &str) -> Result<Expr, Fault> {
+        self.deeper()?;
+        // Inside plain brackets, a comma cannot separate arguments.
+        let open_calls = std::mem::take(&mut self.open_calls);
+        self.is_divisor = false;
+        let mut inner = self.sum()?;
+        self.open_calls = open_calls;
+        if !self.eat(&[closing]) {
+            return Err(Fault {
+                from,
+                to: from + 1,
+                why: format!("this “{opening}” is never closed"),
+            });
+        }
+        self.depth -= 1;
+
+        inner.from = from;
+        inner.to = self.at;
+        self.with_unit_after(inner)
+    }
+
+    /// Parses the arguments after `word`, if it names a function and a bracket follows.
+    fn function_call(&mut self, from: usize, word: &str) -> Result<Option<Expr>, Fault> {
+        if let Some(call) = call::named(word)
+            && self.rest().trim_start().starts_with('(')
+            && (call.name() == word || !(self.context.known)(word))
+        {
+            let takes_several = call.refuses(2).is_none();
+            let arguments = self.arguments(takes_several)?;
+            return Expr::call(word, arguments, from..self.at).map(Some);
+        }
+
+        // The other functions allow no space before the bracket.
+        if !self.rest().starts_with('(') {
+            return Ok(None);
+        }
+        if is_among(word, "ln log exp pow") {
+            let arguments = self.arguments(is_among(word, "log pow"))?;
+            return Expr::call(&word.lowercase(), arguments, from..self.at).map(Some);
+        }
+        if is_among(word, "sum avg average mean") {
+            return self.sum_or_mean(from, word).map(Some);
+        }
+        Ok(None)
+    }
+
+    /// Interprets a word that is an operand on its own.
+    fn name_or_unit(&self, from: usize, to: usize, word: &str) -> Result<Expr, Fault> {
         let name = |name: String| Ok(Expr { kind: Kind::Name(name), from, to });
         // Parse even a rejected line name, such as `day`, as a name, so that the error can point to
         // the line that defines it. Parsing it as a unit would silently give a wrong result.
@@ -541,7 +479,9 @@ impl<'a> Parser<'a> {
         // A unit without a number means one of that unit: `posts / day` is posts per one day.
         let is_line =
             self.context.names.find_in_any_case(word).is_some() && !units::is_reserved(word);
-        if let Some(unit) = units::unit(word).filter(|_| !is_line) {
+        if let Some(unit) = units::unit(word)
+            && !is_line
+        {
             return Ok(Expr::amount(1.0, unit, from..to));
         }
         // The word is read as the name of a line. If no line has this name, the sheet reports the
@@ -552,7 +492,9 @@ impl<'a> Parser<'a> {
     fn sum_or_mean(&mut self, from: usize, name: &str) -> Result<Expr, Fault> {
         let given = self.arguments(true)?;
         let count = Expr::number(given.len() as f64, self.at..self.at);
-        given.iter().try_for_each(|_| self.one_more_operator())?;
+        for _ in &given {
+            self.one_more_operator()?;
+        }
         let sum = given.into_iter().reduce(|sum, next| Operator::Add.join(sum, next));
         let sum = sum.ok_or_else(|| self.fault("a number or a name was expected"))?;
         let whole = if is_among(name, "sum") { sum } else { Operator::Divide.join(sum, count) };
@@ -565,6 +507,7 @@ impl<'a> Parser<'a> {
         self.open_calls += 1;
         let outer = std::mem::replace(&mut self.takes_several, takes_several);
         self.is_divisor = false;
+        // Each argument has the limit on operators to itself.
         let operators = self.operators;
         let mut given = vec![self.sum()?];
         while self.eat(&[",", ";"]) {

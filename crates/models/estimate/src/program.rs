@@ -7,7 +7,9 @@ use super::call::{Call, called};
 /// there.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub enum Op {
+    /// Pushes the literal with this index in the sheet.
     Literal(usize),
+    /// Pushes the result of the line with this index.
     Line(usize),
     Negative,
     /// 1 − x: turns an availability into a downtime, and back.
@@ -17,6 +19,7 @@ pub enum Op {
     Mul,
     Div,
     Power,
+    /// Calls a function with this many arguments.
     Call(Call, usize),
     /// Pushes a unit's conversion factor or a list price, stored as the bits of an `f64`.
     Size(u64),
@@ -29,7 +32,7 @@ pub enum Op {
 }
 
 /// What a tier adds to the average price of an amount. It begins at `from`, where the price changes
-/// by `change`.
+/// by `change`. Both are the bits of an `f64`.
 pub fn tier_adjustment(amount: f64, from: u64, change: u64) -> f64 {
     let from = f64::from_bits(from);
     if amount > from { f64::from_bits(change) * (1.0 - from / amount) } else { 0.0 }
@@ -54,10 +57,10 @@ pub fn run(program: &[Op], lines: &dyn Fn(usize) -> f64, literals: &dyn Fn(usize
                 let given = stack.split_off(stack.len().saturating_sub(*n));
                 called(*call, &given)
             }
-            two => {
+            binary => {
                 let b = stack.pop().unwrap_or(f64::NAN);
                 let a = stack.pop().unwrap_or(f64::NAN);
-                match two {
+                match binary {
                     Op::Add => a + b,
                     Op::Sub => a - b,
                     Op::Mul => a * b,

@@ -38,10 +38,11 @@ pub fn published(sheet: &Sheet, line: usize) -> Option<Published> {
         return written_result(sheet, line, written.text.get(written.parts.result.clone()?)?);
     };
     let (first, mut remark) = rest.split_once(';').unwrap_or((rest, ""));
-    let figure =
-        |text: &str| Some(figure(text)?).filter(|found| found.dim.is_comparable_to(&outcome.dim));
+    // The comment is `published: [author] figure[; author figure][; remark]`.
+    let comparable_figure =
+        |text: &str| figure(text).filter(|found| found.dim.is_comparable_to(&outcome.dim));
     let (who, text) = author_and_figure(first);
-    let found = figure(text)?;
+    let found = comparable_figure(text)?;
     let mut text = match who {
         Some(who) => format!("{who}: {}", text.trim()),
         None => text.trim().to_string(),
@@ -50,7 +51,7 @@ pub fn published(sheet: &Sheet, line: usize) -> Option<Published> {
     if who.is_some() {
         let (second, rest) = remark.split_once(';').unwrap_or((remark, ""));
         if let (Some(who), other) = author_and_figure(second)
-            && figure(other).is_some()
+            && comparable_figure(other).is_some()
         {
             text += &format!("; {who}: {}", other.trim());
             remark = rest;
@@ -67,6 +68,7 @@ pub fn published(sheet: &Sheet, line: usize) -> Option<Published> {
     Some(Published { value: found.value, text, said, times, remark: remark.trim().into(), agrees })
 }
 
+/// Whether rounding can explain that one result is `times` the other.
 pub fn is_rounded(times: f64) -> bool {
     times.is_finite() && times <= ROUNDED && times * ROUNDED >= 1.0
 }
@@ -107,7 +109,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_others_got() {
+    fn a_result_is_compared_with_the_published_or_written_figure() {
         let of = |text: &str| published(&Sheet::read(text), 0);
         let slip =
             of("peak = 7,000 posts/s # published: 4,000 posts/s; 2 × 3,500 is 7,000").unwrap();
@@ -125,7 +127,7 @@ mod tests {
         assert_eq!(two.remark, "a slip");
         assert!(of("a = 46.3 MB/s # published: 40 MB/s").unwrap().agrees);
         assert!(!of("a = 29 MB/s # published: 40 MB/s").unwrap().agrees);
-        assert_eq!(of("a = 5 MB # published: 5 users"), None, "that is of something else");
+        assert_eq!(of("a = 5 MB # published: 5 users"), None, "the dimensions differ");
         assert_eq!(of("a = 5 MB # five"), None);
         let own = |text: &str| of(text).map(|found| (found.agrees, found.said));
         assert_eq!(

@@ -36,14 +36,18 @@ impl Reading {
         let words =
             name.split(|letter: char| !letter.is_alphabetic()).filter(|word| !word.is_empty());
         let words: Vec<String> = words.map(str::lowercase).collect();
-        let any = |known: &str| words.iter().any(|word| is_among(&singular(word), known));
-        let plural = words.iter().any(|word| singular(word) != *word && units::is_counted(word));
-        let measures = any(MEASURES);
-        let loads = any(LOADS);
+        let has_any = |list: &str| words.iter().any(|word| is_among(&singular(word), list));
+        if has_any(MEASURES) {
+            return Reading::default();
+        }
+
+        let is_load = has_any(LOADS);
+        let has_plural =
+            words.iter().any(|word| singular(word) != *word && units::is_counted(word));
+        let counts_parameters = words.iter().any(|word| word == "params" || word == "parameters");
         Reading {
-            m_is_million: !measures && (loads || plural),
-            b_is_billion: !measures
-                && (loads || words.iter().any(|word| word == "params" || word == "parameters")),
+            m_is_million: is_load || has_plural,
+            b_is_billion: is_load || counts_parameters,
             ..Reading::default()
         }
     }

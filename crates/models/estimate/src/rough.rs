@@ -23,18 +23,19 @@ pub struct Rough {
 /// displayed, so each step can be checked by hand. Availabilities get `None`, because rounding
 /// would erase their nines.
 pub fn roughly(sheet: &Sheet) -> Vec<Option<Rough>> {
-    let n = sheet.lines.len();
-    let mut all = vec![None; n];
-    let mut mental = vec![f64::NAN; n];
+    let mut results = vec![None; sheet.lines.len()];
+    // The value with which each line enters later lines.
+    let mut mental = vec![f64::NAN; sheet.lines.len()];
     for &i in sheet.order() {
         let (Some(outcome), Some(parsed)) = (sheet.outcome(i), sheet.lines[i].parsed.as_ref())
         else {
             continue;
         };
-        let input = matches!(parsed.expr.kind, Kind::Literal(_));
-        let of_time_down = outcome.downtime.is_some() || takes_availabilities(&parsed.expr);
-        let share = outcome.dim.is_plain() && share_near_one(outcome.value).is_some();
-        let found = if input || of_time_down || share {
+        let is_input = matches!(parsed.expr.kind, Kind::Literal(_));
+        let is_about_availability =
+            outcome.downtime.is_some() || takes_availabilities(&parsed.expr);
+        let is_near_one = outcome.dim.is_plain() && share_near_one(outcome.value).is_some();
+        let found = if is_input || is_about_availability || is_near_one {
             None
         } else {
             mental_result(sheet, i, &parsed.expr, &mental)
@@ -47,31 +48,34 @@ pub fn roughly(sheet: &Sheet) -> Vec<Option<Rough>> {
                 rounded_as_shown(sheet, i, outcome.value, &number::rough).unwrap_or(outcome.value)
             }),
         };
-        all[i] = found;
+        results[i] = found;
     }
-    all
+    results
 }
 
 fn mental_result(sheet: &Sheet, i: usize, expr: &Expr, mental: &[f64]) -> Option<Rough> {
     let outcome = sheet.outcome(i)?;
-    let known = |line: usize| mental.get(line).copied().unwrap_or(f64::NAN);
-    let mut value =
-        sheet.run(i, &known, &|id| sheet.literals.get(id).map_or(f64::NAN, |(_, l)| l.rough()));
-    let mut with = "";
+    let rough_line = |line: usize| mental.get(line).copied().unwrap_or(f64::NAN);
+    let rough_literal =
+        |id: usize| sheet.literals.get(id).map_or(f64::NAN, |(_, literal)| literal.rough());
+    let mut value = sheet.run(i, &rough_line, &rough_literal);
+
     // The day or year is rounded only if this line converts between seconds and days or years.
-    if let Some((large, _, sign)) =
-        time_units(sheet, i, expr).filter(|(_, small, _)| small.factor == 1.0)
+    let mut with = "";
+    if let Some((large, small, sign)) = time_units(sheet, i, expr)
+        && small.factor == 1.0
     {
-        for (seconds, near, says) in [
+        for (seconds, rounded, remark) in [
             (86_400.0, 1e5, "with 10^5 s per day"),
             (31_536_000.0, 3e7, "with 3 × 10^7 s per year"),
         ] {
             if large.factor == seconds {
-                value *= if sign > 0 { near / seconds } else { seconds / near };
-                with = says;
+                value *= if sign > 0 { rounded / seconds } else { seconds / rounded };
+                with = remark;
             }
         }
     }
+
     let value = rounded_as_shown(sheet, i, value, &|v| number::to_digits(v, 2))?;
     let off = value / outcome.value;
     (off <= MAX_ERROR && off * MAX_ERROR >= 1.0).then_some(Rough { value, with })
@@ -115,11 +119,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_on_a_whiteboard() {
+    fn each_line_uses_the_rounded_results_above_it() {
         let sheet = Sheet::read(
-            "users = 300 M users\nactive = users × 50%\nposts = active × 2 posts/user/day\npeak = posts × 2 in posts/s\n\
-             media = posts × 10% × 1 MB/post in TB/day\nfive = media × 5 years in PB\nsite = series(99.99%; 99.9%)\n\
-             gone = downtime(site) in min/month\nfar = 14 × 14 × 14 × 14\npart = 99.9%\nalone = part",
+            "users = 300 M users\nactive = users × 50%\nposts = active × 2 posts/user/day\n\
+             peak = posts × 2 in posts/s\n\
+             media = posts × 10% × 1 MB/post in TB/day\nfive = media × 5 years in PB\n\
+             site = series(99.99%; 99.9%)\n\
+             gone = downtime(site) in min/month\nfar = 14 × 14 × 14 × 14\n\
+             part = 99.9%\nalone = part",
         );
         let all = roughly(&sheet);
         let says = |i: usize| {

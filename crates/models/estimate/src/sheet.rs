@@ -1,6 +1,14 @@
 //! A sheet: the lines of an estimate. Each line has a calculation, which can use the results of
 //! other lines in any order.
+//!
+//! Reading a sheet has four steps: `split` finds each line's name and calculation, `parse` builds
+//! the expression trees, `resolve_names` orders the lines by their dependencies, and `calculate`
+//! evaluates them in that order. A line that fails in one step keeps its error and is skipped in
+//! the later ones.
 
+mod dependencies;
+
+mod layout;
 mod notes;
 mod prices;
 mod references;
@@ -11,13 +19,11 @@ pub use prices::{Price, Tier};
 use super::compile::{Outcome, Scope, compile};
 use super::dim::{Base, Dim};
 use super::line::{Names, Parts, joined_name, parts};
-use super::notepad::{self, Layout, Reference};
+use super::notepad::{Layout, Reference};
 use super::parse::{self, Expr, Fault, Kind, Literal, Parsed};
 use super::program::{Op, run};
 use super::reading::Reading;
 use super::{show, units};
-use sim::spelling::Lowercase;
-use sim::spelling::differs_by_one_letter;
 
 /// A sheet can have at most this many lines.
 pub const MOST_LINES: usize = 500;
@@ -57,7 +63,8 @@ impl Line {
         self.text.get(self.parts.calculation.clone()).unwrap_or_default()
     }
 
-    fn letters(&self) -> Reading {
+    /// How ambiguous numbers such as `10m` are read in this line.
+    fn reading(&self) -> Reading {
         let named = self.name.as_deref().map(Reading::of).unwrap_or_default();
         Reading { continues: self.layout == Layout::Continuation, ..named }
     }
@@ -115,12 +122,13 @@ impl Sheet {
     }
 
     fn collect_names(&mut self) {
-        let typed = self
-            .lines
-            .iter()
-            .zip(0..)
-            .filter_map(|(line, i)| Some((line.text.get(line.parts.name.clone()?)?, i)));
-        self.names = Names::new(&typed.into_iter().collect::<Vec<_>>());
+        let mut typed = Vec::new();
+        for (i, line) in self.lines.iter().enumerate() {
+            if let Some(name) = line.parts.name.clone().and_then(|range| line.text.get(range)) {
+                typed.push((name, i));
+            }
+        }
+        self.names = Names::new(&typed);
     }
 
     /// Parses a line. `bytes` is the length of the sheet up to the end of this line. `None` if
@@ -147,18 +155,17 @@ impl Sheet {
             }
         }
         let parsed =
-            parse::parse(&line.text, line.parts.calculation.clone(), &self.names, line.letters());
+            parse::parse(&line.text, line.parts.calculation.clone(), &self.names, line.reading());
         if parsed.is_err() && line.is_prose() {
             return None;
         }
         // If a line begins with two unknown words, it is a sentence and not a calculation.
         let words = line.calculation().split_whitespace().take(2);
-        let sentence = words
-            .filter(|word| word.chars().all(char::is_alphabetic) && !self.is_known(word))
-            .count()
-            == 2;
+        let is_unknown =
+            |word: &&str| word.chars().all(char::is_alphabetic) && !self.is_known(word);
+        let is_sentence = words.filter(is_unknown).count() == 2;
         match parsed {
-            Err(_) if line.name.is_none() && sentence => whole(
+            Err(_) if line.name.is_none() && is_sentence => whole(
                 "a line is a name, “=” and a calculation, such as users = 5 M users; a remark \
                  begins with #",
             ),
@@ -170,125 +177,25 @@ impl Sheet {
         self.names.find_in_any_case(word).is_some() || units::unit(word).is_some()
     }
 
+    /// The index of the line with this name, which may also be a reference such as `line 3`.
     pub fn find(&self, name: &str) -> Option<usize> {
-        self.names.find(name).filter(|line| *line < MOST_LINES).or_else(|| {
-            match Reference::at_start(name)? {
-                (Reference::Line(line), length)
-                    if length == name.len() && line < self.lines.len() =>
-                {
-                    Some(line)
-                }
-                _ => None,
-            }
-        })
+        // The names of list prices have the index `MOST_LINES`.
+        if let Some(line) = self.names.find(name)
+            && line < MOST_LINES
+        {
+            return Some(line);
+        }
+        let (Reference::Line(line), length) = Reference::at_start(name)? else { return None };
+        (length == name.len() && line < self.lines.len()).then_some(line)
     }
 
+    /// The result of a line, unless it has none or has an error.
     pub fn outcome(&self, line: usize) -> Option<&Outcome> {
         self.lines.get(line)?.outcome.as_ref()?.as_ref().ok()
     }
 
-    /// Resolves references between lines and sorts the lines topologically. Reports circular
-    /// references as errors.
-    fn resolve_names(&mut self, link: fn(&mut Sheet, usize)) {
-        for i in 0..self.lines.len() {
-            link(self, i);
-            let Some(parsed) = &self.lines[i].parsed else { continue };
-            let mut uses = self.lines[i].terms.clone();
-            let has_terms = !uses.is_empty();
-            let mut missing = None;
-            parse::names(&parsed.expr, &mut |name, from, to| match self.find(name) {
-                _ if has_terms && self.reference(i, name).is_some_and(Reference::is_sum) => {}
-                Some(line) => uses.push(line),
-                None if self.price(name).is_some() => {}
-                None => missing = missing.take().or(Some((name.to_string(), from, to))),
-            });
-            if let Some((name, from, to)) = missing.filter(|_| self.lines[i].outcome.is_none()) {
-                let similar = self.similar_name(&name).map(str::to_string);
-                if similar.is_none() && self.lines[i].is_prose() {
-                    self.lines[i].parsed = None;
-                    continue;
-                }
-                let why = match similar {
-                    Some(meant) if parse::singular_of(&meant, &name) => {
-                        format!(
-                            "no line is called “{name}”: did you mean “{meant}”? To count one of \
-                             them, write 1 {name}"
-                        )
-                    }
-                    Some(meant) => format!("no line is called “{name}”: did you mean “{meant}”?"),
-                    None => format!(
-                        "no line is called “{name}”: add one, or write how many, such as 1 {name}"
-                    ),
-                };
-                self.lines[i].outcome = Some(Err(Fault { from, to, why }));
-            }
-            self.lines[i].uses = uses;
-        }
-        // The search goes depth-first, but without recursion, because a sheet may be a single long
-        // chain of lines that would overflow the stack.
-        let mut state = vec![0u8; self.lines.len()];
-        for start in 0..self.lines.len() {
-            let mut path: Vec<(usize, usize)> = vec![(start, 0)];
-            if state[start] != 0 {
-                continue;
-            }
-            state[start] = 1;
-            while let Some((line, next)) = path.last_mut() {
-                let line = *line;
-                let Some(used) = self.lines[line].uses.get(*next).copied() else {
-                    state[line] = 2;
-                    self.order.push(line);
-                    path.pop();
-                    continue;
-                };
-                *next += 1;
-                match state[used] {
-                    0 => {
-                        state[used] = 1;
-                        path.push((used, 0));
-                    }
-                    1 => {
-                        let from = path.iter().position(|(line, _)| *line == used).unwrap_or(0);
-                        let round: Vec<usize> =
-                            path[from..].iter().map(|(line, _)| *line).collect();
-                        self.report_cycle(&round);
-                    }
-                    _ => {}
-                }
-            }
-        }
-    }
-
-    fn report_cycle(&mut self, round: &[usize]) {
-        let name = |line: &usize| {
-            self.lines[*line].name.clone().unwrap_or_else(|| notepad::line_numbers(&[*line]))
-        };
-        let mut words: Vec<String> = round.iter().map(name).collect();
-        words.extend(words.first().cloned());
-        let why = match round.len() {
-            1 => format!("“{}” uses itself", words[0]),
-            _ => format!("these lines need each other’s results: {}", words.join(" ← ")),
-        };
-        for line in round {
-            let line = &mut self.lines[*line];
-            let from = line.text.find('=').map_or(line.parts.calculation.start, |at| at + 1);
-            if line.outcome.is_none() {
-                line.outcome = Some(Err(Fault { from, to: line.text.len(), why: why.clone() }));
-            }
-        }
-    }
-
-    /// Finds a line name similar to the unknown `word`, to suggest as a correction.
-    fn similar_name(&self, word: &str) -> Option<&str> {
-        let like = |a: &str| super::dim::singular(&a.lowercase());
-        let names = self.lines.iter().filter_map(|line| line.name.as_deref());
-        let close = |name: &&str| {
-            like(name) == like(word)
-                || (word.chars().count() > 3 && differs_by_one_letter(&like(name), &like(word)))
-        };
-        names.chain(self.prices.iter().map(|price| price.name)).find(close)
-    }
-
+    /// Evaluates the lines in dependency order, and leaves only those in `order` that were
+    /// evaluated.
     fn calculate(&mut self, evaluate: fn(&mut Sheet, usize) -> Result<Outcome, Fault>) {
         let order = std::mem::take(&mut self.order);
         let mut kept = Vec::new();
@@ -312,13 +219,14 @@ impl Sheet {
     fn reread_b_as_billion(&mut self, i: usize, as_bytes: &Result<Outcome, Fault>) -> bool {
         let line = &self.lines[i];
         let shown_in = line.parsed.as_ref().and_then(|parsed| parsed.shown_in.as_ref());
+        // The exponent of bytes that the result should have.
         let wanted = match (as_bytes, shown_in) {
             (Ok(outcome), _) if is_no_data(outcome) => outcome.dim.exponent(&Base::Data) - 1,
             (Err(_), Some(unit)) => unit.dim.exponent(&Base::Data),
             _ => return false,
         };
         let found = [false, true].into_iter().find_map(|last_b_is_bytes| {
-            let reading = Reading { b_is_billion: true, last_b_is_bytes, ..line.letters() };
+            let reading = Reading { b_is_billion: true, last_b_is_bytes, ..line.reading() };
             let mut parsed =
                 parse::parse(&line.text, line.parts.calculation.clone(), &self.names, reading)
                     .ok()?;
@@ -336,6 +244,7 @@ impl Sheet {
         let Some(mut parsed) = self.lines[i].parsed.clone() else {
             return Err(Fault { from: 0, to: 0, why: "there is nothing to calculate".into() });
         };
+        // Forget the literals of an earlier evaluation of this line.
         while self.literals.pop_if(|(line, _)| *line == i).is_some() {}
         let compiled = compile(&mut parsed, &self.lines[i].text, self, self.literals.len());
         self.literals.extend(compiled.literals.into_iter().map(|literal| (i, literal)));
@@ -397,16 +306,21 @@ impl Sheet {
     /// A line and all lines that it depends on. Each comes after the lines that it uses. Empty if
     /// the line has no value.
     pub fn dependencies(&self, line: usize) -> Vec<usize> {
-        let mut part = vec![false; self.lines.len()];
-        let place = self.order.iter().position(|known| *known == line);
-        let before = place.and_then(|place| self.order.get(..=place)).unwrap_or_default();
-        for &i in before.iter().rev() {
-            if i == line || part[i] {
-                part[i] = true;
-                self.lines[i].uses.iter().for_each(|used| part[*used] = true);
+        let Some(position) = self.order.iter().position(|other| *other == line) else {
+            return Vec::new();
+        };
+        let candidates = &self.order[..=position];
+
+        let mut is_needed = vec![false; self.lines.len()];
+        is_needed[line] = true;
+        for &i in candidates.iter().rev() {
+            if is_needed[i] {
+                for &used in &self.lines[i].uses {
+                    is_needed[used] = true;
+                }
             }
         }
-        before.iter().copied().filter(|i| part[*i]).collect()
+        candidates.iter().copied().filter(|i| is_needed[*i]).collect()
     }
 
     /// All lines with a value. Each comes after the lines that it uses.

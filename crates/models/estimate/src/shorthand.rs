@@ -4,6 +4,7 @@
 use super::units::{self, Unit};
 use sim::spelling::Lowercase;
 
+/// Abbreviations, separated by spaces, and the unit that they mean.
 const ABBREVIATIONS: [(&str, &str); 11] = [
     ("GbE", "Gbps"),
     ("y annum", "year"),
@@ -42,8 +43,10 @@ pub fn is_among(word: &str, list: &str) -> bool {
 pub fn number(word: &str) -> Option<f64> {
     if word == "half" {
         Some(0.5)
+    } else if word.starts_with(char::is_lowercase) {
+        number_word(word)
     } else {
-        number_word(word).filter(|_| word.starts_with(char::is_lowercase))
+        None
     }
 }
 
@@ -56,24 +59,25 @@ pub fn unit(word: &str) -> Option<Unit> {
     if let Some(standard) = units::unit(word) {
         return Some(standard);
     }
-    // A watt, a mile and a country.
+    // These would match `w`, `Mi` and `us` if case is ignored, but are a watt, a mile and a
+    // country.
     if ["W", "mi", "US"].contains(&word) {
         return None;
     }
     if let Some((_, long)) = ABBREVIATIONS.iter().find(|(short, _)| is_among(word, short)) {
         return units::unit(long);
     }
-    let small = word.lowercase();
-    if small == "hz" {
+    let lowercase = word.lowercase();
+    if lowercase == "hz" {
         return Some(Unit::none().and(units::unit("s")?, true));
     }
-    if let Some((_, noun, time)) = RATES.iter().find(|(short, ..)| *short == small) {
+    if let Some((_, noun, time)) = RATES.iter().find(|(short, ..)| *short == lowercase) {
         return Some(units::counted(noun).and(units::unit(time)?, true));
     }
-    units::unit(&small).filter(|_| !may_be_bits(word))
+    if may_be_bits(word) { None } else { units::unit(&lowercase) }
 }
 
-/// As `MBPS` and `Mbs` may.
+/// Whether a word such as `MBPS` or `Mbs` could mean either bits or bytes.
 fn may_be_bits(word: &str) -> bool {
     word.lowercase().ends_with("bps") || ["Kbs", "Mbs", "Gbs", "Tbs"].contains(&word)
 }
@@ -96,8 +100,8 @@ pub fn refusal(word: &str) -> Option<String> {
         word.split_once(|letter: char| letter.is_ascii_digit()).map(|(before, _)| before);
     let advice = if word != "%" && units::scale(word).is_some() {
         "needs a number right before it, such as 200 thousand or $5 / 1 million requests"
-    } else if before_digit.is_some_and(|it| {
-        ["y", "d", "h", "m", "min", "k", "M", "kB", "KB", "MB", "GB", "TB"].contains(&it)
+    } else if before_digit.is_some_and(|unit| {
+        ["y", "d", "h", "m", "min", "k", "M", "kB", "KB", "MB", "GB", "TB"].contains(&unit)
     }) {
         "joins two amounts: add them, such as 1 h + 30 min"
     } else if is_arithmetic(word) {
@@ -127,12 +131,13 @@ pub fn superscript(text: &str) -> Option<(f64, usize)> {
     Some((sign * exponent?, bytes))
 }
 
+/// The value of a word from “one” to “ninety-nine”, in any case.
 pub fn number_word(word: &str) -> Option<f64> {
     const SMALL: &str = "one two three four five six seven eight nine ten eleven twelve thirteen \
                          fourteen fifteen sixteen seventeen eighteen nineteen";
     const TENS: &str = "ten twenty thirty forty fifty sixty seventy eighty ninety";
     let rank = |word: &str, list: &str| {
-        Some(list.split(' ').position(|it| it.eq_ignore_ascii_case(word))? as f64 + 1.0)
+        Some(list.split(' ').position(|listed| listed.eq_ignore_ascii_case(word))? as f64 + 1.0)
     };
     match word.split_once('-') {
         Some((tens, ones)) => Some(10.0 * rank(tens, TENS)? + rank(ones, SMALL)?),

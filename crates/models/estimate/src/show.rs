@@ -1,4 +1,7 @@
-//! Shows values in the units that people use.
+//! Formats values in the units that people use: 347,222,222 bytes per second as `347.2 MB/s`.
+//!
+//! Values come in base units (bytes, seconds). `show` chooses a unit by magnitude, `show_in` uses a
+//! given one, and the `shown…` functions use the unit that a line of the sheet asks for.
 
 use super::dim::{Base, Dim, plural};
 use super::number;
@@ -20,28 +23,29 @@ pub struct Shown {
 impl Shown {
     fn new(value: f64, unordered: Vec<(String, i16)>) -> Shown {
         let (divisors, mut units): (Vec<_>, Vec<_>) =
-            unordered.into_iter().partition(|unit| unit.1 < 0);
+            unordered.into_iter().partition(|(_, exponent)| *exponent < 0);
         units.extend(divisors);
         // People round a last decimal 5 away from zero, and the formatter rounds it to an even
-        // digit.
+        // digit. So nudge the value away from zero.
         let has_decimals = value.abs() < 1e3 && value != 0.0;
         let value = if has_decimals { value.abs().next_up().copysign(value) } else { value };
         Shown { number: if is_money(&units) { money(value) } else { number::words(value) }, units }
     }
 
     pub fn text(&self) -> String {
-        if let [(sign @ ("$" | "€"), 1), rest @ ..] =
-            &self.units.iter().map(|(w, n)| (w.as_str(), *n)).collect::<Vec<_>>()[..]
+        // A currency sign goes between the minus and the amount: `−$5/month`.
+        if let [(currency, _), rest @ ..] = &self.units[..]
+            && is_money(&self.units)
         {
-            let (minus, amount) =
-                self.number.strip_prefix('−').map_or(("", &*self.number), |amount| ("−", amount));
-            return [minus, *sign, amount, &unit_text(rest)].concat();
+            let (minus, amount) = match self.number.strip_prefix('−') {
+                Some(amount) => ("−", amount),
+                None => ("", self.number.as_str()),
+            };
+            return format!("{minus}{currency}{amount}{}", unit_text(rest));
         }
-        let parts: Vec<(&str, i16)> =
-            self.units.iter().map(|(word, n)| (word.as_str(), *n)).collect();
-        let text = unit_text(&parts);
+        let text = unit_text(&self.units);
         let gap = if text.is_empty() || text.starts_with('/') { "" } else { "\u{a0}" };
-        [&self.number, gap, &text].concat()
+        format!("{}{gap}{text}", self.number)
     }
 }
 
@@ -52,10 +56,10 @@ fn is_money(units: &[(String, i16)]) -> bool {
 /// Writes cents with two digits. A price such as 0.023 or 2.499 keeps its fraction of a cent.
 fn money(value: f64) -> String {
     let text = number::words(value);
-    let Some((_, decimals)) = text.split_once('.').filter(|_| (0.01..1e3).contains(&value.abs()))
-    else {
+    let Some((_, decimals)) = text.split_once('.') else { return text };
+    if !(0.01..1e3).contains(&value.abs()) {
         return text;
-    };
+    }
     let is_price = value.abs() < 1.0 || number::to_digits(value, 9) == number::to_digits(value, 4);
     if is_price && decimals.len() > 2 {
         text
@@ -64,15 +68,23 @@ fn money(value: f64) -> String {
     }
 }
 
-fn unit_text(parts: &[(&str, i16)]) -> String {
-    let power = |word: &str, n: u16| if n == 1 { word.to_string() } else { format!("{word}^{n}") };
-    let over: Vec<String> =
-        parts.iter().filter(|part| part.1 > 0).map(|(w, n)| power(w, n.unsigned_abs())).collect();
-    let under = parts
-        .iter()
-        .filter(|part| part.1 < 0)
-        .map(|(w, n)| format!("/{}", power(w, n.unsigned_abs())));
-    over.join("·") + &under.collect::<String>()
+/// Joins the words of a unit, as in `GB·users/day`.
+fn unit_text(units: &[(String, i16)]) -> String {
+    let mut numerators = Vec::new();
+    let mut denominators = String::new();
+    for (word, exponent) in units {
+        let text = match exponent.unsigned_abs() {
+            0 => continue,
+            1 => word.clone(),
+            power => format!("{word}^{power}"),
+        };
+        if *exponent > 0 {
+            numerators.push(text);
+        } else {
+            denominators += &format!("/{text}");
+        }
+    }
+    numerators.join("·") + &denominators
 }
 
 pub const SIZES: [&str; 7] = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
@@ -80,7 +92,7 @@ const BIT_SIZES: [&str; 6] = ["bit", "kbit", "Mbit", "Gbit", "Tbit", "Pbit"];
 /// A result keeps the prefix that its line asks for, such as the G of `in Gbit/s`, while its number
 /// is in this range.
 const READABLE: Range<f64> = 0.01..1e6;
-/// The same for a rounded result, which stands without its line.
+/// The same for a rounded result, which is shown apart from its line.
 const READABLE_BRIEFLY: Range<f64> = 0.1..1e4;
 /// Time units, each with the minimum duration in seconds for which it is used.
 const TIMES: [(&str, f64); 9] = [
@@ -96,6 +108,7 @@ const TIMES: [(&str, f64); 9] = [
 ];
 
 /// Formats a fraction as a percentage, with extra decimals near 100%, as in 99.995%.
+/// `downtime` is 1 − `value`, which the caller may know more precisely.
 pub fn percent(value: f64, downtime: f64) -> String {
     let places = (2 - number::magnitude(downtime * 100.0)).clamp(1, 9) as u32;
     let near = value > 0.9 && downtime > 0.0;
@@ -113,38 +126,28 @@ pub fn show(value: f64, dim: &Dim) -> Shown {
     if dim.is_plain() && value > 0.9 && value < 1.0 {
         return Shown { number: percent(value, 1.0 - value), units: Vec::new() };
     }
-    let mut left = value;
+    if dim == Dim::of(Base::Time) {
+        return show_duration(value);
+    }
+
+    // `amount` is the value in the `units` that have been chosen so far.
+    let mut amount = value;
     let mut units: Vec<(String, i16)> = Vec::new();
-    let time = dim.exponent(&Base::Time);
-    // Rates below one per second are shown per day or per year.
-    if time == -1 {
-        let money = dim.exponent(&Base::Dollar) == 1 || dim.exponent(&Base::Euro) == 1;
-        let per = match left.abs() {
-            // Costs are shown per month, as on bills.
-            v if money && v != 0.0 => ("month", 365.0 * 86_400.0 / 12.0),
-            v if v >= 1.0 || v == 0.0 => ("s", 1.0),
-            v if v * 86_400.0 >= 1.0 => ("day", 86_400.0),
-            _ => ("year", 365.0 * 86_400.0),
-        };
-        // Bytes per second stay per second, because prefixes such as MB suit every size.
-        let per =
-            if dim.exponent(&Base::Data) == 1 && left.abs() >= 0.01 { ("s", 1.0) } else { per };
-        left *= per.1;
-        units.push((per.0.into(), -1));
-    } else if time == 1 && dim.parts().len() == 1 {
-        let (word, _) = TIMES.iter().find(|(_, from)| left.abs() >= *from).unwrap_or(&TIMES[4]);
-        if let Some(unit) = units::unit(word).filter(|_| left != 0.0) {
-            return Shown::new(left / unit.factor, vec![(word.to_string(), 1)]);
+    match dim.exponent(&Base::Time) {
+        0 => {}
+        -1 => {
+            let (period, seconds) = period_of_rate(value.abs(), &dim);
+            amount *= seconds;
+            units.push((period.into(), -1));
         }
-        return Shown { number: number::words(left), units: vec![("s".into(), 1)] };
-    } else if time != 0 {
-        units.push(("s".into(), time));
+        exponent => units.push(("s".into(), exponent)),
     }
     if dim.exponent(&Base::Data) == 1 {
-        let step = (number::magnitude(left).max(0) / 3).clamp(0, 6) as usize;
-        left /= number::ten(step as i32 * 3);
+        let step = (number::magnitude(amount).max(0) / 3).clamp(0, 6) as usize;
+        amount /= number::ten(step as i32 * 3);
         units.insert(0, (SIZES.get(step).copied().unwrap_or("B").into(), 1));
     }
+
     for (base, n) in dim.parts() {
         match base {
             Base::Time => {}
@@ -154,18 +157,41 @@ pub fn show(value: f64, dim: &Dim) -> Shown {
             Base::Euro => units.insert(0, ("€".into(), *n)),
             // Insert counted nouns such as `requests` at the end of the numerator, after units such
             // as `GB`.
-            Base::Thing(noun) if *n > 0 => {
-                let word = if left == 1.0 { noun.to_string() } else { plural(noun) };
-                let place = units.iter().position(|unit| unit.1 < 0).unwrap_or(units.len());
-                units.insert(place, (word, *n));
-            }
             Base::Thing(noun) => {
-                let place = units.iter().position(|unit| unit.1 < 0).unwrap_or(units.len());
-                units.insert(place, (noun.to_string(), *n));
+                let word = if *n > 0 && amount != 1.0 { plural(noun) } else { noun.to_string() };
+                let first_denominator = units.iter().position(|(_, exponent)| *exponent < 0);
+                units.insert(first_denominator.unwrap_or(units.len()), (word, *n));
             }
         }
     }
-    Shown::new(left, units)
+    Shown::new(amount, units)
+}
+
+fn show_duration(seconds: f64) -> Shown {
+    let fitting = TIMES.iter().find(|(_, from)| seconds.abs() >= *from);
+    let word = fitting.map_or("s", |(word, _)| word);
+    match units::unit(word) {
+        Some(unit) if seconds != 0.0 => Shown::new(seconds / unit.factor, vec![(word.into(), 1)]),
+        _ => Shown { number: number::words(seconds), units: vec![("s".into(), 1)] },
+    }
+}
+
+/// The period in which a rate is shown, and its length in seconds.
+fn period_of_rate(per_second: f64, dim: &Dim) -> (&'static str, f64) {
+    let is_cost = dim.exponent(&Base::Dollar) == 1 || dim.exponent(&Base::Euro) == 1;
+    if dim.exponent(&Base::Data) == 1 && per_second >= 0.01 {
+        // Bytes per second stay per second, because prefixes such as MB suit every size.
+        ("s", 1.0)
+    } else if is_cost && per_second != 0.0 {
+        // Costs are shown per month, as on bills.
+        ("month", 365.0 * 86_400.0 / 12.0)
+    } else if per_second >= 1.0 || per_second == 0.0 {
+        ("s", 1.0)
+    } else if per_second * 86_400.0 >= 1.0 {
+        ("day", 86_400.0)
+    } else {
+        ("year", 365.0 * 86_400.0)
+    }
 }
 
 /// Shows a value in a chosen unit. If the value has dimensions that this unit lacks, their base
@@ -176,7 +202,7 @@ pub fn show_in(value: f64, dim: &Dim, unit: &Unit) -> Shown {
     {
         return Shown { number: percent(value, 1.0 - value), units: Vec::new() };
     }
-    let left = dim.without_counts().over(&unit.dim.without_counts());
+    let missing = dim.without_counts().over(&unit.dim.without_counts());
     let mut words: Vec<(String, i16)> = unit.words.clone();
     for (word, n) in &mut words {
         if *n > 0
@@ -186,7 +212,7 @@ pub fn show_in(value: f64, dim: &Dim, unit: &Unit) -> Shown {
             *word = plural(word);
         }
     }
-    for (base, n) in left.parts() {
+    for (base, n) in missing.parts() {
         let word = match base {
             Base::Thing(noun) => noun.to_string(),
             Base::Time => "s".into(),
@@ -218,9 +244,16 @@ fn with_readable_prefix(
     value: f64,
     readable: Range<f64>,
 ) -> Option<Shown> {
-    let parsed = sheet.lines.get(line).filter(|line| !line.uses.is_empty())?.parsed.as_ref()?;
-    let unit = parsed.shown_in.as_ref().filter(|_| !matches!(parsed.expr.kind, Kind::Name(_)))?;
-    let amount = Some(value / unit.factor).filter(|amount| !readable.contains(&amount.abs()))?;
+    let written = sheet.lines.get(line)?;
+    let parsed = written.parsed.as_ref()?;
+    let unit = parsed.shown_in.as_ref()?;
+    let is_conversion = written.uses.is_empty() || matches!(parsed.expr.kind, Kind::Name(_));
+    let amount = value / unit.factor;
+    if is_conversion || readable.contains(&amount.abs()) {
+        return None;
+    }
+
+    // Each step in the list of sizes is a factor of 1,000.
     let mut units = show_in(value, &sheet.outcome(line)?.dim, unit).units;
     let (word, _) = units.first_mut().filter(|(_, exponent)| *exponent == 1)?;
     let sizes: &[&str] = if SIZES.contains(&word.as_str()) { &SIZES } else { &BIT_SIZES };
@@ -253,16 +286,16 @@ fn follows_from_bit_rates(sheet: &Sheet, line: usize) -> bool {
         Kind::Call(call, _) if call.rounds() => true,
         _ => parsed.shown_in.is_some(),
     };
-    if has_unit
-        || sheet.outcome(line).is_none_or(|it| it.dim.dimension() != quantity::Dimension::BANDWIDTH)
-    {
+    let is_bandwidth = sheet
+        .outcome(line)
+        .is_some_and(|outcome| outcome.dim.dimension() == quantity::Dimension::BANDWIDTH);
+    if has_unit || !is_bandwidth {
         return false;
     }
     let lines = sheet.dependencies(line);
-    let mut data = sheet
-        .literals
-        .iter()
-        .filter(|(of, it)| it.unit.dim.exponent(&Base::Data) != 0 && lines.contains(of));
+    let mut data = sheet.literals.iter().filter(|(line, literal)| {
+        literal.unit.dim.exponent(&Base::Data) != 0 && lines.contains(line)
+    });
     data.all(|(_, literal)| literal.unit.words.iter().any(|(word, _)| word.ends_with("bit")))
 }
 
@@ -270,19 +303,15 @@ fn follows_from_bit_rates(sheet: &Sheet, line: usize) -> bool {
 pub fn shown_in_bytes(sheet: &Sheet, line: usize, value: f64) -> Option<Shown> {
     let outcome = sheet.outcome(line)?;
     let parsed = sheet.lines.get(line)?.parsed.as_ref()?;
-    let own = match &parsed.expr.kind {
-        Kind::Literal(literal) => Some(literal),
-        _ => None,
-    };
-    Some(match (&parsed.shown_in, own, outcome.downtime) {
-        (Some(unit), ..) => show_in(value, &outcome.dim, unit),
-        (None, None, Some(downtime)) => {
-            let downtime = if value == outcome.value { downtime } else { 1.0 - value };
-            Shown { number: percent(value, downtime), units: Vec::new() }
-        }
-        (None, Some(literal), _) => literal_shown(literal, value),
-        _ => show(value, &outcome.dim),
-    })
+    if let Some(unit) = &parsed.shown_in {
+        return Some(show_in(value, &outcome.dim, unit));
+    }
+    if let Kind::Literal(literal) = &parsed.expr.kind {
+        return Some(literal_shown(literal, value));
+    }
+    let Some(downtime) = outcome.downtime else { return Some(show(value, &outcome.dim)) };
+    let downtime = if value == outcome.value { downtime } else { 1.0 - value };
+    Some(Shown { number: percent(value, downtime), units: Vec::new() })
 }
 
 /// Rounds a value in the unit in which the given line is shown, not in base units.
@@ -298,11 +327,14 @@ pub fn rounded_as_shown(
 
 /// The size of a shown value's unit in base units, such as 60 (seconds) for `min`.
 pub fn size(shown: &Shown) -> f64 {
-    let known = |(word, n): &(String, i16)| units::unit(word).map(|unit| (unit.factor, *n));
-    shown.units.iter().filter_map(known).fold(1.0, |all, (factor, n)| match n {
-        0.. => (0..n).fold(all, |all, _| all * factor),
-        _ => (n..0).fold(all, |all, _| all / factor),
-    })
+    let mut size = 1.0;
+    for (word, exponent) in &shown.units {
+        let Some(unit) = units::unit(word) else { continue };
+        for _ in 0..exponent.unsigned_abs() {
+            size = if *exponent > 0 { size * unit.factor } else { size / unit.factor };
+        }
+    }
+    size
 }
 
 /// Formats an approximate value to three significant digits, in the display unit of `line`.
@@ -320,9 +352,10 @@ pub fn shown_briefly(sheet: &Sheet, line: usize, value: f64) -> Option<Shown> {
 
 /// Shows a value in the unit of a literal.
 pub fn literal_shown(literal: &Literal, value: f64) -> Shown {
-    match literal.percent && literal.unit.dim.is_plain() {
-        true => Shown { number: percent(value, 1.0 - value), units: Vec::new() },
-        false => show_in(value, &literal.unit.dim, &literal.unit),
+    if literal.percent && literal.unit.dim.is_plain() {
+        Shown { number: percent(value, 1.0 - value), units: Vec::new() }
+    } else {
+        show_in(value, &literal.unit.dim, &literal.unit)
     }
 }
 
@@ -370,12 +403,16 @@ mod tests {
             let value = sheet.outcome(1).expect(text).value;
             let found =
                 [shown_as, shown_briefly].map(|show| show(&sheet, 1, value).unwrap().text());
-            assert_eq!(found.map(|it| it.replace('\u{a0}', " ")), [precisely, briefly], "{text}");
+            assert_eq!(
+                found.map(|text| text.replace('\u{a0}', " ")),
+                [precisely, briefly],
+                "{text}"
+            );
         }
     }
 
     #[test]
-    fn as_people_read_it() {
+    fn a_value_is_shown_in_a_unit_that_suits_its_size() {
         for (text, wanted) in [
             ("150 M users", "150 million users"),
             ("1 user", "1 user"),

@@ -18,45 +18,50 @@ pub fn solve(sheet: &Sheet, line: usize, wanted: f64, literal: usize) -> Result<
     if written == 0.0 || sheet.outcome(line).is_none() {
         return Err("the input is 0, or the result has no value: correct that first".into());
     }
-    let among = sheet.dependencies(line);
     // An availability has to be at least `wanted`. So the search limits the downtime, which is 1 −
     // availability.
-    let up = sheet.outcome(line).is_some_and(|outcome| outcome.downtime.is_some());
-    let wanted = if up { 1.0 - wanted } else { wanted };
-    let (above, below) = if up { ("below", "above") } else { ("above", "below") };
-    let result = |times: f64| {
-        sheet.stored_with(&among, &|id| match id == literal {
-            true => written * times * input.unit.factor,
-            false => sheet.literals[id].1.at(0.5),
+    let is_availability = sheet.outcome(line).is_some_and(|outcome| outcome.downtime.is_some());
+    let limit = if is_availability { 1.0 - wanted } else { wanted };
+    let (above, below) = if is_availability { ("below", "above") } else { ("above", "below") };
+
+    // The search varies the factor by which the written input is multiplied.
+    let dependencies = sheet.dependencies(line);
+    let result = |factor: f64| {
+        sheet.stored_with(&dependencies, &|id| {
+            let (_, other) = &sheet.literals[id];
+            if id == literal { written * factor * input.unit.factor } else { other.at(0.5) }
         })
     };
-    let share = input.percent && (0.0..=1.0).contains(&written);
-    let far = if share { 1.0 / written } else { MAX_FACTOR };
-    let low = result(1.0 / MAX_FACTOR);
-    let high = result(far);
+    let is_share = input.percent && (0.0..=1.0).contains(&written);
+    let smallest = 1.0 / MAX_FACTOR;
+    let largest = if is_share { 1.0 / written } else { MAX_FACTOR };
+    let low = result(smallest);
+    let high = result(largest);
     if low.is_nan() || high.is_nan() || (low == high && result(1.0) == low) {
         return Err("the result does not depend on this input".into());
     }
-    // The search begins with the input that gives the smallest result. If the result grows with the
-    // input, that is the smallest input, else the largest.
-    let fits = |times: f64| result(times) <= wanted;
-    let (mut fit, mut over) =
-        if high > low { (1.0 / MAX_FACTOR, far) } else { (far, 1.0 / MAX_FACTOR) };
-    let ever = if share { "even at 0% or 100%" } else { "with any input" };
-    if !fits(fit) {
+
+    // One end of the range must be within the limit, and the other beyond it.
+    let fits = |factor: f64| result(factor) <= limit;
+    let (mut within, mut beyond) =
+        if high > low { (smallest, largest) } else { (largest, smallest) };
+    let ever = if is_share { "even at 0% or 100%" } else { "with any input" };
+    if !fits(within) {
         return Err(format!("{ever}, the result stays {above} the wanted value"));
     }
-    if fits(over) {
+    if fits(beyond) {
         return Err(format!("{ever}, the result stays {below} the wanted value"));
     }
+
+    // Bisect on a logarithmic scale.
     for _ in 0..200 {
-        let between = libm::sqrt(fit) * libm::sqrt(over);
-        if between == fit || between == over {
+        let middle = libm::sqrt(within) * libm::sqrt(beyond);
+        if middle == within || middle == beyond {
             break;
         }
-        if fits(between) { fit = between } else { over = between }
+        if fits(middle) { within = middle } else { beyond = middle }
     }
-    Ok(written * fit)
+    Ok(written * within)
 }
 
 #[cfg(test)]
@@ -81,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn how_good_a_part_has_to_be() {
+    fn the_availability_that_a_part_needs_is_found() {
         let sheet = Sheet::read("part = 99%\nsite = series(part; 99.99%)\ngone = downtime(site)");
         let part = solve(&sheet, 2, 0.002, 0).unwrap();
         assert!((part - 0.998 / 0.9999).abs() < 1e-9, "{part}");
@@ -92,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn no_answer_is_said() {
+    fn an_unreachable_goal_gets_an_explanation() {
         let sheet = Sheet::read("a = 5\nx = 7\nc = a × 2\ny = min(a, 3)");
         assert!(solve(&sheet, 2, 100.0, 1).unwrap_err().contains("does not depend"));
         assert!(solve(&sheet, 3, 100.0, 0).unwrap_err().contains("stays below"));

@@ -1,9 +1,10 @@
-//! Tests of what people type.
+//! Tests that informal input is either read as it is meant or gets a message, and is never misread
+//! in silence. Most cases are in `typed/cases.txt`.
 
 use crate::{Sheet, Variable, evaluate, evaluate_with, plausibility_warnings, shown};
 use quantity::{Dimension, Notation, Unit};
 
-/// The result of the last line as Capacity reads it, or else its error or warnings.
+/// The result of the last line when the text is read as notes, or else its error or warnings.
 fn answer(text: &str) -> Result<(f64, Dimension), String> {
     let (sheet, _) = Sheet::read_notes(text);
     let outcome =
@@ -12,6 +13,7 @@ fn answer(text: &str) -> Result<(f64, Dimension), String> {
     if warnings.is_empty() { Ok((outcome.value, outcome.dim.dimension())) } else { Err(warnings) }
 }
 
+/// Each input with what is expected: a quantity, or `!` and a part of the message.
 fn cases() -> impl Iterator<Item = (String, &'static str)> {
     let rows = include_str!("typed/cases.txt")
         .lines()
@@ -38,7 +40,7 @@ fn inputs_are_right_or_get_their_message() {
     assert!(report.is_empty(), "{report}");
 }
 
-/// Each `N` becomes a number.
+/// Choices for random calculations, separated by `|`. Each `N` becomes a number.
 const OPERANDS: &str = "N|Nk|N%|N GB|NGB|N users|N MB/s|N/day|Nh|N days|Nx|(N)|(N replicas)|$N|N \
                         GB of logs|N rps|-N|N.5";
 const JOINTS: &str = " * |*| x |x| / |/| + | - | ||, |; | at | @ | for | over | in | of | per | \
@@ -64,14 +66,14 @@ fn changing_an_operand_changes_the_result_or_gives_a_message() {
         ]
         .concat();
         let with = |numbers: [&str; 3]| {
-            numbers.iter().fold(pattern.clone(), |text, it| text.replacen('N', it, 1))
+            numbers.iter().fold(pattern.clone(), |text, number| text.replacen('N', number, 1))
         };
         let Ok(result) = answer(&with(["47", "13", "5"])) else { continue };
         calculated += 1;
         let changed = [["43", "13", "5"], ["47", "17", "5"], ["47", "13", "7"]].map(with);
         dropped.extend(changed.into_iter().find(|text| answer(text) == Ok(result)));
     }
-    assert_eq!(dropped, [""; 0]);
+    assert!(dropped.is_empty(), "an operand was silently ignored in {dropped:?}");
     assert!(calculated > 300, "{calculated}");
 }
 
@@ -115,7 +117,7 @@ fn one_expression_has_names_a_second_reading_and_located_errors() {
 }
 
 #[test]
-fn a_result_counts_what_the_names_say() {
+fn the_noun_of_a_result_follows_from_line_names() {
     for (text, wanted) in [
         ("busy cores = 9000 rps * 14 ms", "126 cores"),
         ("concurrency = 9000 rps * 14 ms", "126 requests"),
@@ -130,7 +132,7 @@ fn a_result_counts_what_the_names_say() {
 }
 
 #[test]
-fn inputs_are_no_claims() {
+fn assumptions_are_not_checked_as_results() {
     for text in [
         "size: 1 KB (after lz4)",
         "load is 150k requests per minute\ncapacity is 180 rps\nload / capacity",

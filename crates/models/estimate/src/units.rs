@@ -27,15 +27,12 @@ impl Unit {
     pub fn and(mut self, other: Unit, over: bool) -> Unit {
         let sign = if over { -1 } else { 1 };
         self.words.extend(other.words.into_iter().map(|(word, n)| (word, n * sign)));
-        match over {
-            true => {
-                self.factor /= other.factor;
-                self.dim = self.dim.over(&other.dim);
-            }
-            false => {
-                self.factor *= other.factor;
-                self.dim = self.dim.times(&other.dim);
-            }
+        if over {
+            self.factor /= other.factor;
+            self.dim = self.dim.over(&other.dim);
+        } else {
+            self.factor *= other.factor;
+            self.dim = self.dim.times(&other.dim);
         }
         self
     }
@@ -44,28 +41,28 @@ impl Unit {
 /// Looks up a unit by name, such as `GB`. Returns `None` for other words, including counted nouns
 /// such as `users`.
 pub fn unit(word: &str) -> Option<Unit> {
-    let made = |text: &str, factor: f64, base: Base| Unit {
+    let simple = |text: &str, factor: f64, base: Base| Unit {
         words: vec![(text.into(), 1)],
         factor,
         dim: Dim::of(base),
     };
-    let per_second = |unit: Unit| unit.and(made("s", 1.0, Base::Time), true);
+    let per_second = |unit: Unit| unit.and(simple("s", 1.0, Base::Time), true);
     let known = match word {
-        "$" | "USD" | "dollar" | "dollars" => return Some(made("$", 1.0, Base::Dollar)),
-        "€" | "EUR" | "euro" | "euros" => return Some(made("€", 1.0, Base::Euro)),
+        "$" | "USD" | "dollar" | "dollars" => return Some(simple("$", 1.0, Base::Dollar)),
+        "€" | "EUR" | "euro" | "euros" => return Some(simple("€", 1.0, Base::Euro)),
         "req" | "reqs" => return Some(counted("request")),
         "rps" | "RPS" => return Some(per_second(counted("request"))),
         "qps" | "QPS" => return Some(per_second(counted("query"))),
         // Released sheets read this as kilobits, with a warning.
         "kb" => quantity::Unit::named("kbit")?,
-        // A product, and headings.
+        // EBS is a storage product, and the capitalised words are usually headings.
         "EBS" | "ebs" | "Byte" | "Bytes" | "Bit" | "Bits" => return None,
         _ => quantity::Unit::named(word)?,
     };
-    let data = || made(&data_symbol(word, known.factor()), known.factor(), Base::Data);
+    let data = || simple(&data_symbol(word, known.factor()), known.factor(), Base::Data);
     match known.dimension {
         Dimension::TIME if !word.contains(|letter: char| letter.is_ascii_uppercase()) => {
-            Some(made(time_symbol(word, known), known.factor(), Base::Time))
+            Some(simple(time_symbol(word, known), known.factor(), Base::Time))
         }
         Dimension::DATA => Some(data()),
         Dimension::BANDWIDTH => Some(per_second(data())),
@@ -87,11 +84,14 @@ fn time_symbol(word: &str, unit: quantity::Unit) -> &str {
 /// `mbps`.
 fn data_symbol(word: &str, bytes: f64) -> String {
     let letter = word.get(..1).unwrap_or_default().to_ascii_uppercase();
-    let prefix = match letter.as_str() {
-        "B" => String::new(),
-        _ if (bytes as u64).is_power_of_two() => letter + "i",
-        "K" => "k".into(),
-        _ => letter,
+    let prefix = if letter == "B" {
+        String::new()
+    } else if (bytes as u64).is_power_of_two() {
+        letter + "i"
+    } else if letter == "K" {
+        "k".into()
+    } else {
+        letter
     };
     let in_bytes = format!("{prefix}B");
     if quantity::Unit::named(&in_bytes).is_some_and(|unit| unit.factor() == bytes) {
@@ -146,8 +146,9 @@ pub fn scale(word: &str) -> Option<f64> {
 pub fn is_reserved(word: &str) -> bool {
     const WORDS: &str = "ns µs ms s sec second min minute h hr hour d day week month yr year byte \
                          KB K M G T thousand million billion trillion";
-    let is_data_symbol =
-        |unit: Unit| unit.dim == Dim::of(Base::Data) && unit.words.iter().all(|(it, _)| it == word);
+    let is_data_symbol = |unit: Unit| {
+        unit.dim == Dim::of(Base::Data) && unit.words.iter().all(|(symbol, _)| symbol == word)
+    };
     WORDS.split(' ').any(|known| known == word) || unit(word).is_some_and(is_data_symbol)
 }
 

@@ -23,7 +23,7 @@ pub fn working(sheet: &Sheet, line: usize) -> Vec<Piece> {
         (sheet.lines.get(line).and_then(|line| line.parsed.as_ref()), sheet.outcome(line))
         && !matches!(parsed.expr.kind, Kind::Literal(_))
     {
-        write(sheet, &parsed.expr, &outcome.dim.without_counts(), 0, &mut out);
+        write(sheet, &parsed.expr, &outcome.dim.without_counts(), Precedence::Sum, &mut out);
         if let Some(text) = conversion(sheet, line, &parsed.expr) {
             push_text(&mut out, &text);
         }
@@ -43,11 +43,8 @@ fn conversion(sheet: &Sheet, line: usize, expr: &Expr) -> Option<String> {
         word => word,
     };
     let sign = if *n > 0 { "×" } else { "÷" };
-    Some(format!(
-        " {sign} {}\u{a0}{many}/{}",
-        super::number::words(large.factor / small.factor),
-        word(large)
-    ))
+    let ratio = super::number::words(large.factor / small.factor);
+    Some(format!(" {sign} {ratio}\u{a0}{many}/{}", word(large)))
 }
 
 /// Finds the two units of time in a product, if it has two. Returns the larger one, the smaller
@@ -61,38 +58,43 @@ pub(super) fn time_units(
     if !collect_units(sheet, expr, 1, &mut words) {
         return None;
     }
+    // Divide by the unit of the result. The units of time that do not cancel need the conversion.
     words.extend(shown(sheet, line)?.units.into_iter().map(|(word, n)| (word, -n)));
-    let mut left: Vec<(units::Unit, i16)> = Vec::new();
+    let mut times: Vec<(units::Unit, i16)> = Vec::new();
     for (word, n) in words {
         let Some(unit) = units::unit(&word).filter(|unit| unit.dim == Dim::of(Base::Time)) else {
             continue;
         };
-        match left.iter_mut().find(|(known, _)| known.factor == unit.factor) {
-            Some((_, all)) => *all += n,
-            None => left.push((unit, n)),
+        match times.iter_mut().find(|(other, _)| other.factor == unit.factor) {
+            Some((_, exponent)) => *exponent += n,
+            None => times.push((unit, n)),
         }
     }
-    left.retain(|(_, n)| *n != 0);
-    let [(a, up), (b, downtime)] = &left[..] else { return None };
-    if up.abs() != 1 || up + downtime != 0 {
+    times.retain(|(_, exponent)| *exponent != 0);
+
+    let [(a, a_exponent), (b, b_exponent)] = &times[..] else { return None };
+    if a_exponent.abs() != 1 || a_exponent + b_exponent != 0 {
         return None;
     }
-    let (large, n, small) = if a.factor > b.factor { (a, up, b) } else { (b, downtime, a) };
-    Some((large.clone(), small.clone(), *n))
+    if a.factor > b.factor {
+        Some((a.clone(), b.clone(), *a_exponent))
+    } else {
+        Some((b.clone(), a.clone(), *b_exponent))
+    }
 }
 
 /// Collects the units of a product, with negative exponents for the denominator. Returns `false` if
 /// `expr` is not a product.
 fn collect_units(sheet: &Sheet, expr: &Expr, sign: i16, words: &mut Vec<(String, i16)>) -> bool {
-    let all = |units: Vec<(String, i16)>, words: &mut Vec<(String, i16)>| {
+    let add = |units: Vec<(String, i16)>, words: &mut Vec<(String, i16)>| {
         words.extend(units.into_iter().map(|(word, n)| (word, n * sign)));
         true
     };
     match &expr.kind {
-        Kind::Literal(literal) => all(literal_text(literal).units, words),
+        Kind::Literal(literal) => add(literal_text(literal).units, words),
         Kind::Name(name) => {
             let used = sheet.find(name);
-            used.and_then(|used| shown(sheet, used)).is_some_and(|shown| all(shown.units, words))
+            used.and_then(|used| shown(sheet, used)).is_some_and(|shown| add(shown.units, words))
         }
         Kind::Negative(inner) => collect_units(sheet, inner, sign, words),
         Kind::Mul(a, b) => {
@@ -112,23 +114,33 @@ fn push_text(out: &mut Vec<Piece>, text: &str) {
     }
 }
 
-/// The precedence of an expression: sums have the lowest.
-fn rank(expr: &Expr) -> u8 {
+/// How tightly an operator binds.
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+enum Precedence {
+    Sum,
+    Product,
+    Power,
+    Operand,
+}
+
+fn precedence(expr: &Expr) -> Precedence {
     match expr.kind {
-        Kind::Add(..) | Kind::Sub(..) => 0,
-        Kind::Mul(..) | Kind::Div(..) => 1,
-        Kind::Negative(_) | Kind::Power(..) => 2,
-        _ => 3,
+        Kind::Add(..) | Kind::Sub(..) => Precedence::Sum,
+        Kind::Mul(..) | Kind::Div(..) => Precedence::Product,
+        Kind::Negative(_) | Kind::Power(..) => Precedence::Power,
+        _ => Precedence::Operand,
     }
 }
 
-fn write(sheet: &Sheet, expr: &Expr, of: &Dim, within: u8, out: &mut Vec<Piece>) {
-    let wrapped = rank(expr) < within;
+/// Appends an expression, in brackets if it binds less tightly than `needed`. Units that the
+/// dimension of the `result` lacks are struck out.
+fn write(sheet: &Sheet, expr: &Expr, result: &Dim, needed: Precedence, out: &mut Vec<Piece>) {
+    let wrapped = precedence(expr) < needed;
     if wrapped {
         push_text(out, "(");
     }
     match &expr.kind {
-        Kind::Literal(literal) => value(&literal_text(literal), of, out),
+        Kind::Literal(literal) => value(&literal_text(literal), result, out),
         Kind::Name(name) => {
             let found = sheet.find(name).and_then(|line| {
                 Some(match literal_of(sheet, line) {
@@ -137,28 +149,28 @@ fn write(sheet: &Sheet, expr: &Expr, of: &Dim, within: u8, out: &mut Vec<Piece>)
                 })
             });
             match found {
-                Some(shown) => value(&shown, of, out),
+                Some(shown) => value(&shown, result, out),
                 None => push_text(out, name),
             }
         }
         Kind::Negative(inner) => {
             push_text(out, "−");
-            write(sheet, inner, of, 2, out);
+            write(sheet, inner, result, Precedence::Power, out);
         }
         Kind::Add(a, b) | Kind::Sub(a, b) => {
-            write(sheet, a, of, 0, out);
+            write(sheet, a, result, Precedence::Sum, out);
             push_text(out, if matches!(expr.kind, Kind::Add(..)) { " + " } else { " − " });
-            write(sheet, b, of, 1, out);
+            write(sheet, b, result, Precedence::Product, out);
         }
         Kind::Mul(a, b) | Kind::Div(a, b) => {
-            write(sheet, a, of, 1, out);
+            write(sheet, a, result, Precedence::Product, out);
             push_text(out, if matches!(expr.kind, Kind::Mul(..)) { " × " } else { " ÷ " });
-            write(sheet, b, of, 2, out);
+            write(sheet, b, result, Precedence::Power, out);
         }
         Kind::Power(base, exponent) => {
-            write(sheet, base, of, 3, out);
+            write(sheet, base, result, Precedence::Operand, out);
             push_text(out, "^");
-            write(sheet, exponent, of, 3, out);
+            write(sheet, exponent, result, Precedence::Operand, out);
         }
         Kind::Call(call, given) => {
             push_text(out, &format!("{}(", call.name()));
@@ -166,7 +178,7 @@ fn write(sheet: &Sheet, expr: &Expr, of: &Dim, within: u8, out: &mut Vec<Piece>)
                 if i > 0 {
                     push_text(out, "; ");
                 }
-                write(sheet, each, of, 0, out);
+                write(sheet, each, result, Precedence::Sum, out);
             }
             push_text(out, ")");
         }
@@ -203,7 +215,7 @@ pub fn literal_text(literal: &Literal) -> Shown {
 }
 
 /// Appends a number and its units to `out`, striking out the units that cancel.
-fn value(shown: &Shown, of: &Dim, out: &mut Vec<Piece>) {
+fn value(shown: &Shown, result: &Dim, out: &mut Vec<Piece>) {
     // A currency symbol goes before the number.
     let sign =
         shown.units.first().filter(|(word, n)| ["$", "€"].contains(&word.as_str()) && *n == 1);
@@ -211,24 +223,21 @@ fn value(shown: &Shown, of: &Dim, out: &mut Vec<Piece>) {
         push_text(out, sign);
     }
     push_text(out, &shown.number);
-    for (i, (word, n)) in shown.units.iter().enumerate().skip(usize::from(sign.is_some())) {
-        let base = units::unit(word).map_or_else(
-            || Some(Base::Thing(super::dim::singular(word).into())),
-            |unit| unit.dim.parts().first().map(|(base, _)| base.clone()),
-        );
-        let struck = base.is_some_and(|base| of.exponent(&base) == 0);
+    let units_written = if sign.is_some() { 1 } else { 0 };
+    for (i, (word, n)) in shown.units.iter().enumerate().skip(units_written) {
+        let base = match units::unit(word) {
+            Some(unit) => unit.dim.parts().first().map(|(base, _)| base.clone()),
+            None => Some(Base::Thing(super::dim::singular(word).into())),
+        };
+        let struck = base.is_some_and(|base| result.exponent(&base) == 0);
         let power =
             if n.unsigned_abs() == 1 { String::new() } else { format!("^{}", n.unsigned_abs()) };
-        push_text(
-            out,
-            if *n < 0 {
-                "/"
-            } else if i == 0 {
-                "\u{a0}"
-            } else {
-                "·"
-            },
-        );
+        let separator = match (i, n) {
+            (_, ..0) => "/",
+            (0, _) => "\u{a0}",
+            _ => "·",
+        };
+        push_text(out, separator);
         let text = format!("{word}{power}");
         if struck { out.push(Piece { text, struck: true }) } else { push_text(out, &text) }
     }

@@ -1,4 +1,7 @@
 //! List prices, which a sheet may use by name without defining them.
+//!
+//! A price may have tiers: the first 10 TB cost more per GB than the next 40 TB. In
+//! `traffic × egress_price`, the price is the average over the tiers that the traffic fills.
 
 use super::{MOST_LINES, Sheet};
 use crate::compile::value_of;
@@ -28,9 +31,9 @@ impl Price {
     /// that is not a size or a bandwidth, the most expensive tier applies.
     pub(super) fn load(&self, amount: &Dim, program: &mut Vec<Op>) -> Result<Dim, String> {
         let Some(first) = self.tiers.first() else {
+            let name = self.name;
             return Err(format!(
-                "this price list has no {0}: add a line {0} with your own price",
-                self.name
+                "this price list has no {name}: add a line {name} with your own price"
             ));
         };
         let amount = amount.without_counts();
@@ -47,16 +50,16 @@ impl Price {
                 });
             }
         } else {
-            program.push(Op::Size(
-                self.tiers.iter().fold(0.0, |most, tier| tier.price.max(most)).to_bits(),
-            ));
+            let highest = self.tiers.iter().fold(0.0, |highest, tier| tier.price.max(highest));
+            program.push(Op::Size(highest.to_bits()));
         }
         Ok(self.dim.clone())
     }
 }
 
 impl Sheet {
-    /// Lets the parser know the prices that no line replaces. Their index is that of no line.
+    /// Lets the parser know the prices that no line replaces. They get the index `MOST_LINES`,
+    /// which no line has.
     pub(super) fn add_price_names(&mut self) {
         for price in &self.prices {
             if self.names.find_in_any_case(price.name).is_none() {
@@ -70,7 +73,7 @@ impl Sheet {
         &self.prices
     }
 
-    /// `None` if a line has this name.
+    /// The list price with this name, unless a line replaces it.
     pub fn price(&self, name: &str) -> Option<&Price> {
         self.prices
             .iter()
@@ -91,12 +94,14 @@ impl Sheet {
         if self.outcome(line)?.dim.nouns().any(|(noun, _)| self.price(noun).is_some()) {
             return Some("the price is read as a unit: write × before it");
         }
+        // Each tier after the first needs one instruction.
         let listed: usize =
             self.prices_in(line).iter().map(|price| price.tiers.len().saturating_sub(1)).sum();
         if listed == 0 {
             return None;
         }
-        if self.program(line).iter().filter(|op| matches!(op, Op::Tier { .. })).count() < listed {
+        let applied = self.program(line).iter().filter(|op| matches!(op, Op::Tier { .. })).count();
+        if applied < listed {
             return Some(
                 "this is the most expensive tier: for the others, write the whole amount × the \
                  price",
@@ -110,7 +115,8 @@ impl Sheet {
         )
     }
 
-    /// As in `1 GB × egress_price × 1 M users`. A smaller factor may turn a month into a year.
+    /// Whether money is multiplied further, as in `1 GB × egress_price × 1 M users`. A factor of up
+    /// to 12 does not count, because it may turn a month into a year.
     fn multiplies_a_bill(&self, product: &Expr) -> bool {
         const MONTHS_IN_YEAR: f64 = 12.0;
         let Kind::Mul(bill, factor) = &product.kind else { return false };

@@ -12,15 +12,17 @@ fn value(text: &str, name: &str) -> f64 {
     }
 }
 
+/// The first error in a sheet.
 fn fault(text: &str) -> Fault {
     let sheet = Sheet::read(text);
     sheet.lines.iter().find_map(|line| line.outcome.clone()?.err()).expect("a fault")
 }
 
 #[test]
-fn a_sheet_of_posts() {
+fn rates_and_sizes_follow_from_a_number_of_users() {
     let sheet = "users = 300 M users\nactive = users × 50%\nposts = active × 2 posts/user/day\n\
-                 peak = posts × 2 in posts/s\nmedia = posts × 10% × 1 MB/post in TB/day\nfive = media × 5 years in PB";
+                 peak = posts × 2 in posts/s\nmedia = posts × 10% × 1 MB/post in TB/day\n\
+                 five = media × 5 years in PB";
     assert_eq!(value(sheet, "posts"), 300e6 / 86_400.0);
     assert_eq!(words(value(sheet, "peak")), "6,944");
     assert_eq!(value(sheet, "media"), 30e12 / 86_400.0);
@@ -30,7 +32,7 @@ fn a_sheet_of_posts() {
 }
 
 #[test]
-fn order_does_not_matter_and_counted_things_do_not_hinder() {
+fn a_line_may_use_a_later_one_and_nouns_drop_out_of_sizes() {
     let sheet = "memory = 1 M users × timeline\ntimeline = 800 posts × 8 B\nfree = 64 GB − memory";
     assert_eq!(value(sheet, "memory"), 6.4e9);
     assert_eq!(value(sheet, "free"), 57.6e9);
@@ -39,7 +41,7 @@ fn order_does_not_matter_and_counted_things_do_not_hinder() {
 /// The result of “2 students × 40 GB/s” is shown as a data rate, without the students. So the
 /// students must not come back when a later line divides this rate by another one.
 #[test]
-fn what_has_cancelled_stays_away() {
+fn a_dropped_noun_does_not_return_in_later_lines() {
     let sheet = "egress = 2 students × 40 GB/s\nlinks = egress / (10 Gbit/s)";
     let sheet = Sheet::read(sheet);
     let Some(Ok(links)) = &sheet.lines[1].outcome else { panic!("{:?}", sheet.lines[1].outcome) };
@@ -90,13 +92,12 @@ fn faults_say_what_and_where() {
         assert_eq!(fault.from, from, "{text}: {}", fault.why);
     }
     let sheet = Sheet::read("a = y + 1\ny = 2 × c");
-    assert!(
-        matches!(&sheet.lines[0].outcome, Some(Err(fault)) if fault.why.contains("“y” has no value yet: see line 2"))
-    );
+    let fault = sheet.lines[0].outcome.clone().unwrap().unwrap_err();
+    assert!(fault.why.contains("“y” has no value yet: see line 2"));
 }
 
 #[test]
-fn what_people_write() {
+fn common_spellings_of_numbers_and_operators_are_accepted() {
     for (text, wanted) in [
         ("a = 1,000,000", 1e6),
         ("a = 1_000", 1e3),
@@ -186,16 +187,7 @@ fn what_people_write() {
             value(text, "a")
         );
     }
-    assert_eq!(
-        Sheet::read("# a heading\n\n3 × 4").lines[2]
-            .outcome
-            .as_ref()
-            .unwrap()
-            .as_ref()
-            .unwrap()
-            .value,
-        12.0
-    );
+    assert_eq!(Sheet::read("# a heading\n\n3 × 4").outcome(2).unwrap().value, 12.0);
 }
 
 fn shown_last(text: &str) -> String {
@@ -211,7 +203,7 @@ fn shown_last(text: &str) -> String {
 /// Rounding applies in the units that the user wrote, such as months or terabytes, not in seconds
 /// or bytes.
 #[test]
-fn what_is_rounded_is_what_one_reads() {
+fn rounding_uses_the_displayed_unit() {
     for (text, wanted) in [
         ("bill = ceil(3 instances × $70.20/instance/month)", "$211/month"),
         ("jobs = ceil(2.5 jobs/day) in jobs/day", "3 jobs/day"),
@@ -234,7 +226,7 @@ fn what_is_rounded_is_what_one_reads() {
 }
 
 #[test]
-fn powers_of_ten_have_their_unit_behind_them() {
+fn a_unit_after_a_power_belongs_to_the_whole_power() {
     for (text, wanted) in [
         ("a = 10^6 users", "1 million users"),
         ("a = 5×10^6 users", "5 million users"),
@@ -278,7 +270,7 @@ fn both_ends_of_a_range_may_have_their_unit() {
 }
 
 #[test]
-fn short_words_for_requests_and_bytes_a_second() {
+fn abbreviated_rates_are_units() {
     for (text, wanted) in [
         ("a = 2 GBps", "2 GB/s"),
         ("a = 16 Gbps in MBps", "2,000 MB/s"),
@@ -296,7 +288,7 @@ fn short_words_for_requests_and_bytes_a_second() {
 }
 
 #[test]
-fn long_chains_and_deep_nesting_end() {
+fn long_chains_and_deep_nesting_do_not_overflow_the_stack() {
     let chain: String =
         (0..400).map(|i| format!("l{i} = l{} + 1\n", i + 1)).collect::<String>() + "l400 = 1";
     assert_eq!(value(&chain, "l0"), 401.0);
@@ -325,13 +317,13 @@ fn functions_take_hundreds_of_values() {
 /// get an error rather than silently using the unit. In a compound unit such as `7 MB/day`, the
 /// word still means the unit.
 #[test]
-fn what_uses_a_refused_name_has_no_value() {
+fn a_line_that_uses_a_rejected_name_has_no_value() {
     let sheet = Sheet::read("hr = 5\na = hr × 2\nday = 86400\nrps = 10 M / day\nrate = 7 MB/day");
     for (line, name) in [(1, "“hr”"), (3, "“day”")] {
         let why = sheet.lines[line].outcome.clone().unwrap().unwrap_err().why;
         assert!(why.contains(name) && why.contains("see line"), "{why}");
     }
-    assert!(sheet.outcome(4).is_some(), "behind a unit it is one");
+    assert!(sheet.outcome(4).is_some(), "in MB/day, the word is still a unit");
 }
 
 #[test]

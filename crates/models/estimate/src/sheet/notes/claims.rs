@@ -1,4 +1,9 @@
 //! Checks each `=` of a chain such as `1.4 TB / 86400 = 17 MB/s = 136 Mbps`.
+//!
+//! Each part of a chain is a `Side`, and each side after the first is a *claim* about the one
+//! before. A wrong claim gets a *correction*, the factor that would put it right, so that later
+//! lines which build on it can be told from new mistakes. An *aside* is what follows an amount in
+//! brackets or after a comma.
 
 use super::side::Side;
 use super::unused::Amount;
@@ -6,6 +11,7 @@ use super::{MOST_NOTE_BYTES, slips, wording};
 use crate::dim::Base;
 use crate::line::is_figure;
 use crate::notepad::words;
+use crate::parse::Literal;
 use crate::program::Op;
 use crate::published::is_rounded;
 use crate::sheet::Sheet;
@@ -17,9 +23,9 @@ const RECENT: usize = 8;
 /// The check of the results that a line claims.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Claim {
-    /// What is wrong with them.
+    /// A message for each claimed result that is wrong.
     pub doubts: Vec<String>,
-    /// What they come to, each in the unit of its claim.
+    /// The calculated results, each in the unit of its claim.
     pub results: Vec<String>,
     /// Whether one of them could not be checked.
     pub is_unchecked: bool,
@@ -58,8 +64,9 @@ impl Claim {
         }
     }
 
-    fn builds_on(&mut self, wrong: &Side, claim: &Side, times: f64) {
-        let right = claim.scaled(times);
+    /// Reports that `claim` is off by `ratio`, because it uses the wrong result `wrong`.
+    fn builds_on(&mut self, wrong: &Side, claim: &Side, ratio: f64) {
+        let right = claim.scaled(ratio);
         self.doubts.push(format!(
             "this builds on the wrong {}: it is {right}, not {}",
             wrong.text, claim.text
@@ -67,15 +74,25 @@ impl Claim {
     }
 }
 
-/// Goes through a sheet from the top.
+/// A side from earlier in the sheet.
+#[derive(Clone)]
+struct EarlierSide {
+    side: Side,
+    /// The factor that puts it right: 1 if it is right already.
+    correction: f64,
+}
+
+/// Checks the lines of a sheet from top to bottom.
 #[derive(Default)]
 pub struct Checker {
-    /// The amounts so far, each with the factor that corrects it.
-    stated: Vec<(Side, f64)>,
+    earlier: Vec<EarlierSide>,
+    /// The findings about the current line.
     claim: Claim,
 }
 
 impl Checker {
+    /// Checks line `i`, and may give its result the unit that it claims. `None` if there is nothing
+    /// to say.
     pub fn check(&mut self, sheet: &mut Sheet, i: usize) -> Option<Claim> {
         let line = &sheet.lines[i];
         let is_special =
@@ -83,65 +100,78 @@ impl Checker {
         if is_special || line.text.contains("published:") || line.text.len() > MOST_NOTE_BYTES {
             return None;
         }
-        let own = Side::of(sheet, i)?;
-        let mut links: Vec<_> = line.links().into_iter().map(|place| &line.text[place]).collect();
+        let calculation = Side::of(sheet, i)?;
+        let mut claims: Vec<_> = line.chain().into_iter().map(|range| &line.text[range]).collect();
         let name =
-            line.parts.name.clone().and_then(|place| line.text.get(place)).unwrap_or_default();
-        let mut first = Some(own.clone());
+            line.parts.name.clone().and_then(|range| line.text.get(range)).unwrap_or_default();
+
+        // Find the first side of the chain.
+        let mut first = Some(calculation.clone());
         let mut label = "";
         if line.continues() {
             first = i.checked_sub(1).and_then(|above| Side::of(sheet, above));
-        } else if own.is_amount && !wording::amounts(name).is_empty() {
-            first = Side::read(name, None).filter(|_| is_figure(name) || wording::calculates(name));
+        } else if calculation.is_amount && !wording::amounts(name).is_empty() {
+            // What was taken for the name has numbers, as in `keep 90 days → 8 TB`.
+            let is_calculation = is_figure(name) || wording::calculates(name);
+            first = if is_calculation { Side::read(name, None) } else { None };
             label = name;
-        } else if !links.is_empty() {
-            label = links.remove(0);
-            if own.is_amount {
+        } else if !claims.is_empty() {
+            label = claims.remove(0);
+            if calculation.is_amount {
                 let (text, aside) = wording::split_aside(label);
-                self.check_aside(&Side { text: text.trim().into(), ..own.clone() }, aside);
+                self.check_aside(&Side { text: text.trim().into(), ..calculation.clone() }, aside);
             }
-            if links.is_empty() {
-                self.stated.push((own.clone(), 1.0));
+            if claims.is_empty() {
+                self.earlier.push(EarlierSide { side: calculation.clone(), correction: 1.0 });
             }
         }
-        let sides = self.check_chain(first, label, &links);
+
+        let sides = self.check_chain(first, label, &claims);
         self.claim.doubts.extend(slips::mean_called_peak(&line.text, &sides));
         self.claim.doubts.extend(slips::changed_size(&sheet.lines[..i], &sides));
-        let claimed = sides.get(1 + usize::from(line.continues()));
+
+        // The claim about the line's own calculation.
+        let claimed = sides.get(if line.continues() { 2 } else { 1 });
         self.claim.lends_unit =
-            claimed.is_some_and(|claim| lend_unit(sheet, i, &own, claim).is_some());
-        Some(std::mem::take(&mut self.claim)).filter(|claim| *claim != Claim::default())
+            claimed.is_some_and(|claim| lend_unit(sheet, i, &calculation, claim).is_some());
+        let findings = std::mem::take(&mut self.claim);
+        (findings != Claim::default()).then_some(findings)
     }
 
-    /// Returns the sides that could be read. `label` is the text before the first link.
+    /// Checks each of `claims` against the side before it. `label` is the text before the first
+    /// one. Returns the sides that could be read.
     fn check_chain<'a>(
         &mut self,
         mut before: Option<Side>,
         mut label: &'a str,
-        links: &[&'a str],
+        claims: &[&'a str],
     ) -> Vec<Side> {
         let mut sides: Vec<_> = before.clone().into_iter().collect();
-        for (place, link) in
-            links.iter().enumerate().filter(|(_, link)| link.contains(char::is_numeric))
-        {
-            let (text, aside) = wording::split_aside(link);
+        for (position, claim) in claims.iter().enumerate() {
+            if !claim.contains(char::is_numeric) {
+                continue;
+            }
+            let (text, aside) = wording::split_aside(claim);
             let Some(side) = Side::read(text, before.as_ref()) else {
                 self.claim.is_unchecked = true;
                 before = None;
-                label = link;
+                label = claim;
                 continue;
             };
+
             let correction = match &before {
                 Some(before) if before.goes_on_in(&side) => self.agree(before, 1.0),
                 Some(before) if before.is_equated_with(&side) => self.compare(before, &side),
                 _ => self.derive(label, &side),
             };
-            self.stated.push((side.clone(), correction));
-            let begins_new_chain = place + 1 < links.len() && aside.starts_with([',', ';']);
+            self.earlier.push(EarlierSide { side: side.clone(), correction });
+
+            // In `2 × 3 = 6, 4 × 5 = 20`, the aside is the first side of another chain.
+            let begins_new_chain = position + 1 < claims.len() && aside.starts_with([',', ';']);
             if begins_new_chain {
-                let is_complete =
-                    |it: &Side| !it.is_amount && !wording::lacks_first_operand(&aside[1..]);
-                before = Side::read(&aside[1..], None).filter(is_complete);
+                let next = &aside[1..];
+                before = Side::read(next, None)
+                    .filter(|side| !side.is_amount && !wording::lacks_first_operand(next));
                 label = aside;
             } else {
                 self.check_aside(&side, aside);
@@ -153,62 +183,63 @@ impl Checker {
         sides
     }
 
-    fn agree(&mut self, claim: &Side, times: f64) -> f64 {
-        self.claim.results.push(claim.scaled(if times.is_finite() { times } else { 1.0 }));
+    /// Records the exact result of a claim that is right. Returns its correction, 1.
+    fn agree(&mut self, claim: &Side, ratio: f64) -> f64 {
+        self.claim.results.push(claim.scaled(if ratio.is_finite() { ratio } else { 1.0 }));
         1.0
     }
 
-    /// Returns the factor that corrects the claim.
+    /// Checks the equation `before = claim`. Returns the claim's correction.
     fn compare(&mut self, before: &Side, claim: &Side) -> f64 {
-        let times = before.times(claim);
-        let Some(doubt) = before.objection(claim) else {
-            let Some((wrong, correction)) = self.wrong_factor(before).cloned() else {
-                return self.agree(claim, times);
-            };
-            self.claim.builds_on(&wrong, claim, times * correction);
-            return times * correction;
+        let ratio = before.ratio_to(claim);
+        if let Some(doubt) = before.objection(claim) {
+            self.claim.doubts.push(doubt);
+            return ratio;
+        }
+        let Some(EarlierSide { side: wrong, correction }) = self.wrong_factor(before).cloned()
+        else {
+            return self.agree(claim, ratio);
         };
-        self.claim.doubts.push(doubt);
-        times
+        self.claim.builds_on(&wrong, claim, ratio * correction);
+        ratio * correction
     }
 
-    /// A wrong result above that this product multiplies.
-    fn wrong_factor(&self, product: &Side) -> Option<&(Side, f64)> {
-        let divides =
-            product.text.split(['/', '÷']).skip(1).any(|it| is_figure(it) || it.contains('('));
-        let factors = product.literals.get(..if divides { 1 } else { product.literals.len() })?;
-        let is_factor = |side: &Side| {
-            side.is_amount
-                && side.readings[1] > 100.0
-                && factors.iter().any(|it| {
-                    (it.at(0.5) == side.readings[0] && it.unit.dim == side.dim)
-                        || (it.unit.dim.exponent(&Base::Data) == 1
-                            && it.at(0.5) == side.readings[1])
-                })
+    /// A recent wrong result that is a factor of this product.
+    fn wrong_factor(&self, product: &Side) -> Option<&EarlierSide> {
+        if product.is_amount || product.text.contains(['+', '-', '^']) {
+            return None;
+        }
+        // If the product divides, only its first literal is sure to multiply.
+        let mut divisors = product.text.split(['/', '÷']).skip(1);
+        let divides = divisors.any(|divisor| is_figure(divisor) || divisor.contains('('));
+        let factors = if divides { product.literals.get(..1)? } else { &product.literals };
+
+        let repeats = |factor: &Literal, side: &Side| {
+            let is_same = factor.at(0.5) == side.value && factor.unit.dim == side.dim;
+            let is_size = factor.unit.dim.exponent(&Base::Data) == 1;
+            is_same || (is_size && factor.at(0.5) == side.without_time)
         };
-        let found = self
-            .stated
-            .iter()
-            .rev()
-            .take(RECENT)
-            .find(|it| is_factor(&it.0) && it.1.is_normal() && !is_rounded(it.1));
-        found.filter(|_| !product.is_amount && !product.text.contains(['+', '-', '^']))
+        self.earlier.iter().rev().take(RECENT).find(|EarlierSide { side, correction }| {
+            let is_wrong = correction.is_normal() && !is_rounded(*correction);
+            // Small numbers repeat by chance.
+            let is_distinctive = side.is_amount && side.without_time > 100.0;
+            is_wrong && is_distinctive && factors.iter().any(|factor| repeats(factor, side))
+        })
     }
 
-    /// The factor that corrects a claimed value.
+    /// The correction of the first wrong claim with this value, or else 1.
     pub fn correction_of(&self, value: f64) -> f64 {
-        let is_same = |side: &Side| (side.readings[0] / value - 1.0).abs() < 1e-9;
-        self.stated
-            .iter()
-            .find(|it| it.1 != 1.0 && it.1.is_normal() && is_same(&it.0))
-            .map_or(1.0, |it| it.1)
+        let wrong = self.earlier.iter().find(|EarlierSide { side, correction }| {
+            *correction != 1.0 && correction.is_normal() && (side.value / value - 1.0).abs() < 1e-9
+        });
+        wrong.map_or(1.0, |wrong| wrong.correction)
     }
 
     /// The brackets of `35 GB/s (280 Gbps)` repeat the rate. With more words, they may be about
     /// something else.
     fn check_aside(&mut self, side: &Side, aside: &str) {
         let text = aside.trim_matches(['(', ')', ',', ';', '.', ' ']).trim_start_matches("or ");
-        let is_only_rate = side.kind().0 < 0
+        let is_only_rate = side.time_exponent() < 0
             && is_figure(text)
             && text.replace(" per ", "/").split(' ').count() <= 2;
         let must_repeat = is_only_rate && !wording::has_other_noun(text, &side.text);
@@ -224,27 +255,34 @@ impl Checker {
         }
     }
 
-    /// Checks `keep 90 days → 8 TB`, whose other operand stands above. Returns the factor that
-    /// corrects the claim.
+    /// Checks `keep 90 days → 8 TB`, whose other operand is in a line above. Returns the factor
+    /// that corrects the claim.
     fn derive(&mut self, label: &str, claim: &Side) -> f64 {
-        let factors: Vec<_> =
-            wording::amounts(label).into_iter().filter_map(|it| Side::read(it, None)).collect();
-        for (base, correction) in self.stated.iter().rev().take(RECENT) {
-            for factor in factors.iter().filter(|it| it.kind().1 + base.kind().1 == claim.kind().1)
-            {
-                let reading = usize::from(base.kind().0 + factor.kind().0 != claim.kind().0);
-                let times =
-                    base.readings[reading] * factor.readings[reading] / claim.readings[reading];
-                if !(0.9..1.1).contains(&times) {
+        let amounts = wording::amounts(label).into_iter();
+        let factors: Vec<_> = amounts.filter_map(|amount| Side::read(amount, None)).collect();
+        for EarlierSide { side: base, correction } in self.earlier.iter().rev().take(RECENT) {
+            for factor in &factors {
+                if factor.data_exponent() + base.data_exponent() != claim.data_exponent() {
                     continue;
                 }
-                let [in_base_units, _, as_written] = base.readings;
-                self.claim.inferred_operands.push(Amount { as_written, in_base_units });
-                let right = claim.scaled(times * correction);
+                let time_fits =
+                    base.time_exponent() + factor.time_exponent() == claim.time_exponent();
+                let ratio = if time_fits {
+                    base.value * factor.value / claim.value
+                } else {
+                    base.without_time * factor.without_time / claim.without_time
+                };
+                if !(0.9..1.1).contains(&ratio) {
+                    continue;
+                }
+
+                let operand = Amount { as_written: base.without_units, in_base_units: base.value };
+                self.claim.inferred_operands.push(operand);
+                let right = claim.scaled(ratio * correction);
                 if is_rounded(*correction) {
                     self.claim.results.push(format!("{right}, from {}", base.scaled(1.0)));
                 } else {
-                    self.claim.builds_on(base, claim, times * correction);
+                    self.claim.builds_on(base, claim, ratio * correction);
                 }
                 return *correction;
             }
@@ -255,42 +293,26 @@ impl Checker {
 }
 
 /// Gives a result the unit of its claim if its own is incomplete or plainly wrong: `2 TB/day × 365`
-/// is not 8 GB/s, and nobody counts in reads·users. A line that others use keeps its unit, on which
-/// they may count.
-fn lend_unit(sheet: &mut Sheet, i: usize, own: &Side, claim: &Side) -> Option<()> {
-    let with_noun = claim.with_noun().filter(|claim| own.is_completed_by(claim));
-    let claim = with_noun.as_ref().unwrap_or(claim);
-    let unit = claim.unit().filter(|_| !own.is_amount)?;
-    let factor = claim.readings[0] * own.times(claim) / own.readings[0];
-    let (time, data) = own.kind();
-    let (claimed_time, claimed_data) = claim.kind();
-    let dim = own.dim.without_counts();
-    let nouns = dim.parts().iter().filter(|it| matches!(it.0, Base::Thing(_)) && it.1 > 0).count();
-    let counts_machines = ["servers", "nodes", "pods", "machines", "instances"]
-        .iter()
-        .any(|it| claim.text.ends_with(it));
-    let is_no_time = time > 0
-        && claimed_time <= 0
-        && (data > 0
-            || claim.readings[0] >= 1e6
-            || (own.literals.iter().any(|it| it.unit.dim.exponent(&Base::Time) < 0)
-                && !is_rounded(factor)));
-    let is_absurd = nouns > 1
-        || time.abs() > 1
-        || is_no_time
-        || (counts_machines && (time != 0 || dim.parts().len() > 1));
-    let is_converted = own.kind() == claim.kind() && own.kind() != (0, 0) && !is_rounded(factor);
-    let is_summed = time < 0
-        && own.literals.iter().any(|it| it.unit.dim.exponent(&Base::Time) < 0)
-        && claimed_time == 0
-        && own.literals.iter().any(|it| {
-            it.unit.words.is_empty() && [24.0, 30.0, 365.0, 3600.0, 86_400.0].contains(&it.low)
-        });
+/// is not 8 GB/s, and nobody counts in reads·users. A line that others use keeps its unit, because
+/// they may rely on it. Returns `None` if nothing has changed.
+fn lend_unit(sheet: &mut Sheet, i: usize, calculation: &Side, claim: &Side) -> Option<()> {
     let is_used = sheet.lines.iter().any(|line| line.uses.contains(&i));
-    let is_needed = is_absurd || is_converted || is_summed || own.is_completed_by(claim);
-    if is_used || data > claimed_data || !factor.is_normal() || !is_needed {
+    if calculation.is_amount || is_used {
         return None;
     }
+    let with_noun = claim.with_noun().filter(|claim| calculation.is_completed_by(claim));
+    let claim = with_noun.as_ref().unwrap_or(claim);
+    let unit = claim.unit()?;
+    // The factor that converts the calculated value to the dimension of the claim.
+    let factor = claim.value * calculation.ratio_to(claim) / calculation.value;
+
+    let is_needed = has_absurd_unit(calculation, claim, factor)
+        || is_converted_by_hand(calculation, claim, factor)
+        || calculation.is_completed_by(claim);
+    if !is_needed || calculation.data_exponent() > claim.data_exponent() || !factor.is_normal() {
+        return None;
+    }
+
     let line = &mut sheet.lines[i];
     line.program.extend([Op::Size(factor.to_bits()), Op::Mul]);
     let outcome = line.outcome.as_mut()?.as_mut().ok()?;
@@ -298,4 +320,42 @@ fn lend_unit(sheet: &mut Sheet, i: usize, own: &Side, claim: &Side) -> Option<()
     outcome.dim = claim.dim.clone();
     line.parsed.as_mut()?.shown_in = Some(unit.clone()).filter(|unit| !unit.words.is_empty());
     Some(())
+}
+
+fn has_rate(side: &Side) -> bool {
+    side.literals.iter().any(|literal| literal.unit.dim.exponent(&Base::Time) < 0)
+}
+
+/// Whether the unit of a calculation cannot be what its author means.
+fn has_absurd_unit(calculation: &Side, claim: &Side, factor: f64) -> bool {
+    let (time, data) = calculation.exponents();
+    let dim = calculation.dim.without_counts();
+    let multiplies_nouns = dim.nouns().filter(|(_, exponent)| *exponent > 0).count() > 1;
+
+    let is_time_unclaimed = time > 0 && claim.time_exponent() <= 0;
+    let cannot_be_duration =
+        data > 0 || claim.value >= 1e6 || (has_rate(calculation) && !is_rounded(factor));
+
+    let machines = ["servers", "nodes", "pods", "machines", "instances"];
+    let claims_machines = machines.iter().any(|noun| claim.text.ends_with(noun));
+    let is_simple_count = time == 0 && dim.parts().len() <= 1;
+
+    multiplies_nouns
+        || time.abs() > 1
+        || (is_time_unclaimed && cannot_be_duration)
+        || (claims_machines && !is_simple_count)
+}
+
+/// Whether plain numbers convert the unit (`17 MB/s × 8 = 136 Mbps`), or turn a rate into a total
+/// (`2 TB/day × 365 = 730 TB`).
+fn is_converted_by_hand(calculation: &Side, claim: &Side, factor: f64) -> bool {
+    let has_same_measure =
+        calculation.exponents() == claim.exponents() && claim.exponents() != (0, 0);
+    let has_calendar_factor = calculation.literals.iter().any(|literal| {
+        literal.unit.words.is_empty()
+            && [24.0, 30.0, 365.0, 3600.0, 86_400.0].contains(&literal.low)
+    });
+    let totals_rate =
+        calculation.time_exponent() < 0 && has_rate(calculation) && claim.time_exponent() == 0;
+    (has_same_measure && !is_rounded(factor)) || (totals_rate && has_calendar_factor)
 }

@@ -10,9 +10,14 @@ const SEPARATORS: [&str; 5] = [FULL_STOP, "; ", ", ", " | ", " and "];
 const ABBREVIATIONS: &str = "approx avg ca est e.g i.e incl vs max no";
 
 fn has_equation(text: &str) -> bool {
-    equals(&wording::with_plain_signs(text))
-        .first()
-        .is_some_and(|sign| text[sign.1..].contains(char::is_numeric))
+    let signs = equals(&wording::with_plain_signs(text));
+    signs.first().is_some_and(|&(_, sign_end)| text[sign_end..].contains(char::is_numeric))
+}
+
+/// Whether a point after this text ends an abbreviation or a list number, and not a sentence.
+fn is_abbreviated(before: &str) -> bool {
+    let last_word = before.rsplit(' ').next().unwrap_or_default();
+    is_among(last_word, ABBREVIATIONS) || !before.trim_start().contains(' ')
 }
 
 /// The separators outside brackets, each with its offset.
@@ -23,15 +28,15 @@ fn separators(text: &str) -> Vec<(usize, &'static str)> {
         match letter {
             '(' => depth += 1,
             ')' => depth = depth.saturating_sub(1),
-            '.' if text[..at]
-                .rsplit(' ')
-                .next()
-                .is_some_and(|word| is_among(word, ABBREVIATIONS)) => {}
-            '.' if !text[..at].trim_start().contains(' ') => {}
-            _ if depth == 0 => found.extend(
-                SEPARATORS.iter().find(|it| text[at..].starts_with(**it)).map(|it| (at, *it)),
-            ),
-            _ => {}
+            '.' if is_abbreviated(&text[..at]) => {}
+            _ => {
+                let separator = SEPARATORS.into_iter().find(|sign| text[at..].starts_with(sign));
+                if let Some(separator) = separator
+                    && depth == 0
+                {
+                    found.push((at, separator));
+                }
+            }
         }
     }
     found
@@ -50,9 +55,14 @@ pub fn split(line: &Line) -> Vec<&str> {
     for (i, &(at, separator)) in separators.iter().enumerate() {
         let after = at + separator.len();
         let ends_sentence = separator == FULL_STOP;
-        let end = separators[i + 1..].iter().find(|it| !ends_sentence || it.1 == FULL_STOP);
+        // After a full stop, look at the whole next sentence. Otherwise, only at the next clause.
+        let next_end = separators[i + 1..]
+            .iter()
+            .find(|(_, later)| !ends_sentence || *later == FULL_STOP)
+            .map_or(text.len(), |(offset, _)| *offset);
         let clause = text.get(from..at).unwrap_or_default();
-        let next = text.get(after..end.map_or(text.len(), |it| it.0)).unwrap_or_default();
+        let next = text.get(after..next_end).unwrap_or_default();
+
         let is_boundary = if ends_sentence {
             has_equation(clause) || has_equation(next)
         } else {

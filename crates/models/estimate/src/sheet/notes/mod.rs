@@ -1,5 +1,10 @@
 //! Reads notes that were written for people: calculations among prose, with their results after
-//! them.
+//! them, such as `Writes: 100M/day = about 1,200/s`.
+//!
+//! A line is first parsed as a formula. If that fails, it is read again without its describing
+//! words (`wording`), or else left as prose. Units that the note leaves to its reader are supplied
+//! (`conversions`, `named_units`). Finally, the results that the author *claims* are checked: those
+//! after an `=` by `claims`, and those in sentences by `prose`.
 
 mod claims;
 mod clauses;
@@ -29,7 +34,8 @@ use wording::calculates;
 
 /// A longer line is read only as a formula.
 const MOST_NOTE_BYTES: usize = 600;
-const MOST_LINKS: usize = 6;
+/// How many sides of a chain such as `a = b = c` are checked.
+const MOST_SIDES: usize = 6;
 
 impl Sheet {
     /// Like [`read`](Sheet::read), but prose is no error, `30 days × 24 hours` is a month, and the
@@ -42,24 +48,28 @@ impl Sheet {
     pub fn read_with_prices(text: &str, prices: &[Price]) -> (Sheet, Vec<Option<Claim>>) {
         let (sheet, mut claims) = Sheet::check_lines(text, prices);
         let clauses: Vec<_> = sheet.lines.iter().map(clauses::split).collect();
-        let all = clauses.concat();
-        if all.len() > clauses.len() && all.len() <= MOST_LINES {
-            // The values stay those of whole lines. Only the checks come from the clauses.
-            let mut checks = Sheet::check_lines(&all.join("\n"), prices).1.into_iter();
-            for (i, own) in clauses.iter().enumerate() {
-                let mut checks: Vec<_> = checks.by_ref().take(own.len()).collect();
-                let lends_unit = claims[i].as_ref().is_some_and(|it| it.lends_unit);
-                if own.len() > 1 {
-                    claims[i] = Some(Claim { lends_unit, ..Claim::joined(own, checks) });
+        let all_clauses = clauses.concat();
+        let has_split_line = all_clauses.len() > clauses.len();
+        if has_split_line && all_clauses.len() <= MOST_LINES {
+            // Read the sheet again with one clause in each line. The values stay those of whole
+            // lines. Only the checks come from the clauses.
+            let (_, clause_checks) = Sheet::check_lines(&all_clauses.join("\n"), prices);
+            let mut clause_checks = clause_checks.into_iter();
+            for (i, line_clauses) in clauses.iter().enumerate() {
+                let mut checks: Vec<_> = clause_checks.by_ref().take(line_clauses.len()).collect();
+                let lends_unit = claims[i].as_ref().is_some_and(|claim| claim.lends_unit);
+                if line_clauses.len() > 1 {
+                    claims[i] = Some(Claim { lends_unit, ..Claim::joined(line_clauses, checks) });
                 } else if sheet.lines[i].uses.is_empty() {
                     // A line that uses names keeps its check, because a clause may have taken one
                     // of them.
-                    claims[i] = checks.pop().flatten().map(|it| Claim { lends_unit, ..it });
+                    claims[i] = checks.pop().flatten().map(|check| Claim { lends_unit, ..check });
                 }
             }
         }
-        for (own, claim) in clauses.iter().zip(&mut claims) {
-            slips::check_ratio(own, claim);
+
+        for (line_clauses, claim) in clauses.iter().zip(&mut claims) {
+            slips::check_ratio(line_clauses, claim);
         }
         (sheet, claims)
     }
@@ -67,7 +77,9 @@ impl Sheet {
     fn check_lines(text: &str, prices: &[Price]) -> (Sheet, Vec<Option<Claim>>) {
         let mut sheet = Sheet::laid_out(text, parts_of_note, prices);
         if text.len() <= MOST_BYTES {
-            (0..sheet.lines.len()).for_each(|i| sheet.reread(i));
+            for i in 0..sheet.lines.len() {
+                sheet.reread(i);
+            }
         }
         sheet.resolve_names(Sheet::link_references);
         let mut as_typed = sheet.clone();
@@ -104,7 +116,7 @@ impl Sheet {
         outcome
     }
 
-    /// Whether a line divides the surplus time out of another, and so counts on `days × hours` as
+    /// Whether a line divides the surplus time out of another, and so relies on `days × hours` as
     /// it is typed.
     fn cancels_a_time(&self) -> bool {
         let has_surplus = |i: usize| {
@@ -117,6 +129,7 @@ impl Sheet {
         (0..self.lines.len()).any(|i| has_surplus(i) == Some(false) && uses_surplus(i))
     }
 
+    /// The last name in a calculation that refers to nothing.
     fn unknown_name(&self, parsed: &Parsed) -> Option<String> {
         let mut unknown = None;
         parse::names(&parsed.expr, &mut |name, _, _| {
@@ -134,56 +147,20 @@ impl Sheet {
     /// Reads a line that is no formula without its describing words, or else leaves it as prose.
     fn reread(&mut self, i: usize) {
         let line = &self.lines[i];
-        if line.parts.is_blank()
-            || (line.is_formula()
-                && !(line.continues() && (i > 0 || calculates(line.calculation()))))
-        {
+        let continues_chain = line.continues() && (i > 0 || calculates(line.calculation()));
+        if line.parts.is_blank() || (line.is_formula() && !continues_chain) {
             return;
         }
-        let has_claim = line.parts.result.is_some();
-        // As in `1M (users) × 2 KB (profile)`.
-        let has_labels = line.is_arithmetic()
-            && line.text.split(" (").skip(1).any(|it| it.starts_with(char::is_alphabetic));
-        let is_bare = line.name.is_none() && !has_claim;
-        if let Some(parsed) = &line.parsed {
-            let is_kept = match self.unknown_name(parsed) {
-                Some(_) if is_bare => line.is_arithmetic(),
-                Some(name) => !has_claim && self.similar_name(&name).is_some(),
-                None if is_bare => {
-                    !line.calculation().contains(":1 ratio") && !line.qualifies_amount(parsed)
-                }
-                None => {
-                    !wording::multiplies_b_by_b(line.calculation())
-                        && !line.qualifies_amount(parsed)
-                }
-            };
-            if is_kept {
-                return;
-            }
-        } else if is_bare
-            && line.is_arithmetic()
-            && !has_labels
-            && (!line.text.contains("% of") || calculates(&line.text.replace("% of", "")))
-        {
+        if self.keeps_first_reading(line) {
             return;
         }
-        let found = self.first_calculation(line).filter(|(_, parsed)| match parsed.expr.kind {
-            _ if has_claim || line.continues() || line.layout == Layout::Continuation => true,
-            Kind::Literal(_) => line.name.is_some() && is_figure(line.calculation()),
-            _ => line.name.is_some() || has_labels,
-        });
-        let name = line
-            .name
-            .clone()
-            .filter(|name| self.find(name) == Some(i) && parse::bad_name(name).is_none());
-        let why_unread = match (&line.parsed, &line.outcome) {
-            _ if !calculates(line.calculation()) => None,
-            (Some(parsed), _) => {
-                self.unknown_name(parsed).map(|name| format!("no line is called “{name}”"))
-            }
-            (_, Some(Err(fault))) => Some(fault.why.clone()),
-            _ => None,
-        };
+
+        let found = self.first_calculation(line).filter(|(_, parsed)| line.is_meant_as(parsed));
+        let is_valid_name =
+            |name: &String| self.find(name) == Some(i) && parse::bad_name(name).is_none();
+        let name = line.name.clone().filter(is_valid_name);
+        let why_unread = self.why_unread(line);
+
         let line = &mut self.lines[i];
         line.why_unread = why_unread;
         line.name = name;
@@ -195,26 +172,84 @@ impl Sheet {
         }
     }
 
-    /// In `QPS = users × posts / day = 5 M × 2 / 86400`, only the second link may have numbers.
+    /// Whether the outcome of parsing a line as a formula is kept, even if that is an error.
+    fn keeps_first_reading(&self, line: &Line) -> bool {
+        let has_claim = line.parts.result.is_some();
+        let is_bare = line.name.is_none() && !has_claim;
+        let Some(parsed) = &line.parsed else {
+            let is_only_share =
+                line.text.contains("% of") && !calculates(&line.text.replace("% of", ""));
+            return is_bare
+                && line.is_arithmetic()
+                && !line.has_labelled_operands()
+                && !is_only_share;
+        };
+        match self.unknown_name(parsed) {
+            Some(_) if is_bare => line.is_arithmetic(),
+            // A likely typo should be reported.
+            Some(name) => !has_claim && self.similar_name(&name).is_some(),
+            None if is_bare => {
+                !line.calculation().contains(":1 ratio") && !line.qualifies_amount(parsed)
+            }
+            None => {
+                !wording::multiplies_b_by_b(line.calculation()) && !line.qualifies_amount(parsed)
+            }
+        }
+    }
+
+    /// Why a line that looks like a calculation could not be read as a formula.
+    fn why_unread(&self, line: &Line) -> Option<String> {
+        if !calculates(line.calculation()) {
+            return None;
+        }
+        match (&line.parsed, &line.outcome) {
+            (Some(parsed), _) => {
+                Some(format!("no line is called “{}”", self.unknown_name(parsed)?))
+            }
+            (None, Some(Err(fault))) => Some(fault.why.clone()),
+            _ => None,
+        }
+    }
+
+    /// The first side of a chain that can be calculated once its prose is removed. In
+    /// `QPS = users × posts / day = 5 M × 2 / 86400`, that may be the last one.
     fn first_calculation(&self, line: &Line) -> Option<(Range<usize>, Parsed)> {
-        line.links().into_iter().enumerate().find_map(|(link, place)| {
-            let text = &line.text[place.clone()];
-            let sign = if line.layout == Layout::Continuation {
+        line.chain().into_iter().enumerate().find_map(|(position, range)| {
+            let text = &line.text[range.clone()];
+            // A continued line keeps its leading operator.
+            let operator_length = if line.layout == Layout::Continuation {
                 text.find([' ', '(']).unwrap_or(0)
             } else {
                 0
             };
-            let bare = " ".repeat(place.start)
-                + &text[..sign]
-                + &wording::bare(&text[sign..], &self.names);
-            let parsed = parse::parse(&bare, place.clone(), &self.names, line.letters()).ok()?;
-            let is_only_result = link > 0 && matches!(parsed.expr.kind, Kind::Literal(_));
-            (self.unknown_name(&parsed).is_none() && !is_only_result).then_some((place, parsed))
+            let (operator, operands) = text.split_at(operator_length);
+            // The padding keeps byte offsets the same as in the line.
+            let bare = " ".repeat(range.start) + operator + &wording::bare(operands, &self.names);
+
+            let parsed = parse::parse(&bare, range.clone(), &self.names, line.reading()).ok()?;
+            let is_only_result = position > 0 && matches!(parsed.expr.kind, Kind::Literal(_));
+            (self.unknown_name(&parsed).is_none() && !is_only_result).then_some((range, parsed))
         })
     }
 }
 
 impl Line {
+    /// Whether the author meant `parsed`, which was found among prose, as the line's value.
+    fn is_meant_as(&self, parsed: &Parsed) -> bool {
+        if self.parts.result.is_some() || self.continues() || self.layout == Layout::Continuation {
+            return true;
+        }
+        match parsed.expr.kind {
+            Kind::Literal(_) => self.name.is_some() && is_figure(self.calculation()),
+            _ => self.name.is_some() || self.has_labelled_operands(),
+        }
+    }
+
+    /// As in `1M (users) × 2 KB (profile)`.
+    fn has_labelled_operands(&self) -> bool {
+        let mut in_brackets = self.text.split(" (").skip(1);
+        self.is_arithmetic() && in_brackets.any(|text| text.starts_with(char::is_alphabetic))
+    }
     /// Whether the line is written as `name = …` or as plain arithmetic, so that its author wants
     /// to hear of errors.
     fn is_formula(&self) -> bool {
@@ -227,21 +262,23 @@ impl Line {
     /// Whether it begins with a number and calculates, without the punctuation of a sentence.
     fn is_arithmetic(&self) -> bool {
         let text = without_remark(&self.text).trim();
-        is_figure(text)
-            && (calculates(text)
-                || text.ends_with(" *")
-                || (text.contains('/') && !text.contains(' ')))
-            && !["* ", "**"].iter().any(|it| text.starts_with(it))
-            && ![", ", ". ", "|"].iter().any(|it| text.contains(it))
+        let has_operator =
+            calculates(text) || text.ends_with(" *") || (text.contains('/') && !text.contains(' '));
+        let is_markdown = text.starts_with("* ") || text.starts_with("**");
+        let has_punctuation = [", ", ". ", "|"].iter().any(|mark| text.contains(mark));
+        is_figure(text) && has_operator && !is_markdown && !has_punctuation
     }
 
     /// In a note such as `Storage: 43 TB over 3 years`, the preposition begins a description, and
     /// no calculation.
     fn qualifies_amount(&self, parsed: &Parsed) -> bool {
         let is_labelled = self.parts.calculation.start > 0 || self.parts.result.is_some();
-        let has_preposition = |node: &&parse::Expr| matches!(&node.kind, Kind::Mul(a, b) if preposition(a, b, &self.text).is_some());
+        let has_preposition = |node: &&parse::Expr| match &node.kind {
+            Kind::Mul(left, right) => preposition(left, right, &self.text).is_some(),
+            _ => false,
+        };
         let is_total =
-            || crate::evaluate(self.calculation()).is_ok_and(|it| it.dimension.time >= 0);
+            || crate::evaluate(self.calculation()).is_ok_and(|result| result.dimension.time >= 0);
         is_labelled
             && parsed.expr.nodes().iter().any(has_preposition)
             && (self.parts.result.is_some() || !is_total())
@@ -252,21 +289,22 @@ impl Line {
         self.parts.name.as_ref().is_some_and(Range::is_empty)
     }
 
-    /// The calculation, and what follows each `=` after it.
-    fn links(&self) -> Vec<Range<usize>> {
+    /// The byte ranges of the calculation, and of what follows each `=` after it.
+    fn chain(&self) -> Vec<Range<usize>> {
         let text = wording::with_plain_signs(without_remark(&self.text));
-        let mut from = self.parts.calculation.start;
-        let mut links = Vec::new();
-        for (sign, after) in equals(&text).into_iter().chain([(text.len(), text.len())]) {
-            if text.len() <= MOST_NOTE_BYTES
-                && text.get(from..sign).is_some_and(|link| !link.trim().is_empty())
-            {
-                links.push(from..sign);
-            }
-            from = from.max(after);
+        if text.len() > MOST_NOTE_BYTES {
+            return Vec::new();
         }
-        links.truncate(MOST_LINKS);
-        links
+        let mut from = self.parts.calculation.start;
+        let mut sides = Vec::new();
+        for (sign_start, sign_end) in equals(&text).into_iter().chain([(text.len(), text.len())]) {
+            if text.get(from..sign_start).is_some_and(|side| !side.trim().is_empty()) {
+                sides.push(from..sign_start);
+            }
+            from = from.max(sign_end);
+        }
+        sides.truncate(MOST_SIDES);
+        sides
     }
 }
 
@@ -282,14 +320,15 @@ fn has_split_in_label(line: &str) -> bool {
         && !calculates(label)
 }
 
-/// In `Writes: 100M/day = 1,160/s or so`, what stands before `=` is no name. A line that is valid
-/// as typed keeps its parts.
+/// Like `parts`, for a line of prose. In `Writes: 100M/day = 1,160/s or so`, the text before `=` is
+/// the calculation, and not a name.
 fn parts_of_note(line: &str) -> Parts {
-    if Sheet::laid_out(line, parts, &[]).lines.first().is_some_and(|it| it.parsed.is_some())
-        && !line.contains('|')
-    {
+    let alone = Sheet::laid_out(line, parts, &[]);
+    let is_valid_as_typed = alone.lines.first().is_some_and(|line| line.parsed.is_some());
+    if is_valid_as_typed && !line.contains('|') {
         return parts(line);
     }
+
     let plain = wording::with_plain_signs(line);
     let found =
         if has_split_in_label(line) { parts(&plain.replacen('/', "_", 1)) } else { parts(&plain) };
@@ -297,14 +336,13 @@ fn parts_of_note(line: &str) -> Parts {
     let before = &line[..name.start];
     let text = &line[name.clone()];
     let is_rate = text.contains('/') || text.contains(" per ");
-    let next = &line[found.calculation.clone()];
-    if !is_figure(text)
-        || line[name.end..].starts_with(':')
-        || !(calculates(text) || is_rate)
-        || calculates(next)
-    {
+    let is_calculation = is_figure(text) && (calculates(text) || is_rate);
+    let is_label = line[name.end..].starts_with(':');
+    if !is_calculation || is_label || calculates(&line[found.calculation.clone()]) {
         return found;
     }
+
+    // To find the label's range without bullets and markup, split `label: 1`.
     let label = colon(before).and_then(|at| parts(&format!("{} 1", &before[..=at])).name);
     Parts { name: label, calculation: name, result: found.result.or(Some(found.calculation)) }
 }

@@ -1,5 +1,8 @@
 //! Units that are only in a line's name: after `rps = 5000`, `rps × 200 ms` is 1,000, and not a
 //! time.
+//!
+//! A unit is taken from a name only if the product is implausible without it. It is inserted into
+//! the expression, so that the steps shown to the user include it.
 
 use crate::bare_factor::MACHINES;
 use crate::compile::value_of;
@@ -23,17 +26,19 @@ fn unit_after_per(name: &str, base: Base) -> Option<Unit> {
         .find(|unit| unit.dim == wanted)
 }
 
+/// The period of a rate with this name: a second for `qps`, a day for `daily views`.
 fn period(name: &str) -> Option<Unit> {
-    let implied = || {
-        if says(name, "rps qps tps iops") {
-            units::unit("s")
-        } else {
-            words(name).find_map(shorthand::period)
-        }
-    };
-    unit_after_per(name, Base::Time).or_else(implied)
+    if let Some(unit) = unit_after_per(name, Base::Time) {
+        return Some(unit);
+    }
+    if says(name, "rps qps tps iops") {
+        units::unit("s")
+    } else {
+        words(name).find_map(shorthand::period)
+    }
 }
 
+/// The factors of a product, without its divisors. Looks inside rounding functions.
 fn multipliers(expr: &mut Expr) -> Vec<&mut Expr> {
     let count = match &expr.kind {
         Kind::Mul(..) => 2,
@@ -51,23 +56,25 @@ fn counts(name: &str, noun: &str) -> bool {
         || (is_among(noun, "request query") && says(name, "rps qps"))
 }
 
+/// Multiplies or divides an operand by one `unit`.
 fn attach(operand: &mut Expr, operator: Operator, unit: Unit) {
     *operand = operator.join(operand.clone(), Expr::amount(1.0, unit, operand.to..operand.to));
 }
 
 /// Gives the factors of line `i` the units that its result, of the dimension `dim`, lacks. Returns
-/// whether it has.
+/// whether `expr` has changed.
 pub fn apply(sheet: &Sheet, i: usize, expr: &mut Expr, dim: &Dim) -> bool {
     let values: Vec<_> =
-        multipliers(expr).iter().filter_map(|it| value_of(it, sheet).ok()).collect();
+        multipliers(expr).iter().filter_map(|factor| value_of(factor, sheet).ok()).collect();
     let mut product = Product { sheet, line: i, dim: dim.clone(), values };
     for factor in multipliers(expr) {
         let Kind::Name(name) = &factor.kind else { continue };
         let Some(line) = sheet.find(name) else { continue };
+        let (Some(name), Some(outcome)) = (&sheet.lines[line].name, sheet.outcome(line)) else {
+            continue;
+        };
         for rule in [Product::missing_measure, Product::missing_noun] {
-            if let (Some(name), Some(own)) = (&sheet.lines[line].name, sheet.outcome(line))
-                && let Some((operator, unit)) = rule(&product, name, &own.dim)
-            {
+            if let Some((operator, unit)) = rule(&product, name, &outcome.dim) {
                 product.dim = if operator == Operator::Divide {
                     product.dim.over(&unit.dim)
                 } else {
@@ -77,11 +84,14 @@ pub fn apply(sheet: &Sheet, i: usize, expr: &mut Expr, dim: &Dim) -> bool {
             }
         }
     }
+    // The name of the line itself may also say what its result is.
     if let Some(unit) = product.workers_per_task() {
         attach(expr, Operator::Multiply, unit);
         return true;
     }
-    if product.counts_machines() && expr.nodes().iter().any(|it| matches!(it.kind, Kind::Div(..))) {
+    if product.counts_machines()
+        && expr.nodes().iter().any(|node| matches!(node.kind, Kind::Div(..)))
+    {
         let nouns = product
             .dim
             .nouns()
@@ -104,8 +114,9 @@ pub fn apply(sheet: &Sheet, i: usize, expr: &mut Expr, dim: &Dim) -> bool {
 struct Product<'a> {
     sheet: &'a Sheet,
     line: usize,
+    /// The dimension of the product, with the units that were added so far.
     dim: Dim,
-    /// Of its factors.
+    /// The value and dimension of each factor.
     values: Vec<(f64, Dim)>,
 }
 
@@ -114,78 +125,87 @@ impl Product<'_> {
         self.sheet.lines[self.line].name.as_deref().unwrap_or_default()
     }
 
-    fn missing_measure(&self, name: &str, own: &Dim) -> Option<(Operator, Unit)> {
+    /// The unit of time or data that a factor lacks, judging by its name, and whether it multiplies
+    /// or divides the factor.
+    fn missing_measure(&self, name: &str, factor: &Dim) -> Option<(Operator, Unit)> {
         let Dimension { time, data } = self.dim.dimension();
-        let is_price = own.exponent(&Base::Dollar) + own.exponent(&Base::Euro) == 1;
-        let divisor = if is_price && data == 1 && own.dimension().data == 0 {
-            unit_after_per(name, Base::Data)
-        } else if own.dimension().time != 0 {
-            None
-        } else if time == 1 {
-            // `daily views × 5 min` stays a time.
-            let seconds = self
-                .values
-                .iter()
-                .find(|(_, dim)| dim.dimension().time == 1)
-                .map_or(1.0, |it| it.0);
-            period(name).filter(|unit| unit.factor <= seconds.max(1.0))
-        } else if time == -1 && own.is_plain() {
+        let is_price = factor.exponent(&Base::Dollar) + factor.exponent(&Base::Euro) == 1;
+        if is_price && data == 1 && factor.dimension().data == 0 {
+            return Some((Operator::Divide, unit_after_per(name, Base::Data)?));
+        }
+        if factor.dimension().time != 0 {
+            return None;
+        }
+        if time == -1 && factor.is_plain() {
             return Some((Operator::Multiply, self.duration(name)?));
+        }
+
+        let period = period(name)?;
+        let is_meant_as_rate = if time == 1 {
+            // The period must not exceed the duration: `daily views × 5 min` stays a time.
+            let duration = self.values.iter().find(|(_, dim)| dim.dimension().time == 1);
+            let seconds = duration.map_or(1.0, |(seconds, _)| *seconds);
+            period.factor <= seconds.max(1.0)
         } else {
-            period(name).filter(|unit| unit.factor == 1.0 && self.is_meant_as_bandwidth())
+            period.factor == 1.0 && self.is_meant_as_bandwidth()
         };
-        Some((Operator::Divide, divisor?))
+        is_meant_as_rate.then_some((Operator::Divide, period))
     }
 
     /// The unit of `retention days = 14`, if all rates so far are per day.
     fn duration(&self, name: &str) -> Option<Unit> {
+        if says(name, "per in") || period(name).is_some() {
+            return None;
+        }
         let word = words(name)
             .find(|word| is_among(word, "seconds minutes hours days weeks months years"))?;
-        let unit =
-            shorthand::unit(word).filter(|_| !says(name, "per in") && period(name).is_none())?;
-        let divisors = self
-            .sheet
-            .literals
-            .iter()
-            .flat_map(|(_, it)| &it.unit.words)
-            .filter(|(_, power)| *power < 0);
-        let mut periods =
-            divisors.filter_map(|(word, _)| units::unit(word)).filter(|it| it.dim == unit.dim);
-        let fits =
-            periods.next()?.factor == unit.factor && periods.all(|it| it.factor == unit.factor);
-        Some(unit).filter(|_| fits)
+        let unit = shorthand::unit(word)?;
+
+        let unit_words = self.sheet.literals.iter().flat_map(|(_, literal)| &literal.unit.words);
+        let mut periods = unit_words
+            .filter(|(_, power)| *power < 0)
+            .filter_map(|(word, _)| units::unit(word))
+            .filter(|divisor| divisor.dim == unit.dim);
+        let is_same = |period: Unit| period.factor == unit.factor;
+        let fits = is_same(periods.next()?) && periods.all(is_same);
+        fits.then_some(unit)
     }
 
-    /// Not if the author turns it into a total by hand, as with `× 86400` here or in another line.
+    /// Whether a product that comes out as a size is meant to be per second. It is not if the
+    /// author turns it into a total by hand, as with `× 86400` here or in another line.
     fn is_meant_as_bandwidth(&self) -> bool {
         const SECONDS: [f64; 4] = [60.0, 3_600.0, 86_400.0, 1e5];
         let lines = &self.sheet.lines;
+        let line = &lines[self.line];
+        if self.dim.dimension() != Dimension::DATA || line.parts.result.is_some() {
+            return false;
+        }
+        // `None` if the line does not end in a unit such as `in MB/s`.
         let asks_for_rate = |line: &Line| {
-            line.parsed
-                .as_ref()
-                .and_then(|it| it.shown_in.as_ref())
-                .map(|it| it.dim.dimension().time == -1)
+            let unit = line.parsed.as_ref()?.shown_in.as_ref()?;
+            Some(unit.dim.dimension().time == -1)
         };
-        let is_named = (says(self.name(), "bandwidth bw throughput ingress egress")
-            || (self.name().is_empty() && self.values.len() == 2))
-            && period(self.name()).is_none_or(|it| it.factor == 1.0);
-        self.dim.dimension() == Dimension::DATA
-            && lines[self.line].parts.result.is_none()
-            && asks_for_rate(&lines[self.line]).unwrap_or(is_named)
-            && (self.values.len() == 2
-                || !self
-                    .values
-                    .iter()
-                    .any(|(value, dim)| dim.is_plain() && SECONDS.contains(value)))
-            && lines
-                .iter()
-                .all(|it| !it.uses.contains(&self.line) || asks_for_rate(it) == Some(true))
+
+        let has_two_factors = self.values.len() == 2;
+        let name = self.name();
+        let sounds_like_bandwidth = says(name, "bandwidth bw throughput ingress egress")
+            || (name.is_empty() && has_two_factors);
+        let names_longer_period = period(name).is_some_and(|period| period.factor != 1.0);
+        let wants_rate =
+            asks_for_rate(line).unwrap_or(sounds_like_bandwidth && !names_longer_period);
+
+        let is_totalled_here = !has_two_factors
+            && self.values.iter().any(|(value, dim)| dim.is_plain() && SECONDS.contains(value));
+        let mut dependents = lines.iter().filter(|other| other.uses.contains(&self.line));
+        wants_rate
+            && !is_totalled_here
+            && dependents.all(|other| asks_for_rate(other) == Some(true))
     }
 
     /// Lets `users = 8M` cancel the noun in `25 requests/user`.
-    fn missing_noun(&self, name: &str, own: &Dim) -> Option<(Operator, Unit)> {
+    fn missing_noun(&self, name: &str, factor: &Dim) -> Option<(Operator, Unit)> {
         let (noun, _) = self.dim.nouns().find(|(noun, power)| *power < 0 && counts(name, noun))?;
-        let fits = own.nouns().next().is_none() && own.dimension().data == 0;
+        let fits = factor.nouns().next().is_none() && factor.dimension().data == 0;
         if fits { Some((Operator::Multiply, units::counted(noun))) } else { None }
     }
 
@@ -207,11 +227,10 @@ impl Product<'_> {
     fn workers_per_task(&self) -> Option<Unit> {
         let [(Base::Thing(task), 1)] = self.dim.parts() else { return None };
         let worker = words(self.name()).find(|word| counts(word, "core cpu vcpu thread worker"))?;
-        self.values.iter().find(|(_, dim)| {
-            dim.dimension() == Dimension::TIME
-                && !is_among(task, ACTORS)
-                && !counts(self.name(), task)
-        })?;
+        let has_duration = self.values.iter().any(|(_, dim)| dim.dimension() == Dimension::TIME);
+        if !has_duration || is_among(task, ACTORS) || counts(self.name(), task) {
+            return None;
+        }
         Some(units::counted(&worker.lowercase()).and(units::counted(task), true))
     }
 }

@@ -1,6 +1,9 @@
-//! Mistakes in notes whose arithmetic holds.
+//! Finds three mistakes in notes whose arithmetic is right: a mean that is called a peak, reads and
+//! writes that contradict their ratio, and a size that differs from the one just assumed.
+//!
+//! A `Side` is one side of an `=`, and a `Stated` is a quantity in a sentence.
 
-use super::prose::STANDS_ALONE;
+use super::prose::ASSUMPTION_WORDS;
 use super::side::Side;
 use super::stated::{Stated, figure, has_any, is_among, words};
 use super::{Claim, MOST_NOTE_BYTES, wording};
@@ -12,23 +15,23 @@ use crate::sheet::Line;
 const HOUR: f64 = 3600.0;
 const DAY: f64 = 24.0 * HOUR;
 
-/// As in `… × 6 h = 36M/day = 417/s peak`.
+/// Finds a daily total that is spread over 24 hours and called the peak, as in
+/// `… × 6 h = 36M/day = 417/s peak`.
 pub fn mean_called_peak(line: &str, sides: &[Side]) -> Option<String> {
     let [.., daily, rate] = sides else { return None };
     let is_called_peak =
         rate.text.ends_with("peak") && line.to_ascii_lowercase().matches("peak").count() == 1;
-    let is_mean = daily.is_amount && is_rounded(daily.readings[1] / DAY / rate.readings[0]);
+    let is_mean = daily.is_amount && is_rounded(daily.without_time / DAY / rate.value);
     if !is_called_peak || !is_mean {
         return None;
     }
-    let mut times = sides[0]
-        .literals
-        .iter()
-        .filter(|it| it.unit.dim == Dim::of(Base::Time))
-        .map(|it| it.at(0.5));
+    // If the calculation has a number of active hours, also give the rate within those.
+    let durations =
+        sides[0].literals.iter().filter(|literal| literal.unit.dim == Dim::of(Base::Time));
+    let mut times = durations.map(|literal| literal.at(0.5));
     let mut doubt = format!("{} is the mean over 24 hours, not the peak", rate.scaled(1.0));
     if let Some(active) = times.find(|time| (HOUR..DAY).contains(time)) {
-        let busy = rate.scaled(daily.readings[1] / active / rate.readings[0]);
+        let busy = rate.scaled(daily.without_time / active / rate.value);
         doubt +=
             &format!(": within the {} it is {busy}", crate::count(active, &Dim::of(Base::Time)));
     }
@@ -39,40 +42,53 @@ pub fn mean_called_peak(line: &str, sides: &[Side]) -> Option<String> {
 /// `write-to-read ratio of 1:4`.
 fn reads_per_write(words: &[&str]) -> Option<f64> {
     let words: Vec<_> =
-        words.iter().copied().filter(|it| !is_among(it, "- ( ) ~ = ratio of is")).collect();
-    let mut ratios = words
-        .windows(3)
-        .enumerate()
-        .filter(|(_, it)| it[1] == ":")
-        .filter_map(|(at, it)| Some((at, figure(it[0])? / figure(it[2])?)));
-    let (at, ratio) = ratios.next().filter(|_| ratios.next().is_none())?;
+        words.iter().copied().filter(|word| !is_among(word, "- ( ) ~ = ratio of is")).collect();
+    let ratios = words.windows(3).enumerate().filter_map(|(at, window)| match *window {
+        [first, ":", second] => Some((at, figure(first)? / figure(second)?)),
+        _ => None,
+    });
+    let (at, ratio) = only(ratios)?;
+
+    // The words near the ratio say which of its numbers is the reads.
     let is_pair = |read, write| is_among(read, "read reads r") && is_among(write, "write writes w");
-    words[at.saturating_sub(4)..words.len().min(at + 6)].windows(3).find_map(|it| match *it {
+    let nearby = &words[at.saturating_sub(4)..words.len().min(at + 6)];
+    nearby.windows(3).find_map(|window| match *window {
         [first, ":" | "/" | "to", second] if is_pair(first, second) => Some(ratio),
         [first, ":" | "/" | "to", second] if is_pair(second, first) => Some(1.0 / ratio),
         _ => None,
     })
 }
 
+/// The item, if there is exactly one.
+fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
+    let first = items.next()?;
+    if items.next().is_some() { None } else { Some(first) }
+}
+
 /// The rate of reads or writes, unless there are different ones, or a peak or a cache may explain a
 /// difference.
 fn rate<'a>(all: &'a [Stated], noun: &str) -> Option<&'a Stated<'a>> {
     let dim = Dim::of(Base::Thing(noun.into())).over(&Dim::of(Base::Time));
-    let mut rates = all.iter().filter(|it| it.unit.dim == dim);
-    let last =
-        rates.next_back().filter(|it| it.spread == 1.0 && !has_any(it.sentence, STANDS_ALONE))?;
-    rates.all(|it| is_rounded(it.value() / last.value())).then_some(last)
+    let mut rates = all.iter().filter(|stated| stated.unit.dim == dim);
+    let last = rates.next_back()?;
+    let is_range = last.spread != 1.0;
+    if is_range || has_any(last.sentence, ASSUMPTION_WORDS) {
+        return None;
+    }
+    rates.all(|rate| is_rounded(rate.value() / last.value())).then_some(last)
 }
 
 /// Compares the reads and writes in the clauses of a line with their ratio.
 pub fn check_ratio(clauses: &[&str], claim: &mut Option<Claim>) {
     let words: Vec<_> = clauses
         .iter()
-        .filter(|it| it.len() <= MOST_NOTE_BYTES)
-        .map(|it| words(without_remark(it)))
+        .filter(|clause| clause.len() <= MOST_NOTE_BYTES)
+        .map(|clause| words(without_remark(clause)))
         .collect();
-    let Some(ratio) = reads_per_write(&words.concat()).filter(|it| it.is_normal()) else { return };
-    let all: Vec<_> = words.iter().flat_map(|it| Stated::all_in(0, it)).collect();
+    let Some(ratio) = reads_per_write(&words.concat()).filter(|ratio| ratio.is_normal()) else {
+        return;
+    };
+    let all: Vec<_> = words.iter().flat_map(|clause| Stated::all_in(0, clause)).collect();
     let (Some(reads), Some(writes)) = (rate(&all, "read"), rate(&all, "write")) else { return };
     let claim = claim.get_or_insert(Claim { is_unchecked: true, ..Claim::default() });
     let times = writes.value() * ratio / reads.value();
@@ -84,12 +100,13 @@ pub fn check_ratio(clauses: &[&str], claim: &mut Option<Claim>) {
     }
 }
 
-/// A product takes its count from the sentence above it, but not its size.
+/// Finds a product of a count and a size that takes the count from the sentence above it, but uses
+/// a different size than that sentence.
 pub fn changed_size(above: &[Line], sides: &[Side]) -> Option<String> {
     let [product, claim, ..] = sides else { return None };
     let [a, b] = product.literals.as_slice() else { return None };
     let (size, count) =
-        [(a, b), (b, a)].into_iter().find(|it| it.0.unit.dim == Dim::of(Base::Data))?;
+        [(a, b), (b, a)].into_iter().find(|(size, _)| size.unit.dim == Dim::of(Base::Data))?;
     let sentence = above.iter().rfind(|line| !line.parts.is_blank())?;
     if sentence.outcome.is_some()
         || sentence.text.len() > MOST_NOTE_BYTES
@@ -99,16 +116,17 @@ pub fn changed_size(above: &[Line], sides: &[Side]) -> Option<String> {
     }
     let amounts: Vec<_> = wording::amounts(&sentence.text)
         .into_iter()
-        .filter_map(|it| Side::read(it, None))
+        .filter_map(|text| Side::read(text, None))
         .collect();
-    let mut sizes = amounts.iter().filter(|it| it.unit() == Some(&size.unit));
-    let assumed = sizes.next().filter(|_| sizes.next().is_none())?;
-    let times = assumed.readings[0] / size.at(0.5);
-    let has = |number: f64| amounts.iter().any(|it| it.readings[2] == number);
-    if is_rounded(times) || !has(count.low) || has(1.0 / times) {
+    let assumed = only(amounts.iter().filter(|amount| amount.unit() == Some(&size.unit)))?;
+    let times = assumed.value / size.at(0.5);
+    let mentions = |number: f64| amounts.iter().any(|amount| amount.without_units == number);
+    // The sentence may explain the difference by a factor, such as 3 replicas.
+    if is_rounded(times) || !mentions(count.low) || mentions(1.0 / times) {
         return None;
     }
+
     let used = assumed.scaled(1.0 / times);
-    let right = claim.scaled(product.times(claim) * times);
+    let right = claim.scaled(product.ratio_to(claim) * times);
     Some(format!("this uses {used}, but the text above says {}: that gives {right}", assumed.text))
 }

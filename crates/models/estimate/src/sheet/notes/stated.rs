@@ -1,10 +1,14 @@
 //! Finds the quantities that a line states in words, such as `1.2 TB of new data per month`.
+//!
+//! The line is split into words first. The `take…` functions consume words from the front of a
+//! slice. Lists of words are strings with spaces, and are matched in any case.
 
 use crate::dim::{Base, Dim, singular};
 pub use crate::shorthand::is_among;
 use crate::units::{self, Unit};
 use crate::{number, shorthand, show};
 
+/// How many quantities are read from one line.
 pub const MOST_IN_LINE: usize = 10;
 const PER: &str = "/ per a an each every";
 const EACH: &str = "each every a an";
@@ -20,13 +24,13 @@ pub fn has_any(words: &[&str], list: &str) -> bool {
 pub fn words(mut text: &str) -> Vec<&str> {
     let mut words = Vec::new();
     while let Some(first) = text.chars().next() {
-        let goes_on = |it: char| match first {
-            '0'..='9' => it.is_ascii_digit() || it == ',' || it == '.',
-            '*' => it == '*',
-            _ => first.is_alphabetic() && it.is_alphanumeric(),
+        let goes_on = |c: char| match first {
+            '0'..='9' => c.is_ascii_digit() || c == ',' || c == '.',
+            '*' => c == '*',
+            _ => first.is_alphabetic() && c.is_alphanumeric(),
         };
         let run =
-            text.split(|it| !goes_on(it)).next().unwrap_or_default().trim_end_matches([',', '.']);
+            text.split(|c| !goes_on(c)).next().unwrap_or_default().trim_end_matches([',', '.']);
         let (word, rest) = text.split_at(run.len().max(first.len_utf8()));
         if !first.is_whitespace() && !is_among(word, "` ** _ \\") {
             words.push(word);
@@ -36,12 +40,13 @@ pub fn words(mut text: &str) -> Vec<&str> {
     words
 }
 
+/// The value of a number in digits, or of a number word from “one” up.
 pub fn figure(word: &str) -> Option<f64> {
-    let is_plain =
-        word.starts_with(char::is_numeric) && word.split([',', '.']).all(|it| !it.is_empty());
-    if is_plain && word.split(',').skip(1).all(|group| group.find('.').unwrap_or(group.len()) == 3)
-    {
-        return quantity::Number::parse(word, quantity::Separators::Typed).ok().map(|it| it.value);
+    let is_digits =
+        word.starts_with(char::is_numeric) && !word.split([',', '.']).any(str::is_empty);
+    let has_three_digits = |group: &str| group.find('.').unwrap_or(group.len()) == 3;
+    if is_digits && word.split(',').skip(1).all(has_three_digits) {
+        return Some(quantity::Number::parse(word, quantity::Separators::Typed).ok()?.value);
     }
     shorthand::number(word).filter(|number| *number >= 1.0)
 }
@@ -70,10 +75,13 @@ fn take_number(words: &mut &[&str]) -> Option<[f64; 2]> {
         [word, ..] => units::scale(word),
         [] => None,
     };
-    *words = &words[usize::from(scale.is_some())..];
+    if scale.is_some() {
+        *words = &words[1..];
+    }
     Some(ends.map(|end| end * scale.unwrap_or(1.0)))
 }
 
+/// A quantity in a sentence.
 pub struct Stated<'a> {
     pub line: usize,
     /// All words of the line.
@@ -85,7 +93,7 @@ pub struct Stated<'a> {
     pub unit: Unit,
     /// The words between the quantity before and this one.
     pub lead: &'a [&'a str],
-    /// The factor that corrects it.
+    /// The factor that puts it right: 1 unless it was found to be wrong.
     pub correction: f64,
 }
 
@@ -93,14 +101,16 @@ impl<'a> Stated<'a> {
     pub fn all_in(line: usize, sentence: &'a [&'a str]) -> Vec<Stated<'a>> {
         let mut all = Vec::<Stated>::new();
         let mut words = sentence;
-        while let Some(at) =
-            words.iter().position(|it| figure(it).is_some()).filter(|_| all.len() < MOST_IN_LINE)
+        while all.len() < MOST_IN_LINE
+            && let Some(at) = words.iter().position(|word| figure(word).is_some())
         {
-            let lead;
-            (lead, words) = words.split_at(at);
+            let lead = &words[..at];
+            words = &words[at..];
             let [number, high] = take_number(&mut words).unwrap_or_default();
-            let money =
-                lead.last().filter(|it| is_among(it, "$ €")).and_then(|it| shorthand::unit(it));
+            let money = match lead.last() {
+                Some(sign @ (&"$" | &"€")) => shorthand::unit(sign),
+                _ => None,
+            };
             let mut stated = Stated {
                 line,
                 sentence,
@@ -110,6 +120,7 @@ impl<'a> Stated<'a> {
                 lead,
                 correction: 1.0,
             };
+            // `20% of` and `3x` are plain factors.
             if !words.starts_with(&["of"]) && !words.starts_with(&["x"]) {
                 stated.take_unit(&mut words);
                 stated.read_lead();
@@ -132,53 +143,49 @@ impl<'a> Stated<'a> {
         self.number * self.unit.factor
     }
 
+    /// Whether this base unit is in the numerator.
     pub fn has(&self, base: &Base) -> bool {
         self.unit.dim.exponent(base) > 0
     }
 
+    /// Multiplies or divides by a unit, unless that is in the denominator already.
     fn join(&mut self, unit: Unit, divides: bool) {
-        let is_repeated = unit.dim.parts().iter().any(|it| self.unit.dim.exponent(&it.0) < 0);
+        let is_repeated = unit.dim.parts().iter().any(|(base, _)| self.unit.dim.exponent(base) < 0);
         if !is_repeated {
             self.unit = self.unit.clone().and(unit, divides);
         }
     }
 
+    /// Consumes the words after a number, and builds the unit from those that have a meaning.
     fn take_unit(&mut self, words: &mut &[&str]) {
         while let [word, rest @ ..] = *words
             && !is_among(word, ENDS_UNIT)
             && figure(word).is_none()
         {
             *words = rest;
+            let has_numerator = self.unit.words.iter().any(|(_, power)| *power >= 0);
+            // In a price such as `$0.02/GB-month`, the hyphen means “per”.
             if is_among(word, PER) || (*word == "-" && self.has(&Base::Dollar)) {
-                let count = take_number(words).map_or(1.0, |ends| ends[0]);
-                let Some(next) = words.first().filter(|it| it.starts_with(char::is_alphabetic))
+                let count = take_number(words).map_or(1.0, |[low, _]| low);
+                let Some(next) = words.first().filter(|next| next.starts_with(char::is_alphabetic))
                 else {
                     return;
                 };
-                if let Some(mut unit) =
-                    shorthand::unit(next).or(is_among(word, "/ per").then(|| noun(next)))
-                {
-                    if let Some(first) = unit.words.first_mut().filter(|_| count != 1.0) {
-                        first.0 = format!("{} {next}", number::words(count));
-                        unit.factor *= count;
-                    }
+                if let Some(unit) = denominator(word, count, next) {
                     self.join(unit, true);
                     *words = &words[1..];
                 }
             } else if let Some(period) = shorthand::period(word) {
-                if !has_any(&rest[..rest.len().min(1)], "active users") {
+                // `daily active users` are not a rate.
+                if !rest.first().is_some_and(|next| is_among(next, "active users")) {
                     self.join(period, true);
                 }
-            } else if self.unit.words.iter().all(|it| it.1 < 0)
-                && !is_among(word, "times replicas copies")
-            {
-                let is_noun = singular(word) != *word || is_among(word, "dau");
-                self.join(
-                    shorthand::unit(word)
-                        .or(is_noun.then(|| noun(word)))
-                        .unwrap_or_else(Unit::none),
-                    false,
-                );
+            } else if !has_numerator && !is_among(word, "times replicas copies") {
+                if let Some(unit) = shorthand::unit(word) {
+                    self.join(unit, false);
+                } else if singular(word) != *word || is_among(word, "dau") {
+                    self.join(noun(word), false);
+                }
             }
         }
     }
@@ -186,10 +193,12 @@ impl<'a> Stated<'a> {
     /// Completes the unit from `Posts per day:`, `each user sends` or `photo size`.
     fn read_lead(&mut self) {
         let clause =
-            self.lead.rsplit(|it| is_among(it, ", ; . and * - >")).next().unwrap_or_default();
+            self.lead.rsplit(|word| is_among(word, ", ; . and * - >")).next().unwrap_or_default();
         if has_any(clause, ": = |") {
-            self.take_unit(&mut { clause });
+            let mut label = clause;
+            self.take_unit(&mut label);
         }
+        // The item that the quantity is per.
         let owner = match clause {
             // In `a stored point takes`, the noun is the last word before the verb.
             [each, _, owner, verb, ..]
@@ -198,13 +207,14 @@ impl<'a> Stated<'a> {
                 Some(owner)
             }
             [each, owner, _, ..] if is_among(each, EACH) => Some(owner),
-            _ => clause.windows(2).find(|it| is_among(it[1], "size")).map(|it| &it[0]),
+            _ => clause.windows(2).find(|pair| is_among(pair[1], "size")).map(|pair| &pair[0]),
         };
-        if let Some(owner) = owner.filter(|it| !is_among(it, "total")) {
+        if let Some(owner) = owner.filter(|owner| !is_among(owner, "total")) {
             self.join(shorthand::unit(owner).unwrap_or_else(|| noun(owner)), true);
         }
     }
 
+    /// The quantity or range as text.
     pub fn as_said(&self) -> String {
         if self.spread == 1.0 {
             self.scaled(1.0)
@@ -213,16 +223,35 @@ impl<'a> Stated<'a> {
         }
     }
 
+    /// A multiple of the quantity as text.
     pub fn scaled(&self, times: f64) -> String {
         shown_in(self.value() * times, &self.unit)
     }
 }
 
+/// The unit in `per 1,000 posts` or `a day`. Only `/` and `per` can be followed by any noun.
+fn denominator(per: &str, count: f64, word: &str) -> Option<Unit> {
+    let mut unit = match shorthand::unit(word) {
+        Some(unit) => unit,
+        None if is_among(per, "/ per") => noun(word),
+        None => return None,
+    };
+    if count != 1.0
+        && let Some((name, _)) = unit.words.first_mut()
+    {
+        *name = format!("{} {word}", number::words(count));
+        unit.factor *= count;
+    }
+    Some(unit)
+}
+
 /// Shows a value in a unit, with bytes in the size that suits them.
 fn shown_in(value: f64, unit: &Unit) -> String {
     let mut shown = show::show_in(value, &unit.dim, unit);
-    if let Some(first) = shown.units.first_mut().filter(|it| it.1 == 1 && it.0.ends_with('B'))
-        && let Some(size) = units::unit(&first.0)
+    if let Some(first) = shown.units.first_mut()
+        && let (name, 1) = &*first
+        && name.ends_with('B')
+        && let Some(size) = units::unit(name)
     {
         let mut bytes = show::show(
             number::to_digits(value / unit.factor * size.factor, 4),

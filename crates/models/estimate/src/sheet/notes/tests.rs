@@ -1,5 +1,8 @@
+//! Tests of notes that mix prose and calculations.
+
 use crate::{Sheet, shown};
 
+/// What the user sees beside the last line: its first doubt, or else its result.
 fn answer(text: &str) -> String {
     let (sheet, mut claims) = Sheet::read_notes(text);
     let last = sheet.lines.len() - 1;
@@ -8,12 +11,13 @@ fn answer(text: &str) -> String {
         Some(Err(_)) => "error".into(),
         Some(Ok(_)) => claims
             .remove(last)
-            .and_then(|it| it.doubts.into_iter().next())
+            .and_then(|claim| claim.doubts.into_iter().next())
             .unwrap_or(shown(&sheet, last).unwrap().text()),
     };
     words.replace('\u{a0}', " ")
 }
 
+/// Each note, with its `answer`.
 const CASES: &[(&str, &str)] = &[
     ("a = 300M / (30 days * 24 hours * 3600 seconds)", "115.7/s"),
     ("a = 10 GB/day * 365 days * 5 years", "18.25 TB"),
@@ -53,16 +57,17 @@ fn notes_are_read_as_they_are_meant() {
 
 #[test]
 fn of_several_claims_in_a_line_only_wrong_ones_are_doubted() {
-    let is_doubted =
-        |line: &&str| Sheet::read_notes(line).1.iter().flatten().any(|it| !it.doubts.is_empty());
+    let is_doubted = |line: &&str| {
+        Sheet::read_notes(line).1.iter().flatten().any(|claim| !claim.doubts.is_empty())
+    };
     assert_eq!(include_str!("right_claims.txt").lines().find(is_doubted), None);
-    assert_eq!(include_str!("wrong_claims.txt").lines().find(|it| !is_doubted(it)), None);
+    assert_eq!(include_str!("wrong_claims.txt").lines().find(|line| !is_doubted(line)), None);
 }
 
 #[test]
 fn a_stray_sign_never_panics() {
     let several = "1M/day = 12 writes/s, 3 reads/s (4:1 read:write). 2 × 3 = 6, and 6 × 2 ~ 12";
-    for text in CASES.iter().map(|it| it.0).chain([several]) {
+    for text in CASES.iter().map(|(note, _)| *note).chain([several]) {
         for (at, _) in text.char_indices() {
             for sign in ["é", "≈", "~ ", ": ", "**", "(", "#", "\n=", ". ", ", ", " | "] {
                 Sheet::read_notes(&[&text[..at], sign, &text[at..]].concat());

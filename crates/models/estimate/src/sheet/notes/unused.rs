@@ -33,9 +33,9 @@ impl Amount {
 
     /// `5 GB/day` is the same as `5 GB`, and `10%` the same as `0.1`.
     fn is_among(self, others: &[Amount]) -> bool {
-        others
-            .iter()
-            .any(|it| it.as_written == self.as_written || it.in_base_units == self.in_base_units)
+        others.iter().any(|other| {
+            other.as_written == self.as_written || other.in_base_units == self.in_base_units
+        })
     }
 }
 
@@ -52,7 +52,7 @@ impl Sheet {
         let is_referred_to = self.referred_to();
         let typed = self.amounts_in_calculations(claims);
         let inferred: Vec<Amount> =
-            claims.iter().flatten().flat_map(|it| &it.inferred_operands).copied().collect();
+            claims.iter().flatten().flat_map(|claim| &claim.inferred_operands).copied().collect();
         let unused = |line: usize| {
             let amount = Amount::of(self.lone_amount(line)?);
             let is_converted = self.lines[line].parsed.as_ref()?.shown_in.is_some();
