@@ -1,4 +1,8 @@
-//! Cassandra's racks, token allocator and streams.
+//! Tests Cassandra's placement of replicas in racks, its token allocator, and the data that nodes
+//! stream when they join or leave.
+//!
+//! A run is opened from the query of its link. `runs::vectors` loads answers recorded from a real
+//! Cassandra, and `runs::agrees` registers a passed comparison for the documentation.
 
 use super::ring::open;
 use super::runs;
@@ -17,13 +21,18 @@ pub fn at_end(query: &str) -> Box<dyn Player> {
     player
 }
 
+/// The current value of the readout `key`.
 pub fn value(player: &dyn Player, key: &str) -> f64 {
     player
         .readouts()
         .into_iter()
         .find(|readout| readout.key == key)
-        .and_then(|it| it.value)
+        .and_then(|disk| disk.value)
         .expect(key)
+}
+
+fn hours_to_stream(gb: f64, mib_per_second: f64) -> f64 {
+    gb * 1e9 / (mib_per_second * 1024.0 * 1024.0) / 3_600.0
 }
 
 /// The GB on each server that is up.
@@ -55,6 +64,7 @@ fn replicas_by_rack_are_as_recorded() {
             column("name"),
             column("rack"),
         );
+
         let player = open(&query);
         for (id, key) in keys.iter().enumerate() {
             let state =
@@ -73,6 +83,7 @@ fn replicas_by_rack_are_as_recorded() {
                 node.text("name")
             );
         }
+
         let streamed =
             value(&*at_end(&format!("{query}&do=1s:leave({})", nodes.len())), "streamed");
         assert!((streamed / DATA_GB - ring.f64("copied_if_last_leaves")).abs() < 1e-9, "{query}");
@@ -85,8 +96,8 @@ fn replicas_by_rack_are_as_recorded() {
     );
 }
 
-/// Whether a node of a recorded cluster gets Cassandra's tokens from our allocator, if `shift`
-/// moves the earlier ones.
+/// Whether our allocator gives node `index` of a recorded cluster the tokens that Cassandra gave
+/// it. Each token of the earlier nodes is first moved by `shift()`.
 fn gets_same_tokens(
     cluster: &testkit::Value,
     index: usize,
@@ -103,6 +114,7 @@ fn gets_same_tokens(
         .zip(&earlier)
         .map(|(it, tokens)| Member { rack: it.u16("rack"), tokens })
         .collect();
+
     let real = nodes[index].list_of::<i64>("tokens");
     let random_token = if index == 0 { real[0] } else { 0 };
     let newcomer = Newcomer {
@@ -126,7 +138,8 @@ fn is_tie(cluster: &testkit::Value, index: usize) -> bool {
     (0..ATTEMPTS).any(|_| gets_same_tokens(cluster, index, || random.below(LARGEST_SHIFT).into()))
 }
 
-fn first_other_tokens(cluster: &testkit::Value) -> Option<String> {
+/// Describes the first node for which our allocator chooses other tokens than Cassandra did.
+fn first_mismatch(cluster: &testkit::Value) -> Option<String> {
     let mut allocated = cluster.usize("random_nodes")..cluster.list("nodes").len();
     let index = allocated
         .find(|index| !gets_same_tokens(cluster, *index, || 0) && !is_tie(cluster, *index))?;
@@ -136,7 +149,7 @@ fn first_other_tokens(cluster: &testkit::Value) -> Option<String> {
 #[test]
 fn allocated_tokens_are_as_recorded() {
     let clusters = runs::vectors("cassandra_allocation");
-    let differences: Vec<_> = clusters.iter().filter_map(first_other_tokens).collect();
+    let differences: Vec<_> = clusters.iter().filter_map(first_mismatch).collect();
     assert!(
         differences.is_empty(),
         "{} of {} differ:\n{}",
@@ -184,6 +197,7 @@ fn owns(servers: usize, racks: u32, tokens: u32, keyspace_replicas: usize, seed:
 /// tutorials. The ratios of a rack's fullest to its emptiest node were measured on Cassandra 5.0.6.
 #[test]
 fn allocated_tokens_give_the_shares_of_real_clusters() {
+    // Racks, replicas, and the per cent that each node owns.
     let statuses: [(u32, usize, &[&str]); 5] = [
         (1, 2, &["64.7", "59.3", "76.0"]),
         (1, 2, &["48.5", "48.8", "50.7", "52.0"]),
@@ -191,6 +205,8 @@ fn allocated_tokens_give_the_shares_of_real_clusters() {
         (3, 2, &["64.7", "59.3", "76.0"]),
         (4, 3, &["74.7", "74.7", "77.4", "73.2"]),
     ];
+
+    // Nodes, tokens for each node, and the ratio.
     let ratios = [
         (6, 4, "1.25"),
         (9, 4, "1.25"),
@@ -240,13 +256,16 @@ fn a_new_node_relieves_only_its_own_rack() {
     let before = stored(&*open(SIX_IN_THREE_RACKS));
     let player = at_end(&format!("{SIX_IN_THREE_RACKS}&do=1s:add"));
     let after = stored(&*player);
+
+    // Of the six old nodes, the first and fourth are in rack 1.
     let given: Vec<_> = before.iter().zip(&after).map(|(before, after)| before - after).collect();
     assert_eq!(
         given.iter().map(|gb| *gb > 1e-6).collect::<Vec<_>>(),
         [true, false, false, true, false, false]
     );
     assert!((value(&*player, "streamed") - after[6]).abs() < 1e-6);
-    let hours = given[0].max(given[3]) * 1e9 / (24.0 * 1024.0 * 1024.0) / 3_600.0;
+    // Both send at once, at the default limit of 24 MiB/s.
+    let hours = hours_to_stream(given[0].max(given[3]), 24.0);
     assert!((value(&*player, "hours") - hours).abs() < 1e-6);
     assert!(player.events().iter().any(|event| event.text.ends_with("Only rack 1 is relieved.")));
 }
@@ -263,10 +282,7 @@ fn nodes_that_are_added_in_quick_succession_stream_one_after_the_other() {
 fn a_leaving_node_sends_all_of_its_data_alone() {
     let before = stored(&*open(SIX_IN_THREE_RACKS));
     let player = at_end(&format!("{SIX_IN_THREE_RACKS}&stream=100&do=1s:leave(2)"));
-    assert!(
-        (value(&*player, "hours") - before[1] * 1e9 / (100.0 * 1024.0 * 1024.0) / 3_600.0).abs()
-            < 1e-6
-    );
+    assert!((value(&*player, "hours") - hours_to_stream(before[1], 100.0)).abs() < 1e-6);
     assert!(
         (value(&*player, "fullest") - 2_000.0).abs() < 1e-6,
         "the other node of its rack has everything"
@@ -275,7 +291,7 @@ fn a_leaving_node_sends_all_of_its_data_alone() {
 
 /// Keys are a sample of the ring, so ranges and keys must move and be lost in the same shares.
 #[test]
-fn bytes_follow_the_keys() {
+fn stored_and_lost_data_are_in_proportion_to_the_keys() {
     for actions in [
         "1s:add",
         "1s:crash(1);1.5s:crash(2)",

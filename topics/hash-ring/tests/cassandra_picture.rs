@@ -1,4 +1,5 @@
-//! What the picture says about Cassandra's nodes.
+//! Tests the text that the picture shows about Cassandra's nodes. A run is opened from the query of
+//! its link, where `do=1s:add` adds a node after one second. Times are in microseconds.
 
 use super::cassandra::{SIX_IN_THREE_RACKS, at_end, stored, value};
 use super::numbers::texts;
@@ -12,7 +13,8 @@ const MANY: &str =
 const SIZES: [(f32, f32); 5] =
     [(838.0, 460.0), (838.0, 384.0), (358.0, 480.0), (390.0, 300.0), (390.0, 282.0)];
 
-fn words(player: &mut dyn Player) -> String {
+/// All text in the picture, as one string.
+fn picture_text(player: &mut dyn Player) -> String {
     texts(player).join(" ").replace('\u{a0}', " ")
 }
 
@@ -25,7 +27,10 @@ fn a_time_comes_with_the_rate_that_the_receiver_needs() {
     let mut player = at_end(&format!("{MANY}&stream=200&do=1s:add"));
     let gbit_per_second = 8.0 * stored(&*player)[24] / (3_600.0 * value(&*player, "hours"));
     assert!((value(&*player, "inbound") - gbit_per_second).abs() < 1e-6);
-    assert!(words(&mut *player).contains(&format!("{gbit_per_second:.1} Gbit/s into one server")));
+    assert!(
+        picture_text(&mut *player)
+            .contains(&format!("{gbit_per_second:.1} Gbit/s into one server"))
+    );
     assert!(
         player.events()[1]
             .text
@@ -33,6 +38,8 @@ fn a_time_comes_with_the_rate_that_the_receiver_needs() {
     );
 
     let player = at_end(&format!("{MANY}&do=1s:leave(2)"));
+
+    // The default limit of 24 MiB/s, in Gbit/s.
     let one_sender = 8.0 * 24.0 * 1024.0 * 1024.0 / 1e9;
     assert!(value(&*player, "inbound") < one_sender / 2.0, "several receivers share one sender");
 }
@@ -42,15 +49,17 @@ fn a_sender_owns_its_data_until_the_streams_are_complete() {
     let mut player = open(&format!("{SIX_IN_THREE_RACKS}&do=1s:add"));
     player.seek(0);
     let before = stored(&*player)[0];
+
+    // While the streams run, the picture still shows the old amount.
     player.seek(1_800_000);
     let after = stored(&*player)[0];
-    let during = words(&mut *player);
+    let during = picture_text(&mut *player);
     assert!(
         during.contains(&format!("cache-1 {}", gb(before))) && !during.contains('−'),
         "{during}"
     );
     player.seek(player.end());
-    let end = words(&mut *player);
+    let end = picture_text(&mut *player);
     assert!(end.contains(&format!("cache-1 {} −{}", gb(after), gb(before - after))), "{end}");
     assert!(end.contains("disks shrink at cleanup"), "{end}");
 }
@@ -66,7 +75,7 @@ fn tokens_that_are_placed_by_hand_are_not_called_random() {
         let mut player =
             open(&format!("placement=cassandra&servers=2&vnodes=1&data=2000&do={actions}"));
         player.seek(player.end());
-        let words = words(&mut *player);
+        let words = picture_text(&mut *player);
         assert!(words.contains(expected), "{actions}: {words}");
     }
 }
@@ -84,7 +93,7 @@ fn the_picture_names_the_tokens_that_the_nodes_really_have() {
         ("data=2000&own-servers=a,b,c&own-tokens=1/2000000/4000000", "average (your tokens)"),
         ("racks=3", "Random tokens"),
     ] {
-        let words = words(&mut *open(&format!("placement=cassandra&copies=3&{query}")));
+        let words = picture_text(&mut *open(&format!("placement=cassandra&copies=3&{query}")));
         assert!(words.contains(expected), "{query}: {words}");
     }
 }
@@ -93,7 +102,7 @@ fn the_picture_names_the_tokens_that_the_nodes_really_have() {
 fn many_nodes_show_their_racks_and_their_extremes() {
     let mut player = at_end(&format!("{MANY}&do=1s:add"));
     let all = stored(&*player);
-    let words = words(&mut *player);
+    let words = picture_text(&mut *player);
     let most = all.iter().copied().fold(0.0, f64::max);
     let least = all.iter().copied().fold(f64::MAX, f64::min);
     for expected in
@@ -125,6 +134,7 @@ fn no_flying_dot_hides_the_name_of_a_rack() {
             for shape in scene.shapes() {
                 let Shape::Dots { at: dots, .. } = shape else { continue };
                 for (x, y, size) in &names {
+                    // The name is about three times as wide as its font size.
                     let covers = |dot: &(f32, f32)| {
                         (*x..x + 3.0 * size).contains(&dot.0) && (y - size..*y).contains(&dot.1)
                     };
@@ -137,7 +147,7 @@ fn no_flying_dot_hides_the_name_of_a_rack() {
 
 #[test]
 fn what_moves_after_a_crash_is_said_to_need_removenode() {
-    for (query, needs_it) in [
+    for (query, needs_removenode) in [
         (format!("{SIX_IN_THREE_RACKS}&do=1s:crash(2)"), true),
         ("placement=cassandra&servers=6&copies=3&do=1s:crash(2)".into(), true),
         (format!("{SIX_IN_THREE_RACKS}&do=1s:leave(2)"), false),
@@ -148,15 +158,18 @@ fn what_moves_after_a_crash_is_said_to_need_removenode() {
             player.seek(at);
             assert_eq!(
                 player.events()[1].text.contains("After “nodetool removenode”"),
-                needs_it,
+                needs_removenode,
                 "{query}"
             );
             for (width, height) in [(838.0, 460.0), (358.0, 480.0)] {
                 let scene = player.scene(&View::sized(width, height));
-                let names_it = |shape: &Shape| matches!(shape, Shape::Text { text, .. } if text.contains("removenode"));
+                let mentions_removenode = |shape: &Shape| match shape {
+                    Shape::Text { text, .. } => text.contains("removenode"),
+                    _ => false,
+                };
                 assert_eq!(
-                    scene.shapes().any(names_it),
-                    needs_it,
+                    scene.shapes().any(mentions_removenode),
+                    needs_removenode,
                     "{query} at {at} in {width} × {height}"
                 );
             }

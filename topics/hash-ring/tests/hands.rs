@@ -1,10 +1,11 @@
-//! Dragging and clicking on a small ring, and what the picture's forms promise.
+//! Tests dragging and clicking on a small ring, and how rings of different sizes are drawn.
 
 use super::ring::open;
 use draw::scene::{Scene, Shape};
 use explainer::{Drag, Drawn, Gesture, Parts, Player, Verdict, View};
 use std::rc::Rc;
 
+/// A run with the servers Cedar, Willow and Linden, and with keys such as “mug:9151”.
 const SHOP: &str = "names=shop&servers=3&vnodes=2&keys=24";
 
 fn view() -> View {
@@ -14,15 +15,16 @@ fn view() -> View {
     }
 }
 
-/// The middle of the topmost thing with this name. Of a server's points, that is the last one
-/// clockwise.
-fn place(player: &mut dyn Player, name: &str) -> (f32, f32) {
+/// The centre of the topmost hit area whose label starts with `name`. Of a server's points, that is
+/// the last one clockwise.
+fn centre_of(player: &mut dyn Player, name: &str) -> (f32, f32) {
     let scene = player.scene(&view());
     let (left, top, right, bottom) =
         scene.hits().find(|(_, hit)| hit.label.starts_with(name)).unwrap().0.bounds();
     (left.midpoint(right), top.midpoint(bottom))
 }
 
+/// Drags, plays the resulting action to its end, and returns that action.
 fn drag(player: &mut dyn Player, from: (f32, f32), to: (f32, f32)) -> String {
     let Ok(Drawn::Act(action)) = player.stroke(&view(), from, to) else {
         panic!("the drag does nothing")
@@ -32,7 +34,7 @@ fn drag(player: &mut dyn Player, from: (f32, f32), to: (f32, f32)) -> String {
     action
 }
 
-fn where_the_mug_is(player: &dyn Player) -> String {
+fn owner_of_first_key(player: &dyn Player) -> String {
     player.subject_state(player.parse_subject("key-0").unwrap()).unwrap()
 }
 
@@ -43,33 +45,33 @@ fn arcs(scene: Scene) -> Vec<Shape> {
 #[test]
 fn a_dragged_server_gets_the_arcs_of_its_preview_and_keeps_them() {
     let player = &mut *open(SHOP);
-    let from = place(player, "Cedar");
-    let to = place(player, "bottle:612");
+    let from = centre_of(player, "Cedar");
+    let to = centre_of(player, "bottle:612");
     assert_eq!(player.gesture(&view(), from), Some(Gesture::Drag));
-    assert_eq!(where_the_mug_is(player), "on Willow");
+    assert_eq!(owner_of_first_key(player), "on Willow");
     let preview = arcs(player.scene(&View { drag: Some(Drag { from, to }), ..view() }));
     assert!(drag(player, from, to).starts_with("move(1,2,23"));
     assert_eq!(arcs(player.scene(&view())), preview);
     for action in ["add", "leave(3)"] {
         player.act(action).unwrap();
-        assert_eq!(where_the_mug_is(player), "on Cedar");
+        assert_eq!(owner_of_first_key(player), "on Cedar");
     }
 }
 
 #[test]
 fn servers_are_dragged_onto_the_ring_and_off_it() {
     let player = &mut *open(SHOP);
-    let spare = place(player, "Add a server");
-    let bottle = place(player, "bottle:612");
+    let spare = centre_of(player, "Add a server");
+    let bottle = centre_of(player, "bottle:612");
     assert!(player.stroke(&view(), spare, (0.0, 0.0)).is_err());
     drag(player, spare, bottle);
-    assert_eq!(where_the_mug_is(player), "on Hazel");
-    let hazel = place(player, "Hazel");
+    assert_eq!(owner_of_first_key(player), "on Hazel");
+    let hazel = centre_of(player, "Hazel");
     assert_eq!(drag(player, hazel, (0.0, 0.0)), "leave(4)");
     assert_eq!(player.gesture(&view(), hazel), None);
 }
 
-fn says(scene: &Scene, words: &str) -> bool {
+fn shows_text(scene: &Scene, words: &str) -> bool {
     scene.shapes().any(|shape| format!("{shape:?}").contains(words))
 }
 
@@ -81,17 +83,17 @@ fn the_counts_under_a_ring_follow_a_drag() {
         ..View::sized(390.0, 360.0)
     };
     let scene = player.scene(&phone);
-    assert!(says(&scene, "Hazel: 5"));
+    assert!(shows_text(&scene, "Hazel: 5"));
     let (left, top, right, bottom) =
         scene.hits().find(|(_, hit)| hit.label.starts_with("Linden")).unwrap().0.bounds();
     let drag = Some(Drag { from: (left.midpoint(right), top.midpoint(bottom)), to: (0.0, 0.0) });
-    assert!(says(&player.scene(&View { drag, ..phone }), "Hazel: 10"));
+    assert!(shows_text(&player.scene(&View { drag, ..phone }), "Hazel: 10"));
 }
 
 #[test]
 fn a_click_looks_a_key_up() {
     let player = &mut *open(SHOP);
-    let mug = place(player, "mug:9151");
+    let mug = centre_of(player, "mug:9151");
     assert_eq!(player.gesture(&view(), mug), Some(Gesture::Click));
     assert_eq!(drag(player, mug, mug), "lookup(mug:9151)");
 }
@@ -106,7 +108,7 @@ fn points_are_placed_by_hand_only_where_they_would_stay() {
     }
 }
 
-/// Things are pushed apart to make room, but a key never leaves the arc of its owner.
+/// Keys and points are pushed apart to make room, but a key never leaves the arc of its owner.
 #[test]
 fn each_key_of_a_crowded_ring_lies_on_its_owners_arc() {
     for seed in 0..8 {
@@ -130,7 +132,7 @@ fn each_key_of_a_crowded_ring_lies_on_its_owners_arc() {
 }
 
 #[test]
-fn a_large_handover_keeps_its_backdrop_and_has_few_shapes() {
+fn moving_many_keys_reuses_the_static_layer_and_adds_few_shapes() {
     for placement in ["ring", "mod-n"] {
         let mut player = open(&format!("placement={placement}&keys=20000&do=1s:add&t=1.5"));
         let first = player.scene(&view());

@@ -19,6 +19,7 @@ pub fn import(key: &str) -> &'static Import {
         .expect("an import of this name")
 }
 
+/// Feeds a paste to the import `key`, in several pieces.
 fn read_in(key: &str, pieces: &[&[u8]]) -> Answer {
     let mut reader = Paste::of(import(key));
     pieces.iter().for_each(|piece| reader.push(piece));
@@ -29,20 +30,22 @@ pub fn read(key: &str, text: impl AsRef<[u8]>) -> Answer {
     read_in(key, &[text.as_ref()])
 }
 
-fn lines(imported: &Answer) -> Vec<u32> {
+/// The numbers of the lines that the import rejected.
+fn rejected_lines(imported: &Answer) -> Vec<u32> {
     imported.text.rejected().lines.iter().map(|(line, _)| *line).collect()
 }
 
 /// A run with the imported data, and the link to it.
 pub fn adopted(imported: Answer) -> (Box<dyn Player>, Link) {
     let mut player = ring();
-    let bad = player.use_imported_data(imported.result.unwrap_or_default());
-    assert!(bad.is_empty(), "{bad:?}");
+    let complaints = player.use_imported_data(imported.result.unwrap_or_default());
+    assert!(complaints.is_empty(), "{complaints:?}");
     let link = player.link();
     (player, link)
 }
 
-fn part(link: &Link, key: &str) -> Option<String> {
+/// The value of the URL parameter `key`.
+fn parameter(link: &Link, key: &str) -> Option<String> {
     link.parts.iter().find(|(part, _)| part == key).map(|(_, value)| value.clone())
 }
 
@@ -66,14 +69,16 @@ fn holder(player: &mut dyn Player, key: &str) -> String {
 fn every_example_reads_without_complaint() {
     for import in crate::REGISTRATION.imports {
         let imported = read(import.key, import.example);
-        if let Some(run) = imported.result.as_ref().ok().and_then(|it| it.run.as_deref()) {
+        if let Some(run) =
+            imported.result.as_ref().ok().and_then(|imported| imported.run.as_deref())
+        {
             assert!(imported.text.rejected().lines.is_empty());
             assert_eq!((crate::ENTRY.open)(run).1, []);
             continue;
         }
         assert!(
             imported.text.rejected().lines.is_empty()
-                && imported.result.as_ref().is_ok_and(|it| it.data.is_some()),
+                && imported.result.as_ref().is_ok_and(|imported| imported.data.is_some()),
             "{}: {:?}",
             import.key,
             imported.text.rejected().lines
@@ -97,19 +102,20 @@ fn key_lists_with_windows_line_ends_and_raw_bytes() {
     assert_eq!(name(0).as_deref(), Some("user:1"));
     assert_eq!(name(2).as_deref(), Some("ÿþ raw"));
     assert_eq!((name(3).as_deref(), name(4)), (Some("user:3"), None));
-    assert!(part(&link, "own-keys").is_some());
+    assert!(parameter(&link, "own-keys").is_some());
+
     // This key is not valid UTF-8, so the link carries no keys, and the page says so.
     let (player, link) = adopted(read("keys", "a\n\"\\xff\""));
-    assert_eq!(part(&link, "own-keys"), None);
+    assert_eq!(parameter(&link, "own-keys"), None);
     assert_eq!(player.data_missing_from_link().as_deref(), Some("your 2 keys"));
 }
 
 #[test]
-fn a_short_key_list_travels_in_the_link() {
+fn a_short_key_list_is_stored_in_the_link() {
     let (player, link) = adopted(read("keys", "a,b\n50%\nx&y=z\n😀\n#/?"));
     let text = link::write(&link);
-    let (copy, bad) = (crate::ENTRY.open)(&link::parse(&text).0);
-    assert!(bad.is_empty(), "{text}: {bad:?}");
+    let (copy, complaints) = (crate::ENTRY.open)(&link::parse(&text).0);
+    assert!(complaints.is_empty(), "{text}: {complaints:?}");
     assert_eq!(copy.digest(), player.digest(), "{text}");
 }
 
@@ -117,13 +123,15 @@ fn a_short_key_list_travels_in_the_link() {
 fn long_lines_are_named_and_good_ones_stay() {
     let long = "x".repeat(1_025);
     let imported = read("keys", format!("a\n{long}\nb\n{}\n", "y".repeat(1_024)));
-    assert_eq!(lines(&imported), [2]);
+    assert_eq!(rejected_lines(&imported), [2]);
     assert!(
         imported.text.rejected().lines[0].1.contains("1,025"),
         "{:?}",
         imported.text.rejected().lines
     );
     assert!(imported.words().contains("3 keys: a, b and yyy"), "{}", imported.words());
+
+    // Only 20 rejected lines are listed, and the others are counted.
     let many = read("keys", format!("{long}\n").repeat(50));
     assert_eq!(
         (many.text.rejected().lines.len(), many.text.rejected().more, many.result.is_err()),
@@ -139,6 +147,8 @@ fn long_lines_are_named_and_good_ones_stay() {
 fn lines_beyond_the_limit_are_left_out_with_a_message() {
     let mut reader = Paste::of(import("keys"));
     reader.push(b"first\n");
+
+    // 70 pieces of about 1 MB each exceed the limit of 64 MB.
     let piece = [b"z".repeat(1_000), b"\n".to_vec()].concat().repeat(1_024);
     (0..70).for_each(|_| reader.push(&piece));
     let imported = reader.finish();
@@ -150,7 +160,7 @@ fn lines_beyond_the_limit_are_left_out_with_a_message() {
 fn server_lists_with_weights() {
     let text = "a\nb 2\r\nc\t50%\nd,0.1\n\na 3\ne heavy\nf 0\ng 1 2\nodd*name 1\ni NaN";
     let imported = read("servers", text);
-    assert_eq!(lines(&imported), [6, 7, 9, 11]);
+    assert_eq!(rejected_lines(&imported), [6, 7, 9, 11]);
     assert!(imported.words().contains("f is left out."));
     assert_eq!(
         imported.result.as_ref().expect("understood").summary,
@@ -159,12 +169,12 @@ fn server_lists_with_weights() {
     );
     let (player, link) = adopted(imported);
     assert_eq!(servers(&*player), ["a", "b", "c", "d", "odd*name"]);
-    assert_eq!(part(&link, "own-servers").as_deref(), Some("a,b*200,c*50,d*10,odd%2Aname"));
-    let (copy, bad) = (crate::ENTRY.open)(&link::parse(&link::write(&link)).0);
-    assert!(bad.is_empty(), "{bad:?}");
+    assert_eq!(parameter(&link, "own-servers").as_deref(), Some("a,b*200,c*50,d*10,odd%2Aname"));
+    let (copy, complaints) = (crate::ENTRY.open)(&link::parse(&link::write(&link)).0);
+    assert!(complaints.is_empty(), "{complaints:?}");
     assert_eq!(copy.digest(), player.digest());
     let most: String = (0..1_002).map(|i| format!("s{i}\n")).collect();
-    assert_eq!(lines(&read("servers", most)), [1_001]);
+    assert_eq!(rejected_lines(&read("servers", most)), [1_001]);
 }
 
 const NODETOOL: &str = r#"
@@ -212,9 +222,9 @@ fn nodetool_ring_with_virtual_nodes_and_two_data_centres() {
     }
     let (player, link) = adopted(imported);
     assert_eq!(servers(&*player), ["10.0.0.1", "10.0.0.2", "2001:db8::7", "Note:7000"]);
-    assert_eq!(part(&link, "placement").as_deref(), Some("cassandra"));
+    assert_eq!(parameter(&link, "placement").as_deref(), Some("cassandra"));
     // While 10.0.0.2 is down, its two points are not on the ring.
-    assert_eq!(part(&link, "own-down").as_deref(), Some("2"));
+    assert_eq!(parameter(&link, "own-down").as_deref(), Some("2"));
     assert!(player.events()[0].text.contains("4 points"), "{}", player.events()[0].text);
 }
 
@@ -225,14 +235,14 @@ fn nodetool_ring_of_other_partitioners_and_torn_lines() {
                 10.0.0.3  rack1  Up  Normal  1 KiB  50%  0\n\
                 10.0.0.4 Down 50%\n";
     let imported = read("nodetool", text);
-    assert_eq!(lines(&imported), [3, 4]);
+    assert_eq!(rejected_lines(&imported), [3, 4]);
     // RandomPartitioner's tokens go from 0 to 2^127, so the tokens of the two nodes are half a ring
     // apart.
     assert!(imported.words().contains("The ring is divided about evenly"), "{}", imported.words());
     assert!(imported.words().contains("RandomPartitioner"), "{}", imported.words());
     let (player, link) = adopted(imported);
     assert_eq!(servers(&*player), ["10.0.0.1", "10.0.0.2"]);
-    assert_eq!(part(&link, "own-tokens").as_deref(), Some("0/-9223372036854775808"));
+    assert_eq!(parameter(&link, "own-tokens").as_deref(), Some("0/-9223372036854775808"));
 }
 
 /// `nodetool status` has only the number of tokens of each node, which becomes its weight.
@@ -253,14 +263,14 @@ fn nodetool_status_has_numbers_of_tokens() {
         imported.words()
     );
     let (player, link) = adopted(imported);
-    assert_eq!(part(&link, "vnodes").as_deref(), Some("256"));
-    assert_eq!(part(&link, "own-servers").as_deref(), Some("10.0.0.1,10.0.0.2*50"));
+    assert_eq!(parameter(&link, "vnodes").as_deref(), Some("256"));
+    assert_eq!(parameter(&link, "own-servers").as_deref(), Some("10.0.0.1,10.0.0.2*50"));
     assert_eq!(
         player.subject_state(player.parse_subject("server-2").expect("a server")).as_deref(),
         Some("down")
     );
-    let (copy, bad) = (crate::ENTRY.open)(&link::parse(&link::write(&link)).0);
-    assert!(bad.is_empty(), "{bad:?}");
+    let (copy, complaints) = (crate::ENTRY.open)(&link::parse(&link::write(&link)).0);
+    assert!(complaints.is_empty(), "{complaints:?}");
     assert_eq!(copy.digest(), player.digest());
 }
 
@@ -285,6 +295,8 @@ fn other_redis_commands_read_like_cluster_nodes() {
          {} 10.0.0.2:6379@16379 master - 0 0 2 connected 8192-16383",
         ids[0], ids[1]
     );
+
+    // `CLUSTER SLOTS`, with and without the numbers of the entries.
     let slots = format!(
         "1) 1) (integer) 0\n   2) (integer) 8191\n   3) 1) \"10.0.0.1\"\n      2) (integer) 6379\n      3) \"{}\"\n      4) (empty array)\n\
          2) 1) (integer) 8192\n   2) (integer) 16383\n   3) 1) \"10.0.0.2\"\n      2) (integer) 6379\n      3) \"{}\"\n      4) 1) \"hostname\"\n         2) \"host-2\"",
@@ -292,6 +304,8 @@ fn other_redis_commands_read_like_cluster_nodes() {
     );
     let bare =
         format!("0\n8191\n10.0.0.1\n6379\n{}\n8192\n16383\n10.0.0.2\n6379\n{}", ids[0], ids[1]);
+
+    // `CLUSTER SHARDS`.
     let shard = |n: usize, from: u32, to: u32| {
         format!(
             "{n}) 1) \"slots\"\n   2) 1) (integer) {from}\n      2) (integer) {to}\n   3) \"nodes\"\n   4) 1)  1) \"id\"\n          2) \"{}\"\n          \
@@ -301,11 +315,14 @@ fn other_redis_commands_read_like_cluster_nodes() {
         )
     };
     let shards = shard(1, 0, 8191) + &shard(2, 8192, 16383);
+
+    // `--cluster check`.
     let check = format!(
         ">>> Performing Cluster Check (using node 10.0.0.1:6379)\nM: {} 10.0.0.1:6379\n   slots:[0-8191] (8192 slots) master\n\
          M: {} 10.0.0.2:6379\n   slots:[8192-16383] (8192 slots) master\n[OK] All nodes agree about slots configuration.",
         ids[0], ids[1]
     );
+
     let expected = adopted(read("redis", nodes)).0.digest();
     for text in [slots, bare, shards, check] {
         let imported = read("redis", &text);
@@ -321,6 +338,7 @@ fn other_redis_commands_read_like_cluster_nodes() {
 
 #[test]
 fn output_of_redis_cluster_nodes() {
+    // The paste, a phrase of the answer, the number of masters, and the setting `copies`.
     for (text, summary, named, copies) in [
         (
             include_str!("fixtures/cluster_nodes_created.txt"),
@@ -348,8 +366,8 @@ fn output_of_redis_cluster_nodes() {
         assert!(imported.words().contains(summary), "{summary}: {}", imported.words());
         let (mut player, link) = adopted(imported);
         assert_eq!(servers(&*player).len(), named);
-        assert_eq!(part(&link, "placement").as_deref(), Some("redis"));
-        assert_eq!(part(&link, "copies").as_deref(), copies);
+        assert_eq!(parameter(&link, "placement").as_deref(), Some("redis"));
+        assert_eq!(parameter(&link, "copies").as_deref(), copies);
         // CLUSTER KEYSLOT gives the slots 4052 and 14930 for these keys. Each key must be on the
         // node whose line has the slot of the key.
         for (key, slot) in [("user:8812", 4052), ("user:1047", 14930)] {
@@ -389,7 +407,7 @@ fn rare_lines_of_redis_cluster_nodes() {
     ]
     .join("\r\n");
     let imported = read("redis", text);
-    assert_eq!(lines(&imported), [7, 8], "{:?}", imported.text.rejected().lines);
+    assert_eq!(rejected_lines(&imported), [7, 8], "{:?}", imported.text.rejected().lines);
     for said in [
         "::1:7001 has failed, and nobody serves 16,380 slots",
         "3 masters and 1 replica",
@@ -419,10 +437,17 @@ fn damaged_output() -> impl Strategy<Value = Vec<u8>> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: testkit::tier::count(128), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: testkit::tier::count(128),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    })]
 
     #[test]
-    fn no_bytes_panic_and_pieces_read_as_the_whole(bytes in damaged_output(), cuts in prop::collection::vec(any::<prop::sample::Index>(), 0..6)) {
+    fn no_input_panics_and_reading_in_pieces_changes_nothing(
+        bytes in damaged_output(),
+        cuts in prop::collection::vec(any::<prop::sample::Index>(), 0..6),
+    ) {
         for import in crate::REGISTRATION.imports {
             let whole = read(import.key, &bytes);
             let mut at: Vec<usize> = cuts.iter().map(|cut| cut.index(bytes.len() + 1)).collect();
@@ -431,22 +456,34 @@ proptest! {
             let pieces: Vec<&[u8]> = at.windows(2).map(|pair| &bytes[pair[0]..pair[1]]).collect();
             let pieced = read_in(import.key, &pieces);
             prop_assert_eq!(&pieced.words(), &whole.words());
-            prop_assert_eq!(pieced.result.as_ref().map(|it| &it.set), whole.result.as_ref().map(|it| &it.set));
-            let count = bytes.iter().filter(|byte| matches!(**byte, b'\n' | b'\r')).count() as u32 + 1;
+            prop_assert_eq!(
+                pieced.result.as_ref().map(|imported| &imported.set),
+                whole.result.as_ref().map(|imported| &imported.set)
+            );
+
+            // Every rejection names a line that exists, and gives a reason.
+            let line_ends = bytes.iter().filter(|byte| matches!(**byte, b'\n' | b'\r'));
+            let count = line_ends.count() as u32 + 1;
             for (line, why) in &whole.text.rejected().lines {
                 prop_assert!((1..=count).contains(line) && !why.is_empty());
             }
-            let (mut a, mut b) = (ring(), ring());
-            a.use_imported_data(whole.result.unwrap_or_default());
-            b.use_imported_data(pieced.result.unwrap_or_default());
-            prop_assert_eq!(a.digest(), b.digest());
-            let text = link::write(&a.link());
-            if a.data_missing_from_link().is_none() {
-                let (copy, bad) = (crate::ENTRY.open)(&link::parse(&text).0);
-                prop_assert!(bad.is_empty(), "{} {:?}", &text, bad);
-                prop_assert_eq!(copy.digest(), a.digest(), "{}", &text);
+            let mut from_whole = ring();
+            let mut from_pieces = ring();
+            from_whole.use_imported_data(whole.result.unwrap_or_default());
+            from_pieces.use_imported_data(pieced.result.unwrap_or_default());
+            prop_assert_eq!(from_whole.digest(), from_pieces.digest());
+
+            // The link opens the same run, if the data fits into it.
+            let text = link::write(&from_whole.link());
+            if from_whole.data_missing_from_link().is_none() {
+                let (copy, complaints) = (crate::ENTRY.open)(&link::parse(&text).0);
+                prop_assert!(complaints.is_empty(), "{} {:?}", &text, complaints);
+                prop_assert_eq!(copy.digest(), from_whole.digest(), "{}", &text);
             }
-            let _ = (a.act("add"), a.act("crash(1)"));
+
+            // Actions may be refused, but must not panic.
+            let _ = from_whole.act("add");
+            let _ = from_whole.act("crash(1)");
         }
     }
 }
@@ -454,7 +491,7 @@ proptest! {
 /// ANSI colour codes are stripped throughout a long input, so coloured keys count as duplicates of
 /// plain keys.
 #[test]
-fn colours_go_far_behind_the_beginning_too() {
+fn colour_codes_are_stripped_far_into_a_long_input() {
     let keys = |colour: &str, end: &str| {
         (0..20_000).map(|i| format!("{colour}key-{i}{end}\n")).collect::<String>()
     };

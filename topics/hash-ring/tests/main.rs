@@ -1,4 +1,5 @@
-//! The laws, and this topic's own tests. `src/lib.rs` includes this module.
+//! The test suite that all topics share, and this topic's own tests. `src/lib.rs` includes this
+//! module.
 
 mod cassandra;
 mod cassandra_picture;
@@ -26,6 +27,7 @@ testkit::suite!(
     features: [agreement, imports, own_names, pastes, real_names, recordings, script, studies, summary]
 );
 
+/// Whether the invariant `check` has to hold in a random run with these settings and actions.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     // Whether no server can fail in this run: no action crashes one, and no server has a limited
     // capacity.

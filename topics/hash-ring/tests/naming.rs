@@ -1,4 +1,5 @@
-//! An author's names, and pasted ones.
+//! Tests the names of servers and the note in the picture, when an author sets them in a link or a
+//! user pastes them.
 
 use super::runs::{run, texts};
 use draw::scene::Shape;
@@ -17,6 +18,7 @@ fn pasted_names_stay_distinct_on_a_phone_and_a_newcomer_continues_them() {
             |event| event.head == "sessions-ams-03 joins." && event.text.contains("an example")
         )
     );
+
     let scene = player.scene(&Screen::PHONE.view());
     for name in ["fra-01", "fra-02", "ams-01", "ams-02", "ams-03"] {
         assert!(
@@ -27,39 +29,30 @@ fn pasted_names_stay_distinct_on_a_phone_and_a_newcomer_continues_them() {
 }
 
 #[test]
-fn scores_and_tables_are_those_of_the_hashed_names() {
+fn renaming_servers_changes_neither_scores_nor_tables() {
     for placement in ["rendezvous", "maglev"] {
         let link = format!(
             "hash-ring?names=shop&servers=3&keys=12&placement={placement}&do=0s:lookup(mug:9151)"
         );
-        let [ours, named] = ["", "&names.servers=a..c"].map(|names| {
-            let mut player = run(&[&link, names].concat());
-            assert!(
-                names.is_empty()
-                    || player
-                        .events()
-                        .iter()
-                        .all(|it| !crate::shop::TREES.iter().any(|tree| it.text.contains(tree)))
-            );
-            let scene = player.scene(&View {
-                parts: Parts::named(player.parts(), &["rule"]),
-                ..Screen::DESK.view()
-            });
-            (
-                player.digest(),
-                scene
-                    .shapes()
-                    .filter(|it| matches!(it, Shape::Rect { .. }))
-                    .cloned()
-                    .collect::<Vec<_>>(),
-            )
-        });
-        assert_eq!(ours, named, "{placement}");
+        // The state of the run, and the rectangles that show its scores or its table.
+        let outcome = |player: &mut dyn explainer::Player| {
+            let parts = Parts::named(player.parts(), &["rule"]);
+            let scene = player.scene(&View { parts, ..Screen::DESK.view() });
+            let rectangles = scene.shapes().filter(|shape| matches!(shape, Shape::Rect { .. }));
+            (player.digest(), rectangles.cloned().collect::<Vec<_>>())
+        };
+        let mut original = run(&link);
+        let mut renamed = run(&format!("{link}&names.servers=a..c"));
+
+        for event in renamed.events() {
+            assert!(!crate::shop::TREES.iter().any(|old_name| event.text.contains(old_name)));
+        }
+        assert_eq!(outcome(&mut *original), outcome(&mut *renamed), "{placement}");
     }
 }
 
 #[test]
-fn a_headline_goes_with_the_note() {
+fn removing_the_note_also_removes_its_headline() {
     let scene = run("hash-ring?keys=1000").scene(&Screen::DESK.view());
     assert_eq!(explainer::overlay::note_of(&scene).unwrap(), "1,000 keys on 5 servers");
     let headline = "1,000".to_string();

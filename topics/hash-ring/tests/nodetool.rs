@@ -5,6 +5,7 @@ use super::imports::read;
 use super::runs;
 use testkit::{Json, Value};
 
+/// What the import says about the requests that fail, given the output of `nodetool status`.
 fn effect_of_down_nodes(listing: &str) -> String {
     let findings = read("nodetool", listing).findings();
     findings.into_iter().find(|finding| finding.head.ends_with(" down.")).expect(listing).reason
@@ -49,6 +50,8 @@ fn a_lost_rack_keeps_its_quorum_only_if_nothing_else_is_in_doubt() {
     let keeps_quorum =
         |listing: &str| effect_of_down_nodes(listing).contains("still have a quorum");
     assert!(keeps_quorum(listing));
+
+    // A leaving node, an unknown status, an unknown rack, and a node in another rack.
     for (old, new) in [("DN", "DL"), ("UN", "?N"), ("rack1", "UNKNOWN_RACK"), ("rack1", "rack2")] {
         assert!(!keeps_quorum(&listing.replacen(old, new, 1)), "{new}");
     }

@@ -1,5 +1,5 @@
-//! Picture, words and readouts agree with each other, and with a count of where each key is, in
-//! random runs.
+//! Tests that the picture, the event log and the readouts agree with each other, and with an
+//! independent count of where each key is, in random runs.
 
 use super::ring::open;
 use draw::scene::Shape;
@@ -28,6 +28,7 @@ fn replicas(player: &dyn Player) -> BTreeSet<(usize, String)> {
     all
 }
 
+/// Every piece of text in the picture.
 pub fn texts(player: &mut dyn Player) -> Vec<String> {
     let parts = Parts::named(player.parts(), &["counts", "mod-n"]);
     let scene = player.scene(&View { parts, ..View::sized(1_100.0, 800.0) });
@@ -60,6 +61,8 @@ fn all_numbers_count_the_same_replicas() {
             pick(&mut random, &["random", "allocated"]),
             random.below(1_000),
         );
+
+        // Record where the replicas are before and after the change.
         let mut player = open(&query);
         player.seek(0);
         let before = replicas(&*player);
@@ -80,6 +83,7 @@ fn all_numbers_count_the_same_replicas() {
         assert!(texts.join(" ").contains(&format!("{part} moved")), "{query}: {texts:?}");
         assert!(player.events()[1].text.contains(&part), "{query}: {}", player.events()[1].text);
 
+        // The count on each server, and the fullest server's ratio to the mean.
         let names: BTreeSet<_> = after.iter().map(|(_, server)| server).collect();
         let held = |name: &String| after.iter().filter(|(_, server)| server == name).count();
         for name in &names {
@@ -93,6 +97,7 @@ fn all_numbers_count_the_same_replicas() {
         assert!((value(&*player, "peak").unwrap() - peak).abs() < 1e-9, "{query}");
         assert!(player.describe().contains(&format!(" {}", number(fullest))), "{query}");
 
+        // The comparison with hash mod N, where it is shown.
         if texts.iter().any(|text| text == "With hash mod N") {
             let words = if copies > 1 { "replicas would move" } else { "would move" };
             let by_mod_n =
@@ -119,7 +124,7 @@ fn the_comparison_is_what_a_run_with_hash_mod_n_moves() {
 }
 
 #[test]
-fn a_handover_of_several_changes_says_so() {
+fn keys_moved_by_overlapping_changes_are_reported_together() {
     let mut player = open("do=1s:add;1.5s:add");
     player.seek(player.end());
     let copied = value(&*player, "copied").unwrap();

@@ -1,4 +1,8 @@
 //! Property tests for all methods of placing keys on servers.
+//!
+//! A `Placement` is built from a `Method` and the servers. It hashes a key to a *position*, and
+//! maps positions to server indices; `u32::MAX` and `u16::MAX` mean no server. Ring methods give
+//! each server *points* on a circle of positions.
 
 use crate::model::*;
 use proptest::collection::vec;
@@ -57,7 +61,7 @@ fn method() -> impl Strategy<Value = Method> {
 }
 
 /// Servers with any weights and tokens, whose names may be empty or equal.
-fn wild_servers() -> impl Strategy<Value = Vec<Server>> {
+fn arbitrary_servers() -> impl Strategy<Value = Vec<Server>> {
     let weight = prop_oneof![Just(0u32), Just(100), 1..300u32];
     let server = (".{0,6}", weight, vec(any::<i64>(), 0..4))
         .prop_map(|(name, weight, tokens)| Server { name, weight, tokens });
@@ -90,49 +94,76 @@ fn point_counts(placement: &Placement, servers: usize) -> Vec<usize> {
     counts
 }
 
+/// What happens to a server between two placements.
+#[derive(Clone, Copy, Debug)]
+enum Fate {
+    Leaves,
+    ChangesWeight,
+    Stays,
+    GetsNewNeighbour,
+}
+
+fn fate() -> impl Strategy<Value = Fate> {
+    select(&[Fate::Leaves, Fate::ChangesWeight, Fate::Stays, Fate::GetsNewNeighbour])
+}
+
 proptest! {
-    #![proptest_config(ProptestConfig { cases: testkit::tier::count(200), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: testkit::tier::count(200),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    })]
 
     /// `rebuild` gives the same placement as `build`, whichever servers left, joined or changed
     /// their weight.
     #[test]
     fn rebuilding_equals_building(
         method in method(),
-        mut servers in wild_servers(),
-        newcomers in wild_servers(),
-        fates in vec(0..4u8, 9),
+        servers in arbitrary_servers(),
+        newcomers in arbitrary_servers(),
+        fates in vec(fate(), 9),
         keys in keys(),
     ) {
         let before = Placement::build(&method, &servers);
         let mut after = Vec::new();
+        // The new index of each server that is unchanged.
         let mut kept = Vec::new();
-        for ((server, fate), newcomer) in servers.iter_mut().zip(fates).zip(newcomers.iter().cycle()) {
-            let index = after.len() as u32;
-            kept.push((fate > 1).then_some(index));
+        for ((server, fate), newcomer) in servers.iter().zip(fates).zip(newcomers.iter().cycle()) {
+            let is_unchanged = matches!(fate, Fate::Stays | Fate::GetsNewNeighbour);
+            kept.push(is_unchanged.then_some(after.len() as u32));
             match fate {
-                0 => {}
-                1 => after.push(Server { weight: server.weight / 2 + 7, ..server.clone() }),
-                _ => after.push(server.clone()),
-            }
-            if fate == 3 {
-                after.push(newcomer.clone());
+                Fate::Leaves => {}
+                Fate::ChangesWeight => {
+                    after.push(Server { weight: server.weight / 2 + 7, ..server.clone() });
+                }
+                Fate::Stays => after.push(server.clone()),
+                Fate::GetsNewNeighbour => after.extend([server.clone(), newcomer.clone()]),
             }
         }
         after.extend(newcomers);
-        let (built, rebuilt) = (Placement::build(&method, &after), before.rebuild(&method, &after, &kept));
+
+        let built = Placement::build(&method, &after);
+        let rebuilt = before.rebuild(&method, &after, &kept);
+
         prop_assert_eq!(built.points(), rebuilt.points());
         for key in &keys {
-            let (mut a, mut b) = (Vec::new(), Vec::new());
-            built.replicas(key, 9, &mut a);
-            rebuilt.replicas(key, 9, &mut b);
-            prop_assert_eq!(a, b);
+            let mut expected = Vec::new();
+            let mut actual = Vec::new();
+            built.replicas(key, 9, &mut expected);
+            rebuilt.replicas(key, 9, &mut actual);
+            prop_assert_eq!(expected, actual);
         }
     }
 
     /// All functions that look up the owner of a key find the same server. Except with Redis slots,
     /// this server has a weight above zero.
     #[test]
-    fn all_functions_find_one_owner(method in method(), servers in wild_servers(), keys in keys(), n in 0..12usize) {
+    fn all_functions_find_one_owner(
+        method in method(),
+        servers in arbitrary_servers(),
+        keys in keys(),
+        n in 0..12usize,
+    ) {
         let placement = Placement::build(&method, &servers);
         let mut positions = Vec::new();
         for key in &keys {
@@ -141,14 +172,15 @@ proptest! {
             prop_assert!(!placement.format_key_hash(key).is_empty());
             if let Some(owner) = owner {
                 prop_assert!((owner as usize) < servers.len());
-                let weightless = matches!(method, Method::RedisSlots { .. });
-                prop_assert!(weightless || servers[owner as usize].weight > 0);
+                let ignores_weights = matches!(method, Method::RedisSlots { .. });
+                prop_assert!(ignores_weights || servers[owner as usize].weight > 0);
             }
             let mut replicas = Vec::new();
             placement.replicas(key, n, &mut replicas);
             prop_assert_eq!(replicas.first().copied(), if n == 0 { None } else { owner });
             prop_assert!(replicas.len() <= n.min(servers.len()));
-            prop_assert_eq!(BTreeSet::from_iter(&replicas).len(), replicas.len());
+            prop_assert_eq!(replicas.iter().collect::<BTreeSet<_>>().len(), replicas.len());
+
             let mut at = Vec::new();
             placement.replicas_at(position, n, &mut at);
             if placement.needs_key() {
@@ -160,14 +192,16 @@ proptest! {
             }
             positions.push(position);
         }
+
         let shuffled = positions.clone();
         positions.extend([0, u64::MAX]);
         positions.sort_unstable();
         for positions in [positions, shuffled] {
+            // `owners_of_sorted` appends, so the entry that is already there is skipped below.
             let mut swept = vec![7];
             placement.owners_of_sorted(&positions, &mut swept);
-            let one_by_one = positions.iter().map(|&position| placement.owner_at(position).unwrap_or(u32::MAX));
-            prop_assert!(swept[1..].iter().copied().eq(one_by_one));
+            let owner = |position: &u64| placement.owner_at(*position).unwrap_or(u32::MAX);
+            prop_assert!(swept[1..].iter().copied().eq(positions.iter().map(owner)));
         }
     }
 
@@ -178,7 +212,7 @@ proptest! {
         let placement = Placement::build(&method, &servers);
         let mut all = Vec::new();
         placement.replicas(b"key", usize::MAX, &mut all);
-        prop_assert_eq!(BTreeSet::from_iter(&all).len(), all.len());
+        prop_assert_eq!(all.iter().collect::<BTreeSet<_>>().len(), all.len());
         let full_ring = match method {
             Method::Groupcache { replicas } => replicas > 0,
             Method::RedisSlots { .. } => placement.owner(b"key").is_some(),
@@ -193,22 +227,29 @@ proptest! {
     /// When a server joins or leaves, no key moves between the other servers.
     #[test]
     fn join_and_leave_move_no_keys_between_other_servers(
-        method in prop_oneof![ring_like(), rendezvous()], count in 1..12u32, place in any::<usize>(), seed in any::<u64>(),
+        method in prop_oneof![ring_like(), rendezvous()],
+        count in 1..12u32,
+        place in any::<usize>(),
+        seed in any::<u64>(),
     ) {
         let after = named(count + 1, seed);
         let newcomer = place % after.len();
         let mut before = after.clone();
         before.remove(newcomer);
-        let (small, large) = (Placement::build(&method, &before), Placement::build(&method, &after));
+        let small = Placement::build(&method, &before);
+        let large = Placement::build(&method, &after);
         let mut unchanged = point_counts(&large, after.len());
         unchanged.remove(newcomer);
         // Ketama computes in single precision, so a server's number of points may depend on the
         // number of servers. Such cases are skipped, because keys then move for that reason.
         prop_assume!(unchanged == point_counts(&small, before.len()));
         for key in many_keys(seed) {
-            let (was, is) = (small.owner(&key), large.owner(&key));
-            let was = was.map(|server| server + u32::from(server as usize >= newcomer));
-            prop_assert!(was == is || is == Some(newcomer as u32), "{:?} -> {:?}, newcomer {}", was, is, newcomer);
+            // The servers after the newcomer have moved up by one index.
+            let new_index = |old: u32| if old as usize >= newcomer { old + 1 } else { old };
+            let was = small.owner(&key).map(new_index);
+            let is = large.owner(&key);
+            let is_allowed = was == is || is == Some(newcomer as u32);
+            prop_assert!(is_allowed, "{:?} -> {:?}, newcomer {}", was, is, newcomer);
         }
     }
 
@@ -216,7 +257,8 @@ proptest! {
     #[test]
     fn buckets_move_only_to_the_last(key in any::<u64>(), buckets in 1..5000u32) {
         for place in [jump, guava] {
-            let (before, after) = (place(key, buckets), place(key, buckets + 1));
+            let before = place(key, buckets);
+            let after = place(key, buckets + 1);
             prop_assert!(before < buckets);
             prop_assert!(after == before || after == buckets);
         }
@@ -224,7 +266,12 @@ proptest! {
 
     /// In a Maglev table of any size, the numbers of entries for two servers differ by at most one.
     #[test]
-    fn maglev_is_even(count in 1..40u32, size in 1..2000u32, seed in any::<u64>(), sip in any::<bool>()) {
+    fn maglev_is_even(
+        count in 1..40u32,
+        size in 1..2000u32,
+        seed in any::<u64>(),
+        sip in any::<bool>(),
+    ) {
         let servers = named(count, seed);
         for size in [size, next_prime(size)] {
             let method = if sip { Method::MaglevSip { size } } else { Method::MaglevXx { size } };
@@ -240,31 +287,49 @@ proptest! {
     /// The search on a ring finds the first point at or after a position, with no more comparisons
     /// than a binary search needs.
     #[test]
-    fn search_is_a_lower_bound(method in ring_like(), servers in wild_servers(), position in any::<u64>(), pick in any::<usize>()) {
+    fn search_is_a_lower_bound(
+        method in ring_like(),
+        servers in arbitrary_servers(),
+        position in any::<u64>(),
+        pick in any::<usize>(),
+    ) {
         let placement = Placement::build(&method, &servers);
         let points = placement.points();
         prop_assert!(points.is_sorted_by_key(|point| point.position));
         let exact = points.get(pick % points.len().max(1)).map(|point| point.position);
-        for position in [Some(position), exact, exact.map(|place| place.wrapping_add(1)), Some(0), Some(u64::MAX)].into_iter().flatten() {
-            let looked = placement.search(position);
+        let just_after = exact.map(|place| place.wrapping_add(1));
+        let positions = [Some(position), exact, just_after, Some(0), Some(u64::MAX)];
+        let most_visits = points.len().checked_ilog2().map_or(0, |log| log as usize + 2);
+
+        for position in positions.into_iter().flatten() {
+            let visited = placement.search(position);
             let bound = points.partition_point(|point| point.position < position);
             let answer = if points.is_empty() { None } else { Some((bound % points.len()) as u32) };
-            prop_assert_eq!(looked.last().copied(), answer);
-            prop_assert!(looked.len() <= points.len().checked_ilog2().map_or(0, |log| log as usize + 2));
-            prop_assert_eq!(answer.map(|point| points[point as usize].server), placement.owner_at(position));
+            prop_assert_eq!(visited.last().copied(), answer);
+            prop_assert!(visited.len() <= most_visits);
+            let owner = answer.map(|point| points[point as usize].server);
+            prop_assert_eq!(owner, placement.owner_at(position));
+
+            // The walk along the ring starts at that point, and picks the replicas.
             let walk = placement.walk(position, 3);
-            prop_assert_eq!(walk.first().map(|step| step.0), answer);
+            prop_assert_eq!(walk.first().map(|(point, _, _)| *point), answer);
             prop_assert!(walk.len() <= points.len());
+            let mut picked = Vec::new();
+            for (point, server, is_picked) in walk {
+                prop_assert_eq!(points[point as usize].server, server);
+                if is_picked {
+                    picked.push(server);
+                }
+            }
             let mut replicas = Vec::new();
             placement.replicas_at(position, 3, &mut replicas);
-            prop_assert!(walk.iter().filter(|step| step.2).map(|step| step.1).eq(replicas));
-            prop_assert!(walk.iter().all(|step| points[step.0 as usize].server == step.1));
+            prop_assert_eq!(picked, replicas);
         }
     }
 
     /// Shares sum to 1, and match a count over many evenly spaced positions.
     #[test]
-    fn shares_match_a_count_of_positions(method in method(), servers in wild_servers()) {
+    fn shares_match_a_count_of_positions(method in method(), servers in arbitrary_servers()) {
         let placement = Placement::build(&method, &servers);
         let shares = placement.shares(servers.len());
         prop_assert_eq!(shares.len(), servers.len());
@@ -275,17 +340,21 @@ proptest! {
         } else if !matches!(method, Method::RedisSlots { .. }) {
             prop_assert!((sum - 1.0).abs() < 1e-9);
         }
-        let circular = placement.table().is_some() || !placement.points().is_empty() || matches!(method, Method::RedisSlots { .. });
+        let circular = placement.table().is_some()
+            || !placement.points().is_empty()
+            || matches!(method, Method::RedisSlots { .. });
         if circular {
             let steps = 1 << 14;
             let positions: Vec<u64> = (0..steps).map(|step: u64| step << 50).collect();
             let mut owners = Vec::new();
             placement.owners_of_sorted(&positions, &mut owners);
             for (server, share) in shares.iter().enumerate() {
-                let counted = owners.iter().filter(|&&owner| owner as usize == server).count() as f64 / steps as f64;
+                let owned = owners.iter().filter(|&&owner| owner as usize == server).count();
+                let counted = owned as f64 / steps as f64;
                 // Shares are estimated from `steps` evenly spaced hashes, so each ring arc or table
                 // entry can miscount one sample.
-                let tolerance = (placement.points().len() + placement.table().map_or(0, <[u32]>::len) + 1) as f64 / steps as f64;
+                let arcs = placement.points().len() + placement.table().map_or(0, <[u32]>::len);
+                let tolerance = (arcs + 1) as f64 / steps as f64;
                 prop_assert!((counted - share).abs() <= tolerance);
             }
         }
@@ -295,7 +364,11 @@ proptest! {
     /// servers are skipped.
     #[test]
     fn bounded_loads_hold(
-        method in method(), servers in wild_servers(), keys in keys(), weights in vec(0..50u64, 0..60), percent in 0..300u32,
+        method in method(),
+        servers in arbitrary_servers(),
+        keys in keys(),
+        weights in vec(0..50u64, 0..60),
+        percent in 0..300u32,
     ) {
         let placement = Placement::build(&method, &servers);
         let positions: Vec<u64> = keys.iter().map(|key| placement.position(key)).collect();
@@ -303,6 +376,8 @@ proptest! {
         let result = bounded(&placement, &positions, &weights, servers.len() as u32, percent);
         prop_assert!(result.load.iter().all(|&load| load <= result.bound));
         let mut load = vec![0; servers.len()];
+
+        // The load of each key that has not spilled over to other servers.
         let mut rest: Vec<u64> = (0..positions.len()).map(units).collect();
         for &(key, server, units) in &result.spilled {
             prop_assert!(units > 0 && server != result.owner[key as usize]);
@@ -325,14 +400,22 @@ proptest! {
     /// The fast algorithm for bounded loads, a union-find structure, gives the same result as a
     /// plain walk along the ring.
     #[test]
-    fn bounded_loads_equal_a_plain_walk(method in ring_like(), count in 1..9u32, seed in any::<u64>(), weights in vec(0..20u64, 1..80), percent in 100..200u32) {
+    fn bounded_loads_equal_a_plain_walk(
+        method in ring_like(),
+        count in 1..9u32,
+        seed in any::<u64>(),
+        weights in vec(0..20u64, 1..80),
+        percent in 100..200u32,
+    ) {
         let servers = named(count, seed);
         let placement = Placement::build(&method, &servers);
         prop_assume!(!placement.points().is_empty());
-        let positions: Vec<u64> = (0..weights.len()).map(|key| placement.position(format!("{seed}/{key}").as_bytes())).collect();
+        let position_of = |key: usize| placement.position(format!("{seed}/{key}").as_bytes());
+        let positions: Vec<u64> = (0..weights.len()).map(position_of).collect();
         let result = bounded(&placement, &positions, &weights, count, percent);
         let total: u64 = weights.iter().sum();
-        let reached = BTreeSet::from_iter(placement.points().iter().map(|point| point.server)).len() as u64;
+        let on_ring: BTreeSet<_> = placement.points().iter().map(|point| point.server).collect();
+        let reached = on_ring.len() as u64;
         prop_assert_eq!(result.bound, (total * u64::from(percent)).div_ceil(100 * reached));
         let mut load = vec![0; servers.len()];
         for (key, &position) in positions.iter().enumerate() {
@@ -366,14 +449,20 @@ proptest! {
         let taken = joined.iter().filter(|&&owner| u32::from(owner) == count).count() as u32;
         let asked = SLOTS / (count + 1);
         prop_assert!(taken <= asked && taken + count > asked);
-        prop_assert!(before.iter().zip(&joined).all(|(was, is)| was == is || u32::from(*is) == count));
+        for (was, is) in before.iter().zip(&joined) {
+            prop_assert!(was == is || u32::from(*is) == count);
+        }
         let leaver = leaver % count as u16;
         let alive: Vec<u16> = (0..count as u16).filter(|&server| server != leaver).collect();
         let left = slots_leave(&before, leaver, &alive);
         for (was, is) in before.iter().zip(&left) {
-            let right = if *was == leaver { alive.contains(is) || alive.is_empty() } else { was == is };
-            prop_assert!(right);
+            if *was == leaver {
+                prop_assert!(alive.contains(is) || alive.is_empty());
+            } else {
+                prop_assert_eq!(was, is);
+            }
         }
+
         let failed = slots_failover(&before, leaver, None);
         let expected = before.iter().map(|&was| if was == leaver { u16::MAX } else { was });
         prop_assert!(expected.eq(failed));
@@ -382,17 +471,21 @@ proptest! {
     /// A key with a hash tag has the slot of the tag.
     #[test]
     fn a_hash_tag_decides_the_slot(head in "[^{]{0,5}", tag in "[^}]{1,8}", rest in ".{0,8}") {
-        prop_assert_eq!(key_slot(format!("{head}{{{tag}}}{rest}").as_bytes()), key_slot_of_tag(tag.as_bytes()));
+        let key = format!("{head}{{{tag}}}{rest}");
+        prop_assert_eq!(key_slot(key.as_bytes()), key_slot_of_tag(tag.as_bytes()));
     }
 }
 
 /// The slot of a string whose braces are not read as a hash tag.
 fn key_slot_of_tag(tag: &[u8]) -> u16 {
-    let crc = tag.iter().fold(0u16, |crc, &byte| {
-        (0..8).fold(crc ^ u16::from(byte) << 8, |crc, _| {
-            crc << 1 ^ if crc >> 15 == 1 { 0x1021 } else { 0 }
-        })
-    });
+    // CRC-16/XMODEM, bit by bit.
+    let mut crc = 0u16;
+    for &byte in tag {
+        crc ^= u16::from(byte) << 8;
+        for _ in 0..8 {
+            crc = if crc >> 15 == 1 { (crc << 1) ^ 0x1021 } else { crc << 1 };
+        }
+    }
     crc % SLOTS as u16
 }
 

@@ -1,4 +1,7 @@
-//! The picture and the key results follow the user's latest action.
+//! Tests that the picture, its note and the results describe the user's latest action.
+//!
+//! A run is opened from the query of its link. Actions such as `crash(2)` name servers by their
+//! number, and `hot(25)` sends 25% of the requests to one key.
 
 use super::numbers::texts;
 use super::ring::open;
@@ -6,6 +9,7 @@ use crate::settings::Setting;
 use explainer::snapshots::Screen;
 use explainer::{Player, Verdict, View};
 
+/// A run with the servers Cedar, Willow and Linden. The next one to join is Hazel.
 const SHOP: &str = "names=shop&servers=3&vnodes=2&keys=24";
 
 /// Presses buttons in quick succession, as the page does, and plays to the end.
@@ -19,6 +23,7 @@ fn pressed(query: &str, actions: &[&str]) -> Box<dyn Player> {
     player
 }
 
+/// Asserts that the picture contains `words` after the actions.
 #[track_caller]
 fn assert_says(query: &str, actions: &[&str], words: &str) {
     let all = texts(&mut *pressed(query, actions)).join(" ");
@@ -39,14 +44,14 @@ fn a_join_during_another_is_shown_alone() {
 }
 
 #[test]
-fn overlapping_joins_of_a_link_are_not_told_as_one() {
+fn overlapping_joins_in_a_link_are_described_as_two_changes() {
     for words in ["2 changes move 11 keys", "With hash mod N not compared"] {
         assert_says(&format!("{SHOP}&do=1s:add;1.5s:add"), &[], words);
     }
 }
 
 #[test]
-fn an_action_does_not_wait_where_that_would_decide_a_race() {
+fn a_press_is_not_delayed_if_that_would_change_the_outcome() {
     assert!(result(&*pressed("copies=2", &["crash(2)", "crash(4)"]), "keys lost") > Some(0.0));
     let rescued = pressed("vnodes=100&capacity=170&do=0s:hot(25)&t=2", &["add", "cool"]);
     assert_eq!(result(&*rescued, "keys lost"), Some(0.0));
@@ -86,14 +91,14 @@ fn ten_servers_join_in_one_change() {
 }
 
 #[test]
-fn buttons_lead_on_and_back() {
+fn buttons_can_continue_or_reverse_an_action() {
     let buttons = pressed(SHOP, &["weight(1,200)", "crash(2)"]).action_buttons();
     assert!(
         ["weight(1,300)", "weight(1,100)", "weight(3,50)"]
             .iter()
-            .all(|act| buttons.iter().any(|it| it.act == *act))
+            .all(|act| buttons.iter().any(|button| button.act == *act))
     );
-    assert!(buttons.iter().any(|it| it.act == "restart(2)" && it.subject.is_none()));
+    assert!(buttons.iter().any(|button| button.act == "restart(2)" && button.subject.is_none()));
 }
 
 #[test]
@@ -109,7 +114,7 @@ fn cells_name_their_servers() {
 }
 
 #[test]
-fn stacks_offer_a_spare_server_only_with_its_layer() {
+fn the_spare_server_is_clickable_only_if_its_layer_is_on() {
     let mut player = open("placement=mod-n&servers=3&keys=12");
     for (parts, has_spare) in [(player.first_parts(), true), (explainer::Parts::default(), false)] {
         let scene = player.scene(&View { parts, ..Screen::DESK.view() });
@@ -140,7 +145,7 @@ fn bounded_loads_do_not_promise_that_keys_follow_the_arcs() {
 }
 
 #[test]
-fn the_setting_learns_how_many_servers_are_up() {
+fn the_servers_setting_shows_how_many_are_up_now() {
     assert_eq!(
         pressed(SHOP, &["add", "add", "crash(1)"]).present_values(),
         [Setting::Servers.to(4)]
@@ -162,7 +167,8 @@ fn one_button_starts_and_ends_a_spike() {
     for (done, offered) in [(calm, spike), (spike, calm)] {
         let buttons = pressed(SHOP, &[done]).action_buttons();
         assert!(
-            buttons.iter().any(|it| it.act == offered) && buttons.iter().all(|it| it.act != done)
+            buttons.iter().any(|button| button.act == offered)
+                && buttons.iter().all(|button| button.act != done)
         );
     }
 }

@@ -10,24 +10,24 @@ use testkit::walks::{assert_link_opens_same_run, assert_shapes_inside};
 /// picture on their way.
 #[test]
 fn moving_keys_stay_in_the_picture() {
-    let low = "#/hash-ring?vnodes=1&placement=cassandra&bound=115&capacity=48&own-servers=10.0.0.\
+    let url = "#/hash-ring?vnodes=1&placement=cassandra&bound=115&capacity=48&own-servers=10.0.0.\
                1,10.0.0.2,10.0.0.3&own-tokens=-9223372036854775808/-3074457345618258603/\
                3074457345618258602&seed=15240454736931055229&do=2.12s:add;2.12s:leave(3);3.98s:\
                restart(1)";
-    let (mut player, bad) = (crate::ENTRY.open)(&link::parse(low).0);
-    assert_eq!(bad, []);
+    let (mut player, complaints) = (crate::ENTRY.open)(&link::parse(url).0);
+    assert_eq!(complaints, []);
     for moment in 0..60 {
         player.seek(4 * time::SECOND + moment * time::SECOND / 30);
-        assert_shapes_inside(&player.scene(&View::sized(1_240.0, 800.0)), low);
+        assert_shapes_inside(&player.scene(&View::sized(1_240.0, 800.0)), url);
     }
 }
 
-/// Found by a reviewer: the first question stood still until a button was pressed.
+/// The example lookups keep the opening picture moving, here for 20 seconds, without any press.
 #[test]
 fn example_lookups_move_for_as_long_as_their_setting_says() {
-    let (mut player, bad) =
+    let (mut player, complaints) =
         (crate::ENTRY.open)(&link::parse("#/hash-ring?names=shop&lookups=20").0);
-    assert_eq!(bad, []);
+    assert_eq!(complaints, []);
     let mut shapes_at = |milliseconds: u64| {
         player.seek(milliseconds * time::MS);
         format!("{:?}", player.scene(&View::sized(850.0, 470.0)).shapes().collect::<Vec<_>>())
@@ -54,11 +54,13 @@ fn a_run_has_no_more_actions_than_its_link() {
 /// Impossible actions in a link are skipped and do not extend the run.
 #[test]
 fn impossible_actions_make_no_run_longer() {
+    // The length of the run, and the number of complaints about the link.
     let end = |query: &str| {
         let (link, _) = link::parse(&format!("#/hash-ring?servers=3&{query}"));
-        let (player, bad) = (crate::ENTRY.open)(&link);
-        (player.end(), bad.len())
+        let (player, complaints) = (crate::ENTRY.open)(&link);
+        (player.end(), complaints.len())
     };
+
     let (plain, _) = end("do=1s:leave(2)");
     assert_eq!(end("do=1s:leave(2);40s:leave(9)"), (plain, 1));
     assert_eq!(end("do=0.5s:leave(9);1s:leave(2)"), (plain, 1));
@@ -66,7 +68,8 @@ fn impossible_actions_make_no_run_longer() {
 
 #[test]
 fn with_one_replica_a_node_that_is_down_takes_its_share_of_the_keys_out_of_service() {
-    let import = crate::REGISTRATION.imports.iter().find(|it| it.kind == "cassandra").unwrap();
+    let import =
+        crate::REGISTRATION.imports.iter().find(|import| import.kind == "cassandra").unwrap();
     let answer =
         parsers::paste::read(import, include_bytes!("pastes/cassandra/one-down-with-keyspace.txt"));
     let run = link::Link {

@@ -1,13 +1,16 @@
-//! Tests of the consistent-hashing explainer that the shared laws do not cover.
+//! Tests of the consistent-hashing topic that the test suite shared by all topics does not cover:
+//! lookups, failures, links and extreme layouts.
 
 use draw::scene::Shape;
 use explainer::{Parts, Player, View};
 use parsers::paste::Paste;
 
+/// Opens a run from the query of its link, such as `servers=3&do=1s:crash(2)`, in which server 2
+/// crashes after one second.
 pub fn open(query: &str) -> Box<dyn Player> {
-    let (link, bad) = link::parse(&format!("#/hash-ring?{query}"));
+    let (link, complaints) = link::parse(&format!("#/hash-ring?{query}"));
     let (player, more) = (crate::ENTRY.open)(&link);
-    assert!(bad.is_empty() && more.is_empty(), "{bad:?} {more:?}");
+    assert!(complaints.is_empty() && more.is_empty(), "{complaints:?} {more:?}");
     player
 }
 
@@ -31,27 +34,27 @@ fn a_thousand_failures_at_once_are_one_event() {
 #[test]
 fn a_lookup_is_narrated_as_it_is_shown() {
     let mut player = open("do=0.5s:lookup(user:8812);1s:lookup(cart:77)");
-    let mut told = 0;
+    let mut event_count = 0;
     for tenth in 0..100 {
         player.seek(tenth * 100_000);
         assert!(player.events().iter().all(|event| event.at <= player.now()));
-        assert!(player.events().len() >= told);
-        told = player.events().len();
+        assert!(player.events().len() >= event_count);
+        event_count = player.events().len();
     }
     let heads: Vec<&str> = player.events().iter().map(|event| event.head.as_str()).collect();
     assert_eq!(heads.iter().filter(|head| head.contains("holds the key")).count(), 1, "{heads:?}");
 }
 
 #[test]
-fn a_lookup_by_mod_n_tells_the_remainder_that_chooses_the_server() {
+fn a_lookup_by_mod_n_states_the_remainder_that_chooses_the_server() {
     for key in ["user:8812", "cart:77", "mug:9151"] {
         let mut player = open(&format!("placement=mod-n&servers=7&do=0s:lookup({key})"));
         player.seek(player.end());
-        let told: String =
+        let log: String =
             player.events().iter().map(|event| format!("{} {} ", event.head, event.text)).collect();
         let remainder: u64 =
-            told.split_once(" mod 7 = ").unwrap().1.split(',').next().unwrap().parse().unwrap();
-        assert!(told.contains(&format!("cache-{} holds the key", remainder + 1)), "{told}");
+            log.split_once(" mod 7 = ").unwrap().1.split(',').next().unwrap().parse().unwrap();
+        assert!(log.contains(&format!("cache-{} holds the key", remainder + 1)), "{log}");
     }
 }
 
@@ -102,6 +105,8 @@ fn links_carry_imported_clusters() {
         let copy = open(text.split_once('?').map_or("", |(_, query)| query));
         assert_eq!(copy.digest(), player.digest(), "{text}");
     }
+
+    // Too many keys for a link.
     let many: String = (0..5_000).map(|i| format!("key:{i}\n")).collect();
     let mut player = open("");
     let mut reader = Paste::of(&crate::REGISTRATION.imports[0]);
@@ -109,10 +114,14 @@ fn links_carry_imported_clusters() {
     player.use_imported_data(reader.finish().result.expect("understood"));
     let text = link::write(&player.link());
     let (parsed, _) = link::parse(&text);
-    let (_, bad) = (crate::ENTRY.open)(&parsed);
-    assert!(bad.iter().any(|complaint| complaint.part == "Your data"), "{text} {bad:?}");
+    let (_, complaints) = (crate::ENTRY.open)(&parsed);
+    assert!(
+        complaints.iter().any(|complaint| complaint.part == "Your data"),
+        "{text} {complaints:?}"
+    );
 }
 
+/// The readout `key` at the end of a run.
 fn value_of(query: &str, key: &str) -> Option<f64> {
     let mut player = open(query);
     player.seek(player.end());
@@ -164,14 +173,14 @@ fn slots_go_to_a_replica_or_wait_for_their_master() {
     assert!(owned("placement=redis&copies=2&do=1s:crash(2);10s:crash(1)"));
     let mut player = open("placement=redis&do=1s:crash(2);10s:restart(2);20s:lookup(cart:2305)");
     player.seek(player.end());
-    let told: Vec<&str> = player.events().iter().map(|event| event.head.as_str()).collect();
-    assert!(told.contains(&"cache-2 holds the key."), "{told:?}");
+    let log: Vec<&str> = player.events().iter().map(|event| event.head.as_str()).collect();
+    assert!(log.contains(&"cache-2 holds the key."), "{log:?}");
 }
 
 /// With bounded loads, a lookup finds the server that the key overflowed to.
 #[test]
 fn a_lookup_respects_the_bound() {
-    let mut passed = 0;
+    let mut overflows = 0;
     for seed in 1..40 {
         let run = format!("placement=bounded&servers=5&vnodes=1&bound=105&seed={seed}");
         let player = open(&run);
@@ -187,13 +196,15 @@ fn a_lookup_respects_the_bound() {
             format!("{} holds the key.", state.strip_prefix("on ").unwrap()),
             "{run}, {name}"
         );
-        passed += usize::from(event.text.contains("which is full"));
+        if event.text.contains("which is full") {
+            overflows += 1;
+        }
         assert!(
             !asked.events().iter().any(|event| event.head.contains("Copies")),
             "there is one copy"
         );
     }
-    assert!(passed > 5, "{passed}");
+    assert!(overflows > 5, "{overflows}");
 }
 
 /// If servers have few keys, their loads differ by chance alone. The theoretical value of the
@@ -207,6 +218,21 @@ fn theory_includes_the_chance_of_few_keys() {
         spread.label.split("theory ").nth(1).unwrap().split('%').next().unwrap().parse().unwrap();
     assert!((theory - 22.3).abs() < 0.2, "{}", spread.label);
     assert!((spread.value.unwrap() / theory - 1.0).abs() < 0.4);
+}
+
+fn assert_finite_at_every_size(player: &mut dyn Player, query: &str) {
+    let is_finite = |shape: &Shape| {
+        let (left, top, right, bottom) = shape.bounds();
+        [left, top, right, bottom].into_iter().all(f32::is_finite)
+    };
+    for width in (120..1_500).step_by(230) {
+        for height in [90.0, 300.0, 900.0] {
+            for parts in [Parts::NONE, Parts::ALL.with_buttons(player.parts())] {
+                let scene = player.scene(&View { parts, ..View::sized(width as f32, height) });
+                assert!(scene.shapes().all(is_finite), "{query} at {width}×{height}");
+            }
+        }
+    }
 }
 
 /// The smallest and the most broken clusters have a picture at every size, before and after a
@@ -233,22 +259,7 @@ fn every_layout_is_drawn_at_every_size() {
             let (mut player, _) = (crate::ENTRY.open)(&link);
             for at in [0, 1_500_000, player.end()] {
                 player.seek(at);
-                for width in (120..1_500).step_by(230) {
-                    for height in [90.0, 300.0, 900.0] {
-                        for parts in [Parts::NONE, Parts::ALL.with_buttons(player.parts())] {
-                            let scene =
-                                player.scene(&View { parts, ..View::sized(width as f32, height) });
-                            let finite = |shape: &Shape| {
-                                let (x0, y0, x1, y1) = shape.bounds();
-                                [x0, y0, x1, y1].into_iter().all(f32::is_finite)
-                            };
-                            assert!(
-                                scene.shapes().all(finite),
-                                "{query}{then} at {width}×{height}"
-                            );
-                        }
-                    }
-                }
+                assert_finite_at_every_size(&mut *player, &format!("{query}{then}"));
             }
             assert!(!player.describe().is_empty() && !player.events().is_empty());
             let _ = (player.charts(), player.readouts(), player.checks(), player.action_buttons());

@@ -1,4 +1,7 @@
-//! Actions that do not fit the settings come back when they fit again.
+//! Tests that actions which no longer fit the settings are only skipped, and come back when they
+//! fit again. For example, `crash(5)` is skipped while there are three servers.
+//!
+//! Acting in the past starts a new *branch* of the run, and the old one keeps the later actions.
 
 use explainer::Player;
 use sim::SECOND;
@@ -17,7 +20,7 @@ pub fn actions(player: &dyn Player) -> Vec<String> {
 }
 
 #[test]
-fn they_come_back_on_every_branch() {
+fn skipped_actions_come_back_on_every_branch() {
     let player = &mut *open("servers=5&do=2s:crash(5)");
     player.seek(SECOND);
     player.act("crash(4)").unwrap();
@@ -31,7 +34,7 @@ fn they_come_back_on_every_branch() {
 }
 
 #[test]
-fn they_outlast_undoing_and_acting() {
+fn skipped_actions_outlast_undoing_and_acting() {
     let player = &mut *open("servers=5&do=1s:crash(1);2s:crash(5)");
     set_servers(player, 3);
     assert!(player.undo() && !player.undo());
@@ -42,7 +45,7 @@ fn they_outlast_undoing_and_acting() {
 }
 
 #[test]
-fn an_earlier_action_leaves_them_on_the_old_branch() {
+fn an_earlier_action_leaves_skipped_actions_on_the_old_branch() {
     let player = &mut *open("servers=5&do=2s:crash(5)");
     set_servers(player, 3);
     player.act("crash(1)").unwrap();

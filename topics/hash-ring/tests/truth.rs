@@ -1,5 +1,6 @@
 //! Compares where keys are placed with the answers of real implementations. The `source` of each
-//! file in `tests/truth/` names the program that gave these answers.
+//! file in `tests/truth/` names the program that gave these answers. A *vector* is one recorded
+//! case, and `runs::agrees` registers a passed comparison for the documentation.
 
 use super::runs;
 use crate::model::*;
@@ -7,6 +8,7 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 use testkit::Json;
 
+/// Loads `tests/truth/NAME.json`.
 macro_rules! truth {
     ($name:literal) => {
         serde_json::from_str::<Value>(include_str!(concat!("truth/", $name, ".json"))).expect($name)
@@ -51,6 +53,7 @@ fn pairs(value: &Value) -> Vec<(u64, &str)> {
     value.items().iter().map(|pair| (pair.u64(0), pair.text(1))).collect()
 }
 
+/// Compares a ring with its recording: the first and last points, and a checksum of all.
 fn assert_continuum(placement: &Placement, servers: &[Server], expected: &Value) {
     let all = continuum(placement, servers);
     assert_eq!(all.len() as u64, expected.u64("points"));
@@ -65,7 +68,7 @@ fn assert_continuum(placement: &Placement, servers: &[Server], expected: &Value)
 }
 
 #[test]
-fn ketama() {
+fn ketama_matches_the_reference() {
     let file = truth!("ketama");
     let vectors = file.list("vectors");
     for vector in vectors {
@@ -102,7 +105,7 @@ fn ketama() {
 }
 
 #[test]
-fn groupcache() {
+fn groupcache_matches_the_reference() {
     let file = truth!("groupcache_consistenthash");
     let vectors = file.list("vectors");
     for vector in vectors {
@@ -125,7 +128,7 @@ fn groupcache() {
     );
 }
 
-/// Returns the number of keys that were checked.
+/// Checks that `place` puts each recorded key into its bucket. Returns the number of keys.
 fn assert_buckets(file: &Value, place: fn(u64, u32) -> u32) -> usize {
     for vector in file.list("vectors") {
         let key: u64 = vector.text("key").parse().expect("a key");
@@ -137,7 +140,7 @@ fn assert_buckets(file: &Value, place: fn(u64, u32) -> u32) -> usize {
 }
 
 #[test]
-fn jump_hash() {
+fn jump_hash_matches_the_reference() {
     let keys = assert_buckets(&truth!("jump_hash"), jump);
     let file = truth!("hash_load");
     let mut seen = 0;
@@ -153,6 +156,7 @@ fn jump_hash() {
         }
     }
     assert_eq!(seen, 31 * 13);
+
     let example = &file["jump_vectors"]["reference_example"];
     let key = example.u64("key");
     let buckets = example.u32("buckets");
@@ -161,7 +165,7 @@ fn jump_hash() {
 }
 
 #[test]
-fn guava_hash() {
+fn guava_hash_matches_the_reference() {
     let keys = assert_buckets(&truth!("guava_consistent_hash"), guava);
     runs::agrees(
         "keys: the package guavahash 1.0.2, on their buckets under Guava’s variant of jump hash",
@@ -170,7 +174,7 @@ fn guava_hash() {
 }
 
 #[test]
-fn rendezvous() {
+fn rendezvous_matches_the_reference() {
     let file = truth!("rendezvous_clandestined");
     let vectors = file.list("vectors");
     for vector in vectors {
@@ -179,6 +183,8 @@ fn rendezvous() {
         let placement = Placement::build(&Method::Rendezvous { seed }, &given);
         assert_eq!(assert_lookup(&placement, &given, &vector["lookup"]), 20);
         let first = vector["lookup"][0].text(0).as_bytes();
+
+        // The replicas are the servers in descending order of their scores.
         let mut ranked = Vec::new();
         for (server, pair) in given.iter().zip(vector.list("scores_of_first_key")) {
             assert_eq!(server.name, pair.text(0));
@@ -194,7 +200,7 @@ fn rendezvous() {
             replicas
                 .iter()
                 .map(|&server| given[server as usize].name.as_str())
-                .eq(ranked.iter().rev().map(|r| r.1))
+                .eq(ranked.iter().rev().map(|(_, name)| *name))
         );
     }
     runs::agrees(
@@ -216,7 +222,7 @@ fn counts(table: &[u32], servers: usize) -> Vec<u32> {
 }
 
 #[test]
-fn maglev_siphash() {
+fn maglev_siphash_matches_the_reference() {
     let file = truth!("maglev_siphash");
     let vectors = file.list("vectors");
     for vector in vectors {
@@ -226,6 +232,9 @@ fn maglev_siphash() {
             .into_iter()
             .zip(vector.list_of::<u32>("skips"))
             .collect();
+
+        // A hand-made case with three servers and no names. Without server 1, index 1 means server
+        // 2.
         if vector.get("case").is_some() {
             assert_eq!(maglev_table(&offsets_and_skips, size), vector.list_of::<u32>("lookup"));
             let without: Vec<u32> =
@@ -252,13 +261,13 @@ fn maglev_siphash() {
         // Above, the dead server stays in the list with a weight of 0. If it is removed from the
         // list instead, the table is the same, apart from the indices of the servers.
         given.remove(dead);
-        let closed_up = Placement::build(&Method::MaglevSip { size }, &given);
-        let opened = closed_up
+        let removed = Placement::build(&Method::MaglevSip { size }, &given);
+        let with_old_indices = removed
             .table()
             .expect("a table")
             .iter()
             .map(|&server| server + u32::from(server as usize >= dead));
-        assert!(opened.eq(without.iter().copied()));
+        assert!(with_old_indices.eq(without.iter().copied()));
 
         for (table, suffix) in [(table, ""), (without, "_without_dead")] {
             match vector.get(format!("lookup{suffix}")) {
@@ -274,6 +283,7 @@ fn maglev_siphash() {
                 vector.list_of::<u32>(format!("counts{suffix}"))
             );
         }
+
         let moved = table
             .iter()
             .zip(without)
@@ -288,7 +298,7 @@ fn maglev_siphash() {
 }
 
 #[test]
-fn maglev_xxhash() {
+fn maglev_xxhash_matches_the_reference() {
     let file = truth!("maglev_xxhash");
     let vectors = file.list("vectors");
     for vector in vectors {
@@ -302,8 +312,8 @@ fn maglev_xxhash() {
             .collect();
         // The order of the servers does not matter, because they take turns in the order of their
         // names.
-        let turned = names.iter().rev().copied();
-        for given in [servers(names.iter().copied()), servers(turned)] {
+        let reversed = names.iter().rev().copied();
+        for given in [servers(names.iter().copied()), servers(reversed)] {
             let placement = Placement::build(&Method::MaglevXx { size }, &given);
             let table = placement.table().expect("a table");
             assert!(
@@ -323,7 +333,7 @@ fn maglev_xxhash() {
 }
 
 #[test]
-fn redis_key_slots() {
+fn redis_key_slots_match_the_reference() {
     let thirds = slots_create(3);
     let given = servers(["a", "b", "c"]);
     let placement = Placement::build(&Method::RedisSlots { owner: thirds.clone().into() }, &given);
@@ -378,7 +388,7 @@ fn slots_move_as_in_a_real_redis_cluster() {
 }
 
 #[test]
-fn cassandra_tokens() {
+fn cassandra_tokens_match_the_reference() {
     let file = truth!("cassandra_murmur3_tokens");
     let vectors = file.list("vectors");
     for vector in vectors {
@@ -424,6 +434,8 @@ fn mean_spread(hash: HashFn, servers: u32, vnodes: u32, rings: u32) -> f64 {
 fn ring_load() {
     let file = truth!("hash_load");
     let mut cases = 0;
+
+    // V is the number of points for each server.
     for row in file["published"]["ring_load"].list("rows") {
         let points = row.u32("V");
         let published = row.f64("standard_error");

@@ -1,4 +1,5 @@
-//! Saving and restoring the user's input.
+//! Tests saving and restoring a `Version`, which is a snapshot of all that the user has put into a
+//! run: settings, seed, actions and imported data.
 
 use super::imports::read;
 use super::skipped_actions::{actions, open, set_servers};
@@ -6,6 +7,7 @@ use explainer::Player;
 use explainer::player::{Change, Version};
 use sim::SECOND;
 
+/// Restores a version at one second into the run. That takes several calls of `work`.
 fn restore(player: &mut dyn Player, version: &Version) {
     player.begin_restore(version, SECOND);
     assert!(player.version().unwrap().is_same(version) && player.work());

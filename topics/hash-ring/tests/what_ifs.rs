@@ -1,4 +1,5 @@
-//! One sample and the typical range, pending checks, the settings of pastes, and a named hot key.
+//! Tests the readout of a typical ring (against single random samples), checks that are still
+//! pending, the settings that a paste brings, and making a named key hot.
 
 use super::cassandra::{at_end, value};
 use super::imports::read;

@@ -1,7 +1,9 @@
-//! Wide output means the same after a terminal or a mail program has wrapped it.
+//! Tests that wide output of `redis-cli` and `nodetool` is imported the same after a terminal or a
+//! mail program has wrapped its lines.
 
 use super::imports::{adopted, read};
 
+/// Wraps a line as a terminal does, even within a word.
 fn anywhere(line: &str, width: usize) -> Vec<String> {
     line.chars().collect::<Vec<_>>().chunks(width).map(String::from_iter).collect()
 }
@@ -11,6 +13,7 @@ fn anywhere_trimmed(line: &str, width: usize) -> Vec<String> {
     anywhere(line, width).iter().map(|part| part.trim_end().into()).collect()
 }
 
+/// Wraps a line as a mail program does.
 fn between_words(line: &str, width: usize) -> Vec<String> {
     let mut parts = vec![String::new()];
     for word in line.split_inclusive(' ') {
@@ -33,7 +36,7 @@ fn assert_same_at_every_width(key: &str, text: &str) {
         let imported = read(key, text);
         assert!(
             imported.text.rejected().lines.is_empty()
-                && imported.result.as_ref().is_ok_and(|it| it.data.is_some()),
+                && imported.result.as_ref().is_ok_and(|imported| imported.data.is_some()),
             "{:?} {:?}\n{text}",
             imported.text.rejected().lines,
             imported.words()
@@ -52,7 +55,7 @@ fn assert_same_at_every_width(key: &str, text: &str) {
 }
 
 #[test]
-fn redis_clusters() {
+fn wrapped_redis_listings_are_read_the_same() {
     let scattered =
         |first: u32| (first..400).step_by(2).map(|slot| format!(" {slot}")).collect::<String>();
     let fragmented = format!(
@@ -80,7 +83,7 @@ fn redis_clusters() {
 }
 
 #[test]
-fn cassandra_clusters() {
+fn wrapped_cassandra_listings_are_read_the_same() {
     for text in [
         super::imports::import("nodetool").example,
         include_str!("pastes/cassandra/two-centres.txt"),

@@ -1,4 +1,8 @@
-//! The errors and configurations of Redis Cluster, Cassandra's ring, and proxies that hash.
+//! Recognises pasted errors and configurations of Redis Cluster, of Cassandra's ring, and of
+//! proxies that hash (nginx, HAProxy, Envoy), and turns them into settings of the simulation.
+//!
+//! The `parsers` crate does the reading. This file tells it which errors and options exist, such as
+//! `hash-type consistent` or `cluster-replicas 1`.
 
 use crate::settings::{Allocation, KeyPlacement, Setting, Settings};
 use explainer::own_data::Import;
@@ -32,8 +36,9 @@ pub const RING: Product<Settings> = Product {
     adapt: |_, _, _| None,
 };
 
-const MEGABITS: &str = "stream_throughput_outbound_megabits_per_sec";
+const STREAM_MEGABITS: &str = "stream_throughput_outbound_megabits_per_sec";
 const MIB_PER_MEGABIT: f64 = 1e6 / 8.0 / (1 << 20) as f64;
+/// The options that the parser has to know, besides the real names of this topic's settings.
 const SPELLINGS: &[&str] = &[
     "?replication_factor",
     "?table_size",
@@ -41,25 +46,36 @@ const SPELLINGS: &[&str] = &[
     "lb_policy",
     "cluster-enabled",
     "cluster-replicas",
-    MEGABITS,
+    STREAM_MEGABITS,
 ];
 
+/// Translates one statement of a configuration into settings. `all` has every statement, since some
+/// options depend on others. Returns `None` if the statement needs no special treatment.
 fn convert(statement: &Statement, all: &[Statement], _: &Settings) -> Option<Conversion> {
     use KeyPlacement::*;
     let is_bounded =
         Statement::last(all, "hash-balance-factor").and_then(Statement::count) > Some(0);
     let ring = if is_bounded { Bounded } else { Ring };
-    let like = |placement: KeyPlacement| {
+
+    let approximately = |placement: KeyPlacement| {
         Conversion::Approximate(
             vec![Setting::Placement.to(placement)],
             "it does not have your proxy’s hash function and points".into(),
         )
     };
     Some(match statement.name {
-        "hash-type" => like(statement.choose(&[("consistent", ring), ("mapbased", ModN)])?),
-        "lb_policy" => like(statement.choose(&[("ringhash", ring), ("maglev", MaglevXx)])?),
+        "hash-type" => {
+            approximately(statement.choose(&[("consistent", ring), ("mapbased", ModN)])?)
+        }
+        "lb_policy" => {
+            approximately(statement.choose(&[("ringhash", ring), ("maglev", MaglevXx)])?)
+        }
         "hash" if statement.value.contains('$') => {
-            like(if statement.value.ends_with(" consistent") { KetamaWeighted } else { ModN })
+            approximately(if statement.value.ends_with(" consistent") {
+                KetamaWeighted
+            } else {
+                ModN
+            })
         }
         "hash-balance-factor" if statement.count() == Some(0) => {
             Conversion::Unused("0 sets no bound".into())
@@ -76,7 +92,7 @@ fn convert(statement: &Statement, all: &[Statement], _: &Settings) -> Option<Con
             Setting::Allocation.to(Allocation::Allocated),
             Setting::ReplicationFactor.to(statement.count()?),
         ]),
-        MEGABITS => {
+        STREAM_MEGABITS => {
             let limit = Setting::StreamLimit
                 .to((statement.count()? as f64 * MIB_PER_MEGABIT).round() as i64);
             Conversion::Approximate(

@@ -1,9 +1,12 @@
 //! Encodes imported keys and servers as URL parameters, and decodes them.
+//!
+//! For example, `own-servers=a,b*200&own-racks=1,2&own-down=2` has two servers in two racks, of
+//! which the second has twice the weight and is down.
 
 use super::{Data, ImportedData, KeyList, OwnServer, ServerList, adopt};
-use crate::import;
 use crate::model::SLOTS;
 use crate::settings::Setting;
+use crate::{KeySet, import};
 use explainer::words::count;
 use explainer::{Import, OwnData, SettingSpec};
 use link::{decode, encode, shorten};
@@ -22,63 +25,34 @@ impl OwnData for Data {
     /// Encodes the imported data as URL parameters. Also returns a description of any data too
     /// large for a URL.
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
-        let mut parts = Vec::new();
-        let mut out = Vec::new();
+        let mut parameters = Vec::new();
+        let mut left_out = Vec::new();
         if let Some(keys) = &self.keys {
-            let text: Vec<String> = keys
-                .iter()
-                .take(MAX_IN_LINK)
-                .map(|key| encode(&String::from_utf8_lossy(key)))
-                .collect();
-            let text = text.join(",");
-            // A link is text, so it cannot carry keys that are not valid UTF-8.
-            let is_text = keys.iter().all(|key| std::str::from_utf8(key).is_ok());
-            if is_text && keys.len() <= MAX_IN_LINK && text.len() <= MAX_IN_LINK {
-                parts.push(("own-keys", text));
-            } else {
-                out.push(format!("your {}", count(keys.len(), "key")));
+            match encode_keys(keys) {
+                Some(text) => parameters.push(("own-keys", text)),
+                None => left_out.push(format!("your {}", count(keys.len(), "key"))),
             }
         }
         if let Some(servers) = &self.servers {
-            let tokens = servers.iter().any(|server| !server.tokens.is_empty());
-            let one = |server: &OwnServer| {
-                // A star separates the name from the weight, so stars in a name are encoded.
-                let name = encode(&server.name).replace('*', "%2A");
-                if server.weight == 100 { name } else { format!("{name}*{}", server.weight) }
-            };
-            let text = servers.iter().map(one).collect::<Vec<_>>().join(",");
-            let layout = match &self.slots {
-                Some(slots) => Some(("own-slots", slot_runs(slots))),
-                None => tokens.then(|| ("own-tokens", token_lists(servers))),
-            };
-            if text.len() <= MAX_IN_LINK
-                && layout.as_ref().is_none_or(|(_, text)| text.len() <= MAX_IN_LINK)
-            {
-                parts.push(("own-servers", text));
-                parts.extend(layout);
-                if self.rack_count().is_some() {
-                    let racks: Vec<_> =
-                        servers.iter().map(|server| (server.rack + 1).to_string()).collect();
-                    parts.push(("own-racks", racks.join(",")));
+            match server_parameters(self, servers) {
+                Some(encoded) => parameters.extend(encoded),
+                None => {
+                    left_out.push(format!("the layout of your {}", count(servers.len(), "server")));
                 }
-                let down = servers.iter().zip(1..).filter(|(server, _)| server.down);
-                let down: Vec<String> =
-                    down.map(|(_, number): (_, u32)| number.to_string()).collect();
-                if !down.is_empty() {
-                    parts.push(("own-down", down.join(",")));
-                }
-            } else {
-                out.push(format!("the layout of your {}", count(servers.len(), "server")));
             }
         }
-        (parts, (!out.is_empty()).then(|| out.join(" and ")))
+
+        let left_out = if left_out.is_empty() { None } else { Some(left_out.join(" and ")) };
+        (parameters, left_out)
     }
 
+    /// Reads one URL parameter. Returns `None` if it is not one of this topic's.
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        let change = |data: &mut Data, read: fn(&str, &mut [OwnServer]) -> Result<(), String>| {
-            let mut servers = data.servers.as_deref().cloned().unwrap_or_default();
-            read(value, &mut servers).map(|()| data.servers = Some(Rc::new(servers)))
-        };
+        let update_servers =
+            |data: &mut Data, read: fn(&str, &mut [OwnServer]) -> Result<(), String>| {
+                let mut servers = data.servers.as_deref().cloned().unwrap_or_default();
+                read(value, &mut servers).map(|()| data.servers = Some(Rc::new(servers)))
+            };
         Some(match key {
             "own-keys" => {
                 let mut keys = KeyList::default();
@@ -97,9 +71,9 @@ impl OwnData for Data {
                 read_slots(value, self.servers.as_ref().map_or(0, |servers| servers.len()))
                     .map(|slots| self.slots = Some(Rc::new(slots)))
             }
-            "own-tokens" => change(self, read_tokens),
-            "own-racks" => change(self, read_racks),
-            "own-down" => change(self, read_down),
+            "own-tokens" => update_servers(self, read_tokens),
+            "own-racks" => update_servers(self, read_racks),
+            "own-down" => update_servers(self, read_down),
             _ => return None,
         })
     }
@@ -122,15 +96,59 @@ impl OwnData for Data {
     }
 }
 
+/// Returns `None` if the keys do not fit into a link.
+fn encode_keys(keys: &KeySet) -> Option<String> {
+    // A link is text, so it cannot carry keys that are not valid UTF-8.
+    let is_text = keys.iter().all(|key| std::str::from_utf8(key).is_ok());
+    if !is_text || keys.len() > MAX_IN_LINK {
+        return None;
+    }
+    let encoded: Vec<_> = keys.iter().map(|key| encode(&String::from_utf8_lossy(key))).collect();
+    Some(encoded.join(",")).filter(|text| text.len() <= MAX_IN_LINK)
+}
+
+/// The URL parameters that describe the servers, or `None` if they do not fit into a link.
+fn server_parameters(data: &Data, servers: &[OwnServer]) -> Option<Vec<(&'static str, String)>> {
+    let names: Vec<_> = servers.iter().map(name_and_weight).collect();
+    let mut parameters = vec![("own-servers", names.join(","))];
+    if let Some(slots) = &data.slots {
+        parameters.push(("own-slots", slot_runs(slots)));
+    } else if servers.iter().any(|server| !server.tokens.is_empty()) {
+        parameters.push(("own-tokens", token_lists(servers)));
+    }
+    if parameters.iter().any(|(_, text)| text.len() > MAX_IN_LINK) {
+        return None;
+    }
+
+    if data.rack_count().is_some() {
+        let racks: Vec<_> = servers.iter().map(|server| (server.rack + 1).to_string()).collect();
+        parameters.push(("own-racks", racks.join(",")));
+    }
+
+    let down = (1_u32..).zip(servers).filter(|(_, server)| server.down);
+    let down: Vec<_> = down.map(|(number, _)| number.to_string()).collect();
+    if !down.is_empty() {
+        parameters.push(("own-down", down.join(",")));
+    }
+    Some(parameters)
+}
+
+fn name_and_weight(server: &OwnServer) -> String {
+    // A star separates the name from the weight, so stars in a name are encoded.
+    let name = encode(&server.name).replace('*', "%2A");
+    if server.weight == 100 { name } else { format!("{name}*{}", server.weight) }
+}
+
 /// Run-length encodes the slot owners as `COUNT*SERVER`. Server numbers are 1-based; 0 means
 /// unassigned.
 fn slot_runs(slots: &[u16]) -> String {
     let runs = slots.chunk_by(|a, b| a == b);
-    let one =
+    let encode_run =
         |run: &[u16]| format!("{}*{}", run.len(), run.first().map_or(0, |id| id.wrapping_add(1)));
-    runs.map(one).collect::<Vec<_>>().join(",")
+    runs.map(encode_run).collect::<Vec<_>>().join(",")
 }
 
+/// The inverse of [`slot_runs`]. An unassigned slot becomes `u16::MAX`.
 fn read_slots(text: &str, servers: usize) -> Result<Vec<u16>, String> {
     let mut slots = Vec::new();
     for run in text.split(',') {
@@ -168,9 +186,9 @@ fn read_slots(text: &str, servers: usize) -> Result<Vec<u16>, String> {
 /// Encodes each server's tokens, with `/` between servers, in the order of the `own-servers` URL
 /// parameter.
 fn token_lists(servers: &[OwnServer]) -> String {
-    let one =
+    let encode_tokens =
         |server: &OwnServer| server.tokens.iter().map(i64::to_string).collect::<Vec<_>>().join(",");
-    servers.iter().map(one).collect::<Vec<_>>().join("/")
+    servers.iter().map(encode_tokens).collect::<Vec<_>>().join("/")
 }
 
 fn read_tokens(text: &str, servers: &mut [OwnServer]) -> Result<(), String> {
@@ -223,14 +241,13 @@ fn read_down(text: &str, servers: &mut [OwnServer]) -> Result<(), String> {
     for number in text.split(',') {
         let index = number.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
         let server = index.and_then(|index| servers.get_mut(index));
-        server
-            .ok_or_else(|| {
-                format!(
-                    "there is no server “{}”: the servers are numbered 1 to {n}",
-                    shorten(number)
-                )
-            })?
-            .down = true;
+        let Some(server) = server else {
+            let number = shorten(number);
+            return Err(format!(
+                "there is no server “{number}”: the servers are numbered 1 to {n}"
+            ));
+        };
+        server.down = true;
     }
     Ok(())
 }

@@ -1,5 +1,9 @@
 //! Imports the user's own keys and servers: from plain lists, from the output of tools for
 //! Cassandra and Redis Cluster, and from the configuration of proxies.
+//!
+//! Each entry of [`IMPORTS`] is one format. Its `fit` says how sure it is that a pasted text has
+//! that format. Its `read` parses the text, and returns *findings* (faults, risks and notes for the
+//! user) with the data to simulate. The rest of this file is shared by the formats.
 
 mod diagnosis;
 mod keys;
@@ -27,7 +31,7 @@ const MAX_SERVERS: usize = 1_000;
 const MAX_NAME_BYTES: usize = 100;
 const MAX_KEYS: usize = 1_000_000;
 const MAX_KEY_BYTES: usize = 1_024;
-/// A node with this many times its fair share is named.
+/// A node with this many times its fair share is reported as overloaded.
 const UNEVEN_RATIO: f64 = 1.15;
 /// This many lines decide whether a text is a list of keys or servers.
 const EXAMINED_LINES: usize = 50;
@@ -120,7 +124,7 @@ pub struct Data {
 }
 
 impl Data {
-    /// The number of racks, if the user's servers stand in several.
+    /// The number of racks, if the user's servers are in more than one.
     pub fn rack_count(&self) -> Option<u16> {
         let last = self.servers.as_ref()?.iter().map(|server| server.rack).max()?;
         (last > 0).then_some(last + 1)
@@ -134,12 +138,17 @@ enum ImportedData {
     Slots(Rc<Vec<OwnServer>>, Rc<Vec<u16>>),
 }
 
+/// Stores the result of an import, which is an [`ImportedData`], in `data`.
 pub fn adopt(data: &mut Data, made: Box<dyn Any>) {
     match made.downcast::<ImportedData>().map(|made| *made) {
         Ok(ImportedData::Keys(keys)) => data.keys = Some(keys),
-        Ok(ImportedData::Servers(servers)) => (data.servers, data.slots) = (Some(servers), None),
+        Ok(ImportedData::Servers(servers)) => {
+            data.servers = Some(servers);
+            data.slots = None;
+        }
         Ok(ImportedData::Slots(servers, slots)) => {
-            (data.servers, data.slots) = (Some(servers), Some(slots))
+            data.servers = Some(servers);
+            data.slots = Some(slots);
         }
         Err(_) => {}
     }
@@ -239,24 +248,25 @@ fn list_names<'a>(names: impl IntoIterator<Item = &'a str>) -> Option<String> {
     (!all.is_empty()).then(|| listed(&all))
 }
 
-/// The servers that a finding is about.
-struct Subject {
+/// The servers that a finding is about: their names as one phrase, and their places in the paste.
+struct NamedServers {
     names: String,
     is_plural: bool,
     cells: Vec<Span>,
 }
 
-impl Subject {
-    fn of<'a>(servers: impl Iterator<Item = (&'a str, Span)>) -> Option<Subject> {
+impl NamedServers {
+    fn of<'a>(servers: impl Iterator<Item = (&'a str, Span)>) -> Option<NamedServers> {
         let (names, cells): (Vec<_>, _) = servers.unzip();
-        Some(Subject {
+        Some(NamedServers {
             is_plural: names.iter().any(|name| *name != names[0]),
             names: list_names(names)?,
             cells,
         })
     }
 
-    /// In `head`, WHO stands for the names. An “is” or “has” after it agrees with their number.
+    /// Makes a finding with the headline `head`, in which WHO is replaced by the names. An “is” or
+    /// “has” after it is put into the plural if necessary.
     fn finding(self, rank: Rank, head: &str) -> Finding {
         let plural = head.replace("WHO is", "WHO are").replace("WHO has", "WHO have");
         let head = if self.is_plural { &plural } else { head };
@@ -264,8 +274,8 @@ impl Subject {
     }
 }
 
-/// Says what else a text is. Each line of `table` has some signs and then the answer, with tabs
-/// between them.
+/// Looks up why a text cannot be imported. Each line of `table` has some phrases and then the
+/// message for a text that contains one of them, all separated by tabs.
 fn refusal(text: &str, table: &'static str) -> Option<&'static str> {
     let mut entries = table.lines().filter_map(|line| line.rsplit_once('\t'));
     entries
@@ -279,7 +289,7 @@ fn is_mostly(text: &str, is_of_kind: impl Fn(&str) -> bool) -> bool {
     2 * lines().filter(|line| is_of_kind(line)).count() > lines().count()
 }
 
-/// The first sign that parts or frames a line.
+/// The first column separator, such as a comma or `|`, that occurs between or around the cells.
 fn separator(line: &str) -> Option<Separator> {
     Separator::SIGNS.into_iter().find(|sign| sign.split(line) != Separator::None.split(line))
 }

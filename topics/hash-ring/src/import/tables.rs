@@ -1,37 +1,46 @@
-//! Findings that need only a sign in the paste. A row has the signs, a rank, a head, a reason and
-//! advice.
+//! Findings that are defined in tables (`.tsv` files), because they only need some symptom to
+//! appear in the paste.
+//!
+//! A row has five cells: the symptoms (separated by “ | ”), the rank, the headline, the reason and
+//! the advice.
 
-use super::Subject;
+use super::NamedServers;
 use super::diagnosis::RING;
 use explainer::own_data::{Finding, Rank, Text};
 use parsers::known_errors::{self, Occurrence};
 
-/// `find` says who shows one of a row's signs.
-pub fn findings(table: &'static str, find: impl Fn(&[&str]) -> Option<Subject>) -> Vec<Finding> {
+/// Makes a finding from each row for which `find` returns servers that show its symptoms.
+pub fn findings(
+    table: &'static str,
+    find: impl Fn(&[&str]) -> Option<NamedServers>,
+) -> Vec<Finding> {
     let finding = |row: &'static str| {
-        let [signs, rank, head, reason, advice] = row.splitn(5, '\t').collect::<Vec<_>>()[..]
+        let [symptoms, rank, head, reason, advice] = row.splitn(5, '\t').collect::<Vec<_>>()[..]
         else {
             return None;
         };
-        let subject = find(&signs.split(" | ").collect::<Vec<_>>())?;
+        let servers = find(&symptoms.split(" | ").collect::<Vec<_>>())?;
         let rank = match rank {
             "fault" => Rank::Fault,
             "risk" => Rank::Risk,
             _ => Rank::Note,
         };
-        Some(subject.finding(rank, head).because(reason).advice_in(advice))
+        Some(servers.finding(rank, head).because(reason).advice_in(advice))
     };
     table.lines().filter_map(finding).collect()
 }
 
-/// Marks and explains the error messages around a listing. `table` has those that mean something
-/// only there.
+/// Marks and explains the error messages that were pasted around a listing of nodes. These are the
+/// topic's known errors, and those in `table`, which only make sense beside a listing.
 pub fn messages(text: &Text, table: &'static str) -> Vec<Finding> {
     let known = known_errors::find(text, RING.errors);
-    let others = findings(table, |signs| {
-        signs.iter().find(|sign| text.as_str().contains(**sign))?;
-        let lines = text.lines().filter(|line| signs.iter().any(|sign| line.text.contains(sign)));
-        Subject::of(lines.map(|line| ("", line.mark(line.text, "Message"))))
+    let others = findings(table, |symptoms| {
+        if !symptoms.iter().any(|symptom| text.as_str().contains(symptom)) {
+            return None;
+        }
+        let lines =
+            text.lines().filter(|line| symptoms.iter().any(|symptom| line.text.contains(symptom)));
+        NamedServers::of(lines.map(|line| ("", line.mark(line.text, "Message"))))
     });
     known.iter().map(Occurrence::finding).chain(others).collect()
 }

@@ -1,11 +1,12 @@
-//! What a whole line looks like in the output of `redis-cli` and `nodetool`. These tests are
-//! stricter than the readers, because they decide how wrapped lines are joined.
+//! Recognises complete lines in the output of `redis-cli` and `nodetool`. `wrapped.rs` uses these
+//! tests to rejoin lines that a terminal has broken, so they are stricter than the parsers.
 
 use super::nodetool::node::{after_load, is_host_id, is_share, is_state, status_at_end, token};
 use super::redis::cluster::{is_id, is_link_state, slot_ranges};
 use crate::model::SLOTS;
 use explainer::own_data::Meaning;
 
+/// Whether a word is a column name of nodetool.
 fn is_title(word: &&str) -> bool {
     Meaning::all_in(include_str!("nodetool/fields.tsv")).any(|field| field.is_named(word))
         || ["Workload", "Graph", "Health", "[0,1]"].contains(word)
@@ -35,6 +36,8 @@ fn is_slot_list(words: &[&str]) -> bool {
     {
         ranges = before;
     }
+
+    // A slot that is being moved: “[93->-NODE_ID]”.
     let is_move = |word: &&str| {
         word.strip_suffix(']').and_then(|word| word.rsplit('-').next()).is_some_and(is_id)
     };
@@ -62,26 +65,29 @@ pub fn of_redis_cluster(line: &str) -> bool {
     }
 }
 
+/// A row of `nodetool ring`: “10.0.0.1 rack1 Up Normal 105.94 KiB 33.3% -92233…”.
 fn is_ring_row(words: &[&str]) -> bool {
-    let Some(state) = words.iter().position(|word| is_state(word)).filter(|state| *state >= 2)
+    let Some(state_index) =
+        words.iter().position(|word| is_state(word)).filter(|state_index| *state_index >= 2)
     else {
         return false;
     };
     // Only `dsetool ring` has more than a data centre, a rack and a status between the address and
     // the state.
-    let is_dsetool = state == 6;
-    let status = words[state - 1];
+    let is_dsetool = state_index == 6;
+    let status = words[state_index - 1];
     let has_status = status_at_end(status).is_some();
-    let has_token = match after_load(&words[state + 1..]) {
+    let has_token = match after_load(&words[state_index + 1..]) {
         [share, last] => is_share(share) && token(last).is_some(),
         [share, last, health] => {
             is_dsetool && is_share(share) && token(last).is_some() && health.contains('.')
         }
         _ => false,
     };
-    (state <= 4 || is_dsetool) && has_status && has_token
+    (state_index <= 4 || is_dsetool) && has_status && has_token
 }
 
+/// A row of `nodetool status`: “UN 10.0.0.1 99.10 KiB 256 51.2% HOST-ID rack1”.
 fn is_status_row(words: &[&str]) -> bool {
     let [code, _address, rest @ ..] = words else { return false };
     let has_columns = match after_load(rest) {
@@ -100,7 +106,7 @@ fn is_status_row(words: &[&str]) -> bool {
 pub fn of_nodetool(line: &str) -> bool {
     let words: Vec<&str> = line.split_whitespace().collect();
     match words[..] {
-        // The highest token stands alone, far to the right.
+        // The highest token is printed alone, far to the right.
         [highest] => token(highest).is_some(),
         ["Address", .., "Token" | "[0,1]"] | ["--", .., "Rack"] => words.iter().all(is_title),
         ["Note:" | "Warning:" | "To", .., "meaningless" | "keyspace" | "node." | "instead."] => {

@@ -1,6 +1,8 @@
-//! Joins the lines of wide output that a terminal, an editor or a mail program has wrapped. The
-//! format decides what belongs together: lines are joined only if the result is a whole line of
-//! that format.
+//! Joins the lines of wide output that a terminal, an editor or a mail program has wrapped.
+//!
+//! A *part* is a line of the paste, and a [`Row`] is a line as the tool printed it, made of one or
+//! more parts. Parts are joined only if the result is a *whole* line of the tool's format, which
+//! the caller tests with an [`IsWhole`].
 
 use explainer::own_data::{Line, Located, Span, Text, offset_in};
 
@@ -27,6 +29,8 @@ impl Breaks {
     fn of(lines: &[&str], is_whole: IsWhole) -> Option<Breaks> {
         let wrapped = Breaks::default().split(lines, is_whole).filter(|(parts, _)| parts.len() > 1);
         let width = wrapped.map(|(parts, _)| width_of(parts)).max()?;
+
+        // If joining without spaces does not reproduce some line, it was broken between words.
         let anywhere = Breaks { width, keeps_words: false };
         let keeps_words = anywhere
             .split(lines, is_whole)
@@ -34,7 +38,8 @@ impl Breaks {
         Some(Breaks { width, keeps_words })
     }
 
-    /// A part that is not full has lost the spaces at its end.
+    /// Joins parts into one line. A part that is shorter than a full line has lost the spaces at
+    /// its end, so one is put back.
     fn join(self, parts: &[&str]) -> String {
         let width = self.width.max(width_of(parts));
         let mut line = String::new();
@@ -47,13 +52,14 @@ impl Breaks {
         line
     }
 
+    /// The joined parts, if they make a whole line with either way of breaking lines.
     fn whole_line(self, parts: &[&str], is_whole: IsWhole) -> Option<String> {
         let other_way = Breaks { keeps_words: !self.keeps_words, ..self };
         [self, other_way].into_iter().map(|breaks| breaks.join(parts)).find(|line| is_whole(line))
     }
 
-    /// Whether `parts` end with a row that is whole without the first of them. What is before that
-    /// row is then no part of it, though it may pass for the beginning of a name.
+    /// Whether `parts` make a whole row even without some of the first ones. Those are then other
+    /// text, such as a title, even if they could pass for the start of a name.
     fn ends_with_row(self, parts: &[&str], is_whole: IsWhole) -> bool {
         let mut rests = (1..parts.len().min(LOOKAHEAD))
             .filter_map(|skip| self.whole_line(&parts[skip..], is_whole));
@@ -111,11 +117,13 @@ pub struct Row<'a> {
     breaks: Vec<usize>,
 }
 
+/// Splits the paste into rows, undoing any wrapping.
 pub fn rows(text: &Text, is_whole: IsWhole) -> Vec<Row<'_>> {
     let head = &text.as_str()[..text.as_str().floor_char_boundary(HEAD_BYTES)];
     let Some(breaks) = Breaks::of(&head.lines().collect::<Vec<_>>(), is_whole) else {
         return text.lines().map(Row::of).collect();
     };
+
     let lines: Vec<_> = text.lines().map(|line| line.text).collect();
     let row = |(parts, joined): (&[&str], String)| {
         let starts = parts.windows(2).scan(0, |start, pair| {
@@ -156,6 +164,7 @@ impl<'a> Row<'a> {
         Span { line: self.line.number + earlier.len() as u32, from, to: from + part.len() as u32 }
     }
 
+    /// Labels a slice of `text` as `field` in the paste, and returns its place.
     pub fn mark(&self, part: &str, field: &str) -> Span {
         self.line.paste.mark_at(self.span(part), field)
     }

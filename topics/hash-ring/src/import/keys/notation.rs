@@ -2,27 +2,34 @@
 
 use std::borrow::Cow;
 
-/// The key in an entry of a list.
+/// Extracts the key from an entry of a list. An entry in no known notation is itself the key.
 pub fn key_in(text: &str) -> Cow<'_, [u8]> {
     let entry = text.strip_suffix(',').unwrap_or(text);
-    // memcached's `stats cachedump` and `lru_crawler metadump` print more after the key.
-    let word = |start: &str, sign: &str| {
-        text.strip_prefix(start).filter(|it| it.contains(sign))?.split(' ').next()
+    // The word after `prefix`, if the rest of the line contains `marker`.
+    let word_after = |prefix: &str, marker: &str| {
+        text.strip_prefix(prefix).filter(|rest| rest.contains(marker))?.split(' ').next()
     };
-    let decoded = unquoted(entry)
-        .filter(|(_, rest)| rest.is_empty())
-        .or_else(|| key_of_object(entry))
-        .map(|(key, _)| key);
-    if let Some(key) = decoded.or_else(|| Some(link::decode(word("key=", " exp=")?).into())) {
+
+    // redis-cli: `"user:1"`.
+    if let Some((key, [])) = unquoted(entry) {
         return key.into();
     }
-    let of_python = entry
-        .strip_prefix('b')
-        .unwrap_or(entry)
-        .strip_prefix('\'')
-        .and_then(|it| it.strip_suffix('\''));
-    let listed = || ["- ", "* ", "• "].iter().find_map(|bullet| text.strip_prefix(bullet));
-    of_python.or_else(|| word("ITEM ", " s]")).or_else(listed).unwrap_or(text).as_bytes().into()
+    // JSON: `{"key": "user:1", …}`.
+    if let Some((key, _)) = key_of_object(entry) {
+        return key.into();
+    }
+    // memcached's `lru_crawler metadump`: `key=user%3A1 exp=-1 …`.
+    if let Some(key) = word_after("key=", " exp=") {
+        return link::decode(key).into_bytes().into();
+    }
+
+    // Python: `'user:1'` or `b'user:1'`.
+    let literal = entry.strip_prefix('b').unwrap_or(entry);
+    let in_python = literal.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\''));
+    // memcached's `stats cachedump`: `ITEM user:1 [5 b; 0 s]`.
+    let in_dump = || word_after("ITEM ", " s]");
+    let after_bullet = || ["- ", "* ", "• "].iter().find_map(|bullet| text.strip_prefix(bullet));
+    in_python.or_else(in_dump).or_else(after_bullet).unwrap_or(text).as_bytes().into()
 }
 
 /// The entry after a number such as `12) `.
@@ -57,14 +64,9 @@ fn unquoted(text: &str) -> Option<(Vec<u8>, &[u8])> {
 
 /// The value of “key” in a line of JSON, and what follows it.
 fn key_of_object(line: &str) -> Option<(Vec<u8>, &[u8])> {
-    unquoted(
-        line.strip_prefix('{')?
-            .split_once("\"key\"")?
-            .1
-            .trim_start()
-            .strip_prefix(':')?
-            .trim_start(),
-    )
+    let (_, after_name) = line.strip_prefix('{')?.split_once("\"key\"")?;
+    let value = after_name.trim_start().strip_prefix(':')?;
+    unquoted(value.trim_start())
 }
 
 /// Whether a line is a client's status message or command rather than a key: `(0.53s)`,
@@ -78,7 +80,7 @@ pub fn is_message(line: &str) -> bool {
 }
 
 /// Whether a line is a border of a table.
-pub fn is_rule(line: &str) -> bool {
+pub fn is_border(line: &str) -> bool {
     line.chars().all(|c| "-+|: ".contains(c) || ('─'..='╿').contains(&c))
         && (line.contains("--") || line.contains('─'))
 }
@@ -88,7 +90,7 @@ pub fn is_footer(line: &str) -> bool {
     let Some((first, rest)) = line.split_once(' ') else { return false };
     let is_count = first.trim_start_matches('(').parse::<u64>().is_ok();
     let is_bracketed = line.starts_with('(') && line.ends_with(')');
-    (is_count
-        && (is_bracketed || rest.starts_with("rows in set") || rest.starts_with("row in set")))
-        || (first == "Time:" && rest.contains(" ms"))
+    let says_rows = rest.starts_with("rows in set") || rest.starts_with("row in set");
+    let is_timing = first == "Time:" && rest.contains(" ms");
+    (is_count && (is_bracketed || says_rows)) || is_timing
 }

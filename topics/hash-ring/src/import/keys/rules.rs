@@ -1,4 +1,5 @@
-//! What can keep keys from spreading evenly.
+//! The rules that judge a pasted list of keys. Each returns a finding if something can keep the
+//! keys from spreading evenly over the servers.
 
 use crate::import::KeyList;
 use explainer::own_data::{Finding, Rule};
@@ -9,14 +10,16 @@ use std::collections::BTreeMap;
 /// With fewer keys, chance alone makes the shares of a few servers differ visibly.
 const ENOUGH_KEYS: usize = 1_000;
 
-pub const RULES: &[Rule<KeyList>] = &[common_tag, cut_off, repeated, spread];
+pub const RULES: &[Rule<KeyList>] = &[common_tag, cut_off, repeated, too_few_keys];
 
+/// Warns if more than a quarter of the keys have the same hash tag, the part between `{` and `}`.
 fn common_tag(list: &KeyList) -> Option<Finding> {
     let tag_of = |key| Some(std::str::from_utf8(key).ok()?.split_once('{')?.1.split_once('}')?.0);
     let mut tags = BTreeMap::new();
     for tag in list.keys.iter().filter_map(tag_of).filter(|tag| !tag.is_empty()) {
         *tags.entry(tag).or_insert(0) += 1;
     }
+
     let (tag, keys) = tags.into_iter().max_by_key(|(_, keys)| *keys)?;
     if keys <= 1 || 4 * keys <= list.keys.len() {
         return None;
@@ -54,7 +57,7 @@ fn repeated(list: &KeyList) -> Option<Finding> {
     )
 }
 
-fn spread(list: &KeyList) -> Option<Finding> {
+fn too_few_keys(list: &KeyList) -> Option<Finding> {
     if list.keys.len() >= ENOUGH_KEYS {
         return None;
     }

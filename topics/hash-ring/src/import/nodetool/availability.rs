@@ -1,13 +1,16 @@
-//! Which requests still find enough replicas while nodes are down. A listing does not name the
-//! keyspace's strategy, so whatever depends on racks is said with that condition, unless the
-//! keyspace is pasted, too.
+//! Works out which requests still find enough replicas while Cassandra nodes are down.
+//!
+//! The (replication) *factor* is the number of copies of each key, and a quorum is more than half
+//! of them. NetworkTopologyStrategy puts the copies in different racks; SimpleStrategy does not.
+//! nodetool's listing does not name the strategy, so any statement that depends on racks is
+//! conditional, unless the keyspace is pasted too. “Owns” is the column with each node's share.
 
 use super::cluster::{Centre, Cluster};
 use super::keyspace;
 use super::node::{JOINING, NORMAL, Node, Status};
 use crate::cassandra::USUAL_REPLICAS;
 
-/// Owns is printed with one decimal or more.
+/// The largest rounding error of Owns, which is printed with one decimal or more.
 const ROUNDING_PERCENT: f64 = 0.051;
 const OTHER_REQUESTS: &str = "Requests at ALL can fail, and so can those to a keyspace with fewer \
                               replicas, such as system_auth.";
@@ -84,18 +87,23 @@ pub fn effect_of_down_nodes(cluster: &Cluster) -> Option<String> {
     })
 }
 
+/// Judges a data centre in which some node is down. Its *members* are the nodes that own keys,
+/// which excludes those that are still joining.
 fn availability(centre: &Centre) -> Availability {
     let is_missing = |node: &&Node| node.status.value != Status::Up;
     let missing = centre.members().filter(is_missing);
     let members_down = missing.clone().count();
     let all_down = centre.nodes.iter().filter(is_missing).count();
     let racks = centre.racks();
-    let racks_down =
-        racks.iter().filter(|(rack, _)| missing.clone().any(|it| it.rack.value == *rack)).count();
+    let racks_down = racks
+        .iter()
+        .filter(|(rack, _)| missing.clone().any(|node| node.rack.value == *rack))
+        .count();
     let has_racks = centre.members().all(|node| !matches!(node.rack.value, "" | "UNKNOWN_RACK"));
     // A node that is down may be about to get a range if it joins, or if a member leaves or moves.
     let is_settled = all_down == members_down
         && centre.nodes.iter().all(|node| matches!(node.state.value, NORMAL | JOINING));
+
     let Some(factor) = centre.known_factor() else {
         let is_one_rack = has_racks && racks_down == 1 && racks.len() >= USUAL_REPLICAS;
         return if members_down == 0 {
@@ -106,18 +114,24 @@ fn availability(centre: &Centre) -> Availability {
             Availability::UnknownFactor
         };
     };
+
     if factor == 1 && centre.members().any(Node::is_down) {
         return Availability::OnlyReplica { percent: keyspace::down_percent(centre) };
     }
+    // How many replicas of one key can be down, at worst.
     let mut replicas_down = members_down;
-    if has_racks
-        && centre.stated.map_or_else(|| shares_fit_racks(centre, factor), |it| it.spans_racks)
-    {
+    let spans_racks = match centre.stated {
+        Some(replicas) => replicas.spans_racks,
+        None => shares_fit_racks(centre, factor),
+    };
+    if has_racks && spans_racks {
         // A rack gets a further replica only if there are fewer racks than replicas.
         replicas_down = replicas_down.min(racks_down + factor.saturating_sub(racks.len()));
     }
     // A quorum also counts the replicas that have no node.
     replicas_down += factor.saturating_sub(centre.members().count());
+
+    // A quorum survives the loss of this many replicas.
     let spare = (factor - 1) / 2;
     if replicas_down >= factor {
         Availability::NoReplica { factor }

@@ -1,4 +1,9 @@
-//! The rules about how much each node owns and stores. Nodes are compared within their data centre.
+//! The rules that judge how evenly a Cassandra cluster is loaded. Each public function looks for
+//! one problem in the parsed output of nodetool, and returns a finding if it is there.
+//!
+//! A node's *share* is the fraction of the keys that it owns: the column “Owns”, or else computed
+//! from its tokens. Its *load* is the bytes that it stores. Nodes are compared only within their
+//! data centre.
 
 use super::TOPOLOGY_CHANGES;
 use super::cluster::{Centre, Cluster};
@@ -28,7 +33,8 @@ const UNSTREAMED_RATIO: f64 = 3.0;
 /// A node or data centre with this many times less data than another is nearly empty.
 const EMPTY_RATIO: f64 = 10.0;
 
-/// The nodes of a data centre with the least and the most of something.
+/// The extremes of a quantity, such as the load, in a data centre: node `low` has the value
+/// `least`, and node `high` has `most`.
 struct Spread<'a> {
     centre: &'a Centre<'a>,
     low: &'a Node<'a>,
@@ -39,7 +45,7 @@ struct Spread<'a> {
 }
 
 impl<'a> Spread<'a> {
-    /// `values` has an entry for each member.
+    /// `values` has an entry for each member. Returns `None` if there is nothing to compare.
     fn of(centre: &'a Centre, values: impl Iterator<Item = Option<f64>>) -> Option<Spread<'a>> {
         let known: Vec<_> =
             centre.members().zip(values).filter_map(|(node, value)| Some((node, value?))).collect();
@@ -57,13 +63,16 @@ impl<'a> Spread<'a> {
         self.most >= self.mean * UNEVEN_RATIO || self.least <= self.mean * (2.0 - UNEVEN_RATIO)
     }
 
+    /// Whether the fullest node is in a smaller rack than the emptiest, which would explain the
+    /// gap.
     fn follows_rack_sizes(&self) -> bool {
         let rack_size = |node: &Node| {
-            self.centre.members().filter(|it| it.rack.value == node.rack.value).count()
+            self.centre.members().filter(|other| other.rack.value == node.rack.value).count()
         };
         rack_size(self.high) < rack_size(self.low)
     }
 
+    /// A sentence such as “A owns 60%, and B 20%.”
     fn contrast(&self, verb: &str, most: &str, least: &str) -> String {
         format!(
             "{} {verb} {most}, and {} {least}.",
@@ -89,6 +98,7 @@ fn token_shares(cluster: &Cluster, centre: &Centre) -> Vec<Option<f64>> {
     if cluster.current().lacks_rows() || centre.members().any(|node| node.tokens.is_empty()) {
         return vec![None; centre.members().count()];
     }
+
     let server = |tokens| Server { name: String::new(), weight: 100, tokens };
     let servers: Vec<_> = centre.scaled_tokens().into_iter().map(server).collect();
     Placement::build(&Method::Cassandra, &servers)
@@ -98,6 +108,7 @@ fn token_shares(cluster: &Cluster, centre: &Centre) -> Vec<Option<f64>> {
         .collect()
 }
 
+/// Whether the column Owns can be used, so that shares need not be computed from tokens.
 fn has_printed_shares(cluster: &Cluster, centre: &Centre) -> bool {
     let current = cluster.current();
     centre.owned_percent().is_some() && (current.owners.is_empty() || !current.has_common_shares())
@@ -118,6 +129,7 @@ fn share_spreads<'a>(cluster: &'a Cluster) -> impl Iterator<Item = Spread<'a>> {
         .filter_map(|centre| Spread::of(centre, shares(cluster, centre).into_iter()))
 }
 
+/// Adds the largest and the smallest share to a finding, as its evidence.
 fn with_shares(finding: Finding, cluster: &Cluster, spread: &Spread) -> Finding {
     let [most, least] = [spread.most, spread.least].map(whole_percent);
     if has_printed_shares(cluster, spread.centre) {
@@ -137,12 +149,13 @@ pub fn uneven_shares(cluster: &Cluster) -> Option<Finding> {
                 remain.";
     let finding = with_shares(Finding::risk(head), cluster, &spread).lesson("hash-ring/vnodes.1");
     if !has_printed_shares(cluster, spread.centre)
-        && loads(spread.centre).is_some_and(|it| !it.is_uneven())
+        && loads(spread.centre).is_some_and(|spread| !spread.is_uneven())
     {
         return Some(finding.check(format!(
             "The loads are even, so every node may hold all data. {CHECK_SHARES}"
         )));
     }
+
     let refusal = if is_allocation_refused(spread.centre) {
         " A new node in these racks refuses to start if it allocates tokens for more replicas than \
          there are racks."
@@ -158,60 +171,72 @@ fn is_allocation_refused(centre: &Centre) -> bool {
         .contains(&centre.racks().len())
 }
 
-/// The finding's head, and the change that would even the shares.
+/// Returns the headline for uneven shares, and the change that would even them out.
 fn cause_of_shares(cluster: &Cluster, spread: &Spread) -> (String, &'static str) {
     let Spread { centre, high, low, .. } = *spread;
-    let [most, fewest] = [high, low].map(|node| node.token_count.value);
+    let most = high.token_count.value;
+    let fewest = low.token_count.value;
+    let are_counts_complete = high.tokens.is_empty() || !cluster.current().lacks_rows();
     let follows_racks = centre.racks().len() > 1 && centre.replication_factor().is_some();
     let has_even_tokens = !high.tokens.is_empty()
         && Spread::of(centre, token_shares(cluster, centre).into_iter())
-            .is_some_and(|it| !it.is_uneven());
+            .is_some_and(|spread| !spread.is_uneven());
+
     let counts = format!("because one node has {most} tokens and another {fewest}");
-    let (cause, choice) =
-        if most > fewest && (high.tokens.is_empty() || !cluster.current().lacks_rows()) {
-            (
-                &*counts,
-                "Whether to add an empty node with the usual num_tokens, and only then \
+    let (cause, choice) = if most > fewest && are_counts_complete {
+        (
+            &*counts,
+            "Whether to add an empty node with the usual num_tokens, and only then \
                  decommission the odd one.",
-            )
-        } else if follows_racks && spread.follows_rack_sizes() {
-            (
-                "because the racks differ in size",
-                "Whether to add new, empty nodes to the smaller racks.",
-            )
-        } else if follows_racks && has_even_tokens && most == 1 {
-            (
-                "because the racks do not alternate",
-                "Whether to move tokens until the racks take turns around the ring.",
-            )
-        } else if most == 1 {
-            (
-                "because the tokens are not evenly spaced",
-                "Whether to move the nodes to even tokens, one at a time.",
-            )
-        } else if is_allocation_refused(centre) {
-            (
-                "probably because the tokens are random",
-                "Whether to add nodes whose initial_token values split the fullest nodes' ranges.",
-            )
-        } else {
-            (
-                "probably because the tokens are random",
-                "Whether to add nodes with token allocation (from Cassandra 3.0).",
-            )
-        };
+        )
+    } else if follows_racks && spread.follows_rack_sizes() {
+        (
+            "because the racks differ in size",
+            "Whether to add new, empty nodes to the smaller racks.",
+        )
+    } else if follows_racks && has_even_tokens && most == 1 {
+        (
+            "because the racks do not alternate",
+            "Whether to move tokens until the racks take turns around the ring.",
+        )
+    } else if most == 1 {
+        (
+            "because the tokens are not evenly spaced",
+            "Whether to move the nodes to even tokens, one at a time.",
+        )
+    } else if is_allocation_refused(centre) {
+        (
+            "probably because the tokens are random",
+            "Whether to add nodes whose initial_token values split the fullest nodes' ranges.",
+        )
+    } else {
+        (
+            "probably because the tokens are random",
+            "Whether to add nodes with token allocation (from Cassandra 3.0).",
+        )
+    };
     (format!("The shares are uneven, {cause}."), choice)
 }
 
+/// Names the checks for which the paste had enough data.
 pub fn checked(cluster: &Cluster) -> impl Iterator<Item = &'static str> {
-    let shares = share_spreads(cluster).next().map(|_| "uneven shares of the ring");
-    let loads = cluster.current().centres.iter().find_map(loads).map(|_| "uneven loads");
-    [shares, loads, cluster.earlier.first().map(|_| "listings that disagree")].into_iter().flatten()
+    let mut checks = Vec::new();
+    if share_spreads(cluster).next().is_some() {
+        checks.push("uneven shares of the ring");
+    }
+    if cluster.current().centres.iter().any(|centre| loads(centre).is_some()) {
+        checks.push("uneven loads");
+    }
+    if !cluster.earlier.is_empty() {
+        checks.push("listings that disagree");
+    }
+    checks.into_iter()
 }
 
-/// The load of a node that is down is out of date.
+/// The spread of the loads. Nodes that are down are left out, since their load is out of date.
 fn loads<'a>(centre: &'a Centre) -> Option<Spread<'a>> {
-    Spread::of(centre, centre.members().map(|node| node.load_bytes.filter(|_| !node.is_down())))
+    let load = |node: &Node| if node.is_down() { None } else { node.load_bytes };
+    Spread::of(centre, centre.members().map(load))
 }
 
 /// The data centres whose loads differ by more than their shares explain.
@@ -225,7 +250,7 @@ fn load_spreads<'a>(cluster: &'a Cluster) -> impl Iterator<Item = Spread<'a>> {
     cluster.current().centres.iter().filter_map(move |centre| {
         let members = centre.members().zip(shares(cluster, centre));
         let per_share = members.map(|(node, share)| {
-            Some(node.load_bytes? / share.filter(|it| *it > 0.0).unwrap_or(1.0))
+            Some(node.load_bytes? / share.filter(|share| *share > 0.0).unwrap_or(1.0))
         });
         Spread::of(centre, per_share).filter(is_notable)?;
         loads(centre).filter(is_notable)
@@ -236,18 +261,21 @@ fn load_spreads<'a>(cluster: &'a Cluster) -> impl Iterator<Item = Spread<'a>> {
 /// to stream.
 fn joined_before_the_data(cluster: &Cluster, spread: &Spread) -> bool {
     cluster.earlier.iter().any(|listing| {
-        let has_both =
-            [spread.low, spread.high].iter().all(|node| listing.nodes().any(|it| it.is_same(node)));
+        let has_both = [spread.low, spread.high]
+            .iter()
+            .all(|node| listing.nodes().any(|known| known.is_same(node)));
         has_both
             && listing
                 .nodes()
-                .all(|it| it.load_bytes.is_some_and(|bytes| bytes * EMPTY_RATIO < spread.most))
+                .all(|node| node.load_bytes.is_some_and(|bytes| bytes * EMPTY_RATIO < spread.most))
     })
 }
 
+/// Reports loads that differ by more than the shares explain, with the likeliest cause.
 pub fn uneven_load(cluster: &Cluster) -> Option<Finding> {
     let spread = widest(load_spreads(cluster))?;
-    let [high, low] = [spread.high.load, spread.low.load];
+    let high = spread.high.load;
+    let low = spread.low.load;
     let contrast = spread.contrast("stores", &shorten(high.value), &shorten(low.value));
     let finding = |causes: &str| {
         let finding = Finding::risk("The load is uneven, and the tokens do not explain it.");
@@ -263,7 +291,10 @@ pub fn uneven_load(cluster: &Cluster) -> Option<Finding> {
     let check = "`nodetool tablestats` on both shows each table's number of partitions and its \
                  largest one, and `nodetool compactionstats` any backlog. The emptier node's \
                  system.log shows whether it streamed when it joined.";
-    Some(if spread.centre.members().all(|node| node.owns_percent.value == Some(100.0)) {
+    let all_own_everything =
+        spread.centre.members().all(|node| node.owns_percent.value == Some(100.0));
+
+    Some(if all_own_everything {
         finding(
             "Both own all of this keyspace. The emptier one has missed data, or the fuller one \
              has other keyspaces or is behind with compaction.",
@@ -324,17 +355,21 @@ pub fn small_loads(cluster: &Cluster) -> Option<Finding> {
     Some(finding.because("They include system tables, and leave out what is still in memory."))
 }
 
+/// Reports a data centre that owns nothing, or stores far less than another.
 pub fn centre_without_data(cluster: &Cluster) -> Option<Finding> {
     let centres = &cluster.current().centres;
     let load =
         |centre: &Centre| centre.nodes.iter().map(|node| node.load_bytes).sum::<Option<f64>>();
     let most =
         centres.iter().filter_map(load).reduce(f64::max).filter(|most| *most > EMPTY_RATIO * MIB);
-    let is_empty =
-        |it: &Centre| load(it).zip(most).is_some_and(|(bytes, most)| bytes * EMPTY_RATIO < most);
-    let owns_nothing =
-        |it: &Centre| it.owned_percent() == Some(0.0) && has_printed_shares(cluster, it);
-    let centre = centres.iter().find(|it| owns_nothing(it) || is_empty(it))?;
+    let is_empty = |centre: &Centre| {
+        load(centre).zip(most).is_some_and(|(bytes, most)| bytes * EMPTY_RATIO < most)
+    };
+    let owns_nothing = |centre: &Centre| {
+        centre.owned_percent() == Some(0.0) && has_printed_shares(cluster, centre)
+    };
+
+    let centre = centres.iter().find(|centre| owns_nothing(centre) || is_empty(centre))?;
     let state = if owns_nothing(centre) {
         "owns 0% of the keyspace"
     } else {
@@ -348,8 +383,12 @@ pub fn centre_without_data(cluster: &Cluster) -> Option<Finding> {
         )
         .on(centre.nodes.iter().flat_map(|node| [node.owns_percent.at, node.load.at]));
     Some(finding.check(CHECK_KEYSPACE).decision(
-        "Whether to give it replicas, and fill each of its nodes with `nodetool rebuild -- OLD_DC`.",
-        "Without the source OLD_DC, a rebuild can report success and copy nothing. Until it ends, reads that reach these nodes can miss rows, also at ONE or QUORUM from elsewhere. QUORUM grows, and can fail without this data centre. One that the new replication setting omits loses its replicas.",
+        "Whether to give it replicas, and fill each of its nodes with \
+         `nodetool rebuild -- OLD_DC`.",
+        "Without the source OLD_DC, a rebuild can report success and copy nothing. Until it ends, \
+         reads that reach these nodes can miss rows, also at ONE or QUORUM from elsewhere. QUORUM \
+         grows, and can fail without this data centre. One that the new replication \
+         setting omits loses its replicas.",
         "https://docs.datastax.com/en/dse/6.9/managing/operations/add-datacenter-to-cluster-designated-datacenter.html",
     ))
 }
@@ -369,22 +408,15 @@ pub fn common_shares(cluster: &Cluster) -> Option<Finding> {
     ))
 }
 
+/// Explains what the sum of Owns says about the replication factor.
 pub fn replication(cluster: &Cluster) -> Option<Finding> {
     let centres = &cluster.current().centres;
-    let Some((centre, factor)) = centres.iter().find_map(|it| Some((it, it.replication_factor()?)))
+    let Some((centre, factor)) =
+        centres.iter().find_map(|other| Some((other, other.replication_factor()?)))
     else {
-        let is_single = |it: &&Centre| {
-            it.nodes.len() > 1 && it.owned_percent().is_some_and(|sum| (sum - 100.0).abs() < 2.0)
-        };
-        return centres.iter().find(is_single).map(|_| {
-            Finding::note("Owns adds up to 100%, so it counts one replica of each key.")
-                .check(
-                    "If `nodetool status KEYSPACE` says the same, one node that is down makes its \
-                     keys unavailable in this data centre.",
-                )
-                .on_field("Owns")
-        });
+        return single_replica(centres);
     };
+
     let place = match list_names([centre.name]) {
         Some(name) if centres.len() > 1 => format!(" in {name}"),
         _ => String::new(),
@@ -401,6 +433,7 @@ pub fn replication(cluster: &Cluster) -> Option<Finding> {
     } else {
         format!("The replication factor{place} is {factor}.")
     };
+
     let mut reason = format!(
         "Owns counts replicas: it adds up to {factor}00%, since every key belongs on {factor} \
          nodes."
@@ -412,6 +445,16 @@ pub fn replication(cluster: &Cluster) -> Option<Finding> {
         reason += " If you have no keyspace yet, Owns describes Cassandra's own system_traces.";
     }
     Some(Finding::note(head).because(reason).on(centre.members().map(|node| node.owns_percent.at)))
+}
+
+fn single_replica(centres: &[Centre]) -> Option<Finding> {
+    if !centres.iter().any(|centre| centre.nodes.len() > 1 && centre.owns_one_replica()) {
+        return None;
+    }
+    let finding = Finding::note("Owns adds up to 100%, so it counts one replica of each key.");
+    let check = "If `nodetool status KEYSPACE` says the same, one node that is down makes its \
+                 keys unavailable in this data centre.";
+    Some(finding.check(check).on_field("Owns"))
 }
 
 pub fn unknown_shares(cluster: &Cluster) -> Option<Finding> {
@@ -433,9 +476,11 @@ pub fn even_shares(cluster: &Cluster) -> Option<Finding> {
     if is_doubtful || share_spreads(cluster).any(|spread| spread.is_uneven()) {
         return None;
     }
-    let is_known =
-        |it: &Spread| has_printed_shares(cluster, it.centre) || !it.high.tokens.is_empty();
-    let spread = widest(share_spreads(cluster).filter(|it| is_known(it) && it.least < 1.0))?;
+    let is_known = |spread: &Spread| {
+        has_printed_shares(cluster, spread.centre) || !spread.high.tokens.is_empty()
+    };
+    let spread =
+        widest(share_spreads(cluster).filter(|spread| is_known(spread) && spread.least < 1.0))?;
     let finding = Finding::note(
         "The ring is divided about evenly; single partitions can still be large or hot.",
     );

@@ -1,4 +1,9 @@
-//! The facts of a paste: listings, which have data centres, which have nodes.
+//! Parses pasted output of `nodetool status` or `nodetool ring` into a [`Cluster`].
+//!
+//! A paste may hold the output of several commands. Each is a *listing*, which has data centres,
+//! which have nodes. `node.rs` parses a node's row; this file groups the rows and reads the lines
+//! around them. “Owns” is the column with each node's share of the keys, and `mark` labels a piece
+//! of the paste for the user.
 
 use super::keyspace::{self, Replicas};
 use super::node::{JOINING, Node, is_host_id, token};
@@ -7,10 +12,13 @@ use crate::import::{MAX_SERVERS, tables};
 use explainer::own_data::{Finding, Located, Span, Text};
 use std::collections::BTreeMap;
 
-/// Of all listings together.
+/// The limit on the nodes of all listings together.
 const MOST_NODES: usize = 3 * MAX_SERVERS;
-/// Stands for the data centre of a node about which gossip has told nothing.
+/// What nodetool prints if gossip has not yet brought a node's data centre.
 pub const UNKNOWN_CENTRE: &str = "UNKNOWN_DC";
+/// Murmur3's ring has 2^64 tokens.
+const QUARTER_OF_RING: u128 = 1 << 62;
+/// Each command is recognised by two words.
 const SCALING_COMMANDS: [[&str; 2]; 2] = [[" scale ", "--replicas"], ["compose ", "--scale"]];
 const UNAVAILABLE: [&str; 4] =
     ["Cannot achieve consistency", "Unavailable", "NoHostAvailable", "Not enough replica"];
@@ -19,7 +27,7 @@ const UNAVAILABLE: [&str; 4] =
 pub struct Centre<'a> {
     pub name: &'a str,
     pub nodes: Vec<Node<'a>>,
-    /// From a keyspace in the same paste.
+    /// The replicas in this data centre, according to a keyspace definition in the same paste.
     pub stated: Option<Replicas>,
 }
 
@@ -31,7 +39,7 @@ pub struct Listing<'a> {
     pub owners: BTreeMap<i128, &'a str>,
     /// `nodetool ring` repeats the last token above the rows.
     last_token: Option<Located<i128>>,
-    /// How many commands such as `kubectl scale` stand above the listing.
+    /// How many commands such as `kubectl scale` come before the listing.
     pub scalings_before: usize,
 }
 
@@ -47,18 +55,20 @@ pub struct Cluster<'a> {
     pub disk_percents: Vec<Located<u8>>,
     /// Whether a line outside the listings has a figure, as the output of another tool does.
     pub has_other_figures: bool,
+    /// The name in the last “Datacenter:” line.
     heading: &'a str,
     node_count: usize,
     scalings: usize,
 }
 
-/// Whole rings add up to a multiple of 100%, but for rounding.
+/// Whether a sum of shares is an incomplete ring. Whole rings add up to a multiple of 100%, give or
+/// take 3 for rounding.
 fn is_part_of_ring(percent: f64) -> bool {
     (3.0..97.0).contains(&(percent % 100.0))
 }
 
 impl<'a> Centre<'a> {
-    /// A joining node owns nothing yet.
+    /// The nodes that own keys, which a joining node does not yet.
     pub fn members(&self) -> impl Iterator<Item = &Node<'a>> + Clone {
         self.nodes.iter().filter(|node| node.state.value != JOINING)
     }
@@ -68,17 +78,23 @@ impl<'a> Centre<'a> {
         self.members().map(|node| node.owns_percent.value).sum()
     }
 
+    /// Whether Owns adds up to about 100%, and so counts one replica of each key.
+    pub fn owns_one_replica(&self) -> bool {
+        self.owned_percent().is_some_and(|sum| (sum - 100.0).abs() < 2.0)
+    }
+
     /// Shares that count replicas add up to the replication factor.
     pub fn replication_factor(&self) -> Option<usize> {
         let sum = self.owned_percent()? / 100.0;
         let whole = (sum + 0.5) as usize;
-        ((sum - whole as f64).abs() < 0.02 && (2..=self.members().count()).contains(&whole))
-            .then_some(whole)
+        let is_whole = (sum - whole as f64).abs() < 0.02;
+        let is_plausible = (2..=self.members().count()).contains(&whole);
+        (is_whole && is_plausible).then_some(whole)
     }
 
-    /// That of the pasted keyspace, or else that which Owns shows.
+    /// The replication factor of the pasted keyspace, or else the one that Owns shows.
     pub fn known_factor(&self) -> Option<usize> {
-        self.stated.map(|it| it.factor).or(self.replication_factor())
+        self.stated.map(|replicas| replicas.factor).or(self.replication_factor())
     }
 
     /// Each rack with its number of nodes, in the order of the rows.
@@ -100,8 +116,14 @@ impl<'a> Centre<'a> {
     /// The tokens of each member, scaled to the range of Murmur3Partitioner.
     pub fn scaled_tokens(&self) -> Vec<Vec<i64>> {
         let is_random = self.has_random_partitioner();
-        let scaled = |it: &i128| {
-            if is_random { ((it.max(&0) >> 63) as u64 ^ 1 << 63) as i64 } else { *it as i64 }
+        let scaled = |&token: &i128| {
+            if !is_random {
+                return token as i64;
+            }
+            // RandomPartitioner's tokens run from 0 to 2^127. Keep the top 64 bits, and shift them
+            // into the signed range by flipping the highest.
+            let top_bits = (token.max(0) >> 63) as u64;
+            (top_bits ^ (1 << 63)) as i64
         };
         self.members().map(|node| node.tokens.iter().map(scaled).collect()).collect()
     }
@@ -116,6 +138,7 @@ impl<'a> Listing<'a> {
         self.centres.iter().filter(|centre| centre.name != UNKNOWN_CENTRE)
     }
 
+    /// The place of the last token, if it is announced above the rows but no row has it.
     pub fn missing_token(&self) -> Option<Span> {
         self.last_token.filter(|last| !self.owners.contains_key(&last.value)).map(|last| last.at)
     }
@@ -128,7 +151,7 @@ impl<'a> Listing<'a> {
     fn is_excerpt(&self) -> bool {
         let ends = self.owners.keys().next().zip(self.owners.keys().next_back());
         self.owners.len() > self.nodes().count()
-            && ends.is_some_and(|(first, last)| first.abs_diff(*last) < 1 << 62)
+            && ends.is_some_and(|(first, last)| first.abs_diff(*last) < QUARTER_OF_RING)
     }
 
     pub fn lacks_rows(&self) -> bool {
@@ -147,6 +170,7 @@ impl<'a> Listing<'a> {
             && (has_offset_tokens || self.centres.iter().any(is_part))
     }
 
+    /// Whether the listing has this row already, which means that a new listing has begun.
     fn has_row(&self, node: &Node) -> bool {
         if let Some(token) = node.tokens.first() {
             return self.owners.get(token) == Some(&node.address.value);
@@ -156,9 +180,10 @@ impl<'a> Listing<'a> {
         is_unique
             && self
                 .nodes()
-                .any(|it| it.address.value == node.address.value && it.host_id.value == id)
+                .any(|known| known.address.value == node.address.value && known.host_id.value == id)
     }
 
+    /// The data centre with this name, which is added if it is new.
     fn centre(&mut self, name: &'a str) -> &mut Centre<'a> {
         let index = self
             .centres
@@ -183,9 +208,10 @@ impl<'a> Cluster<'a> {
                 cluster.end_listing();
                 line = &text.commands[index].1;
             }
-            cluster.scalings += usize::from(
-                SCALING_COMMANDS.iter().any(|it| it.iter().all(|word| line.contains(word))),
-            );
+            let is_in_line = |command: &[&str; 2]| command.iter().all(|word| line.contains(word));
+            if SCALING_COMMANDS.iter().any(is_in_line) {
+                cluster.scalings += 1;
+            }
             let words = row.words();
             match Node::of(row, &words) {
                 Some(node) => cluster.add(row, node),
@@ -223,11 +249,13 @@ impl<'a> Cluster<'a> {
         }
     }
 
+    /// Adds a node's row to the listing that is being read.
     fn add(&mut self, row: &Row, mut node: Node<'a>) {
         if self.latest.has_row(&node) {
             self.end_listing();
         }
         self.latest.scalings_before = self.scalings;
+
         let address = node.address.value;
         if let Some(&token) = node.tokens.first()
             && *self.latest.owners.entry(token).or_insert(address) != address
@@ -238,10 +266,14 @@ impl<'a> Cluster<'a> {
                 "this row is left out, because an earlier one gives token {token} to another node"
             ));
         }
+
+        // `nodetool ring` has a row for each token, so the node may be known already.
         let centre = node.centre.unwrap_or(self.heading);
         let nodes = &mut self.latest.centre(centre).nodes;
         let is_of_ring = !node.tokens.is_empty() && node.host_id.value.is_empty();
-        if is_of_ring && let Some(known) = nodes.iter_mut().find(|it| it.is_continued_by(&node)) {
+        if is_of_ring
+            && let Some(known) = nodes.iter_mut().find(|known| known.is_continued_by(&node))
+        {
             known.tokens.extend(&node.tokens);
             known.token_count.value += 1;
             if node.is_down() && !known.is_down() {
@@ -249,21 +281,31 @@ impl<'a> Cluster<'a> {
             }
             return;
         }
-        let namesakes = self.latest.nodes().filter(|it| it.address.value == address).count();
+
+        // Masked addresses can be equal, so a number tells such nodes apart.
+        let namesakes = self.latest.nodes().filter(|known| known.address.value == address).count();
         node.name =
             if namesakes == 0 { address.into() } else { format!("{address} ({})", namesakes + 1) };
         self.latest.centre(centre).nodes.push(node);
         self.node_count += 1;
     }
 
+    /// Reads a line that is not a node's row.
     fn other_line(&mut self, row: &'a Row, words: &[&'a str]) {
         let mark = |field: &str| row.mark(row.text.trim(), field);
+        let is_header = words.contains(&"Address") && words.contains(&"Load");
+        let is_unavailable_error = || UNAVAILABLE.iter().any(|error| row.text.contains(error));
+        let looks_like_node = || {
+            words.iter().any(|word| matches!(*word, "UN" | "DN" | "Down"))
+                && row.text.contains(['%', '-'])
+        };
+
         match *words {
             [.., "Datacenter:", name] | ["Datacenter:" | "DC:", name, ..] => {
                 self.heading = name;
                 mark("Datacenter");
             }
-            _ if words.contains(&"Address") && words.contains(&"Load") => self.header(row, words),
+            _ if is_header => self.header(row, words),
             [only] if token(only).is_some() => {
                 let at = mark("Last token");
                 if self.latest.centres.is_empty() {
@@ -278,16 +320,13 @@ impl<'a> Cluster<'a> {
             ["Status=Up/Down" | "|/", ..] => _ = mark("Status and state"),
             ["Warning:", "\"nodetool", "ring\"", ..] => _ = mark("Note on tokens"),
             ["Note:", ..] if row.text.contains("keyspace") => _ = mark("Note on ownership"),
-            _ if UNAVAILABLE.iter().any(|it| row.text.contains(it)) => {
-                self.unavailable_error = Some(mark("Unavailable"))
-            }
-            _ if words.iter().any(|it| matches!(*it, "UN" | "DN" | "Down"))
-                && row.text.contains(['%', '-']) =>
-            {
+            _ if is_unavailable_error() => self.unavailable_error = Some(mark("Unavailable")),
+            _ if looks_like_node() => {
                 self.has_rejected_rows = true;
                 row.line.reject("this looks like a node, but not as nodetool prints it");
             }
             ["Filesystem", ..] => _ = mark("Disk"),
+            // A row of `df`: “/dev/sda1  100G  90G  10G  90%  /data”.
             [.., used, mount]
                 if used.ends_with('%') && mount.starts_with('/') && !mount.starts_with("/snap") =>
             {
@@ -302,6 +341,8 @@ impl<'a> Cluster<'a> {
         }
     }
 
+    /// Reads the line with the column names. Unless it is under a new data centre, it starts a new
+    /// listing.
     fn header(&mut self, row: &Row, words: &[&str]) {
         if self.heading.is_empty()
             || self.latest.centres.iter().any(|centre| centre.name == self.heading)

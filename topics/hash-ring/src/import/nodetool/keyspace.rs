@@ -1,4 +1,5 @@
-//! Joins a listing with a keyspace that is pasted beside it.
+//! Combines nodetool's listing with a `CREATE KEYSPACE` statement in the same paste, which says how
+//! many replicas each data centre has.
 
 use super::cluster::{Centre, Cluster};
 use explainer::own_data::{Finding, Span, Text};
@@ -32,8 +33,9 @@ pub fn join(cluster: &mut Cluster, text: &Text) {
                     spans_racks: !keyspace.is_simple(),
                     at,
                 };
-                centre.stated =
-                    centre.stated.filter(|it| it.factor <= replicas.factor).or(Some(replicas));
+                if centre.stated.is_none_or(|earlier| replicas.factor < earlier.factor) {
+                    centre.stated = Some(replicas);
+                }
             }
         }
     }
@@ -50,7 +52,7 @@ pub fn mismatches(cluster: &Cluster, text: &Text) -> Vec<Finding> {
             } else {
                 Some(centre.nodes.len())
             };
-            match centres.iter_mut().find(|it| it.name == centre.name) {
+            match centres.iter_mut().find(|known| known.name == centre.name) {
                 Some(known) => known.nodes = known.nodes.max(nodes),
                 None => centres.push(ListedCentre { name: centre.name, nodes }),
             }
@@ -62,15 +64,14 @@ pub fn mismatches(cluster: &Cluster, text: &Text) -> Vec<Finding> {
 /// The percentage of the ring on the nodes that are down: by Owns if that counts one replica, or
 /// else by tokens.
 pub fn down_percent(centre: &Centre) -> usize {
-    let has_shares = centre.owned_percent().is_some_and(|sum| (sum - 100.0).abs() < 2.0);
+    let has_shares = centre.owns_one_replica();
     let mut all = 0.0;
     let mut down = 0.0;
     for node in centre.members() {
-        let share = node
-            .owns_percent
-            .value
-            .filter(|_| has_shares)
-            .unwrap_or(node.token_count.value.max(1) as f64);
+        let share = match node.owns_percent.value {
+            Some(percent) if has_shares => percent,
+            _ => node.token_count.value.max(1) as f64,
+        };
         all += share;
         down += if node.is_down() { share } else { 0.0 };
     }

@@ -1,4 +1,11 @@
-//! Reads what `nodetool ring` and `nodetool status` print, in all versions of Cassandra and Scylla.
+//! Reads what `nodetool ring` and `nodetool status` print, in all versions of Cassandra and Scylla:
+//!
+//! ```text
+//! UN  10.0.0.1  99.10 KiB  256  51.2%  HOST-ID  rack1
+//! ```
+//!
+//! `cluster` parses the text, `rules` judges the result, and this file sets up a simulation of one
+//! of the data centres.
 
 mod availability;
 mod balance;
@@ -26,9 +33,10 @@ const BYTE_ORDERED: &str = "These tokens are of ByteOrderedPartitioner, which so
                             not hash them, so similar keys pile up on one node. Only rings of \
                             Murmur3Partitioner and RandomPartitioner can be shown.";
 
+/// How sure it is that the text comes from nodetool.
 pub fn fit(text: &str) -> Fit {
     const SIGNS: [&str; 3] = ["nodetool: ", "Cluster Information:", "TokenRange(start_"];
-    let is_own = |row: Row| {
+    let is_from_nodetool = |row: Row| {
         let words = row.words();
         let is_whole = |node: Node| {
             is_host_id(node.host_id.value) || node.load_bytes.is_some() || !node.tokens.is_empty()
@@ -41,7 +49,8 @@ pub fn fit(text: &str) -> Fit {
     };
     let has_frame = text.contains("Status=Up/Down")
         || (text.contains("Datacenter: ") && text.contains("====="));
-    Fit::Certain.only_if(has_frame || Text::new(text, "").lines().map(Row::of).any(is_own))
+    Fit::Certain
+        .only_if(has_frame || Text::new(text, "").lines().map(Row::of).any(is_from_nodetool))
 }
 
 pub fn read(text: &Text) -> Result<Reading, String> {
@@ -59,6 +68,7 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     if current.nodes().any(|node| node.is_byte_ordered) {
         return Err(BYTE_ORDERED.into());
     }
+
     let mut findings = keyspace::mismatches(&cluster, text);
     findings.extend(rules::findings(&cluster));
     let imported = Imported::new("Your Cassandra cluster", summary(&cluster), findings)
@@ -68,12 +78,15 @@ pub fn read(text: &Text) -> Result<Reading, String> {
             &["Rack", "Data centre", "Nodes", "Down"],
             current.centres.iter().flat_map(rack_totals).collect(),
         );
+
+    // Prefer to simulate a listing with tokens, since it gives the exact ring.
     let with_tokens = cluster.listings().find(|listing| !listing.owners.is_empty());
     let shown = with_tokens.or(cluster.earlier.first()).unwrap_or(current);
     let centre = shown.known_centres().next().unwrap_or(&shown.centres[0]);
-    Ok(Reading::Done(playing(imported, &cluster, centre)))
+    Ok(Reading::Done(with_simulation(imported, &cluster, centre)))
 }
 
+/// The rows of the summary table: rack, data centre, nodes, and nodes that are down.
 fn rack_totals(centre: &Centre) -> Vec<Vec<String>> {
     let down = |rack: &str| {
         centre.members().filter(|node| node.rack.value == rack && node.is_down()).count()
@@ -102,15 +115,20 @@ fn summary(cluster: &Cluster) -> String {
 
 /// Cassandra's `num_tokens` since 4.0. Nodes with more are taken to have random tokens.
 const ALLOCATED_TOKENS: usize = 16;
-/// The limit of the setting.
+/// The largest replication factor that the simulation allows.
 const MOST_REPLICAS: usize = 5;
 /// Less data would be rounded too much, and more does not fit the setting.
 const SIMULATED_GB: std::ops::RangeInclusive<u64> = 10..=1_000_000;
 
-fn playing(mut imported: Imported, cluster: &Cluster, centre: &Centre) -> Imported {
-    let racks =
-        if centre.stated.is_none_or(|it| it.spans_racks) { centre.racks() } else { Vec::new() };
+/// Adds the servers and settings that make the simulation resemble `centre`.
+fn with_simulation(mut imported: Imported, cluster: &Cluster, centre: &Centre) -> Imported {
+    let racks = if centre.stated.is_none_or(|replicas| replicas.spans_racks) {
+        centre.racks()
+    } else {
+        Vec::new()
+    };
     let most_tokens = centre.members().map(|node| node.token_count.value).max().unwrap_or(0);
+
     let mut list = ServerList::default();
     for (node, tokens) in centre.members().zip(centre.scaled_tokens()) {
         // Without tokens, a server gets random ones in proportion to its weight.
@@ -132,49 +150,60 @@ fn playing(mut imported: Imported, cluster: &Cluster, centre: &Centre) -> Import
         return imported;
     }
     imported.findings.extend(limits(cluster, centre, &list));
-    let mut set = vec![(Setting::Placement.key(), "cassandra".to_string())];
+    let settings = settings_for(centre, most_tokens, racks.len());
+    if can_lack_all_replicas(centre) {
+        imported.run = Some(Box::new(outage(list.servers, settings)));
+        return imported;
+    }
+    imported.playing(ImportedData::Servers(Rc::new(list.servers)), settings)
+}
+
+/// `most_tokens` is the largest number of tokens of any node, or 0 if the paste does not say.
+fn settings_for(centre: &Centre, most_tokens: usize, racks: usize) -> Vec<(&'static str, String)> {
+    let mut settings = vec![(Setting::Placement.key(), "cassandra".to_string())];
     if most_tokens > 0 {
-        set.push((Setting::Vnodes.key(), most_tokens.min(1_000).to_string()));
+        settings.push((Setting::Vnodes.key(), most_tokens.min(1_000).to_string()));
     }
     if let Some(factor) = centre.known_factor() {
-        set.push((Setting::ReplicationFactor.key(), factor.min(MOST_REPLICAS).to_string()));
+        settings.push((Setting::ReplicationFactor.key(), factor.min(MOST_REPLICAS).to_string()));
         let load: Option<f64> = centre.members().map(|node| node.load_bytes).sum();
         let data_gb = (load.unwrap_or(0.0) / factor as f64 / GB as f64 + 0.5) as u64;
         if SIMULATED_GB.contains(&data_gb) {
-            set.push((Setting::DataGb.key(), data_gb.to_string()));
+            settings.push((Setting::DataGb.key(), data_gb.to_string()));
         }
     }
     if most_tokens > ALLOCATED_TOKENS {
-        set.push((Setting::Allocation.key(), "random".to_string()));
+        settings.push((Setting::Allocation.key(), "random".to_string()));
     }
-    if racks.len() <= 1 {
-        set.push((Setting::Racks.key(), "1".to_string()));
+    if racks <= 1 {
+        settings.push((Setting::Racks.key(), "1".to_string()));
     }
-    if can_lack_all_replicas(centre) {
-        imported.run = Some(Box::new(outage(list.servers, set)));
-        return imported;
-    }
-    imported.playing(ImportedData::Servers(Rc::new(list.servers)), set)
+    settings
 }
 
 /// Whether the pasted keyspace has so few replicas that all of a key's may be down.
 fn can_lack_all_replicas(centre: &Centre) -> bool {
-    centre
-        .stated
-        .is_some_and(|it| it.factor <= centre.members().filter(|node| node.is_down()).count())
+    centre.stated.is_some_and(|replicas| {
+        replicas.factor <= centre.members().filter(|node| node.is_down()).count()
+    })
 }
 
 /// A run in which the nodes that are down crash. If they were down from the start, the others would
 /// have their keys.
-fn outage(mut servers: Vec<OwnServer>, set: Vec<(&'static str, String)>) -> Link {
+fn outage(mut servers: Vec<OwnServer>, settings: Vec<(&'static str, String)>) -> Link {
     let down = servers.iter().zip(1..).filter(|(server, _)| server.down);
     let actions = down.map(|(_, number): (_, u32)| (SECOND, format!("crash({number})"))).collect();
     servers.iter_mut().for_each(|server| server.down = false);
+
     let count = (Setting::Servers.key(), servers.len().to_string());
-    // If the names and tokens do not fit into a link, as many numbered servers stand for them.
+    // If the names and tokens do not fit into a link, as many numbered servers replace them.
     let (own, _) = Data { servers: Some(Rc::new(servers)), ..Data::default() }.to_link();
-    let parts =
-        [count].into_iter().chain(set).chain(own).map(|(key, value)| (key.into(), value)).collect();
+    let parts = [count]
+        .into_iter()
+        .chain(settings)
+        .chain(own)
+        .map(|(key, value)| (key.into(), value))
+        .collect();
     Link { parts, actions, play: true, ..Link::default() }
 }
 
@@ -221,7 +250,7 @@ fn limits(cluster: &Cluster, centre: &Centre, list: &ServerList) -> Vec<Finding>
     }
     let racks = centre.racks();
     if racks.len() > 1
-        && centre.stated.is_none_or(|it| it.spans_racks)
+        && centre.stated.is_none_or(|replicas| replicas.spans_racks)
         && let Some(names) = list_names(racks.iter().map(|(rack, _)| *rack))
     {
         limits.push(format!("The simulation numbers the racks in this order: {names}."));

@@ -1,5 +1,8 @@
-//! A row of `nodetool status` or `nodetool ring`. Cells are known by their shape, since the header
-//! may be missing.
+//! Parses one row of `nodetool status` or `nodetool ring` into a [`Node`]. Cells are recognised by
+//! their shape, since the header may be missing.
+//!
+//! A `Located` value knows its place in the paste. `row.mark` and `row.cell` return such places,
+//! and label them for the user. Users often *mask* addresses and IDs, as in “10.0.x.x”.
 
 use crate::import::wrapped::Row;
 use explainer::own_data::{Located, Span};
@@ -46,7 +49,7 @@ pub fn token(word: &str) -> Option<i128> {
 fn per_cent(word: &str) -> Option<f64> {
     let share =
         Number::parse(word.trim_matches('*').strip_suffix('%')?, Separators::Ungrouped).ok()?;
-    Some(share.value).filter(|it| (0.0..1e3).contains(it))
+    Some(share.value).filter(|percent| (0.0..1e3).contains(percent))
 }
 
 pub fn is_share(word: &str) -> bool {
@@ -80,7 +83,8 @@ pub fn after_load<'a, 'b>(words: &'a [&'b str]) -> &'a [&'b str] {
     let has_unit = words
         .get(1)
         .is_some_and(|word| LOAD.unit(&word.trim_end_matches('*').to_ascii_lowercase()).is_some());
-    words.get(1 + usize::from(has_unit)..).unwrap_or_default()
+    let load_words = if has_unit { 2 } else { 1 };
+    words.get(load_words..).unwrap_or_default()
 }
 
 fn load_bytes(load: &str) -> Option<f64> {
@@ -95,17 +99,20 @@ fn status_of(word: &str) -> Option<Status> {
         "U" | "Up" => Some(Status::Up),
         // ScyllaDB prints X for a node that is down and excluded for good.
         "D" | "X" | "Down" => Some(Status::Down),
-        _ => (word == "?").then_some(Status::Unknown),
+        "?" => Some(Status::Unknown),
+        _ => None,
     }
 }
 
+/// The state with this initial, such as “Normal” for the N of “UN”.
 fn state_of(letter: &str) -> Option<&'static str> {
     STATES.into_iter().chain(["?"]).find(|state| &state[..1] == letter)
 }
 
 impl<'a> Node<'a> {
+    /// Parses a row in either format. Returns `None` if it is not about a node.
     pub fn of(row: &'a Row, words: &[&'a str]) -> Option<Node<'a>> {
-        // In a log, a prefix stands before the row.
+        // In a log, other words come before the row.
         let is_start = |cells: &[&str]| {
             matches!(cells[0], "UN" | "UJ" | "UL" | "DN" | "DJ" | "DL") && cells[1].contains('.')
         };
@@ -119,10 +126,12 @@ impl<'a> Node<'a> {
         let ([address, places @ .., status], [state, rest @ ..]) = (before, after) else {
             return None;
         };
+
         let (rack, status) = status.split_at(status.len() - status_at_end(status)?.len());
         let mut node = Node { address: row.cell(address, "Address"), ..Node::default() };
-        match places.iter().copied().chain([rack]).filter(|it| !it.is_empty()).collect::<Vec<_>>()[..]
-        {
+        let places: Vec<_> =
+            places.iter().copied().chain([rack]).filter(|place| !place.is_empty()).collect();
+        match places[..] {
             [centre, rack, ..] => {
                 node.centre = Some(row.cell(centre, "Datacenter").value);
                 node.rack = row.cell(rack, "Rack");
@@ -132,10 +141,12 @@ impl<'a> Node<'a> {
         }
         node.status = Located { value: status_of(status)?, at: row.mark(status, "Status") };
         node.state = row.cell(state, "State");
+
         let rest = node.take_load(row, rest);
         let rest = node.take_share(row, rest);
-        let is_bytes = |it: &&str| {
-            it.starts_with("Token(") || (it.len() > 7 && it.chars().all(|c| c.is_ascii_hexdigit()))
+        let is_bytes = |word: &&str| {
+            word.starts_with("Token(")
+                || (word.len() > 7 && word.chars().all(|c| c.is_ascii_hexdigit()))
         };
         node.is_byte_ordered = node.take_token(row, rest).first().is_some_and(is_bytes);
         Some(node)
@@ -148,6 +159,8 @@ impl<'a> Node<'a> {
         let (status, state) = code.trim_matches(['*', '`']).split_at_checked(1)?;
         let status = status_of(status)?;
         let state = state_of(state)?;
+
+        // Skip to the load. One more word may come between the address and it.
         let is_load =
             |word: &&str| word.starts_with(|c: char| c.is_ascii_digit() || "?*".contains(c));
         let rest = match rest.iter().take(2).position(is_load) {
@@ -155,10 +168,12 @@ impl<'a> Node<'a> {
             None if address.contains('.') => rest,
             None => return None,
         };
+
         let at = row.mark(code, "Status and state");
         let mut node = Node { address: row.cell(address, "Address"), ..Node::default() };
         node.status = Located { value: status, at };
         node.state = Located { value: state, at };
+
         let mut rest = node.take_load(row, rest);
         node.has_tablets = matches!(rest, ["?", share, ..] if is_share(share));
         if let [count, after @ ..] = rest {
@@ -169,6 +184,7 @@ impl<'a> Node<'a> {
                 rest = after;
             }
         }
+
         rest = node.take_share(row, rest);
         if let [id, after @ ..] = rest
             && (!after.is_empty() || id.bytes().take(4).all(|byte| byte.is_ascii_hexdigit()))
@@ -184,6 +200,8 @@ impl<'a> Node<'a> {
         Some(node)
     }
 
+    /// Like the other `take_` methods, reads its cell from the start of `words` and returns the
+    /// rest.
     fn take_load<'w>(&mut self, row: &'a Row, words: &'w [&'a str]) -> &'w [&'a str] {
         let rest = after_load(words);
         self.load = row.cell(row.joined(&words[..words.len() - rest.len()]), "Load");
@@ -204,7 +222,7 @@ impl<'a> Node<'a> {
         &words[1..]
     }
 
-    /// Whether the address may stand for several nodes: “10.0.x.x”, “<ip>”.
+    /// Whether the address may belong to several nodes: “10.0.x.x”, “<ip>”.
     pub fn is_masked(&self) -> bool {
         let mut parts = self.address.value.split('.');
         !self.address.value.contains(|c: char| c.is_ascii_digit())
@@ -224,25 +242,29 @@ impl<'a> Node<'a> {
 
     /// Whether a node of another listing is this one. Its address may have changed, or be masked.
     pub fn is_same(&self, other: &Node) -> bool {
-        self.identity()
-            .zip(other.identity())
-            .map_or(self.name == other.name, |(one, other)| one == other)
+        match (self.identity(), other.identity()) {
+            (Some(id), Some(other_id)) => id == other_id,
+            _ => self.name == other.name,
+        }
     }
 
     /// Whether a row of `nodetool ring` has a further token of this node. Formats with a DC column
     /// list a node once.
     pub fn is_continued_by(&self, row: &Node) -> bool {
-        (self.address.value, self.rack.value, self.load.value)
-            == (row.address.value, row.rack.value, row.load.value)
-            && (!self.is_masked()
-                || (self.centre.is_none() && self.owns_percent.value == row.owns_percent.value))
+        let looks_alike = self.address.value == row.address.value
+            && self.rack.value == row.rack.value
+            && self.load.value == row.load.value;
+        if !self.is_masked() {
+            return looks_alike;
+        }
+        looks_alike && self.centre.is_none() && self.owns_percent.value == row.owns_percent.value
     }
 
-    /// The cell that shows a sign of `states.tsv`.
-    pub fn showing(&self, sign: &str) -> Option<Span> {
+    /// If the node has a symptom that `states.tsv` names, returns the cell that shows it.
+    pub fn showing(&self, symptom: &str) -> Option<Span> {
         let status = self.status.value;
         let state = self.state.value;
-        match sign {
+        match symptom {
             "unknown status" => {
                 (status == Status::Unknown || state == "?").then_some(self.status.at)
             }
@@ -252,7 +274,10 @@ impl<'a> Node<'a> {
             "shared address" => (self.name != self.address.value).then_some(self.address.at),
             "merged mask" => (self.is_masked() && self.tokens.len() > 1).then_some(self.address.at),
             "tablets" => self.has_tablets.then_some(self.token_count.at),
-            _ => [self.state, self.rack].iter().find(|cell| cell.value == sign).map(|cell| cell.at),
+            _ => [self.state, self.rack]
+                .iter()
+                .find(|cell| cell.value == symptom)
+                .map(|cell| cell.at),
         }
     }
 

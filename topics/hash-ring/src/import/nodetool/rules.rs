@@ -1,9 +1,14 @@
-//! The rules about the health of nodes. `balance` has those about shares and loads.
+//! The rules that judge the health of a Cassandra cluster from nodetool's output. `balance` has
+//! those about shares and loads.
+//!
+//! Each rule returns a finding if it sees its problem. A *listing* is the output of one command,
+//! and so one node's view at one moment; a paste may have several. In a headline, WHO is replaced
+//! by the names of the nodes concerned.
 
 use super::cluster::{Cluster, Listing, UNKNOWN_CENTRE};
 use super::node::{JOINING, NORMAL, Node, Status};
 use super::{TOPOLOGY_CHANGES, availability, balance};
-use crate::import::{Subject, tables};
+use crate::import::{NamedServers, tables};
 use explainer::own_data::Rank::{Fault, Note, Risk};
 use explainer::own_data::{Finding, judge};
 
@@ -38,9 +43,10 @@ const RULES: &[fn(&Cluster) -> Option<Finding>] = &[
     all_up,
 ];
 
+/// Applies all rules, and returns the findings with the most serious first.
 pub fn findings(cluster: &Cluster) -> Vec<Finding> {
     let states = tables::findings(include_str!("states.tsv"), |signs| {
-        Subject::of(
+        NamedServers::of(
             cluster
                 .current()
                 .nodes()
@@ -52,8 +58,8 @@ pub fn findings(cluster: &Cluster) -> Vec<Finding> {
     all
 }
 
-fn nodes_with(cluster: &Cluster, test: impl Fn(&Node) -> bool) -> Option<Subject> {
-    Subject::of(
+fn nodes_with(cluster: &Cluster, test: impl Fn(&Node) -> bool) -> Option<NamedServers> {
+    NamedServers::of(
         cluster
             .current()
             .nodes()
@@ -64,10 +70,11 @@ fn nodes_with(cluster: &Cluster, test: impl Fn(&Node) -> bool) -> Option<Subject
 
 /// The nodes of `one` that `other` lacks.
 fn only_in<'a>(one: &'a Listing, other: &'a Listing) -> impl Iterator<Item = &'a Node<'a>> {
-    one.nodes().filter(|node| !other.nodes().any(|it| it.is_same(node)))
+    one.nodes().filter(|node| !other.nodes().any(|known| known.is_same(node)))
 }
 
-fn with_joining(finding: Finding) -> Finding {
+/// Adds advice for nodes that were meant to form one cluster.
+fn with_merge_advice(finding: Finding) -> Finding {
     finding
         .check(
             "`nodetool describecluster` on each node shows its cluster's name, and cassandra.yaml \
@@ -82,14 +89,21 @@ fn with_joining(finding: Finding) -> Finding {
         )
 }
 
+/// Reports listings that have different nodes.
 fn members_differ(cluster: &Cluster) -> Option<Finding> {
     let current = cluster.current();
-    let odd = |other| {
-        only_in(current, other).chain(only_in(other, current)).map(|it| (&*it.name, it.address.at))
+    let in_only_one = |other| {
+        only_in(current, other)
+            .chain(only_in(other, current))
+            .map(|node| (&*node.name, node.address.at))
     };
-    let others = cluster.listings().filter(|it| !it.lacks_rows() && !std::ptr::eq(*it, current));
+    let others = cluster
+        .listings()
+        .filter(|listing| !listing.lacks_rows() && !std::ptr::eq(*listing, current));
     let mut others = others.filter(|other| !is_scaled_out(other, current));
-    let (other, nodes) = others.find_map(|other| Some((other, Subject::of(odd(other))?)))?;
+    let (other, nodes) =
+        others.find_map(|other| Some((other, NamedServers::of(in_only_one(other))?)))?;
+
     if only_in(other, current).count() == other.nodes().count() {
         if other.nodes().chain(current.nodes()).any(|node| node.host_id.value == "null") {
             let head =
@@ -97,7 +111,7 @@ fn members_differ(cluster: &Cluster) -> Option<Finding> {
             return Some(nodes.finding(Risk, head).check(CHECK_GOSSIP));
         }
         let head = "The listings share no node, so they seem to be of separate clusters.";
-        return Some(with_joining(nodes.finding(Fault, head)));
+        return Some(with_merge_advice(nodes.finding(Fault, head)));
     }
     let reason =
         "Nodes were added, removed or replaced in between, or they disagree about the ring.";
@@ -109,14 +123,18 @@ fn members_differ(cluster: &Cluster) -> Option<Finding> {
     )
 }
 
+/// Whether a scaling command came between two listings, and no node has disappeared.
 fn is_scaled_out(before: &Listing, after: &Listing) -> bool {
     before.scalings_before < after.scalings_before && only_in(before, after).next().is_none()
 }
 
 fn scaled_out(cluster: &Cluster) -> Option<Finding> {
     let current = cluster.current();
-    let before = cluster.listings().find(|it| !it.lacks_rows() && is_scaled_out(it, current))?;
-    let nodes = Subject::of(only_in(current, before).map(|it| (&*it.name, it.address.at)))?;
+    let before = cluster
+        .listings()
+        .find(|listing| !listing.lacks_rows() && is_scaled_out(listing, current))?;
+    let nodes =
+        NamedServers::of(only_in(current, before).map(|node| (&*node.name, node.address.at)))?;
     Some(nodes.finding(Note, "WHO is new since the cluster was scaled."))
 }
 
@@ -128,7 +146,7 @@ fn twins<'a>(
     let mut seen: Vec<&Node> = Vec::new();
     for node in nodes.filter(|node| node.identity().is_some()) {
         if let Some(twin) =
-            seen.iter().find(|it| it.host_id.value == node.host_id.value && test(it, node))
+            seen.iter().find(|known| known.host_id.value == node.host_id.value && test(known, node))
         {
             return Some([twin, node]);
         }
@@ -138,14 +156,17 @@ fn twins<'a>(
 }
 
 fn addresses_differ(cluster: &Cluster) -> Option<Finding> {
-    cluster.earlier.first()?;
+    if cluster.earlier.is_empty() {
+        return None;
+    }
+
     let mut all = cluster.listings().flat_map(Listing::nodes).filter(|node| node.has_ip_address());
     let pair = twins(&mut all, |one, other| one.address.value != other.address.value)?;
-    let nodes = Subject::of(pair.iter().map(|it| (&*it.name, it.address.at)))?;
+    let nodes = NamedServers::of(pair.iter().map(|node| (&*node.name, node.address.at)))?;
     Some(
         nodes
             .finding(Risk, "The listings give one host ID two addresses, WHO.")
-            .on(pair.map(|it| it.host_id.at))
+            .on(pair.map(|known| known.host_id.at))
             .because(
                 "That is normal if the node got a new address in between. If they are of one \
                  moment, some nodes still send to the old one.",
@@ -156,7 +177,7 @@ fn addresses_differ(cluster: &Cluster) -> Option<Finding> {
 
 fn unknown_centre(cluster: &Cluster) -> Option<Finding> {
     let centre = cluster.current().centres.iter().find(|centre| centre.name == UNKNOWN_CENTRE)?;
-    let nodes = Subject::of(centre.nodes.iter().map(|it| (&*it.name, it.address.at)))?;
+    let nodes = NamedServers::of(centre.nodes.iter().map(|node| (&*node.name, node.address.at)))?;
     Some(
         nodes
             .finding(Fault, "Gossip has not brought the data centre of WHO.")
@@ -169,13 +190,17 @@ fn unknown_centre(cluster: &Cluster) -> Option<Finding> {
     )
 }
 
+/// Reports nodes that are up in one listing, but not in another.
 fn views_differ(cluster: &Cluster) -> Option<Finding> {
-    cluster.earlier.first()?;
+    if cluster.earlier.is_empty() {
+        return None;
+    }
+
     let all = cluster.listings().flat_map(Listing::nodes);
     let (up, others): (Vec<_>, Vec<_>) = all.partition(|node| node.status.value == Status::Up);
-    let missed = others.into_iter().filter(|node| up.iter().any(|it| it.is_same(node)));
+    let missed = others.into_iter().filter(|node| up.iter().any(|known| known.is_same(node)));
     let status = if missed.clone().all(Node::is_down) { "down" } else { "not known to be up" };
-    let nodes = Subject::of(missed.map(|it| (&*it.name, it.status.at)))?;
+    let nodes = NamedServers::of(missed.map(|node| (&*node.name, node.status.at)))?;
     Some(
         nodes
             .finding(Fault, &format!("WHO is up in one listing and {status} in another."))
@@ -191,19 +216,23 @@ fn views_differ(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn states_differ(cluster: &Cluster) -> Option<Finding> {
-    let changing: Vec<_> =
-        cluster.listings().flat_map(Listing::nodes).filter(|it| it.state.value != NORMAL).collect();
+    let changing: Vec<_> = cluster
+        .listings()
+        .flat_map(Listing::nodes)
+        .filter(|node| node.state.value != NORMAL)
+        .collect();
     let nodes = nodes_with(cluster, |node| {
-        node.state.value == NORMAL && changing.iter().any(|it| it.is_same(node))
+        node.state.value == NORMAL && changing.iter().any(|known| known.is_same(node))
     })?;
     let finding = nodes.finding(Risk, "WHO is Normal in only some of the listings.");
     Some(finding.because("If they are of one moment, a view is stale.").check(CHECK_GOSSIP))
 }
 
+/// Reports nodes without a host ID.
 fn leftovers(cluster: &Cluster) -> Option<Finding> {
     let nameless =
         cluster.listings().flat_map(Listing::nodes).filter(|node| node.host_id.value == "null");
-    let nodes = Subject::of(nameless.map(|node| (&*node.name, node.host_id.at)))?;
+    let nodes = NamedServers::of(nameless.map(|node| (&*node.name, node.host_id.at)))?;
     let finding =
         nodes.finding(Fault, "WHO is listed without a host ID.").lesson("hash-ring/join-leave.4");
     let reason = "Gossip has not brought the ID yet, or the entry is left from a replaced node or \
@@ -216,7 +245,7 @@ fn leftovers(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn same_identity(cluster: &Cluster) -> Option<Finding> {
-    let twin = twins(&mut cluster.current().nodes(), |_, _| true)?[1];
+    let [_, twin] = twins(&mut cluster.current().nodes(), |_, _| true)?;
     let nodes = nodes_with(cluster, |node| node.identity() == twin.identity())?;
     let reason = "Either one node has changed its address, or its data directory was copied to \
                   another machine.";
@@ -233,7 +262,7 @@ fn same_identity(cluster: &Cluster) -> Option<Finding> {
 fn down(cluster: &Cluster) -> Option<Finding> {
     let current = cluster.current();
     let down = current.nodes().filter(|node| node.is_down());
-    let nodes = Subject::of(down.map(|node| (&*node.name, node.status.at)))?;
+    let nodes = NamedServers::of(down.map(|node| (&*node.name, node.status.at)))?;
     let finding = nodes.finding(Fault, "WHO is down.").check(
         "`nodetool info` on that machine tells a dead process from one that is only cut off. Its \
          system.log shows why, and since when.",
@@ -266,11 +295,11 @@ fn down(cluster: &Cluster) -> Option<Finding> {
 fn joins_beside_down_node(cluster: &Cluster) -> Option<Finding> {
     let joining = cluster.current().centres.iter().flat_map(|centre| {
         let is_beside = |node: &Node| {
-            centre.members().any(|it| it.is_down() && it.rack.value == node.rack.value)
+            centre.members().any(|other| other.is_down() && other.rack.value == node.rack.value)
         };
         centre.nodes.iter().filter(move |node| node.state.value == JOINING && is_beside(node))
     });
-    let nodes = Subject::of(joining.map(|node| (&*node.name, node.state.at)))?;
+    let nodes = NamedServers::of(joining.map(|node| (&*node.name, node.state.at)))?;
     Some(
         nodes
             .finding(
@@ -294,8 +323,8 @@ fn full_disk(cluster: &Cluster) -> Option<Finding> {
     let disk = cluster
         .disk_percents
         .iter()
-        .filter(|it| it.value >= NEARLY_FULL_PERCENT)
-        .max_by_key(|it| it.value)?;
+        .filter(|disk| disk.value >= NEARLY_FULL_PERCENT)
+        .max_by_key(|disk| disk.value)?;
     let finding = Finding::risk(format!("A disk is {}% full.", disk.value))
         .because("Compaction needs free space.");
     Some(
@@ -325,7 +354,9 @@ fn unavailable(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn schema(cluster: &Cluster) -> Option<Finding> {
-    cluster.schema_versions.keys().nth(1)?;
+    if cluster.schema_versions.len() < 2 {
+        return None;
+    }
     let finding = Finding::risk("The nodes have different versions of the schema.")
         .on_field("Schema version");
     let reason = "That is normal just after a schema change, and during an upgrade.";
@@ -337,19 +368,21 @@ fn schema(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn lone_node(cluster: &Cluster) -> Option<Finding> {
-    let is_alone =
-        cluster.listings().all(|it| it.nodes().count() == 1) && !cluster.current().lacks_rows();
-    let node = nodes_with(cluster, |it| {
-        is_alone && !cluster.has_rejected_rows && it.showing("merged mask").is_none()
+    let is_alone = cluster.listings().all(|listing| listing.nodes().count() == 1)
+        && !cluster.current().lacks_rows();
+    let node = nodes_with(cluster, |node| {
+        is_alone && !cluster.has_rejected_rows && node.showing("merged mask").is_none()
     })?;
     let finding =
         node.finding(Note, "WHO is the only node listed, so no key has a second replica.");
-    Some(if cluster.earlier.is_empty() { with_joining(finding) } else { finding })
+    Some(if cluster.earlier.is_empty() { with_merge_advice(finding) } else { finding })
 }
 
 fn missing_rows(cluster: &Cluster) -> Option<Finding> {
     let is_distinct = |node: &Node| node.showing("merged mask").is_none();
-    let listing = cluster.listings().find(|it| it.lacks_rows() && it.nodes().all(is_distinct))?;
+    let listing = cluster
+        .listings()
+        .find(|listing| listing.lacks_rows() && listing.nodes().all(is_distinct))?;
     let finding =
         Finding::note("The ring is incomplete.").check("Paste all lines that nodetool printed.");
     Some(match listing.missing_token() {
@@ -364,12 +397,12 @@ fn all_up(cluster: &Cluster) -> Option<Finding> {
         && !cluster.has_other_figures
         && cluster.messages.is_empty()
         && cluster.listings().flat_map(Listing::nodes).all(is_normal);
-    if !is_healthy
-        || unknown_centre(cluster)
-            .or(addresses_differ(cluster))
-            .or(members_differ(cluster))
-            .is_some()
-    {
+    let has_other_finding = || {
+        [unknown_centre, addresses_differ, members_differ]
+            .iter()
+            .any(|rule| rule(cluster).is_some())
+    };
+    if !is_healthy || has_other_finding() {
         return None;
     }
     let reason = "That does not show whether clients can connect (rpc_address, port 9042), or \

@@ -1,4 +1,12 @@
-//! The facts of a paste, from the lines of `cluster nodes` and of `--cluster check`.
+//! Parses the output of Redis's `cluster nodes` and `--cluster check` into a [`Cluster`].
+//!
+//! ```text
+//! ID ADDRESS FLAGS MASTER PING PONG EPOCH LINK SLOTS…
+//! e7d1… 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-5460
+//! ```
+//!
+//! A paste may hold several *listings*, each the output of one command. `row.mark` labels a piece
+//! of the paste for the user.
 
 use super::reply::Reply;
 use crate::import::tables;
@@ -16,7 +24,7 @@ pub struct Node<'a> {
     pub id: String,
     pub name: String,
     pub at: Span,
-    /// With the state of the link.
+    /// The node's flags, followed by “connected” or “disconnected”.
     pub flags: Vec<&'a str>,
     pub master_id: String,
     /// Each range includes its last slot.
@@ -42,21 +50,23 @@ pub struct Cluster<'a> {
 }
 
 impl Node<'_> {
+    /// Whether the node has any of these flags.
     pub fn has(&self, flags: &[&str]) -> bool {
         self.flags.iter().any(|flag| flags.contains(flag))
     }
 
-    /// A listing names each node once. Between listings, an address can change. A shortened ID may
-    /// be a mask.
+    /// Whether two lines describe the same node. A listing names each node once, but between
+    /// listings an address can change. A shortened ID may be a placeholder for several nodes.
     fn is_same(&self, other: &Node, has_several_listings: bool) -> bool {
         let is_alike =
             || self.name == other.name && (self.has_known_host() || self.slots == other.slots);
-        self.id == other.id
-            && if is_id(&self.id) {
-                has_several_listings || is_alike()
-            } else {
-                has_several_listings && is_alike()
-            }
+        if self.id != other.id {
+            false
+        } else if is_id(&self.id) {
+            has_several_listings || is_alike()
+        } else {
+            has_several_listings && is_alike()
+        }
     }
 
     pub fn is_replica(&self) -> bool {
@@ -148,12 +158,21 @@ pub fn name_of(address: &str, id: &str) -> String {
     }
 }
 
+/// One listing has only one node “myself”, and gives no slot to two nodes.
+fn has_several_listings(nodes: &[Node]) -> bool {
+    let authors = nodes.iter().filter(|node| node.has(&["myself"])).count();
+    let mut first_slots = BTreeSet::new();
+    let mut first_ranges = nodes.iter().filter_map(|node| node.slots.first());
+    authors > 1 || first_ranges.any(|(from, _)| !first_slots.insert(*from))
+}
+
 impl<'a> Cluster<'a> {
     pub fn parse(text: &Text, rows: &'a [Row]) -> Result<Cluster<'a>, String> {
         let mut cluster = Cluster { owners: vec![None; SLOTS as usize], ..Cluster::default() };
         let mut listed = Vec::new();
         let mut rejected = BTreeMap::new();
         let mut reply = Reply::default();
+
         for row in rows {
             // Some clients print the whole list as one string, with `\n` in place of line ends.
             for line in row.text.trim().trim_matches('"').split("\\n") {
@@ -163,6 +182,7 @@ impl<'a> Cluster<'a> {
             }
             reply.add(row);
         }
+
         if listed.is_empty() {
             listed = reply.nodes().unwrap_or_default();
             cluster.is_report = true;
@@ -170,15 +190,10 @@ impl<'a> Cluster<'a> {
         if listed.len() > MOST_NODES {
             return Err("This lists thousands of nodes. Paste one listing of one cluster.".into());
         }
-        let mut ranges = BTreeSet::new();
-        let has_several_listings = listed.iter().filter(|node| node.has(&["myself"])).count() > 1
-            || listed
-                .iter()
-                .filter_map(|node| node.slots.first())
-                .any(|(from, _)| !ranges.insert(*from));
+        let has_several_listings = has_several_listings(&listed);
         for node in listed {
             if let Some(first) =
-                cluster.nodes.iter().position(|it| it.is_same(&node, has_several_listings))
+                cluster.nodes.iter().position(|known| known.is_same(&node, has_several_listings))
             {
                 cluster.other_views.push((first, node));
                 continue;
@@ -193,15 +208,17 @@ impl<'a> Cluster<'a> {
                 cluster.contested = cluster.contested.or(cluster.owners[slot]);
             }
         }
+
         cluster.has_rejected_lines = !rejected.is_empty();
         rejected.into_iter().for_each(|(line, why)| text.reject(line, why));
         cluster.messages = tables::messages(text, include_str!("messages.tsv"));
         Ok(cluster)
     }
 
-    /// The error is a slot that is taken.
+    /// Adds a node and assigns its slots. If one of them is taken, returns that slot as the error.
     fn add(&mut self, mut node: Node<'a>) -> Result<(), usize> {
         let slots = node.slots.iter().flat_map(|(from, to)| *from as usize..=*to as usize);
+        // With more slots than exist, the node's own ranges overlap.
         let surplus = slots.clone().nth(SLOTS as usize);
         if let Some(taken) =
             surplus.or_else(|| slots.clone().find(|slot| self.owners[*slot].is_some()))
@@ -209,15 +226,20 @@ impl<'a> Cluster<'a> {
             return Err(taken);
         }
         slots.for_each(|slot| self.owners[slot] = Some(self.nodes.len()));
-        if self.masters().any(|it| it.name == node.name) {
-            let start = node.id.get(..6).filter(|_| self.nodes.iter().all(|it| it.id != node.id));
-            node.name =
-                format!("{} ({})", node.name, start.unwrap_or(&(self.nodes.len() + 1).to_string()));
+        // Tell nodes with one address apart by the start of their ID, or else by a number.
+        if self.masters().any(|master| master.name == node.name) {
+            let has_unique_id = self.nodes.iter().all(|known| known.id != node.id);
+            let suffix = match node.id.get(..6) {
+                Some(start) if has_unique_id => start.to_string(),
+                _ => (self.nodes.len() + 1).to_string(),
+            };
+            node.name = format!("{} ({suffix})", node.name);
         }
         self.nodes.push(node);
         Ok(())
     }
 
+    /// Reads one line, and adds the node that it describes to `listed`.
     fn line(&mut self, row: &Row, line: &'a str, listed: &mut Vec<Node<'a>>) -> Result<(), String> {
         let words: Vec<_> = line.split_whitespace().collect();
         let node = |id: &'a str, address: &str, flags: &'a str| {
@@ -232,6 +254,7 @@ impl<'a> Cluster<'a> {
                 ..Node::default()
             }
         };
+
         match (&words[..], listed.last_mut()) {
             ([id, address, flags, master_id, _, _, _, link, slots @ ..], _)
                 if is_link_state(link) =>
@@ -246,10 +269,13 @@ impl<'a> Cluster<'a> {
                     row.mark(word, field);
                 }
                 row.mark(row.joined(slots), "Slots");
-                self.moving_slots
-                    .extend(slots.iter().filter(|it| it.starts_with('[')).map(|it| row.span(it)));
+                self.moving_slots.extend(
+                    slots.iter().filter(|word| word.starts_with('[')).map(|word| row.span(word)),
+                );
                 listed.push(node);
             }
+
+            // `--cluster check`: “M: ID ADDRESS”, followed by a line “slots:…” or “replicates ID”.
             ([role @ ("M:" | "S:"), id, address, ..], _) => {
                 self.is_report = true;
                 self.waiting = None;
@@ -299,17 +325,15 @@ impl<'a> Cluster<'a> {
         Ok(())
     }
 
-    /// People paste a listing from before a failure and one from after it, and ask about the
-    /// second.
+    /// Switches to the later listing if it shows new trouble. People paste a listing from before a
+    /// failure and one from after it, and ask about the second.
     pub fn turn_to_failure(&mut self) {
-        if self
-            .other_views
-            .iter()
-            .any(|(index, node)| node.is_troubled() && !self.nodes[*index].is_troubled())
-        {
-            self.other_views
-                .iter_mut()
-                .for_each(|(index, node)| std::mem::swap(&mut self.nodes[*index], node));
+        let has_new_trouble =
+            |(index, node): &(usize, Node)| node.is_troubled() && !self.nodes[*index].is_troubled();
+        if self.other_views.iter().any(has_new_trouble) {
+            for (index, node) in &mut self.other_views {
+                std::mem::swap(&mut self.nodes[*index], node);
+            }
         }
     }
 
@@ -317,6 +341,7 @@ impl<'a> Cluster<'a> {
         self.nodes.iter().filter(|node| node.is_master())
     }
 
+    /// The masters that have slots.
     pub fn serving(&self) -> impl Iterator<Item = &Node<'a>> {
         self.masters().filter(|node| !node.slots.is_empty())
     }
@@ -338,8 +363,9 @@ impl<'a> Cluster<'a> {
     /// Lines are missing if a replica's master or the node that printed the list is not in the
     /// paste.
     pub fn is_partial(&self) -> bool {
-        let lacks_master =
-            |node: &Node| node.is_replica() && self.nodes.iter().all(|it| it.id != node.master_id);
+        let lacks_master = |node: &Node| {
+            node.is_replica() && self.nodes.iter().all(|known| known.id != node.master_id)
+        };
         let has_author = self.is_report || self.nodes.iter().any(|node| node.has(&["myself"]));
         self.has_rejected_lines || !has_author || self.nodes.iter().any(lacks_master)
     }

@@ -1,5 +1,12 @@
 //! Reads the replies to `CLUSTER SLOTS` and `CLUSTER SHARDS`. These are nested lists, which clients
-//! print with or without the numbers of their entries.
+//! print with or without the numbers of their entries:
+//!
+//! ```text
+//! 1) 1) (integer) 0
+//!    2) (integer) 5460
+//!    3) 1) "10.0.0.1"
+//!       2) (integer) 6379
+//! ```
 
 use super::cluster::{MOST_NODES, Node, is_id, name_of};
 use crate::import::wrapped::Row;
@@ -9,7 +16,9 @@ use std::collections::VecDeque;
 
 /// The values that are still to be read. The nesting is inferred from their order.
 #[derive(Default)]
-pub struct Reply<'a>(VecDeque<(&'a str, &'a Row<'a>)>);
+pub struct Reply<'a> {
+    values: VecDeque<(&'a str, &'a Row<'a>)>,
+}
 
 /// Removes the numbers of list entries from the beginning of a line, such as `1) 2) ` or, for maps,
 /// `1# `. Also returns whether there were any numbers.
@@ -45,20 +54,21 @@ impl<'a> Reply<'a> {
         let (value, is_numbered) = without_numbers(&row.text);
         // redis-cli prints values without numbers if its output goes to a file or a pipe.
         let is_bare = !value.contains(' ')
-            && (value.parse::<u32>().is_ok() || value == "slots" || !self.0.is_empty());
+            && (value.parse::<u32>().is_ok() || value == "slots" || !self.values.is_empty());
         if is_numbered || is_bare {
             for part in value.trim_end_matches(" =>").split(" => ") {
                 let part = without_numbers(part).0.trim_start_matches("(integer) ");
                 if !part.starts_with("(empty ") && !part.is_empty() {
-                    self.0.push_back((part.trim_matches('"'), row));
+                    self.values.push_back((part.trim_matches('"'), row));
                 }
             }
         }
     }
 
+    /// Takes the next value if it passes the test, and labels it in the paste as `field`.
     fn take_if(&mut self, field: &str, test: impl Fn(&str) -> bool) -> Option<Located<&'a str>> {
-        self.0.front().filter(|(value, _)| test(value))?;
-        self.0.pop_front().map(|(value, row)| row.cell(value, field))
+        self.values.front().filter(|(value, _)| test(value))?;
+        self.values.pop_front().map(|(value, row)| row.cell(value, field))
     }
 
     fn range(&mut self) -> Option<(u32, u32)> {
@@ -66,17 +76,23 @@ impl<'a> Reply<'a> {
         Some((slot()?, slot()?)).filter(|(from, to)| from <= to && *to < SLOTS)
     }
 
-    /// `None` if this is the reply to another command.
+    /// Parses the collected values. Returns `None` if they are the reply to another command.
     pub fn nodes(mut self) -> Option<Vec<Node<'a>>> {
         let mut nodes = Vec::new();
-        while !self.0.is_empty() && nodes.len() <= MOST_NODES {
+        while !self.values.is_empty() && nodes.len() <= MOST_NODES {
             let is_shard = self.take_if("Slots", |name| name == "slots").is_some();
             let slots: Vec<_> = std::iter::from_fn(|| self.range()).collect();
             let mut shard = if is_shard { self.nodes_of_shard()? } else { self.nodes_of_range()? };
+
+            // After a failover, a shard has two masters. Prefer the one that has not failed.
             let masters = shard.iter().enumerate().filter(|(_, node)| !node.is_replica());
-            let master = shard.remove(masters.min_by_key(|(_, node)| node.is_failed())?.0);
-            if let Some(known) =
-                nodes.iter_mut().find(|it: &&mut Node| it.id == master.id && it.name == master.name)
+            let (index, _) = masters.min_by_key(|(_, node)| node.is_failed())?;
+            let master = shard.remove(index);
+
+            // `CLUSTER SLOTS` repeats a master for each of its ranges.
+            if let Some(known) = nodes
+                .iter_mut()
+                .find(|known: &&mut Node| known.id == master.id && known.name == master.name)
             {
                 known.slots.extend(slots);
                 continue;
@@ -119,12 +135,12 @@ impl<'a> Reply<'a> {
         let mut nodes = Vec::new();
         let mut host = "";
         let mut port = "";
-        while let Some(&(name, _)) = self.0.front().filter(|(name, _)| *name != "slots") {
+        while let Some(&(name, _)) = self.values.front().filter(|(name, _)| *name != "slots") {
             self.take_if(name, |_| true);
             let Located { value, at } = self.take_if(name, |_| true)?;
             match name {
                 // Valkey 9 ends each shard with the shard's own ID.
-                "id" if self.0.front().is_none_or(|(next, _)| *next == "slots") => break,
+                "id" if self.values.front().is_none_or(|(next, _)| *next == "slots") => break,
                 "id" => {
                     nodes.push(Node { id: value.into(), at, ..Node::default() });
                     port = "";

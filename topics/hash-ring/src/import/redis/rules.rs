@@ -1,7 +1,12 @@
-//! Why a Redis cluster is down, or would not survive a failure.
+//! The rules that judge a parsed Redis Cluster: why it is down, or would not survive a failure.
+//!
+//! Each rule returns a finding if it sees its problem. A finding has a headline, in which WHO is
+//! replaced by the names of the nodes concerned, and may add a reason (`because`), a harmless way
+//! to learn more (`check`), and a `decision` with its risk. Keys are divided into 16,384 *slots*,
+//! and a master is *serving* if it has any.
 
 use super::cluster::{Cluster, Node};
-use crate::import::{Subject, UNEVEN_RATIO, whole_percent};
+use crate::import::{NamedServers, UNEVEN_RATIO, whole_percent};
 use crate::model::SLOTS;
 use explainer::own_data::Finding;
 use explainer::own_data::Rank::{Fault, Note, Risk};
@@ -20,11 +25,12 @@ const CHECK_PROCESS: &str = "`pgrep -a 'redis|valkey'` on the missing node's mac
 const CHECK_VIEWS: &str = "`CLUSTER NODES` and `DBSIZE` on each node show which slots it claims \
                            now, and whether it holds keys.";
 const SCALING: &str = "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/";
+/// The node flags and states that the rules understand.
 const FLAGS: &str = "myself master slave replica fail? fail failed handshake noaddr nofailover \
                      noflags connected disconnected online loading";
 
 pub const RULES: &[fn(&Cluster) -> Option<Finding>] = &[
-    strangers,
+    separate_clusters,
     contested_slots,
     same_id,
     lost_address,
@@ -49,13 +55,16 @@ pub const RULES: &[fn(&Cluster) -> Option<Finding>] = &[
     unknown_flags,
 ];
 
-fn nodes_with(cluster: &Cluster, test: impl Fn(&Node) -> bool) -> Option<Subject> {
-    Subject::of(cluster.nodes.iter().filter(|node| test(node)).map(|node| (&*node.name, node.at)))
+fn nodes_with(cluster: &Cluster, test: impl Fn(&Node) -> bool) -> Option<NamedServers> {
+    NamedServers::of(
+        cluster.nodes.iter().filter(|node| test(node)).map(|node| (&*node.name, node.at)),
+    )
 }
 
 pub fn checked(cluster: &Cluster) -> impl Iterator<Item = &'static str> {
     let has_hosts = cluster.nodes.iter().any(|node| node.is_replica() && node.has_known_host());
-    let faults = [
+    // Each check, and whether the paste has the data for it.
+    let checks = [
         ("unreachable nodes", !cluster.is_report),
         ("slots without a master", !cluster.is_partial()),
         ("masters without slots", !cluster.is_report),
@@ -63,13 +72,14 @@ pub fn checked(cluster: &Cluster) -> impl Iterator<Item = &'static str> {
         ("masters without a replica", shows_replicas(cluster)),
         ("replicas on one host", has_hosts && !cluster.has_outage()),
     ];
-    faults.into_iter().filter(|(_, is_checked)| *is_checked).map(|(fault, _)| fault)
+    checks.into_iter().filter(|(_, is_checked)| *is_checked).map(|(name, _)| name)
 }
 
 fn shows_replicas(cluster: &Cluster) -> bool {
     !cluster.is_partial() || cluster.nodes.iter().any(Node::is_replica)
 }
 
+/// Adds advice to promote a replica with `CLUSTER FAILOVER option`, and then to restart the master.
 /// The order matters: a master that returns empty before its replica is promoted empties that
 /// replica, too.
 fn with_failover(finding: Finding, cluster: &Cluster, option: &str) -> Finding {
@@ -82,6 +92,7 @@ fn with_failover(finding: Finding, cluster: &Cluster, option: &str) -> Finding {
             finding.check(format!("No working replica is listed. {CHECK_PROCESS}")),
         );
     }
+
     let check = format!(
         "{CHECK_PROCESS} On its replicas, `DBSIZE` shows whether they hold the keys, and `INFO \
          replication` which has the highest offset."
@@ -117,7 +128,8 @@ fn with_resharding(finding: Finding) -> Finding {
     )
 }
 
-fn strangers(cluster: &Cluster) -> Option<Finding> {
+/// Reports several nodes that each printed a listing (“myself”), but do not know each other.
+fn separate_clusters(cluster: &Cluster) -> Option<Finding> {
     let authors =
         nodes_with(cluster, |node| node.has(&["myself"])).filter(|nodes| nodes.is_plural)?;
     let reason = "They are separate clusters, or have not met, or one has lost its nodes.conf.";
@@ -146,11 +158,14 @@ fn contested_slots(cluster: &Cluster) -> Option<Finding> {
     Some(finding.because(reason).check(CHECK_VIEWS).on([first.at]))
 }
 
+/// Reports a node ID that appears with two addresses.
 fn same_id(cluster: &Cluster) -> Option<Finding> {
-    let mut seen = BTreeMap::new();
-    let mut all = cluster.nodes.iter().chain(cluster.other_views.iter().map(|(_, node)| node));
-    let twin = all.find(|it| {
-        it.has_known_host() && !seen.entry(&it.id).or_insert(&it.name).starts_with(&it.name)
+    let mut first_names = BTreeMap::new();
+    let all = cluster.nodes.iter().chain(cluster.other_views.iter().map(|(_, node)| node));
+    let twin = all.filter(|node| node.has_known_host()).find(|node| {
+        let first_name = first_names.entry(&node.id).or_insert(&node.name);
+        // The parser may have added a suffix to the first name.
+        !first_name.starts_with(&node.name)
     })?;
     let finding = Finding::risk(format!(
         "The ID of {} is also listed with another address.",
@@ -166,6 +181,7 @@ fn same_id(cluster: &Cluster) -> Option<Finding> {
     )
 }
 
+/// Reports that half or more of the serving masters are unreachable, which prevents a failover.
 fn no_majority(cluster: &Cluster) -> Option<Finding> {
     let lost = nodes_with(cluster, |node| node.is_troubled() && !node.slots.is_empty())?;
     let gone = lost.cells.len();
@@ -221,14 +237,18 @@ fn free_slots(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn never_joined(cluster: &Cluster) -> Option<Finding> {
-    let cells = nodes_with(cluster, |node| node.has(&["handshake"])).map(|nodes| nodes.cells);
-    let cells = cells.or(cluster.waiting.map(|at| vec![at]))?;
+    let cells = match nodes_with(cluster, |node| node.has(&["handshake"])) {
+        Some(nodes) => nodes.cells,
+        None => vec![cluster.waiting?],
+    };
     Some(Finding::risk("Some nodes have not completed their handshake.").check(CHECK_BUS).on(cells))
 }
 
 fn alone(cluster: &Cluster) -> Option<Finding> {
-    let is_alone = cluster.nodes.len() == 1 && !cluster.is_partial();
-    let node = nodes_with(cluster, |node| is_alone && node.has(&["myself"]))?;
+    if cluster.nodes.len() != 1 || cluster.is_partial() {
+        return None;
+    }
+    let node = nodes_with(cluster, |node| node.has(&["myself"]))?;
     let finding = node.finding(Risk, "WHO lists no other node.");
     Some(
         finding
@@ -254,7 +274,7 @@ fn views_differ(cluster: &Cluster) -> Option<Finding> {
     };
     let changed =
         cluster.other_views.iter().filter(|(first, later)| differ(&cluster.nodes[*first], later));
-    let nodes = Subject::of(changed.map(|(_, node)| (&*node.name, node.at)))?;
+    let nodes = NamedServers::of(changed.map(|(_, node)| (&*node.name, node.at)))?;
     let finding = nodes.finding(Risk, "The listings disagree on the slots or the health of WHO.");
     let reason = "A failure or resharding in between explains that. If they are of one moment, \
                   the nodes disagree, and writes can be lost. The other findings are about one \
@@ -286,6 +306,7 @@ fn lost_address(cluster: &Cluster) -> Option<Finding> {
     )))
 }
 
+/// Reports unreachable replicas, and unreachable masters that no other rule explains.
 fn unreachable(cluster: &Cluster) -> Option<Finding> {
     let has_majority = no_majority(cluster).is_none();
     let is_suspect = |node: &Node| {
@@ -315,7 +336,9 @@ fn loopback(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn moving_slots(cluster: &Cluster) -> Option<Finding> {
-    cluster.moving_slots.first()?;
+    if cluster.moving_slots.is_empty() {
+        return None;
+    }
     let finding = Finding::risk(format!(
         "The move of {} is not finished.",
         count(cluster.moving_slots.len(), "slot")
@@ -349,6 +372,7 @@ fn leftovers(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn empty_masters(cluster: &Cluster) -> Option<Finding> {
+    // If no master has slots, `free_slots` reports that.
     cluster.serving().next()?;
     let nodes = nodes_with(cluster, |node| node.is_master() && node.slots.is_empty())?;
     let finding = nodes.finding(Risk, "WHO has no slots in this listing.");
@@ -382,11 +406,16 @@ fn uneven_slots(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn no_failover(cluster: &Cluster) -> Option<Finding> {
-    let is_able = |replica: &Node| !replica.is_troubled() && !replica.has(&["nofailover"]);
-    let is_alone = |it: &Node| {
-        !it.slots.is_empty() && !it.is_troubled() && !cluster.replicas_of(it).any(is_able)
+    if !shows_replicas(cluster) {
+        return None;
+    }
+    let can_take_over = |replica: &Node| !replica.is_troubled() && !replica.has(&["nofailover"]);
+    let is_unprotected = |master: &Node| {
+        !master.slots.is_empty()
+            && !master.is_troubled()
+            && !cluster.replicas_of(master).any(can_take_over)
     };
-    let nodes = nodes_with(cluster, is_alone).filter(|_| shows_replicas(cluster))?;
+    let nodes = nodes_with(cluster, is_unprotected)?;
     let finding = nodes
         .finding(Risk, "No listed replica can take over from WHO.")
         .lesson("replication/failover.1");
@@ -399,20 +428,23 @@ fn no_failover(cluster: &Cluster) -> Option<Finding> {
     )
 }
 
+/// Reports masters whose replicas would all be lost with one host.
 fn same_host(cluster: &Cluster) -> Option<Finding> {
-    let are_all_beside = |master: &Node, node: &Node| {
-        node.has_known_host()
-            && cluster.replicas_of(master).all(|replica| replica.host() == node.host())
-    };
     if cluster.has_outage() {
         return None;
     }
-    let beside_master = nodes_with(cluster, |it| {
-        cluster.replicas_of(it).next().is_some() && are_all_beside(it, it)
+    let all_replicas_share_host = |master: &Node, with: &Node| {
+        with.has_known_host()
+            && cluster.replicas_of(master).all(|replica| replica.host() == with.host())
+    };
+
+    let beside_master = nodes_with(cluster, |master| {
+        cluster.replicas_of(master).next().is_some() && all_replicas_share_host(master, master)
     });
     let Some(nodes) = beside_master else {
-        let nodes = nodes_with(cluster, |it| {
-            cluster.replicas_of(it).nth(1).is_some_and(|to| are_all_beside(it, to))
+        let nodes = nodes_with(cluster, |master| {
+            let second_replica = cluster.replicas_of(master).nth(1);
+            second_replica.is_some_and(|replica| all_replicas_share_host(master, replica))
         })?;
         let reason = "If that host fails, the master keeps running, but has no replica left.";
         return Some(
@@ -435,8 +467,8 @@ fn same_host(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn chained_replicas(cluster: &Cluster) -> Option<Finding> {
-    let is_followed = |it: &Node| {
-        it.is_replica() && it.id != it.master_id && cluster.replicas_of(it).next().is_some()
+    let is_followed = |node: &Node| {
+        node.is_replica() && node.id != node.master_id && cluster.replicas_of(node).next().is_some()
     };
     Some(
         nodes_with(cluster, is_followed)?
@@ -445,14 +477,17 @@ fn chained_replicas(cluster: &Cluster) -> Option<Finding> {
     )
 }
 
+/// The good news that every slot has a master, unless anything in the paste puts that in doubt.
 fn all_assigned(cluster: &Cluster) -> Option<Finding> {
     let is_doubtful = cluster.has_outage() || cluster.serving().any(|node| node.has(&["loading"]));
     let has_errors =
         cluster.has_rejected_lines || !cluster.messages.is_empty() || cluster.waiting.is_some();
-    let is_agreed = views_differ(cluster).or(strangers(cluster)).or(alone(cluster)).is_none();
+    let is_agreed =
+        views_differ(cluster).or(separate_clusters(cluster)).or(alone(cluster)).is_none();
     if is_doubtful || has_errors || !is_agreed {
         return None;
     }
+
     let finding = Finding::note("All 16,384 slots have a master.").on_field("Slots");
     Some(if cluster.is_report {
         finding.check(
@@ -467,13 +502,18 @@ fn all_assigned(cluster: &Cluster) -> Option<Finding> {
     })
 }
 
+/// Reports that one failure could leave no majority of masters to promote a replica.
 fn few_masters(cluster: &Cluster) -> Option<Finding> {
     let masters = cluster.serving().count();
-    let sharing = |node: &Node| cluster.serving().filter(|it| it.host() == node.host()).count();
-    let is_vital =
-        |node: &Node| masters < 3 || (node.has_known_host() && 2 * sharing(node) >= masters);
+    let masters_on_host =
+        |node: &Node| cluster.serving().filter(|other| other.host() == node.host()).count();
+    let is_vital = |node: &Node| {
+        masters < 3 || (node.has_known_host() && 2 * masters_on_host(node) >= masters)
+    };
     let nodes = nodes_with(cluster, |node| !node.slots.is_empty() && is_vital(node))?;
-    cluster.nodes.iter().find(|node| node.is_replica() && !cluster.has_outage())?;
+    if !cluster.nodes.iter().any(Node::is_replica) || cluster.has_outage() {
+        return None;
+    }
     let finding =
         nodes.finding(Risk, "Automatic failover needs at least three masters, on separate hosts.");
     let reason = if masters < 3 {

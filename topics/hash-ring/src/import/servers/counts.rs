@@ -1,4 +1,5 @@
-//! The number beside a server is either its weight, or how many keys it was found to have.
+//! Decides what the number beside a pasted server means. It is either the server's weight (`cache-a
+//! 2`), or a count of the keys that it was found to have (`cache-a 512 keys`).
 
 use super::{Server, Servers};
 use crate::import::{UNEVEN_RATIO, whole_percent};
@@ -20,25 +21,30 @@ pub enum Numbers {
     Counts,
 }
 
-/// Asks if large numbers have no name. Weights tend to be round, as percentages and megabytes are.
+/// Whether the numbers are counts rather than weights. If they are large and unlabelled, the user
+/// is asked, and a guess is preselected.
 pub fn are_counts(servers: &Servers, text: &Text) -> bool {
-    if servers.numbers != Numbers::Unnamed || servers.weights().all(|it| it <= LARGEST_USUAL_WEIGHT)
-    {
+    const WEIGHTS_OPTION: usize = 0;
+    const COUNTS_OPTION: usize = 1;
+
+    if servers.numbers != Numbers::Unnamed {
         return servers.numbers == Numbers::Counts;
     }
-    let are_round = servers.weights().all(|it| it % 50.0 == 0.0 || it % 64.0 == 0.0);
-    let guess = Guess::asking_if(
-        true,
-        usize::from(!are_round),
-        "Are these numbers weights, or measured keys?",
-    );
+    if servers.weights().all(|number| number <= LARGEST_USUAL_WEIGHT) {
+        return false;
+    }
+
+    // Weights tend to be round, as percentages and megabytes are.
+    let are_round = servers.weights().all(|number| number % 50.0 == 0.0 || number % 64.0 == 0.0);
+    let likely = if are_round { WEIGHTS_OPTION } else { COUNTS_OPTION };
+    let guess = Guess::asking_if(true, likely, "Are these numbers weights, or measured keys?");
     let mut picker = Picker::new(&Sample::of(&[]), text);
     text.interpretation.borrow_mut().format = "a list";
-    picker.option("numbers", vec!["weights".into(), "measured keys".into()], guess) == 1
+    picker.option("numbers", vec!["weights".into(), "measured keys".into()], guess) == COUNTS_OPTION
 }
 
 /// Gives all servers the same weight, and returns how evenly their counts were spread.
-pub fn take(servers: &mut Servers, text: &Text) -> Option<Finding> {
+pub fn replace_by_equal_weights(servers: &mut Servers, text: &Text) -> Option<Finding> {
     let finding = balance(&servers.all);
     servers.list = Default::default();
     for server in std::mem::take(&mut servers.all) {
@@ -48,10 +54,13 @@ pub fn take(servers: &mut Servers, text: &Text) -> Option<Finding> {
     finding
 }
 
+/// Compares the fullest server with an even share. Here, `weight` holds a server's count.
 fn balance(all: &[Server]) -> Option<Finding> {
-    let fullest =
-        all.iter().filter(|it| it.weight > 0.0).max_by(|a, b| a.weight.total_cmp(&b.weight))?;
-    let share = fullest.weight / all.iter().map(|it| it.weight).sum::<f64>();
+    let fullest = all
+        .iter()
+        .filter(|server| server.weight > 0.0)
+        .max_by(|a, b| a.weight.total_cmp(&b.weight))?;
+    let share = fullest.weight / all.iter().map(|server| server.weight).sum::<f64>();
     let ratio = share * all.len() as f64;
     let name = shorten(&fullest.name);
     let head = format!(

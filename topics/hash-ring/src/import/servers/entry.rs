@@ -39,33 +39,38 @@ pub fn with_port(host: &str, port: &str) -> String {
     let port = port.strip_suffix(".0").unwrap_or(port);
     let has_port =
         host.rsplit_once(':').is_some_and(|(host, port)| !host.contains(':') && is_number(port));
-    match host.contains(':') {
-        _ if has_port || host.contains('/') || !is_number(port) => host.into(),
-        true if !host.starts_with('[') => format!("[{host}]:{port}"),
-        _ => format!("{host}:{port}"),
+    if has_port || host.contains('/') || !is_number(port) {
+        return host.into();
     }
+    let is_bare_ipv6 = host.contains(':') && !host.starts_with('[');
+    if is_bare_ipv6 { format!("[{host}]:{port}") } else { format!("{host}:{port}") }
 }
 
 impl Entry {
-    fn place(&mut self, key: &str) -> Option<&mut Option<String>> {
-        Some(match key {
-            _ if is_port(key) => &mut self.port,
-            _ if WEIGHTS.contains(&key) => &mut self.weight,
-            _ if HOSTS.contains(&key) => &mut self.host,
-            _ if NAMES.contains(&key) => &mut self.name,
-            _ => return None,
-        })
+    /// The field that stores property `key`, if it is a property of a server.
+    fn field_for(&mut self, key: &str) -> Option<&mut Option<String>> {
+        if is_port(key) {
+            Some(&mut self.port)
+        } else if WEIGHTS.contains(&key) {
+            Some(&mut self.weight)
+        } else if HOSTS.contains(&key) {
+            Some(&mut self.host)
+        } else if NAMES.contains(&key) {
+            Some(&mut self.name)
+        } else {
+            None
+        }
     }
 
     /// Whether property `key` is already set. A repeated key marks the start of the next server.
     pub fn has(&mut self, key: &str) -> bool {
-        self.place(key).is_some_and(|place| place.is_some())
+        self.field_for(key).is_some_and(|field| field.is_some())
     }
 
     /// Sets a property. Returns `false` if `key` is not a known server property.
     pub fn set(&mut self, line: Line, key: &str, value: &str) -> bool {
-        let Some(place) = self.place(key) else { return false };
-        *place = Some(value.into()).filter(|value: &String| !value.is_empty());
+        let Some(stored) = self.field_for(key) else { return false };
+        *stored = Some(value.into()).filter(|value: &String| !value.is_empty());
         let field = if is_port(key) { "Port" } else { "Server" };
         self.at = line.mark(value, if WEIGHTS.contains(&key) { "Weight" } else { field });
         true
@@ -88,19 +93,22 @@ impl Entry {
 pub fn property(text: &str) -> Option<(&str, &str)> {
     let (key, value) = match text.strip_prefix('"') {
         Some(quoted) => quoted.split_once("\":").or_else(|| quoted.split_once("\" :"))?,
-        None => text.split_once(": ").or_else(|| text.split_once(" = ")).or_else(|| {
-            // Settings files prefix keys with the program name: `redis.host=10.0.0.1`,
-            // `REDIS_PORT=6379`.
-            let (key, value) = text.split_once('=')?;
-            let last = key
-                .rsplit(['.', '_'])
-                .next()
-                .filter(|last| last.len() < key.len() && !key.contains(' '))?;
-            ["host", "port"].contains(&last.to_lowercase().as_str()).then_some((last, value))
-        })?,
+        None => text
+            .split_once(": ")
+            .or_else(|| text.split_once(" = "))
+            .or_else(|| prefixed_property(text))?,
     };
     let key = key.trim().trim_matches(['"', '\'', '`']);
     (!key.is_empty() && !key.contains(' ')).then_some((key, value.trim()))
+}
+
+/// Splits a host or port of a settings file, which has the program's name in front:
+/// `redis.host=10.0.0.1`, `REDIS_PORT=6379`.
+fn prefixed_property(text: &str) -> Option<(&str, &str)> {
+    let (full_key, value) = text.split_once('=')?;
+    let (_, key) = full_key.rsplit_once(['.', '_'])?;
+    let is_known = matches!(key.to_lowercase().as_str(), "host" | "port");
+    (is_known && !full_key.contains(' ')).then_some((key, value))
 }
 
 /// The properties of each object in a line such as `{"host": "10.0.0.1", "port": 6379}, {"host":

@@ -1,5 +1,8 @@
-//! Reads lists of servers: plain ones, tables, YAML, JSON, TOML, and the configuration of
-//! twemproxy, nginx and HAProxy.
+//! Reads lists of servers: plain ones (`cache-a 2`), tables, YAML, JSON, TOML, and the
+//! configuration of twemproxy, nginx and HAProxy.
+//!
+//! `parser` (or `parsers::proxy`) finds the servers, `rules` judges them, and this file scales
+//! their weights and hands them to the simulation.
 
 mod counts;
 mod entry;
@@ -19,6 +22,7 @@ use sim::decimal;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
+/// The weights that the simulation allows, relative to the normal weight.
 const WEIGHT_RANGE: RangeInclusive<f64> = 0.1..=10.0;
 
 struct Server {
@@ -32,46 +36,63 @@ struct Server {
 #[derive(Default)]
 struct Servers {
     all: Vec<Server>,
-    /// Those on the ring.
+    /// The servers that are on the ring, which are those with a weight above 0.
     list: ServerList,
+    /// Whether further groups of servers follow the first, which is the only one that is read.
     has_other_groups: bool,
     numbers: counts::Numbers,
     /// A line that chooses hash mod N.
     modulo: Option<Span>,
 }
 
+/// How sure it is that the text is a list of servers.
 pub fn fit(text: &str) -> Fit {
     if Product::of(text).is_some() {
         return Fit::Certain;
     }
-    let is_short = |line: &str| without_bullet(line).0.split_whitespace().count() <= 2;
-    let has_port = |line: &str| {
-        let line = line
-            .split_once(' ')
-            .filter(|(count, _)| count.parse::<u64>().is_ok())
-            .map_or(line, |it| it.1.trim());
-        let mut parts =
-            without_bullet(line).0.split([' ', '\t']).next().unwrap_or_default().split(':');
-        let is_host =
-            parts.next().is_some_and(|host| host.contains('.') && !host.contains(['/', ',']));
-        is_short(line) && is_host && parts.next().is_some_and(|port| port.parse::<u16>().is_ok())
-    };
-    let is_name = |line: &str| {
-        is_short(line) && line.starts_with(char::is_alphabetic) && !line.contains([':', ',', '/'])
-    };
+
+    // The options of libmemcached, or a pool of twemproxy.
     let is_pool =
         text.contains("--SERVER=") || (text.contains("distribution:") && text.contains("servers:"));
-    let is_tally = |line: &str| {
-        line.split_whitespace().count() <= 4
-            && line.strip_suffix(" keys").is_some_and(|it| it.ends_with(char::is_numeric))
-    };
     let header = text.trim_start().lines().next().unwrap_or_default();
     let has_header = names::words(header).len() == 2
         && names::has_word(header, "server host node")
         && names::has_word(header, "weight keys");
-    Fit::Likely
-        .only_if(is_pool || has_header || is_mostly(text, is_tally) || is_mostly(text, has_port))
-        .max(Fit::Possible.only_if(is_mostly(text, is_name)))
+    if is_pool || has_header || is_mostly(text, is_key_count) || is_mostly(text, is_host_and_port) {
+        return Fit::Likely;
+    }
+
+    let is_name = |line: &str| {
+        is_short(line) && line.starts_with(char::is_alphabetic) && !line.contains([':', ',', '/'])
+    };
+    Fit::Possible.only_if(is_mostly(text, is_name))
+}
+
+/// Whether a line has room for no more than a name and a weight.
+fn is_short(line: &str) -> bool {
+    let (entry, _) = without_bullet(line);
+    entry.split_whitespace().count() <= 2
+}
+
+/// Whether a line is like “cache-a 512 keys”.
+fn is_key_count(line: &str) -> bool {
+    line.split_whitespace().count() <= 4
+        && line.strip_suffix(" keys").is_some_and(|start| start.ends_with(char::is_numeric))
+}
+
+/// Whether a line is like “10.0.0.1:11211”, perhaps after a count from `uniq -c`.
+fn is_host_and_port(line: &str) -> bool {
+    let line = match line.split_once(' ') {
+        Some((count, rest)) if count.parse::<u64>().is_ok() => rest.trim(),
+        _ => line,
+    };
+    let (entry, _) = without_bullet(line);
+    let address = entry.split([' ', '\t']).next().unwrap_or_default();
+    let mut parts = address.split(':');
+    let has_host =
+        parts.next().is_some_and(|host| host.contains('.') && !host.contains(['/', ',']));
+    let has_port = parts.next().is_some_and(|port| port.parse::<u16>().is_ok());
+    is_short(line) && has_host && has_port
 }
 
 pub fn read(text: &Text) -> Result<Reading, String> {
@@ -83,15 +104,19 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         None => parser::parse(text),
     };
     servers.modulo = modulo_line(text);
-    let balance =
-        if counts::are_counts(&servers, text) { counts::take(&mut servers, text) } else { None };
+    let balance = if counts::are_counts(&servers, text) {
+        counts::replace_by_equal_weights(&mut servers, text)
+    } else {
+        None
+    };
+
     let normal = servers.normal_weight();
     let mut ring = servers.list.servers.clone();
     for (server, weight) in ring.iter_mut().zip(servers.weights()) {
-        server.weight = ((weight / normal).clamp(*WEIGHT_RANGE.start(), *WEIGHT_RANGE.end())
-            * 100.0
-            + 0.5) as u32;
+        let relative = (weight / normal).clamp(*WEIGHT_RANGE.start(), *WEIGHT_RANGE.end());
+        server.weight = (relative * 100.0 + 0.5) as u32;
     }
+
     let summary = summary(&ring).ok_or("No servers were found.")?;
     let findings = balance.into_iter().chain(judge(&servers, rules::RULES)).collect();
     let imported = Imported::new("Your servers", summary, findings).checked_for([
@@ -104,7 +129,8 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     ))
 }
 
-/// Hash mod N, or ketama as twemproxy and nginx have it.
+/// The setting for the placement method that the paste names: hash mod N, or ketama as twemproxy
+/// and nginx have it.
 fn stated_placement(text: &Text, servers: &Servers) -> Vec<(&'static str, String)> {
     let is_ketama = |line: &str| {
         (line.starts_with("distribution") && line.contains("ketama"))
@@ -118,15 +144,21 @@ fn stated_placement(text: &Text, servers: &Servers) -> Vec<(&'static str, String
     vec![(Setting::Placement.key(), placement.into())]
 }
 
-/// Marks the lines in which nginx, HAProxy and twemproxy are told how to hash.
+/// Marks the lines that tell nginx, HAProxy and twemproxy how to hash, up to the first one that
+/// chooses hash mod N. Returns the place of that one.
 fn modulo_line(text: &Text) -> Option<Span> {
-    let mut lines = text.lines().filter_map(|line| {
-        let name = line.text.trim().split([' ', ';']).next()?;
-        (text.field(name)?.name() == "Placement").then(|| (line.text, line.mark(line.text, name)))
-    });
-    lines
-        .find(|(line, _)| !["consistent", "ketama", "random"].iter().any(|it| line.contains(it)))
-        .map(|(_, at)| at)
+    for line in text.lines() {
+        let option = line.text.trim().split([' ', ';']).next().unwrap_or_default();
+        if text.field(option).is_none_or(|field| field.name() != "Placement") {
+            continue;
+        }
+        let at = line.mark(line.text, option);
+        let other_methods = ["consistent", "ketama", "random"];
+        if !other_methods.iter().any(|method| line.text.contains(method)) {
+            return Some(at);
+        }
+    }
+    None
 }
 
 fn summary(ring: &[OwnServer]) -> Option<String> {
@@ -140,6 +172,7 @@ fn summary(ring: &[OwnServer]) -> Option<String> {
             shorten(&last.name)
         ));
     }
+
     let has_weights = ring.iter().any(|server| server.weight != 100);
     let described = ring.iter().map(|server| {
         let name = shorten(&server.name);
@@ -147,7 +180,8 @@ fn summary(ring: &[OwnServer]) -> Option<String> {
         let weight = weight.trim_end_matches('0').trim_end_matches('.');
         if has_weights { format!("{name} with weight {weight}") } else { name }
     });
-    Some(format!("{servers}: {}", described.into_iter().collect::<Vec<_>>().join(", ")))
+    let described: Vec<_> = described.collect();
+    Some(format!("{servers}: {}", described.join(", ")))
 }
 
 impl Servers {
@@ -175,8 +209,12 @@ impl Servers {
             });
             added.unwrap_or_else(|why| text.reject(at.line, why));
         }
-        for (placed, server) in
-            servers.list.servers.iter_mut().zip(servers.all.iter().filter(|it| it.weight > 0.0))
+
+        for (placed, server) in servers
+            .list
+            .servers
+            .iter_mut()
+            .zip(servers.all.iter().filter(|server| server.weight > 0.0))
         {
             placed.down = server.is_down;
         }
@@ -201,9 +239,8 @@ impl Servers {
         if weights.iter().all(|weight| WEIGHT_RANGE.contains(weight)) {
             return 1.0;
         }
-        let order = sim::order::sorted_indices(
-            &self.weights().map(sim::order::sort_key).collect::<Vec<_>>(),
-        );
+        let sort_keys: Vec<_> = self.weights().map(sim::order::sort_key).collect();
+        let order = sim::order::sorted_indices(&sort_keys);
         weights[order[order.len() / 2] as usize]
     }
 }

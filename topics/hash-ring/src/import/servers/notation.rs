@@ -1,4 +1,4 @@
-//! How lists write the address, the weight and the status of a server.
+//! Small parsers for the ways in which lists of servers write an address, a weight or a status.
 
 use link::shorten;
 use quantity::{Notation, Separators, Unit};

@@ -1,4 +1,9 @@
 //! Finds the servers in plain lists, tables, YAML, JSON and TOML.
+//!
+//! The format is not known in advance, so the parser goes line by line. `Parser::line` first
+//! handles the structure of configuration files (brackets, headings, `host: 10.0.0.1`), and passes
+//! what remains to `Parser::plain_line`, which reads table rows and lines such as `cache-a 2`.
+//! `mark` labels a piece of the paste for the user, and an `Err` rejects one line.
 
 use super::counts::{COUNTS, Numbers};
 use super::entry::{Entry, NAMES, WEIGHTS, is_port, objects, property, with_port};
@@ -54,14 +59,10 @@ struct Parser {
 }
 
 pub fn parse(text: &Text) -> Servers {
-    let numbers = text.lines().filter_map(|line| {
-        line.text.trim().split([' ', '\t', ',', ';']).next()?.parse::<u32>().ok()
-    });
-    let is_numbered = numbers
-        .into_iter()
-        .collect::<Vec<_>>()
-        .windows(2)
-        .all(|pair| pair[0].checked_add(1) == Some(pair[1]));
+    let leading_number =
+        |line: Line| line.text.trim().split([' ', '\t', ',', ';']).next()?.parse::<u32>().ok();
+    let numbers: Vec<_> = text.lines().filter_map(leading_number).collect();
+    let is_numbered = numbers.windows(2).all(|pair| pair[0].checked_add(1) == Some(pair[1]));
     let mut parser = Parser { is_numbered, ..Parser::default() };
     for line in text.lines() {
         parser.line(line).unwrap_or_else(|why| line.reject(why));
@@ -71,6 +72,19 @@ pub fn parse(text: &Text) -> Servers {
     }
     parser.end_entry(text);
     parser.servers
+}
+
+/// Whether a lower-case word is the name of a column or property.
+fn is_column_name(name: &str) -> bool {
+    NAMES.contains(&name)
+        || WEIGHTS.contains(&name)
+        || COUNTS.contains(&name)
+        || OTHERS.contains(&name)
+}
+
+/// The index of the first column that has one of the `wanted` names.
+fn find_column(names: &[String], wanted: &[&str]) -> Option<usize> {
+    names.iter().position(|name| wanted.contains(&name.as_str()))
 }
 
 impl Parser {
@@ -89,8 +103,10 @@ impl Parser {
 
     /// A server after a heading begins a group. Only the first group is read.
     fn begin_group(&mut self) {
-        self.servers.has_other_groups |=
-            std::mem::take(&mut self.is_new_group) && !self.servers.all.is_empty();
+        if self.is_new_group && !self.servers.all.is_empty() {
+            self.servers.has_other_groups = true;
+        }
+        self.is_new_group = false;
     }
 
     /// Adds the server whose properties were read, and begins the next one.
@@ -114,6 +130,7 @@ impl Parser {
         if is_item {
             self.end_entry(line.paste);
         }
+
         let Some((name, value)) = property(text) else { return Ok(false) };
         let key = name.to_lowercase();
         let value = unquoted(value);
@@ -123,18 +140,19 @@ impl Parser {
             value.split(',').try_for_each(|name| self.add(line, name, 1.0))?;
             return Ok(true);
         }
+
         if self.entry.has(&key) {
             self.end_entry(line.paste);
         }
         self.entry.is_listed |=
             is_item && (is_name || is_port(&key) || WEIGHTS.contains(&key.as_str()));
-        let is_own = self.entry.is_listed || is_name || is_port(&key);
-        if (is_own && self.entry.set(line, &key, value))
-            || self.entry.is_listed
-            || self.is_configuration
-        {
+        let may_describe_server = self.entry.is_listed || is_name || is_port(&key);
+        let was_stored = may_describe_server && self.entry.set(line, &key, value);
+        if was_stored || self.entry.is_listed || self.is_configuration {
             return Ok(true);
         }
+
+        // What remains may be a server with its weight: `cache-a: 2`.
         if !OTHERS.contains(&key.as_str()) {
             let Some(weight) = weight(value) else { return Ok(false) };
             self.servers.numbers = Numbers::Unnamed;
@@ -152,13 +170,33 @@ impl Parser {
         }
         // If list items follow `services:`, this is a plain YAML list and not a Docker Compose
         // file.
-        self.services = self.services.filter(|known| *known > 0 || !text.starts_with("- "));
-        let Some(known) = self.services else { return Ok(false) };
-        self.services = Some(if known == 0 { indent } else { known });
-        match text.strip_suffix(':') {
-            Some(name) if self.services == Some(indent) => self.add(line, name, 1.0).map(|()| true),
-            _ => Ok(true),
+        if self.services == Some(0) {
+            self.services = if text.starts_with("- ") { None } else { Some(indent) };
         }
+        let Some(service_indent) = self.services else { return Ok(false) };
+
+        if indent == service_indent
+            && let Some(name) = text.strip_suffix(':')
+        {
+            self.add(line, name, 1.0)?;
+        }
+        Ok(true)
+    }
+
+    /// Whether the line `text`, whose cells in lower case are `names`, is the header of a table.
+    fn is_header(&self, text: &str, names: &[String], separator: Separator) -> bool {
+        let known = names.iter().filter(|name| is_column_name(name)).count();
+        let are_all_known = known == names.len();
+        if !self.servers.all.is_empty() {
+            return are_all_known && known > 1;
+        }
+
+        // Command-line tools print extra columns, so a header may include unknown column names.
+        let has = |wanted: &[&str]| find_column(names, wanted).is_some();
+        let is_delimited_header =
+            separator != Separator::Words && has(&NAMES) && !text.contains(char::is_numeric);
+        let is_tool_header = (separator == Separator::Gap || has(&STATUSES)) && known > 1;
+        are_all_known || has(&WEIGHTS) || is_delimited_header || is_tool_header
     }
 
     /// Reads a header such as “name,weight”. Returns `false` if the line is not a header.
@@ -166,43 +204,30 @@ impl Parser {
         let cells = separator.split(text);
         let names: Vec<String> =
             cells.iter().map(|cell| unquoted(cell).trim_end_matches(',').to_lowercase()).collect();
-        let place = |known: &[&str]| names.iter().position(|name| known.contains(&name.as_str()));
-        let is_known = |name: &&String| {
-            let name = name.as_str();
-            NAMES.contains(&name)
-                || WEIGHTS.contains(&name)
-                || COUNTS.contains(&name)
-                || OTHERS.contains(&name)
-        };
-        let known = names.iter().filter(is_known).count();
-        // Command-line tools print extra columns, so a header may include unknown column names.
-        let is_header = (known > 1 && known == names.len())
-            || (self.servers.all.is_empty()
-                && (place(&WEIGHTS).is_some()
-                    || known == names.len()
-                    || (separator != Separator::Words
-                        && place(&NAMES).is_some()
-                        && !text.contains(char::is_numeric))
-                    || ((separator == Separator::Gap || place(&STATUSES).is_some()) && known > 1)));
-        if !is_header {
+        if !self.is_header(text, &names, separator) {
             return false;
         }
-        let Some(name) = place(&NAMES).or((place(&WEIGHTS) == Some(1)).then_some(0)) else {
-            return false;
+
+        let place = |wanted: &[&str]| find_column(&names, wanted);
+        let name = match place(&NAMES) {
+            Some(column) => column,
+            // The column before the weights has the names, whatever it is called.
+            None if place(&WEIGHTS) == Some(1) => 0,
+            None => return false,
         };
         // A single word such as “server” is a name if nothing follows it.
         if names.len() == 1 {
             return line.number < line.paste.line_count();
         }
+
         for (index, cell) in cells.iter().enumerate() {
             line.paste.mark_heading(line.span(cell), if index == name { "Server" } else { cell });
         }
         let has_own_name = names.get(name).is_some_and(|name| name.starts_with("name"));
         // Lines above the table header were a title, so any servers parsed from them are discarded.
-        std::mem::take(&mut self.servers)
-            .all
-            .iter()
-            .for_each(|title| line.paste.skip(title.at, "a title"));
+        for title in std::mem::take(&mut self.servers).all {
+            line.paste.skip(title.at, "a title");
+        }
         if place(&WEIGHTS).is_none() && place(&COUNTS).is_some() {
             self.servers.numbers = Numbers::Counts;
         }
@@ -230,6 +255,7 @@ impl Parser {
         if matches!(name.to_lowercase().as_str(), "total" | "sum" | "-" | "") {
             return Ok(());
         }
+
         let at = line.mark(name, "Server");
         let marked = |index: Option<usize>, field| {
             index.and_then(cell).inspect(|cell| _ = line.mark(cell, field))
@@ -270,11 +296,12 @@ impl Parser {
             self.columns = Some(columns);
             return result;
         }
+
         // The comma of “cache-a 1,5” is part of the number.
         let is_text_with_sign =
             |word: &str| word.contains([',', ';', '|']) && weight(word).is_none();
-        let sign = separator(text)
-            .filter(|_| text.contains('\t') || text.split(' ').any(is_text_with_sign));
+        let is_delimited = text.contains('\t') || text.split(' ').any(is_text_with_sign);
+        let sign = if is_delimited { separator(text) } else { None };
         // Looks for a table header only near the start of the input.
         let may_be_header = self.servers.all.len() < 8;
         let is_aligned = sign.is_none() && text.contains("  ");
@@ -285,18 +312,27 @@ impl Parser {
         {
             return Ok(());
         }
+
         let words = sign.split(text);
         let words: Vec<&str> = words
             .iter()
             .map(|word| unquoted(word))
             .filter(|word| !CONNECTORS.contains(word))
             .collect();
-        if let Some((name, count, keys)) = self.counted(&words) {
+        self.words(line, text, &words)
+    }
+
+    /// Reads the `words` of a line `text` that is not part of a table.
+    fn words(&mut self, line: Line, text: &str, words: &[&str]) -> Result<(), String> {
+        if let Some((name, count, keys)) = self.counted(words) {
             line.mark(count, "Count");
             self.servers.numbers = Numbers::Counts;
             return self.add(line, name.trim_end_matches(':'), keys);
         }
+
         let Some(&first) = words.first() else { return Ok(()) };
+
+        // twemproxy: `10.0.0.1:11211:2`, perhaps followed by a name.
         if let Some((address, weight)) = with_weight(first) {
             return self.add(line, words.get(1).unwrap_or(&address), weight);
         }
@@ -313,6 +349,8 @@ impl Parser {
             let given = words.iter().find_map(|word| weight(word.strip_prefix("weight=")?));
             return self.add(line, first, given.unwrap_or(1.0));
         }
+
+        // A name and a number: `cache-a 2`.
         if let Some(given) = weight(second) {
             line.mark(second, "Number");
             self.servers.numbers = Numbers::Unnamed;
@@ -328,12 +366,44 @@ impl Parser {
         if is_address(first) && !is_address(second) && !first.contains(':') {
             return self.add(line, second, 1.0);
         }
+
+        // Several servers in one line.
         if words.iter().all(|word| is_address(word))
             || (text.contains(',') && words.iter().all(|word| weight(word).is_none()))
         {
             return words.iter().try_for_each(|word| self.add(line, word, 1.0));
         }
         Err(not_a_weight(second))
+    }
+
+    /// Reads a line that opens a block or a group of servers. Returns `false` for any other line.
+    fn take_heading(&mut self, line: Line, text: &str, words: &[&str]) -> bool {
+        // A list such as `"servers": [` or an object such as `"10": {`. Its entries follow.
+        if property(text).is_some_and(|(_, value)| matches!(value, "[" | "{")) {
+            self.end_entry(line.paste);
+            self.entry.is_listed = text.ends_with('{');
+            self.is_new_group = true;
+            self.is_configuration = true;
+            self.is_list = text.ends_with('[');
+            return true;
+        }
+
+        // Headings that begin a group of servers: `alpha:`, `[cache]`.
+        let is_ini = text.starts_with('[') && text.ends_with(']') && !text.contains(',');
+        if words.len() == 1 && (text.ends_with(':') || is_ini) {
+            self.end_entry(line.paste);
+            self.is_new_group = true;
+            // An INI heading such as `[cache]` is followed by a plain server list. Other headings
+            // start a configuration block.
+            self.is_configuration = !is_ini;
+            return true;
+        }
+
+        if text.ends_with('{') {
+            self.is_configuration = true;
+            return true;
+        }
+        false
     }
 
     fn line(&mut self, line: Line) -> Result<(), String> {
@@ -347,6 +417,7 @@ impl Parser {
         {
             return Ok(());
         }
+
         if self.service(line, indent, text)? || text.starts_with("sep=") {
             return Ok(());
         }
@@ -360,8 +431,11 @@ impl Parser {
             self.is_list &= !text.starts_with(']');
             return Ok(());
         }
+
         let (text, is_item) = without_bullet(text);
         let text = text.trim_end_matches([',', ';']);
+
+        // Whole objects in one line: `{"host": "10.0.0.1", "port": 6379}`.
         if text.trim_start_matches(['[', ' ']).starts_with('{') && text.contains('}') {
             for entry in objects(line, text) {
                 self.end_entry(line.paste);
@@ -370,41 +444,21 @@ impl Parser {
             self.end_entry(line.paste);
             return Ok(());
         }
-        if property(text).is_some_and(|(_, value)| matches!(value, "[" | "{")) {
-            // A list such as `"servers": [` or an object such as `"10": {`. Its entries follow.
-            self.end_entry(line.paste);
-            self.entry.is_listed = text.ends_with('{');
-            self.is_new_group = true;
-            self.is_configuration = true;
-            self.is_list = text.ends_with('[');
-            return Ok(());
-        }
         let words: Vec<&str> = text.split_whitespace().collect();
-        // Headings that begin a group of servers: `alpha:`, `[cache]`.
-        let is_ini = text.starts_with('[') && text.ends_with(']') && !text.contains(',');
-        let is_group = words.len() == 1 && (text.ends_with(':') || is_ini);
-        if is_group {
-            self.end_entry(line.paste);
-            self.is_new_group = true;
-            // An INI heading such as `[cache]` is followed by a plain server list. Other headings
-            // start a configuration block.
-            self.is_configuration = !is_ini;
+        if self.take_heading(line, text, &words) {
             return Ok(());
         }
-        if text.ends_with('{') {
-            self.is_configuration = true;
-            return Ok(());
-        }
+
+        // “server cache-a”, unless it is a header such as “server weight”.
         if let ["server", name] = words[..]
             && weight(name).is_none()
             && !name.contains([',', ';', '|'])
-            && ![&WEIGHTS[..], &COUNTS, &NAMES, &OTHERS]
-                .concat()
-                .contains(&name.to_lowercase().as_str())
+            && !is_column_name(&name.to_lowercase())
         {
             self.begin_group();
             return self.add(line, name, 1.0);
         }
+
         let is_item = is_item || (self.is_list && !self.entry.is_listed);
         if (self.columns.is_none() && self.property(line, text, is_item)?)
             || (self.is_configuration && !is_item)

@@ -1,7 +1,10 @@
-//! Which servers get keys, and how many.
+//! The rules that judge a pasted list of servers: which of them get keys, and how many.
+//!
+//! Each rule returns a finding if it applies. In a headline, WHO is replaced by the names of the
+//! servers. A “limit” says how the simulation differs from the paste.
 
 use super::{Server, Servers};
-use crate::import::{Subject, whole_percent};
+use crate::import::{NamedServers, whole_percent};
 use explainer::own_data::{Finding, Rank, Rule};
 use link::shorten;
 use sim::decimal;
@@ -9,8 +12,8 @@ use sim::decimal;
 pub const RULES: &[Rule<Servers>] =
     &[down, modulo, shares, idle, other_groups, cut_off, scaled, clamped, unweighted];
 
-fn servers_with(servers: &Servers, test: impl Fn(&Server) -> bool) -> Option<Subject> {
-    Subject::of(
+fn servers_with(servers: &Servers, test: impl Fn(&Server) -> bool) -> Option<NamedServers> {
+    NamedServers::of(
         servers.all.iter().filter(|server| test(server)).map(|server| (&*server.name, server.at)),
     )
 }
@@ -83,12 +86,16 @@ fn scaled(servers: &Servers) -> Option<Finding> {
 
 fn clamped(servers: &Servers) -> Option<Finding> {
     let normal = servers.normal_weight();
-    servers.weights().find(|weight| !super::WEIGHT_RANGE.contains(&(weight / normal)))?;
+    if servers.weights().all(|weight| super::WEIGHT_RANGE.contains(&(weight / normal))) {
+        return None;
+    }
     Some(Finding::limit("The simulation limits weights to the range from 0.1 to 10."))
 }
 
 fn unweighted(servers: &Servers) -> Option<Finding> {
-    let first = servers.modulo.and(servers.weights().next())?;
-    servers.weights().find(|weight| *weight != first)?;
+    let first = servers.weights().next()?;
+    if servers.modulo.is_none() || servers.weights().all(|weight| weight == first) {
+        return None;
+    }
     Some(Finding::limit("The simulation of hash mod N ignores weights."))
 }
