@@ -1,4 +1,7 @@
-//! The model against recordings of real Cassandra nodes, which `recorder/record.py` makes.
+//! Compares the model with recordings of real Cassandra nodes, which `recorder/record.py` makes.
+//!
+//! A `Script` is a run's operations in a form that can be replayed on Cassandra. `Script::of`
+//! refuses a link whose settings Cassandra does not have.
 
 use super::runs;
 use crate::Settings;
@@ -9,6 +12,7 @@ use serde_json::Value;
 use testkit::Json;
 use testkit::comparison::{Comparison, assert_all_agree};
 
+/// Runs a recorded script in the model, and tabulates both sides for each operation.
 fn compare(real: &Value) -> Comparison {
     let link = real.text("link");
     let ours = Script::of(link).unwrap_or_else(|why| panic!("{link}: {why}"));
@@ -53,14 +57,19 @@ fn counterexamples_of_the_search_break_their_checks_as_on_cassandra() {
     assert!(!list.is_empty());
     for (check, link) in list.lines().map(|line| line.split_once(' ').expect("a check and a link"))
     {
-        let checks = (crate::ENTRY.open)(&link::parse(link).0).0.checks();
+        let (player, _) = (crate::ENTRY.open)(&link::parse(link).0);
+        let checks = player.checks();
         assert!(
-            checks.iter().any(|it| it.key == check && it.verdict != Verdict::Holds),
+            checks.iter().any(|found| found.key == check && found.verdict != Verdict::Holds),
             "{link} keeps {check}"
         );
+
         let script = serde_json::json!(Script::of(link).unwrap());
         let table = compare(
-            real.list("scripts").iter().find(|it| it["link"] == script["link"]).expect(link),
+            real.list("scripts")
+                .iter()
+                .find(|recorded| recorded["link"] == script["link"])
+                .expect(link),
         );
         assert!(table.agrees(), "{table}");
     }
@@ -86,6 +95,7 @@ fn recorded_detection_times_and_relays_are_as_stated() {
     assert!(real["random_relays"].u32("ok") > 0 && real["random_relays"].u32("timeout") > 0);
 }
 
+/// The reason why a link cannot be turned into a script.
 fn refusal(link: &str) -> String {
     Script::of(link).err().unwrap_or_else(|| panic!("{link} is not refused"))
 }

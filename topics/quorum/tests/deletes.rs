@@ -1,4 +1,10 @@
-//! Tombstones, their grace period, and the repairs and hints that must come within it.
+//! Tests deletes: tombstones, their grace period, and the repairs and hints that must come within
+//! it.
+//!
+//! A delete stores a tombstone, which is purged after `grace` days. A replica that has missed it by
+//! then brings the old value (the price $8) back. `schedule` is the days between repairs, and
+//! `wait(30)` lets 30 days pass. `run` takes the settings, the actions with their times in ms, and
+//! the time at which to stop. `answer(&world, 3)` is the result of the third operation.
 
 use super::quorum_cases::{answer, broken, disks, hints, op, run};
 use crate::World;
@@ -29,7 +35,7 @@ fn all_checks_hold(world: &World) -> bool {
 fn a_deleted_price_returns_exactly_if_the_repair_is_not_within_the_grace_period() {
     for resolve in ["lww", "lamport", "vector"] {
         for (grace, schedule) in
-            [1, 5, 10, 20].into_iter().flat_map(|grace| (1..=21).map(move |it| (grace, it)))
+            [1, 5, 10, 20].into_iter().flat_map(|grace| (1..=21).map(move |days| (grace, days)))
         {
             let settings =
                 format!("deletes=on&resolve={resolve}&grace={grace}&schedule={schedule}");
@@ -48,12 +54,13 @@ fn a_deleted_price_returns_exactly_if_the_repair_is_not_within_the_grace_period(
 
 #[test]
 fn a_tombstone_beats_the_old_price_and_a_later_write_beats_the_tombstone() {
-    let story =
+    let actions =
         [&MISSED[..4], &[(120, "read(2,x)"), (200, "write(1,x)"), (300, "read(2,x)")]].concat();
-    let world = run("deletes=on&r=3", &story[..5], 190);
+    let world = run("deletes=on&r=3", &actions[..5], 190);
     assert_eq!(disks(&world)[..3], ["a tombstone", "a tombstone", "$8"]);
     assert_eq!(readout(&world, "answer"), Some(0.0));
-    let world = run("deletes=on&r=3&schedule=7", &story, 400);
+
+    let world = run("deletes=on&r=3&schedule=7", &actions, 400);
     assert!(answer(&world, 5) == "$10" && all_checks_hold(&world));
 }
 
@@ -67,9 +74,12 @@ fn after_the_purge_read_repair_spreads_the_deleted_price_too() {
 fn a_hint_saves_a_delete_only_after_a_short_outage() {
     for timeout in [100, 2_000] {
         let settings = format!("deletes=on&hints=on&timeout={timeout}");
-        let old_prices = |story: &[(u64, &str)]| {
+
+        // How many replicas have the deleted value in the end, after a write, C's crash and
+        // `actions`.
+        let old_prices = |actions: &[(u64, &str)]| {
             let world =
-                run(&settings, &[&MISSED[..2], story, &[(900, "wait(12)")]].concat(), 5_000);
+                run(&settings, &[&MISSED[..2], actions, &[(900, "wait(12)")]].concat(), 5_000);
             assert_eq!(hints(&world), 0);
             readout(&world, "resurrected")
         };
@@ -94,15 +104,15 @@ fn a_hint_saves_a_delete_only_after_a_short_outage() {
 #[test]
 fn a_replica_that_was_down_for_the_whole_grace_period_must_come_back_empty() {
     for (comeback, left) in [("restart(3)", "$8"), ("wipe(3)", "nothing")] {
-        let story =
+        let actions =
             [&MISSED[..3], &[(110, "wait(12)"), (400, comeback), (410, "wait(7)")]].concat();
-        let world = run("deletes=on&schedule=7", &story, 900);
+        let world = run("deletes=on&schedule=7", &actions, 900);
         assert_eq!(world.failed_repairs(), [7]);
         assert_eq!(disks(&world)[..3], [left; 3]);
     }
 }
 
-/// The story of the lesson: C is down for a day, and misses the delete on day 1. Ben reads on day
+/// The actions of the lesson: C is down for a day, and misses the delete on day 1. Ben reads on day
 /// 15.
 const LESSON: &[(u64, &str)] = &[
     (0, "write(1,x)"),
@@ -114,6 +124,7 @@ const LESSON: &[(u64, &str)] = &[
     (220, "read(2,x)"),
 ];
 
+/// The label of the readout of stale reads, which says what theory predicts.
 fn theory(world: &World) -> String {
     world.readouts().into_iter().find(|readout| readout.key == "stale").expect("a readout").label
 }
@@ -132,12 +143,15 @@ fn the_days_are_over_before_the_next_action_however_slow_the_network() {
             );
             let world = run(&settings, LESSON, 20_000);
             assert_eq!(
-                (world.write_record(2).map(|it| it.day), answer(&world, 3)),
+                (world.write_record(2).map(|record| record.day), answer(&world, 3)),
                 (Some(1), "$8".into()),
                 "{settings}"
             );
-            let repair =
-                world.events().iter().find(|it| it.head.starts_with("Day 14")).expect("a repair");
+            let repair = world
+                .events()
+                .iter()
+                .find(|event| event.head.starts_with("Day 14"))
+                .expect("a repair");
             assert!(
                 repair.at < op(&world, 3).invoked && broken(&world, "stays-deleted"),
                 "{settings}"
@@ -159,11 +173,11 @@ fn a_hint_is_handed_over_once_as_days_pass() {
 }
 
 #[test]
-fn a_postponed_action_is_judged_and_offered_after_those_before_it() {
+fn while_days_pass_new_actions_take_the_postponed_ones_into_account() {
     let mut world = run("deletes=on", &[(0, "wait(30)"), (1, "crash(3)")], 2);
     assert!(
         world.is_up(2)
-            && world.action_buttons().iter().any(|offer| offer.act == Action::Restart(3))
+            && world.action_buttons().iter().any(|button| button.act == Action::Restart(3))
     );
     assert!(
         world.act(2 * MS, &Action::Crash(3)).is_err()
@@ -178,9 +192,9 @@ fn the_check_fails_when_the_price_is_back_even_if_nobody_reads() {
         broken(&world, "stays-deleted") && theory(&world).contains("a deleted price has returned")
     );
     // The price on a replica that is down is not back yet.
-    let story = [&MISSED[..3], &[(110, "wait(12)"), (400, "restart(3)")]].concat();
-    assert!(!broken(&run("deletes=on", &story[..4], 399), "stays-deleted"));
-    assert!(broken(&run("deletes=on", &story, 401), "stays-deleted"));
+    let actions = [&MISSED[..3], &[(110, "wait(12)"), (400, "restart(3)")]].concat();
+    assert!(!broken(&run("deletes=on", &actions[..4], 399), "stays-deleted"));
+    assert!(broken(&run("deletes=on", &actions, 401), "stays-deleted"));
 }
 
 #[test]
@@ -194,16 +208,18 @@ fn an_unsafe_schedule_names_the_day_on_which_the_price_then_returns() {
                 && theory(&world).contains(&format!("from day {day},")),
             "{settings}"
         );
-        let story = LESSON
+        let actions = LESSON
             .iter()
             .map(|(at, action)| format!("{at}ms:{action}"))
             .collect::<Vec<_>>()
             .join(";");
-        let mut player = open(&format!("{settings}&do={story}&t=400ms"));
+        let mut player = open(&format!("{settings}&do={actions}&t=400ms"));
         assert!(
             words(&player.scene(&View::sized(838.0, 460.0)))
                 .contains(&format!("return on day {day}."))
         );
+
+        // The value returns on exactly that day.
         for last_day in [day - 1, day] {
             let wait = format!("wait({})", last_day - world.calendar.today);
             let later = run(&settings, &[LESSON, &[(400, &wait)]].concat(), 900);

@@ -1,4 +1,5 @@
-//! Pasted errors and configurations.
+//! Tests the import of pasted errors and configurations of Cassandra. For each known error,
+//! `errors.tsv` names a simulation run that reproduces it.
 
 use crate::REGISTRATION;
 use testkit::pastes::errors;
@@ -15,6 +16,7 @@ fn every_error_is_produced_by_its_run() {
 
 #[test]
 fn settings_are_taken_however_they_are_written() {
+    // A pasted configuration, and the settings that it becomes.
     let cases = [
         (
             "CREATE KEYSPACE a WITH REPLICATION = {\n 'class': 'NetworkTopologyStrategy',\n 'x': 2,\n 'y': 2\n\
@@ -47,12 +49,9 @@ fn settings_are_taken_however_they_are_written() {
         ),
         ("s.setConsistencyLevel(ConsistencyLevel.ALL);", "wl=all&rl=all&driver=unknown"),
     ];
-    let results =
-        cases.map(|(text, expected)| (text, expected, errors::taken(&REGISTRATION, text)));
-    assert_eq!(
-        results.into_iter().filter(|(_, expected, taken)| expected != taken).collect::<Vec<_>>(),
-        []
-    );
+    for (text, expected) in cases {
+        assert_eq!(errors::taken(&REGISTRATION, text), expected, "{text}");
+    }
     for (text, _) in cases.iter().filter(|(_, expected)| !expected.is_empty()).take(3) {
         assert!(errors::produces(&REGISTRATION, text, ""), "the run of “{text}” does not open");
     }
@@ -98,6 +97,8 @@ fn no_error_replaces_the_replication_factor() {
             "CREATE KEYSPACE k WITH replication = {{'class': 'NetworkTopologyStrategy', \
              {factors}}};"
         );
+
+        // The errors that can no longer be reproduced if the pasted replication factors are kept.
         let lost =
             errors::errors_lost_by_keeping(&REGISTRATION, table, &keyspace, &["n", "rf", "dcs"]);
         let need_three_replicas =
@@ -108,16 +109,19 @@ fn no_error_replaces_the_replication_factor() {
             "{factors}"
         );
     }
+
     let of_other_keyspace = "{'class': 'SimpleStrategy', 'replication_factor': 5}\n\
-                             Not enough replicas available for query at consistency QUORUM (2 required but only 1 alive)";
+                             Not enough replicas available for query at consistency QUORUM \
+                              (2 required but only 1 alive)";
     assert!(errors::produces(&REGISTRATION, of_other_keyspace, "would wait for 3"));
 }
 
 #[test]
-fn a_listing_or_two_values_come_before_the_error() {
+fn a_cause_found_elsewhere_in_the_paste_is_reported_before_the_error() {
     let paste = |setting: &str, second_node: &str| {
         format!(
-            "{setting}\nNot enough replicas available for query at consistency ALL (2 required but only 1 alive)\n\
+            "{setting}\nNot enough replicas available for query at consistency ALL \
+             (2 required but only 1 alive)\n\
              Datacenter: east\nUN  192.0.2.1  1 KiB  16\n{second_node}  192.0.2.2  1 KiB  16"
         )
     };

@@ -1,5 +1,6 @@
-//! Configurations of Cassandra's drivers: the levels that they lead to, and the guarantees that
-//! cannot be judged.
+//! Tests the import of pasted configurations of Cassandra's drivers: which consistency levels they
+//! lead to, which guarantees cannot be judged from them, and the *remedies* (changes that restore a
+//! guarantee) that are then suggested.
 
 use crate::REGISTRATION;
 use crate::faults::plan;
@@ -13,26 +14,31 @@ use testkit::pastes::errors::run_of;
 const KEYSPACE: &str =
     "CREATE KEYSPACE a WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};";
 
-/// The driver and the levels of writes and reads, and then the checks that are in doubt, or “all”.
+/// Summarises a paste, as in “java LOCAL_QUORUM LOCAL_QUORUM”: the driver and the levels of writes
+/// and reads, followed by the checks that are in doubt, or “all”.
 fn outcome(text: &str) -> String {
     let (run, complaints) = (REGISTRATION.entry.open)(&run_of(&REGISTRATION, text).expect(text));
     assert_eq!(complaints, [], "{text}");
     let settings: Settings = settings_of(&*run);
     let pasted = Pasted::of(&*run).expect(text);
     let guarantees = plan(&*run).expect(text).guarantees;
-    let in_doubt = guarantees
-        .iter()
-        .filter(|it| it.premises.iter().any(|it| pasted.doubt_about(it.key).is_some()));
-    let mut checks: Vec<_> = in_doubt.map(|it| it.check).collect();
+    let in_doubt = guarantees.iter().filter(|guarantee| {
+        guarantee.premises.iter().any(|premise| pasted.doubt_about(premise.key).is_some())
+    });
+    let mut checks: Vec<_> = in_doubt.map(|guarantee| guarantee.check).collect();
     if checks.len() == guarantees.len() {
         checks = vec!["all"];
     }
+
     let run = [settings.driver.word(), settings.write_level.label(), settings.read_level.label()];
     [&run[..], &checks].concat().join(" ")
 }
 
+/// The guarantees of a run, each with its remedies.
 fn plan_of(query: &str) -> Plan {
-    plan(&*(REGISTRATION.entry.open)(&link::parse(&format!("#/quorum?{query}")).0).0).unwrap()
+    let (link, _) = link::parse(&format!("#/quorum?{query}"));
+    let (player, _) = (REGISTRATION.entry.open)(&link);
+    plan(&*player).unwrap()
 }
 
 #[test]
@@ -40,14 +46,16 @@ fn the_defaults_are_those_of_the_real_drivers() {
     let recorded = super::runs::vectors("drivers");
     for row in &recorded {
         let minor_version = row.text("version").rsplit_once('.').unwrap().0;
-        let is_it = |it: &Driver| {
-            it.label().to_lowercase().contains(row.text("driver"))
-                && it.label().contains(minor_version)
+        let is_recorded_driver = |readout: &Driver| {
+            readout.label().to_lowercase().contains(row.text("driver"))
+                && readout.label().contains(minor_version)
         };
-        let levels: Vec<_> =
-            Driver::all().filter(is_it).map(|it| it.default_level().name()).collect();
+        let levels: Vec<_> = Driver::all()
+            .filter(is_recorded_driver)
+            .map(|driver| driver.default_level().name())
+            .collect();
         assert!(
-            !levels.is_empty() && levels.iter().all(|it| *it == row.text("consistency")),
+            !levels.is_empty() && levels.iter().all(|level| *level == row.text("consistency")),
             "{row}: {levels:?}"
         );
     }
@@ -72,7 +80,8 @@ fn every_remedy_for_cassandra_has_a_recipe_and_survives_a_restart() {
     for driver in Driver::all() {
         for layout in ["n=2", "n=3", "dcs=2&rf=2", "dcs=3&rf=3"] {
             let plan = plan_of(&format!("driver={}&wl=one&rl=one&{layout}", driver.word()));
-            let remedies: Vec<_> = plan.guarantees.iter().flat_map(|it| &it.remedies).collect();
+            let remedies: Vec<_> =
+                plan.guarantees.iter().flat_map(|guarantee| &guarantee.remedies).collect();
             assert!(!remedies.is_empty());
             for remedy in remedies {
                 let recipe = remedy.recipe.as_ref().expect(&remedy.name);

@@ -1,30 +1,35 @@
-//! What an operator tries first: other quorums, a real cluster's size, and crashes.
+//! Tests what an operator would try first: other quorums, a real cluster's size, and crashes.
+//!
+//! A run is given as the query of its link. `1ms:write(1,x)` makes client 1 (Ann) write key x,
+//! nodes 1, 2, 3, … are called A, B, C, …, and `t=1` opens the run at one second.
 
 use crate::tests::open;
 use draw::scene::Shape;
 use explainer::{Explainer, Player, View};
 
-/// The end of the first view's script under other settings.
+/// The end of the run that the topic opens with, after changing some of its settings.
 fn first_view_with(changes: &str) -> Box<dyn Player> {
     let key = |part: &str| part.split('=').next().unwrap().to_string();
     let changes = format!("{changes}&t=1");
     let kept = crate::World::META
         .first
         .split('&')
-        .filter(|part| changes.split('&').all(|it| key(it) != key(part)));
+        .filter(|part| changes.split('&').all(|change| key(change) != key(part)));
     open(&kept.chain([changes.as_str()]).collect::<Vec<_>>().join("&"))
 }
 
+/// The value of the readout `key`.
 fn value(player: &dyn Player, key: &str) -> f64 {
-    player.readouts().iter().find(|it| it.key == key).unwrap().value.unwrap()
+    player.readouts().iter().find(|readout| readout.key == key).unwrap().value.unwrap()
 }
 
+/// All text in the picture.
 fn words(mut player: Box<dyn Player>) -> String {
     let scene = player.scene(&View::sized(838.0, 384.0));
-    let texts = scene.shapes().filter_map(|it| {
-        if let Shape::Text { text, .. } = it { Some(text.to_string()) } else { None }
+    let texts = scene.shapes().filter_map(|shape| {
+        if let Shape::Text { text, .. } = shape { Some(text.to_string()) } else { None }
     });
-    texts.into_iter().collect::<Vec<_>>().join(" ")
+    texts.collect::<Vec<_>>().join(" ")
 }
 
 #[test]
@@ -53,10 +58,14 @@ fn the_first_view_waits_long_enough_for_other_data_centres() {
 #[test]
 fn a_local_quorum_of_five_survives_two_presses_of_the_crash_button() {
     let mut run = "nodes=24&dcs=2&rf=5&wl=local-quorum&t=1&do=".to_string();
+
+    // Each round crashes one more node, and then tries a write.
     for available in [100.0, 100.0, 0.0] {
-        let offers = open(&format!("{run}1ms:write(1,x)")).action_buttons();
-        let crash =
-            offers.iter().find(|it| it.subject.is_none() && it.label.starts_with("Crash")).unwrap();
+        let buttons = open(&format!("{run}1ms:write(1,x)")).action_buttons();
+        let crash = buttons
+            .iter()
+            .find(|button| button.subject.is_none() && button.label.starts_with("Crash"))
+            .unwrap();
         run += &format!("0:{};", crash.act);
         assert_eq!(value(&*open(&format!("{run}1ms:write(1,x)")), "available"), available, "{run}");
     }
@@ -83,7 +92,7 @@ fn a_check_is_pending_until_its_outcome_is_known() {
         let is_pending = |run: &str| {
             let player = open(&format!("{run}&t=1"));
             player
-                .pending_reason(player.checks().iter().find(|it| it.key == key).unwrap())
+                .pending_reason(player.checks().iter().find(|readout| readout.key == key).unwrap())
                 .is_some()
         };
         assert!(is_pending(undecided) && !is_pending(&format!("{undecided};{decision}")), "{key}");
@@ -92,6 +101,7 @@ fn a_check_is_pending_until_its_outcome_is_known() {
 
 #[test]
 fn checks_fail_when_a_wrong_clock_hides_a_write() {
+    // `expected` says which of the three checks below are broken.
     for (skew, read, expected) in [
         (0, "1s:read(1,x)", [false; 3]),
         (2_000, "1s:read(1,x)", [true; 3]),
@@ -102,9 +112,9 @@ fn checks_fail_when_a_wrong_clock_hides_a_write() {
             open(&format!("skew={skew}&bound=100&do=1ms:write(2,x);500ms:write(1,x);{read}&t=1.5"))
                 .checks();
         let is_broken = |key| {
-            checks
-                .iter()
-                .any(|it| it.key == key && matches!(it.verdict, explainer::Verdict::Broken(..)))
+            checks.iter().any(|check| {
+                check.key == key && matches!(check.verdict, explainer::Verdict::Broken(..))
+            })
         };
         assert_eq!(
             ["read-your-writes", "bounded-staleness", "strong"].map(is_broken),
@@ -130,7 +140,7 @@ fn a_write_at_any_succeeds_with_hints_before_its_replicas_are_considered_dead() 
 fn the_log_explains_what_only_cassandra_does() {
     const REPAIR: &str = "ask=some&digest=on&delay=worst&repair=blocking&timeout=500&do=0:cut(1);\
                           0:write(1,x);100ms:heal;160ms:read(1,x);199ms:crash(2)";
-    for (run, said) in [
+    for (run, phrase) in [
         ("wl=one&do=0:write(1,x);2ms:hold(2)", "B discards $8."),
         (
             "wl=any&suspect=20&do=0:via(1,4);1ms:cut(45);50ms:write(1,x)",
@@ -145,7 +155,7 @@ fn the_log_explains_what_only_cassandra_does() {
     ] {
         let events = open(run).all_events().to_vec();
         assert!(
-            events.iter().any(|event| event.head == said || event.text.ends_with(said)),
+            events.iter().any(|event| event.head == phrase || event.text.ends_with(phrase)),
             "{run}"
         );
     }

@@ -1,4 +1,4 @@
-//! The search for failures.
+//! Runs the shared test of the search for failures, which looks for actions that break a check.
 
 #[test]
 fn the_search_finds_the_known_answers() {

@@ -14,6 +14,8 @@ fn judge(text: &str) -> (usize, Verdict) {
     (found.history.ops.len(), check(&Rc::new(found.history), STEPS))
 }
 
+/// The violation in a history that must not be linearizable. Its `stuck` is the operation that fits
+/// into no order, and `against` are those that contradict it.
 fn broken(text: &str) -> Violation {
     match judge(text).1 {
         Verdict::Broken(found) => found,

@@ -1,4 +1,5 @@
-//! The laws, and this topic's own tests. `src/lib.rs` includes this module.
+//! The test suite that all topics share, and this topic's own tests. `src/lib.rs` includes this
+//! module.
 
 mod actions;
 mod cassandra;
@@ -26,6 +27,7 @@ testkit::suite!(
     features: [agreement, imports, own_names, pastes, real_names, recordings, script, studies, summary]
 );
 
+/// Whether the invariant `check` has to hold in a random run with these settings and actions.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let n = replicas(facts);
     let strict =
@@ -43,6 +45,7 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
     // ANY reports success at its timeout, when only a hint for another node can have saved the
     // write.
     let may_store_nothing = facts.is("wl", &["any"]) && (facts.is("hints", &["off"]) || n == 1);
+
     match check {
         "overlap" => strict,
         "strong" | "bounded-staleness" => strict && kept && keeps_order,
@@ -63,15 +66,23 @@ fn replicas(facts: &RunFacts) -> i64 {
 fn waits(facts: &RunFacts, level: &str, count: &str) -> Option<i64> {
     let n = replicas(facts);
     let factor = if facts.n("rf") == 0 { facts.n("n") } else { n };
-    Some(match () {
-        () if facts.is(level, &["count"]) => facts.n(count).min(n),
-        () if facts.is(level, &["one"]) => 1,
-        () if facts.is(level, &["two"]) => 2.min(n),
-        () if facts.is(level, &["three"]) => 3.min(n),
-        () if facts.is(level, &["quorum"]) => (factor / 2 + 1).min(n),
-        () if facts.is(level, &["all"]) => n,
-        () => return None,
-    })
+    let is = |name| facts.is(level, &[name]);
+    let wanted = if is("count") {
+        facts.n(count)
+    } else if is("one") {
+        1
+    } else if is("two") {
+        2
+    } else if is("three") {
+        3
+    } else if is("quorum") {
+        factor / 2 + 1
+    } else if is("all") {
+        n
+    } else {
+        return None;
+    };
+    Some(wanted.min(n))
 }
 
 #[test]

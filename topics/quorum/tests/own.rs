@@ -15,8 +15,8 @@ fn quorum() -> Box<dyn Player> {
 }
 
 fn open(query: &str) -> Box<dyn Player> {
-    let (player, bad) = open_with_complaints(query);
-    assert!(bad.is_empty(), "{bad:?}");
+    let (player, complaints) = open_with_complaints(query);
+    assert!(complaints.is_empty(), "{complaints:?}");
     player
 }
 
@@ -32,6 +32,7 @@ fn import(key: &str) -> &'static Import {
         .expect("an import of this name")
 }
 
+/// Feeds a paste to the import `key`, in several pieces.
 fn read_in(key: &str, pieces: &[&[u8]]) -> Answer {
     let mut reader = Paste::of(import(key));
     pieces.iter().for_each(|piece| reader.push(piece));
@@ -42,19 +43,22 @@ fn read(key: &str, text: impl AsRef<[u8]>) -> Answer {
     read_in(key, &[text.as_ref()])
 }
 
-fn lines(imported: &Answer) -> Vec<u32> {
+/// The numbers of the lines that the import rejected.
+fn rejected_lines(imported: &Answer) -> Vec<u32> {
     imported.text.rejected().lines.iter().map(|(line, _)| *line).collect()
 }
 
+/// A run with the imported data, and the link to it.
 fn run_with(imported: Answer) -> (Box<dyn Player>, Link) {
     let mut player = quorum();
-    let bad = player.use_imported_data(imported.result.unwrap_or_default());
-    assert!(bad.is_empty(), "{bad:?}");
+    let complaints = player.use_imported_data(imported.result.unwrap_or_default());
+    assert!(complaints.is_empty(), "{complaints:?}");
     let link = player.link();
     (player, link)
 }
 
-fn part(link: &Link, key: &str) -> Option<String> {
+/// The value of the URL parameter `key`.
+fn parameter(link: &Link, key: &str) -> Option<String> {
     link.parts.iter().find(|(part, _)| part == key).map(|(_, value)| value.clone())
 }
 
@@ -71,8 +75,9 @@ fn outcome(mut player: Box<dyn Player>) -> u64 {
 /// Opens the run's link as a new run, and returns the `outcome` of the new run.
 fn outcome_by_link(player: &dyn Player) -> u64 {
     let text = link::write(&player.link());
-    let (copy, bad) = open_with_complaints(text.split_once('?').map_or("", |(_, query)| query));
-    assert!(bad.is_empty(), "{text}: {bad:?}");
+    let (copy, complaints) =
+        open_with_complaints(text.split_once('?').map_or("", |(_, query)| query));
+    assert!(complaints.is_empty(), "{text}: {complaints:?}");
     outcome(copy)
 }
 
@@ -95,7 +100,7 @@ fn delay_lists_with_comments_units_and_bad_lines() {
                 3600001\n\
                 .5";
     let imported = read("delays", text);
-    assert_eq!(lines(&imported), [8, 9, 11], "{:?}", imported.text.rejected().lines);
+    assert_eq!(rejected_lines(&imported), [8, 9, 11], "{:?}", imported.text.rejected().lines);
     assert!(
         imported.text.rejected().lines[0].1.contains("0 to 3,600,000 ms"),
         "{:?}",
@@ -106,8 +111,8 @@ fn delay_lists_with_comments_units_and_bad_lines() {
         "7 delays; median 1.5 ms, 99th percentile 3,600,000 ms"
     );
     let (player, link) = run_with(imported);
-    assert_eq!(part(&link, "delay").as_deref(), Some("own"));
-    assert_eq!(part(&link, "own").as_deref(), Some("0,0.5,1.25,1.5,3,10,3600000"));
+    assert_eq!(parameter(&link, "delay").as_deref(), Some("own"));
+    assert_eq!(parameter(&link, "own").as_deref(), Some("0,0.5,1.25,1.5,3,10,3600000"));
     assert!(
         player.events()[0].text.contains("your 7 samples: median 1.5 ms"),
         "{}",
@@ -122,7 +127,9 @@ fn pasted_delays_play_with_the_two_of_three_replicas_that_the_findings_assume() 
     let imported = read("delays", "300").result.unwrap().with_real_defaults(&*player, &[]);
     assert_eq!(player.use_imported_data(imported), []);
     player.seek(player.end());
-    let readout = |key| player.readouts().into_iter().find(|it| it.key == key).unwrap();
+    let readout = |key| player.readouts().into_iter().find(|readout| readout.key == key).unwrap();
+
+    // 300 ms to the replicas and back, plus 1 ms each way between the client and its coordinator.
     assert_eq!(readout("write-median").value, Some(602.0));
     assert_eq!(readout("available").value, Some(100.0));
     assert!(readout("stale").label.contains("R + W = 4 > N = 3"));
@@ -151,20 +158,21 @@ fn messages_take_the_measured_delay() {
 fn too_many_delays_for_a_link_stay_in_the_run_and_are_named() {
     let text = random_delays(&Delay::Exponential { mean: 4.0 }, 5_000);
     let (player, link) = run_with(read("delays", &text));
-    assert_eq!(part(&link, "own"), None);
+    assert_eq!(parameter(&link, "own"), None);
     let out = player.data_missing_from_link().expect("left out");
     assert!(out.starts_with("your 5,000 delays"), "{out}");
     assert!(player.has_own_data());
     // The link has no room for the 5,000 delays. A reader who opens it gets a message, and the run
     // says which delays it uses instead.
     let text = link::write(&link);
-    let (copy, bad) = open_with_complaints(text.split_once('?').map_or("", |(_, query)| query));
-    assert_eq!(bad.len(), 1, "{bad:?}");
+    let (copy, complaints) =
+        open_with_complaints(text.split_once('?').map_or("", |(_, query)| query));
+    assert_eq!(complaints.len(), 1, "{complaints:?}");
     let last = copy.events().last().expect("said");
     assert!(last.tone == Tone::Warn && last.head.contains("no delays of yours"), "{last:?}");
     // A link has room for many delays if few of them are different.
     let (player, link) = run_with(read("delays", "1.5\n2\n".repeat(500_000)));
-    assert_eq!(part(&link, "own").as_deref(), Some("1.5*500000,2*500000"));
+    assert_eq!(parameter(&link, "own").as_deref(), Some("1.5*500000,2*500000"));
     assert_eq!(
         outcome_by_link(&*player),
         outcome(open("delay=own&load=100&own=1.5*500000,2*500000"))
@@ -181,12 +189,12 @@ fn a_fit_always_goes_into_a_link() {
         imported.words()
     );
     let (player, link) = run_with(imported);
-    let numbers = part(&link, "own-fit").expect("four numbers");
+    let numbers = parameter(&link, "own-fit").expect("four numbers");
     let found: Vec<f64> = numbers.split(',').map(|text| text.parse().expect("a number")).collect();
     for (found, expected) in found.iter().zip([0.6, 1.2, 4.0, 5.0]) {
         assert!((found / expected - 1.0).abs() < 0.1, "{numbers}");
     }
-    assert_eq!((part(&link, "own"), player.data_missing_from_link()), (None, None));
+    assert_eq!((parameter(&link, "own"), player.data_missing_from_link()), (None, None));
     let run = outcome(open(&format!("delay=own&load=100&own-fit={numbers}")));
     assert_eq!(outcome_by_link(&*player), run);
     assert_eq!(outcome(player), run);
@@ -207,7 +215,7 @@ fn delays_without_a_fit_are_used_as_they_are_with_a_message() {
             imported.words()
         );
         let (player, link) = run_with(imported);
-        assert!(part(&link, "own").is_some() && part(&link, "own-fit").is_none());
+        assert!(parameter(&link, "own").is_some() && parameter(&link, "own-fit").is_none());
         assert!(player.events()[0].text.contains("samples"));
     }
 }
@@ -222,7 +230,7 @@ fn own_delays_without_data_are_plain_ones_with_a_warning() {
 }
 
 #[test]
-fn parts_of_links_written_by_hand() {
+fn invalid_delays_in_a_link_get_a_complaint() {
     for (query, part) in [
         ("own=1,x", "own=1,x"),
         ("own=", "own="),
@@ -234,19 +242,22 @@ fn parts_of_links_written_by_hand() {
         ("own-fit=0.5,0,1,1", "own-fit=0.5,0,1,1"),
         ("own-fit=0.5,1,NaN,1", "own-fit=0.5,1,NaN,1"),
     ] {
-        let (player, bad) = open_with_complaints(query);
-        assert_eq!(bad.iter().map(|bad| bad.part.as_str()).collect::<Vec<_>>(), [part]);
-        assert!(!bad[0].why.is_empty() && !player.has_own_data(), "{bad:?}");
+        let (player, complaints) = open_with_complaints(query);
+        assert_eq!(
+            complaints.iter().map(|complaint| complaint.part.as_str()).collect::<Vec<_>>(),
+            [part]
+        );
+        assert!(!complaints[0].why.is_empty() && !player.has_own_data(), "{complaints:?}");
     }
 }
 
 #[test]
-fn a_million_delays_and_not_one_more() {
+fn delays_after_the_first_million_are_left_out() {
     let mut reader = Paste::of(import("delays"));
     let piece = (0..1_000).map(|i| format!("{i}.5\n")).collect::<String>();
     (0..1_001).for_each(|_| reader.push(piece.as_bytes()));
     let imported = reader.finish();
-    assert_eq!(lines(&imported), [1_000_001]);
+    assert_eq!(rejected_lines(&imported), [1_000_001]);
     assert!(
         imported.words().contains(". 1,000,000 delays;")
             && imported.words().contains("was not read"),
@@ -259,19 +270,16 @@ fn a_million_delays_and_not_one_more() {
 
 /// Finishes the check of a history, which works step by step.
 fn checked_history(text: &str) -> Box<dyn ImportAnalysis> {
-    let mut inquiry = read("history", text).result.expect("a history").inquiry.expect("operations");
-    let mut before = 0.0;
-    while inquiry.step() {
-        // The progress of the check may fall, because some searches go through the history a second
-        // time.
-        before = inquiry.progress().max(before);
-        assert!((0.0..=1.0).contains(&inquiry.progress()));
+    let mut analysis =
+        read("history", text).result.expect("a history").inquiry.expect("operations");
+    while analysis.step() {
+        assert!((0.0..=1.0).contains(&analysis.progress()));
     }
-    inquiry
+    analysis
 }
 
-fn verdict(inquiry: &dyn ImportAnalysis) -> String {
-    inquiry.findings().iter().map(|finding| finding.words()).collect()
+fn verdict(analysis: &dyn ImportAnalysis) -> String {
+    analysis.findings().iter().map(|finding| finding.words()).collect()
 }
 
 /// A history with two keys, names instead of numbers, and a client with two operations at the same
@@ -317,10 +325,10 @@ fn samples() -> Vec<(String, &'static str)> {
 }
 
 #[test]
-fn verdicts_in_words() {
-    for (text, said) in samples() {
+fn each_sample_history_gets_its_verdict() {
+    for (text, phrase) in samples() {
         let words = verdict(&*checked_history(&text));
-        assert!(words.contains(said), "{words}");
+        assert!(words.contains(phrase), "{words}");
     }
 }
 
@@ -341,14 +349,14 @@ fn a_search_that_takes_too_long_stays_undecided() {
         )
     };
     let text: String = pairs.iter().enumerate().map(one).collect();
-    let inquiry = checked_history(&text);
+    let analysis = checked_history(&text);
     let most = explainer::grouped(histories::linear::STEPS as i64 / 1_000);
     assert!(
-        verdict(&*inquiry).starts_with(&format!("Not decided: {most},")),
+        verdict(&*analysis).starts_with(&format!("Not decided: {most},")),
         "{}",
-        verdict(&*inquiry)
+        verdict(&*analysis)
     );
-    WIDTHS.iter().for_each(|width| assert_legible(&inquiry.scene(*width), "undecided"));
+    WIDTHS.iter().for_each(|width| assert_legible(&analysis.scene(*width), "undecided"));
 }
 
 #[test]
@@ -368,7 +376,7 @@ fn every_example_reads_without_complaint() {
             "{}",
             imported.words()
         );
-        if imported.result.as_ref().is_ok_and(|it| it.data.is_some()) {
+        if imported.result.as_ref().is_ok_and(|imported| imported.data.is_some()) {
             assert!(run_with(imported).0.has_own_data());
         }
     }
@@ -379,7 +387,10 @@ fn every_example_reads_without_complaint() {
 fn histories_change_nothing_in_the_run() {
     let imported = read("history", include_str!("fixtures/timeouts.log"));
     assert!(
-        imported.result.as_ref().is_ok_and(|it| it.data.is_none() && it.set.is_empty())
+        imported
+            .result
+            .as_ref()
+            .is_ok_and(|imported| imported.data.is_none() && imported.set.is_empty())
             && imported.text.rejected().lines.is_empty()
     );
     assert_eq!(
@@ -390,7 +401,7 @@ fn histories_change_nothing_in_the_run() {
     assert!(nothing.analysis().is_none() && nothing.text.rejected().lines.is_empty());
     let bad = read("history", "{\"process\": 1, \"type\": \"later\", \"f\": \"read\"}\nhello\n");
     assert!(bad.analysis().is_none());
-    assert_eq!(lines(&bad), [1, 2]);
+    assert_eq!(rejected_lines(&bad), [1, 2]);
     let other = read("history", "{\"process\": 1, \"type\": \"invoke\", \"f\": \"explode\"}");
     assert!(other.analysis().is_none() && other.result.is_err_and(|why| why.contains("“explode”")));
 }
@@ -401,6 +412,13 @@ fn texts<'a>(scene: &'a Scene) -> Vec<(&'a Shape, &'a str)> {
         _ => None,
     };
     scene.shapes().filter_map(text).collect()
+}
+
+/// How far the bounds of two shapes overlap, horizontally and vertically.
+fn overlap(shape: &Shape, other: &Shape) -> (f32, f32) {
+    let (left, top, right, bottom) = shape.bounds();
+    let (other_left, other_top, other_right, other_bottom) = other.bounds();
+    (right.min(other_right) - left.max(other_left), bottom.min(other_bottom) - top.max(other_top))
 }
 
 /// Checks that all shapes are inside the picture, that no text is too small, and that neither texts
@@ -416,24 +434,20 @@ fn assert_legible(scene: &Scene, at: &str) {
         }
     }
     let texts = texts(scene);
-    for (i, (a, a_text)) in texts.iter().enumerate() {
-        for (b, b_text) in &texts[..i] {
-            let (ax0, ay0, ax1, ay1) = a.bounds();
-            let (bx0, by0, bx1, by1) = b.bounds();
-            let across = ax1.min(bx1) - ax0.max(bx0);
-            let down = ay1.min(by1) - ay0.max(by0);
-            assert!(across < 1.5 || down < 3.0, "{at}: “{a_text}” lies on “{b_text}”");
+    for (index, (shape, text)) in texts.iter().enumerate() {
+        for (other, other_text) in &texts[..index] {
+            let (across, down) = overlap(shape, other);
+            assert!(across < 1.5 || down < 3.0, "{at}: “{text}” lies on “{other_text}”");
         }
     }
+
     // Each operation is a bar that the reader can point at, so bars must not overlap.
     let bars: Vec<_> =
         scene.hits().filter(|(shape, _)| matches!(shape, Shape::Rect { .. })).collect();
-    for (i, (a, a_hit)) in bars.iter().enumerate() {
-        for (b, b_hit) in &bars[..i] {
-            let (ax0, ay0, ax1, ay1) = a.bounds();
-            let (bx0, by0, bx1, by1) = b.bounds();
-            let apart = ax1.min(bx1) - ax0.max(bx0) < 3.5 || ay1.min(by1) - ay0.max(by0) < 3.5;
-            assert!(apart, "{at}: {} lies on {}", a_hit.label, b_hit.label);
+    for (index, (bar, hit)) in bars.iter().enumerate() {
+        for (other, other_hit) in &bars[..index] {
+            let (across, down) = overlap(bar, other);
+            assert!(across < 3.5 || down < 3.5, "{at}: {} lies on {}", hit.label, other_hit.label);
         }
     }
 }
@@ -443,13 +457,13 @@ const WIDTHS: [f32; 6] = [300.0, 320.0, 400.0, 560.0, 800.0, 1_100.0];
 #[test]
 fn timelines_stay_in_their_frame_and_show_the_violation() {
     for (i, (text, _)) in samples().into_iter().enumerate() {
-        let inquiry = checked_history(&text);
+        let analysis = checked_history(&text);
         for width in WIDTHS {
-            let scene = inquiry.scene(width);
+            let scene = analysis.scene(width);
             assert_legible(&scene, &format!("history {i} at {width}"));
             assert!(scene.width == width && scene.height > 80.0);
-            let has = |said: &str| texts(&scene).iter().any(|(_, text)| text.contains(said));
-            let broken = verdict(&*inquiry).starts_with("Not");
+            let has = |phrase: &str| texts(&scene).iter().any(|(_, text)| text.contains(phrase));
+            let broken = verdict(&*analysis).starts_with("Not");
             assert_eq!(has("not linearizable from here on"), broken, "history {i} at {width}");
             if text == long_stale_log() {
                 assert!(
@@ -480,23 +494,24 @@ fn bars_keep_the_order_of_time() {
                   {"client": 3, "op": "read", "value": 2, "start": 15, "end": 18}
                   {"client": 4, "op": "read", "value": 2, "start": 30, "end": 31}
                   {"client": 5, "op": "write", "value": 9, "start": 2}"#;
-    let inquiry = checked_history(text);
+    let analysis = checked_history(text);
     for width in [560.0, 1_100.0] {
-        let scene = inquiry.scene(width);
+        let scene = analysis.scene(width);
         let bar = |named: &str| {
             let found = scene.hits().find(|(shape, hit)| {
                 matches!(shape, Shape::Rect { .. }) && hit.label.starts_with(named)
             });
             let (x0, _, x1, _) = found.expect("a bar").0.bounds();
-            (x0, x1)
+            x0..x1
         };
         let one = bar("write = 1");
         let two = bar("write = 2");
         let seen = bar("read → 2 (operation 2");
         let late = bar("read → 2 (operation 3");
         let open = bar("write = 9");
-        assert!(one.0 < open.0 && open.0 < two.0 && two.0 < one.1 && one.1 < seen.0);
-        assert!(seen.1 < two.1 && two.1 < late.0 && late.1 <= open.1);
+        assert!(one.start < open.start && open.start < two.start && two.start < one.end);
+        assert!(one.end < seen.start && seen.end < two.end);
+        assert!(two.end < late.start && late.end <= open.end);
     }
 }
 
@@ -517,34 +532,53 @@ fn damaged_records() -> impl Strategy<Value = Vec<u8>> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: testkit::tier::count(128), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: testkit::tier::count(128),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    })]
 
     #[test]
-    fn no_bytes_panic_and_pieces_read_as_the_whole(bytes in damaged_records(), cuts in prop::collection::vec(any::<prop::sample::Index>(), 0..6), width in 320f32..1_100.0) {
+    fn no_input_panics_and_reading_in_pieces_changes_nothing(
+        bytes in damaged_records(),
+        cuts in prop::collection::vec(any::<prop::sample::Index>(), 0..6),
+        width in 320f32..1_100.0,
+    ) {
         let mut at: Vec<usize> = cuts.iter().map(|cut| cut.index(bytes.len() + 1)).collect();
         at.extend([0, bytes.len()]);
         at.sort_unstable();
         let pieces: Vec<&[u8]> = at.windows(2).map(|pair| &bytes[pair[0]..pair[1]]).collect();
         let count = bytes.iter().filter(|byte| matches!(**byte, b'\n' | b'\r')).count() as u32 + 1;
         for import in crate::REGISTRATION.imports {
-            let (mut whole, pieced) = (read(import.key, &bytes), read_in(import.key, &pieces));
+            let mut whole = read(import.key, &bytes);
+            let pieced = read_in(import.key, &pieces);
             prop_assert_eq!(&pieced.words(), &whole.words());
-            prop_assert_eq!(pieced.result.as_ref().map(|it| &it.set), whole.result.as_ref().map(|it| &it.set));
+            prop_assert_eq!(
+                pieced.result.as_ref().map(|imported| &imported.set),
+                whole.result.as_ref().map(|imported| &imported.set)
+            );
+
+            // Every rejection names a line that exists, and gives a reason.
             for (line, why) in &whole.text.rejected().lines {
                 prop_assert!((1..=count).contains(line) && !why.is_empty());
             }
-            if let Some(mut inquiry) = whole.result.as_mut().ok().and_then(|it| it.inquiry.take()) {
-                while inquiry.step() {}
-                prop_assert!(!verdict(&*inquiry).is_empty());
-                assert_legible(&inquiry.scene(width), "random");
+            // A history gets a verdict and a legible picture.
+            if let Ok(imported) = &mut whole.result
+                && let Some(mut analysis) = imported.inquiry.take()
+            {
+                while analysis.step() {}
+                prop_assert!(!verdict(&*analysis).is_empty());
+                assert_legible(&analysis.scene(width), "random");
                 continue;
             }
-            let (mut a, mut b) = (quorum(), quorum());
-            a.use_imported_data(whole.result.unwrap_or_default());
-            b.use_imported_data(pieced.result.unwrap_or_default());
-            prop_assert_eq!(a.digest(), b.digest());
-            if a.data_missing_from_link().is_none() {
-                prop_assert_eq!(outcome_by_link(&*a), outcome(b));
+            // Anything else leads to the same run, also through its link.
+            let mut from_whole = quorum();
+            let mut from_pieces = quorum();
+            from_whole.use_imported_data(whole.result.unwrap_or_default());
+            from_pieces.use_imported_data(pieced.result.unwrap_or_default());
+            prop_assert_eq!(from_whole.digest(), from_pieces.digest());
+            if from_whole.data_missing_from_link().is_none() {
+                prop_assert_eq!(outcome_by_link(&*from_whole), outcome(from_pieces));
             }
         }
     }
@@ -552,7 +586,8 @@ proptest! {
     /// Every line in a list of delays is used, empty, or reported as an error.
     #[test]
     fn every_line_is_accounted_for(lines in prop::collection::vec(prop_oneof![
-        Just(""), Just("# remark"), Just("1.5"), Just("7"), Just("many"), Just("1.5.2"), Just("-1"), Just("12 ms"),
+        Just(""), Just("# remark"), Just("1.5"), Just("7"),
+        Just("many"), Just("1.5.2"), Just("-1"), Just("12 ms"),
     ], 0..60)) {
         let imported = read("delays", lines.join("\n"));
         let good = lines.iter().filter(|line| ["1.5", "7", "12 ms"].contains(line)).count();
@@ -565,10 +600,13 @@ proptest! {
             prop_assert!(imported.result.is_err());
             return Ok(());
         }
-        prop_assert_eq!(good + empty + title + imported.text.rejected().lines.len() + imported.text.rejected().more as usize, lines.len());
-        prop_assert_eq!(imported.result.as_ref().is_ok_and(|it| it.data.is_some()), good > 0);
-        let said = if good == 0 { "No delays".into() } else { format!(". {good} delay") };
-        prop_assert!(imported.words().contains(&said));
+        let listed = imported.text.rejected().lines.len();
+        let rejected = listed + imported.text.rejected().more as usize;
+        prop_assert_eq!(good + empty + title + rejected, lines.len());
+        let has_data = imported.result.as_ref().is_ok_and(|imported| imported.data.is_some());
+        prop_assert_eq!(has_data, good > 0);
+        let phrase = if good == 0 { "No delays".into() } else { format!(". {good} delay") };
+        prop_assert!(imported.words().contains(&phrase));
     }
 }
 
@@ -579,27 +617,25 @@ fn a_very_long_history_is_drawn_where_it_breaks() {
     for i in 0..100_000u32 {
         let value = i / 2;
         let start = i * 10;
-        let (op, value) = match i {
-            90_001 => ("read", 3),
-            _ if i % 2 == 0 => ("write", value),
-            _ => ("read", value),
-        };
+        // Writes and reads take turns, and one read is stale.
+        let op = if i % 2 == 0 { "write" } else { "read" };
+        let value = if i == 90_001 { 3 } else { value };
         let client = i % 7;
         text += &format!(
             "{{\"client\":{client},\"op\":\"{op}\",\"value\":{value},\"start\":{start},\"end\":{}}}\n",
             start + 15
         );
     }
-    let inquiry = checked_history(&text);
+    let analysis = checked_history(&text);
     assert!(
-        verdict(&*inquiry).contains("(operation 90001, client 2) found the old value 3"),
+        verdict(&*analysis).contains("(operation 90001, client 2) found the old value 3"),
         "{}",
-        verdict(&*inquiry)
+        verdict(&*analysis)
     );
     for width in WIDTHS {
-        let scene = inquiry.scene(width);
+        let scene = analysis.scene(width);
         assert_legible(&scene, "long");
-        let has = |said: &str| texts(&scene).iter().any(|(_, text)| text.contains(said));
+        let has = |phrase: &str| texts(&scene).iter().any(|(_, text)| text.contains(phrase));
         assert!(has("#90001") && has("of 100,000 operations") && has("+"), "{width}");
     }
 }

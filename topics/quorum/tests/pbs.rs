@@ -1,5 +1,10 @@
-//! Compares the model of staleness with the numbers that Bailis et al. published (PVLDB 5(8),
-//! 2012), and with numbers recomputed from their parameters with their program.
+//! Compares the model of probabilistically bounded staleness (PBS) with the numbers that Bailis et
+//! al. published (PVLDB 5(8), 2012), and with numbers recomputed from their parameters with their
+//! program.
+//!
+//! In `truth/pbs.json`, `mc` marks recomputed (Monte Carlo) values. Lr and Lw are the 99.9th
+//! percentiles of read and write latency, and t is the time after a write from which 99.9% of reads
+//! are fresh. `runs::agrees` registers a passed comparison for the documentation.
 
 use super::runs;
 use crate::model::pbs::{Config, Fitted, Legs, Trials, stale};
@@ -73,55 +78,87 @@ fn search_as_published(trials: &Trials, r: u8, w: u8, grid: f64) -> [f64; 3] {
     [found[9], found[199], found[390]]
 }
 
-/// Returns how many rows of the paper's table were compared.
+/// Compares the paper's table for one distribution of delays. Returns the number of its rows.
 fn assert_model(model: &str, trials: u32) -> usize {
     let file = truth();
     let trials = run(fitted(model).expect("a model").config(3), trials);
-    let mut rows = 0;
-    for row in file.list("table").iter().filter(|row| row["model"] == model) {
-        rows += 1;
-        let r = row.u8("R");
-        let w = row.u8("W");
-        let mc = &row["mc"];
-        let what = |of: &str| format!("{model} R={r} W={w} {of}");
-        // The tolerances are those that `truth/pbs.json` recommends under `how_to_test`.
-        let tail = w == 3 || (model == "WAN" && w == 1);
-        assert_near(trials.read_latency(r, 0.999), mc.f64("Lr"), 0.03, &what("Lr"));
+    let rows: Vec<_> = file.list("table").iter().filter(|row| row["model"] == model).collect();
+    for row in &rows {
+        let case = Case { model, row, r: row.u8("R"), w: row.u8("W"), trials: &trials };
+        case.assert_recomputed_values();
+        // The α printed in the paper for YMMR is known not to reproduce its results.
+        if model != "YMMR" {
+            case.assert_published_latencies();
+        }
+        case.assert_published_search();
+    }
+    assert_eq!(rows.len(), 6);
+    rows.len()
+}
+
+/// One row of the paper's table, and our trials for its delays.
+struct Case<'a> {
+    model: &'a str,
+    row: &'a Value,
+    r: u8,
+    w: u8,
+    trials: &'a Trials,
+}
+
+impl Case<'_> {
+    fn label(&self, quantity: &str) -> String {
+        format!("{} R={} W={} {quantity}", self.model, self.r, self.w)
+    }
+
+    /// Whether the write latency lies far out in the tail, where its error is larger.
+    fn has_noisy_writes(&self) -> bool {
+        self.w == 3 || (self.model == "WAN" && self.w == 1)
+    }
+
+    /// The tolerances are those that `truth/pbs.json` recommends under `how_to_test`.
+    fn assert_recomputed_values(&self) {
+        let Case { row, r, w, trials, .. } = *self;
+        let recomputed = &row["mc"];
+        let tolerance = if self.has_noisy_writes() { 0.06 } else { 0.03 };
+        assert_near(trials.read_latency(r, 0.999), recomputed.f64("Lr"), 0.03, &self.label("Lr"));
         assert_near(
             trials.write_latency(w, 0.999),
-            mc.f64("Lw"),
-            if tail { 0.06 } else { 0.03 },
-            &what("Lw"),
+            recomputed.f64("Lw"),
+            tolerance,
+            &self.label("Lw"),
         );
+
         let now = trials.consistent(r, w, 0.0);
-        let expected = mc.f64("p_consistent_at_0");
-        assert!((now - expected).abs() < 0.003, "{}: {now}, expected {expected}", what("p at 0"));
-        let (t, expected) = (trials.visible_after(r, w, 0.999), mc.f64("t"));
+        let expected = recomputed.f64("p_consistent_at_0");
+        assert!(
+            (now - expected).abs() < 0.003,
+            "{}: {now}, expected {expected}",
+            self.label("p at 0")
+        );
+
+        let t = trials.visible_after(r, w, 0.999);
+        let expected = recomputed.f64("t");
         if expected == 0.0 {
-            assert_eq!(t, 0.0, "{}", what("t"));
+            assert_eq!(t, 0.0, "{}", self.label("t"));
         } else {
-            assert_near(t, expected, 0.03, &what("t"));
+            assert_near(t, expected, 0.03, &self.label("t"));
         }
-        // The published numbers come from a million samples, so they have sampling error too. YMMR
-        // is skipped, because the α printed in the paper is known not to reproduce its results.
-        let published = &row["published"];
-        if model != "YMMR" {
-            assert_near(
-                trials.read_latency(r, 0.999),
-                published.f64("Lr"),
-                0.05,
-                &what("published Lr"),
-            );
-            let found = trials.write_latency(w, 0.999);
-            assert_near(
-                found,
-                published.f64("Lw"),
-                if tail { 0.08 } else { 0.05 },
-                &what("published Lw"),
-            );
-        }
-        let Some(band) = row["paper_estimator_t_2.5_50_97.5"].as_array() else { continue };
-        let band: Vec<f64> = band.iter().map(Value::to::<f64>).collect();
+    }
+
+    /// The published numbers come from a million samples, so they have sampling error too.
+    fn assert_published_latencies(&self) {
+        let published = &self.row["published"];
+        let read = self.trials.read_latency(self.r, 0.999);
+        let write = self.trials.write_latency(self.w, 0.999);
+        let tolerance = if self.has_noisy_writes() { 0.08 } else { 0.05 };
+        assert_near(read, published.f64("Lr"), 0.05, &self.label("published Lr"));
+        assert_near(write, published.f64("Lw"), tolerance, &self.label("published Lw"));
+    }
+
+    /// Compares the range of results that the paper's search for t can give.
+    fn assert_published_search(&self) {
+        let Case { model, row, r, w, trials } = *self;
+        let Some(recorded) = row["paper_estimator_t_2.5_50_97.5"].as_array() else { return };
         let grid = if model.starts_with("YMMR") {
             1.0
         } else if r == 1 && model == "LNKD-SSD" {
@@ -129,30 +166,31 @@ fn assert_model(model: &str, trials: u32) -> usize {
         } else {
             0.1
         };
-        let ours = search_as_published(&trials, r, w, grid);
-        for (ours, band) in ours.iter().zip(&band) {
-            // The tolerance is 5% or two steps of the grid, because the recorded quantiles have
-            // errors of a few per cent.
+
+        let quantiles = search_as_published(trials, r, w, grid);
+        for (ours, theirs) in quantiles.iter().zip(recorded.iter().map(Value::to::<f64>)) {
+            // The recorded quantiles have errors of a few per cent.
+            let tolerance = (theirs * 0.05).max(2.0 * grid);
             assert!(
-                (ours - band).abs() <= (band * 0.05).max(2.0 * grid),
-                "{}: {ours} {band}",
-                what("estimator")
+                (ours - theirs).abs() <= tolerance,
+                "{}: {ours} {theirs}",
+                self.label("estimator")
             );
         }
-        let t = published.f64("t");
+
         if row["published_t_inside_estimator_95"] == true {
             // The range from our trials is made 3% wider on both sides, because the tail of our
             // trials has an error of that size.
-            let inside = ours[0] * 0.97 - grid <= t && t <= ours[2] * 1.03 + grid;
-            assert!(inside, "{}: {t} in {ours:?}", what("published t"));
+            let t = row["published"].f64("t");
+            let [low, _, high] = quantiles;
+            let is_inside = low * 0.97 - grid <= t && t <= high * 1.03 + grid;
+            assert!(is_inside, "{}: {t} in {quantiles:?}", self.label("published t"));
         }
     }
-    assert_eq!(rows, 6);
-    rows
 }
 
 #[test]
-fn lnkd_ssd() {
+fn lnkd_ssd_matches_the_paper() {
     let rows = assert_model("LNKD-SSD", 1_000_000);
     runs::agrees(
         "pairs of read and write quorums: the simulation by Bailis et al. (2012) for LinkedIn’s \
@@ -163,7 +201,7 @@ fn lnkd_ssd() {
 }
 
 #[test]
-fn lnkd_disk() {
+fn lnkd_disk_matches_the_paper() {
     // The tail of the delays “LNKD-DISK” has α = 1.51, so that the 99.9th percentile of a million
     // trials has an error of 2%.
     let rows = assert_model("LNKD-DISK", 2_000_000);
@@ -176,7 +214,7 @@ fn lnkd_disk() {
 }
 
 #[test]
-fn ymmr() {
+fn ymmr_matches_the_paper() {
     assert_model("YMMR", 2_000_000);
     let rows = assert_model("YMMR_code_alpha3.5", 2_000_000);
     runs::agrees(
@@ -189,7 +227,7 @@ fn ymmr() {
 }
 
 #[test]
-fn wan() {
+fn wan_matches_the_paper() {
     let rows = assert_model("WAN", 2_000_000);
     runs::agrees(
         "pairs of read and write quorums: the simulation by Bailis et al. (2012) for a wide-area \
@@ -201,7 +239,7 @@ fn wan() {
 
 /// Compares the parameters of the delays with the published ones.
 #[test]
-fn parameters() {
+fn parameters_match_the_paper() {
     let file = truth();
     let published = &file["parameters_published"];
     let delay = |of: &Value| {
@@ -220,7 +258,7 @@ fn parameters() {
 }
 
 #[test]
-fn values_in_the_text() {
+fn values_in_the_text_match_the_paper() {
     let file = truth();
     let exponential = |lambda| Delay::Exponential { mean: 1.0 / lambda };
     let mut seen = 0;
@@ -256,16 +294,17 @@ fn values_in_the_text() {
         if row.get("published_t999_ms").is_some() && row.get("mc").is_some() {
             compare("mc", trials.visible_after(1, 1, 0.999));
         }
-        for (t, key) in [(row.get("t_ms").map_or(0.0, Value::to::<f64>), "mc"), (0.0, "mc_p_at_0")]
-        {
-            if let Some(expected) =
-                row.get(key).filter(|_| key != "mc" || row.get("t_ms").is_some())
-            {
+        let mut compare_fresh_share = |key: &str, t: f64| {
+            if let Some(expected) = row.get(key) {
                 seen += 1;
                 let found = trials.consistent(1, 1, t);
                 assert!((found - expected.to::<f64>()).abs() < 0.003, "{what}: {found}");
             }
+        };
+        if let Some(t) = row.get("t_ms") {
+            compare_fresh_share("mc", t.to::<f64>());
         }
+        compare_fresh_share("mc_p_at_0", 0.0);
     }
     assert_eq!(seen, 22);
     runs::agrees(
@@ -276,8 +315,9 @@ fn values_in_the_text() {
     );
 }
 
+/// The chance that a read misses all of the last k writes.
 #[test]
-fn k_staleness() {
+fn k_staleness_matches_the_paper() {
     let file = truth();
     let cases = file["k_staleness"].list("cases");
     assert_eq!(cases.len(), 14);

@@ -1,5 +1,8 @@
-//! What the consistency levels promise, against Cassandra's rules, against a count of all sets, and
-//! against the run.
+//! Tests what the page says that the consistency levels guarantee: against Cassandra's rules,
+//! against an enumeration of all possible quorums, and against what happens in the run.
+//!
+//! `run` takes the settings in link syntax, the actions with their times in ms, and the time at
+//! which to stop. `op(&world, 1)` is the first operation. A `NodeSet` is a bit mask of nodes.
 
 use super::quorum_cases::{op, outcome, run};
 use crate::tests::{open, words};
@@ -31,14 +34,14 @@ fn three_replicas_in_each_centre_wait_and_refuse_as_in_cassandra() {
         for (centres, (needed, survives)) in (2..).zip(by_centres) {
             let settings =
                 format!("dcs={centres}&rf=3&wl={level}&rl={level}&ask=some&timeout=500&suspect=50");
-            let story = [
+            let actions = [
                 (0, "write(1,x)"),
                 (200, "read(1,x)"),
                 (400, "crash-centre(2)"),
                 (500, "write(1,x)"),
                 (700, "read(1,x)"),
             ];
-            let world = run(&settings, &story, 1_300);
+            let world = run(&settings, &actions, 1_300);
             assert_eq!(
                 (op(&world, 1).needed, op(&world, 2).asked.count_ones()),
                 (needed, needed.into()),
@@ -103,10 +106,13 @@ fn picture_words_and_readouts_agree_with_a_count_of_all_sets() {
             "nodes={nodes}&n={n}&dcs={centres}&rf={rf}&w={w}&r={r}&wl={wl}&rl={rl}&delay=worst&\
              far=0&timeout=500&{extra}"
         );
+
         let via = format!("via(2,{})", [1, 3][pick(0, 1) as usize]);
         let world = run(&settings, &[(0, &via), (0, "write(1,x)"), (45, "read(2,x)")], 600);
         let write = op(&world, 1);
         let read = op(&world, 2);
+
+        // The smallest overlap of any write quorum with any read quorum.
         let [writes, reads] =
             [write, read].map(|op| sufficient_sets(&world, op.kind, world.dc(op.coordinator)));
         let least = writes
@@ -119,10 +125,16 @@ fn picture_words_and_readouts_agree_with_a_count_of_all_sets() {
         let picture = words(&world.scene(600 * MS, &view, &mut ()));
         let described = world.describe(600 * MS);
         let context = format!("{settings} {via}: {picture} | {described}");
+
         let is_refused = [write, read].iter().any(|op| op.outcome == Some(Outcome::Unavailable));
         assert_eq!(picture.contains("Too few replicas for"), is_refused, "{context}");
         assert_eq!(described.contains("too few replicas"), is_refused, "{context}");
-        let Some(least) = least.filter(|_| !is_refused) else { continue };
+        if is_refused {
+            continue;
+        }
+        let Some(least) = least else { continue };
+
+        // The sizes of the quorums.
         let overlap = world.overlap(0, world.dc(write.coordinator), world.dc(read.coordinator));
         assert!(picture.contains(&format!("{} W + {} R", overlap.w, overlap.r)), "{context}");
         let needed = u32::from(read.needed);
@@ -138,19 +150,28 @@ fn picture_words_and_readouts_agree_with_a_count_of_all_sets() {
             );
             continue;
         }
+
+        // A fresh read is promised exactly if the quorums must overlap.
         assert_eq!(u32::from(overlap.shared()), least, "{context}");
         assert_eq!(picture.contains("R >"), least > 0, "{context}");
         assert!(
             least > 0 || (!picture.contains("so the read meets") && !described.contains("always")),
             "{context}"
         );
-        let theory =
-            world.readouts().into_iter().find(|it| it.key == "stale").expect("a readout").label;
+        let theory = world
+            .readouts()
+            .into_iter()
+            .find(|readout| readout.key == "stale")
+            .expect("a readout")
+            .label;
         assert!(least > 0 || !theory.contains("there are none"), "{theory} {context}");
         assert!(least == 0 || (!world.is_stale(read) && !picture.contains("by luck")), "{context}");
+
         sure += u32::from(least > 0);
         stale += u32::from(world.is_stale(read));
     }
+
+    // The random settings have covered both outcomes.
     assert!(sure > 100 && stale > 20, "{sure} and {stale}");
 }
 
@@ -161,12 +182,18 @@ fn local_quorums_in_two_centres_show_no_overlap() {
     let mut player = open(&format!("nodes=7&{run}&t=0.175"));
     let view = View { parts: player.first_parts(), ..View::sized(838.0, 460.0) };
     let picture = words(&player.scene(&view));
-    for told in
+    for phrase in
         ["2 W + 1 R = 3 N", "waits for 2 in centre 1", "waits for 1 in centre 2", "Ben misses $9"]
     {
-        assert!(picture.contains(told), "{told}: {picture}");
+        assert!(picture.contains(phrase), "{phrase}: {picture}");
     }
-    let value = |key| player.readouts().iter().find(|it| it.key == key).and_then(|it| it.value);
+    let value = |key| {
+        player
+            .readouts()
+            .iter()
+            .find(|readout| readout.key == key)
+            .and_then(|readout| readout.value)
+    };
     assert_eq!(
         ["in-both", "in-both-here", "in-both-elsewhere"].map(value),
         [0.0, 1.0, 0.0].map(Some)
@@ -186,8 +213,8 @@ fn each_quorum_does_not_count_a_third_local_answer() {
 }
 
 #[test]
-fn the_picture_tells_the_promise_a_move_and_a_failover() {
-    let told = |then: &str| {
+fn the_picture_explains_a_local_guarantee_a_move_and_a_failover() {
+    let picture_after = |then: &str| {
         let settings =
             "dcs=2&rf=3&wl=local-quorum&rl=local-quorum&far=20&delay=worst&ask=some&timeout=200";
         let mut player = open(&format!(
@@ -202,7 +229,7 @@ fn the_picture_tells_the_promise_a_move_and_a_failover() {
         (";500ms:via(2,1)", "2 W + 2 R > 3 centre 1"),
         (";500ms:crash-centre(2);600ms:read(2,x)", "Cassandra’s driver would fail"),
     ] {
-        assert!(told(then).contains(expected), "{}", told(then));
+        assert!(picture_after(then).contains(expected), "{}", picture_after(then));
     }
 }
 
@@ -211,7 +238,7 @@ fn the_theory_promises_nothing_after_a_lost_disk_or_with_a_wrong_clock() {
     for (action, is_safe) in [("crash(1)", true), ("wipe(1)", false), ("skew(2,50)", false)] {
         let readouts = run("", &[(0, action)], 1).readouts();
         assert_eq!(
-            readouts.iter().any(|it| it.label.contains("in theory there are none")),
+            readouts.iter().any(|readout| readout.label.contains("in theory there are none")),
             is_safe,
             "{action}"
         );

@@ -1,5 +1,8 @@
-//! Laws of the quorum simulation: it never panics, keeps its guarantees where theory promises them,
-//! breaks them where theory allows it, and agrees with the model of bounded staleness.
+//! Properties of the quorum simulation: it never panics, keeps its guarantees where theory promises
+//! them, breaks them where theory allows it, and agrees with the model of bounded staleness.
+//!
+//! N is the number of replicas, and a write or a read waits for W or R of them. Settings are given
+//! by their keys in a link.
 
 use crate::import::Data;
 use crate::model::pbs::{Config, Trials};
@@ -24,7 +27,7 @@ fn settings_with(values: &[(&str, &str)]) -> Settings {
     for (key, value) in values {
         let i = Settings::SCHEMA
             .iter()
-            .position(|knob| knob.key == *key)
+            .position(|spec| spec.key == *key)
             .unwrap_or_else(|| panic!("no knob {key}"));
         let value =
             Settings::SCHEMA[i].read(value).unwrap_or_else(|why| panic!("{key}={value}: {why:?}"));
@@ -101,7 +104,7 @@ type Script = Vec<(u64, Action)>;
 
 fn script(most: usize) -> impl Strategy<Value = Script> {
     prop::collection::vec((0u64..700 * MS, action()), 0..most).prop_map(|mut script| {
-        script.sort_by_key(|step| step.0);
+        script.sort_by_key(|(at, _)| *at);
         script
     })
 }
@@ -115,7 +118,7 @@ fn script_with_deletes(most: usize) -> impl Strategy<Value = Script> {
     );
     (script(most), further).prop_map(|(mut script, further)| {
         script.extend(further);
-        script.sort_by_key(|step| step.0);
+        script.sort_by_key(|(at, _)| *at);
         script
     })
 }
@@ -144,39 +147,55 @@ fn play(settings: &Settings, seed: u64, script: &Script, stops: &[u64]) -> World
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: testkit::tier::count(600), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: testkit::tier::count(600),
+        ..ProptestConfig::default()
+    })]
 
     #[test]
     fn any_run_is_sound_and_does_not_depend_on_where_it_stopped(
-        settings in random_settings(), script in script_with_deletes(14), seed in any::<u64>(), mut stops in prop::collection::vec(0u64..3_000_000, 0..6),
+        settings in random_settings(),
+        script in script_with_deletes(14),
+        seed in any::<u64>(),
+        mut stops in prop::collection::vec(0u64..3_000_000, 0..6),
     ) {
         let settings = Settings { deletes: seed.is_multiple_of(2), ..settings };
         let once = play(&settings, seed, &script, &[]);
         stops.sort_unstable();
         let again = play(&settings, seed, &script, &stops);
         prop_assert_eq!(digest(&once), digest(&again));
+
+        // The event log.
         prop_assert!(!World::events(&once).is_empty());
         prop_assert!(World::events(&once).is_sorted_by_key(|event| event.at));
         for event in World::events(&once) {
             prop_assert!(!event.head.is_empty() && !event.text.is_empty());
         }
+
+        // The statistics.
         let stats = once.stats();
-        prop_assert_eq!(stats.finished(), stats.ok_reads + stats.ok_writes + stats.timeouts + stats.unavailable + stats.failed);
+        let failures = stats.timeouts + stats.unavailable + stats.failed;
+        prop_assert_eq!(stats.finished(), stats.ok_reads + stats.ok_writes + failures);
         prop_assert_eq!(stats.ok_reads, stats.read_latency.len() as u64);
         prop_assert!(stats.stale <= stats.ok_reads);
         // Every operation ends by its client's timeout at the latest.
         for op in &once.ops {
-            prop_assert!(op.completed.is_some() || op.invoked + 2_100 * MS > 3 * SECOND * u64::from(settings.timeout < Millis(600)), "{:?}", op);
+            let had_time = settings.timeout < Millis(600) && op.invoked + 2_100 * MS <= 3 * SECOND;
+            prop_assert!(op.completed.is_some() || !had_time, "{:?}", op);
+            // A read counts only answers from nodes that it asked.
             prop_assert!(op.counted & !op.asked == 0 || op.kind == OpKind::Write);
         }
+
+        // Everything that the page asks for has an answer, and every button works.
         for subject in World::followable(&once) {
             prop_assert!(World::name(&once, subject).is_some());
             prop_assert!(World::state(&once, subject).is_some(), "{:?}", subject);
         }
         prop_assert!(!World::describe(&once, SECOND).is_empty());
         let _ = (World::readouts(&once), World::settled(&once), World::still_until(&once, SECOND));
-        for offer in World::action_buttons(&once) {
-            prop_assert!(World::act(&mut once.clone(), 3 * SECOND, &offer.act).is_ok(), "{:?}", offer.act);
+        for button in World::action_buttons(&once) {
+            let result = World::act(&mut once.clone(), 3 * SECOND, &button.act);
+            prop_assert!(result.is_ok(), "{:?}", button.act);
         }
     }
 
@@ -184,7 +203,12 @@ proptest! {
     /// acknowledged write. That holds with any partitions, crashes and slow nodes.
     #[test]
     fn overlapping_quorums_see_every_acknowledged_write(
-        settings in random_settings(), script in script(20), seed in any::<u64>(), n in 1usize..8, w in 1usize..8, r in 1usize..8,
+        settings in random_settings(),
+        mut script in script(20),
+        seed in any::<u64>(),
+        n in 1usize..8,
+        w in 1usize..8,
+        r in 1usize..8,
     ) {
         let mut settings = with_strict_quorums(settings, n);
         settings.load = settings.load.max(60);
@@ -192,15 +216,18 @@ proptest! {
         let w = w.min(n);
         settings.write_quorum = w;
         settings.read_quorum = r.clamp(n - w + 1, n);
-        let script = script.into_iter().filter(|(_, action)| !matches!(action, Action::Wipe(_))).collect();
+        script.retain(|(_, action)| !matches!(action, Action::Wipe(_)));
         let world = play(&settings, seed, &script, &[]);
         prop_assert_eq!(world.promise(), Promise::Everywhere);
         prop_assert_eq!(check(&world, "overlap"), Verdict::Holds);
         // With overlapping quorums and correct clocks, no read is stale and no write is lost.
-        let skewed = !settings.clock_skew.is_zero() || script.iter().any(|(_, action)| matches!(action, Action::Skew(..)));
+        let skewed = !settings.clock_skew.is_zero()
+            || script.iter().any(|(_, action)| matches!(action, Action::Skew(..)));
         if settings.conflict_resolution == ConflictResolution::LastWriteWins && !skewed {
             prop_assert_eq!(world.stats().stale, 0);
-            for key in ["durable", "strong", "bounded-staleness", "read-your-writes", "consistent-prefix"] {
+            let guarantees =
+                ["durable", "strong", "bounded-staleness", "read-your-writes", "consistent-prefix"];
+            for key in guarantees {
                 prop_assert_eq!(check(&world, key), Verdict::Holds, "{}", key);
             }
         }
@@ -208,14 +235,22 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: testkit::tier::count(400), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: testkit::tier::count(400),
+        ..ProptestConfig::default()
+    })]
 
     /// With majorities for reads and writes, correct clocks, last write wins and blocking read
     /// repair, the store behaves like a single copy. That holds whatever fails, as long as no disk
     /// is lost.
     #[test]
     fn majorities_and_blocking_repair_are_linearizable(
-        settings in random_settings(), script in script(20), seed in any::<u64>(), n in 1usize..8, w in 1usize..8, r in 1usize..8,
+        settings in random_settings(),
+        mut script in script(20),
+        seed in any::<u64>(),
+        n in 1usize..8,
+        w in 1usize..8,
+        r in 1usize..8,
     ) {
         let mut settings = with_strict_quorums(settings, n);
         settings.load = settings.load.max(40);
@@ -226,7 +261,7 @@ proptest! {
         let majority = settings.replication_factor() / 2 + 1;
         settings.write_quorum = w.max(majority);
         settings.read_quorum = r.max(majority);
-        let script = script.into_iter().filter(|(_, act)| !matches!(act, Action::Wipe(_) | Action::Skew(..))).collect();
+        script.retain(|(_, action)| !matches!(action, Action::Wipe(_) | Action::Skew(..)));
         let world = play(&settings, seed, &script, &[]);
         for check in World::checks(&world) {
             prop_assert_eq!(check.verdict, Verdict::Holds, "{}", check.key);
@@ -263,12 +298,20 @@ fn history(world: &World) -> History {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: testkit::tier::count(400), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: testkit::tier::count(400),
+        ..ProptestConfig::default()
+    })]
 
     /// The check during the run and the search through the whole history have the same verdict on
     /// linearizability.
     #[test]
-    fn the_check_during_a_run_agrees_with_the_search_afterwards(settings in random_settings(), script in script(24), seed in any::<u64>(), quorums in (1usize..4, 1usize..4)) {
+    fn the_check_during_a_run_agrees_with_the_search_afterwards(
+        settings in random_settings(),
+        script in script(24),
+        seed in any::<u64>(),
+        quorums in (1usize..4, 1usize..4),
+    ) {
         let mut settings = settings;
         if settings.conflict_resolution == ConflictResolution::VectorClocks {
             settings.conflict_resolution = ConflictResolution::LamportClocks;
@@ -285,11 +328,14 @@ proptest! {
         let finished = world.ops.iter().filter(|op| op.completed.is_some()).count() as u64;
         prop_assume!(finished == world.stats().finished());
         let found = linear::check(&Rc::new(history(&world)), 200_000);
-        let holds = check(&world, "linearizable") == Verdict::Holds;
+        let during_run = check(&world, "linearizable");
+        let holds = during_run == Verdict::Holds;
         match found {
-            linear::Verdict::Linearizable => prop_assert!(holds, "{:?}", check(&world, "linearizable")),
+            linear::Verdict::Linearizable => prop_assert!(holds, "{:?}", during_run),
             linear::Verdict::Broken(violation) => prop_assert!(!holds, "{}", violation.words),
-            linear::Verdict::If(held) => prop_assert!(false, "these registers begin empty, and not with {held:?}"),
+            linear::Verdict::If(held) => {
+                prop_assert!(false, "these registers begin empty, and not with {held:?}");
+            }
             linear::Verdict::Undecided(_) => {}
         }
     }
@@ -320,7 +366,7 @@ fn overlap_is_not_linearizability_and_blocking_repair_is_what_is_missing() {
 }
 
 #[test]
-fn all_acknowledge_then_all_are_equal() {
+fn after_writes_at_all_the_replicas_are_equal() {
     for seed in 0..40 {
         for resolve in ["lww", "lamport", "vector"] {
             let settings = [
@@ -348,7 +394,7 @@ fn all_acknowledge_then_all_are_equal() {
 }
 
 #[test]
-fn one_and_one_is_stale() {
+fn quorums_of_one_give_stale_reads() {
     let world = run(
         &[("w", "1"), ("r", "1"), ("load", "80"), ("clients", "4"), ("span", "20000")],
         1,
@@ -385,6 +431,7 @@ fn staleness_is_as_the_model_says() {
             ("clients", "2"),
             ("timeout", "2000"),
         ]);
+
         let runs = 3_000u64;
         let mut stale = 0;
         for seed in 0..runs {
@@ -397,6 +444,7 @@ fn staleness_is_as_the_model_says() {
                 at = World::still_until(&world, at).max(at + 50);
                 World::advance(&mut world, at);
             }
+
             let acked =
                 world.write_records.get(0).and_then(|written| written.acked).expect("acknowledged");
             let begin = (acked + t * MS).max(at);
@@ -406,15 +454,18 @@ fn staleness_is_as_the_model_says() {
             assert_eq!(world.stats().ok_reads, 1);
             stale += world.stats().stale;
         }
+
         // In the simulation, the read reaches its coordinator two messages later than in the model:
         // one message goes from the first coordinator to the client, and one from the client to the
-        // second coordinator.
+        // second coordinator. The 25 µs are half a step of the loop above.
         let later = (t * MS + 2 * MS + 25) as f64 / MS as f64;
         let legs = settings.legs(&Data::default());
         let mut trials = Trials::new(Config { n: 3, legs, far: 0.0 }, 200_000, 5);
         trials.step(200_000);
         let expected = 1.0 - trials.consistent(r, w, later);
         let found = stale as f64 / runs as f64;
+
+        // Four standard errors of the simulated share, plus a little for the model's own error.
         let slack = 4.0 * f64::sqrt(expected.max(0.002) * (1.0 - expected) / runs as f64) + 0.004;
         assert!(
             (found - expected).abs() < slack,
@@ -469,42 +520,41 @@ fn latencies_are_as_the_model_says() {
     }
 }
 
+/// Returns the result of `work`, and how many nanoseconds it took by the `date` command.
+fn timed<T>(work: impl FnOnce() -> T) -> (T, u64) {
+    let now = || {
+        let output = std::process::Command::new("date").arg("+%s%N").output().expect("date");
+        String::from_utf8_lossy(&output.stdout).trim().parse::<u64>().expect("a number")
+    };
+    let begun = now();
+    let result = work();
+    (result, now() - begun)
+}
+
 /// Measures the simulation of a hundred thousand operations. Run it with `--ignored --nocapture` in
 /// release mode.
 #[test]
 #[ignore = "a measurement"]
 fn how_long_a_minute_of_load_takes() {
-    let now = || std::process::Command::new("date").arg("+%s%N").output().expect("date");
-    let begun = now();
     let settings = [("clients", "8"), ("load", "200"), ("span", "60000"), ("keys", "4")];
-    let world = run(&settings, 1, 62 * SECOND);
-    let ended = now();
-    let nanos = |out: std::process::Output| {
-        String::from_utf8_lossy(&out.stdout).trim().parse::<u64>().expect("a number")
-    };
-    let begun = nanos(begun);
-    let ended = nanos(ended);
-    let before = nanos(now());
-    let mut copy = world.clone();
-    for _ in 0..1_000 {
-        copy = std::hint::black_box(copy.clone());
+    let (world, nanos) = timed(|| run(&settings, 1, 62 * SECOND));
+    println!("{} operations in {} ms", world.stats().finished(), nanos / 1_000_000);
+
+    let ((), nanos) = timed(|| {
+        for _ in 0..1_000 {
+            std::hint::black_box(world.clone());
+        }
+    });
+    println!("a clone costs {} ns", nanos / 1_000);
+
+    let (_, nanos) = timed(|| digest(&world));
+    println!("the digest takes {} µs", nanos / 1_000);
+
+    let (readouts, nanos) = timed(|| World::readouts(&world));
+    println!("{} readouts take {} µs", readouts.len(), nanos / 1_000);
+    for readout in readouts {
+        println!("{} {}", readout.key, readout.text);
     }
-    println!("a clone costs {} ns", (nanos(now()) - before) / 1_000);
-    let before = nanos(now());
-    let readouts = World::readouts(&world);
-    println!(
-        "readouts take {} µs ({}), the digest …",
-        (nanos(now()) - before) / 1_000,
-        readouts.len()
-    );
-    let before = nanos(now());
-    digest(&copy);
-    println!("… {} µs", (nanos(now()) - before) / 1_000);
-    println!("{} operations in {} ms", world.stats().finished(), (ended - begun) / 1_000_000);
-    println!(
-        "{:?}",
-        World::readouts(&world).iter().map(|r| format!("{} {}", r.key, r.text)).collect::<Vec<_>>()
-    );
 }
 
 #[test]
@@ -513,8 +563,8 @@ fn settings_that_limit_each_other_say_so() {
         let (link, _) = link::parse(&format!("#/quorum?{query}"));
         (crate::ENTRY.open)(&link)
     };
-    let (_, bad) = open("n=99");
-    let why = &bad.first().expect("99 is too many").why;
+    let (_, complaints) = open("n=99");
+    let why = &complaints.first().expect("99 is too many").why;
     assert!(
         why.contains("from 1 to 7") && why.contains("only 5 nodes") && why.contains("5 replicas"),
         "{why}"
@@ -530,7 +580,7 @@ fn settings_that_limit_each_other_say_so() {
         (&[("dcs", "2"), ("far", "20"), ("w", "3")], false),
     ];
     for (settings, fails) in cases {
-        let told = settings_with(settings)
+        let is_warned = settings_with(settings)
             .caveats()
             .iter()
             .any(|(setting, _)| *setting == Setting::Timeout);
@@ -539,7 +589,7 @@ fn settings_that_limit_each_other_say_so() {
         World::advance(&mut world, 2 * SECOND);
         let outcome = world.ops.iter().next().and_then(|op| op.outcome);
         assert_eq!(
-            (told, outcome == Some(Outcome::Timeout)),
+            (is_warned, outcome == Some(Outcome::Timeout)),
             (fails, fails),
             "{settings:?}: {outcome:?}"
         );

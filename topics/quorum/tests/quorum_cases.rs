@@ -1,5 +1,10 @@
 //! One short run for each mechanism of the store in the quorum explainer, such as hints and read
 //! repair.
+//!
+//! By default, there are five nodes (1 to 5, called A to E), of which A, B and C hold key x, and W
+//! = R = 2. `write(1,x)` is a write by client 1. The values are prices: the first write stores $8,
+//! the second $9, and so on. `suspect` is the time in ms after which a silent node is considered
+//! dead.
 
 use crate::import::Data;
 use crate::promise::Promise;
@@ -17,7 +22,7 @@ pub fn run(query: &str, actions: &[(u64, &str)], until: u64) -> World {
         let (key, value) = part.split_once('=').expect("key=value");
         let i = Settings::SCHEMA
             .iter()
-            .position(|knob| knob.key == key)
+            .position(|spec| spec.key == key)
             .unwrap_or_else(|| panic!("no knob {key}"));
         settings.set(
             i,
@@ -34,6 +39,7 @@ pub fn run(query: &str, actions: &[(u64, &str)], until: u64) -> World {
     world
 }
 
+/// The operation with this number, counting from 1.
 pub fn op(world: &World, number: u32) -> &Op {
     world.op(number - 1).expect("an operation")
 }
@@ -42,6 +48,7 @@ pub fn outcome(world: &World, number: u32) -> Outcome {
     op(world, number).outcome.expect("over")
 }
 
+/// The value that a successful operation wrote or read.
 pub fn answer(world: &World, number: u32) -> String {
     assert_eq!(outcome(world, number), Outcome::Ok);
     world.naming.versions(&op(world, number).versions)
@@ -56,11 +63,13 @@ pub fn hints(world: &World) -> usize {
     world.nodes.iter().map(|node| node.hints.len()).sum()
 }
 
+/// Whether the check `key` has failed.
 pub fn broken(world: &World, key: &str) -> bool {
     let check = World::checks(world).into_iter().find(|check| check.key == key).expect("a check");
     check.verdict != Verdict::Holds
 }
 
+/// How many messages of a kind an operation has caused.
 fn sent(world: &World, number: u32, kind: MessageKind) -> usize {
     op(world, number).messages.iter().filter(|message| message.kind == kind).count()
 }
@@ -93,17 +102,20 @@ fn a_write_that_timed_out_may_still_have_happened() {
 
 #[test]
 fn a_hint_is_handed_over_and_dies_with_its_holder() {
-    let story = [(0, "crash(3)"), (10, "write(1,x)"), (150, "restart(3)")];
-    let without = run("", &story, 600);
+    let actions = [(0, "crash(3)"), (10, "write(1,x)"), (150, "restart(3)")];
+    let without = run("", &actions, 600);
     assert_eq!(disks(&without)[2], "nothing");
-    let with = run("hints=on", &story, 600);
+
+    let with = run("hints=on", &actions, 600);
     assert_eq!(disks(&with)[2], "$8");
     assert_eq!((hints(&with), with.stats().replays), (0, 1));
-    let before = run("hints=on", &story[..2], 120);
+
+    let before = run("hints=on", &actions[..2], 120);
     assert_eq!(hints(&before), 1);
     // Node C stays down, so the hint for it can never be delivered. The run ends without waiting
     // for the delivery.
     assert!(World::settled(&before) < 300 * MS);
+
     let wiped = run(
         "hints=on",
         &[(0, "crash(3)"), (10, "write(1,x)"), (120, "wipe(1)"), (150, "restart(3)")],
@@ -115,47 +127,52 @@ fn a_hint_is_handed_over_and_dies_with_its_holder() {
 
 #[test]
 fn with_failure_detection_a_write_without_enough_nodes_fails_at_once() {
-    let story = [(0, "crash(2)"), (0, "crash(3)"), (100, "write(1,x)")];
-    let world = run("suspect=30", &story, 300);
+    let actions = [(0, "crash(2)"), (0, "crash(3)"), (100, "write(1,x)")];
+    let world = run("suspect=30", &actions, 300);
     assert_eq!(outcome(&world, 1), Outcome::Unavailable);
     assert!(op(&world, 1).latency().expect("over") == 2 * MS);
     assert_eq!(disks(&world)[0], "nothing");
-    assert_eq!(outcome(&run("", &story, 300), 1), Outcome::Timeout);
-    let sloppy = run("suspect=30&sloppy=on", &story, 300);
+    assert_eq!(outcome(&run("", &actions, 300), 1), Outcome::Timeout);
+
+    // With a sloppy quorum, other nodes take the write as hints.
+    let sloppy = run("suspect=30&sloppy=on", &actions, 300);
     assert_eq!(outcome(&sloppy, 1), Outcome::Ok);
     assert_eq!(disks(&sloppy), ["$8", "nothing", "nothing", "nothing", "nothing"]);
     assert_eq!(hints(&sloppy), 2);
+
     let back =
-        run("suspect=30&sloppy=on", &[story.as_slice(), &[(400, "restart(2)")]].concat(), 800);
+        run("suspect=30&sloppy=on", &[actions.as_slice(), &[(400, "restart(2)")]].concat(), 800);
     assert_eq!((disks(&back)[1].as_str(), hints(&back)), ("$8", 1));
 }
 
 #[test]
 fn a_sloppy_quorum_is_not_a_quorum() {
-    let story = [(0, "cut(145)"), (100, "write(1,x)"), (300, "read(2,x)")];
-    let strict = run("suspect=30", &story, 600);
+    let actions = [(0, "cut(145)"), (100, "write(1,x)"), (300, "read(2,x)")];
+    let strict = run("suspect=30", &actions, 600);
     assert_eq!(outcome(&strict, 1), Outcome::Unavailable);
-    let sloppy = run("suspect=30&sloppy=on", &story, 600);
+    let sloppy = run("suspect=30&sloppy=on", &actions, 600);
     assert_eq!(outcome(&sloppy, 1), Outcome::Ok);
     assert_eq!(answer(&sloppy, 2), "nothing");
     assert!(broken(&sloppy, "overlap") && sloppy.stats().stale == 1);
-    let healed = run("suspect=30&sloppy=on", &[story.as_slice(), &[(700, "heal")]].concat(), 1_200);
+
+    let healed =
+        run("suspect=30&sloppy=on", &[actions.as_slice(), &[(700, "heal")]].concat(), 1_200);
     assert_eq!(disks(&healed), ["$8", "$8", "$8", "nothing", "nothing"]);
 }
 
 #[test]
 fn any_is_satisfied_by_a_hint() {
-    let story = [
+    let actions = [
         (0, "crash(1)"),
         (0, "crash(2)"),
         (0, "crash(3)"),
         (100, "write(4,x)"),
         (300, "restart(1)"),
     ];
-    let world = run("suspect=30&wl=any&hints=on&clients=4", &story, 250);
+    let world = run("suspect=30&wl=any&hints=on&clients=4", &actions, 250);
     assert_eq!(outcome(&world, 1), Outcome::Ok);
     assert!(op(&world, 1).counted == 0 && hints(&world) == 3);
-    let later = run("suspect=30&wl=any&hints=on&clients=4", &story, 800);
+    let later = run("suspect=30&wl=any&hints=on&clients=4", &actions, 800);
     assert_eq!((disks(&later)[0].as_str(), hints(&later)), ("$8", 2));
 }
 
@@ -177,6 +194,7 @@ fn digests_that_differ_are_followed_by_the_versions() {
     // After the mismatch, both replicas are asked again.
     assert_eq!(sent(&world, 2, MessageKind::Read), 1 + 2);
     assert_eq!(disks(&world)[2], "nothing");
+
     let same = run("digest=on&ask=some&nodes=3", &[(10, "write(1,x)"), (220, "read(1,x)")], 600);
     assert_eq!(
         (sent(&same, 2, MessageKind::DigestRead), sent(&same, 2, MessageKind::Read)),
@@ -199,25 +217,29 @@ fn blocking_repair_comes_before_the_answer_and_background_repair_after() {
         read.messages.iter().find(|message| message.kind == MessageKind::Repair).expect("a repair");
     assert!(repair.arrives < read.decided.expect("decided"));
     assert_eq!((answer(&world, 2), disks(&world)[2].clone()), ("$8".into(), "$8".into()));
+
     let world = run("repair=background&ask=some&nodes=3", MISSED, 600);
     let read = op(&world, 2);
     let repair =
         read.messages.iter().find(|message| message.kind == MessageKind::Repair).expect("a repair");
     assert!(repair.sent >= read.decided.expect("decided"));
     assert_eq!(disks(&world)[2], "$8");
+
     let off = run("ask=some&nodes=3", MISSED, 600);
     assert_eq!((answer(&off, 2), disks(&off)[2].clone()), ("$8".into(), "nothing".into()));
     assert!(off.stats().repairs == 0);
 }
 
 #[test]
-fn a_slow_replica_and_speculative_retry() {
-    let story = [(0, "slow(2,40)"), (10, "read(1,x)")];
-    let waits = run("ask=some&timeout=2000", &story, 3_000);
-    let retries = run("ask=some&timeout=2000&spec=45", &story, 3_000);
+fn speculative_retry_avoids_waiting_for_a_slow_replica() {
+    let actions = [(0, "slow(2,40)"), (10, "read(1,x)")];
+    let waits = run("ask=some&timeout=2000", &actions, 3_000);
+    let retries = run("ask=some&timeout=2000&spec=45", &actions, 3_000);
     let took = |world: &World| op(world, 1).latency().expect("over");
     assert!(took(&waits) > 80 * MS, "{}", took(&waits));
     assert!(took(&retries) < 90 * MS, "{}", took(&retries));
+
+    // The retry has asked the third replica, too.
     assert_eq!(op(&retries, 1).asked, 0b111);
 }
 
@@ -234,6 +256,7 @@ fn clients_find_another_coordinator() {
     assert_eq!(outcome(&world, 1), Outcome::Timeout);
     assert_eq!(op(&world, 1).phase, Phase::Done);
     assert_eq!((answer(&world, 2), op(&world, 2).coordinator), ("$8".into(), 1));
+
     let none = run(
         "nodes=3",
         &[(0, "crash(1)"), (0, "crash(2)"), (0, "crash(3)"), (10, "read(1,x)")],
@@ -244,10 +267,11 @@ fn clients_find_another_coordinator() {
 
 #[test]
 fn a_clock_that_is_ahead_makes_later_writes_disappear() {
-    let story = [(10, "write(2,x)"), (100, "write(1,x)"), (200, "read(1,x)")];
-    let right = run("", &story, 400);
+    let actions = [(10, "write(2,x)"), (100, "write(1,x)"), (200, "read(1,x)")];
+    let right = run("", &actions, 400);
     assert_eq!((answer(&right, 3), broken(&right, "durable")), ("$9".into(), false));
-    let skewed = run("skew=200", &story, 400);
+
+    let skewed = run("skew=200", &actions, 400);
     assert_eq!((outcome(&skewed, 2), answer(&skewed, 3)), (Outcome::Ok, "$8".into()));
     assert!(
         broken(&skewed, "durable")
@@ -259,16 +283,17 @@ fn a_clock_that_is_ahead_makes_later_writes_disappear() {
 
 #[test]
 fn concurrent_writes_are_both_kept_by_vector_clocks_and_merged_by_who_saw_them() {
-    let story = [
+    let actions = [
         (10, "write(1,x)"),
         (10, "write(2,x)"),
         (200, "read(1,x)"),
         (300, "write(1,x)"),
         (400, "read(2,x)"),
     ];
-    let lww = run("", &story, 600);
+    let lww = run("", &actions, 600);
     assert_eq!((answer(&lww, 3), lww.checker().dropped), ("$9".into(), 1));
-    let vector = run("resolve=vector", &story, 600);
+
+    let vector = run("resolve=vector", &actions, 600);
     assert_eq!((answer(&vector, 3), answer(&vector, 5)), ("$8 and $9".into(), "$10".into()));
     assert_eq!((vector.checker().dropped, vector.checker().lost), (0, 0));
     assert!(broken(&vector, "linearizable") && !broken(&lww, "linearizable"));
@@ -278,7 +303,7 @@ fn concurrent_writes_are_both_kept_by_vector_clocks_and_merged_by_who_saw_them()
 fn lamport_clocks_order_what_is_known_and_nothing_else() {
     // The writes of client 1 have moved B's Lamport clock ahead of E's. Client 2 writes later
     // through E, which has heard nothing of them, and its write loses.
-    let story = [
+    let actions = [
         (0, "write(1,x)"),
         (100, "write(1,x)"),
         (200, "write(1,x)"),
@@ -286,12 +311,12 @@ fn lamport_clocks_order_what_is_known_and_nothing_else() {
         (310, "write(2,x)"),
         (450, "read(1,x)"),
     ];
-    let blind = run("resolve=lamport&w=3", &story, 700);
+    let blind = run("resolve=lamport&w=3", &actions, 700);
     assert_eq!(answer(&blind, 5), "$10");
     assert!(broken(&blind, "durable"));
     // If client 2 reads before it writes, its clock is ahead of client 1's writes, and its own
     // write wins.
-    let mut informed = story.to_vec();
+    let mut informed = actions.to_vec();
     informed.insert(4, (305, "read(2,x)"));
     informed[5].0 = 400;
     informed[6].0 = 550;
@@ -301,35 +326,40 @@ fn lamport_clocks_order_what_is_known_and_nothing_else() {
 
 #[test]
 fn merkle_trees_find_what_differs() {
-    let story = [
+    let actions = [
         (0, "cut-link(1,3)"),
         (10, "write(1,x)"),
         (10, "write(1,y)"),
         (200, "heal"),
         (210, "sync(1,3)"),
     ];
-    let world = run("keys=8&nodes=3", &story, 500);
+    let world = run("keys=8&nodes=3", &actions, 500);
     assert_eq!((disks(&world)[2].as_str(), world.stats().streamed), ("$8", 2));
     let kinds: Vec<MessageKind> = world.background.iter().map(|message| message.kind).collect();
     assert_eq!(kinds.iter().filter(|kind| **kind == MessageKind::Merkle).count(), 1);
-    let again = run("keys=8&nodes=3", &[story.as_slice(), &[(400, "sync(1,3)")]].concat(), 700);
+
+    // A second comparison finds nothing more.
+    let again = run("keys=8&nodes=3", &[actions.as_slice(), &[(400, "sync(1,3)")]].concat(), 700);
     assert_eq!(again.stats().streamed, 2);
-    let by_itself = run("keys=8&nodes=3&entropy=50", &story[..4], 3_000);
+
+    // Periodic anti-entropy does the same without an action.
+    let by_itself = run("keys=8&nodes=3&entropy=50", &actions[..4], 3_000);
     assert!(!by_itself.replicas_differ() && by_itself.nodes[2].store == by_itself.nodes[0].store);
 }
 
 #[test]
-fn a_disk_lost_with_the_only_copy() {
+fn losing_a_disk_loses_a_write_only_if_it_had_the_only_copy() {
     let world =
         run("n=1&w=1&r=1", &[(10, "write(1,x)"), (100, "wipe(1)"), (200, "read(1,x)")], 400);
-    assert_eq!(answer(&world, 3 - 1), "nothing");
+    assert_eq!(answer(&world, 2), "nothing");
     assert!(broken(&world, "durable") && broken(&world, "linearizable"));
+
     let two = run("", &[(10, "write(1,x)"), (100, "wipe(1)"), (200, "read(1,x)")], 400);
     assert!(answer(&two, 2) == "$8" && !broken(&two, "durable"));
 }
 
 #[test]
-fn two_data_centres() {
+fn local_quorums_are_fast_and_available_but_not_consistent_across_centres() {
     let took = |level: &str| {
         let settings = format!("dcs=2&nodes=6&n=6&far=100&timeout=500&wl={level}");
         op(&run(&settings, &[(0, "write(1,x)")], 900), 1).latency().expect("over")
@@ -343,10 +373,13 @@ fn two_data_centres() {
     );
     // During a partition, each data centre answers by itself: the store is available, but not
     // consistent.
-    let story = [(0, "cut(246)"), (10, "write(1,x)"), (200, "read(2,x)")];
-    let local = run("dcs=2&nodes=6&n=6&wl=local-quorum&rl=local-quorum", &story, 500);
+    let actions = [(0, "cut(246)"), (10, "write(1,x)"), (200, "read(2,x)")];
+    let local = run("dcs=2&nodes=6&n=6&wl=local-quorum&rl=local-quorum", &actions, 500);
     assert_eq!((outcome(&local, 1), answer(&local, 2)), (Outcome::Ok, "nothing".into()));
-    assert_eq!(outcome(&run("dcs=2&nodes=6&n=6&wl=each-quorum", &story, 500), 1), Outcome::Timeout);
+    assert_eq!(
+        outcome(&run("dcs=2&nodes=6&n=6&wl=each-quorum", &actions, 500), 1),
+        Outcome::Timeout
+    );
 }
 
 #[test]
@@ -407,12 +440,12 @@ fn a_repair_after_digests_updates_the_stale_replica() {
         600,
     );
     assert_eq!(disks(&world)[..3], ["$8", "$8", "$8"]);
-    let to: Vec<_> = op(&world, 2)
+    let repairs: Vec<_> = op(&world, 2)
         .messages
         .iter()
         .filter(|message| message.kind == MessageKind::Repair)
         .collect();
-    assert_eq!(to.len(), 1, "only A was behind");
+    assert_eq!(repairs.len(), 1, "only A was behind");
 }
 
 /// A fallback node in a sloppy quorum only stores a hint. Read repair must not make it a fourth

@@ -3,17 +3,16 @@
 
 use sim::time;
 
-/// Found by a random walk: the run waited for continuous anti-entropy between replicas to end. It
-/// went on for hours, with gigabytes of checkpoints.
+/// Anti-entropy that never pauses (`entropy=1`) must not keep the run from ending.
 #[test]
 fn replicas_that_compare_all_the_time_do_not_hold_the_run_open() {
     let busy = "#/quorum?delay=ymmr&entropy=1&do=0.02s:write(1,x);0.03s:slow(1,100)";
-    let (player, bad) = (crate::ENTRY.open)(&link::parse(busy).0);
-    assert_eq!(bad, []);
+    let (player, complaints) = (crate::ENTRY.open)(&link::parse(busy).0);
+    assert_eq!(complaints, []);
     assert!(player.end() < 10 * time::SECOND, "{} s", player.end() / time::SECOND);
 }
 
-/// Operations were found by searching the counterexample for the word “operation”.
+/// Operations in a counterexample are found by their links, not by the word “operation”.
 #[test]
 fn a_client_called_operation_is_not_taken_for_one() {
     let names = explainer::overlay::names_key("clients");
@@ -21,8 +20,8 @@ fn a_client_called_operation_is_not_taken_for_one() {
         "#/quorum?skew=200&{names}=operation%209&do=10ms:write(2,x);100ms:write(1,x);200ms:read(1,\
          x)&t=0.4"
     );
-    let (player, bad) = (crate::ENTRY.open)(&link::parse(&address).0);
-    assert_eq!(bad, []);
+    let (player, complaints) = (crate::ENTRY.open)(&link::parse(&address).0);
+    assert_eq!(complaints, []);
     let check = player.checks().into_iter().find(|check| check.key == "linearizable").unwrap();
     let explainer::Verdict::Broken(_, why) = check.verdict else {
         panic!("the history is linearizable")
@@ -37,11 +36,12 @@ fn a_client_called_operation_is_not_taken_for_one() {
     );
 }
 
+/// All text in the picture of a lesson's step, counted from 1.
 fn labels_of_step(lesson: &str, number: usize) -> Vec<String> {
     use draw::scene::Shape;
     use explainer::{handout, snapshots};
-    let step =
-        &(crate::ENTRY.lessons)().iter().find(|it| it.slug == lesson).unwrap().steps[number - 1];
+    let step = &(crate::ENTRY.lessons)().iter().find(|found| found.slug == lesson).unwrap().steps
+        [number - 1];
     let scene = snapshots::of_step(
         &mut *handout::explained(&crate::ENTRY, step),
         step,
@@ -49,7 +49,9 @@ fn labels_of_step(lesson: &str, number: usize) -> Vec<String> {
     );
     scene
         .shapes()
-        .filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None })
+        .filter_map(
+            |shape| if let Shape::Text { text, .. } = shape { Some(text.clone()) } else { None },
+        )
         .collect()
 }
 
@@ -57,18 +59,19 @@ fn labels_of_step(lesson: &str, number: usize) -> Vec<String> {
 fn both_latency_axes_have_milliseconds_and_a_p99() {
     let labels = labels_of_step("tail", 5);
     assert_eq!(
-        ["0 ms", "p99"].map(|label| labels.iter().filter(|it| *it == label).count()),
+        ["0 ms", "p99"].map(|label| labels.iter().filter(|text| *text == label).count()),
         [2, 2],
         "{labels:?}"
     );
 }
 
 #[test]
-fn quorums_end_at_the_replicas_and_replicas_at_the_nodes() {
+fn quorums_are_limited_by_the_replicas_and_replicas_by_the_nodes() {
     let limits = |link| {
         let run = super::runs::run(link);
-        ["w", "r", "n"]
-            .map(|key| run.setting_limit(run.schema().iter().position(|it| it.key == key).unwrap()))
+        ["w", "r", "n"].map(|key| {
+            run.setting_limit(run.schema().iter().position(|spec| spec.key == key).unwrap())
+        })
     };
     assert_eq!(limits("quorum?nodes=6&n=5"), [Some(5), Some(5), Some(6)]);
     assert_eq!(limits("quorum?nodes=4&n=7"), [Some(4); 3]);

@@ -1,4 +1,9 @@
-//! Dotted version vectors order writes exactly as their causal histories do.
+//! Tests that dotted version vectors order writes exactly as their causal histories do. Writes of
+//! which neither knew the other are *siblings*, and are both kept.
+//!
+//! `run` takes the settings, the actions with their times in ms, and the time at which to stop.
+//! `via(2,1)` makes client 2 use node 1 as its coordinator. The nth write has the value n, shown as
+//! the price $(n + 7).
 
 use super::quorum_cases::{answer, broken, run};
 use crate::{Op, OpKind, Outcome};
@@ -7,14 +12,14 @@ use std::collections::BTreeSet;
 
 #[test]
 fn two_writes_through_one_coordinator_are_siblings() {
-    let story = [
+    let actions = [
         (0, "via(2,1)"),
         (1, "write(1,x)"),
         (2, "write(2,x)"),
         (60, "read(1,x)"),
         (120, "write(1,x)"),
     ];
-    let world = run("resolve=vector", &[story.as_slice(), &[(180, "read(2,x)")]].concat(), 300);
+    let world = run("resolve=vector", &[actions.as_slice(), &[(180, "read(2,x)")]].concat(), 300);
     assert_eq!((answer(&world, 3), answer(&world, 5)), ("$8 and $9".into(), "$10".into()));
     assert!(!broken(&world, "durable"));
 }
@@ -39,6 +44,8 @@ fn a_write_replaces_exactly_the_writes_that_its_client_knew_of() {
             world.ops.iter().map(|op| &**op).filter(|op| op.kind == OpKind::Write).collect();
         let mut pasts: Vec<BTreeSet<u32>> = Vec::new();
         for write in &writes {
+            // A client knows what it has read, and its own earlier writes through the same
+            // coordinator.
             let is_known = |op: &Op| match op.kind {
                 OpKind::Read => op.outcome == Some(Outcome::Ok) && op.completed < write.received,
                 OpKind::Write => op.id < write.id && op.coordinator == write.coordinator,
@@ -50,8 +57,9 @@ fn a_write_replaces_exactly_the_writes_that_its_client_knew_of() {
                 .collect();
             pasts.push(past);
         }
+
         for (later, past) in writes.iter().zip(&pasts) {
-            for earlier in writes.iter().filter(|it| it.id < later.id) {
+            for earlier in writes.iter().filter(|write| write.id < later.id) {
                 let replaces = later.versions[0].covers(&earlier.versions[0]);
                 assert_eq!(
                     replaces,
@@ -67,5 +75,7 @@ fn a_write_replaces_exactly_the_writes_that_its_client_knew_of() {
             }
         }
     }
+
+    // The random runs have covered both cases.
     assert!(ordered > 1_000 && siblings_by_one_node > 500, "{ordered} and {siblings_by_one_node}");
 }

@@ -1,5 +1,8 @@
-//! Parses lists of delays: one delay per line, several in a line, or the output of `ping`, `curl`
-//! or `time`.
+//! Parses lists of delays: one delay per line (`12.5`, `264us`), several in a line, or the output
+//! of `ping`, `curl` or `time`.
+//!
+//! [`Delays`] gets the paste line by line. `mark` labels a piece of it for the user, `skip` says
+//! why a line is ignored, and an `Err` rejects the line. Tables and logs are read by `tabular.rs`.
 
 use super::measured::Measured;
 use super::tabular::evident_delay;
@@ -29,7 +32,7 @@ const TOOLS: [(&str, &str); 13] = [
 
 /// Prefixes of lines to skip because they give only one phase of a request (curl) or CPU time
 /// (`time`), not the total duration.
-const PARTS: [&str; 8] = [
+const PARTIAL_TIMES: [&str; 8] = [
     "time_namelookup",
     "time_connect",
     "time_appconnect",
@@ -44,12 +47,14 @@ pub const SUMMARY: &str =
     "These are percentiles or averages; paste a list of single delays, one a line.";
 const NO_REPLY: &str = "No ping got a reply (100% loss), so there are no delays. The host is down \
                         or has no route, or a firewall drops pings.";
+/// Only this many delays are highlighted in the pasted text.
 const MARKED_DELAYS: usize = 200;
 
 pub struct Delays {
     measured: Measured,
     /// The unit of bare numbers.
     unit_us: f64,
+    /// Whether a line other than a comment has been read.
     has_begun: bool,
     has_summaries: bool,
     ping_mean_us: Option<u32>,
@@ -57,6 +62,7 @@ pub struct Delays {
 }
 
 impl Delays {
+    /// Starts to read a paste whose first lines are `lines`, unless it is only a tool's summary.
     pub fn open(lines: &[&str], mut measured: Measured) -> Result<Reading, String> {
         let data = || lines.iter().filter(|line| !is_comment(line));
         if let Some((_, tool)) =
@@ -75,35 +81,42 @@ impl Delays {
         })))
     }
 
+    /// How sure it is that a paste has delays. `sample` is its first `lines`, split into fields.
     pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
-        // With `ping -D`, each line begins with a time, which the explainers of traffic read.
-        let has_times = lines.iter().any(|line| line.starts_with('[') && line.contains("seq="));
-        let is_report = |line: &&str| TOOLS.iter().any(|(words, _)| line.contains(words));
-        let guess = evident_delay(sample, lines);
-        let is_named = guess.question.is_none()
-            && guess.value.is_some_and(|it| {
-                !it.is_positional()
-                    && it.share(|_| true) > 0.5
-                    && (!it.is_numeric() || names::DELAY.fits(&it.name))
-            });
         if are_pings(lines) {
-            if has_times { Fit::Likely } else { Fit::Certain }
-        } else if sample.layout.format == Format::Log && lines.iter().any(is_report) {
-            Fit::No
-        } else if is_named && sample.len() > 1 {
-            Fit::Likely
-        } else {
-            let may_be_delay = guess.value.is_some_and(|it| {
-                let has_unit = !it.is_numeric() || names::unit(&it.name).is_some();
-                let is_among_words = sample.layout.format == Format::Log
-                    && lines.iter().any(|line| line.contains(char::is_alphabetic));
-                let is_plain = (it.is_positional() && !is_among_words) || sample.fields.len() == 1;
-                sample.len() > 1 && (is_plain || has_unit || names::DELAY.fits(&it.name))
-            });
-            Fit::Possible.only_if(
-                may_be_delay || (!sample.layout.format.is_json() && Delays::is_list(lines)),
-            )
+            // With `ping -D`, each line begins with a time, so the topics about traffic can read
+            // it, too.
+            let has_times = lines.iter().any(|line| line.starts_with('[') && line.contains("seq="));
+            return if has_times { Fit::Likely } else { Fit::Certain };
         }
+
+        let is_log = sample.layout.format == Format::Log;
+        let is_report = |line: &&str| TOOLS.iter().any(|(words, _)| line.contains(words));
+        if is_log && lines.iter().any(is_report) {
+            return Fit::No;
+        }
+
+        let guess = evident_delay(sample, lines);
+        if let Some(field) = guess.value
+            && sample.len() > 1
+        {
+            // A value such as “12 ms” is not numeric, and so has its own unit.
+            let has_unit = !field.is_numeric();
+            let has_delay_name = names::DELAY.fits(&field.name);
+            let is_mostly_present = field.share(|_| true) > 0.5;
+            let is_named = !field.is_positional() && is_mostly_present;
+            if guess.question.is_none() && is_named && (has_unit || has_delay_name) {
+                return Fit::Likely;
+            }
+
+            let is_among_words =
+                is_log && lines.iter().any(|line| line.contains(char::is_alphabetic));
+            let is_plain = (field.is_positional() && !is_among_words) || sample.fields.len() == 1;
+            if is_plain || has_unit || has_delay_name || names::unit(&field.name).is_some() {
+                return Fit::Possible;
+            }
+        }
+        Fit::Possible.only_if(!sample.layout.format.is_json() && Delays::is_list(lines))
     }
 
     /// Whether some lines are for this parser, and not a table or a log: most are one delay each,
@@ -114,20 +127,20 @@ impl Delays {
                 .iter()
                 .take(200)
                 .map(|line| line.split('#').next().unwrap_or_default().trim())
-                .filter(|it| !it.is_empty())
+                .filter(|part| !part.is_empty())
         };
         let is_of_tool = |line: &str| {
             TOOLS.iter().any(|(words, _)| line.contains(words))
-                || PARTS.iter().chain(&["time_total:"]).any(|part| line.starts_with(part))
+                || PARTIAL_TIMES.iter().chain(&["time_total:"]).any(|part| line.starts_with(part))
                 || (ping::is_reply(&line.to_lowercase()) && !duration::within(line).is_empty())
         };
         let is_delay =
             |line: &&str| duration::read(line.trim_end_matches(','), MILLISECOND).is_some();
-        data().any(is_of_tool)
-            || data().filter(|line| is_delay(line) || is_summary(line)).count() * 2
-                >= data().count()
+        let delay_lines = || data().filter(|line| is_delay(line) || is_summary(line)).count();
+        data().any(is_of_tool) || delay_lines() * 2 >= data().count()
     }
 
+    /// A specific explanation, in case the paste turns out to have no delays.
     fn why_no_delays(&self) -> Option<String> {
         let lost = self.measured.lost_percent;
         let mean = self.ping_mean_us.map(|mean| format!("a mean of {} ms", grouped_ms(mean)));
@@ -139,11 +152,13 @@ impl Delays {
                  which ping prints unless it has -q."
             ));
         }
-        self.measured
-            .loss
-            .map(|_| NO_REPLY)
-            .or(self.has_summaries.then_some(SUMMARY))
-            .map(String::from)
+        if self.measured.loss.is_some() {
+            Some(NO_REPLY.into())
+        } else if self.has_summaries {
+            Some(SUMMARY.into())
+        } else {
+            None
+        }
     }
 
     fn add(&mut self, line: Line, cell: &str, delay_us: f64) -> Result<(), String> {
@@ -154,47 +169,51 @@ impl Delays {
         self.measured.add(delay_us, cell, || at)
     }
 
+    /// Reads “64 bytes from 10.0.0.1: icmp_seq=2 ttl=64 time=0.84 ms”.
     fn ping_reply(&mut self, line: Line, delay_us: f64) -> Result<(), String> {
         self.measured.is_ping = true;
         for (name, value) in line.text.split_whitespace().filter_map(|word| word.split_once('=')) {
             let at = line.mark(value, name);
             if name.ends_with("seq")
                 && let Ok(number) = value.parse::<u64>()
-                && self
-                    .last_sequence_number
-                    .replace(number)
-                    .is_some_and(|last| number.saturating_sub(last) > 1)
             {
-                self.measured.gap = Some(at);
+                let last = self.last_sequence_number.replace(number);
+                if last.is_some_and(|last| number.saturating_sub(last) > 1) {
+                    self.measured.gap = Some(at);
+                }
             }
         }
         let time = line.text.find("time").map_or(line.text, |at| &line.text[at..]);
         self.add(line, time.split(" TTL").next().unwrap_or(time), delay_us)
     }
 
-    /// Reads a line that is more than one delay.
+    /// Reads a line that is not just one delay.
     fn words(&mut self, line: Line, text: &str, is_first: bool) -> Result<(), String> {
-        let small = text.to_lowercase();
-        let within = duration::within(text);
-        if let ([delay], true) = (&within[..], ping::is_reply(&small)) {
-            return self.ping_reply(line, *delay);
+        let lower = text.to_lowercase();
+        let durations = duration::within(text);
+        if let [delay] = durations[..]
+            && ping::is_reply(&lower)
+        {
+            return self.ping_reply(line, delay);
         }
-        let is_ping = self.measured.is_ping || ping::is_remark(&small);
+
+        let is_ping = self.measured.is_ping || ping::is_remark(&lower);
         if is_ping {
-            self.ping_mean_us = ping::mean_us(&small).or(self.ping_mean_us);
+            self.ping_mean_us = ping::mean_us(&lower).or(self.ping_mean_us);
             self.measured.lost_percent =
-                self.measured.lost_percent.max(ping::lost_percent(&small).unwrap_or(0.0));
+                self.measured.lost_percent.max(ping::lost_percent(&lower).unwrap_or(0.0));
         }
-        if is_ping && ping::is_loss(&small) {
+
+        if is_ping && ping::is_loss(&lower) {
             self.measured.loss = Some(line.mark(text, "Lost ping"));
         } else if is_ping || is_margin(text) || text.chars().all(|c| "|-: +".contains(c)) {
             line.skip("no single delay");
         } else if is_summary(text) {
             self.has_summaries = true;
             line.skip("a percentile or an average");
-        } else if is_configured(text) && !within.is_empty() {
+        } else if is_configured(text) && !durations.is_empty() {
             return Err("this is a timeout or an interval, not a measured delay".into());
-        } else if let [delay] = within[..] {
+        } else if let [delay] = durations[..] {
             self.add(line, text, delay)?;
         } else if let Some(cells) = numbers(text, self.unit_us) {
             cells.into_iter().try_for_each(|(cell, delay)| self.add(line, cell, delay))?;
@@ -230,13 +249,14 @@ fn has_line_numbers(lines: &[&str]) -> bool {
         .iter()
         .map(|line| line.trim())
         .filter(|line| line.starts_with(|c: char| c.is_ascii_digit()));
-    let numbers: Vec<_> = data
-        .map(|line| line.split_once(',').filter(|it| it.1.parse::<u32>().is_ok())?.0.parse().ok())
-        .collect();
-    numbers.len() > 2
-        && [0usize, 1]
-            .into_iter()
-            .any(|first| numbers.iter().zip(first..).all(|(it, nth)| *it == Some(nth)))
+    let number_before_comma = |line: &str| {
+        let (before, after) = line.split_once(',')?;
+        after.parse::<u32>().ok()?;
+        before.parse::<usize>().ok()
+    };
+    let numbers: Vec<_> = data.map(number_before_comma).collect();
+    let counts_from = |first| numbers.iter().zip(first..).all(|(number, nth)| *number == Some(nth));
+    numbers.len() > 2 && (counts_from(0) || counts_from(1))
 }
 
 /// Whether a line names the delays below it, or their unit.
@@ -249,7 +269,7 @@ pub fn is_summary(line: &str) -> bool {
     let is_share = |word: &str| {
         word.trim_end_matches([':', ','])
             .strip_suffix('%')
-            .is_some_and(|it| duration::number(it).is_some())
+            .is_some_and(|word| duration::number(word).is_some())
     };
     line.split_whitespace().any(is_share)
         || names::has_word(line, "percentile quantile median average avg mean p50 p90 p95 p99")
@@ -284,8 +304,9 @@ impl Rows for Delays {
             }
             return Ok(());
         }
+
         let is_first = !std::mem::replace(&mut self.has_begun, true);
-        if PARTS.iter().any(|part| text.starts_with(part)) {
+        if PARTIAL_TIMES.iter().any(|part| text.starts_with(part)) {
             line.skip("only a part of the time");
             return Ok(());
         }
@@ -294,17 +315,18 @@ impl Rows for Delays {
         {
             return self.add(line, text, total);
         }
-        let cell = text
-            .split_once(',')
-            .filter(|_| self.measured.has_line_numbers)
-            .map_or(text, |(_, cell)| cell);
+        let cell = match text.split_once(',') {
+            Some((_number, cell)) if self.measured.has_line_numbers => cell,
+            _ => text,
+        };
         let Some((delay, has_unit)) = duration::read(cell.trim_end_matches(','), self.unit_us)
         else {
             return self.words(line, text, is_first);
         };
         let decimals = cell.split_once('.').map_or(0, |(_, decimals)| decimals.len());
-        self.measured.like_seconds +=
-            usize::from(!has_unit && decimals == 6 && self.unit_us == MILLISECOND);
+        if !has_unit && decimals == 6 && self.unit_us == MILLISECOND {
+            self.measured.like_seconds += 1;
+        }
         self.add(line, cell, delay)
     }
 

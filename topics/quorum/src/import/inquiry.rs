@@ -1,5 +1,10 @@
 //! Checks an imported history for linearizability, and presents the result as text and as a
 //! timeline.
+//!
+//! A *history* is a record of clients' reads and writes on keys (*registers*). It is *linearizable*
+//! if the operations can be put into one order that respects real time, and in which every read
+//! returns the latest write. `histories::jepsen` parses the paste, and the checker then runs in
+//! small steps so that the page stays responsive.
 
 use crate::picture::timeline;
 use draw::scene::Scene;
@@ -13,7 +18,7 @@ use std::rc::Rc;
 
 /// How many steps the linearizability checker does in one call. This many take about a millisecond
 /// in a browser.
-const SLICE: u64 = 4_000;
+const STEPS_PER_CALL: u64 = 4_000;
 /// The maximum number of register values listed in the result text.
 const LISTED: usize = 4;
 const MARKED_RECORDS: usize = 200;
@@ -22,7 +27,7 @@ pub fn read(_: &Text) -> Result<Reading, String> {
     Ok(Reading::Rows(Box::new(HistoryReader(jepsen::Reader::default()))))
 }
 
-/// Whether a text contains records of operations, so that it can be checked as a history.
+/// Whether a text has more than twice as many operations as unreadable lines.
 pub fn is_history(text: &str) -> bool {
     let read = jepsen::read(text);
     read.history.ops.len() as u64 > 2 * (read.bad.len() as u64 + read.more)
@@ -42,6 +47,8 @@ impl Rows for HistoryReader {
         if let Some(why) = read.instead {
             return Err(why);
         }
+
+        // `bad` has the first unreadable lines, and `more` only counts the rest.
         read.bad.iter().for_each(|(line, why)| text.reject(*line as u32, why));
         (0..read.more).for_each(|_| text.reject(0, ""));
         if read.history.ops.is_empty() {
@@ -59,6 +66,7 @@ impl Rows for HistoryReader {
     }
 }
 
+/// Highlights the first records, and the keywords in them, in the pasted text.
 fn mark_records(text: &Text, read: &Read) {
     let mut numbers: Vec<_> =
         read.lines.iter().take(MARKED_RECORDS).flat_map(|(_, lines)| lines.clone()).collect();
@@ -87,12 +95,12 @@ fn summary(read: &Read) -> String {
         count(history.clients.len(), "client"),
         count(history.keys.len(), "key")
     );
-    let of = |outcome| history.ops.iter().filter(|op| op.outcome == outcome).count() as u64;
+    let count_with = |outcome| history.ops.iter().filter(|op| op.outcome == outcome).count() as u64;
     let lines = if read.ignored == 1 { "line is" } else { "lines are" };
     let reads = if read.unread == 1 { "read" } else { "reads" };
     for (number, what) in [
-        (of(Outcome::Fail), "failed"),
-        (of(Outcome::Info), "with an unknown outcome"),
+        (count_with(Outcome::Fail), "failed"),
+        (count_with(Outcome::Info), "with an unknown outcome"),
         (read.headless, "without a start time, because the :invoke line is missing"),
         (read.unread, &format!("{reads} without a value")),
         (read.ignored, &format!("{lines} about something else")),
@@ -108,7 +116,7 @@ pub struct HistoryCheck {
     history: Rc<History>,
     checker: Checker,
     verdict: Option<Verdict>,
-    /// Without its history.
+    /// What the parser has reported. Its history has been moved into `history`.
     read: Read,
 }
 
@@ -116,7 +124,7 @@ impl HistoryCheck {
     /// The values that registers held, in words: “the register held 4”, “register x held 4 and
     /// register y held nil”.
     fn held(&self, held: &[(u32, u32)]) -> String {
-        let one = |(key, value): &(u32, u32)| {
+        let describe = |(key, value): &(u32, u32)| {
             let many = self.history.keys.len() > 1;
             let name = if many {
                 format!("register {}", self.history.key(*key))
@@ -125,7 +133,7 @@ impl HistoryCheck {
             };
             format!("{name} held {}", self.history.value(*value))
         };
-        let mut all: Vec<String> = held.iter().take(LISTED).map(one).collect();
+        let mut all: Vec<String> = held.iter().take(LISTED).map(describe).collect();
         if held.len() > LISTED {
             all.push(format!(
                 "{} other registers held the value that was first read from them",
@@ -135,6 +143,7 @@ impl HistoryCheck {
         listed(&all)
     }
 
+    /// Whether the history begins in the middle of a test, so that earlier writes are unknown.
     fn is_midway(&self) -> bool {
         self.history.before == Before::Midway
     }
@@ -143,11 +152,15 @@ impl HistoryCheck {
     /// That is possible if a record was not understood, or if records are missing and no known
     /// operation wrote the value.
     fn may_lack_write(&self, violation: &Violation) -> bool {
+        if self.read.lost > 0 {
+            return true;
+        }
         let ops = || self.history.ops.iter().filter(|op| op.key == violation.key);
-        let needs = ops().find(|op| op.id == violation.stuck).and_then(Op::needs);
-        self.read.lost > 0
-            || ((self.read.missing > 0 || self.is_midway())
-                && !ops().any(|op| op.id != violation.stuck && op.gives() == needs))
+        // `stuck` is the operation that fits into no order.
+        let needed_value = ops().find(|op| op.id == violation.stuck).and_then(Op::needs);
+        let is_written = ops().any(|op| op.id != violation.stuck && op.gives() == needed_value);
+        let is_incomplete = self.read.missing > 0 || self.is_midway();
+        is_incomplete && !is_written
     }
 
     fn linearizable(&self, condition: &str) -> Finding {
@@ -164,6 +177,7 @@ impl HistoryCheck {
         ))
     }
 
+    /// The finding for a violation that a missing write could explain.
     fn no_verdict(&self, violation: &Violation) -> Finding {
         let why = match (self.read.lost, self.read.missing) {
             (0, 0) => "the history begins midway, and an earlier write may still have been under \
@@ -183,6 +197,39 @@ impl HistoryCheck {
             "Without such a write, the history is not linearizable: {}",
             violation.words
         ))
+    }
+
+    fn finding(&self, verdict: &Verdict) -> Finding {
+        match verdict {
+            Verdict::Linearizable => self.linearizable(""),
+            Verdict::If(initial_values) => {
+                let held = self.held(initial_values);
+                let index = match self.read.first_index {
+                    Some(index) => format!(" (index {index})"),
+                    None => String::new(),
+                };
+                self.linearizable(&format!(", if {held} before the first event{index}"))
+            }
+            Verdict::Broken(violation) => {
+                let finding = if self.may_lack_write(violation) {
+                    self.no_verdict(violation)
+                } else {
+                    self.broken(violation)
+                };
+                let is_involved = |op| op == violation.stuck || violation.against.contains(&op);
+                let records = self.read.lines.iter().filter(|(op, _)| is_involved(*op));
+                let lines = records.flat_map(|(_, lines)| lines.clone());
+                finding.lesson("quorum/linearizable.3").on(lines.map(Span::whole_line))
+            }
+            Verdict::Undecided(steps) => {
+                let steps = count(*steps, "step");
+                Finding::note(format!("Not decided: {steps} on one key were not enough."))
+                    .because("No violation was found on other keys.")
+                    .remedy(
+                        "Try a shorter part of the history, or one with fewer unknown outcomes.",
+                    )
+            }
+        }
     }
 
     fn broken(&self, violation: &Violation) -> Finding {
@@ -207,7 +254,7 @@ impl HistoryCheck {
 
 impl ImportAnalysis for HistoryCheck {
     fn step(&mut self) -> bool {
-        let more = self.checker.step(SLICE);
+        let more = self.checker.step(STEPS_PER_CALL);
         if !more {
             self.verdict = self.checker.verdict();
         }
@@ -219,47 +266,15 @@ impl ImportAnalysis for HistoryCheck {
     }
 
     fn findings(&self) -> Vec<Finding> {
-        self.verdict
-            .as_ref()
-            .map(|verdict| match verdict {
-                Verdict::Linearizable => self.linearizable(""),
-                Verdict::If(held) => {
-                    let index = self
-                        .read
-                        .first_index
-                        .map_or(String::new(), |index| format!(" (index {index})"));
-                    self.linearizable(&format!(
-                        ", if {} before the first event{index}",
-                        self.held(held)
-                    ))
-                }
-                Verdict::Broken(violation) => {
-                    let finding = if self.may_lack_write(violation) {
-                        self.no_verdict(violation)
-                    } else {
-                        self.broken(violation)
-                    };
-                    let records =
-                        self.read.lines.iter().filter(|(op, _)| {
-                            *op == violation.stuck || violation.against.contains(op)
-                        });
-                    finding
-                        .lesson("quorum/linearizable.3")
-                        .on(records.flat_map(|(_, lines)| lines.clone()).map(Span::whole_line))
-                }
-                Verdict::Undecided(steps) => Finding::note(format!(
-                    "Not decided: {} on one key were not enough.",
-                    count(*steps, "step")
-                ))
-                .because("No violation was found on other keys.")
-                .remedy("Try a shorter part of the history, or one with fewer unknown outcomes."),
-            })
-            .into_iter()
-            .collect()
+        self.verdict.iter().map(|verdict| self.finding(verdict)).collect()
     }
 
     fn scene(&self, width: f32) -> Scene {
-        let is_sure = |verdict: &&Verdict| !matches!(verdict, Verdict::Broken(found) if self.may_lack_write(found));
-        timeline::scene(&self.history, self.verdict.as_ref().filter(is_sure), width)
+        // A violation is drawn only if it is certain.
+        let verdict = match &self.verdict {
+            Some(Verdict::Broken(violation)) if self.may_lack_write(violation) => None,
+            verdict => verdict.as_ref(),
+        };
+        timeline::scene(&self.history, verdict, width)
     }
 }

@@ -1,4 +1,5 @@
-//! The delays of a paste in any format, and what the simulation gets from them.
+//! Collects the message delays that the parsers find in a paste, and turns them into data for the
+//! simulation: either the delays themselves, or a distribution fitted to them.
 
 use super::{DECIMALS, MOST_DELAYS, Mixture, OwnDelays, ascending, rules, spread};
 use crate::settings::Setting;
@@ -13,16 +14,19 @@ use sim::latency::fit;
 /// Pareto–exponential mixture stay below this limit; uniform and log-normal samples give 17% or
 /// more.
 const WORST_FIT: f64 = 10.0;
-/// Operations a second from each client. Without any, no message would take the pasted delays.
+/// Operations a second from each client in the resulting run. Without load, no message would show
+/// the pasted delays.
 const LOAD: u64 = 100;
 
 #[derive(Default)]
 pub struct Measured {
+    /// Whether the user has asked for a fitted distribution.
     pub wants_fit: bool,
     /// In µs. The rules get them in ascending order.
     pub all: Vec<u32>,
     pub slowest: Located<u32>,
     pub is_first_slowest: bool,
+    /// Whether delays were left out because of the limit.
     pub has_more: bool,
     pub is_ping: bool,
     /// The last line that shows a ping without a reply.
@@ -38,7 +42,8 @@ pub struct Measured {
 }
 
 impl Measured {
-    /// `at` is called only for the few delays that a finding may rest on.
+    /// Adds the delay that was read from `text`. `at` finds its place in the paste, and is called
+    /// only for a new maximum.
     pub fn add(&mut self, delay_us: f64, text: &str, at: impl Fn() -> Span) -> Result<(), String> {
         let Some(delay) = duration::micros(delay_us) else {
             return Err(format!(
@@ -51,8 +56,8 @@ impl Measured {
             return Err(format!("{} delays were read; the rest was left out", number(MOST_DELAYS)));
         }
         if delay > self.slowest.value {
-            (self.slowest, self.is_first_slowest) =
-                (Located { value: delay, at: at() }, self.all.is_empty());
+            self.slowest = Located { value: delay, at: at() };
+            self.is_first_slowest = self.all.is_empty();
         }
         self.all.push(delay);
         Ok(())
@@ -63,12 +68,19 @@ impl Measured {
         let spread = spread(&self.all).ok_or(
             "No delays were found. Paste one a line, such as 12.5 (milliseconds) or 264us.",
         )?;
+
         let summary = format!("{}; {spread}", count(self.all.len(), "delay"));
         let mut imported = Imported::new("Your delays", summary, judge(&self, rules::RULES));
-        let (mixture, remark) = self.wants_fit.then(|| fitted(&self.all)).unzip();
-        imported.findings.extend(remark.map(Finding::limit));
-        let data =
-            mixture.flatten().map_or_else(|| OwnDelays::Delays(self.all.into()), OwnDelays::Fit);
+        let mut mixture = None;
+        if self.wants_fit {
+            let (fit, remark) = fitted(&self.all);
+            imported.findings.push(Finding::limit(remark));
+            mixture = fit;
+        }
+        let data = match mixture {
+            Some(mixture) => OwnDelays::Fit(mixture),
+            None => OwnDelays::Delays(self.all.into()),
+        };
         let settings =
             vec![(Setting::Delays.key(), "own".into()), (Setting::Load.key(), LOAD.to_string())];
         Ok(imported.playing(data, settings))
@@ -79,10 +91,9 @@ impl Measured {
 fn fitted(sorted: &[u32]) -> (Option<Mixture>, String) {
     let rounded = |number| decimal::parse(&decimal::fixed(number, DECIMALS)).unwrap_or(0.0);
     let found = fit::fit(sorted).and_then(|fit| {
-        Some((
-            Mixture::of(&[fit.weight, fit.xm, fit.alpha, fit.mean].map(rounded))?,
-            fit.n_rmse * 100.0,
-        ))
+        let parameters = [fit.weight, fit.xm, fit.alpha, fit.mean].map(rounded);
+        let error_percent = fit.n_rmse * 100.0;
+        Some((Mixture::of(&parameters)?, error_percent))
     });
     let off = |error| format!("off by {}% (N-RMSE)", decimal::fixed(error, 1));
     let why = match found {

@@ -1,5 +1,9 @@
-//! Imports user data: message delays (as samples or a fitted distribution), and histories to check
-//! for linearizability.
+//! Imports user data: message delays (as samples or a fitted distribution), histories to check for
+//! linearizability, and Cassandra's errors and configurations.
+//!
+//! Each entry of [`IMPORTS`] is one kind of paste. Its `fit` says how sure it is that a text is of
+//! that kind, and its `read` parses the text. Imported delays are kept in [`Data`], which this file
+//! also writes into links and reads back.
 
 mod cassandra;
 mod delays;
@@ -49,7 +53,9 @@ pub const IMPORTS: &[Import] = &[
         hint: "A list of delays, replaced by the closest mixture of a Pareto and an exponential \
                distribution. The mixture has only four numbers, so every link can carry it, and \
                it also has delays longer than any that you measured.",
-        example: "# ms, one way\n1.42\n2.43\n1.06\n1.21\n1.13\n1.49\n1.57\n5.17\n1.16\n1.32\n1.69\n3.88\n1.05\n1.24\n1.09\n11.57\n0.73\n7.19\n1.36\n3.01\n0.23\n1.84\n1.01\n1.03\n1.27\n1.18\n2.07\n1.02\n1.11\n1.08",
+        example: "# ms, one way\n1.42\n2.43\n1.06\n1.21\n1.13\n1.49\n1.57\n5.17\n1.16\n1.32\n\
+                  1.69\n3.88\n1.05\n1.24\n1.09\n11.57\n0.73\n7.19\n1.36\n3.01\n0.23\n1.84\n1.01\n\
+                  1.03\n1.27\n1.18\n2.07\n1.02\n1.11\n1.08",
         fit: |text| parsers::records::fit(text, Delays::fit),
         fields: include_str!("delays.tsv"),
         input_mode: InputMode::Rows,
@@ -95,8 +101,11 @@ pub struct Data {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Mixture {
     pub weight: f64,
+    /// The smallest value of the Pareto component.
     pub xm: f64,
+    /// The shape of the Pareto component. The smaller it is, the longer the tail.
     pub alpha: f64,
+    /// The mean of the exponential component.
     pub mean: f64,
 }
 
@@ -117,7 +126,7 @@ impl Mixture {
     }
 
     fn text(self) -> String {
-        self.numbers().map(|v| without_zeros(decimal::fixed(v, DECIMALS))).join(",")
+        self.numbers().map(|value| without_zeros(decimal::fixed(value, DECIMALS))).join(",")
     }
 
     fn read(text: &str) -> Option<Mixture> {
@@ -142,14 +151,21 @@ impl Mixture {
     }
 }
 
+impl Data {
+    fn of(delays: OwnDelays) -> Data {
+        match delays {
+            OwnDelays::Delays(samples) => Data { samples: Some(samples), fit: None },
+            OwnDelays::Fit(fit) => Data { samples: None, fit: Some(fit) },
+        }
+    }
+}
+
 impl OwnData for Data {
     const IMPORTS: &'static [Import] = IMPORTS;
 
     fn adopt(&mut self, made: Box<dyn std::any::Any>) {
-        match made.downcast::<OwnDelays>().map(|made| *made) {
-            Ok(OwnDelays::Delays(samples)) => (self.samples, self.fit) = (Some(samples), None),
-            Ok(OwnDelays::Fit(fit)) => (self.samples, self.fit) = (None, Some(fit)),
-            Err(_) => {}
+        if let Ok(delays) = made.downcast::<OwnDelays>() {
+            *self = Data::of(*delays);
         }
     }
 
@@ -160,6 +176,8 @@ impl OwnData for Data {
             return (vec![("own-fit", fit.text())], None);
         }
         let Some(samples) = &self.samples else { return (Vec::new(), None) };
+
+        // Equal delays are written once with their count: “0.84,1.2*3”.
         let mut text = String::new();
         for run in samples.chunk_by(|a, b| a == b) {
             let comma = if text.is_empty() { "" } else { "," };
@@ -182,31 +200,27 @@ impl OwnData for Data {
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        match key {
-            "own" => Some(
-                read_samples(value).map(|samples| (self.samples, self.fit) = (Some(samples), None)),
-            ),
-            "own-fit" => {
-                let fit = Mixture::read(value).ok_or_else(|| {
-                    format!(
-                        "the link is damaged at “{}”, so its delays cannot be restored: paste \
-                         them again",
-                        shorten(value)
-                    )
-                });
-                Some(fit.map(|fit| (self.samples, self.fit) = (None, Some(fit))))
-            }
-            _ => None,
-        }
+        let damaged = || {
+            format!(
+                "the link is damaged at “{}”, so its delays cannot be restored: paste them again",
+                shorten(value)
+            )
+        };
+        let delays = match key {
+            "own" => read_samples(value).map(OwnDelays::Delays),
+            "own-fit" => Mixture::read(value).map(OwnDelays::Fit).ok_or_else(damaged),
+            _ => return None,
+        };
+        Some(delays.map(|delays| *self = Data::of(delays)))
     }
 }
 
 /// Removes trailing zeros after the decimal point.
 fn without_zeros(text: String) -> String {
-    match text.contains('.') {
-        true => text.trim_end_matches('0').trim_end_matches('.').to_string(),
-        false => text,
+    if !text.contains('.') {
+        return text;
     }
+    text.trim_end_matches('0').trim_end_matches('.').to_string()
 }
 
 /// Formats microseconds as milliseconds, without rounding.
@@ -216,11 +230,12 @@ fn ms_text(micros: u32) -> String {
 
 /// Reads a time in ms, to the nearest µs.
 fn micros(text: &str) -> Option<u32> {
-    let v = decimal::parse(text)?;
+    let value = decimal::parse(text)?;
     // The range check accepts −0, which becomes 0 here.
-    (0.0..=MAX as f64 / MS as f64).contains(&v).then_some((v * MS as f64 + 0.5) as u32)
+    (0.0..=MAX as f64 / MS as f64).contains(&value).then_some((value * MS as f64 + 0.5) as u32)
 }
 
+/// Sorts with `sim::order`, because the standard library's sort would enlarge the download.
 fn ascending(delays: &[u32]) -> Vec<u32> {
     let mut pairs: Vec<(u64, u32)> = delays.iter().map(|delay| (u64::from(*delay), 0)).collect();
     order::sort(&mut pairs);
@@ -261,6 +276,7 @@ pub fn words(data: &Data) -> Option<String> {
     }
 }
 
+/// Parses the URL parameter `own`, such as “0.84,1.2*3”.
 fn read_samples(text: &str) -> Result<Rc<[u32]>, String> {
     let mut all = Vec::new();
     for part in text.split(',').filter(|part| !part.is_empty()) {
@@ -284,10 +300,10 @@ fn read_samples(text: &str) -> Result<Rc<[u32]>, String> {
             }
         }
     }
-    match all.is_empty() {
-        true => Err("write milliseconds with commas between them, such as 1.2,3.5".into()),
-        false => Ok(ascending(&all).into()),
+    if all.is_empty() {
+        return Err("write milliseconds with commas between them, such as 1.2,3.5".into());
     }
+    Ok(ascending(&all).into())
 }
 
 /// The distribution of message delays from the reader's own data. `None`: the reader has added no

@@ -1,5 +1,8 @@
-//! Builds the outage that an error describes: its consistency level, and the replicas that were
-//! needed and there.
+//! Builds a run that reproduces a pasted error of Cassandra.
+//!
+//! From “Not enough replicas available for query at consistency QUORUM (2 required but only 1
+//! alive)”, it takes the level and the two numbers, and writes the query of a link in which just
+//! enough nodes crash. *Factors* are the numbers of replicas in each data centre.
 
 use super::cassandra::stated_factors;
 use crate::model::level::Level;
@@ -15,6 +18,7 @@ const USUAL_REPLICAS: u8 = 3;
 const FEWEST_NODES: usize = 3;
 const NO_COORDINATOR: &str = "no coordinator can be reached";
 
+/// What an error message says: how many replicas the level required, and how many were there.
 struct Shortfall {
     level: Level,
     required: Option<u8>,
@@ -26,22 +30,27 @@ impl Shortfall {
         /// As in “2 responses were required”.
         const MOST_WORDS_BETWEEN: usize = 3;
         let words: Vec<_> = message
-            .split(|it: char| !it.is_alphanumeric() && it != '_')
-            .filter(|it| !it.is_empty())
+            .split(|c: char| !c.is_alphanumeric() && c != '_')
+            .filter(|part| !part.is_empty())
             .collect();
+
+        // The number right after one of these words: “only 1”.
         let after = |signs: &[&str]| {
             words
                 .windows(2)
                 .filter(|pair| signs.contains(&pair[0]))
                 .find_map(|pair| pair[1].parse().ok())
         };
+
+        // The number shortly before one of these words: “2 required”.
         let before = |signs: &[&str]| {
             let end = words.iter().position(|word| signs.contains(word))?;
             words[..end].iter().rev().take(MOST_WORDS_BETWEEN).find_map(|word| word.parse().ok())
         };
+
         Some(Shortfall {
             level: words.iter().find_map(|word| {
-                Level::NAMED.into_iter().find(|it| it.name() == *word && it.reads())
+                Level::NAMED.into_iter().find(|level| level.name() == *word && level.reads())
             })?,
             required: after(&["required_replicas", "required_responses", "Requires"])
                 .or_else(|| before(&["required"])),
@@ -55,6 +64,7 @@ impl Shortfall {
         if self.level == Level::EachQuorum { Level::LocalQuorum } else { self.level }
     }
 
+    /// Whether a keyspace with these factors would require as many replicas as the message says.
     fn fits(&self, factors: &[u8]) -> bool {
         self.required.is_none_or(|required| {
             (0..factors.len()).any(|local| self.counting_level().needed(factors, local) == required)
@@ -80,6 +90,7 @@ fn total_outage(configuration: &Configuration<Settings>) -> Option<Script> {
     Some(Script { query, findings: Vec::new() })
 }
 
+/// The run for an error, or `None` if the error does not describe an outage.
 pub fn script(
     found: &Occurrence,
     text: &Text,
@@ -92,23 +103,26 @@ pub fn script(
         NO_COORDINATOR => return total_outage(configuration),
         _ => return None,
     };
+
     let shortfalls = found.lines.iter().filter_map(|at| Shortfall::in_message(text.at(*at)));
     let settings = &configuration.settings;
     let stated = stated_factors(configuration);
-    let shortfall = match shortfalls.min_by_key(|it| it.required.is_none()) {
+
+    // Prefer a message that has the number of required replicas.
+    let shortfall = match shortfalls.min_by_key(|shortfall| shortfall.required.is_none()) {
         Some(shortfall) => shortfall,
         None if stated.is_some() => {
             Shortfall { level: Level::Quorum, required: None, present: None }
         }
         None => return None,
     };
-    if shortfall.present.is_some()
-        && shortfall.required.is_some()
-        && shortfall.present >= shortfall.required
+    if let (Some(present), Some(required)) = (shortfall.present, shortfall.required)
+        && present >= required
     {
         // Enough replicas have answered, so this is no outage.
         return None;
     }
+
     let level = shortfall.counting_level();
     let in_each =
         if settings.replicas_per_dc > 0 { settings.replicas_per_dc } else { settings.replicas };
@@ -136,6 +150,11 @@ pub fn script(
         replicas + centres,
         replicas + 1
     );
+    Some(Script { query, findings: findings(&shortfall, stated, found) })
+}
+
+/// Restates the message's numbers, and says if they do not fit the `stated` factors.
+fn findings(shortfall: &Shortfall, stated: Option<Vec<u8>>, found: &Occurrence) -> Vec<Finding> {
     let mut findings = Vec::new();
     if let (Some(required), Some(present)) = (shortfall.required, shortfall.present) {
         let mut finding = Finding::note(format!(
@@ -151,5 +170,5 @@ pub fn script(
         }
         findings.push(finding.on(found.lines.iter().copied()));
     }
-    Some(Script { query, findings })
+    findings
 }

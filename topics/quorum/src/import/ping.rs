@@ -45,14 +45,13 @@ pub fn is_reply(line: &str) -> bool {
     ["icmp_seq", "ttl=", " seq=", "% loss)", "pong from "].iter().any(|word| line.contains(word))
 }
 
+/// The 25 of “4 packets transmitted, 3 received, 25% packet loss”.
 pub fn lost_percent(line: &str) -> Option<f64> {
-    duration::number(
-        line.split_once('%')
-            .filter(|(_, rest)| rest.contains("loss"))?
-            .0
-            .rsplit([' ', '('])
-            .next()?,
-    )
+    let (before, after) = line.split_once('%')?;
+    if !after.contains("loss") {
+        return None;
+    }
+    duration::number(before.rsplit([' ', '(']).next()?)
 }
 
 pub fn is_loss(line: &str) -> bool {
@@ -60,6 +59,7 @@ pub fn is_loss(line: &str) -> bool {
         || ["timeout", "timed out", "unreachable"].iter().any(|word| line.contains(word))
 }
 
+/// The mean in “rtt min/avg/max/mdev = 0.8/1.2/3.7/0.4 ms”, or in Windows's “…, average = 12ms”.
 pub fn mean_us(line: &str) -> Option<u32> {
     let (names, values) = line.rsplit_once(" = ")?;
     let mean = if names.ends_with("average") { values } else { values.split('/').nth(1)? };

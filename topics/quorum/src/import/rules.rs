@@ -1,4 +1,5 @@
-//! What measured delays mean for a request that waits for replicas.
+//! The rules that judge pasted delays. Each returns a finding for the user if it applies: about
+//! lost pings, a doubtful unit, spikes, or how long a request would wait for its replicas.
 
 use super::measured::Measured;
 use super::{grouped_ms, percentile};
@@ -8,6 +9,11 @@ use explainer::words::number;
 /// A delay of this many medians is a spike.
 const SPIKE_RATIO: u32 = 4;
 const ENOUGH_FOR_P99: usize = 100;
+/// Two of three independent delays are below the quantile p with probability 3p² − 2p³. With this
+/// p, that is 99%.
+const TWO_OF_THREE_QUANTILE: f64 = 0.9411;
+/// All three are below it with probability p³. With this p, that is 99%.
+const ALL_THREE_QUANTILE: f64 = 0.99666;
 
 pub const RULES: &[Rule<Measured>] =
     &[losses, like_seconds, cut_off, spikes, waiting, line_numbers, round_trips];
@@ -64,16 +70,15 @@ fn spikes(delays: &Measured) -> Option<Finding> {
     Some(finding.on([delays.slowest.at]))
 }
 
-/// Two of three independent delays are below the quantile p with probability 3p² − 2p³, and all
-/// three with p³.
+/// Estimates the 99th percentile of waiting for two of three replicas, and for all three.
 fn waiting(delays: &Measured) -> Option<Finding> {
-    let at = |share| percentile(&delays.all, share).map(grouped_ms);
+    let ms_at_quantile = |share| percentile(&delays.all, share).map(grouped_ms);
     if delays.all.len() < ENOUGH_FOR_P99 {
         return Some(
             Finding::note(format!(
                 "The delays range from {} to {} ms.",
                 grouped_ms(*delays.all.first()?),
-                at(1.0)?
+                ms_at_quantile(1.0)?
             ))
             .because("With fewer than 100, the 99th percentile is just the slowest one.")
             .on([delays.slowest.at]),
@@ -82,12 +87,12 @@ fn waiting(delays: &Measured) -> Option<Finding> {
     Some(
         Finding::note(format!(
             "Of three such delays, two are over within {} ms in 99% of cases.",
-            at(0.9411)?
+            ms_at_quantile(TWO_OF_THREE_QUANTILE)?
         ))
         .on_field("Delay")
         .because(format!(
             "Waiting for all three takes up to {} ms as often, if they are independent.",
-            at(0.99666)?
+            ms_at_quantile(ALL_THREE_QUANTILE)?
         )),
     )
 }

@@ -1,4 +1,7 @@
-//! Reads delays from a field of a table, a log or JSON.
+//! Reads delays from one field of a table, a log or JSON, such as the column `latency_ms`.
+//!
+//! The first lines are split into a `Sample` of fields, from which the field with the delays is
+//! guessed. A `Picker` lets the user override each guess. Plain lists are passed on to `delays.rs`.
 
 use super::delays::{Delays, SUMMARY, are_pings, is_configured, is_summary};
 use super::measured::Measured;
@@ -15,20 +18,23 @@ const NO_ROWS: &str = "No delays were found: this text has no rows.";
 const HISTOGRAM: &str =
     "Each row counts several delays, as in a histogram; paste a list of single delays, one a line.";
 
-/// The field with the delays. It takes neither a bare number in a sentence, nor a timeout, but asks
-/// instead.
+/// Guesses the field with the delays. If that would be a bare number in a sentence, or a timeout,
+/// the user is asked instead.
 pub fn evident_delay<'s>(sample: &'s Sample, lines: &[&str]) -> Guess<Option<&'s Field>> {
     let guess = find::delay(sample);
     let Some(field) = guess.value else { return guess };
     let is_evident = match field.place {
+        // A bare number counts in an access log, or in columns that are not prose.
         Place::Part(Part::Word(_)) => {
             let columns = sample.positional();
             let words = columns
                 .iter()
-                .filter(|column| column.is_mostly(|it| it.starts_with(char::is_alphabetic)));
+                .filter(|column| column.is_mostly(|value| value.starts_with(char::is_alphabetic)));
             sample.part(Part::Path).is_some()
                 || (sample.len() > 1 && !columns.is_empty() && words.count() <= 1)
         }
+
+        // A duration in a line of a log counts unless most such lines are about timeouts.
         Place::Part(Part::Duration(_)) => {
             let timed =
                 lines.iter().take(sample.len()).filter(|line| !duration::within(line).is_empty());
@@ -46,6 +52,20 @@ pub fn evident_delay<'s>(sample: &'s Sample, lines: &[&str]) -> Guess<Option<&'s
     }
 }
 
+/// Whether the lines have nothing but delays, so that there is no field to choose.
+fn is_plain_list(sample: &Sample, lines: &[&str]) -> bool {
+    let format = &sample.layout.format;
+    let is_log = *format == Format::Log;
+    // Only numbers, but not in columns.
+    let is_ragged = is_log
+        && sample.positional().is_empty()
+        && sample.fields.iter().all(|field| field.is_numeric());
+    let is_framed = lines.iter().any(|line| line.starts_with('|'));
+    let has_one_field =
+        (format.header().len() == 1 && !is_framed) || (is_log && sample.positional().len() == 1);
+    Delays::is_list(lines) || is_ragged || has_one_field
+}
+
 /// Reads delays in any format.
 pub fn read(text: &Text, wants_fit: bool) -> Result<Reading, String> {
     let lines = &records::first_lines(text)?;
@@ -53,15 +73,8 @@ pub fn read(text: &Text, wants_fit: bool) -> Result<Reading, String> {
     let all = Sample::of(lines);
     let format = &all.layout.format;
     let has_names = format.is_json() || format.is_printed() || format.header().len() > 1;
-    let is_ragged = *format == Format::Log
-        && all.positional().is_empty()
-        && all.fields.iter().all(|it| it.is_numeric());
-    let is_framed = lines.iter().any(|line| line.starts_with('|'));
-    let has_one_field = (format.header().len() == 1 && !is_framed)
-        || (*format == Format::Log && all.positional().len() == 1);
-    if (are_pings(lines) && !format.is_json())
-        || (!has_names && (Delays::is_list(lines) || is_ragged || has_one_field))
-    {
+    let is_ping = are_pings(lines) && !format.is_json();
+    if is_ping || (!has_names && is_plain_list(&all, lines)) {
         return Delays::open(lines, delays);
     }
     let mut picker = Picker::new(&all, text);
@@ -76,26 +89,28 @@ pub fn read(text: &Text, wants_fit: bool) -> Result<Reading, String> {
         .value
         .is_some_and(|field| names::DELAY.fits_well(&field.name) && !is_summary(&field.name));
     let has_summaries = !is_named && sample.fields.iter().any(|field| is_summary(&field.name));
-    if (has_summaries || (guess.value.is_none() && guess.question.is_none()))
-        && text.choices.is_empty()
-        && !has_names
-    {
+    let has_no_candidate = guess.value.is_none() && guess.question.is_none();
+    if (has_summaries || has_no_candidate) && text.choices.is_empty() && !has_names {
         // The parser of lists says what is wrong with each line.
         return Delays::open(lines, delays);
     }
+
     let guess = if has_summaries { Guess::sure(None) } else { guess };
     let Some(field) = picker.field("delay", &sample, guess) else {
         let why = if sample.is_empty() { NO_ROWS } else { NO_FIELD };
         return Err(if has_summaries { SUMMARY } else { why }.into());
     };
-    let counts = find::totals(&sample).filter(|it| {
-        it.place != field.place
+
+    // A second column with counts makes the table a histogram.
+    let counts = find::totals(&sample).filter(|other| {
+        other.place != field.place
             && sample.fields.len() == 2
-            && names::has_word(&it.name, "count cnt frequency freq requests")
+            && names::has_word(&other.name, "count cnt frequency freq requests")
     });
     if counts.is_some() && picker.field("count", &sample, Guess::sure(counts)).is_some() {
         return Err(HISTOGRAM.into());
     }
+
     Ok(Reading::Rows(Box::new(Column {
         records: Records::new(&sample.layout, picker.roles()),
         place: field.place.clone(),

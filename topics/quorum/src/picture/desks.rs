@@ -1,4 +1,11 @@
-//! A client and its coordinator: the request, the tally of answers, and the result.
+//! Draws the *desks*: the writer's above the replicas, and the reader's below them.
+//!
+//! A desk has three parts side by side: the client, arrows with its request and the answer, and a
+//! card for the coordinator. The card has a title and a *tally*, with one slot for each replica's
+//! answer that the coordinator needs. Under heavy load (`Form::Crowd`), the card shows a dot for
+//! each finished operation instead. The stored values are prices, and so are drawn as price tags.
+//!
+//! `Text::or` adds a shorter wording, which is used if the longer one does not fit.
 
 use super::layout::{Desk, Layout};
 use super::shown::{Form, Shown};
@@ -25,12 +32,15 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, desk: &Desk) {
     if desk.kind == OpKind::Read && shown.hides_reader() {
         return;
     }
+
     let outline = if is_idle { faded(desk.colour) } else { desk.colour.into() };
     sketch.rect(
         desk.card,
         CARD_CORNER * sketch.em,
         Style::filled(Token::Card).outlined(outline, MEDIUM),
     );
+
+    // The tally is on the side that faces the replicas.
     let inner = desk.card.inset(sketch.space.small);
     let title_height =
         (LINE_HEIGHT * sketch.em).max(if shown.form == Form::Crowd { 0.0 } else { 0.36 * inner.h });
@@ -41,6 +51,7 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, desk: &Desk) {
     if shown.form == Form::Crowd {
         return draw_crowd(sketch, shown, desk, title, tally);
     }
+
     draw_title(sketch, shown, desk, title);
     draw_tally(sketch, shown, desk, tally.inset(sketch.space.tiny));
     draw_client(sketch, shown, desk);
@@ -54,47 +65,60 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, desk: &Desk) {
     }
 }
 
+/// Names the coordinator, and says what it waits for or which timestamp it gave the write.
 fn draw_title(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
     let usual =
         shown.world.clients.get(usize::from(desk.client)).map_or(0, |client| client.coordinator);
     let naming = &shown.world.naming;
     let node = naming.node_within(desk.op.map_or(usual, |op| op.coordinator), TAG_LETTERS);
-    let name = match shown.has_part(Extra::Coordinators) {
-        true if naming.custom_nodes.exist() && sketch.size == Size::Phone => {
-            Text::name(&format!("via {node}")).or(&node)
-        }
-        true => Text::name(&format!("Coordinator {node}")).or(&node),
-        false if desk.is_brief => Text::name(&capitalised(kind_text(desk.kind))).ink(desk.colour),
-        false => Text::name("Coordinator").or(&node),
-    };
-    let stamped = desk.op.filter(|op| op.kind == OpKind::Write && shown.has_part(Extra::Stamps));
-    if let Some(version) = stamped.and_then(|op| op.versions.first()) {
+    if shown.has_part(Extra::Stamps)
+        && let Some(op) = desk.op
+        && op.kind == OpKind::Write
+        && let Some(version) = op.versions.first()
+    {
         let stamp = replicas::stamp_text(naming, version);
-        let whole = [stamp.clone(), replicas::seen_text(naming, version)].concat();
+        let whole = format!("{stamp}{}", replicas::seen_text(naming, version));
         let text = Text::new(&format!("{node} stamps it {whole}"))
             .or(&format!("stamp {whole}"))
             .or(&whole)
             .or(&stamp);
         return sketch.label(text.bold(), Place::inside(area));
     }
+
+    let name = coordinator_name(sketch, shown, desk, &node);
     let needed = shown.world.needed_text(desk.kind, shown.key, desk.dc);
-    let state = match desk.op.map(|op| op.phase) {
-        Some(Phase::Orphaned) => Text::soft("crashed"),
-        _ if area.w < 1.5 * (WIDEST_SLOT * sketch.em) => {
-            Text::soft(&format!("needs {}", desk.needed))
-        }
+    let is_narrow = area.w < 1.5 * (WIDEST_SLOT * sketch.em);
+    let is_plain_number = needed == desk.needed.to_string();
+    let title = if desk.op.is_some_and(|op| op.phase == Phase::Orphaned) {
+        name.then(Text::soft("crashed"))
+    } else if is_narrow {
+        name.then(Text::soft(&format!("needs {}", desk.needed)))
+    } else if is_plain_number {
+        name.then(Text::soft(&format!("waits for {needed}")).optional())
+    } else {
         // Where the answers must come from matters more than the word “Coordinator”.
-        _ if needed != desk.needed.to_string() => {
-            let state = Text::soft(&format!("waits for {needed}")).or(&format!("needs {needed}"));
-            let state = state.or(&format!("needs {}", desk.needed));
-            return sketch.label(Text::name(&node).then(state), Place::inside(area));
-        }
-        _ => Text::soft(&format!("waits for {needed}")).optional(),
+        let state = Text::soft(&format!("waits for {needed}"))
+            .or(&format!("needs {needed}"))
+            .or(&format!("needs {}", desk.needed));
+        Text::name(&node).then(state)
     };
-    sketch.label(name.then(state), Place::inside(area));
+    sketch.label(title, Place::inside(area));
 }
 
-/// A slot for each answer that the coordinator needs. A read's answers stand in the order of their
+fn coordinator_name(sketch: &Sketch, shown: &Shown, desk: &Desk, node: &str) -> Text {
+    if shown.has_part(Extra::Coordinators) {
+        let is_crowded = shown.world.naming.custom_nodes.exist() && sketch.size == Size::Phone;
+        let name = if is_crowded { format!("via {node}") } else { format!("Coordinator {node}") };
+        Text::name(&name).or(node)
+    } else if desk.is_brief {
+        Text::name(&capitalised(kind_text(desk.kind))).ink(desk.colour)
+    } else {
+        Text::name("Coordinator").or(node)
+    }
+}
+
+/// Draws a slot for each answer that the coordinator needs: a tick for a write's acknowledgement,
+/// the value for a read's, or an empty outline. A read's answers are in the order of their
 /// replicas.
 fn draw_tally(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
     let reply_of = |node| desk.op?.replies.iter().find(|reply| reply.counted && reply.from == node);
@@ -104,12 +128,15 @@ fn draw_tally(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
         area.narrowed_to(WIDEST_SLOT * sketch.em * count as f32).grid(count, 1, sketch.space.small);
     let corner = sketch.space.small;
     // A refused request was sent to nobody, so only the replicas that it lacks get a cross.
-    let alive = desk.op.filter(|op| op.outcome == Some(Outcome::Unavailable)).map_or(0, |op| {
-        let nodes = set_of(shown.world.replicas(op.key)) & !op.missing;
-        count.saturating_sub(
-            shown.world.answers_lacking(op.kind, op.key, op.coordinator, nodes).max(1).into(),
-        )
-    });
+    let alive = match desk.op {
+        Some(op) if op.outcome == Some(Outcome::Unavailable) => {
+            let seem_alive = set_of(shown.world.replicas(op.key)) & !op.missing;
+            let lacking = shown.world.answers_lacking(op.kind, op.key, op.coordinator, seem_alive);
+            count.saturating_sub(lacking.max(1).into())
+        }
+        _ => 0,
+    };
+
     for nth in 0..count {
         let slot = slots.cell(if desk.kind == OpKind::Read { count - 1 - nth } else { nth });
         let Some(reply) = replies.get(nth) else {
@@ -121,6 +148,7 @@ fn draw_tally(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
             }
             continue;
         };
+
         let is_in_both = desk.kind == OpKind::Read && has(shown.in_both(), reply.from);
         sketch.card(
             slot,
@@ -152,12 +180,15 @@ fn draw_wait(sketch: &mut Sketch, shown: &Shown, desk: &Desk, slot: Area) {
     let Some(op) = desk.op else { return };
     if op.outcome.is_some_and(|outcome| outcome != Outcome::Ok) {
         sketch.cross(slot.middle(), MARK_ARM * sketch.em);
-    } else if let Some(since) = op.received.filter(|_| op.phase == Phase::Gathering) {
+    } else if let Some(since) = op.received
+        && op.phase == Phase::Gathering
+    {
         let left = 1.0 - between(shown.at, since, since + shown.world.timeout());
         sketch.timer_ring(slot.middle(), 0.28 * slot.shorter_side(), left, desk.colour);
     }
 }
 
+/// Draws the client, which the user can click to make it read or write.
 fn draw_client(sketch: &mut Sketch, shown: &Shown, desk: &Desk) {
     let figure = draw_person(sketch, shown, desk.client, desk.person, desk.name_row);
     if desk.client == 0 || shown.key == 0 {
@@ -172,16 +203,15 @@ fn draw_client(sketch: &mut Sketch, shown: &Shown, desk: &Desk) {
     }
 }
 
-/// The clients that a failed check names, but who have no desk. They stand at the top right.
+/// Draws, at the top right, the clients that a failed check names but that have no desk.
 pub fn draw_witnesses(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
-    let Some(writer) =
-        layout.desks.first().filter(|_| shown.form == Form::Single && shown.rival.is_none())
-    else {
+    let Some(writer) = layout.desks.first() else { return };
+    if shown.form != Form::Single || shown.rival.is_some() {
         return;
-    };
+    }
     let mut room = layout.middle.in_row(writer.person).right_part(writer.person.w);
     for client in 0..shown.world.clients.len() as ClientId {
-        if layout.desks.iter().all(|it| it.client != client)
+        if layout.desks.iter().all(|desk| desk.client != client)
             && highlight::involves(shown.world, shown.view, client)
         {
             draw_person(sketch, shown, client, room, Area::default());
@@ -190,7 +220,8 @@ pub fn draw_witnesses(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     }
 }
 
-/// Returns the area of the figure without its name.
+/// Draws a client with its name, which goes into `name_row`, or under the figure if that is empty.
+/// Returns the area of the figure.
 fn draw_person(
     sketch: &mut Sketch,
     shown: &Shown,
@@ -204,7 +235,15 @@ fn draw_person(
     } else {
         (whole, name_row)
     };
-    let side = if name_row.is_empty() { 0.5 } else { f32::from(room.x > name_row.middle().x) };
+    // The name is centred under the figure, or else aligned with the figure's side of the row.
+    let side = if name_row.is_empty() {
+        0.5
+    } else if room.x > name_row.middle().x {
+        1.0
+    } else {
+        0.0
+    };
+
     sketch.hit_area(whole, subjects::client(client), &shown.world.naming.client(client));
     if highlight::involves(shown.world, shown.view, client) {
         sketch.rect(whole.grown(THICK), sketch.space.small, Style::line(Token::Ink, THICK));
@@ -224,21 +263,28 @@ fn draw_person(
     figure
 }
 
-/// The client's request, and under it the coordinator's answer.
+/// Draws an arrow across `row`, and returns the area on its shaft that is left for a label.
+fn draw_arrow(sketch: &mut Sketch, row: Area, points_right: bool, colour: Token) -> Area {
+    let tip = if points_right { 1.0 } else { 0.0 };
+    sketch.arrow(row.point(1.0 - tip, 0.5), row.point(tip, 0.5), Style::line(colour, MEDIUM));
+    row.moved((0.5 - tip) * sketch.space.medium, 0.0)
+}
+
+/// Draws the client's request, and under it the coordinator's answer.
 fn draw_exchange(sketch: &mut Sketch, shown: &Shown, desk: &Desk, op: &Op) {
     let both =
         desk.line.padded(sketch.space.tiny, 0.0).flattened_to(2.6 * (PILL_HEIGHT * sketch.em));
     let request = both.row(0, 2);
     let answer = both.row(1, 2);
-    // Returns the room on the arrow's shaft.
-    let arrow = |sketch: &mut Sketch, row: Area, is_request: bool, colour: Token| {
-        let tip = f32::from(is_request == (desk.person.x < desk.card.x));
-        sketch.arrow(row.point(1.0 - tip, 0.5), row.point(tip, 0.5), Style::line(colour, MEDIUM));
-        row.moved((0.5 - tip) * sketch.space.medium, 0.0)
-    };
+    let request_points_right = desk.person.x < desk.card.x;
+    let request_arrow =
+        |sketch: &mut Sketch| draw_arrow(sketch, request, request_points_right, desk.colour);
+    let answer_arrow =
+        |sketch: &mut Sketch, colour| draw_arrow(sketch, answer, !request_points_right, colour);
+
     let number = shown.read_number(op);
     if op.kind == OpKind::Write {
-        let room = arrow(sketch, request, true, desk.colour);
+        let room = request_arrow(sketch);
         if shown.world.is_delete(op.value) {
             sketch.message(room.middle(), "delete", Look::Solid(desk.colour));
         } else {
@@ -252,17 +298,18 @@ fn draw_exchange(sketch: &mut Sketch, shown: &Shown, desk: &Desk, op: &Op) {
             );
         }
     } else if shown.world.is_stale(op) {
-        let words = number.map_or("stale".into(), |it| it + " stale");
+        let words = number.map_or("stale".into(), |number| number + " stale");
         sketch.label(Text::name(&words).or("stale").ink(Token::Red), Place::inside(request));
     } else if !desk.is_brief || op.outcome != Some(Outcome::Ok) {
-        let room = arrow(sketch, request, true, desk.colour);
+        let room = request_arrow(sketch);
         sketch.message(room.middle(), number.as_deref().unwrap_or("?"), Look::Tinted(desk.colour));
     }
+
     let words = looks::answer_text(&shown.world.naming, op);
     match (op.outcome, op.kind) {
         (None, _) => {}
         (Some(Outcome::Ok), OpKind::Read) => {
-            let room = arrow(sketch, answer, false, desk.colour);
+            let room = answer_arrow(sketch, desk.colour);
             let look = if shown.world.is_stale(op) {
                 Look::Tinted(Token::Red)
             } else {
@@ -271,15 +318,15 @@ fn draw_exchange(sketch: &mut Sketch, shown: &Shown, desk: &Desk, op: &Op) {
             looks::price_tag(sketch, &shown.world.naming, room, 1.1, &words, look);
         }
         (Some(Outcome::Ok), OpKind::Write) => {
-            let room = arrow(sketch, answer, false, Token::Green);
+            let room = answer_arrow(sketch, Token::Green);
             sketch.message(room.middle(), &words, Look::Solid(Token::Green));
         }
         _ => sketch.label(Text::new(&words).ink(Token::Red).small(), Place::inside(answer)),
     }
 }
 
-/// All clients, and a dot for each finished operation. Those that went wrong lie in a pile of their
-/// own.
+/// Draws all clients, and a dot for each finished operation. Stale and failed operations are in a
+/// red pile at the right.
 fn draw_crowd(sketch: &mut Sketch, shown: &Shown, desk: &Desk, title: Area, tray: Area) {
     let world = shown.world;
     let stats = shown.world.stats();
@@ -293,25 +340,28 @@ fn draw_crowd(sketch: &mut Sketch, shown: &Shown, desk: &Desk, title: Area, tray
         desk.line.right_middle(),
         Style::line(desk.colour, MEDIUM),
     );
+
     let (all, succeeded, stale) = match desk.kind {
         OpKind::Write => (stats.writes, stats.ok_writes, 0),
         OpKind::Read => (stats.reads, stats.ok_reads, stats.stale),
     };
-    let fault = match (desk.kind, all > succeeded, stale > 0) {
-        (_, true, true) => "stale or failed",
-        (OpKind::Read, false, _) => "stale",
-        _ => "failed",
+    let has_failures = all > succeeded;
+    let fault = if has_failures && stale > 0 {
+        "stale or failed"
+    } else if desk.kind == OpKind::Read && !has_failures {
+        "stale"
+    } else {
+        "failed"
     };
     let wrong = all - succeeded + stale;
     let (left, right) = tray.split_left(0.68 * tray.w);
     // The clients may be in several data centres, so no one number says what a local level waits
     // for.
-    let waits = match world.is_local(desk.kind) {
-        true => Text::soft(&format!("at {}", world.level_text(desk.kind))),
-        false => {
-            let needed = world.needed_text(desk.kind, shown.key, desk.dc);
-            Text::soft(&format!("each waits for {needed}")).or(&format!("wait for {needed}"))
-        }
+    let waits = if world.is_local(desk.kind) {
+        Text::soft(&format!("at {}", world.level_text(desk.kind)))
+    } else {
+        let needed = world.needed_text(desk.kind, shown.key, desk.dc);
+        Text::soft(&format!("each waits for {needed}")).or(&format!("wait for {needed}"))
     };
     let name = Text::name(&count(all, kind_text(desk.kind))).then(waits.optional());
     sketch.label(name, Place::left_in(left.in_row(title)));
@@ -322,6 +372,9 @@ fn draw_crowd(sketch: &mut Sketch, shown: &Shown, desk: &Desk, title: Area, tray
     if shown.has_part(Extra::Waits) {
         return draw_waits(sketch, shown, desk, tray);
     }
+
+    // Size the dots so that the pile holds the whole run: about half of its operations, plus a
+    // fifth. The duration is in ms. Both piles have the same density.
     let settings = &world.setup.settings;
     let half_of_run = settings.total_load() * settings.capped_load_duration().0 / 2_000;
     let dots_per_pixel =
@@ -338,19 +391,22 @@ fn draw_crowd(sketch: &mut Sketch, shown: &Shown, desk: &Desk, title: Area, tray
     }
 }
 
-/// The latest successful operations along an axis of the time that they took. Reads and writes have
-/// the same axis, which reaches the p99 of both. Longer waits stand at its end.
+/// Plots the latest successful operations as dots along an axis of latency. Reads and writes have
+/// the same axis, which reaches the p99 of both. Longer waits are drawn at its end.
 fn draw_waits(sketch: &mut Sketch, shown: &Shown, desk: &Desk, tray: Area) {
     const MOST_DOTS: usize = 300;
     const ROWS: usize = 7;
     const AXIS_STEP: Micros = 50 * MS;
     let stats = shown.world.stats();
-    let [writes, reads] = [&stats.write_latency, &stats.read_latency];
-    let [write_p99, read_p99] =
-        [writes, reads].map(|it| quantile::of_sorted(&quantile::sorted_latest(it, WINDOW), 0.99));
+    let writes = &stats.write_latency;
+    let reads = &stats.read_latency;
+    let p99_of = |waits| quantile::of_sorted(&quantile::sorted_latest(waits, WINDOW), 0.99);
+    let write_p99 = p99_of(writes);
+    let read_p99 = p99_of(reads);
     let (waits, p99) =
         if desk.kind == OpKind::Write { (writes, write_p99) } else { (reads, read_p99) };
     let end = write_p99.max(read_p99).unwrap_or(0).max(1).next_multiple_of(AXIS_STEP);
+
     let (plot, _) = tray.padded(ICON * sketch.em, 0.0).split_bottom(LINE_HEIGHT * sketch.em);
     let scale = TimeScale { plot, from: 0, to: end };
     let first = waits.len().saturating_sub(MOST_DOTS);

@@ -1,5 +1,6 @@
-//! One operation over time: a lane for the client's wait, and one for the messages to and from each
-//! replica.
+//! Draws one operation as a waterfall diagram, with time from left to right. The top lane is the
+//! client's wait. Below it, each replica has a lane with a bar for each message to or from it. A
+//! title is above the lanes, and the time axis and a legend are below.
 
 use super::highlight::{self, shown_op};
 use super::looks::{self, REPAIR};
@@ -18,7 +19,7 @@ const HIGHEST_LANE: Em = Em(5.5);
 const ICON_COLUMN: Em = Em(3.0);
 /// The room at the right for the last answer.
 const ANSWER_COLUMN: Em = Em(4.0);
-/// The most that an author's names take of the width.
+/// The largest share of the width for custom names of nodes.
 const NAME_SHARE: f32 = 0.18;
 const SHORTEST_AXIS: Micros = 40 * MS;
 
@@ -55,8 +56,11 @@ fn draw(sketch: &mut Sketch, world: &World, at: Micros, op: &Op) {
     let em = sketch.em;
     let colour = looks::colour(op.kind, op.client);
     let name = world.naming.client(op.client);
+
+    // The key's replicas, and any other node that was asked.
     let nodes = world.replicas(op.key).iter().fold(op.asked, |set, node| set | 1 << node);
     let lanes = 1 + nodes.count_ones() as usize;
+
     let line = || sketch.lines(1);
     let body = Track::rest().at_most(HIGHEST_LANE * em * lanes as f32);
     let [title, body, _axis, legend] =
@@ -70,32 +74,26 @@ fn draw(sketch: &mut Sketch, world: &World, at: Micros, op: &Op) {
         Track::fixed(ANSWER_COLUMN * em),
     ];
     let [names, icons, plot, _] = body.columns(sketch.space.medium, tracks);
+
+    // The axis ends with the last event so far.
     let last = op
         .messages
         .iter()
-        .map(|it| it.lost.unwrap_or(it.arrives))
+        .map(|message| message.lost.unwrap_or(message.arrives))
         .fold(op.completed.unwrap_or(at), Micros::max);
     let length =
         last.min(at).saturating_sub(op.invoked).max(if last < at { MS } else { SHORTEST_AXIS });
     let scale = TimeScale { plot, from: op.invoked, to: op.invoked + length };
 
-    let words = format!("{name}’s {}", kind_text(op.kind));
-    sketch.hit_area(title, subjects::op(op.id), &words);
-    let about = format!("operation {}", op.id + 1);
-    let about =
-        Text::soft(&format!("via coordinator {}, {about}", world.naming.node(op.coordinator)))
-            .or(&about);
-    sketch.label(
-        Text::name(&words).or(kind_text(op.kind)).then(about.optional()),
-        Place::left_in(title),
-    );
+    draw_title(sketch, world, op, title);
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(Token::Soft, THIN));
     sketch.time_axis(TimeScale { plot, from: 0, to: length });
     let icon = |lane: usize| icons.row(lane, lanes).inset(sketch.space.tiny).fitted(0.9);
     let icons: Vec<_> = (0..lanes).map(icon).collect();
-    for (lane, (icon, node)) in
-        icons.into_iter().zip([None].into_iter().chain(members(nodes).map(Some))).enumerate()
-    {
+    // The first lane has no node, since it is the client's.
+    let lane_nodes = [None].into_iter().chain(members(nodes).map(Some));
+
+    for (lane, (icon, node)) in icons.into_iter().zip(lane_nodes).enumerate() {
         let row = plot.row(lane, lanes).padded(0.0, 1.0).flattened_to(PILL_HEIGHT * em);
         let Some(node) = node else {
             sketch.hit_area(icon, subjects::client(op.client), &name);
@@ -114,14 +112,26 @@ fn draw(sketch: &mut Sketch, world: &World, at: Micros, op: &Op) {
         }
         draw_messages(sketch, world, at, op, node, TimeScale { plot: row, ..scale });
     }
+    draw_legend(sketch, op, colour, legend);
+}
+
+fn draw_title(sketch: &mut Sketch, world: &World, op: &Op, area: Area) {
+    let kind = kind_text(op.kind);
+    let words = format!("{}’s {kind}", world.naming.client(op.client));
+    sketch.hit_area(area, subjects::op(op.id), &words);
+
+    let number = format!("operation {}", op.id + 1);
+    let coordinator = world.naming.node(op.coordinator);
+    let details = Text::soft(&format!("via coordinator {coordinator}, {number}")).or(&number);
+    sketch.label(Text::name(&words).or(kind).then(details.optional()), Place::left_in(area));
+}
+
+fn draw_legend(sketch: &mut Sketch, op: &Op, colour: Token, legend: Area) {
     let key = |words, look: Look| Key::square(Text::soft(words).optional(), look.style());
     let mut keys = vec![key("request", Look::Tinted(colour)), key("response", Look::Solid(colour))];
-    keys.extend(
-        op.messages
-            .iter()
-            .find(|it| it.kind == MessageKind::Repair)
-            .map(|_| key("repair", Look::Tinted(REPAIR))),
-    );
+    if op.messages.iter().any(|message| message.kind == MessageKind::Repair) {
+        keys.push(key("repair", Look::Tinted(REPAIR)));
+    }
     keys.push(key("not needed", Look::Plain));
     sketch.legend(legend, keys);
 }
@@ -138,11 +148,11 @@ fn draw_wait(sketch: &mut Sketch, world: &World, at: Micros, op: &Op, scale: Tim
             Style::line(Token::Ink, THIN).dashed(),
         );
     }
+
     let Some(took) = op.latency() else { return };
     let is_good = op.outcome == Some(Outcome::Ok) && !world.is_stale(op);
-    let result =
-        [if world.is_stale(op) { "stale " } else { "" }, &looks::answer_text(&world.naming, op)]
-            .concat();
+    let answer = looks::answer_text(&world.naming, op);
+    let result = if world.is_stale(op) { format!("stale {answer}") } else { answer };
     let text = Text::name(&result).ink(if is_good { Token::Ink } else { Token::Red }).small();
     sketch
         .label(text.over(Text::name(&milliseconds(took)).small().optional()), Place::right_of(bar));
@@ -178,6 +188,8 @@ fn draw_messages(
             MessageKind::Read | MessageKind::DigestRead => (Look::Tinted(colour), "?".into()),
             _ => (Look::Tinted(colour), looks::tag_text(&world.naming, &message.versions)),
         };
+
+        // The answer was not needed for the operation to succeed.
         let is_spare =
             op.outcome == Some(Outcome::Ok) && !has(op.counted, node) && look.colour() != REPAIR;
         if let Some(subject) = highlight::message(op.id, index) {

@@ -1,4 +1,5 @@
-//! Dragging the bars of W and R, and cutting the network with a line.
+//! Interprets the user's drags on the main picture. Dragging the bar of W or R changes the size of
+//! the write or read quorum. Any other drag draws a line that partitions the network.
 
 use super::Picture;
 use super::layout::Layout;
@@ -13,6 +14,7 @@ use sketch::Sketch;
 
 pub struct Gestures;
 
+/// Lays the picture out again, to find what is under the pointer.
 fn layout<'a>(world: &'a World, at: Micros, view: &'a View) -> (Layout<'a>, Rule) {
     let sketch = Sketch::new(view);
     let shown = Shown::new(world, at, view);
@@ -50,6 +52,8 @@ impl Strokes<World> for Gestures {
                 if kind == OpKind::Write { Setting::WriteQuorum } else { Setting::ReadQuorum };
             return Ok(Drawn::Set(vec![setting.to(rule.quorum_at(kind, to.0))]));
         }
+
+        // The centre of each node that is drawn.
         let middles =
             (0..world.nodes.len() as NodeId).map(|node| Some(layout.disk(node)?.middle().into()));
         let side = cluster::side::cut_along(&middles.into_iter().collect::<Vec<_>>(), from, to)

@@ -1,4 +1,7 @@
-//! Finds the operation, the message and the key that the reader points at.
+//! Finds the operation, the message and the key that the user points at.
+//!
+//! A `Subject` is anything that can be hovered over (`view.focus`) or selected (`view.follow`). It
+//! has a kind and an id, which counts from 1.
 
 use super::looks;
 use crate::subjects::SubjectKind;
@@ -9,31 +12,42 @@ use explainer::prose::{Piece, bracketed};
 use explainer::words::milliseconds_number;
 use explainer::{Verdict, View};
 
-/// Only this many messages of an operation can be highlighted, because an id has six bits for the
-/// message.
-const MOST: usize = 63;
+/// A message's subject id is `op * IDS_PER_OP + index + 1`.
+const IDS_PER_OP: u32 = 64;
+/// Only this many messages of an operation have an id, and so can be highlighted.
+const MOST_MESSAGES: usize = IDS_PER_OP as usize - 1;
 
 /// The `Subject` (highlight target) for message number `index` of operation `op`.
 pub fn message(op: OpId, index: usize) -> Option<Subject> {
-    (index < MOST)
-        .then(|| SubjectKind::Message.subject(op.wrapping_mul(64).wrapping_add(index as u32 + 1)))
+    if index >= MOST_MESSAGES {
+        return None;
+    }
+    Some(SubjectKind::Message.subject(op.wrapping_mul(IDS_PER_OP).wrapping_add(index as u32 + 1)))
+}
+
+/// The inverse of [`message`].
+fn op_and_index(subject: Subject) -> Option<(OpId, usize)> {
+    if !SubjectKind::Message.includes(subject) {
+        return None;
+    }
+    let id = index(subject)?;
+    Some((id / IDS_PER_OP, (id % IDS_PER_OP) as usize))
 }
 
 /// Resolves a message `Subject` to its operation and its index in `Op::messages`.
 pub fn message_of(world: &World, subject: Subject) -> Option<(&Op, usize)> {
-    let id = subject.id.checked_sub(1).filter(|_| SubjectKind::Message.includes(subject))?;
-    let op = world.op(id / 64)?;
-    let index = (id % 64) as usize;
+    let (op_id, index) = op_and_index(subject)?;
+    let op = world.op(op_id)?;
     (index < op.messages.len()).then_some((op, index))
 }
 
 /// The display name of a message. Also works before the message is sent, because a URL may already
 /// refer to it.
 pub fn name(world: &World, subject: Subject) -> Option<String> {
-    let id = subject.id.checked_sub(1).filter(|_| SubjectKind::Message.includes(subject))?;
+    let (op_id, index) = op_and_index(subject)?;
     Some(match message_of(world, subject) {
         Some((op, index)) => message_name(world, op.messages.get(index)?),
-        None => format!("message {} of operation {}", id % 64 + 1, id / 64 + 1),
+        None => format!("message {} of operation {}", index + 1, op_id + 1),
     })
 }
 
@@ -64,6 +78,7 @@ fn ops_of_counterexample(world: &World, check: u32) -> Vec<OpId> {
     else {
         return Vec::new();
     };
+    // The explanation mentions operations as links in square brackets.
     let ids = why.match_indices('[').filter_map(|(at, _)| match bracketed(&why[at..])? {
         (Piece::About(_, target), _) => index(Subject::read(target, &[SubjectKind::Op.key()])?),
         _ => None,
@@ -77,7 +92,7 @@ fn ops_of_counterexample(world: &World, check: u32) -> Vec<OpId> {
     known
 }
 
-/// Whether a subject is an operation, or a failed check, which stands for one.
+/// Whether a subject is an operation, or a failed check, which leads to one.
 pub fn names_op(subject: Subject) -> bool {
     matches!(SubjectKind::of(subject), Some(SubjectKind::Op | SubjectKind::Check))
 }
@@ -90,7 +105,7 @@ pub fn op_of(world: &World, subject: Subject) -> Option<&Op> {
         |fits: &dyn Fn(&Op) -> bool| world.ops.iter().rev().map(|op| &**op).find(|op| fits(op));
     match SubjectKind::of(subject)? {
         SubjectKind::Op => world.op(id).map(|op| &**op),
-        SubjectKind::Message => message_of(world, subject).map(|found| found.0),
+        SubjectKind::Message => message_of(world, subject).map(|(op, _)| op),
         // The first operation of a counterexample is the one that the others contradict.
         SubjectKind::Check => {
             ops_of_counterexample(world, id).first().and_then(|id| world.op(*id)).map(|op| &**op)
@@ -107,22 +122,22 @@ pub fn op_of(world: &World, subject: Subject) -> Option<&Op> {
 pub fn shown_op<'a>(world: &'a World, view: &View) -> Option<&'a Op> {
     let asked =
         [view.focus, view.follow].into_iter().flatten().find_map(|subject| op_of(world, subject));
-    let own = || world.ops.iter().rev().find(|op| op.is_manual).map(|op| &**op);
-    asked.or_else(own).or_else(|| world.ops.back().map(|op| &**op))
+    let latest_manual = || world.ops.iter().rev().find(|op| op.is_manual).map(|op| &**op);
+    asked.or_else(latest_manual).or_else(|| world.ops.back().map(|op| &**op))
 }
 
 /// The key whose versions the nodes display. It comes from the highlighted or followed subject, or
 /// else from the user's latest operation. Random operations are ignored, because they would switch
 /// keys many times a second.
 pub fn key_shown(world: &World, view: &View) -> KeyId {
-    let of = |subject: Subject| match SubjectKind::of(subject)? {
+    let key_of = |subject: Subject| match SubjectKind::of(subject)? {
         SubjectKind::Key => index(subject).map(|id| id as KeyId),
         SubjectKind::Op | SubjectKind::Message | SubjectKind::Check => {
             op_of(world, subject).map(|op| op.key)
         }
         _ => None,
     };
-    let asked = [view.focus, view.follow].into_iter().flatten().find_map(of);
+    let asked = [view.focus, view.follow].into_iter().flatten().find_map(key_of);
     let known = |key: &KeyId| usize::from(*key) < world.setup.replicas.len();
     asked
         .filter(known)

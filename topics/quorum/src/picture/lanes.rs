@@ -1,5 +1,8 @@
-//! The recent past of one key along a time axis: as its clients saw it, or as its replicas stored
-//! it.
+//! Draws the recent past of one key as lanes along a time axis, with a note above and a legend
+//! below. There are two such pictures:
+//!
+//! - [`draw_clients`] has a lane for each client, with a bar for each of its operations.
+//! - [`draw_replicas`] has a lane for each replica, with a bar for each value (price) that it held.
 
 use super::looks;
 use super::shown::Shown;
@@ -13,6 +16,7 @@ use sim::{MS, Micros, order};
 use sketch::sizes::{DOT_RADIUS, HAIRLINE, THIN};
 use sketch::{Area, Em, Key, Lanes, Look, Place, Size, Sketch, Style, Text, TimeScale, Track};
 
+/// The length of the time axis.
 const WINDOW: Micros = 140 * MS;
 /// How far the axis goes on after the last message.
 const AFTERMATH: Micros = 15 * MS;
@@ -34,7 +38,7 @@ fn name_letters(sketch: &Sketch) -> usize {
     if sketch.size == Size::Phone { 12 } else { 24 }
 }
 
-/// Draws the note, the names, the axis and the legend.
+/// Draws the note (a bold line and a plain one), the names of the lanes, the axis and the legend.
 fn draw_frame(
     sketch: &mut Sketch,
     shown: &Shown,
@@ -50,9 +54,12 @@ fn draw_frame(
         Place::left_in(head),
     );
     sketch.legend(legend, keys);
-    // The axis moves only while messages do, as `still_until` promises.
+
+    // The axis moves only while messages do, so that the picture is still when `still_until` says
+    // so.
     let messages = shown.world.ops.iter().flat_map(|op| &op.messages);
-    let last_arrival = messages.map(|it| it.lost.unwrap_or(it.arrives)).max().unwrap_or(0);
+    let last_arrival =
+        messages.map(|message| message.lost.unwrap_or(message.arrives)).max().unwrap_or(0);
     let end = (shown.at.min(last_arrival) + AFTERMATH).max(WINDOW);
     sketch.lanes(
         body,
@@ -76,8 +83,8 @@ fn draw_bar(sketch: &mut Sketch, bar: Area, look: Look, text: Text) {
     }
 }
 
-/// A bar for each operation, over the price of a single server that would have given the same
-/// answers.
+/// Draws a bar for each operation. If the history is linearizable, a last lane shows the values of
+/// a single server that would have given the same answers.
 pub fn draw_clients(sketch: &mut Sketch, shown: &Shown) {
     let world = shown.world;
     let clients = world.clients.len();
@@ -97,6 +104,7 @@ pub fn draw_clients(sketch: &mut Sketch, shown: &Shown) {
         vec![Key::line(Text::soft(&format!("the {} changes", world.naming.value_noun())), moment)];
     let lanes =
         draw_frame(sketch, shown, note, names.chain([Text::soft("one server")]).collect(), keys);
+
     let server = draw_track(sketch, &lanes, clients);
     for client in 0..clients as ClientId {
         let row = draw_track(sketch, &lanes, client.into());
@@ -112,13 +120,15 @@ pub fn draw_clients(sketch: &mut Sketch, shown: &Shown) {
                 (OpKind::Read, None) => ("reads ", "…".into()),
             };
             let bar = lanes.scale.during(op.invoked, op.completed.unwrap_or(shown.at), row);
-            let text = Text::name(&[verb, &result].concat()).or(&result);
+            let text = Text::name(&format!("{verb}{result}")).or(&result);
             draw_bar(sketch, bar, Look::Tinted(looks::colour(op.kind, client)), text);
         }
     }
+
+    // The single server's lane, with a dashed line up from each change.
     for (index, (since, value)) in changes.iter().enumerate() {
         let next = changes.get(index + 1);
-        let bar = lanes.scale.during(*since, next.map_or(lanes.scale.to, |next| next.0), server);
+        let bar = lanes.scale.during(*since, next.map_or(lanes.scale.to, |(at, _)| *at), server);
         let look = if next.is_some() { Look::Plain } else { Look::Solid(Token::Orange) };
         draw_bar(sketch, bar, look, Text::name(&world.written_text(*value)));
         if lanes.scale.shows(*since) {
@@ -131,14 +141,14 @@ pub fn draw_clients(sketch: &mut Sketch, shown: &Shown) {
     }
 }
 
-/// For each acknowledged write, a moment after all reads of older prices began, and before any
-/// other read ended.
+/// For each acknowledged write, a moment at which it can be said to take effect: after all reads of
+/// older values began, and before any other read ended.
 fn linearization_points(shown: &Shown) -> Vec<(Micros, Value)> {
     let mut points: Vec<(Micros, Value)> = Vec::new();
     for (write, mut latest) in successes(shown, OpKind::Write) {
-        let mut earliest = write.invoked.max(points.last().map_or(0, |point| point.0));
+        let mut earliest = write.invoked.max(points.last().map_or(0, |(at, _)| *at));
         for (read, end) in successes(shown, OpKind::Read) {
-            if read.versions.iter().any(|it| it.value >= write.value) {
+            if read.versions.iter().any(|entry| entry.value >= write.value) {
                 latest = latest.min(end);
             } else {
                 earliest = earliest.max(read.invoked);
@@ -153,7 +163,8 @@ fn linearization_points(shown: &Shown) -> Vec<(Micros, Value)> {
     points
 }
 
-/// The prices of each replica with the times in which it was behind, over a dot for each read.
+/// Draws the values of each replica, in red while it was behind. A last lane has a dot for each
+/// read.
 pub fn draw_replicas(sketch: &mut Sketch, shown: &Shown) {
     let world = shown.world;
     let replicas = world.replicas(shown.key);
@@ -183,6 +194,7 @@ pub fn draw_replicas(sketch: &mut Sketch, shown: &Shown) {
         names.collect(),
         keys,
     );
+
     for (index, node) in replicas.iter().enumerate() {
         let row = draw_track(sketch, &lanes, index);
         sketch.hit_area(
@@ -192,6 +204,7 @@ pub fn draw_replicas(sketch: &mut Sketch, shown: &Shown) {
         );
         draw_prices(sketch, shown, *node, TimeScale { plot: row, ..lanes.scale }, &newest);
     }
+
     let row = draw_track(sketch, &lanes, replicas.len());
     let radius = DOT_RADIUS * sketch.em;
     for (read, _) in
@@ -206,6 +219,7 @@ pub fn draw_replicas(sketch: &mut Sketch, shown: &Shown) {
     }
 }
 
+/// Draws a replica's lane. A bar turns red once a write that it lacks has been acknowledged.
 fn draw_prices(
     sketch: &mut Sketch,
     shown: &Shown,
@@ -215,11 +229,12 @@ fn draw_prices(
 ) {
     let history = stored_history(shown, node);
     for (index, (since, held)) in history.iter().enumerate() {
-        let until = history.get(index + 1).map_or(lane.to, |next| next.0);
+        let until = history.get(index + 1).map_or(lane.to, |(at, _)| *at);
         if until <= lane.from {
             continue;
         }
-        let is_missing = |write: &Op| write.versions.iter().any(|it| !version::covers(held, it));
+        let is_missing =
+            |write: &Op| write.versions.iter().any(|entry| !version::covers(held, entry));
         let missed = successes(shown, OpKind::Write).filter(|(write, _)| is_missing(write));
         let behind_from = missed.map(|(_, end)| end).fold(until, Micros::min).max(*since);
         let look = if held == newest { Look::Tinted(Token::Orange) } else { Look::Plain };
@@ -238,20 +253,24 @@ fn draw_prices(
 fn stored_history(shown: &Shown, node: NodeId) -> Vec<(Micros, Vec<Entry>)> {
     use MessageKind::{Repair, Replay, Stream, Write};
     let world = shown.world;
-    let messages =
-        world.ops.iter().flat_map(|op| &op.messages).chain(world.background.iter().map(|it| &**it));
+    let messages = world
+        .ops
+        .iter()
+        .flat_map(|op| &op.messages)
+        .chain(world.background.iter().map(|message| &**message));
     let arrived: Vec<_> = messages
-        .filter(|it| {
-            let brings_price =
-                it.key == shown.key && matches!(it.kind, Write | Repair | Replay | Stream);
+        .filter(|message| {
+            let brings_price = message.key == shown.key
+                && matches!(message.kind, Write | Repair | Replay | Stream);
             brings_price
-                && it.replica() == Some(node)
-                && it.lost.is_none()
-                && it.arrives <= shown.at
+                && message.replica() == Some(node)
+                && message.lost.is_none()
+                && message.arrives <= shown.at
         })
         .collect();
     let by_arrival =
-        order::sorted_indices(&arrived.iter().map(|it| it.arrives).collect::<Vec<_>>());
+        order::sorted_indices(&arrived.iter().map(|message| message.arrives).collect::<Vec<_>>());
+
     let mut held = Vec::new();
     let mut history = Vec::new();
     for message in by_arrival.into_iter().filter_map(|index| arrived.get(index as usize)) {

@@ -1,4 +1,14 @@
-//! Where everything stands.
+//! Computes where the parts of the main picture go:
+//!
+//! ```text
+//! client ⇄ coordinator                 the writer's desk
+//!      [A]   [B]   [C]                 the nodes, drawn as disks
+//! note          coordinator ⇄ client   the reader's desk
+//! rule
+//! ```
+//!
+//! The *note* is a sentence about the frame, and the *rule* is the diagram of W + R > N. On a
+//! phone, the note moves into a footer. `Em` lengths are multiples of the font size.
 
 use super::shown::{Form, Shown};
 use super::{Extra, looks};
@@ -45,7 +55,7 @@ const ROOMY: DeskWidths =
 const TIGHT: DeskWidths =
     DeskWidths { person: Em(2.5), line: Em(4.4), slot: Em(3.0), card: Em(14.5) };
 const BRIEF: DeskWidths = DeskWidths { line: Em(5.0), card: Em(11.0), ..TIGHT };
-/// Narrower pictures have tight desks, and the names of the sets on their rims.
+/// Narrower pictures have tight desks, and put the names of the quorums on their outlines.
 pub const ROOMY_FROM: Em = Em(50.0);
 
 /// A client, the coordinator's card with its tally, and the line between the two.
@@ -57,19 +67,20 @@ pub struct Desk<'a> {
     /// The coordinator's data centre, and how many answers it waits for.
     pub dc: usize,
     pub needed: usize,
-    /// Whether the card says “Write” or “Read”, and so names the set of its colour.
+    /// Whether the card's title is just “Write” or “Read”, which also explains the quorum's colour.
     pub is_brief: bool,
     pub person: Area,
-    /// A row outside a narrow desk for its client's name. If it is empty, the name stands under the
+    /// A row outside a narrow desk for its client's name. If that is empty, it is drawn under the
     /// client.
     pub name_row: Area,
     pub line: Area,
     pub card: Area,
 }
 
-pub struct Stand {
+/// Where one node is drawn.
+pub struct NodePlace {
     pub node: NodeId,
-    /// The room that a set takes around the disk.
+    /// The area around the disk that a quorum's outline encloses.
     pub cell: Area,
     pub disk: Area,
 }
@@ -77,11 +88,11 @@ pub struct Stand {
 #[derive(Default)]
 pub struct Layout<'a> {
     pub desks: Vec<Desk<'a>>,
-    pub stands: Vec<Stand>,
+    pub node_places: Vec<NodePlace>,
     /// The room between the writers and the reader.
     pub middle: Area,
     pub note: Area,
-    /// Whether nothing stands between the replicas and the note, or beside it.
+    /// Whether nothing is drawn between the replicas and the note, or beside it.
     pub is_note_alone: bool,
     /// Whether the note has a row of its own at the foot of the picture.
     pub has_footer: bool,
@@ -98,11 +109,9 @@ impl<'a> Layout<'a> {
         let stage =
             sketch.stage().flattened_to(HIGHEST_PICTURE * em).narrowed_to(WIDEST_PICTURE * em);
         if shown.form == Form::Tree {
-            let nodes = Track::share(0.75).at_least(1.6 * (LOWEST_DISK * em));
-            let [middle, tree, note] = stage.rows(gap, [nodes, Track::rest(), sketch.note_row(2)]);
-            let stands = stands(sketch, shown, middle.bottom_part(0.75 * middle.h));
-            return Layout { stands, middle, note, tree, ..Layout::default() };
+            return Layout::with_tree(sketch, shown, stage);
         }
+
         let is_phone = sketch.size == Size::Phone;
         let has_footer = is_phone || needs_footer_for_names(sketch, shown);
         let [stage, footer] =
@@ -114,12 +123,16 @@ impl<'a> Layout<'a> {
             if shown.has_part(Extra::Rule) || has_calendar { RULE_HEIGHT * em } else { 0.0 };
         let rule_with_gap = rule_height + rule_height.min(sketch.space.large);
         let is_note_alone = shown.hides_reader() && shown.write.is_some() && rule_height == 0.0;
-        let bottom_height = match (has_footer, is_note_alone) {
-            (true, true) => 0.0,
-            (true, false) => desk_height,
-            (false, true) if !sketch.has_note_room() => 0.0,
-            (false, false) if !sketch.has_note_room() => desk_height.max(rule_with_gap),
-            (false, _) => desk_height.max(rule_height + rule_with_gap),
+        // The bottom row holds the reader's desk, the rule, and the note unless that has a footer.
+        let is_note_in_row = !has_footer && sketch.has_note_room();
+        let bottom_height = if is_note_in_row {
+            desk_height.max(rule_height + rule_with_gap)
+        } else if is_note_alone {
+            0.0
+        } else if has_footer {
+            desk_height
+        } else {
+            desk_height.max(rule_with_gap)
         };
         let has_name_rows = is_phone
             && shown.form == Form::Single
@@ -143,71 +156,66 @@ impl<'a> Layout<'a> {
             desks.push(Desk::new(sketch, shown, room, name_row, kind, op, is_mirrored));
         };
         if let Some((write, rival)) = shown.write.zip(shown.rival) {
+            // Two writers share the top row, in the order of their clients.
             for (op, other) in [(rival, write), (write, rival)] {
                 let is_right = op.client > other.client;
                 add(top.grid(2, 1, gap).cell(is_right.into()), OpKind::Write, Some(op), is_right);
             }
         } else {
-            add(
-                top.left_part(
-                    if is_phone || (shown.form == Form::Crowd && shown.has_part(Extra::Waits)) {
-                        top.w
-                    } else {
-                        0.6 * top.w
-                    },
-                ),
-                OpKind::Write,
-                shown.write,
-                false,
-            );
+            let has_wide_plot = shown.form == Form::Crowd && shown.has_part(Extra::Waits);
+            let width = if is_phone || has_wide_plot { top.w } else { 0.6 * top.w };
+            add(top.left_part(width), OpKind::Write, shown.write, false);
         }
-        let share = if !is_phone {
+        let reader_share = if !is_phone {
             0.56
         } else if rule_height > 0.0 {
             0.69
         } else {
             1.0
         };
-        add(
-            bottom.right_part(share * bottom.w).bottom_part(desk_height),
-            OpKind::Read,
-            shown.read,
-            true,
-        );
+        let reader_room = bottom.right_part(reader_share * bottom.w).bottom_part(desk_height);
+        add(reader_room, OpKind::Read, shown.read, true);
 
+        // The note and the rule share the space to the left of the reader's desk.
         let beside = bottom.left_part(
-            desks.last().map_or(0.0, |it| it.card.x - bottom.x - sketch.space.large).max(0.0),
+            desks
+                .last()
+                .map_or(0.0, |reader| reader.card.x - bottom.x - sketch.space.large)
+                .max(0.0),
         );
-        let note = beside.split_bottom(rule_with_gap).0;
-        let rule = beside.bottom_part(rule_height);
-        let stands = stands(
-            sketch,
-            shown,
-            middle.flattened_to(if shown.is_sparse() { 0.46 } else { 0.62 } * middle.h),
-        );
-        let (rule, calendar) =
-            if has_calendar { (Area::default(), rule) } else { (rule, Area::default()) };
+        let note = if has_footer {
+            footer
+        } else if is_note_alone {
+            bottom
+        } else {
+            beside.split_bottom(rule_with_gap).0
+        };
+        let under_note = beside.bottom_part(rule_height);
+        let nodes_share = if shown.is_sparse() { 0.46 } else { 0.62 };
         Layout {
             desks,
-            stands,
+            node_places: node_places(sketch, shown, middle.flattened_to(nodes_share * middle.h)),
             middle,
-            note: if has_footer {
-                footer
-            } else if is_note_alone {
-                bottom
-            } else {
-                note
-            },
+            note,
             is_note_alone,
             has_footer,
-            rule,
-            calendar,
+            rule: if has_calendar { Area::default() } else { under_note },
+            calendar: if has_calendar { under_note } else { Area::default() },
             tree: Area::default(),
         }
     }
 
+    /// The nodes above a Merkle tree, without desks.
+    fn with_tree(sketch: &Sketch, shown: &Shown, stage: Area) -> Layout<'a> {
+        let nodes = Track::share(0.75).at_least(1.6 * (LOWEST_DISK * sketch.em));
+        let [middle, tree, note] =
+            stage.rows(sketch.space.small, [nodes, Track::rest(), sketch.note_row(2)]);
+        let node_places = node_places(sketch, shown, middle.bottom_part(0.75 * middle.h));
+        Layout { node_places, middle, note, tree, ..Layout::default() }
+    }
+
     pub fn disk(&self, node: NodeId) -> Option<Area> {
-        self.stands.iter().find(|stand| stand.node == node).map(|stand| stand.disk)
+        self.node_places.iter().find(|place| place.node == node).map(|place| place.disk)
     }
 }
 
@@ -219,7 +227,8 @@ fn needs_footer_for_names(sketch: &Sketch, shown: &Shown) -> bool {
         && sketch.frame().h >= NAME_ROWS_FROM * sketch.em
 }
 
-fn stands(sketch: &Sketch, shown: &Shown, band: Area) -> Vec<Stand> {
+/// Places the nodes side by side in `band`.
+fn node_places(sketch: &Sketch, shown: &Shown, band: Area) -> Vec<NodePlace> {
     let nodes = shown.nodes();
     let em = sketch.em;
     let band =
@@ -239,18 +248,19 @@ fn stands(sketch: &Sketch, shown: &Shown, band: Area) -> Vec<Stand> {
         DISK_IN_CELL
     };
     let width = width.max(width_for_names(sketch, shown, in_cell * band.w / nodes.len() as f32));
-    let stand = |(index, node): (usize, &NodeId)| {
+
+    let place = |(index, node): (usize, &NodeId)| {
         let cell = band.column(index, nodes.len());
-        Stand {
+        NodePlace {
             node: *node,
             cell,
             disk: Area::around(cell.middle(), width.min(in_cell * cell.w), height),
         }
     };
-    nodes.iter().enumerate().map(stand).collect()
+    nodes.iter().enumerate().map(place).collect()
 }
 
-/// The width that a disk needs for the names that replace its letter and its product.
+/// The width that a disk needs for a custom name of its node or key, or 0 if there is none.
 fn width_for_names(sketch: &Sketch, shown: &Shown, room: f32) -> f32 {
     let naming = &shown.world.naming;
     let room = room.min(WIDEST_NAME * sketch.em);
@@ -261,7 +271,7 @@ fn width_for_names(sketch: &Sketch, shown: &Shown, room: f32) -> f32 {
 }
 
 impl<'a> Desk<'a> {
-    /// The client stands at the left of the room, or at its right if the desk is mirrored.
+    /// The client is at the left of the room, or at its right if the desk is mirrored.
     fn new(
         sketch: &Sketch,
         shown: &Shown,
@@ -275,6 +285,7 @@ impl<'a> Desk<'a> {
         let client = op.map_or_else(|| shown.idle_client(kind), |op| op.client);
         let dc = shown.dc_at_desk(kind, op);
         let needed = usize::from(shown.world.needed(kind, shown.key, dc));
+
         let is_roomy = sketch.frame().w >= ROOMY_FROM * em;
         let is_about_coordinator = shown.has_part(Extra::Coordinators)
             || shown.has_part(Extra::Stamps)
@@ -290,6 +301,7 @@ impl<'a> Desk<'a> {
         } else {
             TIGHT
         };
+
         let (line_width, card_width) = match shown.form {
             Form::Crowd => (sketch.space.huge, room.w),
             _ => (widths.line * em, (widths.slot * em * needed as f32).max(widths.card * em)),
@@ -303,10 +315,15 @@ impl<'a> Desk<'a> {
         } else {
             naming.custom_clients.width(sketch, spare)
         };
+
         let (person, rest) = room.split_left(name_width.max(widths.person * em));
         let (line, rest) = rest.split_left(line_width);
-        let placed = |it: Area| {
-            if is_mirrored { Area { x: room.x + room.right() - it.right(), ..it } } else { it }
+        let placed = |area: Area| {
+            if is_mirrored {
+                Area { x: room.x + room.right() - area.right(), ..area }
+            } else {
+                area
+            }
         };
         let [person, line, card] =
             [person, line, rest.left_part(card_width.min(rest.w))].map(placed);

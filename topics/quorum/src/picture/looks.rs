@@ -1,4 +1,7 @@
-//! The colours and marks that both pictures use.
+//! The colours and symbols that the main picture, the lanes and the diagram share.
+//!
+//! By default, the example is a shop: clients are people, keys are products, and values are prices.
+//! With `Naming::is_plain`, they are drawn as machines, records and plain boxes.
 
 use crate::model::entry::Entry;
 use crate::naming::{self, Naming, visible_versions};
@@ -10,12 +13,13 @@ use sketch::{Area, Look, Path, Place, Point, Product, Sketch, Style, Text, hue};
 /// The colour of whatever brings a replica up to date: read repair, hints and anti-entropy.
 pub const REPAIR: Token = Token::Green;
 
+/// The palette's colours, with each pair swapped.
 pub fn person_colour(client: ClientId) -> Token {
     hue(usize::from(client) ^ 1)
 }
 
-/// The colour of an operation. Ann's writes differ from the others', so that two prices in conflict
-/// can be told apart.
+/// The colour of an operation. The first client's writes differ from the others', so that two
+/// values in conflict can be told apart.
 pub fn colour(kind: OpKind, client: ClientId) -> Token {
     match (kind, client) {
         (OpKind::Read, _) => Token::Blue,
@@ -49,7 +53,7 @@ pub fn tombstone(sketch: &mut Sketch, room: Area, words: &str, look: Look) {
     sketch.label(Text::name(words).ink(look.text()).shrinking().optional(), Place::inside(face));
 }
 
-/// What a client is told.
+/// The answer that a client gets to its operation.
 pub fn answer_text(naming: &Naming, op: &Op) -> String {
     match (op.outcome, op.kind) {
         (Some(Outcome::Ok), OpKind::Write) => "ok".into(),
@@ -77,6 +81,7 @@ pub fn price_tag(
     if naming.is_plain {
         sketch.rect(tag, sketch.space.small, Style::filled(Token::Card));
     }
+
     if naming.is_plain || usual.w > room.w + sketch.space.small {
         sketch.card(tag, sketch.space.small, look);
         return sketch.label(text, Place::inside(tag));
@@ -85,13 +90,13 @@ pub fn price_tag(
     sketch.label(text, Place::inside(tag.split_left(TIP_SHARE * tag.h).1));
 }
 
-/// An acknowledgement.
+/// A check mark, for an acknowledgement.
 pub fn tick(sketch: &mut Sketch, room: Area, colour: Token) {
     let path = Path::in_area(room.fitted(1.0), &[(0.27, 0.52), (0.43, 0.68), (0.74, 0.33)]);
     sketch.path(&path, Style::line(colour, THICK));
 }
 
-/// A person, or among plain things a machine.
+/// Draws a client as a person, or as a machine if the naming is plain.
 pub fn client(sketch: &mut Sketch, naming: &Naming, middle: Point, size: f32, client: ClientId) {
     if naming.is_plain {
         sketch.server(
@@ -103,7 +108,7 @@ pub fn client(sketch: &mut Sketch, naming: &Naming, middle: Point, size: f32, cl
     }
 }
 
-/// A product, or among plain things a record.
+/// Draws a key as a product, or as a record if the naming is plain.
 pub fn key(
     sketch: &mut Sketch,
     naming: &Naming,

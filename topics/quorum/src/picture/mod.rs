@@ -1,5 +1,9 @@
-//! The main picture: a write comes from above, a read from below, and the replicas stand between
-//! them in their sets.
+//! The main picture. A client writes from above and another reads from below, each through a
+//! coordinator. The replicas are between them, inside the outlines of the write quorum and the read
+//! quorum.
+//!
+//! `shown` chooses what a frame is about, `layout` places it, and each of the other modules draws
+//! one part. `lanes` has two alternative pictures with a time axis.
 
 mod calendar;
 mod desks;
@@ -80,6 +84,7 @@ impl Drawing for World {
         sketch.finish()
     }
 
+    /// The time until which the picture does not change, so that it need not be drawn again.
     fn still_until(&self, at: Micros) -> Micros {
         let is_waiting = self.clients.iter().any(|client| !client.unfinished_ops.is_empty());
         if is_waiting
@@ -101,11 +106,11 @@ fn draw_cluster(sketch: &mut Sketch, shown: &Shown) {
     let layout = Layout::new(sketch, shown);
     replicas::draw_data_centres(sketch, shown, &layout);
     sets::draw(sketch, shown, &layout);
-    let travellers = wires::draw(sketch, shown, &layout);
+    let moving_messages = wires::draw(sketch, shown, &layout);
     replicas::draw(sketch, shown, &layout);
     layout.desks.iter().for_each(|desk| desks::draw(sketch, shown, desk));
     desks::draw_witnesses(sketch, shown, &layout);
-    wires::draw_travellers(sketch, shown, &layout, &travellers);
+    wires::draw_moving(sketch, shown, &layout, &moving_messages);
     if shown.form == Form::Tree {
         merkle::draw(sketch, shown, layout.tree);
     }

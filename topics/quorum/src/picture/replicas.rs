@@ -1,7 +1,9 @@
-//! The nodes: each a disk with its prices and hints, and what is wrong with it or between them.
+//! Draws the nodes, each as a disk with its name on the lid. The front shows the stored values
+//! (prices) and hints, and a red tag below says what is wrong with the node. Also draws the boxes
+//! of the data centres, and a zigzag where the network is partitioned.
 
 use super::Extra;
-use super::layout::{Desk, Layout, Stand};
+use super::layout::{Desk, Layout, NodePlace};
 use super::looks::{self, REPAIR};
 use super::shown::{Form, Shown};
 use crate::model::entry::Entry;
@@ -33,7 +35,7 @@ pub fn draw_data_centres(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     }
 }
 
-/// The room that the names of the data centres take at most.
+/// The areas that the names of the data centres take at most.
 pub fn name_plates(sketch: &Sketch, shown: &Shown, layout: &Layout) -> Vec<Area> {
     let plate = |(area, name): (Area, Text)| {
         Area::around(
@@ -49,19 +51,24 @@ pub fn name_plates(sketch: &Sketch, shown: &Shown, layout: &Layout) -> Vec<Area>
 fn data_centres(sketch: &Sketch, shown: &Shown, layout: &Layout) -> Vec<(Area, Text)> {
     let centres = shown.world.setup.settings.data_centres;
     let centre = |dc: usize| {
-        let cells =
-            layout.stands.iter().filter(|it| shown.world.dc(it.node) == dc).map(|it| it.cell);
+        let cells = layout
+            .node_places
+            .iter()
+            .filter(|place| shown.world.dc(place.node) == dc)
+            .map(|place| place.cell);
         let area = cells.reduce(Area::union)?.padded(THICK, -sketch.space.large);
         let name = Text::tag(&format!("Data centre {}", dc + 1), Look::Plain)
             .or(&format!("Centre {}", dc + 1));
         Some((area, name.or(&(dc + 1).to_string())))
     };
-    (0..centres).filter(|_| centres > 1).filter_map(centre).collect()
+    if centres > 1 { (0..centres).filter_map(centre).collect() } else { Vec::new() }
 }
 
 pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     let side = shown.world.partition.side.unwrap_or(0);
-    for (left, right) in layout.stands.iter().zip(layout.stands.iter().skip(1)) {
+
+    // A zigzag between neighbours on different sides of the partition.
+    for (left, right) in layout.node_places.iter().zip(layout.node_places.iter().skip(1)) {
         if has(side, left.node) != has(side, right.node) {
             let cut = left.cell.right_part(0.0).padded(0.0, -sketch.space.medium);
             sketch.handle(cut, "Heal the network", &Action::Heal);
@@ -73,84 +80,91 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
         }
     }
     layout.desks.iter().for_each(|desk| draw_cut_before(sketch, shown, layout, desk));
-    for stand in &layout.stands {
-        let Some(node) = shown.world.node(stand.node) else { continue };
-        let front = draw_disk(sketch, shown, stand, node);
-        draw_contents(sketch, shown, stand, node, front);
-        if let Some(fault) = fault(shown, stand.node, node) {
+
+    for place in &layout.node_places {
+        let Some(node) = shown.world.node(place.node) else { continue };
+        let front = draw_disk(sketch, shown, place, node);
+        draw_contents(sketch, shown, place, node, front);
+        if let Some(fault) = fault(shown, place.node, node) {
             sketch.label(
                 fault,
-                Place::at(stand.disk.bottom_middle().down(FAULT_DROP * sketch.em))
-                    .within(stand.cell.w),
+                Place::at(place.disk.bottom_middle().down(FAULT_DROP * sketch.em))
+                    .within(place.cell.w),
             );
         }
     }
 }
 
-/// If a client stands beside nodes of the other side, the cut turns a corner, and passes between it
-/// and them.
+/// If a client is drawn next to nodes on the other side of the partition, draws a horizontal zigzag
+/// between it and them.
 fn draw_cut_before(sketch: &mut Sketch, shown: &Shown, layout: &Layout, desk: &Desk) {
     let is_hidden =
         (desk.kind == OpKind::Read && shown.hides_reader()) || shown.form != Form::Single;
     let has_moved = desk.op.is_some_and(|op| shown.world.has_moved_since(op.client, op.id));
-    let Some(side) = shown.world.partition.side.filter(|_| !is_hidden && !has_moved) else {
+    if is_hidden || has_moved {
         return;
-    };
+    }
+
+    let Some(side) = shown.world.partition.side else { return };
     let Some(client) = shown.world.clients.get(usize::from(desk.client)) else { return };
     let mut out_of_reach =
-        layout.stands.split(|stand| has(side, stand.node) == has(side, client.home));
+        layout.node_places.split(|place| has(side, place.node) == has(side, client.home));
     let beside =
         if desk.person.x < desk.card.x { out_of_reach.next() } else { out_of_reach.next_back() };
     if let Some(area) =
-        beside.and_then(|row| row.iter().map(|stand| stand.cell).reduce(Area::union))
+        beside.and_then(|row| row.iter().map(|place| place.cell).reduce(Area::union))
     {
         let area = area.padded(0.0, -sketch.space.medium);
-        let edge = f32::from(desk.kind == OpKind::Read);
+        let edge = if desk.kind == OpKind::Read { 1.0 } else { 0.0 };
         sketch.zigzag(area.point(0.0, edge), area.point(1.0, edge));
     }
 }
 
-/// Returns the room on its front.
-fn draw_disk(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node) -> Area {
-    let disk = stand.disk;
-    let name = shown.world.naming.node(stand.node);
-    sketch.hit_area(disk, subjects::node(stand.node), &format!("node {name}"));
+/// Draws an empty disk, and returns the area on its front.
+fn draw_disk(sketch: &mut Sketch, shown: &Shown, place: &NodePlace, node: &Node) -> Area {
+    let disk = place.disk;
+    let name = shown.world.naming.node(place.node);
+    sketch.hit_area(disk, subjects::node(place.node), &format!("node {name}"));
     sketch.keep_clear(disk.padded(0.0, sketch.em / 2.0));
-    let outline = match () {
-        () if !node.up => Style::line(faded(Token::Red), THIN).dashed(),
-        () if has(shown.in_both(), stand.node) => Style::line(Token::Ink, THICK),
-        () if shown.world.replicas(shown.key).contains(&stand.node) => {
-            Style::line(Token::Soft, THIN)
-        }
-        () => Style::line(faded(Token::Soft), THIN),
+    let outline = if !node.up {
+        Style::line(faded(Token::Red), THIN).dashed()
+    } else if has(shown.in_both(), place.node) {
+        Style::line(Token::Ink, THICK)
+    } else if shown.world.replicas(shown.key).contains(&place.node) {
+        Style::line(Token::Soft, THIN)
+    } else {
+        Style::line(faded(Token::Soft), THIN)
     };
+
     let (lid, front) = disk.split_top((LINE_HEIGHT * sketch.em).max(0.22 * disk.h));
     let body = Path::default().arc(lid, -0.25, 0.25).arc(disk.bottom_part(lid.h), 0.25, 0.75);
     for (path, fill) in [(body, Token::Card), (Path::default().arc(lid, 0.0, 1.0), Token::Wash)] {
         sketch.path(&path.close(), Style { fill: Some(fill.into()), ..outline });
     }
+
     let own_name = shown.world.naming.custom_nodes.label(
         sketch,
-        stand.node.into(),
+        place.node.into(),
         lid.w - sketch.space.small,
     );
     sketch.label(own_name.unwrap_or(Text::name(&name).small()), Place::inside(lid));
     front.split_bottom(lid.h / 4.0).0.inset(sketch.space.tiny)
 }
 
-/// Two rows: the product over its price. A sibling or a hint takes the product's room. A node that
-/// does not store the product shows another that it does.
-fn draw_contents(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node, front: Area) {
+/// Fills a disk's front. It usually has two rows: the key's symbol above its value. A concurrent
+/// version or a hint replaces the symbol. A node that does not store this key shows another that it
+/// does.
+fn draw_contents(sketch: &mut Sketch, shown: &Shown, place: &NodePlace, node: &Node, front: Area) {
     let held = node.store.get(usize::from(shown.key)).map_or(&[][..], |held| held);
     let upper = front.row(0, 2);
     let lower = front.row(1, 2);
-    let is_replica = shown.world.replicas(shown.key).contains(&stand.node);
-    let is_compared = shown.read.is_some_and(|read| has(read.counted, stand.node));
+    let is_replica = shown.world.replicas(shown.key).contains(&place.node);
+    let is_compared = shown.read.is_some_and(|read| has(read.counted, place.node));
     if !node.hints.is_empty() {
         if is_replica {
             draw_price(sketch, shown, node, upper, held);
         }
-        let room = stand.cell.in_row(if is_replica { lower } else { front });
+        let room = place.cell.in_row(if is_replica { lower } else { front });
         draw_hints(
             sketch,
             shown,
@@ -170,7 +184,10 @@ fn draw_contents(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node,
         );
     } else if is_replica && shown.is_sparse() {
         draw_price(sketch, shown, node, front.flattened_to(TAG_ROW * sketch.em), held);
-    } else if let ([version], true) = (held, is_compared && shown.has_part(Extra::ComparedStamps)) {
+    } else if let [version] = held
+        && is_compared
+        && shown.has_part(Extra::ComparedStamps)
+    {
         let stamp = format!("at {}", stamp_text(&shown.world.naming, version));
         sketch.label(Text::new(&stamp).small().optional(), Place::inside(upper));
         draw_price(sketch, shown, node, lower, held);
@@ -178,7 +195,7 @@ fn draw_contents(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node,
         draw_key(sketch, shown, upper, shown.key);
         draw_price(sketch, shown, node, lower, held);
     } else if let Some(other) =
-        shown.world.setup.replicas.iter().rposition(|replicas| replicas.contains(&stand.node))
+        shown.world.setup.replicas.iter().rposition(|replicas| replicas.contains(&place.node))
     {
         draw_key(sketch, shown, upper, other as KeyId);
     } else {
@@ -186,7 +203,7 @@ fn draw_contents(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node,
     }
 }
 
-/// A plain key's name if it fits, or else the key's sign.
+/// Draws the key's name if the naming is plain and it fits, or else the key's symbol.
 fn draw_key(sketch: &mut Sketch, shown: &Shown, room: Area, key: KeyId) {
     let name = Text::new(&shown.world.naming.key(key)).small();
     if shown.world.naming.is_plain
@@ -202,7 +219,9 @@ fn draw_key(sketch: &mut Sketch, shown: &Shown, room: Area, key: KeyId) {
 }
 
 fn draw_price(sketch: &mut Sketch, shown: &Shown, node: &Node, mut room: Area, versions: &[Entry]) {
-    if let ([version], true) = (versions, shown.has_part(Extra::Stamps)) {
+    if let [version] = versions
+        && shown.has_part(Extra::Stamps)
+    {
         let (tag, stamp) = room.split_left(0.45 * room.w);
         sketch.label(
             Text::new(&stamp_text(&shown.world.naming, version)).small().optional(),
@@ -235,7 +254,7 @@ pub fn stamp_text(naming: &Naming, entry: &Entry) -> String {
 /// The rest of a dotted version vector, such as “, saw A1 B1”. Empty if the writer had seen
 /// nothing.
 pub fn seen_text(naming: &Naming, entry: &Entry) -> String {
-    let counters: Vec<_> = entry.seen().entries().map(|it| naming.counter(it)).collect();
+    let counters: Vec<_> = entry.seen().entries().map(|counter| naming.counter(counter)).collect();
     if counters.is_empty() { String::new() } else { format!(", saw {}", counters.join(" ")) }
 }
 
@@ -264,35 +283,33 @@ fn fault(shown: &Shown, id: NodeId, node: &Node) -> Option<Text> {
     let world = shown.world;
     let tag =
         |words: &str, shorter: &str| Some(Text::tag(words, Look::Tinted(Token::Red)).or(shorter));
-    let cut_from = world
-        .partition
-        .links
-        .iter()
-        .filter(|link| link.1 == id)
-        .fold(0, |set, link| set | 1 << link.0);
-    let suspects =
-        |op: &crate::Op| world.node(op.coordinator).is_some_and(|by| has(by.considered_dead, id));
-    match () {
-        () if !node.up => tag("down", "×"),
-        () if has(world.replicas_with_resurrected_value(shown.key), id) => {
-            tag(&format!("deleted {}", world.naming.value_noun()), "deleted")
-        }
-        () if node.wiped_at.is_some()
+    let broken_links = world.partition.links.iter().filter(|(_, to)| *to == id);
+    let cut_from = broken_links.fold(0, |set, (from, _)| set | 1 << from);
+    let has_lost_disk = || {
+        node.wiped_at.is_some()
             && world.checker().purged(shown.key).is_empty()
-            && node.store.iter().all(|held| held.is_empty()) =>
-        {
-            tag("disk lost", "lost")
-        }
-        () if cut_from != 0 => {
-            tag(&format!("cut from {}", world.naming.nodes_within(cut_from, TAG_LETTERS)), "cut")
-        }
-        () if node.slowdown > 1 => tag(&format!("{}× as slow", node.slowdown), "slow"),
-        () if node.skew > 0 => {
-            tag(&format!("clock +{} ms", node.skew / MS), &format!("+{} ms", node.skew / MS))
-        }
-        () if shown.read.is_none() && shown.write.is_some_and(suspects) => {
-            tag("considered dead", "dead?")
-        }
-        () => None,
+            && node.store.iter().all(|held| held.is_empty())
+    };
+    let coordinator_suspects_it = |op: &crate::Op| {
+        world.node(op.coordinator).is_some_and(|coordinator| has(coordinator.considered_dead, id))
+    };
+
+    if !node.up {
+        tag("down", "×")
+    } else if has(world.replicas_with_resurrected_value(shown.key), id) {
+        tag(&format!("deleted {}", world.naming.value_noun()), "deleted")
+    } else if has_lost_disk() {
+        tag("disk lost", "lost")
+    } else if cut_from != 0 {
+        tag(&format!("cut from {}", world.naming.nodes_within(cut_from, TAG_LETTERS)), "cut")
+    } else if node.slowdown > 1 {
+        tag(&format!("{}× as slow", node.slowdown), "slow")
+    } else if node.skew > 0 {
+        let skew_ms = node.skew / MS;
+        tag(&format!("clock +{skew_ms} ms"), &format!("+{skew_ms} ms"))
+    } else if shown.read.is_none() && shown.write.is_some_and(coordinator_suspects_it) {
+        tag("considered dead", "dead?")
+    } else {
+        None
     }
 }

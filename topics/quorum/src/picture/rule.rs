@@ -1,5 +1,6 @@
-//! W + R > N: two bars that reach over the replicas from opposite ends, and their sum. The reader
-//! drags the bars.
+//! Draws the rule W + R > N. A row of N small replicas has a bar of length W above it, from the
+//! left, and a bar of length R below it, from the right. Replicas under both bars are green. Beside
+//! them is the sum. The user can drag the bars to change W and R.
 
 use super::shown::Shown;
 use crate::model::level::Level;
@@ -22,6 +23,7 @@ const BAR: Em = Em(0.45);
 /// From the top of the bars to the middle of their caption.
 const CAPTION_RISE: Em = Em(0.75);
 
+/// Where the bars and the sum are drawn.
 pub struct Rule {
     bars: Area,
     sum: Area,
@@ -48,8 +50,7 @@ impl Rule {
         Rule { bars, sum, overlap, largest_quorum }
     }
 
-    /// The bar that a press takes hold of. A quorum that a consistency level sets cannot be
-    /// dragged.
+    /// The bar at `point`, if it can be dragged. It cannot if a consistency level sets its quorum.
     pub fn bar_at(&self, world: &World, point: Point) -> Option<OpKind> {
         let kind = if point.y < self.bars.middle().y { OpKind::Write } else { OpKind::Read };
         let is_near = !self.bars.is_empty() && self.bars.grown(self.bars.h / 3.0).contains(point);
@@ -65,6 +66,7 @@ impl Rule {
     }
 }
 
+/// Whether the quorum is set as a number, and not by a consistency level.
 fn is_by_number(world: &World, kind: OpKind) -> bool {
     matches!(world.level(kind), Level::Count(_))
 }
@@ -81,6 +83,8 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
             .or("Too few replicas");
         return sketch.label(text.ink(Token::Red).wrapping(), Place::left_in(area));
     }
+
+    // While a bar is dragged, its length follows the pointer.
     let quorum = |kind: OpKind, now: u8| {
         let drag =
             shown.view.drag.filter(|drag| rule.bar_at(world, drag.from.into()) == Some(kind));
@@ -93,6 +97,7 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
     if rule.bars.is_empty() {
         return;
     }
+
     let thickness = BAR * sketch.em;
     let sets = worst_sets(shown, overlap.pool, (w, r, n));
     for nth in 0..n {
@@ -104,11 +109,12 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
         let cell = rule.bars.column(nth, n).padded(MEDIUM, thickness + sketch.space.small);
         sketch.database(cell.fitted(0.9), look, "");
     }
+
     let write = rule.bars.top_part(thickness);
     let read = rule.bars.bottom_part(thickness);
-    for (set, (kind, row, end)) in
-        [(OpKind::Write, write, 1.0), (OpKind::Read, read, 0.0)].into_iter().enumerate()
-    {
+    // Each bar with the position of its knob: 1 is its right end, and 0 its left.
+    let bars = [(OpKind::Write, write, 1.0), (OpKind::Read, read, 0.0)];
+    for (set, (kind, row, end)) in bars.into_iter().enumerate() {
         let (name, colour) = SETS[set];
         for neighbours in sets[set].chunk_by(|left, right| left + 1 == *right) {
             let bar = neighbours
@@ -139,18 +145,22 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
     );
 }
 
-/// The places in the row of `n` replicas that a write and a read take when they overlap least. The
-/// replicas stand in the order of their data centres, and a local level stays in its own. But bars
-/// that can be dragged keep to the ends.
+/// The positions in the row of `n` replicas that a write and a read take when they overlap least.
+/// The replicas are in the order of their data centres, and a local level stays within its own. But
+/// bars that can be dragged keep to the ends.
 fn worst_sets(shown: &Shown, pool: Pool, (w, r, n): (usize, usize, usize)) -> [Vec<usize>; 2] {
     let world = shown.world;
     let can_drag = is_by_number(world, OpKind::Write) || is_by_number(world, OpKind::Read);
-    let spread = world.replicas_per_dc(shown.key).map(usize::from);
+    let replicas_per_dc = world.replicas_per_dc(shown.key).map(usize::from);
+
+    // Picks `size` positions, avoiding those that are `taken` as far as possible.
     let choose = |kind: OpKind, op, size: usize, taken: &[usize]| {
         let mut places: Vec<_> = (0..n).collect();
         if world.is_local(kind) && pool == Pool::Replicas && !can_drag {
             let dc = shown.dc_at_desk(kind, op);
-            places = (spread.iter().take(dc).sum()..spread.iter().take(dc + 1).sum()).collect();
+            places = (replicas_per_dc.iter().take(dc).sum()
+                ..replicas_per_dc.iter().take(dc + 1).sum())
+                .collect();
         }
         if kind == OpKind::Read {
             places.reverse();
@@ -160,6 +170,8 @@ fn worst_sets(shown: &Shown, pool: Pool, (w, r, n): (usize, usize, usize)) -> [V
         let chosen: Vec<_> = free.into_iter().chain(shared).take(size).collect();
         (0..n).filter(|place| chosen.contains(place)).collect::<Vec<_>>()
     };
+
+    // A local read has less choice, so it picks first.
     if world.is_local(OpKind::Read) {
         let read = choose(OpKind::Read, shown.read, r, &[]);
         [choose(OpKind::Write, shown.write, w, &read), read]
@@ -181,6 +193,7 @@ fn draw_sum(sketch: &mut Sketch, area: Area, (w, r, n): (usize, usize, usize), p
         Pool::DataCentre(dc) => format!("centre {}", dc + 1),
         Pool::WithStandIns => "nodes".into(),
     };
+
     let terms = [
         (w.to_string(), "W", Token::Orange),
         ("+".into(), "", Token::Soft),
@@ -188,6 +201,8 @@ fn draw_sum(sketch: &mut Sketch, area: Area, (w, r, n): (usize, usize, usize), p
         (sign.into(), "", verdict),
         (n.to_string(), &*pool_name, Token::Ink),
     ];
+
+    // Each term has its name below it, if there is room for two lines.
     let line = LINE_HEIGHT * sketch.em;
     for (nth, (term, name, colour)) in terms.iter().enumerate() {
         let column = area.column(nth, terms.len());

@@ -1,4 +1,6 @@
-//! The write's set and the read's set: an oval around the replicas whose answers counted.
+//! Draws the write quorum and the read quorum as ovals around the replicas whose answers counted.
+//! Where the two overlap, the picture is green. A dashed outline means that answers are still
+//! missing.
 
 use super::layout::{Layout, ROOMY_FROM};
 use super::looks;
@@ -46,6 +48,8 @@ impl Oval {
         (self.area.x + inset, self.area.right() - inset)
     }
 
+    /// The intersection of two ovals, as a polygon. It is sampled at heights that are closer
+    /// together near the top and the bottom, where the edges curve most.
     fn shared_with(self, other: Oval) -> Path {
         const STEPS: u8 = 32;
         let top = self.area.y.max(other.area.y);
@@ -54,10 +58,10 @@ impl Oval {
         for step in 0..=STEPS {
             let turn = 0.5 * f32::from(step) / f32::from(STEPS);
             let y = Point::new(0.0, top.midpoint(bottom)).on_circle((bottom - top) / 2.0, turn).y;
-            let own = self.edges_at(y);
-            let others = other.edges_at(y);
-            let left = own.0.max(others.0);
-            let right = own.1.min(others.1);
+            let (own_left, own_right) = self.edges_at(y);
+            let (other_left, other_right) = other.edges_at(y);
+            let left = own_left.max(other_left);
+            let right = own_right.min(other_right);
             if left <= right {
                 corners.insert(0, Point::new(left, y));
                 corners.push(Point::new(right, y));
@@ -67,98 +71,118 @@ impl Oval {
     }
 }
 
+/// The ids of the three areas that the user can point at.
+const WRITE_SET: u32 = 1;
+const READ_SET: u32 = 2;
+const OVERLAP: u32 = 3;
+
 pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     if !shown.has_sets() {
         return;
     }
-    let is_roomy = sketch.frame().w >= ROOMY_FROM * sketch.em;
-    let ops = [shown.write, shown.read];
-    let sets = ops.map(|op| op.map(|op| ovals(sketch, shown, layout, op)).unwrap_or_default());
-    let ground = |sketch: &Sketch, id: u32, colour: Token, alpha: u8| {
-        Style::filled(Ink::with_alpha(
-            colour,
-            if sketch.is_lit(SubjectKind::Set.subject(id)) { alpha + 45 } else { alpha },
-        ))
-    };
-    let colours = ops.map(|op| op.map_or(Token::Soft, |op| looks::colour(op.kind, op.client)));
-    for ((ovals, colour), id) in sets.iter().zip(colours).zip(1..) {
-        ovals.iter().for_each(|oval| sketch.path(&oval.outline(), ground(sketch, id, colour, 30)));
-    }
-    for both in sets[0].iter().flat_map(|write| sets[1].iter().map(|read| write.shared_with(*read)))
-    {
-        sketch.path(&both, Style::filled(Token::Card));
-        sketch.path(&both, ground(sketch, 3, Token::Green, 54));
-    }
-    for (index, (ovals, colour)) in sets.iter().zip(colours).enumerate() {
-        let Some(op) = ops[index] else { continue };
-        let is_read = index == 1;
-        let lacking =
-            u32::from(shown.world.answers_lacking(op.kind, op.key, op.coordinator, op.counted));
-        let rim = if lacking > 0 {
-            Style::line(colour, MEDIUM).dashed()
-        } else {
-            Style::line(colour, MEDIUM)
-        };
-        ovals.iter().for_each(|oval| sketch.path(&oval.outline(), rim));
-        if shown.is_sparse() {
-            continue;
-        }
-        let kind = kind_text(op.kind);
-        let [name, short] = if lacking > 0 {
-            let needed = op.counted_reply_count() + lacking;
-            [
-                format!("no quorum: needs {needed}"),
-                format!("{kind}: {} of {needed}", op.counted_reply_count()),
-            ]
-        } else if op.counted & shown.world.nodes_down() != 0 {
-            // A set with a dead replica is no quorum any more.
-            [format!("the earlier {kind}"), format!("earlier {kind}")]
-        } else {
-            ["the ", ""].map(|article| {
-                format!("{}{article}{kind} quorum", if ovals.len() > 1 { "in " } else { "" })
-            })
-        };
+    let ovals_of = |op: Option<&Op>| op.map_or(Vec::new(), |op| ovals(sketch, shown, layout, op));
+    let write_ovals = ovals_of(shown.write);
+    let read_ovals = ovals_of(shown.read);
+    let quorums = [(shown.write, &write_ovals, WRITE_SET), (shown.read, &read_ovals, READ_SET)];
+
+    for (op, ovals, id) in quorums {
+        let Some(op) = op else { continue };
+        let style = fill(sketch, id, looks::colour(op.kind, op.client), 30);
         for oval in ovals {
-            if !is_roomy {
-                sketch.label(
-                    Text::tag(&short, Look::Tinted(colour)).optional(),
-                    rim_place(oval.area, is_read),
-                );
-                continue;
-            }
-            let text = Text::name(&name).or(&short).ink(colour).shrinking().optional();
-            // The unseen box keeps a margin between the words and the wires.
-            sketch.label(
-                text.boxed(Style::default()),
-                name_place(sketch, layout, oval.area, is_read),
-            );
+            sketch.path(&oval.outline(), style);
+        }
+    }
+
+    for write in &write_ovals {
+        for read in &read_ovals {
+            let both = write.shared_with(*read);
+            sketch.path(&both, Style::filled(Token::Card));
+            sketch.path(&both, fill(sketch, OVERLAP, Token::Green, 54));
+        }
+    }
+
+    for (op, ovals, _) in quorums {
+        if let Some(op) = op {
+            draw_outlines_and_names(sketch, shown, layout, op, ovals);
         }
     }
 }
 
-/// An oval for each row of neighbours in the set. It grows around a replica whose answer has just
-/// come.
+/// A translucent fill, which is stronger while the user points at the area `id`.
+fn fill(sketch: &Sketch, id: u32, colour: Token, alpha: u8) -> Style {
+    let is_lit = sketch.is_lit(SubjectKind::Set.subject(id));
+    Style::filled(Ink::with_alpha(colour, if is_lit { alpha + 45 } else { alpha }))
+}
+
+fn draw_outlines_and_names(
+    sketch: &mut Sketch,
+    shown: &Shown,
+    layout: &Layout,
+    op: &Op,
+    ovals: &[Oval],
+) {
+    let colour = looks::colour(op.kind, op.client);
+    let lacking =
+        u32::from(shown.world.answers_lacking(op.kind, op.key, op.coordinator, op.counted));
+    let solid = Style::line(colour, MEDIUM);
+    for oval in ovals {
+        sketch.path(&oval.outline(), if lacking > 0 { solid.dashed() } else { solid });
+    }
+    if shown.is_sparse() {
+        return;
+    }
+
+    let kind = kind_text(op.kind);
+    let (name, short) = if lacking > 0 {
+        let replies = op.counted_reply_count();
+        let needed = replies + lacking;
+        (format!("no quorum: needs {needed}"), format!("{kind}: {replies} of {needed}"))
+    } else if op.counted & shown.world.nodes_down() != 0 {
+        // A set with a dead replica is no quorum any more.
+        (format!("the earlier {kind}"), format!("earlier {kind}"))
+    } else {
+        let prefix = if ovals.len() > 1 { "in " } else { "" };
+        (format!("{prefix}the {kind} quorum"), format!("{prefix}{kind} quorum"))
+    };
+
+    let is_read = op.kind == OpKind::Read;
+    let is_roomy = sketch.frame().w >= ROOMY_FROM * sketch.em;
+    for oval in ovals {
+        if is_roomy {
+            let text = Text::name(&name).or(&short).ink(colour).shrinking().optional();
+            // The invisible box keeps a margin between the words and the wires.
+            let text = text.boxed(Style::default());
+            sketch.label(text, name_place(sketch, layout, oval.area, is_read));
+        } else {
+            let text = Text::tag(&short, Look::Tinted(colour)).optional();
+            sketch.label(text, rim_place(oval.area, is_read));
+        }
+    }
+}
+
+/// An oval for each run of neighbouring nodes in the quorum. It grows around a replica whose answer
+/// has just come.
 fn ovals(sketch: &Sketch, shown: &Shown, layout: &Layout, op: &Op) -> Vec<Oval> {
     let shift = if op.kind == OpKind::Write { -sketch.space.small } else { sketch.space.small };
     let mut ovals = Vec::new();
-    for row in layout.stands.split(|stand| !has(op.counted, stand.node)) {
-        let cells = row.iter().map(|stand| {
+    for row in layout.node_places.split(|place| !has(op.counted, place.node)) {
+        let cells = row.iter().map(|place| {
             let since = op
                 .replies
                 .iter()
-                .find(|reply| reply.from == stand.node)
+                .find(|reply| reply.from == place.node)
                 .map_or(0, |reply| reply.at);
-            stand
+            place
                 .disk
-                .blended(stand.cell.padded(MEDIUM, 0.0), between(shown.at, since, since + HOP))
+                .blended(place.cell.padded(MEDIUM, 0.0), between(shown.at, since, since + HOP))
         });
-        let (Some(area), Some(stand)) = (cells.reduce(Area::union), row.first()) else { continue };
+        let (Some(area), Some(place)) = (cells.reduce(Area::union), row.first()) else { continue };
         // Corners of this size pass outside the corners of the disks.
         let radius =
             |cell: f32, disk: f32, whole: f32| (1.5 * (cell - disk)).min(whole / 2.0).max(1.0);
         let radii = Point::new(
-            radius(stand.cell.w, stand.disk.w, area.w),
-            radius(stand.cell.h, stand.disk.h, area.h),
+            radius(place.cell.w, place.disk.w, area.w),
+            radius(place.cell.h, place.disk.h, area.h),
         );
         let radii =
             if sketch.size == Size::Phone { Point::new(sketch.em, sketch.em) } else { radii };
@@ -175,25 +199,26 @@ fn rim_place(oval: Area, is_read: bool) -> Place {
         .or(Place::at(oval.point(0.5, far)))
 }
 
-/// Within the oval and between two wires if there is room, and otherwise beside it.
+/// The places to try for a quorum's name: within the oval and between two wires, or else beside it.
 fn name_place(sketch: &Sketch, layout: &Layout, oval: Area, is_read: bool) -> Place {
     let inner = oval.padded(0.0, LINE_HEIGHT * sketch.em);
-    let column = layout.stands.first().map_or(0.0, |stand| stand.cell.w);
-    let spot = |columns: f32, area: Area, is_far: bool| {
+    let column = layout.node_places.first().map_or(0.0, |place| place.cell.w);
+    let outer = oval.grown(LINE_HEIGHT * sketch.em / 2.0);
+
+    // The edge of an area that faces the operation's desk, and the opposite one.
+    let near = |area: Area| if is_read { area.bottom() } else { area.y };
+    let far = |area: Area| if is_read { area.y } else { area.bottom() };
+    // A place this many columns from the oval's right end for a read, or its left end for a write.
+    let spot = |columns: f32, y: f32| {
         let along = (columns * column).min(oval.w / 2.0);
         let x = if is_read { oval.right() - along } else { oval.x + along };
-        Place::at(Point::new(x, if is_read == is_far { area.y } else { area.bottom() }))
+        Place::at(Point::new(x, y))
     };
-    let outer = oval.grown(LINE_HEIGHT * sketch.em / 2.0);
-    let others = [
-        (1.0, inner, false),
-        (0.1, outer, true),
-        (0.1, outer, false),
-        (1.0, outer, true),
-        (1.0, outer, false),
-        (-0.2, inner, false),
-    ];
-    others.into_iter().fold(spot(1.0, inner, true), |place, (columns, area, is_far)| {
-        place.or(spot(columns, area, is_far))
-    })
+    spot(1.0, far(inner))
+        .or(spot(1.0, near(inner)))
+        .or(spot(0.1, far(outer)))
+        .or(spot(0.1, near(outer)))
+        .or(spot(1.0, far(outer)))
+        .or(spot(1.0, near(outer)))
+        .or(spot(-0.2, near(inner)))
 }

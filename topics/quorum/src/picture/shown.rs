@@ -1,4 +1,8 @@
-//! Chooses what a frame shows: its form, the key, the write and the read, and the nodes.
+//! Chooses what a frame of the picture shows: its form, the key, one write and one read, and the
+//! nodes. The modules that draw all get this [`Shown`].
+//!
+//! An operation is *manual* if the user started it, and random otherwise. A `NodeSet` is a bit
+//! mask, and `op.counted` is the set of replicas whose answers made up the operation's quorum.
 
 use super::{Extra, highlight, looks};
 use crate::model::entry::Entry;
@@ -21,7 +25,7 @@ const MOST_NODES_IN_FULL: usize = 9;
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Form {
-    /// One write and one read, each with its set.
+    /// One write and one read, each with its quorum.
     Single,
     /// All operations as dots.
     Crowd,
@@ -40,7 +44,7 @@ pub struct Shown<'a> {
     /// The write before `write`, if it is another client's.
     pub rival: Option<&'a Op>,
     pub read: Option<&'a Op>,
-    /// The length to which the note shortens an author's names.
+    /// The length to which the note shortens custom names.
     pub name_letters: usize,
 }
 
@@ -58,66 +62,65 @@ impl<'a> Shown<'a> {
             read: None,
             name_letters: usize::MAX,
         };
-        let leads_to_op = |it: &Subject| {
-            matches!(SubjectKind::of(*it), Some(SubjectKind::Message | SubjectKind::Client))
+
+        let leads_to_op = |message: &Subject| {
+            matches!(SubjectKind::of(*message), Some(SubjectKind::Message | SubjectKind::Client))
         };
-        let focus = view.focus.filter(|it| highlight::names_op(*it));
-        let follow = view.follow.filter(|it| highlight::names_op(*it) || leads_to_op(it));
+        let focus = view.focus.filter(|subject| highlight::names_op(*subject));
+        let follow =
+            view.follow.filter(|subject| highlight::names_op(*subject) || leads_to_op(subject));
         // A click on a client or a message singles out a random operation. The user's own stay in
         // their order.
         let pointed = focus.or(follow).and_then(|subject| {
             highlight::op_of(world, subject)
                 .filter(|op| !op.is_manual || highlight::names_op(subject))
         });
-        let own = shown
+        let manual = shown
             .latest(&|op| op.is_manual)
             .filter(|op| op.pending_events > 0 || op.id + 1 == world.next_op);
+
         let is_busy = world.setup.settings.total_load() > MOST_SINGLE_LOAD;
         if shown.has_part(Extra::Tree) || (pointed.is_none() && shown.has_just_compared()) {
             shown.form = Form::Tree;
-        } else if is_busy && pointed.or(own).is_none() {
+        } else if is_busy && pointed.or(manual).is_none() {
             shown.form = Form::Crowd;
-        } else if let Some(op) = pointed.or(own).or_else(|| shown.latest(&|_| true)) {
+        } else if let Some(op) = pointed.or(manual).or_else(|| shown.latest(&|_| true)) {
             shown.centre_on(op, is_busy);
-            // Hints travel where a read's wires are, so a finished read makes way for them.
-            let hint =
-                shown.background().find(|it| it.kind == MessageKind::Replay && it.lost.is_none());
-            let is_over = |read: &Op| {
-                read.completed
-                    .zip(hint)
-                    .is_some_and(|(end, hint)| end < hint.sent && hint.arrives <= at)
-            };
-            // So does the read of a client that has moved since: its desk shows where the next read
-            // will go.
-            let has_moved =
-                |read: &Op| read.completed.is_some() && world.has_moved_since(read.client, read.id);
-            // And so does a read from before a partition, whose responses would seem to cross the
-            // cut.
-            let crosses_cut = |read: &Op| {
-                members(read.counted).any(|it| world.partition.separates(read.coordinator, it))
-            };
-            let predates_cut = |read: &Op| {
-                read.outcome == Some(Outcome::Ok)
-                    && read
-                        .completed
-                        .is_some_and(|end| end <= world.partition.since || crosses_cut(read))
-            };
-            // And so does a read from before a crash, whose quorum would seem to have a dead
-            // replica.
-            let predates_crash = |read: &Op| {
-                read.outcome == Some(Outcome::Ok) && read.counted & world.nodes_down() != 0
-            };
-            let is_outdated = |read: &Op| {
-                is_over(read) || has_moved(read) || predates_cut(read) || predates_crash(read)
-            };
-            shown.read.take_if(|read| pointed.is_none() && is_outdated(read));
+            if pointed.is_none() && shown.read.is_some_and(|read| shown.is_outdated(read)) {
+                shown.read = None;
+            }
         }
         shown
     }
 
+    /// Whether a finished read would be misleading, or in the way, after what has happened since.
+    fn is_outdated(&self, read: &Op) -> bool {
+        let world = self.world;
+        let has_succeeded = read.outcome == Some(Outcome::Ok);
+        // Its quorum would seem to have a dead replica.
+        if has_succeeded && read.counted & world.nodes_down() != 0 {
+            return true;
+        }
+        let Some(end) = read.completed else { return false };
+
+        // Hints are drawn where the read's wires are.
+        let hint = self
+            .background()
+            .find(|message| message.kind == MessageKind::Replay && message.lost.is_none());
+        let hides_hint = hint.is_some_and(|hint| end < hint.sent && hint.arrives <= self.at);
+        // The reader's desk should show where the next read will go.
+        let has_moved = world.has_moved_since(read.client, read.id);
+        // Its responses would seem to cross the partition.
+        let crosses_cut =
+            members(read.counted).any(|node| world.partition.separates(read.coordinator, node));
+        let predates_cut = has_succeeded && (end <= world.partition.since || crosses_cut);
+        hides_hint || has_moved || predates_cut
+    }
+
+    /// Shows `op` together with the operation of the other kind that it is related to.
     fn centre_on(&mut self, op: &'a Op, is_busy: bool) {
         self.key = op.key;
-        let before = |kind, id| self.latest(&|it| it.kind == kind && it.id < id);
+        let before = |kind, id| self.latest(&|op| op.kind == kind && op.id < id);
         let (write, read) = match op.kind {
             OpKind::Write => {
                 let overlaps =
@@ -125,16 +128,16 @@ impl<'a> Shown<'a> {
                 (Some(op), before(OpKind::Read, op.id).filter(overlaps))
             }
             OpKind::Read if is_busy => (
-                self.latest(&|it| {
-                    it.kind == OpKind::Write && it.value == self.world.freshness(op).newest
+                self.latest(&|entry| {
+                    entry.kind == OpKind::Write && entry.value == self.world.freshness(op).newest
                 }),
                 Some(op),
             ),
             OpKind::Read => (before(OpKind::Write, op.id), Some(op)),
         };
         let rival = write.and_then(|write| {
-            self.latest(&|it| it.id < write.id)
-                .filter(|it| it.kind == write.kind && it.is_manual && it.client != write.client)
+            self.latest(&|op| op.id < write.id)
+                .filter(|op| op.kind == write.kind && op.is_manual && op.client != write.client)
         });
         self.write = write;
         self.read = read;
@@ -155,8 +158,8 @@ impl<'a> Shown<'a> {
             .background
             .iter()
             .rev()
-            .map(|it| &**it)
-            .filter(move |it| it.sent >= since || it.is_in_flight(at))
+            .map(|message| &**message)
+            .filter(move |message| message.sent >= since || message.is_in_flight(at))
     }
 
     fn has_just_compared(&self) -> bool {
@@ -172,17 +175,20 @@ impl<'a> Shown<'a> {
     /// “Ben’s read”.
     pub fn op_name(&self, op: &Op) -> String {
         let kind = if self.world.is_delete(op.value) { "delete" } else { kind_text(op.kind) };
-        let number = self.read_number(op).map(|it| format!(" {it}")).unwrap_or_default();
+        let number = self.read_number(op).map(|number| format!(" {number}")).unwrap_or_default();
         format!("{}’s {kind}{number}", self.client_name(op.client))
     }
 
     /// “#2”, from the user's second read by a client on. Writes need no number, because their
     /// prices differ.
     pub fn read_number(&self, op: &Op) -> Option<String> {
-        let is_counted = |it: &Op| {
-            it.is_manual && it.kind == OpKind::Read && it.client == op.client && it.id <= op.id
+        let is_counted = |other: &Op| {
+            other.is_manual
+                && other.kind == OpKind::Read
+                && other.client == op.client
+                && other.id <= op.id
         };
-        let number = self.world.ops.iter().filter(|it| is_counted(it)).count();
+        let number = self.world.ops.iter().filter(|op| is_counted(op)).count();
         (is_counted(op) && number > 1).then(|| format!("#{number}"))
     }
 
@@ -211,7 +217,8 @@ impl<'a> Shown<'a> {
         self.read.is_none() && self.form == Form::Single && self.has_part(Extra::HideIdleReader)
     }
 
-    /// The client at the desk of writes or reads while it has no operation to show.
+    /// The client that is drawn as the writer or the reader while there is no such operation to
+    /// show.
     pub fn idle_client(&self, kind: OpKind) -> ClientId {
         match kind {
             OpKind::Write => 0,
@@ -242,8 +249,8 @@ impl<'a> Shown<'a> {
     pub fn day_of_delete(&self) -> Option<u32> {
         self.world
             .write_record(self.write?.value)
-            .filter(|it| it.is_delete && !it.refused)
-            .map(|it| it.day)
+            .filter(|record| record.is_delete && !record.refused)
+            .map(|record| record.day)
     }
 
     /// The replicas that are in the write's set and in the read's.
@@ -253,8 +260,8 @@ impl<'a> Shown<'a> {
         if self.has_sets() { both } else { 0 }
     }
 
-    /// A single replica needs no sets, and they would distract from two writes' stamps, or their
-    /// merge.
+    /// Whether the quorums are outlined. A single replica needs no outline, and it would distract
+    /// from a picture about two writes' timestamps, or their merge.
     pub fn has_sets(&self) -> bool {
         let is_about_stamps = (self.rival.is_some() && self.has_part(Extra::Stamps))
             || self.has_part(Extra::NoteMerge);
@@ -263,68 +270,84 @@ impl<'a> Shown<'a> {
 
     /// A price has its write's colour until a later write makes it an old price.
     pub fn look_of(&self, versions: &[Entry]) -> Look {
-        let Some(value) = versions.iter().map(|it| it.value).max() else {
+        let Some(value) = versions.iter().map(|entry| entry.value).max() else {
             return Look::Ghost(Token::Soft);
         };
-        match [self.write, self.rival].into_iter().flatten().find(|op| op.value == value) {
-            Some(op) => Look::Solid(looks::colour(op.kind, op.client)),
-            None if value
-                >= self.write.map_or(self.world.checker().newest(self.key), |op| op.value) =>
-            {
-                Look::Solid(Token::Orange)
-            }
-            None => Look::Plain,
+        let mut shown_writes = [self.write, self.rival].into_iter().flatten();
+        if let Some(op) = shown_writes.find(|op| op.value == value) {
+            return Look::Solid(looks::colour(op.kind, op.client));
         }
+        let newest = self.write.map_or(self.world.checker().newest(self.key), |op| op.value);
+        if value >= newest { Look::Solid(Token::Orange) } else { Look::Plain }
     }
 
-    /// The nodes that take part in the run, from left to right. Those of a data centre stand
-    /// together, and within it those on one side of a cut.
+    /// The nodes to draw, from left to right. Those of a data centre are next to each other, and
+    /// within it those on one side of a partition.
     pub fn nodes(&self) -> Vec<NodeId> {
         let world = self.world;
-        let mut set: NodeSet =
-            world.setup.replicas.iter().flatten().fold(0, |set, id| set | 1 << id);
-        let is_large = world.nodes.len() > MOST_NODES_IN_FULL;
-        if is_large {
-            set = self
-                .write
-                .iter()
-                .chain(&self.read)
-                .fold(set_of(world.replicas(self.key)), |set, op| set | op.asked);
-        }
-        if self.form == Form::Tree {
-            let ends = self.background().flat_map(|it| [it.from, it.to]);
-            let places = world.replicas(self.key).iter().map(|id| Endpoint::Node(*id)).chain(ends);
-            set = places.fold(
-                0,
-                |set, place| if let Endpoint::Node(id) = place { set | 1 << id } else { set },
-            );
-        }
-        set |= world.partition.links.iter().fold(0, |set, (a, b)| set | 1 << a | 1 << b);
-        for (node, id) in world.nodes.iter().zip(0..) {
-            // The replicas of a lost data centre stand for all its nodes.
-            let is_implied =
-                is_large && !world.nodes.iter().any(|other| other.up && other.dc == node.dc);
-            let has_fault = (!node.up && !is_implied)
-                || node.slowdown > 1
-                || node.skew > 0
-                || node.wiped_at.is_some();
-            let is_lit = [self.view.focus, self.view.follow].contains(&Some(subjects::node(id)));
-            set |= NodeSet::from(has_fault || is_lit || !node.hints.is_empty()) << id;
-        }
+        let mut set = self.nodes_with_data() | self.notable_nodes();
+
+        // A partition is visible only if there is a node on each side.
         let hides_a_side =
             world.partition.side.is_some_and(|side| set & side == 0 || set & !side == 0);
         let side = world.partition.side.unwrap_or(0);
-        if self.has_part(Extra::Others)
-            || (!is_large && (hides_a_side || world.setup.settings.sloppy_quorum))
-        {
+        let needs_all = hides_a_side || world.setup.settings.sloppy_quorum;
+        if self.has_part(Extra::Others) || (needs_all && !self.is_large()) {
             set = (1 << world.nodes.len()) - 1;
         } else if hides_a_side {
             let hidden = if set & side == 0 { side } else { !side };
             set |= members(hidden).next().map_or(0, |id| 1 << id);
         }
-        let group = |id: NodeId| 2 * world.dc(id) + usize::from(has(side, id) != has(side, 0));
-        (0..2 * MOST_DATA_CENTRES)
-            .flat_map(|nth| members(set).filter(move |id| group(*id) == nth))
-            .collect()
+
+        let mut nodes = Vec::new();
+        for dc in 0..MOST_DATA_CENTRES {
+            let in_dc = || members(set).filter(move |id| world.dc(*id) == dc);
+            let is_with_first_node = |id: &NodeId| has(side, *id) == has(side, 0);
+            nodes.extend(in_dc().filter(is_with_first_node));
+            nodes.extend(in_dc().filter(|id| !is_with_first_node(id)));
+        }
+        nodes
+    }
+
+    fn is_large(&self) -> bool {
+        self.world.nodes.len() > MOST_NODES_IN_FULL
+    }
+
+    /// The nodes that store or exchange the data that is shown.
+    fn nodes_with_data(&self) -> NodeSet {
+        let world = self.world;
+        let mut set = set_of(world.replicas(self.key));
+        if self.form == Form::Tree {
+            for end in self.background().flat_map(|message| [message.from, message.to]) {
+                if let Endpoint::Node(id) = end {
+                    set |= 1 << id;
+                }
+            }
+            set
+        } else if self.is_large() {
+            self.write.iter().chain(&self.read).fold(set, |set, op| set | op.asked)
+        } else {
+            world.setup.replicas.iter().flatten().fold(0, |set, id| set | 1 << id)
+        }
+    }
+
+    /// The nodes that have a fault or a hint, or that the user points at.
+    fn notable_nodes(&self) -> NodeSet {
+        let world = self.world;
+        let mut set = world.partition.links.iter().fold(0, |set, (a, b)| set | 1 << a | 1 << b);
+        for (node, id) in world.nodes.iter().zip(0..) {
+            // If a whole data centre is down, drawing its replicas is enough.
+            let is_implied =
+                self.is_large() && !world.nodes.iter().any(|other| other.up && other.dc == node.dc);
+            let has_fault = (!node.up && !is_implied)
+                || node.slowdown > 1
+                || node.skew > 0
+                || node.wiped_at.is_some();
+            let is_lit = [self.view.focus, self.view.follow].contains(&Some(subjects::node(id)));
+            if has_fault || is_lit || !node.hints.is_empty() {
+                set |= 1 << id;
+            }
+        }
+        set
     }
 }

@@ -1,4 +1,6 @@
-//! The wires between coordinators and replicas, and the messages on them.
+//! Draws the *wires*, which are curves between a coordinator's card and the replicas' disks, and
+//! the messages that move along them. The writer's card is above the disks, and the reader's is
+//! below. A `share` is a position along a wire, from 0 to 1.
 
 use super::highlight;
 use super::layout::{Desk, Layout};
@@ -16,12 +18,13 @@ use sketch::{Area, Look, Path, Place, Point, Size, Sketch, Style, Text, faded};
 struct Wire([Point; 4]);
 
 impl Wire {
+    /// An S-shaped wire that leaves and arrives vertically.
     fn upright(from: Point, to: Point) -> Wire {
         let bend = from.along(to, 0.35).y;
         Wire([from, Point::new(from.x, from.along(to, 0.6).y), Point::new(to.x, bend), to])
     }
 
-    /// The part from the start up to a share.
+    /// The part from the start up to `share`, by de Casteljau's construction.
     fn until(self, share: f32) -> Wire {
         let [a, b, c, d] = self.0;
         let first = a.along(b, share);
@@ -40,6 +43,7 @@ impl Wire {
         self
     }
 
+    /// The wire in the direction in which a message travels.
     fn taken_by(self, message: &Message) -> Wire {
         if message.is_reply() { self.reversed() } else { self }
     }
@@ -50,8 +54,8 @@ impl Wire {
     }
 }
 
-/// A message on its way.
-pub struct Traveller<'a> {
+/// A message in flight, with its position on the screen.
+pub struct MovingMessage<'a> {
     message: &'a Message,
     subject: Option<Subject>,
     at: Point,
@@ -62,14 +66,18 @@ pub struct Traveller<'a> {
 /// that none cross.
 fn wire(shown: &Shown, layout: &Layout, desk: &Desk, nth: usize, disk: Area) -> Wire {
     let card = desk.card;
-    let count = layout.stands.len();
+    let count = layout.node_places.len();
+
+    // Wires to disks far to the right of the writer's card leave from its right side. The others
+    // share its edge.
     let is_far = |disk: Area| {
         desk.kind == OpKind::Write
             && shown.rival.is_none()
             && disk.middle().x > card.right() + 1.5 * card.h
     };
-    let ports = layout.stands.iter().filter(|stand| !is_far(stand.disk)).count();
+    let ports = layout.node_places.iter().filter(|place| !is_far(place.disk)).count();
     let port = card.padded(0.04 * card.w, 0.0).column(nth, ports.max(1));
+
     if desk.kind == OpKind::Read {
         return Wire::upright(port.top_middle(), disk.bottom_middle().down(THICK));
     }
@@ -83,24 +91,30 @@ fn wire(shown: &Shown, layout: &Layout, desk: &Desk, nth: usize, disk: Area) -> 
     if !is_far(disk) {
         return Wire::upright(port.bottom_middle(), to);
     }
+
+    // The further away the disk is, the higher its wire leaves the card.
     let from = card.point(1.0, 0.45 + 0.9 * (count - 1 - nth).min(count / 2) as f32 / count as f32);
     let corner = Point::new(to.x, from.y);
     Wire([from, from.along(corner, 0.7), to.along(corner, 0.7), to])
 }
 
 /// Draws the wires, and returns the messages that are to be drawn on top of everything else.
-pub fn draw<'a>(sketch: &mut Sketch, shown: &Shown<'a>, layout: &Layout<'a>) -> Vec<Traveller<'a>> {
-    let mut travellers = Vec::new();
+pub fn draw<'a>(
+    sketch: &mut Sketch,
+    shown: &Shown<'a>,
+    layout: &Layout<'a>,
+) -> Vec<MovingMessage<'a>> {
+    let mut moving = Vec::new();
     for desk in &layout.desks {
         let mut wires = Vec::new();
-        for (nth, stand) in layout.stands.iter().enumerate() {
-            let wire = wire(shown, layout, desk, nth, stand.disk);
-            wires.push((stand.node, wire));
-            match desk.op.filter(|op| has(op.asked, stand.node)) {
-                Some(op) => draw_exchange(sketch, shown, op, stand.node, wire, &mut travellers),
+        for (nth, place) in layout.node_places.iter().enumerate() {
+            let wire = wire(shown, layout, desk, nth, place.disk);
+            wires.push((place.node, wire));
+            match desk.op.filter(|op| has(op.asked, place.node)) {
+                Some(op) => draw_exchange(sketch, shown, op, place.node, wire, &mut moving),
                 None if shown.form == Form::Crowd => sketch.path(&wire.path(), quiet(desk.colour)),
                 None if shown.write.is_none()
-                    && shown.world.replicas(shown.key).contains(&stand.node) =>
+                    && shown.world.replicas(shown.key).contains(&place.node) =>
                 {
                     sketch.path(&wire.path(), Style::line(Token::Line, THIN));
                 }
@@ -111,23 +125,24 @@ pub fn draw<'a>(sketch: &mut Sketch, shown: &Shown<'a>, layout: &Layout<'a>) -> 
             draw_other_operations(sketch, shown, desk, &wires);
         }
     }
-    draw_background(sketch, shown, layout, &mut travellers);
-    travellers
+    draw_background(sketch, shown, layout, &mut moving);
+    moving
 }
 
+/// The style of a faint wire.
 fn quiet(colour: Token) -> Style {
     Style::line(Ink::with_alpha(colour, 80), THIN)
 }
 
-/// What has passed between a coordinator and one replica. The arrow shows the way of the price, and
-/// is thick if the replica's answer counted.
+/// Draws what has passed between a coordinator and one replica. The arrow points the way that the
+/// value went, and is thick if the replica's answer counted.
 fn draw_exchange<'a>(
     sketch: &mut Sketch,
     shown: &Shown,
     op: &'a Op,
     node: types::NodeId,
     wire: Wire,
-    travellers: &mut Vec<Traveller<'a>>,
+    moving: &mut Vec<MovingMessage<'a>>,
 ) {
     let colour = looks::colour(op.kind, op.client);
     for (index, message) in
@@ -135,34 +150,22 @@ fn draw_exchange<'a>(
     {
         let is_repair = matches!(message.kind, MessageKind::Repair | MessageKind::RepairAck);
         let (wire, colour) = if is_repair {
-            (Wire(wire.0.map(|it| it.right(sketch.em))), REPAIR)
+            (Wire(wire.0.map(|point| point.right(sketch.em))), REPAIR)
         } else {
             (wire, colour)
         };
-        let way = wire.taken_by(message);
+        let route = wire.taken_by(message);
         let is_ack = matches!(message.kind, MessageKind::Ack | MessageKind::RepairAck);
-        let is_counted = has(op.counted, node);
-        let style = match message.kind {
-            MessageKind::Repair => Some(Style::line(colour, THICK)),
-            _ if message.is_write() => {
-                Some(Style::line(colour, if is_counted { THICK } else { THIN }))
-            }
-            MessageKind::Response | MessageKind::Digest if is_counted => {
-                Some(Style::line(colour, THICK))
-            }
-            _ if message.is_lost(shown.at) => Some(Style::line(faded(colour), THIN)),
-            _ => None,
-        };
-        match style {
-            Some(style) => draw_trail(sketch, shown, message, way, style),
+        match arrow_style(shown, message, colour, has(op.counted, node)) {
+            Some(style) => draw_trail(sketch, shown, message, route, style),
             None if message.is_in_flight(shown.at) && !is_ack => {
-                sketch.path(&way.path(), quiet(colour))
+                sketch.path(&route.path(), quiet(colour))
             }
             None => {}
         }
         if message.is_in_flight(shown.at) {
-            let at = way.at(shown.world.progress(message, shown.at));
-            travellers.push(Traveller {
+            let at = route.at(shown.world.progress(message, shown.at));
+            moving.push(MovingMessage {
                 message,
                 subject: highlight::message(op.id, index),
                 at,
@@ -170,37 +173,54 @@ fn draw_exchange<'a>(
             });
         } else if message.kind == MessageKind::Repair && message.lost.is_none() {
             let beside =
-                Place::starting_at(Point { y: way.at(0.3).y, ..way.at(0.6) }.right(sketch.em));
+                Place::starting_at(Point { y: route.at(0.3).y, ..route.at(0.6) }.right(sketch.em));
             sketch.label(
                 Text::tag("repair", Look::Tinted(REPAIR)).optional(),
-                beside.or(Place::at(way.at(0.4))),
+                beside.or(Place::at(route.at(0.4))),
             );
         }
     }
 }
 
+/// The style of the arrow that a message leaves behind, if it leaves one.
+fn arrow_style(shown: &Shown, message: &Message, colour: Token, is_counted: bool) -> Option<Style> {
+    let is_read_answer = matches!(message.kind, MessageKind::Response | MessageKind::Digest);
+    if message.kind == MessageKind::Repair {
+        Some(Style::line(colour, THICK))
+    } else if message.is_write() {
+        Some(Style::line(colour, if is_counted { THICK } else { THIN }))
+    } else if is_read_answer && is_counted {
+        Some(Style::line(colour, THICK))
+    } else if message.is_lost(shown.at) {
+        Some(Style::line(faded(colour), THIN))
+    } else {
+        None
+    }
+}
+
 /// An arrow that is solid as far as its message has come, and ends in a cross if the message is
 /// lost.
-fn draw_trail(sketch: &mut Sketch, shown: &Shown, message: &Message, way: Wire, style: Style) {
+fn draw_trail(sketch: &mut Sketch, shown: &Shown, message: &Message, route: Wire, style: Style) {
     const CLEAR_OF_ENDS: f32 = 0.2;
     /// A wire from below ends behind the tag that says what is wrong with its node.
     const CLEAR_OF_TAG: f32 = 0.6;
     let share = shown.world.progress(message, shown.at);
     if message.is_lost(shown.at) {
-        let rises = way.at(1.0).y < way.at(0.0).y;
+        let rises = route.at(1.0).y < route.at(0.0).y;
         let share =
             share.min(1.0 - if rises { CLEAR_OF_TAG } else { CLEAR_OF_ENDS }).max(CLEAR_OF_ENDS);
-        sketch.path(&way.until(share).path(), style);
-        sketch.path(&way.path(), quiet(Token::Soft).dashed());
-        sketch.cross(way.at(share), MARK_ARM * sketch.em);
+        sketch.path(&route.until(share).path(), style);
+        sketch.path(&route.path(), quiet(Token::Soft).dashed());
+        sketch.cross(route.at(share), MARK_ARM * sketch.em);
     } else if message.is_in_flight(shown.at) {
-        sketch.path(&way.until(share).path(), style);
-        sketch.path(&way.reversed().until(1.0 - share).path(), style.dashed());
+        sketch.path(&route.until(share).path(), style);
+        sketch.path(&route.reversed().until(1.0 - share).path(), style.dashed());
     } else {
-        sketch.arrow_along(&way.path(), style);
+        sketch.arrow_along(&route.path(), style);
     }
 }
 
+/// Draws the messages of operations other than the desk's own as faint dots.
 fn draw_other_operations(
     sketch: &mut Sketch,
     shown: &Shown,
@@ -218,14 +238,15 @@ fn draw_other_operations(
     sketch.dots(dots, DOT_RADIUS * sketch.em, faded(desk.colour));
 }
 
-/// Hints and anti-entropy, in arcs from disk to disk. The latest price that each node got in this
-/// way leaves a trail.
+/// Draws hints and anti-entropy as arcs from disk to disk. The latest value that each node got in
+/// this way leaves an arrow.
 fn draw_background<'a>(
     sketch: &mut Sketch,
     shown: &Shown<'a>,
     layout: &Layout,
-    travellers: &mut Vec<Traveller<'a>>,
+    moving: &mut Vec<MovingMessage<'a>>,
 ) {
+    // The nodes that have an arrow already, as a bit mask.
     let mut reached = 0;
     for message in shown.background().filter(|message| !message.is_reply()) {
         let (types::Endpoint::Node(from), types::Endpoint::Node(to)) = (message.from, message.to)
@@ -237,34 +258,32 @@ fn draw_background<'a>(
         let (edge, bow) =
             if is_above { (0.0, layout.middle.y) } else { (1.0, layout.middle.bottom()) };
         let [start, end] = [sender, receiver].map(|disk| disk.point(0.5, edge));
-        let way = Wire([start, Point::new(start.x, bow), Point::new(end.x, bow), end]);
+        let route = Wire([start, Point::new(start.x, bow), Point::new(end.x, bow), end]);
         if message.is_in_flight(shown.at) {
-            let at = way.at(shown.world.progress(message, shown.at));
-            travellers.push(Traveller { message, subject: None, at, colour: REPAIR });
+            let at = route.at(shown.world.progress(message, shown.at));
+            moving.push(MovingMessage { message, subject: None, at, colour: REPAIR });
         } else if message.versions.is_empty() || message.lost.is_some() || has(reached, to) {
             continue;
         } else {
             let name = if message.kind == MessageKind::Replay { "hint" } else { "repair" };
-            sketch.label(Text::tag(name, Look::Tinted(REPAIR)).optional(), Place::at(way.at(0.5)));
+            sketch
+                .label(Text::tag(name, Look::Tinted(REPAIR)).optional(), Place::at(route.at(0.5)));
         }
         reached |= 1 << to;
-        draw_trail(sketch, shown, message, way, Style::line(REPAIR, THICK));
+        draw_trail(sketch, shown, message, route, Style::line(REPAIR, THICK));
     }
 }
 
-/// Each message carries its content. One that would cover another is only a dot.
-pub fn draw_travellers(
-    sketch: &mut Sketch,
-    shown: &Shown,
-    layout: &Layout,
-    travellers: &[Traveller],
-) {
+/// Draws each message in flight with its content. One that would cover another is only a dot.
+pub fn draw_moving(sketch: &mut Sketch, shown: &Shown, layout: &Layout, moving: &[MovingMessage]) {
     let radius = DOT_RADIUS * sketch.em;
-    travellers.iter().for_each(|it| sketch.circle(it.at, radius, Style::filled(it.colour)));
+    moving
+        .iter()
+        .for_each(|statement| sketch.circle(statement.at, radius, Style::filled(statement.colour)));
     let mut taken: Vec<Area> = Vec::new();
     let mut is_explained = false;
     let plates = replicas::name_plates(sketch, shown, layout);
-    for &Traveller { message, subject, at, colour } in travellers.iter().rev() {
+    for &MovingMessage { message, subject, at, colour } in moving.iter().rev() {
         let is_price = !message.versions.is_empty() && message.kind != MessageKind::Digest;
         let words = match message.kind {
             MessageKind::Ack | MessageKind::RepairAck => String::new(),
@@ -272,19 +291,23 @@ pub fn draw_travellers(
             MessageKind::Digest | MessageKind::Merkle => "#".into(),
             _ => looks::tag_text(&shown.world.naming, &message.versions),
         };
+
         let disc = Area::of_disc(at, 0.45 * (PILL_HEIGHT * sketch.em));
         let area = if is_price { sketch.price_tag_at(at, &words) } else { disc };
         let area = sketch.inside(clear_of_ends(layout, clear_of_plates(&plates, area)));
         if let Some(subject) = subject {
             sketch.hit_area(area, subject, &highlight::message_name(shown.world, message));
         }
-        if let Some(node) = message.replica().filter(|_| shown.world.can_hold(message)) {
+        if let Some(node) = message.replica()
+            && shown.world.can_hold(message)
+        {
             sketch.handle(
                 area,
                 &format!("Hold up the write to {}", shown.world.naming.node(node)),
                 &Action::Hold(u32::from(node) + 1),
             );
         }
+
         if taken.iter().any(|other| other.overlaps(area.inset(MEDIUM))) {
             continue;
         }
@@ -303,9 +326,12 @@ pub fn draw_travellers(
         } else {
             sketch.pill(area, Look::Tinted(colour), Text::new(&words).optional());
         }
+
         if words.is_empty() {
             looks::tick(sketch, area, colour);
         }
+
+        // Only one write that is still in flight after its operation has ended gets a caption.
         if shown.world.is_held(message, shown.at) {
             let radius = BADGE_RADIUS * sketch.em;
             sketch
@@ -315,20 +341,17 @@ pub fn draw_travellers(
             && shown.write.is_some_and(|op| op.completed.is_some())
         {
             is_explained = true;
-            let text = Text::new(if sketch.size == Size::Phone {
-                "on its way"
-            } else {
-                "still on its way"
-            })
-            .small()
-            .ink(colour)
-            .optional();
-            let over = |point: Point| Place::starting_at(point.up(sketch.em));
-            let place =
-                over(area.top_middle()).or(over(area.top_right())).or(Place::right_of(area));
-            sketch.label(text, place);
+            draw_late_caption(sketch, area, colour);
         }
     }
+}
+
+fn draw_late_caption(sketch: &mut Sketch, message: Area, colour: Token) {
+    let words = if sketch.size == Size::Phone { "on its way" } else { "still on its way" };
+    let over = |point: Point| Place::starting_at(point.up(sketch.em));
+    let place =
+        over(message.top_middle()).or(over(message.top_right())).or(Place::right_of(message));
+    sketch.label(Text::new(words).small().ink(colour).optional(), place);
 }
 
 /// Moves a message above or below the name of a data centre that would cover it.
@@ -346,7 +369,7 @@ fn clear_of_ends(layout: &Layout, area: Area) -> Area {
         .desks
         .iter()
         .map(|desk| desk.card)
-        .chain(layout.stands.iter().map(|stand| stand.disk));
+        .chain(layout.node_places.iter().map(|place| place.disk));
     match ends.find(|end| end.overlaps(area)) {
         None => area,
         Some(end) if area.middle().y < end.y + 1.0 => Area { y: end.y - area.h, ..area },

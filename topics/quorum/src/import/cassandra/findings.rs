@@ -1,4 +1,8 @@
-//! What follows from a configuration, by its pasted values.
+//! The rules that judge a pasted Cassandra configuration, using the values as they were pasted.
+//!
+//! Each rule returns a *finding* for the user, such as “A read can miss an acknowledged write”. A
+//! *statement* is one fact that the parser found in the paste, a *level* is a consistency level
+//! such as QUORUM, and the *factors* are the numbers of replicas in each data centre.
 
 use super::levels::{is_at_least, level_of, waits_for_one};
 use super::listing::Listing;
@@ -18,7 +22,7 @@ type Configuration = parsers::configuration::Configuration<Settings>;
 /// `level::overlap` tries every split of the replicas, so it gets no larger factors.
 const LARGEST_FACTOR: u8 = 9;
 
-/// A statement, and the risk that it brings.
+/// Statements that are risky by themselves: the statement's name, the headline, and the reason.
 const RISKS: [(&str, &str, &str); 4] = [
     (
         DOWNGRADING,
@@ -53,7 +57,8 @@ pub fn all(configuration: &Configuration, text: &Text) -> Vec<Finding> {
     all
 }
 
-/// A keyspace or cassandra.yaml alone says nothing about the levels of the requests.
+/// Whether the paste has client code or a driver's configuration. A keyspace or cassandra.yaml
+/// alone says nothing about the levels of the requests.
 fn shows_driver(configuration: &Configuration, text: &Text) -> bool {
     const SIGNS: [&str; 5] =
         ["contactpoint", "contact_point", "contact-point", "execute(", "consistency"];
@@ -62,15 +67,18 @@ fn shows_driver(configuration: &Configuration, text: &Text) -> bool {
         || SIGNS.iter().any(|sign| lower.contains(sign))
 }
 
-/// The findings that do not rest on a driver's default level.
+/// The findings that do not depend on a driver's default level.
 pub fn of_stated_values(configuration: &Configuration, text: &Text) -> Vec<Finding> {
     let risks = RISKS.iter().filter_map(|(name, head, reason)| {
         Some(Finding::risk(*head).because(*reason).on([place_of(configuration, name)?]))
     });
-    let stated_overlap = |it: &Configuration| overlap(it).filter(|_| states_levels(it));
+    let stated_overlap = |configuration: &Configuration| {
+        if states_levels(configuration) { overlap(configuration) } else { None }
+    };
     let mut all: Vec<Finding> =
         risks.chain(judge(configuration, &[stated_overlap, profile, short_grace_period])).collect();
-    // The sum would count replicas that do not exist.
+    // If the keyspace does not fit nodetool's listing, a quorum would count replicas that do not
+    // exist.
     if Listing::of(text).mismatches(text).is_empty() {
         all.extend(quorums(configuration));
     }
@@ -80,26 +88,31 @@ pub fn of_stated_values(configuration: &Configuration, text: &Text) -> Vec<Findi
 fn states_levels(configuration: &Configuration) -> bool {
     [Setting::WriteLevel, Setting::ReadLevel]
         .into_iter()
-        .all(|it| configuration.pasted(it).is_some())
+        .all(|setting| configuration.pasted(setting).is_some())
 }
 
 fn place_of(configuration: &Configuration, name: &str) -> Option<Span> {
-    Statement::last(&configuration.statements, name).map(|it| it.at)
+    Statement::last(&configuration.statements, name).map(|statement| statement.at)
 }
 
+/// Reports that some requests fall back to the driver's default level.
 fn default_level(configuration: &Configuration) -> Option<Finding> {
     let driver = configuration.settings.driver;
-    let is_stated = |setting| configuration.pasted(setting).is_some();
-    let requests = match [Setting::WriteLevel, Setting::ReadLevel].map(is_stated) {
-        _ if driver == Driver::None
-            || place_of(configuration, VARIABLE).or(place_of(configuration, DEFAULT)).is_some() =>
-        {
-            return None;
-        }
-        [true, _] => "reads",
-        [false, true] => "writes",
-        [false, false] => "requests",
+    // A level from a variable may be the default.
+    let may_set_default =
+        place_of(configuration, VARIABLE).is_some() || place_of(configuration, DEFAULT).is_some();
+    if driver == Driver::None || may_set_default {
+        return None;
+    }
+
+    let requests = if configuration.pasted(Setting::WriteLevel).is_some() {
+        "reads"
+    } else if configuration.pasted(Setting::ReadLevel).is_some() {
+        "writes"
+    } else {
+        "requests"
     };
+
     let level = driver.default_level();
     let head = format!(
         "The paste sets no default consistency level, so {requests} without their own use the \
@@ -115,13 +128,16 @@ fn default_level(configuration: &Configuration) -> Option<Finding> {
     Some(finding.on([configuration.statements.first()?.at]))
 }
 
+/// Reports a level that is set in an execution profile, preferring one that is weaker than the
+/// simulated levels.
 fn profile(configuration: &Configuration) -> Option<Finding> {
     let settings = &configuration.settings;
     let simulated = [settings.level_of_writes(), settings.level_of_reads()];
-    let profiles = configuration.statements.iter().filter(|it| it.name == PROFILE);
-    let levels = profiles.filter_map(|it| Some((level_of(it)?, it.at)));
-    let is_weaker = |level| simulated.iter().any(|it| !is_at_least(level, *it));
+    let profiles = configuration.statements.iter().filter(|statement| statement.name == PROFILE);
+    let levels = profiles.filter_map(|statement| Some((level_of(statement)?, statement.at)));
+    let is_weaker = |level| simulated.iter().any(|other| !is_at_least(level, *other));
     let (level, at) = levels.max_by_key(|(level, _)| is_weaker(*level))?;
+
     let head = format!("{} applies only to requests that name its profile.", level.name());
     let finding = if is_weaker(level) {
         Finding::risk(head)
@@ -133,8 +149,9 @@ fn profile(configuration: &Configuration) -> Option<Finding> {
 }
 
 fn short_grace_period(configuration: &Configuration) -> Option<Finding> {
-    let periods = configuration.statements.iter().filter(|it| it.name == GRACE);
-    let periods = periods.filter_map(|it| Some((seconds_as_millis(&it.value)?, it.at)));
+    let periods = configuration.statements.iter().filter(|statement| statement.name == GRACE);
+    let periods =
+        periods.filter_map(|statement| Some((seconds_as_millis(&statement.value)?, statement.at)));
     let (ms, at) = periods.min_by_key(|(ms, _)| *ms).filter(|(ms, _)| *ms < DAY_MS)?;
     let finding = if ms == 0 {
         Finding::risk(
@@ -156,9 +173,11 @@ fn short_grace_period(configuration: &Configuration) -> Option<Finding> {
     Some(finding.lesson("quorum/repair.6").on([at]))
 }
 
+/// States how many replicas QUORUM needs, and how many may be down.
 fn quorums(configuration: &Configuration) -> Option<Finding> {
     let factors = stated_factors(configuration)?;
-    let [all, quorum] = [Level::All, Level::Quorum].map(|level| level.needed(&factors, 0));
+    let all = Level::All.needed(&factors, 0);
+    let quorum = Level::Quorum.needed(&factors, 0);
     let head = format!(
         "Each key has {}. QUORUM needs {quorum}, so {} may be down.",
         count(all, "replica"),
@@ -179,14 +198,18 @@ fn quorums(configuration: &Configuration) -> Option<Finding> {
     Some(finding.lesson(if factors.len() > 1 { "quorum/partition.5" } else { "quorum/majority.4" }))
 }
 
+/// Warns if the replicas of a write and those of a later read need not overlap.
 fn overlap(configuration: &Configuration) -> Option<Finding> {
-    let is_small = |all: &Vec<u8>| {
-        all.len() <= MOST_DATA_CENTRES && all.iter().all(|it| *it <= LARGEST_FACTOR)
-    };
-    let factors = stated_factors(configuration)
-        .filter(|all| is_small(all) && place_of(configuration, VARIABLE).is_none())?;
-    let [write, read] =
-        [configuration.settings.level_of_writes(), configuration.settings.level_of_reads()];
+    let factors = stated_factors(configuration)?;
+    let is_small = factors.len() <= MOST_DATA_CENTRES
+        && factors.iter().all(|factor| *factor <= LARGEST_FACTOR);
+    if !is_small || place_of(configuration, VARIABLE).is_some() {
+        return None;
+    }
+
+    let write = configuration.settings.level_of_writes();
+    let read = configuration.settings.level_of_reads();
+    // `writer` and `reader` are the data centres of the two coordinators.
     let misses = |writer, reader| !level::overlap((write, writer), (read, reader), &factors);
     let mut centres = 0..factors.len();
     let levels =
@@ -204,7 +227,9 @@ fn overlap(configuration: &Configuration) -> Option<Finding> {
     } else {
         return None;
     };
-    let places =
-        [Setting::WriteLevel, Setting::Replicas].map(|it| configuration.place_of(it.key()));
-    Some(finding.on([places[0].or(place_of(configuration, KEYSPACE)).or(places[1])?]))
+    let at = configuration
+        .place_of(Setting::WriteLevel.key())
+        .or(place_of(configuration, KEYSPACE))
+        .or(configuration.place_of(Setting::Replicas.key()))?;
+    Some(finding.on([at]))
 }

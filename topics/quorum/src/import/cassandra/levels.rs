@@ -1,5 +1,9 @@
-//! Chooses the levels to simulate. Where requests differ, the weakest level counts, because it
-//! decides a guarantee.
+//! Chooses the consistency levels to simulate from those in a pasted configuration or program.
+//!
+//! A paste can have many levels, but the simulation has one for writes and one for reads. The
+//! weakest is taken, because it decides what is guaranteed. Each `Statement` is a level that
+//! `scopes.rs` has found, named after the requests that it applies to (`DEFAULT`, `READS`, …). A
+//! `Conversion` tells the user what became of it.
 
 use super::scopes::*;
 use super::signs::{BARE_CLUSTER_CONFIG, DOWNGRADING, OWN_SPRING_SESSION};
@@ -10,16 +14,18 @@ use parsers::configuration::{Conversion, Statement};
 
 const LEVELS: [Setting; 2] = [Setting::WriteLevel, Setting::ReadLevel];
 
+/// The levels of all statements with this name.
 fn named<'a>(all: &'a [Statement], name: &'a str) -> impl Iterator<Item = Level> + 'a {
-    all.iter().filter(move |it| it.name == name).filter_map(level_of)
+    all.iter().filter(move |statement| statement.name == name).filter_map(level_of)
 }
 
 pub fn level_of(statement: &Statement) -> Option<Level> {
     Level::NAMED.into_iter().find(|level| level.name() == statement.value)
 }
 
+/// `Level::NAMED` is ordered from weak to strong.
 fn weakest(levels: impl Iterator<Item = Level>) -> Option<Level> {
-    levels.min_by_key(|level| Level::NAMED.iter().position(|it| it == level))
+    levels.min_by_key(|level| Level::NAMED.iter().position(|candidate| candidate == level))
 }
 
 pub fn waits_for_one(level: Level) -> bool {
@@ -36,43 +42,59 @@ pub fn is_at_least(level: Level, other: Level) -> bool {
     level == other || waits_for_one(other) || is_wider
 }
 
-/// The statements that stand for the requests without a level of their own.
+/// The name of the statements whose level applies to requests that have none of their own.
 fn fallback_name(all: &[Statement], driver: Driver) -> &'static str {
     let has = |name| Statement::last(all, name).is_some();
-    match () {
-        () if has(DEFAULT) || has(READS) || has(WRITES) => DEFAULT,
-        () if has(SOME_REQUESTS) => SOME_REQUESTS,
-        () if driver == Driver::Unknown => SHELL,
-        () => DEFAULT,
+    if has(DEFAULT) || has(READS) || has(WRITES) {
+        DEFAULT
+    } else if has(SOME_REQUESTS) {
+        SOME_REQUESTS
+    } else if driver == Driver::Unknown {
+        SHELL
+    } else {
+        DEFAULT
     }
 }
 
-/// For writes and then for reads: the level that is simulated, and the names of the statements that
-/// may give it.
-fn simulated(all: &[Statement], driver: Driver) -> [(Level, [&'static str; 2]); 2] {
+/// The level that is simulated for writes, or for reads.
+struct Simulated {
+    level: Level,
+    /// The names of the statements from which it was chosen.
+    sources: [&'static str; 2],
+}
+
+/// Returns the choice for writes, and then that for reads.
+fn simulated(all: &[Statement], driver: Driver) -> [Simulated; 2] {
     let fallback = fallback_name(all, driver);
     let default = weakest(named(all, fallback)).unwrap_or(driver.default_level());
-    [(WRITES, PLAIN_WRITE), (READS, PLAIN_READ)].map(|(own, plain)| {
-        match weakest(named(all, own)) {
-            Some(level) if Statement::last(all, plain).is_none() => (level, [own, own]),
+
+    let choose = |explicit: &'static str, without_level: &str| {
+        let some_have_no_level = Statement::last(all, without_level).is_some();
+        match weakest(named(all, explicit)) {
+            Some(level) if !some_have_no_level => Simulated { level, sources: [explicit; 2] },
             level => {
-                (weakest(level.into_iter().chain([default])).unwrap_or(default), [own, fallback])
+                let level = weakest(level.into_iter().chain([default])).unwrap_or(default);
+                Simulated { level, sources: [explicit, fallback] }
             }
         }
-    })
+    };
+    [choose(WRITES, PLAIN_WRITE), choose(READS, PLAIN_READ)]
 }
 
 /// `None` if the statement is not about consistency levels.
 pub fn convert(statement: &Statement, all: &[Statement], driver: Driver) -> Option<Conversion> {
     let simulated = simulated(all, driver);
+
+    // For statements that may lower the level without the paste showing it.
     let in_doubt = |why: &str| {
-        if simulated.iter().all(|(level, _)| waits_for_one(*level)) {
+        if simulated.iter().all(|chosen| waits_for_one(chosen.level)) {
             Conversion::Unused("the simulated levels wait for only one replica anyway".into())
         } else {
             Conversion::unmodelled(&LEVELS, why)
         }
     };
     let unused = |why: &str| Conversion::Unused(why.into());
+
     Some(match statement.name {
         VARIABLE => Conversion::unmodelled(&LEVELS, "the paste does not show its value"),
         DOWNGRADING => in_doubt("it repeats a failed request at a lower level"),
@@ -90,23 +112,25 @@ pub fn convert(statement: &Statement, all: &[Statement], driver: Driver) -> Opti
         SHELL if fallback_name(all, driver) != SHELL => {
             unused("it applies to cqlsh, not to your program")
         }
-        DEFAULT | READS | WRITES | SHELL | PROFILE | SOME_REQUESTS => taken(statement, &simulated)?,
+        DEFAULT | READS | WRITES | SHELL | PROFILE | SOME_REQUESTS => {
+            convert_level(statement, &simulated)?
+        }
         _ => return None,
     })
 }
 
-fn taken(statement: &Statement, simulated: &[(Level, [&str; 2]); 2]) -> Option<Conversion> {
+/// Converts a statement that sets a level, by comparing that level with the simulated ones.
+fn convert_level(statement: &Statement, simulated: &[Simulated; 2]) -> Option<Conversion> {
     let name = statement.name;
     let level = level_of(statement)?;
     let mut assignments: Vec<Assignment> = Vec::new();
     let mut is_weaker = false;
-    for ((chosen, names), assignment) in
-        simulated.iter().zip([level.for_writes(), level.for_reads()])
-    {
-        if names.contains(&name) && level == *chosen {
+    for (chosen, assignment) in simulated.iter().zip([level.for_writes(), level.for_reads()]) {
+        let is_source = chosen.sources.contains(&name);
+        if is_source && level == chosen.level {
             assignments.extend(assignment);
-        } else if names.contains(&name) || matches!(name, PROFILE | SOME_REQUESTS) {
-            is_weaker |= !is_at_least(level, *chosen);
+        } else if is_source || matches!(name, PROFILE | SOME_REQUESTS) {
+            is_weaker |= !is_at_least(level, chosen.level);
         }
     }
     Some(if is_weaker {

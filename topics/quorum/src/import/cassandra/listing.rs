@@ -1,4 +1,6 @@
-//! Reads as much of nodetool's listing as it takes to name the cause that the ring's parser names.
+//! Reads the nodes from output of `nodetool status` or `nodetool ring` that was pasted beside an
+//! error or a configuration. It reads just enough to report nodes that are down, and keyspaces that
+//! do not fit the data centres. The hash-ring topic has the full parser.
 
 use explainer::own_data::{Finding, Span, Text};
 use explainer::words::count;
@@ -13,9 +15,11 @@ pub struct Listing<'a> {
     /// The nodes of each data centre, by their rows of `nodetool status` or their addresses in
     /// `nodetool ring`.
     centres: BTreeMap<&'a str, BTreeSet<&'a str>>,
+    /// The line of each node that is down, by its address.
     down: BTreeMap<&'a str, Span>,
+    /// The lines of the paste that belong to the listing.
     lines: Vec<Span>,
-    /// Whether a row stands for nodes that were left out, or its address is masked.
+    /// Whether the number of nodes is unknown, because rows are elided or addresses are masked.
     is_uncountable: bool,
 }
 
@@ -36,12 +40,14 @@ impl<'a> Listing<'a> {
                     listing.is_uncountable = true;
                     continue;
                 }
+                // `nodetool status`: “UN  10.0.0.1  99.10 KiB …”.
                 [
                     state @ ("UN" | "UJ" | "UL" | "UM" | "DN" | "DJ" | "DL" | "DM"),
                     address,
                     _,
                     ..,
                 ] => (address, state.starts_with('D')),
+                // `nodetool ring`: “10.0.0.1  rack1  Up  Normal …”.
                 [
                     address,
                     _,
@@ -51,6 +57,7 @@ impl<'a> Listing<'a> {
                 ] => (address, status == "Down"),
                 _ => continue,
             };
+
             listing.is_uncountable |= address.contains(['x', 'X', '*', '<']);
             listing.centres.entry(centre).or_default().insert(address);
             listing.lines.push(line.whole());

@@ -1,4 +1,8 @@
-//! The errors and configurations of Cassandra and its drivers.
+//! Imports pasted errors and configurations of Cassandra and its drivers.
+//!
+//! `parsers::diagnosis` does the reading, and [`CASSANDRA`] describes the product to it. The paste
+//! is split into `Statement`s, such as a keyspace's replication or a consistency level. `convert`
+//! turns each into a `Conversion`: settings of the simulation, or the reason why there are none.
 
 mod findings;
 mod levels;
@@ -25,8 +29,10 @@ pub const IMPORT: Import = Import {
     kind: "quorum-config",
     hint: "An error of Cassandra or its drivers, CREATE KEYSPACE or CREATE TABLE, cassandra.yaml, \
            a driver’s configuration or code, or a diff of these.",
-    example: "Not enough replicas available for query at consistency QUORUM (2 required but only 1 alive)\n\
-              CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};",
+    example: "Not enough replicas available for query at consistency QUORUM \
+              (2 required but only 1 alive)\n\
+              CREATE KEYSPACE shop WITH replication = \
+              {'class': 'SimpleStrategy', 'replication_factor': 3};",
     fit,
     read,
     ..diagnosis::IMPORT
@@ -62,7 +68,7 @@ const CASSANDRA: Product<Settings> = Product {
         },
     },
     clients: Some(Clients {
-        detect: |text| driver(text.as_str()).map(|it| Setting::Driver.to(it)),
+        detect: |text| driver(text.as_str()).map(|found| Setting::Driver.to(found)),
         unknown: || Setting::Driver.to(Driver::Unknown),
     }),
     replication: &[
@@ -84,8 +90,8 @@ const SPELLINGS: &[&str] = &[
     "write_request_timeout write_request_timeout_in_ms",
 ];
 
-/// The ring joins nodetool's list of nodes that are down with a keyspace. Here, only a message with
-/// the number of required replicas could show that outage.
+/// How sure it is that the text is for this import. nodetool's list of nodes that are down is left
+/// to the hash-ring topic, unless an error message also says how many replicas were required.
 fn fit(text: &str) -> Fit {
     let lists_down_node = text.lines().any(|line| line.trim_start().starts_with("DN "));
     CASSANDRA.fit(text).only_if(!lists_down_node || text.contains("require"))
@@ -96,25 +102,27 @@ fn read(text: &Text) -> Result<Reading, String> {
     if let Reading::Done(imported) = &mut reading {
         let listing = Listing::of(text);
         listing.mark_in(text);
-        imported
-            .findings
-            .splice(..0, listing.mismatches(text).into_iter().chain(listing.down_nodes()));
+        let leading = listing.mismatches(text).into_iter().chain(listing.down_nodes());
+        imported.findings.splice(..0, leading);
     }
     Ok(reading)
 }
 
-/// A level in an error message is better evidence than a driver's default.
+/// Leaves out the findings about a driver's default level if an error message names a level, which
+/// is better evidence.
 fn product_for(text: &Text) -> Product<Settings> {
     let errors = known_errors::find(text, CASSANDRA.errors);
-    let messages = errors.iter().flat_map(|it| &it.lines).map(|at| text.at(*at));
+    let messages = errors.iter().flat_map(|error| &error.lines).map(|at| text.at(*at));
     let mut words =
-        messages.flat_map(|message| message.split(|it: char| !it.is_alphanumeric() && it != '_'));
+        messages.flat_map(|message| message.split(|c: char| !c.is_alphanumeric() && c != '_'));
     if words.any(|word| Level::NAMED.iter().any(|level| level.name() == word)) {
         return Product { findings: findings::of_stated_values, ..CASSANDRA };
     }
     CASSANDRA
 }
 
+/// The query of the link to the run that shows a configuration: under load, one node crashes and
+/// comes back.
 fn script(configuration: &Configuration<Settings>) -> String {
     let settings = &configuration.settings;
     let like_riak = if settings.driver == Driver::None { "sloppy=on&suspect=2000&" } else { "" };
@@ -181,18 +189,21 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
     })
 }
 
-/// `None` for a day or more, which the setting takes. What fails with a day fails with less, too.
+/// Converts a `gc_grace_seconds` of less than a day to the setting's minimum of one day: what fails
+/// with a day fails with less, too. Returns `None` for longer periods, which need no special care.
 fn grace_period(ms: i64) -> Option<Conversion> {
+    if ms >= DAY_MS {
+        return None;
+    }
     let mut all = vec![Setting::GraceDays.to(1)];
     if ms == 0 {
         // A hint lives no longer than the grace period.
         all.push(Setting::HintedHandoff.to(false));
     }
-    (ms < DAY_MS).then(|| {
-        Conversion::Approximate(all, "it counts whole days, so it understates your risk".into())
-    })
+    Some(Conversion::Approximate(all, "it counts whole days, so it understates your risk".into()))
 }
 
+/// Converts a keyspace's replication map, such as `{'class': 'NetworkTopologyStrategy', 'dc1': 3}`.
 fn replication(map: &str) -> Option<Conversion> {
     let keyspace = Replication::all_in(map).pop()?;
     let factors = keyspace.factors()?;
@@ -202,6 +213,9 @@ fn replication(map: &str) -> Option<Conversion> {
     } else {
         Setting::ReplicasPerDc.to(most)
     }];
+
+    // NetworkTopologyStrategy with a bare `replication_factor` applies to every data centre, and so
+    // does not say how many there are.
     let is_for_unnamed =
         !keyspace.is_simple() && factors.iter().any(|(centre, _)| *centre == ANY_CENTRE);
     if factors.len() > 1 || !is_for_unnamed {
@@ -216,15 +230,14 @@ fn replication(map: &str) -> Option<Conversion> {
 
 fn factors_in(all: &[Statement]) -> Option<Vec<u8>> {
     match Statement::last(all, KEYSPACE) {
-        Some(it) => Some(
-            Replication::all_in(&it.value)
-                .pop()?
-                .factors()?
-                .iter()
-                .map(|(_, factor)| *factor)
-                .collect(),
-        ),
-        None => Some(vec![Statement::last(all, ANY_CENTRE)?.count()?.try_into().ok()?]),
+        Some(keyspace) => {
+            let replication = Replication::all_in(&keyspace.value).pop()?;
+            Some(replication.factors()?.iter().map(|(_, factor)| *factor).collect())
+        }
+        None => {
+            let factor = Statement::last(all, ANY_CENTRE)?.count()?;
+            Some(vec![factor.try_into().ok()?])
+        }
     }
 }
 

@@ -1,5 +1,13 @@
-//! Finds each consistency level in configuration files and code, and tells which requests it
-//! applies to. The value of a statement is the level's name in Cassandra.
+//! Finds each consistency level in pasted configuration files and code, and works out its *scope*:
+//! the requests that it applies to.
+//!
+//! For example, `cluster.Consistency = gocql.LocalQuorum` becomes a `Found` with the name
+//! [`DEFAULT`] and the value “LOCAL_QUORUM”. The constants below are the scopes, and the user sees
+//! their text.
+//!
+//! There is no parser for each language. Lines are joined into statements, which are cut into
+//! *pieces* at brackets and commas. The scan remembers the enclosing brackets and YAML keys, and
+//! the queries that variables hold.
 
 use super::signs::TRANSACTION;
 use crate::model::level::Level;
@@ -12,7 +20,7 @@ pub const READS: &str = "consistency level of reads";
 pub const WRITES: &str = "consistency level of writes";
 pub const SHELL: &str = "consistency level of cqlsh";
 pub const PROFILE: &str = "level of an opt-in profile";
-/// The paste does not show whether they are reads or writes.
+/// Requests of which the paste does not show whether they are reads or writes.
 pub const SOME_REQUESTS: &str = "level of some requests";
 pub const VARIABLE: &str = "level from a variable";
 pub const DISCARDED: &str = "unused result of setConsistencyLevel";
@@ -34,24 +42,26 @@ const PYTHON_DEFAULT: &str = "EXEC_PROFILE_DEFAULT";
 
 pub fn levels(lines: &[CodeLine], driver: Driver) -> Vec<Found> {
     let mut scan = Scan::new(lines, driver);
+
+    // A statement continues while a bracket is open, or if an operator joins two lines.
     let mut depth = 0usize;
     let are_joined = |(_, line): &CodeLine, (_, next): &CodeLine| {
         depth = (depth + line.matches('(').count()).saturating_sub(line.matches(')').count());
         depth > 0 || line.ends_with(['.', '+', '=']) || next.trim_start().starts_with(['.', '+'])
     };
-    lines.chunk_by(are_joined).for_each(|statement| scan.statement(statement));
-    for (own, plain) in [(READS, PLAIN_READ), (WRITES, PLAIN_WRITE)] {
-        let with_level = scan.found.iter().filter(|it| it.name == own).count();
-        let surplus = scan.queries.iter().filter(|(scope, _)| *scope == own).nth(with_level);
-        let line = surplus.map(|(_, line)| *line).or(scan.unknown_query).filter(|_| with_level > 0);
-        scan.found.extend(line.map(|line| Found::new(plain, "", line)));
+    for statement in lines.chunk_by(are_joined) {
+        scan.statement(statement);
     }
+
+    scan.find_query_without_level(READS, PLAIN_READ);
+    scan.find_query_without_level(WRITES, PLAIN_WRITE);
     scan.found
 }
 
+/// The identifiers in a text, including dotted ones such as `gocql.One`.
 fn tokens(text: &str) -> impl DoubleEndedIterator<Item = &str> {
-    let pieces = text.split(|it: char| !it.is_ascii_alphanumeric() && !"._-".contains(it));
-    pieces.map(|it| it.trim_matches(['.', '-'])).filter(|it| !it.is_empty())
+    let pieces = text.split(|c: char| !c.is_ascii_alphanumeric() && !"._-".contains(c));
+    pieces.map(|token| token.trim_matches(['.', '-'])).filter(|part| !part.is_empty())
 }
 
 fn names_consistency(text: &str) -> bool {
@@ -69,9 +79,10 @@ fn level_word(token: &str) -> String {
 /// `READS` or `WRITES`, if the text has words of only one of them.
 fn direction(text: &str, reads: &[&str], writes: &[&str]) -> Option<&'static str> {
     let words = words(text);
-    match [reads, writes].map(|signs| words.iter().any(|word| signs.contains(&word.as_str()))) {
-        [true, false] => Some(READS),
-        [false, true] => Some(WRITES),
+    let has_any = |wanted: &[&str]| words.iter().any(|word| wanted.contains(&word.as_str()));
+    match (has_any(reads), has_any(writes)) {
+        (true, false) => Some(READS),
+        (false, true) => Some(WRITES),
         _ => None,
     }
 }
@@ -79,7 +90,7 @@ fn direction(text: &str, reads: &[&str], writes: &[&str]) -> Option<&'static str
 /// A statement of a program, or a line of a configuration.
 struct Code<'a> {
     text: &'a str,
-    /// What it is about, by its own CQL or by that of the variable with which it begins.
+    /// `READS`, `WRITES` or `DEFAULT`, judged by its own text or by a variable that it mentions.
     scope: Option<&'static str>,
 }
 
@@ -101,12 +112,15 @@ struct Scan<'a> {
     parents: Vec<(usize, &'a str)>,
     /// The text before each bracket that is still open.
     open: Vec<&'a str>,
+    /// The piece before the current one.
     previous: &'a str,
     /// Whether this is between `startProfile` and `endProfile` of the Java driver.
     is_in_profile: bool,
     /// The line of the open `ExecutionProfile(`, until it gets a level.
     profile_without_level: Option<u32>,
+    /// The scope of the query or options that each variable holds.
     variables: BTreeMap<&'a str, &'static str>,
+    /// The scope and the line of each query in quotes.
     queries: Vec<(&'static str, u32)>,
     /// The line of a request of which the paste does not show whether it reads or writes.
     unknown_query: Option<u32>,
@@ -115,14 +129,17 @@ struct Scan<'a> {
 
 impl<'a> Scan<'a> {
     fn new(lines: &[CodeLine<'a>], driver: Driver) -> Scan<'a> {
-        let registers = lines
+        let registers_profiles = lines
             .iter()
-            .any(|(_, it)| it.contains("execution_profile") || it.contains(PYTHON_DEFAULT));
-        let defaults =
-            lines.iter().filter_map(|(_, line)| tokens(line.rsplit_once(PYTHON_DEFAULT)?.1).next());
+            .any(|(_, line)| line.contains("execution_profile") || line.contains(PYTHON_DEFAULT));
+        // The name after the constant in `{EXEC_PROFILE_DEFAULT: profile}`.
+        let defaults = lines.iter().filter_map(|(_, line)| {
+            let (_, rest) = line.rsplit_once(PYTHON_DEFAULT)?;
+            tokens(rest).next()
+        });
         Scan {
             driver,
-            default_profiles: Some(defaults.collect()).filter(|_| registers),
+            default_profiles: if registers_profiles { Some(defaults.collect()) } else { None },
             parents: Vec::new(),
             open: Vec::new(),
             previous: "",
@@ -135,6 +152,19 @@ impl<'a> Scan<'a> {
         }
     }
 
+    /// If some queries of `scope` set a level but not all do, records one of the rest as `name`.
+    fn find_query_without_level(&mut self, scope: &str, name: &'static str) {
+        let with_level = self.found.iter().filter(|found| found.name == scope).count();
+        if with_level == 0 {
+            return;
+        }
+        let mut queries = self.queries.iter().filter(|(of_query, _)| *of_query == scope);
+        let surplus = queries.nth(with_level).map(|(_, line)| *line);
+        if let Some(line) = surplus.or(self.unknown_query) {
+            self.found.push(Found::new(name, "", line));
+        }
+    }
+
     fn statement(&mut self, lines: &[CodeLine<'a>]) {
         let mut text: String = lines.iter().map(|(_, line)| line.trim()).collect();
         text.truncate(text.floor_char_boundary(MOST_STATEMENT_BYTES));
@@ -142,17 +172,21 @@ impl<'a> Scan<'a> {
         if text.starts_with("import ") || text.starts_with("from ") {
             return;
         }
+
         let query = direction(&text, &["select"], &["insert", "update", "delete"]);
         if text.contains(['"', '\'', '`']) {
             self.queries.extend(query.map(|scope| (scope, number)));
         }
-        let own = if text.contains("new QueryOptions(") || text.contains("getQueryOptions(") {
+        let from_text = if text.contains("new QueryOptions(") || text.contains("getQueryOptions(") {
             Some(DEFAULT)
         } else {
             query
         };
-        let receiver = tokens(first).next().and_then(|it| it.split('.').next());
-        let scope = own.or_else(|| tokens(&text).chain(receiver).find_map(|it| self.variable(it)));
+        let receiver = tokens(first).next().and_then(|token| token.split('.').next());
+        let scope = from_text
+            .or_else(|| tokens(&text).chain(receiver).find_map(|token| self.variable(token)));
+
+        // An assignment passes the scope on to the variable.
         if let Some(variable) = first.split_once('=').and_then(|(left, _)| tokens(left).next_back())
         {
             match scope {
@@ -160,10 +194,12 @@ impl<'a> Scan<'a> {
                 None => self.variables.remove(variable),
             };
         }
+
         let executes = text.contains(".execute(") || text.contains(".executeAsync(");
         if executes && scope.is_none() && !text.to_ascii_lowercase().contains("create ") {
             self.unknown_query = Some(number);
         }
+
         let code = Code { text: &text, scope };
         for (number, line) in lines {
             let indent = line.len() - line.trim_start().len();
@@ -185,51 +221,69 @@ impl<'a> Scan<'a> {
         self.variables.get(token.split('.').next()?).copied()
     }
 
-    /// Takes `CONSISTENCY ONE;`, or cqlsh's answer to it.
+    /// Reads cqlsh's `CONSISTENCY ONE;`, or its answer. Returns `false` for any other line.
     fn shell_command(&mut self, number: u32, line: &str) -> bool {
         let command = line.rsplit("> ").next().unwrap_or_default().trim();
-        let is_command = ["consistency ", "current consistency "].iter().any(|start| {
-            command.get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start))
-                && !line.contains(['=', '{'])
-        });
-        let level = tokens(command).next_back().and_then(|it| Level::by_word(&level_word(it)));
-        let Some(level) = level.filter(|_| is_command && !command.contains(':')) else {
-            return false;
+        let begins_with = |start: &str| {
+            command.get(..start.len()).is_some_and(|head| head.eq_ignore_ascii_case(start))
         };
+        let is_command = begins_with("consistency ") || begins_with("current consistency ");
+        let is_assignment = line.contains(['=', '{']) || command.contains(':');
+        if !is_command || is_assignment {
+            return false;
+        }
+
+        let last_word = tokens(command).next_back().map(level_word);
+        let Some(level) = last_word.and_then(|word| Level::by_word(&word)) else { return false };
         self.found.push(Found::new(SHELL, level.name(), number));
         true
     }
 
-    fn piece(&mut self, number: u32, whole: &'a str, code: &Code) {
-        let text =
-            whole[whole.ceil_char_boundary(whole.len().saturating_sub(MOST_PIECE_BYTES))..].trim();
+    /// Splits a piece into what is assigned to, and the value. If the piece is no assignment, the
+    /// former is the call or the argument before it.
+    fn split_assignment(&self, text: &'a str) -> (&'a str, &'a str) {
         let outer = if self.previous.ends_with(',') {
             self.previous
         } else {
             self.open.last().copied().unwrap_or("")
         };
-        let (left, value) = match text.rsplit_once(['=', ':']) {
+        match text.rsplit_once(['=', ':']) {
             // Kubernetes gives a variable's name on one line, and its value on the next.
             Some(("value", value)) => (self.previous, value),
             Some(assignment) => assignment,
+            // The argument before this one is an assignment of its own.
             None if outer.contains(['=', ':']) && outer.ends_with(',') => ("", text),
             None => (outer, text),
-        };
+        }
+    }
+
+    fn piece(&mut self, number: u32, whole: &'a str, code: &Code) {
+        let start = whole.ceil_char_boundary(whole.len().saturating_sub(MOST_PIECE_BYTES));
+        let text = whole[start..].trim();
+        let (left, value) = self.split_assignment(text);
+
         let key = tokens(left).next_back().unwrap_or_default();
         let has_level_word = || {
             tokens(value)
                 .map(level_word)
-                .any(|it| Level::by_word(&it).is_some() || it.ends_with("serial"))
+                .any(|word| Level::by_word(&word).is_some() || word.ends_with("serial"))
         };
         if (names_consistency(key) || has_level_word())
             && !SERVER_KEYS.iter().any(|start| key.starts_with(start))
         {
             let open = self.open.iter().rev().take(MOST_PARENTS).rev().copied();
             let blocks = self.parents.iter().map(|(_, key)| *key).chain(open);
-            let path = words(&blocks.chain([left]).collect::<Vec<_>>().join(" ")).concat();
+            let steps: Vec<_> = blocks.chain([left]).collect();
+            let path = words(&steps.join(" ")).concat();
             self.value(number, &Piece { key, value, path }, code);
         }
 
+        self.track_blocks(number, text);
+        self.previous = text;
+    }
+
+    /// Notes the brackets and execution profiles that a piece opens or closes.
+    fn track_blocks(&mut self, number: u32, text: &'a str) {
         self.is_in_profile =
             text.contains("startProfile") || (self.is_in_profile && !text.contains("endProfile"));
         if text.ends_with(OPENERS) {
@@ -238,21 +292,24 @@ impl<'a> Scan<'a> {
                 self.profile_without_level = Some(number);
             }
         } else if text.ends_with(CLOSERS)
-            && let Some(opener) = self.open.pop().filter(|it| it.ends_with(PYTHON_PROFILE))
+            && let Some(opener) = self.open.pop().filter(|opener| opener.ends_with(PYTHON_PROFILE))
             && let Some(line) = self.profile_without_level.take()
             && self.python_profile(opener) == PROFILE
         {
             // A profile of Python's inherits nothing from the default one.
             self.found.push(Found::new(PROFILE, self.driver.default_level().name(), line));
         }
-        self.previous = text;
     }
 
+    /// Records the levels in a piece's value, or that the level comes from a variable.
     fn value(&mut self, number: u32, piece: &Piece, code: &Code) {
-        let is_serial_setting = piece.key.to_ascii_lowercase().contains("serial");
+        // The serial consistency level is a separate setting, for lightweight transactions.
+        if piece.key.to_ascii_lowercase().contains("serial") {
+            return;
+        }
         let is_whole_value = tokens(piece.value).count() == 1 && names_consistency(&piece.path);
         let mut has_level = false;
-        for token in tokens(piece.value).filter(|_| !is_serial_setting) {
+        for token in tokens(piece.value) {
             let word = level_word(token);
             let is_constant = (token.contains(['.', '_']) && names_consistency(token))
                 || token.starts_with("gocql.");
@@ -273,10 +330,11 @@ impl<'a> Scan<'a> {
                 self.found.push(Found::new(TRANSACTION, "", number));
             }
         }
+
         // In `ConsistencyLevel.valueOf(`, the next piece has the value.
         let is_continued = piece.value.ends_with(OPENERS) && names_consistency(piece.value);
         let has_value = tokens(piece.value).next().is_some() && !is_continued;
-        if names_consistency(piece.key) && !is_serial_setting && has_value && !has_level {
+        if names_consistency(piece.key) && has_value && !has_level {
             self.found.push(Found::new(VARIABLE, "", number));
         }
         if has_level {
@@ -284,11 +342,14 @@ impl<'a> Scan<'a> {
         }
     }
 
+    /// The scope of the Python profile that begins with `opener`: `name = ExecutionProfile(`.
     fn python_profile(&self, opener: &str) -> &'static str {
         let is_default =
             |names: &BTreeSet<&str>| tokens(opener).rev().skip(1).any(|name| names.contains(name));
+        if opener.contains(PYTHON_DEFAULT) {
+            return DEFAULT;
+        }
         match &self.default_profiles {
-            _ if opener.contains(PYTHON_DEFAULT) => DEFAULT,
             Some(names) if is_default(names) => DEFAULT,
             Some(_) => PROFILE,
             None => SOME_REQUESTS,
@@ -299,7 +360,7 @@ impl<'a> Scan<'a> {
     fn scope(&self, piece: &Piece, token: &str, code: &Code) -> &'static str {
         let Piece { key, path, .. } = piece;
         let mut open = self.open.iter().rev().take(MOST_PARENTS);
-        if let Some(opener) = open.find(|it| it.ends_with(PYTHON_PROFILE)) {
+        if let Some(opener) = open.find(|opener| opener.ends_with(PYTHON_PROFILE)) {
             return self.python_profile(opener);
         }
         if self.is_in_profile || path.contains("profiles") {
@@ -308,6 +369,7 @@ impl<'a> Scan<'a> {
         if self.is_discarded(code) {
             return DISCARDED;
         }
+
         let named = direction(
             key,
             &["read", "reads", "input", "select"],
@@ -316,7 +378,17 @@ impl<'a> Scan<'a> {
         if let Some(scope) = named {
             return scope;
         }
-        let is_default = match self.driver {
+        if self.sets_default(piece, token, code) {
+            DEFAULT
+        } else {
+            code.scope.unwrap_or(SOME_REQUESTS)
+        }
+    }
+
+    /// Whether the piece is the place in which this driver gets its default level.
+    fn sets_default(&self, piece: &Piece, token: &str, code: &Code) -> bool {
+        let Piece { key, path, .. } = piece;
+        match self.driver {
             Driver::Gocql => {
                 (key.rsplit('.').next() == Some("Consistency")
                     && !code.text.contains(".Consistency("))
@@ -330,9 +402,9 @@ impl<'a> Scan<'a> {
                 "basicrequestconsistency",
                 "optionrequestconsistency",
                 "cassandrarequestconsistency",
+                "springdatacassandraconsistency",
             ]
             .iter()
-            .chain(&["springdatacassandraconsistency"])
             .any(|name| path.contains(name)),
             Driver::Java3 => false,
             Driver::None | Driver::Unknown => {
@@ -341,8 +413,7 @@ impl<'a> Scan<'a> {
                 (is_property && names_consistency(path))
                     || path.ends_with("queryoptionsconsistency")
             }
-        };
-        if is_default { DEFAULT } else { code.scope.unwrap_or(SOME_REQUESTS) }
+        }
     }
 
     /// In the Java driver 4, a statement is immutable, so `statement.setConsistencyLevel(…);` alone
@@ -352,7 +423,7 @@ impl<'a> Scan<'a> {
             return false;
         };
         matches!(self.driver, Driver::Java | Driver::Spring)
-            && receiver.chars().all(|it| it.is_ascii_alphanumeric())
+            && receiver.chars().all(|c| c.is_ascii_alphanumeric())
             && !receiver.to_ascii_lowercase().contains("builder")
             && rest.ends_with(");")
     }

@@ -1,5 +1,7 @@
-//! Finds the driver, the keyspaces, and the things in code and CQL that decide a guarantee without
-//! being a setting.
+//! Searches pasted code and CQL for the driver, the keyspaces, and features that change what
+//! Cassandra guarantees without being a setting, such as `USING TIMESTAMP`.
+//!
+//! Each hit is a `Found` whose name is one of the constants below. The user sees these names.
 
 use crate::settings::Driver;
 use explainer::own_data::offset_in;
@@ -22,7 +24,7 @@ pub const OWN_SPRING_SESSION: &str = "AbstractCassandraConfiguration";
 /// More different keyspaces than these add nothing: two already leave the replicas in doubt.
 const MOST_KEYSPACES: usize = 4;
 
-/// Each statement, with its phrases in lower case and without spaces.
+/// The name of each feature, with the phrases that reveal it, in lower case and without spaces.
 const SIGNS: &[(&str, &[&str])] = &[
     (
         DRIVER,
@@ -64,7 +66,8 @@ const SIGNS: &[(&str, &[&str])] = &[
 const STRATEGIES: [&str; 4] =
     ["SimpleStrategy", "TopologyStrategy", "SimpleReplication", "NetworkReplication"];
 
-/// The first that matches counts, so a framework comes before the driver that it wraps.
+/// Each driver, with the phrases that reveal it. The first that matches counts, so a framework
+/// comes before the driver that it wraps. `Driver::None` is for Riak's options.
 const DRIVERS: &[(Driver, &[&str])] = &[
     (Driver::None, &["n_val", "allow_mult"]),
     (Driver::Python, &["from cassandra", "EXEC_PROFILE_DEFAULT", ".default_consistency_level"]),
@@ -97,6 +100,7 @@ pub fn driver(text: &str) -> Option<Driver> {
     if has_block("spring:") && has_block("cassandra:") {
         return Some(Driver::Spring);
     }
+
     let is_comment =
         |line: &&str| ["#", "//", "--", "*"].iter().any(|sign| line.trim_start().starts_with(sign));
     let has = |sign: &&str| {
@@ -117,6 +121,7 @@ pub fn find(lines: &[CodeLine]) -> Vec<Found> {
         if line.split_once("WHERE ").is_some_and(|(_, condition)| condition.contains(" IF ")) {
             all.push(Found::new(TRANSACTION, "", *number));
         }
+        // A second data centre in nodetool's output.
         if line.starts_with("Datacenter: ") && centres.insert(line) && centres.len() > 1 {
             all.push(Found::new(LISTED_CENTRES, "", *number));
         }
@@ -124,15 +129,20 @@ pub fn find(lines: &[CodeLine]) -> Vec<Found> {
     all
 }
 
-/// A strategy without a map that can be read gives a keyspace with an empty value.
+/// Finds the replication maps. If a strategy is named but no map can be read, the result is one
+/// keyspace with an empty value.
 fn keyspaces(lines: &[CodeLine]) -> Vec<Found> {
-    let text = lines.iter().map(|(_, line)| *line).collect::<Vec<_>>().join("\n");
+    let texts: Vec<_> = lines.iter().map(|(_, line)| *line).collect();
+    let text = texts.join("\n");
     let mut all = Vec::new();
     let mut seen = BTreeSet::new();
     let keyspaces = Replication::all_in(&text);
-    for keyspace in keyspaces.iter().filter(|it| seen.insert(it.factors())).take(MOST_KEYSPACES) {
-        let index = text[..offset_in(&text, keyspace.map).unwrap_or(0)].matches('\n').count();
-        all.push(Found::new(KEYSPACE, keyspace.map, lines[index].0));
+    for keyspace in
+        keyspaces.iter().filter(|keyspace| seen.insert(keyspace.factors())).take(MOST_KEYSPACES)
+    {
+        let offset = offset_in(&text, keyspace.map).unwrap_or(0);
+        let (number, _) = lines[text[..offset].matches('\n').count()];
+        all.push(Found::new(KEYSPACE, keyspace.map, number));
     }
     if all.is_empty() {
         let strategy =

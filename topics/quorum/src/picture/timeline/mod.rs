@@ -51,15 +51,16 @@ impl Sheet {
     }
 }
 
+/// Draws an imported history: the key with the violation if there is one, or else the first keys.
 pub fn scene(history: &History, verdict: Option<&Verdict>, width: f32) -> Scene {
     let sketch = Sketch::new(&View::sized(width.clamp(280.0, 1_400.0), SHEET_HEIGHT));
     let mut sheet = Sheet { free: sketch.frame().inset(EDGE), sketch };
-    let (broken, keys) = match verdict {
+    let (violation, keys) = match verdict {
         Some(Verdict::Broken(violation)) => (Some(violation), violation.key..violation.key + 1),
         _ => (None, 0..history.keys.len().min(KEYS) as u32),
     };
-    let plans: Vec<_> = keys.map(|key| draw_key(&mut sheet, history, key, broken)).collect();
-    if broken.is_none() && history.keys.len() > KEYS {
+    let plans: Vec<_> = keys.map(|key| draw_key(&mut sheet, history, key, violation)).collect();
+    if violation.is_none() && history.keys.len() > KEYS {
         sheet.paragraph(Text::soft(&format!(
             "{} more keys are not drawn.",
             number(history.keys.len() - KEYS)
@@ -75,22 +76,26 @@ fn title(history: &History, key: u32, shown: usize, all: usize, is_broken: bool)
     } else {
         String::new()
     };
-    match (shown == all, is_broken) {
-        (true, _) if all == 2 => format!("Both operations{named}"),
-        (true, _) if all == 1 => format!("The one operation{named}"),
-        (true, _) => format!("All {} operations{named}", number(all)),
-        (false, true) => {
-            format!("{shown} of {} operations{named}, around the first violation", number(all))
+    let total = number(all);
+    if shown == all {
+        match all {
+            1 => format!("The one operation{named}"),
+            2 => format!("Both operations{named}"),
+            _ => format!("All {total} operations{named}"),
         }
-        (false, false) => format!("The first {shown} of {} operations{named}", number(all)),
+    } else if is_broken {
+        format!("{shown} of {total} operations{named}, around the first violation")
+    } else {
+        format!("The first {shown} of {total} operations{named}")
     }
 }
 
+/// Draws the timeline of one key, and returns its plan.
 fn draw_key<'a>(
     sheet: &mut Sheet,
     history: &'a History,
     key: u32,
-    broken: Option<&Violation>,
+    violation: Option<&Violation>,
 ) -> Plan<'a> {
     let of_key: Vec<_> = history.ops.iter().filter(|op| op.key == key).collect();
     let begins: Vec<_> = of_key.iter().map(|op| op.invoked).collect();
@@ -98,36 +103,51 @@ fn draw_key<'a>(
         .into_iter()
         .filter_map(|i| of_key.get(i as usize).copied())
         .collect();
+
+    // The gutter at the left has the clients' names.
     let name = |client: u32| Text::new(&shortened(&history.client(client), 12)).small();
     let names = (0..history.clients.len() as u32).map(name).chain([Text::soft("Client")]);
     let gutter = names.map(|name| sheet.sketch.width_of(&name)).fold(0.0, f32::max) + PAD;
     let room = sheet.free.w - gutter;
-    let (plan, is_whole) = fitted(history, &ops, broken, room, false);
-    let plan = if is_whole { plan } else { fitted(history, &ops, broken, room, true).0 };
 
-    sheet.paragraph(Text::name(&title(history, key, plan.bars.len(), ops.len(), broken.is_some())));
+    // If a violation does not fit, try again with narrower bars of two lines.
+    let (plan, is_whole) = fitted(history, &ops, violation, room, false);
+    let plan = if is_whole { plan } else { fitted(history, &ops, violation, room, true).0 };
+
+    sheet.paragraph(Text::name(&title(
+        history,
+        key,
+        plan.bars.len(),
+        ops.len(),
+        violation.is_some(),
+    )));
+
     let head = sheet.next_row(LINE);
     let body = sheet
         .next_row(plan.rows.len() as f32 * (ROW_GAP + if plan.stacked { STACKED } else { BAR }));
-    sheet.next_row(EDGE + if broken.is_some() { LINE } else { 0.0 });
+    sheet.next_row(EDGE + if violation.is_some() { LINE } else { 0.0 });
     let sketch = &mut sheet.sketch;
     let lanes = body.right_part(room);
     let rule = Style::line(Token::Line, HAIRLINE);
     sketch.label(Text::soft("Client"), Place::left_in(head));
     sketch.line(body.bottom_left(), body.bottom_right(), rule);
     for (nth, client) in plan.rows.iter().enumerate() {
-        let (Some(client), row) = (client, body.row(nth, plan.rows.len())) else { continue };
+        let Some(client) = client else { continue };
+        let row = body.row(nth, plan.rows.len());
         sketch.line(row.top_left(), row.top_right(), rule);
         sketch.label(name(*client), Place::left_in(row));
     }
-    for (x, count) in plan.gaps.iter().filter(|gap| gap.1 > 0) {
+
+    // A dashed line with “+n” wherever operations are left out.
+    for (x, count) in plan.gaps.iter().filter(|(_, omitted)| *omitted > 0) {
         let text = Text::soft(&format!("+{}", number(*count)));
         let top = lanes.top_left().right(*x);
         let area = sketch.area_of(&text, top).moved_into(lanes.in_row(head));
         sketch.line(top, top.down(lanes.h), Style::line(Token::Soft, HAIRLINE).dashed());
         sketch.label(text, Place::at(area.middle()));
     }
-    let x_of = |event: usize| lanes.x + plan.at.get(event).copied().unwrap_or(0.0);
+
+    let x_of = |event: usize| lanes.x + plan.event_x.get(event).copied().unwrap_or(0.0);
     if let Some(end) = plan.bars.iter().find(|bar| bar.role == Role::Stuck).and_then(|bar| bar.to) {
         let foot = Point::new(x_of(end), lanes.bottom() + ROW_GAP);
         sketch.line(Point::new(foot.x, lanes.y), foot, Style::line(Token::Red, THIN).dashed());
@@ -144,7 +164,7 @@ fn draw_key<'a>(
             w: end - x,
             ..lanes.row(bar.row, plan.rows.len()).padded(0.0, ROW_GAP / 2.0)
         };
-        // A thing reaches a little beyond its area.
+        // The area is inset because a hit area reacts a little beyond its edges.
         sketch.hit_area(
             area.inset(ROW_GAP / 2.0 + 1.0),
             SubjectKind::Op.subject(bar.op.id),
@@ -156,8 +176,10 @@ fn draw_key<'a>(
 }
 
 fn look(op: &Op) -> Look {
+    if op.outcome == Outcome::Fail {
+        return Look::Ghost(Token::Soft);
+    }
     match op.kind {
-        _ if op.outcome == Outcome::Fail => Look::Ghost(Token::Soft),
         Kind::Write(_) => Look::Tinted(Token::Orange),
         Kind::Read(_) => Look::Tinted(Token::Blue),
         Kind::Cas(..) => Look::Tinted(Token::Pink),
@@ -167,8 +189,8 @@ fn look(op: &Op) -> Look {
 fn draw_bar(sketch: &mut Sketch, bar: &Bar, area: Area, is_stacked: bool) {
     const CORNER: f32 = 4.0;
     sketch.card(area, CORNER, look(bar.op));
-    let (sign, words) =
-        area.split_left(PAD).1.split_left(if bar.role == Role::Plain { 0.0 } else { SIGN });
+    let (_, inner) = area.split_left(PAD);
+    let (sign, words) = inner.split_left(if bar.role == Role::Plain { 0.0 } else { SIGN });
     match bar.role {
         Role::Plain => {}
         Role::Against => {
@@ -181,13 +203,13 @@ fn draw_bar(sketch: &mut Sketch, bar: &Bar, area: Area, is_stacked: bool) {
         }
     }
     // If the outcome of an operation is unknown, its bar frays out at the right.
-    for gap in [0.0, PAD, 2.0 * PAD].into_iter().filter(|_| bar.to.is_none()) {
-        sketch.rect(
-            area.right_part(0.0).moved(-gap, 0.0).grown(MEDIUM),
-            0.0,
-            Style::filled(Token::Card),
-        );
+    if bar.to.is_none() {
+        for gap in [0.0, PAD, 2.0 * PAD] {
+            let stripe = area.right_part(0.0).moved(-gap, 0.0).grown(MEDIUM);
+            sketch.rect(stripe, 0.0, Style::filled(Token::Card));
+        }
     }
+
     let text = Text::new(&bar.text);
     let number = Text::new(&bar.number);
     let text = if is_stacked { text.over(number) } else { text.then(number) };
@@ -204,7 +226,9 @@ fn draw_legend(sheet: &mut Sheet, plans: &[Plan]) {
         Text::soft("contradicts the crossed operation").or("contradicts it"),
         Style::filled(Token::Ink),
     );
-    let has_gaps = plans.iter().flat_map(|plan| &plan.gaps).any(|gap| gap.1 > 0);
+    let has_gaps = plans.iter().flat_map(|plan| &plan.gaps).any(|(_, omitted)| *omitted > 0);
+
+    // Each entry, after whether it is needed.
     let keys = [
         square(Look::Tinted(Token::Orange), "w write"),
         square(Look::Tinted(Token::Blue), "r read"),
@@ -220,8 +244,10 @@ fn draw_legend(sheet: &mut Sheet, plans: &[Plan]) {
         square(Look::Ghost(Token::Soft), "failed, did not happen"),
         (has_gaps, Key::words(Text::soft("+n: n operations are not drawn"))),
     ];
+
+    // Start a new line whenever an entry does not fit.
     let mut line = Area::default();
-    for (_, key) in keys.into_iter().filter(|key| key.0) {
+    for (_, key) in keys.into_iter().filter(|(is_needed, _)| *is_needed) {
         let key = vec![key];
         let width = sheet.sketch.width_of_legend(&key).min(sheet.free.w);
         let (cell, rest) =

@@ -1,4 +1,7 @@
 //! Timeline layout: chooses which operations of a history to show, and positions their bars.
+//!
+//! An *event* is the start or the end of an operation. Events are placed from left to right in
+//! their order, but not to scale. Operations are added by importance until no more fit.
 
 use super::{SIZE, shortened};
 use draw::scene::{Face, text_width};
@@ -9,6 +12,7 @@ use sim::order;
 
 /// The minimum distance between two events (the start or end of an operation), in pixels.
 const STEP: f32 = 9.0;
+/// The most that is added to the distance between two events to fill the width, in pixels.
 const WIDEST: f32 = 84.0;
 /// The smallest distance between two events if operations are omitted between them, in pixels.
 const GAP: f32 = 14.0;
@@ -16,13 +20,17 @@ const GAP: f32 = 14.0;
 pub const SIGN: f32 = 17.0;
 pub const PAD: f32 = 7.0;
 /// The maximum number of operations considered for a timeline.
-const MOST: usize = 60;
-const ROWS: usize = 16;
+const MOST_OPS: usize = 60;
+/// The maximum number of rows.
+const MOST_ROWS: usize = 16;
 
+/// An operation's part in a violation of linearizability.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Role {
     Plain,
+    /// It contradicts the stuck operation.
     Against,
+    /// It fits into no order.
     Stuck,
 }
 
@@ -41,7 +49,8 @@ pub struct Bar<'a> {
 }
 
 impl Bar<'_> {
-    fn needs(&self, stacked: bool) -> f32 {
+    /// The least width for the bar's label. If `stacked`, the number goes below the text.
+    fn least_width(&self, stacked: bool) -> f32 {
         let sign = if self.role == Role::Plain { 0.0 } else { SIGN };
         let text = text_width(&self.text, SIZE, 400, Face::Sans);
         let text = match (self.number.is_empty(), stacked) {
@@ -58,7 +67,7 @@ pub struct Plan<'a> {
     pub stacked: bool,
     pub bars: Vec<Bar<'a>>,
     /// The horizontal position of each event, measured from the left end of the lanes.
-    pub at: Vec<f32>,
+    pub event_x: Vec<f32>,
     /// For each gap between events: its centre x, and how many omitted operations start in it.
     /// Includes the gaps before the first event and after the last.
     pub gaps: Vec<(f32, usize)>,
@@ -84,28 +93,27 @@ fn label(history: &History, op: &Op) -> String {
 /// Ranks a key's operations for display: first the operations in the linearizability violation,
 /// then their neighbours in time.
 fn ranked<'a>(ops: &[&'a Op], broken: Option<&Violation>) -> Vec<&'a Op> {
-    let Some(violation) = broken else { return ops.iter().copied().take(MOST).collect() };
+    let Some(violation) = broken else { return ops.iter().copied().take(MOST_OPS).collect() };
     let place = ops.iter().position(|op| op.id == violation.stuck).unwrap_or(0);
-    let ranks: Vec<u64> = (0..ops.len())
-        .map(|i| match ops.get(i).map(|op| op.id) {
-            Some(id) if id == violation.stuck => 0,
-            // Rank `against` in reverse, because its last operation completes the proof of the
-            // violation.
-            Some(id) => match violation.against.iter().rev().position(|other| *other == id) {
-                Some(named) => 1 + named as u64,
-                // Operations before the contradiction matter more than those after it, because
-                // later ones cannot explain it.
-                None => {
-                    100 + if i < place { 2 * (place - i) as u64 } else { 4 * (i - place) as u64 }
-                }
-            },
-            None => u64::MAX,
-        })
-        .collect();
+    let rank = |(index, op): (usize, &&Op)| {
+        if op.id == violation.stuck {
+            return 0;
+        }
+        // Rank `against` in reverse, because its last operation completes the proof of the
+        // violation.
+        if let Some(from_end) = violation.against.iter().rev().position(|id| *id == op.id) {
+            return 1 + from_end as u64;
+        }
+        // Operations before the contradiction matter more than those after it, because later ones
+        // cannot explain it.
+        let distance = if index < place { 2 * (place - index) } else { 4 * (index - place) };
+        100 + distance as u64
+    };
+    let ranks: Vec<u64> = ops.iter().enumerate().map(rank).collect();
     order::sorted_indices(&ranks)
         .into_iter()
         .filter_map(|i| ops.get(i as usize).copied())
-        .take(MOST)
+        .take(MOST_OPS)
         .collect()
 }
 
@@ -137,7 +145,7 @@ pub fn fitted<'a>(
     let none = || Plan {
         stacked,
         bars: Vec::new(),
-        at: Vec::new(),
+        event_x: Vec::new(),
         gaps: Vec::new(),
         rows: Vec::new(),
         width: 0.0,
@@ -159,7 +167,102 @@ fn begin(op: &Op) -> u64 {
     op.invoked.min(u64::MAX >> 2) * 2
 }
 
-/// Places the bars of the chosen operations; `None` if they do not all fit.
+/// An event's sort key, and its code: twice the index of its bar, plus one if it is the end. This
+/// is the pair that `order::sort` takes.
+type Event = (u64, u32);
+
+/// The events of the chosen operations, in the order of time.
+fn events_of(chosen: &[&Op]) -> Vec<Event> {
+    let mut events = Vec::new();
+    for (index, op) in chosen.iter().enumerate() {
+        let start_code = 2 * index as u32;
+        events.push((begin(op), start_code));
+        let has_end = op.ends() != u64::MAX;
+        if has_end {
+            events.push((op.ends().min(u64::MAX >> 2) * 2 + 1, start_code + 1));
+        }
+    }
+    order::sort(&mut events);
+    events
+}
+
+/// For each event, how many omitted operations begin between it and the event before. A last entry
+/// counts those after all events.
+fn omitted_before(events: &[Event], ops: &[&Op], chosen: &[&Op]) -> Vec<usize> {
+    let mut omitted = Vec::with_capacity(events.len() + 1);
+    let mut counted = 0;
+    for until in events.iter().map(|(time, _)| *time).chain([u64::MAX]) {
+        let begun = ops.partition_point(|op| begin(op) < until);
+        omitted.push(begun - counted);
+        counted = begun;
+    }
+
+    // So far, the chosen operations are counted, too.
+    for op in chosen {
+        let next_event = events.partition_point(|(time, _)| *time <= begin(op));
+        if let Some(count) = omitted.get_mut(next_event) {
+            *count -= 1;
+        }
+    }
+    omitted
+}
+
+/// The width of the label “+n”, which counts omitted operations above the lanes.
+fn count_width(count: usize) -> f32 {
+    text_width(&format!("+{}", grouped(count as i64)), SIZE, 400, Face::Sans)
+}
+
+/// The events, placed as close together as their labels allow.
+struct Packed {
+    /// The distance of each event from the one before.
+    steps: Vec<f32>,
+    /// The x at which the rightmost bar ends.
+    right: f32,
+    /// The space that is needed after that.
+    margin: f32,
+}
+
+fn pack(event_count: usize, bars: &[Bar], omitted: &[usize], stacked: bool) -> Packed {
+    let mut steps = Vec::with_capacity(event_count);
+    let mut event_x: Vec<f32> = Vec::with_capacity(event_count);
+    let end_of_label = |bar: &Bar, event_x: &[f32]| {
+        event_x.get(bar.from).copied().unwrap_or(0.0) + bar.least_width(stacked)
+    };
+    // The right edge of the last label “+n”.
+    let mut counts_end = 0.0f32;
+
+    for (event, &count) in omitted.iter().take(event_count).enumerate() {
+        let before = event_x.last().copied().unwrap_or(0.0);
+        let step = match (event, count) {
+            (0, 0) => 2.0,
+            (0, _) => GAP,
+            (_, 0) => STEP,
+            // The label “+n” is centred in the gap, and has to clear the one before it.
+            _ => (2.0 * (counts_end + 6.0 + count_width(count) / 2.0 - before)).max(GAP),
+        };
+        let mut x = before + step;
+        if let Some(bar) = bars.iter().find(|bar| bar.to == Some(event) && bar.from < event) {
+            x = x.max(end_of_label(bar, &event_x));
+        }
+        if count > 0 {
+            counts_end = ((before + x) / 2.0 + count_width(count) / 2.0).max(count_width(count));
+        }
+        steps.push(x - before);
+        event_x.push(x);
+    }
+
+    let mut right = event_x.last().copied().unwrap_or(0.0);
+    for open_bar in bars.iter().filter(|bar| bar.to.is_none()) {
+        right = right.max(end_of_label(open_bar, &event_x));
+    }
+    let margin = match omitted.last() {
+        None | Some(0) => 2.0,
+        Some(count) => (counts_end + 6.0 + count_width(*count) - right).max(GAP),
+    };
+    Packed { steps, right, margin }
+}
+
+/// Places the bars of the chosen operations in a width of `room`; `None` if they do not all fit.
 fn plan<'a>(
     history: &History,
     ops: &[&'a Op],
@@ -168,102 +271,50 @@ fn plan<'a>(
     room: f32,
     stacked: bool,
 ) -> Option<Plan<'a>> {
-    let mut events: Vec<(u64, u32)> = Vec::new();
-    for (i, op) in chosen.iter().enumerate() {
-        events.push((begin(op), 2 * i as u32));
-        if op.ends() != u64::MAX {
-            events.push((op.ends().min(u64::MAX >> 2) * 2 + 1, 2 * i as u32 + 1));
-        }
-    }
-    order::sort(&mut events);
-    let mut bars: Vec<Bar> = chosen
-        .iter()
-        .map(|op| {
-            let role = role(op, broken);
-            let number = if role == Role::Plain { String::new() } else { format!("#{}", op.id) };
-            Bar { op, role, text: label(history, op), number, from: 0, to: None, row: 0 }
-        })
-        .collect();
-    for (place, (_, event)) in events.iter().enumerate() {
-        if let Some(bar) = bars.get_mut((event / 2) as usize) {
-            if event % 2 == 0 { bar.from = place } else { bar.to = Some(place) }
-        }
-    }
-    // For each event, how many omitted operations begin between it and the event before.
-    let mut hidden = Vec::with_capacity(events.len() + 1);
-    let mut counted = 0;
-    for until in events.iter().map(|event| event.0).chain([u64::MAX]) {
-        let begun = ops.partition_point(|op| begin(op) < until);
-        hidden.push(begun - counted);
-        counted = begun;
-    }
-    for op in chosen {
-        if let Some(count) = hidden.get_mut(events.partition_point(|event| event.0 <= begin(op))) {
-            *count -= 1;
-        }
-    }
-    let number_width =
-        |count: usize| text_width(&format!("+{}", grouped(count as i64)), SIZE, 400, Face::Sans);
-    // The right edge of the last “+n” label (a count of omitted operations) placed above the lanes.
-    let mut numbers_end = 0.0f32;
-    // Events are placed as close together as possible first; then the remaining room is shared
-    // among them.
-    let mut steps = Vec::with_capacity(events.len());
-    let mut at: Vec<f32> = Vec::with_capacity(events.len());
-    for (place, (_, event)) in events.iter().enumerate() {
-        let before = at.last().copied().unwrap_or(0.0);
-        let least = if place == 0 { 2.0 } else { STEP };
-        let mut x = before + least;
-        let count = hidden.get(place).copied().unwrap_or(0);
-        if count > 0 {
-            let wide = number_width(count);
-            let apart =
-                if place == 0 { GAP } else { 2.0 * (numbers_end + 6.0 + wide / 2.0 - before) };
-            x = before + apart.max(GAP);
-        }
-        if let Some(bar) =
-            bars.get((event / 2) as usize).filter(|bar| event % 2 == 1 && bar.from < place)
-        {
-            x = x.max(at.get(bar.from).copied().unwrap_or(0.0) + bar.needs(stacked));
-        }
-        if count > 0 {
-            numbers_end = ((before + x) / 2.0 + number_width(count) / 2.0).max(number_width(count));
-        }
-        steps.push(x - before);
-        at.push(x);
-    }
-    let mut right = at.last().copied().unwrap_or(0.0);
-    let open = bars.iter().filter(|bar| bar.to.is_none());
-    for bar in open {
-        right = right.max(at.get(bar.from).copied().unwrap_or(0.0) + bar.needs(stacked));
-    }
-    let after = match hidden.last() {
-        None | Some(0) => 2.0,
-        Some(count) => (numbers_end + 6.0 + number_width(*count) - right).max(GAP),
+    let events = events_of(chosen);
+    let new_bar = |op: &&'a Op| {
+        let role = role(op, broken);
+        let number = if role == Role::Plain { String::new() } else { format!("#{}", op.id) };
+        Bar { op, role, text: label(history, op), number, from: 0, to: None, row: 0 }
     };
-    let total = right + after;
+    let mut bars: Vec<Bar> = chosen.iter().map(new_bar).collect();
+    for (event, (_, code)) in events.iter().enumerate() {
+        if let Some(bar) = bars.get_mut((code / 2) as usize) {
+            if code % 2 == 0 { bar.from = event } else { bar.to = Some(event) }
+        }
+    }
+
+    let omitted = omitted_before(&events, ops, chosen);
+    let Packed { steps, right, margin } = pack(events.len(), &bars, &omitted, stacked);
+    let total = right + margin;
     if total > room {
         return None;
     }
-    let more = ((room - total) / events.len().max(1) as f32).min(WIDEST);
+
+    // Share the remaining width among the events.
+    let extra = ((room - total) / events.len().max(1) as f32).min(WIDEST);
+    let mut event_x = Vec::with_capacity(events.len());
     let mut x = 0.0;
-    for (place, (at, step)) in at.iter_mut().zip(&steps).enumerate() {
-        x += step + if place == 0 { 0.0 } else { more };
-        *at = x;
+    for (event, step) in steps.iter().enumerate() {
+        x += step + if event == 0 { 0.0 } else { extra };
+        event_x.push(x);
     }
-    let right = right + more * events.len().saturating_sub(1) as f32;
+    let right = right + extra * events.len().saturating_sub(1) as f32;
+
     let mut gaps = Vec::new();
-    for (place, count) in hidden.iter().enumerate() {
-        let (from, to) = match (place.checked_sub(1).and_then(|i| at.get(i)), at.get(place)) {
+    for (event, count) in omitted.iter().enumerate() {
+        let previous_x = event.checked_sub(1).and_then(|previous| event_x.get(previous));
+        let (from, to) = match (previous_x, event_x.get(event)) {
             (None, Some(to)) => (0.0, *to),
             (Some(from), Some(to)) => (*from, *to),
-            (Some(_), None) => (right + after, right + after),
+            (Some(_), None) => (right + margin, right + margin),
             (None, None) => (0.0, 0.0),
         };
         gaps.push(((from + to) / 2.0, *count));
     }
+
     let rows = rows(history, &mut bars)?;
-    Some(Plan { stacked, bars, at, gaps, rows, width: room, right })
+    Some(Plan { stacked, bars, event_x, gaps, rows, width: room, right })
 }
 
 /// Gives each client a row, in the order of their names, and more rows if its operations overlap.
@@ -280,14 +331,15 @@ fn rows(history: &History, bars: &mut [Bar]) -> Option<Vec<Option<u32>>> {
     // in which they appear.
     let number = |client: &u32| history.client(*client).parse::<u64>().unwrap_or(u64::MAX);
     let numbers: Vec<u64> = clients.iter().map(number).collect();
-    let mut out = Vec::new();
+
+    let mut rows = Vec::new();
     for client in
         order::sorted_indices(&numbers).into_iter().filter_map(|i| clients.get(i as usize).copied())
     {
         // For each of this client's rows, the event index at which the row becomes free for another
         // bar.
         let mut free: Vec<usize> = Vec::new();
-        let first = out.len();
+        let first = rows.len();
         for i in &by_begin {
             let Some(bar) = bars.get_mut(*i as usize).filter(|bar| bar.op.client == client) else {
                 continue;
@@ -298,11 +350,11 @@ fn rows(history: &History, bars: &mut [Bar]) -> Option<Vec<Option<u32>>> {
                 Some(place) => *place = until,
                 None => {
                     free.push(until);
-                    out.push((free.len() == 1).then_some(client));
+                    rows.push((free.len() == 1).then_some(client));
                 }
             }
             bar.row = first + row;
         }
     }
-    (out.len() <= ROWS).then_some(out)
+    (rows.len() <= MOST_ROWS).then_some(rows)
 }
