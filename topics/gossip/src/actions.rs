@@ -4,7 +4,7 @@
 use crate::member::{self, Body};
 use crate::record::{self, Alarm, UpdateKind, active};
 use crate::settings::{Action, Setting, Settings};
-use crate::trace::{Request, Topic};
+use crate::trace::{Request, Situation};
 use crate::{Rules, World};
 use cluster::{Actions, NodeId, id_of};
 use explainer::{ActionButton, Assignment, Tone};
@@ -18,7 +18,9 @@ impl Actions for Rules {
             Action::Rumour(number) => start_rumour(world, world.running_id(number)?),
             Action::Join => join(world)?,
             Action::Request(entry, owner) => {
-                forward(world, world.running_id(entry)?, id_of(owner, world.count())?)
+                let entry = world.running_id(entry)?;
+                let owner = id_of(owner, world.count())?;
+                forward_request(world, entry, owner);
             }
             _ => {}
         }
@@ -26,42 +28,36 @@ impl Actions for Rules {
     }
 
     fn action_buttons(world: &World) -> Vec<ActionButton<Action>> {
-        let mut out = Vec::new();
-        if let Some((id, _)) = active(world).nth(active(world).count() / 2) {
-            let number = u32::from(id) + 1;
-            out.push(ActionButton::new("Start a rumour", Action::Rumour(number), 'r'));
-            out.push(ActionButton::new("Crash a node", Action::Crash(number), 'k'));
+        let mut buttons = Vec::new();
+        // Actions number the nodes from 1.
+        let number_of = |id: NodeId| u32::from(id) + 1;
+
+        let middle_node = active(world).nth(active(world).count() / 2);
+        if let Some((id, _)) = middle_node {
+            buttons.push(ActionButton::new("Start a rumour", Action::Rumour(number_of(id)), 'r'));
+            buttons.push(ActionButton::new("Crash a node", Action::Crash(number_of(id)), 'k'));
         }
-        let unburdened =
+
+        let not_overloaded =
             || active(world).filter(|(id, _)| world.network.connection(*id).jitter_ms == 0);
-        if let Some((id, _)) = unburdened().nth(unburdened().count() / 2) {
-            out.push(ActionButton::new(
-                "Overload a node",
-                Action::Jitter(u32::from(id) + 1, 1000),
-                'o',
-            ));
+        if let Some((id, _)) = not_overloaded().nth(not_overloaded().count() / 2) {
+            let overload = Action::Jitter(number_of(id), 1000);
+            buttons.push(ActionButton::new("Overload a node", overload, 'o'));
         }
         if world.count() < world.settings.most_nodes() {
-            out.push(ActionButton::new("Add a node", Action::Join, 'j'));
+            buttons.push(ActionButton::new("Add a node", Action::Join, 'j'));
         }
-        let subject = world.record.story.subject;
-        let label = format!("Ask @ for a key of {}", world.name(subject));
+
+        // Each node has buttons of its own. In their labels, `@` becomes the node's name.
+        let key_owner = world.record.tracked.subject;
+        let request_label = format!("Ask @ for a key of {}", world.name(key_owner));
         for (id, _) in active(world) {
-            let number = u32::from(id) + 1;
-            out.push(world.node_offer(
-                id,
-                &label,
-                Action::Request(number, u32::from(subject) + 1),
-                'q',
-            ));
-            out.push(world.node_offer(
-                id,
-                "Drop 30% of @’s messages",
-                Action::Lossy(number, 30),
-                'y',
-            ));
+            let request = Action::Request(number_of(id), number_of(key_owner));
+            buttons.push(world.node_offer(id, &request_label, request, 'q'));
+            let lossy = Action::Lossy(number_of(id), 30);
+            buttons.push(world.node_offer(id, "Drop 30% of @’s messages", lossy, 'y'));
         }
-        out
+        buttons
     }
 
     fn present_values(world: &World) -> Vec<Assignment> {
@@ -82,8 +78,8 @@ fn start_rumour(world: &mut World, id: NodeId) {
         "starts a rumour",
         "It adds the rumour to messages that it sends anyway.",
     );
-    world.record.trace.topic = Topic::News;
-    record::begin_story(world, UpdateKind::Rumour(rumour), id);
+    world.record.trace.situation = Situation::News;
+    record::begin_tracking(world, UpdateKind::Rumour(rumour), id);
     world.run(id, |context| member::hear_rumour(context, rumour, None));
 }
 
@@ -95,6 +91,7 @@ fn join(world: &mut World) -> Result<(), String> {
             world.count()
         ));
     }
+
     let id = world.add_node();
     world.log_node_event(
         Tone::Plain,
@@ -102,19 +99,22 @@ fn join(world: &mut World) -> Result<(), String> {
         "joins",
         "It knows the address of one member, its seed node, and introduces itself there.",
     );
-    world.record.trace.topic = Topic::News;
+    world.record.trace.situation = Situation::News;
     record::started(world, id);
     Ok(())
 }
 
 /// Forwards a request from node `entry` to `owner`, or to the next listed node if `owner` is
 /// missing from the member list of `entry`. That list may be stale.
-fn forward(world: &mut World, entry: NodeId, owner: NodeId) {
+fn forward_request(world: &mut World, entry: NodeId, owner: NodeId) {
     let is_listed = |id: &NodeId| world.node(entry).is_some_and(|node| node.state(*id).is_listed());
-    let to = (owner..world.count() as NodeId).chain(0..owner).find(is_listed).unwrap_or(entry);
+    let mut ring_from_owner = (owner..world.count() as NodeId).chain(0..owner);
+    let to = ring_from_owner.find(is_listed).unwrap_or(entry);
     let does = format!("gets a request for a key of {}", world.name(owner));
     let text = format!("By its own list, {} is the node to serve it.", world.name(to));
     world.log_node_event(Tone::Plain, entry, &does, &text);
+
+    // A node that serves the key itself answers at once.
     let number = world.record.requests.len();
     let is_answered = to == entry;
     world.record.requests.push(is_answered);
@@ -126,6 +126,7 @@ fn forward(world: &mut World, entry: NodeId, owner: NodeId) {
     }
 }
 
+/// Logs a failure if the request with this index is still unanswered.
 pub fn time_out_request(world: &mut World, number: usize, entry: NodeId) {
     let is_answered = world.record.requests[number];
     if !is_answered {

@@ -1,16 +1,23 @@
-//! A node's message and timer handlers for each failure detection method.
+//! A simulated node: its state, and its handlers for messages and timers.
+//!
+//! Each node runs a failure detector from `model`, either SWIM or a table of heartbeat counters.
+//! This file gives the detector its clock and its network, and reports what it does to `record`. A
+//! *rumour* is a numbered piece of news that the user starts. Nodes piggyback it on the messages
+//! that they send anyway.
 
 use crate::model::heartbeats::{Counters, Table};
 use crate::model::swim::{Effects, Kind, Member, Options, Packet, Version};
 use crate::model::{Change, State, choose};
 use crate::record::Report;
 use crate::settings::{Method, Settings};
-use crate::trace::{OBSERVER, Sighting};
+use crate::trace::{OBSERVER, Observation};
 use crate::{Context, Rules};
 use cluster::{NodeId, Nodes};
 use sim::{MS, Micros, SECOND};
 
+/// The node that acts as the central monitor, if that method is chosen.
 pub const MONITOR: NodeId = 0;
+/// How long SWIM waits for a direct ack before it asks other nodes to ping the target.
 pub const PING_TIMEOUT: Micros = 300 * MS;
 
 #[derive(Clone, Hash)]
@@ -39,18 +46,23 @@ pub struct Message {
 pub enum Body {
     Swim(Packet),
     Counters(Counters),
+    /// The sender's own heartbeat counter.
     Heartbeat(u16),
+    /// A client's forwarded request, with its index in `Record::requests`.
     Request(usize),
     Answer(usize),
 }
 
 #[derive(Clone, Copy, PartialEq, Hash)]
 pub enum Timer {
+    /// The next one-second protocol period begins.
     Period,
+    /// The direct ping has timed out.
     Ping,
     /// The timeout for a suspected node. Including the start time makes each timer distinct, so
     /// that a second failed probe does not reset the first timer.
     Suspicion(NodeId, Version, Micros),
+    /// It is time to contact a node that is considered dead, in case a partition has healed.
     ContactDead,
 }
 
@@ -61,6 +73,7 @@ impl Node {
     }
 
     pub fn new(settings: &Settings, id: NodeId) -> Node {
+        // The founders know each other. A node that joins later knows nobody.
         let known = if usize::from(id) < settings.founders() { settings.founders() } else { 0 };
         let detector = match settings.method {
             Method::Swim => {
@@ -86,6 +99,7 @@ impl Node {
         }
     }
 
+    /// What this node believes about node `of`.
     pub fn state(&self, of: NodeId) -> State {
         match &self.detector {
             Detector::Swim(member) => member.state(of),
@@ -110,6 +124,7 @@ impl Nodes for Rules {
     }
 
     fn begin(context: &mut Context) {
+        // The nodes' periods are not synchronised.
         let phase = Micros::from(context.random.below(SECOND as u32));
         context.set(Timer::Period, phase);
         if !context.settings.reconnect_interval.is_zero() {
@@ -131,7 +146,7 @@ impl Nodes for Rules {
                 if let Kind::Ack(probe) = packet.kind
                     && probe.origin == context.id
                 {
-                    context.report(Report::Seen(Sighting::Ack(from, probe)));
+                    context.report(Report::Seen(Observation::Ack(from, probe)));
                 }
                 swim(context, Some(from), |member, effects| member.receive(from, packet, effects));
             }
@@ -140,9 +155,8 @@ impl Nodes for Rules {
             }
             (Body::Heartbeat(counter), Detector::Heartbeats(table)) => {
                 table.merge_counter(from, counter, &mut changes);
-                if method == Method::Counters
-                    || (method == Method::Monitor && context.id == MONITOR)
-                {
+                let is_monitor = method == Method::Monitor && context.id == MONITOR;
+                if method == Method::Counters || is_monitor {
                     let list = Body::Counters(table.alive());
                     send(context, from, list);
                 }
@@ -151,26 +165,21 @@ impl Nodes for Rules {
             (Body::Answer(number), _) => context.report(Report::Answered(number, from)),
             _ => {}
         }
+
         if context.id == OBSERVER && method != Method::Swim {
-            context.report(Report::Seen(Sighting::Counters));
+            context.report(Report::Seen(Observation::Counters));
         }
         report_changes(context, changes, Some(from));
     }
 
     fn timer(context: &mut Context, timer: Timer) {
         match timer {
-            Timer::Period if context.settings.method == Method::Swim => {
-                context.set(Timer::Ping, PING_TIMEOUT);
-                if let Some((id, version)) = swim(context, None, Member::next_period) {
-                    context.report(Report::Seen(Sighting::ProbeFailed(id)));
-                    let suspicion = Timer::Suspicion(id, version, context.monotonic());
-                    context.set(suspicion, context.settings.suspicion_time.micros());
+            Timer::Period => match context.settings.method {
+                Method::Swim => start_swim_period(context),
+                Method::Counters | Method::Monitor | Method::AllToAll => {
+                    start_heartbeat_period(context)
                 }
-                // Set last, so that a suspicion that ends with this period fires first, and the
-                // next ping has its verdict.
-                context.set(Timer::Period, SECOND);
-            }
-            Timer::Period => beat(context),
+            },
             Timer::Ping => {
                 if let Some(target) = swim(context, None, Member::probe_indirectly) {
                     context.report(Report::AskedForHelp(target));
@@ -179,44 +188,62 @@ impl Nodes for Rules {
             Timer::Suspicion(id, version, _) => {
                 swim(context, None, |member, effects| member.end_suspicion(id, version, effects))
             }
-            Timer::ContactDead => {
-                context.set(Timer::ContactDead, context.settings.reconnect_interval.micros());
-                let is_dead = |id| id != context.id && !context.node.state(id).is_listed();
-                // A node has the addresses of all founders, and of the later members that are dead
-                // on its list.
-                let founders = context.settings.founders();
-                let is_known =
-                    |id| usize::from(id) < founders || context.node.state(id) == State::Dead;
-                let last_known =
-                    (0..context.node.list_length() as NodeId).rfind(|id| is_known(*id));
-                let count = last_known.map_or(0, |last| usize::from(last) + 1).max(founders);
-                for to in choose(count, 1, context.random, &|id| is_dead(id) && is_known(id)) {
-                    contact(context, to);
-                }
-            }
+            Timer::ContactDead => contact_random_dead_node(context),
         }
     }
 }
 
+/// Suspects the previous probe's target if it has not answered, and pings the next one.
+fn start_swim_period(context: &mut Context) {
+    context.set(Timer::Ping, PING_TIMEOUT);
+    if let Some((id, version)) = swim(context, None, Member::next_period) {
+        context.report(Report::Seen(Observation::ProbeFailed(id)));
+        let suspicion = Timer::Suspicion(id, version, context.monotonic());
+        context.set(suspicion, context.settings.suspicion_time.micros());
+    }
+    // Set last, so that a suspicion that ends with this period fires first, and the next ping
+    // carries its verdict.
+    context.set(Timer::Period, SECOND);
+}
+
+fn contact_random_dead_node(context: &mut Context) {
+    context.set(Timer::ContactDead, context.settings.reconnect_interval.micros());
+
+    // A node has the addresses of all founders, and of the later members that are dead on its list.
+    let founders = context.settings.founders();
+    let has_address = |id| usize::from(id) < founders || context.node.state(id) == State::Dead;
+    let last_address = (0..context.node.list_length() as NodeId).rfind(|id| has_address(*id));
+    let id_count = last_address.map_or(0, |last| usize::from(last) + 1).max(founders);
+
+    let is_dead = |id| id != context.id && !context.node.state(id).is_listed();
+    for to in choose(id_count, 1, context.random, &|id| is_dead(id) && has_address(id)) {
+        contact(context, to);
+    }
+}
+
+/// Sends a message, with the node's rumour piggybacked if the node still repeats it.
 pub fn send(context: &mut Context, to: NodeId, body: Body) {
     let is_fresh = context.node.repeats_rumour(context.settings);
     context.node.rumour_sent += 1;
-    let sighting = match &body {
-        Body::Swim(packet) => Some(Sighting::Packet(to, packet.kind)),
-        Body::Request(_) | Body::Answer(_) => Some(Sighting::RequestOrAnswer(to)),
+
+    let observation = match &body {
+        Body::Swim(packet) => Some(Observation::Packet(to, packet.kind)),
+        Body::Request(_) | Body::Answer(_) => Some(Observation::RequestOrAnswer(to)),
         Body::Counters(_) | Body::Heartbeat(_) => None,
     };
-    if let Some(sighting) = sighting {
-        context.report(Report::Seen(sighting));
+    if let Some(observation) = observation {
+        context.report(Report::Seen(observation));
     }
-    context.send(to, Message { body, rumour: if is_fresh { context.node.rumour } else { 0 } });
+    let rumour = if is_fresh { context.node.rumour } else { 0 };
+    context.send(to, Message { body, rumour });
 }
 
-pub fn hear_rumour(context: &mut Context, rumour: u32, teller: Option<NodeId>) {
+/// Adopts `rumour` if it is newer than the node's own. `informant` is `None` where it starts.
+pub fn hear_rumour(context: &mut Context, rumour: u32, informant: Option<NodeId>) {
     if rumour > context.node.rumour {
         context.node.rumour = rumour;
         context.node.rumour_sent = 0;
-        context.report(Report::Rumour(rumour, teller));
+        context.report(Report::Rumour(rumour, informant));
     }
 }
 
@@ -239,6 +266,7 @@ fn swim<T: Default>(
     let was_idle = member.is_idle;
     let result = what(member, &mut effects);
     let Effects { packets, changes, .. } = effects;
+
     if was_idle && !member.is_idle {
         // The member has joined or rejoined, so its periodic timers start now.
         context.set(Timer::Period, SECOND);
@@ -266,7 +294,7 @@ pub fn contact(context: &mut Context, to: NodeId) {
 }
 
 /// Runs one round of heartbeat-based failure detection: checks for timeouts and sends heartbeats.
-fn beat(context: &mut Context) {
+fn start_heartbeat_period(context: &mut Context) {
     context.set(Timer::Period, SECOND);
     let id = context.id;
     let settings = context.settings;
@@ -274,11 +302,17 @@ fn beat(context: &mut Context) {
     let mut changes = Vec::new();
     let seconds = (context.time_of_day() / SECOND) as u16;
     let Detector::Heartbeats(table) = &mut context.node.detector else { return };
+
+    // The counter follows the clock, so that it still rises after a restart. It starts above 1,
+    // which is every counter's initial value.
     let heartbeat = Body::Heartbeat(table.beat(seconds + 2));
     let count = table.counters.len();
+
+    // With a central monitor, only the monitor times nodes out.
     if method != Method::Monitor || id == MONITOR {
         table.age(settings.remember_dead_for.0 as u8, &mut changes);
     }
+
     let is_alive = |other| other != id && table.state(other) == State::Alive;
     let (receivers, body) = match method {
         Method::Counters => (

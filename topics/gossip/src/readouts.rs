@@ -7,24 +7,27 @@ use crate::{Rules, World};
 use cluster::Readouts;
 use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
-use explainer::report::Claim;
+
 use explainer::sweep::Sweep;
 use explainer::{Check, Ranked, Readout, Seconds, SettingsSchema, Study, grouped};
 use sim::decimal::fixed;
 use sim::{Micros, SECOND, digest};
 
-pub const LISTED: Claim = Claim::new(
-    "listed",
-    "Every live node is on all lists by the deadline",
-    "A live node was missing from a list at the deadline",
-);
-pub const REMOVED: Claim = Claim::new(
-    "removed",
-    "Every dead node is off all lists by the deadline",
-    "A dead node was still on a list at the deadline",
-);
-pub const ACCURATE: Claim =
-    Claim::new("accurate", "No live node is declared dead", "A live node was declared dead");
+explainer::checks! {
+    pub enum Invariant {
+        Listed = (
+            "listed",
+            "Every live node is on all lists by the deadline",
+            "A live node was missing from a list at the deadline",
+        ),
+        Removed = (
+            "removed",
+            "Every dead node is off all lists by the deadline",
+            "A dead node was still on a list at the deadline",
+        ),
+        Accurate = ("accurate", "No live node is declared dead", "A live node was declared dead"),
+    }
+}
 
 impl Readouts for Rules {
     const RANKING: &'static [Ranked] = &[
@@ -38,7 +41,7 @@ impl Readouts for Rules {
 
     fn readouts(world: &World) -> Vec<Readout> {
         let record = &world.record;
-        let story = &world.record.story;
+        let tracked = &world.record.tracked;
         let settings = &world.settings;
         let nodes = world.count() as f64;
         let theory = match settings.method {
@@ -47,7 +50,7 @@ impl Readouts for Rules {
             Method::Swim => settings.suspicion_time.0 + 2,
             Method::Counters | Method::Monitor | Method::AllToAll => settings.heartbeat_timeout.0,
         };
-        let spread = story.spread_time();
+        let spread = tracked.spread_time();
         let log = fixed(libm::log2(nodes), 1);
         let others = grouped(nodes as i64 - 1);
         let answered = record.requests.iter().filter(|is_answered| **is_answered).count();
@@ -55,6 +58,9 @@ impl Readouts for Rules {
             world.nodes().filter(|(id, _)| first.state(*id).is_listed()).count()
         });
         let heartbeats = phi::watched(world).map(|(_, arrivals)| arrivals);
+        // A false alarm has no crash from which to measure.
+        let detection_time = if world.is_up(tracked.subject) { None } else { tracked.declared };
+
         vec![
             Readout::number(
                 "rounds",
@@ -65,8 +71,7 @@ impl Readouts for Rules {
             ),
             Readout::seconds(
                 "declared",
-                // A false alarm has no crash from which to measure.
-                story.declared.filter(|_| !world.is_up(story.subject)),
+                detection_time,
                 &format!("until the node was declared dead; theory: about {theory} s"),
             ),
             Readout::number(
@@ -84,7 +89,7 @@ impl Readouts for Rules {
             ),
             Readout::count(
                 "know",
-                story.informed_count(),
+                tracked.informed_count(),
                 &format!("nodes have heard {}", news_in_words(world)),
             ),
             Readout::count(
@@ -92,8 +97,10 @@ impl Readouts for Rules {
                 answered,
                 &format!("of {} requests were answered", record.requests.len()),
             ),
-            Readout::seconds("suspected", story.suspected, ""),
-            Readout::count("missed", story.audience - story.informed_count(), ""),
+            // The page lists no readout without a label. Lessons and comparisons refer to these by
+            // key.
+            Readout::seconds("suspected", tracked.suspected, ""),
+            Readout::count("missed", tracked.audience - tracked.informed_count(), ""),
             Readout::count("returns", record.returns, ""),
             Readout::count("listed", listed, ""),
             Readout::number("phi", heartbeats.map(|arrivals| arrivals.phi(world.now)), 1, "", ""),
@@ -105,21 +112,21 @@ impl Readouts for Rules {
     }
 
     fn checks(world: &World) -> Vec<Check> {
-        world.violations.checks(&[LISTED, REMOVED, ACCURATE])
+        world.violations.checks(Invariant::CLAIMS)
     }
 
     fn charts(world: &World) -> Vec<Chart> {
-        let story = &world.record.story;
-        if story.news == UpdateKind::None {
+        let tracked = &world.record.tracked;
+        if tracked.news == UpdateKind::None {
             return Vec::new();
         }
-        let now = (world.now - story.began, story.informed_count());
+        let now = (world.now - tracked.began, tracked.informed_count());
         // The chart has about 100 points at most, and ends with the last change and the present.
-        let samples = story
+        let samples = tracked
             .curve
             .iter()
-            .step_by(story.curve.len() / 100 + 1)
-            .chain(story.curve.last())
+            .step_by(tracked.curve.len() / 100 + 1)
+            .chain(tracked.curve.last())
             .chain([&now]);
         let points = samples.map(|&(at, informed)| (seconds(at), informed as f64)).collect();
         let series = vec![Series::measured("nodes", Token::Blue, points)];
@@ -140,8 +147,10 @@ fn seconds(time: Micros) -> f64 {
 
 /// How many messages a node has sent per second, on average.
 pub fn load(world: &World) -> Option<f64> {
-    (world.now >= SECOND)
-        .then(|| f64::from(world.network.sent) / world.count() as f64 / seconds(world.now))
+    if world.now < SECOND {
+        return None;
+    }
+    Some(f64::from(world.network.sent) / world.count() as f64 / seconds(world.now))
 }
 
 /// Applies `action` to a new cluster and simulates until `is_over` returns true, for at most 30 s.
@@ -154,6 +163,7 @@ fn trial(settings: &Settings, seed: u64, action: Action, is_over: fn(&World) -> 
     world
 }
 
+/// A study of many runs: how the time to spread a rumour grows with the cluster.
 fn rounds_by_size(settings: Settings) -> Box<dyn Study> {
     const SIZES: &[f64] = &[5.0, 10.0, 30.0, 100.0, 300.0, 1_000.0];
     let theory = Series::theory("log₂ n", SIZES.iter().map(|n| (*n, libm::log2(*n))).collect());
@@ -172,13 +182,14 @@ fn rounds_by_size(settings: Settings) -> Box<dyn Study> {
     let run = move |_, nodes, seed| {
         let settings = Settings { nodes: nodes as usize, ..settings.clone() };
         let world = trial(&settings, seed, Action::Rumour(1), |world| {
-            world.record.story.known_by_all.is_some()
+            world.record.tracked.known_by_all.is_some()
         });
-        seconds(world.record.story.known_by_all.unwrap_or(world.now))
+        seconds(world.record.tracked.known_by_all.unwrap_or(world.now))
     };
     Sweep::boxed(key, chart, SIZES, 3, Box::new(run))
 }
 
+/// A study of many runs: how suspicion and indirect probes protect a node that loses messages.
 fn false_alarms_by_loss(settings: Settings) -> Box<dyn Study> {
     /// Each series' name, suspicion time and number of indirect probes.
     const VARIANTS: [(&str, Seconds, usize); 4] = [
@@ -201,7 +212,7 @@ fn false_alarms_by_loss(settings: Settings) -> Box<dyn Study> {
     let run = move |variant: usize, loss, seed| {
         let (_, suspicion_time, indirect_probes) = VARIANTS[variant];
         let settings = Settings { nodes: 10, suspicion_time, indirect_probes, ..settings.clone() };
-        let is_declared = |world: &World| world.record.story.declared.is_some();
+        let is_declared = |world: &World| world.record.tracked.declared.is_some();
         let world = trial(&settings, seed, Action::Lossy(1, loss as u32), is_declared);
         if is_declared(&world) { 100.0 } else { 0.0 }
     };

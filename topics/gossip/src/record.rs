@@ -1,11 +1,14 @@
-//! Records a gossip run's history and derives log events and checks from it. `TrackedUpdate` tracks
-//! the spread of the one rumour or membership change that the picture shows.
+//! Observes a run, and derives its measurements, event log and invariant checks. The nodes send
+//! `Report`s here.
+//!
+//! One rumour or membership change at a time is *tracked*: `TrackedUpdate` records how it spreads,
+//! and the picture shows it. Each new fault, join or rumour replaces the tracked update.
 
 use crate::member::{Node, contact};
 use crate::model::{Change, State};
-use crate::readouts::{ACCURATE, LISTED, REMOVED};
+use crate::readouts::Invariant;
 use crate::settings::{Action, Method};
-use crate::trace::{self, Sighting, Trace};
+use crate::trace::{self, Observation, Trace};
 use crate::{Rules, World, actions};
 use cluster::{Fault, MOST_LETTERED, NodeId, Simulation};
 use explainer::{Tone, grouped};
@@ -14,7 +17,7 @@ use std::rc::Rc;
 
 /// The maximum number of events logged per action. Partitioning a large cluster would otherwise log
 /// thousands.
-const MOST_EVENTS: usize = 40;
+const MAX_EVENTS: usize = 40;
 
 #[derive(Clone, Hash)]
 pub enum Alarm {
@@ -64,8 +67,8 @@ pub struct SuspicionStatus {
 
 #[derive(Clone, Default, Hash)]
 pub struct Record {
-    pub story: TrackedUpdate,
-    reputations: Rc<Vec<SuspicionStatus>>,
+    pub tracked: TrackedUpdate,
+    statuses: Rc<Vec<SuspicionStatus>>,
     pub trace: Trace,
     pub rumours: u32,
     /// For each request, whether it has been answered.
@@ -78,19 +81,23 @@ pub struct Record {
     undetected: Vec<(NodeId, Micros)>,
     /// The longest that an earlier crash stayed undetected.
     longest_undetected: Micros,
-    events_told: usize,
+    /// The events logged since `last_change`, which `MAX_EVENTS` limits.
+    events_logged: usize,
+    /// The time of the latest fault, repair or join.
     last_change: Micros,
 }
 
+/// What a node tells the observer about itself.
 pub enum Report {
     /// A change in the node's member list, and the sender of the message that caused it.
     Changed(Change, Option<NodeId>),
     /// The number of a rumour, and the node that has told it.
     Rumour(u32, Option<NodeId>),
+    /// The node has begun indirect probes of this target.
     AskedForHelp(NodeId),
     /// The number of a request, and the node that has answered it.
     Answered(usize, NodeId),
-    Seen(Sighting),
+    Seen(Observation),
 }
 
 impl Record {
@@ -165,26 +172,26 @@ impl Simulation for Rules {
     }
 
     fn observe(world: &mut World, id: NodeId, report: Report) {
-        let story = &mut world.record.story;
+        let tracked = &mut world.record.tracked;
         match report {
             Report::Changed(change, sender) => {
                 if change.subject == id {
-                    heard_of_itself(world, change);
+                    own_state_changed(world, change);
                 } else {
                     belief_changed(world, id, change);
                 }
                 trace::belief_changed(world, id, change, sender);
             }
-            Report::Rumour(number, teller) if story.news == UpdateKind::Rumour(number) => {
-                count_one(world, id, 1);
-                trace::rumour_heard(world, id, teller);
+            Report::Rumour(number, informant) if tracked.news == UpdateKind::Rumour(number) => {
+                adjust_informed_count(world, id, 1);
+                trace::rumour_heard(world, id, informant);
             }
-            Report::Seen(sighting) => trace::observe(world, id, sighting),
+            Report::Seen(observation) => trace::observe(world, id, observation),
             Report::AskedForHelp(target)
-                if target == story.subject && !story.was_probed_indirectly =>
+                if target == tracked.subject && !tracked.was_probed_indirectly =>
             {
-                story.was_probed_indirectly = true;
-                tell(
+                tracked.was_probed_indirectly = true;
+                log_about(
                     world,
                     Tone::Plain,
                     (id, target),
@@ -209,9 +216,9 @@ impl Simulation for Rules {
             }
             Fault::Crash(number) => {
                 let id = number as NodeId - 1;
-                reputation(world, id).last_crash_or_start = world.now;
-                begin_story(world, UpdateKind::Dead, id);
-                if world.record.story.informed_count() == 0 {
+                suspicion_status(world, id).last_crash_or_start = world.now;
+                begin_tracking(world, UpdateKind::Dead, id);
+                if world.record.tracked.informed_count() == 0 {
                     world.record.undetected.push((id, world.now));
                 }
             }
@@ -219,11 +226,11 @@ impl Simulation for Rules {
             | Fault::Slow(number, _)
             | Fault::Jitter(number, _)
             | Fault::Lossy(number, _) => {
-                begin_story(world, UpdateKind::Dead, number as NodeId - 1);
+                begin_tracking(world, UpdateKind::Dead, number as NodeId - 1);
             }
             Fault::Cut(_) | Fault::CutLink(..) | Fault::Mute(_) => {
-                world.record.story = TrackedUpdate::default();
-                trace::begin_story(world);
+                world.record.tracked = TrackedUpdate::default();
+                trace::begin_tracking(world);
             }
             _ => {}
         }
@@ -231,10 +238,10 @@ impl Simulation for Rules {
     }
 
     fn is_calm(world: &World) -> bool {
-        let story = &world.record.story;
+        let tracked = &world.record.tracked;
         let is_spreading =
-            matches!(story.news, UpdateKind::Rumour(_)) && story.known_by_all.is_none();
-        let is_past_deadline = world.now > story.began + world.settings.deadline.micros();
+            matches!(tracked.news, UpdateKind::Rumour(_)) && tracked.known_by_all.is_none();
+        let is_past_deadline = world.now > tracked.began + world.settings.deadline.micros();
         (!is_spreading && world.settings.loss.is_zero()) || is_past_deadline
     }
 }
@@ -244,49 +251,54 @@ pub fn active(world: &World) -> impl Iterator<Item = (NodeId, &Node)> {
     world.running().filter(|(id, node)| node.state(*id).is_listed())
 }
 
-fn reputation(world: &mut World, id: NodeId) -> &mut SuspicionStatus {
+fn suspicion_status(world: &mut World, id: NodeId) -> &mut SuspicionStatus {
     let count = world.count();
-    let all = Rc::make_mut(&mut world.record.reputations);
+    let all = Rc::make_mut(&mut world.record.statuses);
     all.resize(count, SuspicionStatus::default());
     &mut all[usize::from(id)]
 }
 
-pub fn begin_story(world: &mut World, news: UpdateKind, subject: NodeId) {
-    world.record.story =
+pub fn begin_tracking(world: &mut World, news: UpdateKind, subject: NodeId) {
+    world.record.tracked =
         TrackedUpdate { news, subject, began: world.now, ..TrackedUpdate::default() };
-    trace::begin_story(world);
+    trace::begin_tracking(world);
     recount(world);
 }
 
+/// Counts from scratch how many nodes should hear the tracked update, and how many have.
 fn recount(world: &mut World) {
-    let story = &world.record.story;
-    let audience = || {
-        active(world)
-            .filter(|(id, _)| *id != story.subject || matches!(story.news, UpdateKind::Rumour(_)))
-    };
-    let knowing = audience().filter(|(_, node)| story.is_known_by(node)).count();
-    world.record.story.audience = audience().count();
+    let tracked = &world.record.tracked;
+    // A membership change is news to all but its subject.
+    let is_rumour = matches!(tracked.news, UpdateKind::Rumour(_));
+    let audience = || active(world).filter(|(id, _)| *id != tracked.subject || is_rumour);
+    let knowing = audience().filter(|(_, node)| tracked.is_known_by(node)).count();
+    world.record.tracked.audience = audience().count();
     set_informed_count(world, knowing);
 }
 
+/// Extends the curve of informed nodes, and logs when half or all of them know.
 fn set_informed_count(world: &mut World, knowing: usize) {
-    let story = &mut world.record.story;
-    let took = world.now - story.began;
-    let before = story.informed_count();
-    story.curve.push((took, knowing));
-    let passes_half = before * 2 < story.audience && knowing * 2 >= story.audience;
-    let nodes = if matches!(story.news, UpdateKind::Rumour(_)) { "nodes" } else { "others" };
-    let head = match story.known_by_all {
-        None if knowing >= story.audience.max(1) => {
-            format!("All {} {nodes} know.", grouped(knowing as i64))
-        }
-        None if story.audience > MOST_LETTERED && passes_half => "Half of the nodes know.".into(),
-        _ => return,
+    let tracked = &mut world.record.tracked;
+    let took = world.now - tracked.began;
+    let before = tracked.informed_count();
+    tracked.curve.push((took, knowing));
+    if tracked.known_by_all.is_some() {
+        return;
+    }
+
+    let passes_half = before * 2 < tracked.audience && knowing * 2 >= tracked.audience;
+    let nodes = if matches!(tracked.news, UpdateKind::Rumour(_)) { "nodes" } else { "others" };
+    let head = if knowing >= tracked.audience.max(1) {
+        format!("All {} {nodes} know.", grouped(knowing as i64))
+    } else if tracked.audience > MOST_LETTERED && passes_half {
+        "Half of the nodes know.".into()
+    } else {
+        return;
     };
-    story.known_by_all = (knowing >= story.audience).then_some(took);
+    tracked.known_by_all = (knowing >= tracked.audience).then_some(took);
     if took > 0 {
-        let rounds = rounds(took.saturating_sub(story.declared.unwrap_or(0)));
-        let news = match story.news {
+        let rounds = rounds(took.saturating_sub(tracked.declared.unwrap_or(0)));
+        let news = match tracked.news {
             UpdateKind::Rumour(_) => "The rumour".into(),
             _ => format!("The news {}", news_in_words(world)),
         };
@@ -300,8 +312,9 @@ pub fn rounds(duration: Micros) -> String {
     decimal::fixed(duration as f64 / SECOND as f64, 1)
 }
 
+/// The tracked update as the object of "has heard", such as "that C is dead".
 pub fn news_in_words(world: &World) -> String {
-    let TrackedUpdate { news, subject, .. } = world.record.story;
+    let TrackedUpdate { news, subject, .. } = world.record.tracked;
     match news {
         UpdateKind::Alive => format!("that {} is a member", world.name(subject)),
         UpdateKind::Dead if world.is_up(subject) => {
@@ -314,10 +327,11 @@ pub fn news_in_words(world: &World) -> String {
 
 /// Logs an event in which node `id` acts on node `other`. `@` in `does` and `text` is replaced by
 /// the name of `other`.
-fn tell(world: &mut World, tone: Tone, (id, other): (NodeId, NodeId), does: &str, text: &str) {
-    let is_aside = tone != Tone::Bad && matches!(world.record.story.news, UpdateKind::Rumour(_));
-    if !is_aside && world.record.events_told < MOST_EVENTS {
-        world.record.events_told += 1;
+fn log_about(world: &mut World, tone: Tone, (id, other): (NodeId, NodeId), does: &str, text: &str) {
+    // While a rumour is tracked, only bad events are worth a distraction.
+    let is_aside = tone != Tone::Bad && matches!(world.record.tracked.news, UpdateKind::Rumour(_));
+    if !is_aside && world.record.events_logged < MAX_EVENTS {
+        world.record.events_logged += 1;
         let name = world.name(other);
         world.log_node_event(tone, id, &does.replace('@', &name), &text.replace('@', &name));
     }
@@ -325,15 +339,16 @@ fn tell(world: &mut World, tone: Tone, (id, other): (NodeId, NodeId), does: &str
 
 /// Adjusts the count of informed nodes by `step` (+1 or -1), unless node `id` considers itself
 /// dead.
-fn count_one(world: &mut World, id: NodeId, step: isize) {
+fn adjust_informed_count(world: &mut World, id: NodeId, step: isize) {
     if world.node(id).is_some_and(|node| node.state(id).is_listed()) {
-        let story = &world.record.story;
-        let knowing = story.informed_count().saturating_add_signed(step).min(story.audience);
+        let tracked = &world.record.tracked;
+        let knowing = tracked.informed_count().saturating_add_signed(step).min(tracked.audience);
         set_informed_count(world, knowing);
     }
 }
 
-fn heard_of_itself(world: &mut World, Change { subject, was, now, .. }: Change) {
+/// Logs how a node reacts to hearing that it is suspected or declared dead.
+fn own_state_changed(world: &mut World, Change { subject, was, now, .. }: Change) {
     let (does, text) = match (was, now) {
         (_, State::Dead) => {
             ("hears that it was declared dead", "The others ignore it from now on, so it stops.")
@@ -346,85 +361,93 @@ fn heard_of_itself(world: &mut World, Change { subject, was, now, .. }: Change) 
             "It raises its incarnation number. News with the higher number wins.",
         ),
     };
-    reputation(world, subject).is_suspected = false;
-    tell(world, Tone::Plain, (subject, subject), does, text);
+    suspicion_status(world, subject).is_suspected = false;
+    log_about(world, Tone::Plain, (subject, subject), does, text);
     if now == State::Dead {
         recount(world);
     }
 }
 
-fn belief_changed(world: &mut World, id: NodeId, Change { subject, was, now, is_own }: Change) {
+/// Handles a change in what node `id` believes about another node.
+fn belief_changed(world: &mut World, id: NodeId, change: Change) {
+    if change.now == State::Dead {
+        world.record.end_undetected(change.subject, world.now);
+    }
+    log_accusation_or_revival(world, id, change);
+    track_change(world, id, change);
+}
+
+/// Logs and counts the first suspicion of a node, the first verdict on it, and each time that it is
+/// put back on a list although it is down.
+fn log_accusation_or_revival(world: &mut World, id: NodeId, change: Change) {
+    let Change { subject, was, now, is_own } = change;
     let is_up = world.is_up(subject);
     let pair = (id, subject);
-    if now == State::Dead {
-        world.record.end_undetected(subject, world.now);
-    }
-    let status = reputation(world, subject);
+    let status = suspicion_status(world, subject);
+    let is_listed_again = now.is_listed() && !was.is_listed();
+
     if is_own && now == State::Suspect && !status.is_suspected {
         status.is_suspected = true;
         if is_up {
             world.record.false_suspicions += 1;
         }
-        tell(
-            world,
-            Tone::Warn,
-            pair,
-            "suspects @",
-            "Its probe has had no answer for a whole second.",
-        );
+        let text = "Its probe has had no answer for a whole second.";
+        log_about(world, Tone::Warn, pair, "suspects @", text);
     } else if is_own && now == State::Dead && !status.is_declared_dead {
         status.is_declared_dead = true;
         if is_up {
-            tell(
-                world,
-                Tone::Bad,
-                pair,
-                "declares @ dead",
-                "That is a false positive: @ is running.",
-            );
-            world.record.false_alarms += 1;
-            let why = format!(
-                "{} declares {} dead, which is running.",
-                world.link(id),
-                world.link(subject)
-            );
-            world.violate(ACCURATE, why);
+            record_false_alarm(world, id, subject);
         } else {
-            tell(world, Tone::Plain, pair, "declares @ dead", "It is the first node to find out.");
+            let text = "It is the first node to find out.";
+            log_about(world, Tone::Plain, pair, "declares @ dead", text);
         }
-    } else if status.is_declared_dead && !is_up && now.is_listed() && !was.is_listed() {
+    } else if status.is_declared_dead && !is_up && is_listed_again {
         world.record.returns += 1;
-        tell(
-            world,
-            Tone::Bad,
-            pair,
-            "lists @ again",
-            "It found @, which is still down, on another node’s old list.",
-        );
+        let text = "It found @, which is still down, on another node’s old list.";
+        log_about(world, Tone::Bad, pair, "lists @ again", text);
     }
-    let story = &mut world.record.story;
-    if story.news == UpdateKind::None && is_own {
-        begin_story(world, UpdateKind::Dead, subject);
-    } else if story.subject == subject && matches!(story.news, UpdateKind::Alive | UpdateKind::Dead)
-    {
-        match now {
-            State::Suspect => _ = story.suspected.get_or_insert(world.now - story.began),
-            State::Dead => _ = story.declared.get_or_insert(world.now - story.began),
-            _ => {}
-        }
-        if was.is_listed() != now.is_listed() {
-            let knows = now.is_listed() == (story.news == UpdateKind::Alive);
-            count_one(world, id, if knows { 1 } else { -1 });
-        }
+}
+
+fn record_false_alarm(world: &mut World, accuser: NodeId, accused: NodeId) {
+    let text = "That is a false positive: @ is running.";
+    log_about(world, Tone::Bad, (accuser, accused), "declares @ dead", text);
+    world.record.false_alarms += 1;
+
+    let why =
+        format!("{} declares {} dead, which is running.", world.link(accuser), world.link(accused));
+    world.violate(Invariant::Accurate, why);
+}
+
+/// Adds a change to the tracked update if it is about the same node. If nothing is tracked, a
+/// node's own finding starts a new update.
+fn track_change(world: &mut World, id: NodeId, change: Change) {
+    let Change { subject, was, now, is_own } = change;
+    let tracked = &mut world.record.tracked;
+    if tracked.news == UpdateKind::None && is_own {
+        return begin_tracking(world, UpdateKind::Dead, subject);
+    }
+    let tracks_membership = matches!(tracked.news, UpdateKind::Alive | UpdateKind::Dead);
+    if tracked.subject != subject || !tracks_membership {
+        return;
+    }
+
+    if now == State::Suspect {
+        tracked.suspected.get_or_insert(world.now - tracked.began);
+    } else if now == State::Dead {
+        tracked.declared.get_or_insert(world.now - tracked.began);
+    }
+    if was.is_listed() != now.is_listed() {
+        let knows = now.is_listed() == (tracked.news == UpdateKind::Alive);
+        adjust_informed_count(world, id, if knows { 1 } else { -1 });
     }
 }
 
 /// Handles a node's join or restart: the node contacts the first other active node as its seed.
 pub fn started(world: &mut World, id: NodeId) {
     world.record.end_undetected(id, world.now);
-    *reputation(world, id) =
+    *suspicion_status(world, id) =
         SuspicionStatus { last_crash_or_start: world.now, ..SuspicionStatus::default() };
-    begin_story(world, UpdateKind::Alive, id);
+    begin_tracking(world, UpdateKind::Alive, id);
     let seed = active(world).map(|(other, _)| other).find(|other| *other != id);
     if let Some(seed) = seed {
         world.run(id, |context| contact(context, seed));
@@ -432,9 +455,10 @@ pub fn started(world: &mut World, id: NodeId) {
     start_deadline(world);
 }
 
+/// Schedules the check that all member lists have caught up with a change that happens now.
 fn start_deadline(world: &mut World) {
     world.record.last_change = world.now;
-    world.record.events_told = 0;
+    world.record.events_logged = 0;
     world.set_alarm(world.settings.deadline.micros(), Alarm::Deadline(world.now));
 }
 
@@ -446,15 +470,18 @@ pub fn check_lists(world: &mut World, since: Micros) {
         let changed = if is_up {
             world.record.last_change
         } else {
-            reputation(world, id).last_crash_or_start
+            suspicion_status(world, id).last_crash_or_start
         };
         if changed > since {
             continue;
         }
         let wrong = active(world).find(|(_, node)| node.state(id).is_listed() != is_up);
         if let Some((holder, _)) = wrong {
-            let (claim, does) =
-                if is_up { (LISTED, "does not list") } else { (REMOVED, "still lists") };
+            let (claim, does) = if is_up {
+                (Invariant::Listed, "does not list")
+            } else {
+                (Invariant::Removed, "still lists")
+            };
             let seconds = world.settings.deadline.0;
             world.violate(
                 claim,

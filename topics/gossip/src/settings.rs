@@ -104,6 +104,7 @@ impl Settings {
         if self.method == Method::AllToAll { 40 } else { 1_000 }
     }
 
+    /// The number of nodes at the start of a run.
     pub fn founders(&self) -> usize {
         self.nodes.min(self.most_nodes())
     }

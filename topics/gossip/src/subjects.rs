@@ -1,4 +1,5 @@
-//! The words for nodes, their member lists and their messages.
+//! Names and descriptions of the nodes and their messages, for tooltips, the sequence diagram and
+//! screen readers. In a message's label, `@` is replaced by the name of the node given to `of`.
 
 use crate::member::{Body, Detector, MONITOR, Message, Node};
 use crate::model::State;
@@ -14,31 +15,41 @@ impl Subjects for Rules {
     const NODE: &'static str = "node";
 
     fn heading(world: &World) -> String {
-        match world.record.story.news {
+        match world.record.tracked.news {
             UpdateKind::None => "No news".into(),
             UpdateKind::Dead => {
-                format!("What each node thinks of {}", world.name(world.record.story.subject))
+                format!("What each node thinks of {}", world.name(world.record.tracked.subject))
             }
             _ => format!("Who has heard {}", record::news_in_words(world)),
         }
     }
 
     fn status(world: &World, id: NodeId, node: &Node) -> Status {
-        let story = &world.record.story;
-        match story.news {
-            _ if !node.state(id).is_listed() => Status::marked("stopped", Token::Ink),
+        let tracked = &world.record.tracked;
+        let considers_itself_dead = !node.state(id).is_listed();
+        if considers_itself_dead {
+            return Status::marked("stopped", Token::Ink);
+        }
+        match tracked.news {
             UpdateKind::None if world.settings.method == Method::Monitor && id == MONITOR => {
                 Status::marked("monitor", Token::Green)
             }
             UpdateKind::None => Status::plain("running"),
-            UpdateKind::Dead if id == story.subject => Status::marked("running", Token::Green),
-            UpdateKind::Dead if story.is_known_by(node) => Status::marked("says dead", Token::Pink),
-            UpdateKind::Dead if node.state(story.subject) == State::Suspect => {
+            UpdateKind::Dead if id == tracked.subject => Status::marked("running", Token::Green),
+            UpdateKind::Dead if tracked.is_known_by(node) => {
+                Status::marked("says dead", Token::Pink)
+            }
+            UpdateKind::Dead if node.state(tracked.subject) == State::Suspect => {
                 Status::marked("says suspect", Token::Orange)
             }
             UpdateKind::Dead => Status::plain("says alive"),
-            _ if story.is_known_by(node) => Status::marked("has heard", Token::Blue),
-            _ => Status::plain("not yet"),
+            UpdateKind::Rumour(_) | UpdateKind::Alive => {
+                if tracked.is_known_by(node) {
+                    Status::marked("has heard", Token::Blue)
+                } else {
+                    Status::plain("not yet")
+                }
+            }
         }
     }
 
@@ -48,6 +59,7 @@ impl Subjects for Rules {
         };
         let dead = in_state(State::Dead);
         let suspects = in_state(State::Suspect);
+
         let mut lines = Vec::new();
         if let Detector::Swim(member) = &node.detector {
             let incarnation = incarnation(member.version(id));
@@ -69,7 +81,10 @@ impl Subjects for Rules {
     }
 
     fn label(message: &Message) -> Label {
-        let has_news = matches!(&message.body, Body::Swim(packet) if !packet.news.is_empty() || message.rumour > 0);
+        let has_news = match &message.body {
+            Body::Swim(packet) => !packet.news.is_empty() || message.rumour > 0,
+            _ => false,
+        };
         match &message.body {
             Body::Swim(packet) => match packet.kind {
                 Kind::Ping(probe) if probe.is_indirect => {

@@ -24,12 +24,17 @@ const WARM_UP: [Micros; 4] = [4, 5, 6, 7];
 /// The recorded tolerances hold for this many runs. More runs have to meet a narrower one.
 const USUAL_RUNS: u64 = 200;
 
+/// The part of each recorded tolerance that does not shrink with more runs.
+const FIXED_TOLERANCE: f64 = 0.02;
+
+/// The measurements of one run, by their keys in the recording. `None` if the event did not happen.
 type Samples = Vec<(&'static str, Option<f64>)>;
 
 fn periods(time: Option<Micros>) -> Option<f64> {
     time.map(|time| time as f64 / SECOND as f64)
 }
 
+/// What node `holder` believes about node `of`.
 fn state(world: &World, holder: u16, of: u16) -> State {
     world.node(holder).expect("a node").state(of)
 }
@@ -42,10 +47,14 @@ fn watch(
     mut is_over: impl FnMut(&World) -> bool,
 ) -> Option<f64> {
     let began = world.now;
-    periods((1..=most * SECOND / step).map(|nth| nth * step).find(|after| {
-        world.advance(began + after);
-        is_over(world)
-    }))
+    for nth in 1..=most * SECOND / step {
+        let elapsed = nth * step;
+        world.advance(began + elapsed);
+        if is_over(world) {
+            return periods(Some(elapsed));
+        }
+    }
+    None
 }
 
 /// Runs each scenario in `file` this many times. Every recorded value that has a tolerance must be
@@ -73,10 +82,12 @@ fn compare(file: &str, runs: u64) -> usize {
         for seed in 0..runs {
             let mut world = World::build(&settings, seed);
             world.advance(WARM_UP[seed as usize % WARM_UP.len()] * SECOND);
-            trial(vector, world)
-                .into_iter()
-                .for_each(|(key, value)| samples.entry(key).or_default().extend(value));
+            for (key, value) in trial(vector, world) {
+                samples.entry(key).or_default().extend(value);
+            }
         }
+
+        // The standard error of the difference of two means shrinks with the number of runs.
         let recorded_runs = vector.f64("runs");
         let narrower = ((1.0 / runs as f64 + 1.0 / recorded_runs)
             / (1.0 / USUAL_RUNS as f64 + 1.0 / recorded_runs))
@@ -85,7 +96,7 @@ fn compare(file: &str, runs: u64) -> usize {
             let Some(tolerance) = recorded["tolerance"].as_f64() else { continue };
             compared += 1;
             let values = &samples[key.as_str()];
-            let tolerance = (tolerance - 0.02) * narrower + 0.02;
+            let tolerance = (tolerance - FIXED_TOLERANCE) * narrower + FIXED_TOLERANCE;
             let mean = values.iter().sum::<f64>() / values.len() as f64;
             let wanted = recorded["mean"].as_f64().or(recorded["share"].as_f64()).expect("a mean");
             if values.is_empty() || (mean - wanted).abs() > tolerance {
@@ -101,15 +112,15 @@ fn compare(file: &str, runs: u64) -> usize {
 
 fn crash(mut world: World) -> Samples {
     world.act(&Action::Crash(1)).expect("a crash");
-    watch(&mut world, 40, SECOND, |world| world.record.story.known_by_all.is_some());
-    let story = &world.record.story;
+    watch(&mut world, 40, SECOND, |world| world.record.tracked.known_by_all.is_some());
+    let tracked = &world.record.tracked;
     vec![
-        ("first_suspected", periods(story.suspected)),
-        ("declared_down", periods(story.declared)),
-        ("known_by_all", periods(story.known_by_all)),
+        ("first_suspected", periods(tracked.suspected)),
+        ("declared_down", periods(tracked.declared)),
+        ("known_by_all", periods(tracked.known_by_all)),
         (
             "from_declared_to_all",
-            periods(story.known_by_all.zip(story.declared).map(|(all, one)| all - one)),
+            periods(tracked.known_by_all.zip(tracked.declared).map(|(all, one)| all - one)),
         ),
     ]
 }
@@ -119,16 +130,17 @@ fn join(mut world: World) -> Samples {
     world.act(&Action::Join).expect("a join");
     let knows_all =
         watch(&mut world, 1, 5 * MS, |world| (0..new).all(|of| state(world, new, of).is_listed()));
-    watch(&mut world, 40, SECOND, |world| world.record.story.known_by_all.is_some());
-    let story = &world.record.story;
-    let first = story.curve.iter().find(|(_, knowing)| *knowing > 0).map(|(at, _)| *at);
+    watch(&mut world, 40, SECOND, |world| world.record.tracked.known_by_all.is_some());
+    let tracked = &world.record.tracked;
+    let first = tracked.curve.iter().find(|(_, knowing)| *knowing > 0).map(|(at, _)| *at);
     vec![
         ("known_by_first", periods(first)),
-        ("known_by_all", periods(story.known_by_all)),
+        ("known_by_all", periods(tracked.known_by_all)),
         ("newcomer_knows_all", knows_all),
     ]
 }
 
+/// Makes the member with id 0 slow or lossy, and counts suspicions and verdicts.
 fn bad_member(vector: &Value, mut world: World) -> Samples {
     let fault = match vector["event"]["lossy_member"].as_f64() {
         Some(share) => Action::Lossy(1, (share * 100.0).round() as u32),
@@ -148,7 +160,9 @@ fn bad_member(vector: &Value, mut world: World) -> Samples {
                     State::Dead => {
                         // The bad member's own verdicts count only once a healthy member has heard
                         // them.
-                        dead.extend((holder != 0).then_some(of));
+                        if holder != 0 {
+                            dead.insert(of);
+                        }
                         suspicions.insert((of, 0));
                     }
                     State::Suspect => _ = suspicions.insert((of, number)),
@@ -156,7 +170,9 @@ fn bad_member(vector: &Value, mut world: World) -> Samples {
                     // incarnation.
                     _ if holder == of && number > 0 => {
                         suspicions.insert((of, number - 1));
-                        refuted = if of == 0 { number } else { refuted };
+                        if of == 0 {
+                            refuted = number;
+                        }
                     }
                     _ => {}
                 }
@@ -171,10 +187,11 @@ fn bad_member(vector: &Value, mut world: World) -> Samples {
         ("refuted", Some(refuted.into())),
         ("it_is_declared_down", Some(dead.contains(&0).into())),
         ("a_healthy_one_is_declared_down", Some(dead.iter().any(|id| *id > 0).into())),
-        ("after_periods", periods(world.record.story.declared)),
+        ("after_periods", periods(world.record.tracked.declared)),
     ]
 }
 
+/// Partitions the cluster for a while, and measures the damage and the recovery.
 fn cut(vector: &Value, mut world: World) -> Samples {
     let side = vector["event"].u16("cut_off");
     let count = world.count() as u16;
@@ -189,14 +206,18 @@ fn cut(vector: &Value, mut world: World) -> Samples {
     world.act(&Action::Cut(format!("1-{side}"))).expect("a cut");
     world.advance(world.now + vector["event"].u64("for_periods") * SECOND);
     let at_heal = down(&world);
-    let end = world.now + 60 * SECOND;
+    let healed_at = world.now;
+    let end = healed_at + 60 * SECOND;
     world.act(&Action::Heal).expect("a repair");
     let mut last_broken = world.now;
     watch(&mut world, 60, 250 * MS, |world| {
-        last_broken = if is_whole(world) { last_broken } else { world.now };
+        if !is_whole(world) {
+            last_broken = world.now;
+        }
         false
     });
-    let after = (last_broken < end).then(|| last_broken + 60 * SECOND + 250 * MS - end);
+    // The cluster was whole again one step after it was last seen broken.
+    let after = (last_broken < end).then(|| last_broken + 250 * MS - healed_at);
     vec![
         ("pairs_down_at_heal", Some(at_heal)),
         ("pairs_down_60_periods_later", Some(down(&world))),

@@ -1,4 +1,5 @@
-//! What the user sees after leaving the script of the first view.
+//! Checks that the picture stays truthful when the user acts beyond the opening scenario. A run is
+//! given as a link: `do=1s:crash(4)&t=3` crashes node 4 after a second, and stops at 3 s.
 
 use super::runs::{texts, value_of};
 

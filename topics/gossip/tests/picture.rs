@@ -1,4 +1,5 @@
-//! What the picture shows.
+//! Checks the texts and shapes of the picture. A run is given as a link: `do=0s:crash(3)&t=2`
+//! crashes node 3 (called C) at once, and stops at 2 s.
 
 use super::runs::{run, value_of};
 use draw::scene::{Scene, Shape, Token};
@@ -7,6 +8,7 @@ use explainer::{Parts, View, handout};
 const DESK: (f32, f32) = (802.0, 586.0);
 const PHONE: (f32, f32) = (390.0, 282.0);
 
+/// The picture of a run, with the optional panels named in `parts`.
 fn scene(query: &str, parts: &[&str], (width, height): (f32, f32)) -> Scene {
     let mut player = run(&format!("gossip?{query}"));
     let parts = Parts::named(player.parts(), parts);
@@ -103,6 +105,8 @@ fn a_phone_shows_every_counter() {
     let scene =
         scene("method=counters&timeout=4&nodes=5&seed=9&do=3s:crash(3)&t=7.9", &["table"], PHONE);
     let count = |words: &str| texts(&scene).into_iter().filter(|text| *text == words).count();
+
+    // Four running nodes hold the crashed node's last counter, and the current ones of all four.
     assert_eq!((count("4"), count("9")), (4, 16));
 }
 
@@ -117,6 +121,8 @@ fn phi_reaches_8_after_18_mean_gaps() {
     assert!(value_of(&link("3.9"), "phi") < 0.44);
     let phi = value_of(&link("22"), "phi");
     let silence = value_of(&link("22"), "silence");
+
+    // Phi is 8 after 8 / log₁₀(e) = 18.42 mean gaps, and the mean gap is one second.
     assert!((8.0 * silence / phi - 18.42).abs() < 0.01);
 }
 

@@ -29,11 +29,12 @@ impl Table {
     }
 
     pub fn state(&self, id: MemberId) -> State {
-        match self.counters.get(usize::from(id)) {
-            None | Some(0) => State::Unknown,
-            _ if self.ages[usize::from(id)] > self.timeout => State::Dead,
-            _ => State::Alive,
+        let index = usize::from(id);
+        let is_known = self.counters.get(index).is_some_and(|counter| *counter > 0);
+        if !is_known {
+            return State::Unknown;
         }
+        if self.ages[index] > self.timeout { State::Dead } else { State::Alive }
     }
 
     /// Increments this member's counter, to at least `least`, and returns it. After a restart,
@@ -48,28 +49,29 @@ impl Table {
     /// gossip cannot revive them.
     pub fn age(&mut self, remember: u8, changes: &mut Vec<Change>) {
         for ((counter, age), subject) in self.counters.iter_mut().zip(&mut self.ages).zip(0..) {
-            if *counter > 0 && subject != self.id {
-                if *age == self.timeout {
-                    changes.push(Change {
-                        subject,
-                        was: State::Alive,
-                        now: State::Dead,
-                        is_own: true,
-                    });
-                }
-                *age += 1;
-                if *age > self.timeout + remember {
-                    *counter = 0;
-                }
+            if *counter == 0 || subject == self.id {
+                continue;
+            }
+            if *age == self.timeout {
+                changes.push(Change { subject, was: State::Alive, now: State::Dead, is_own: true });
+            }
+            *age += 1;
+            if *age > self.timeout + remember {
+                // Forget the member.
+                *counter = 0;
             }
         }
     }
 
+    /// The counters to gossip: those of the members that are considered alive.
     pub fn alive(&self) -> Counters {
-        let all = self.counters.iter().zip(&self.ages);
-        Rc::new(all.map(|(counter, age)| if *age <= self.timeout { *counter } else { 0 }).collect())
+        let entries = self.counters.iter().zip(&self.ages);
+        let counters =
+            entries.map(|(counter, age)| if *age <= self.timeout { *counter } else { 0 });
+        Rc::new(counters.collect())
     }
 
+    /// Records one member's counter. If it is higher than the known one, the member is alive.
     pub fn merge_counter(&mut self, subject: MemberId, counter: u16, changes: &mut Vec<Change>) {
         let place = usize::from(subject);
         let was = self.state(subject);
@@ -90,13 +92,12 @@ impl Table {
     /// central monitor, a counter of 0 marks that member as dead.
     pub fn merge(&mut self, counters: &[u16], is_from_monitor: bool, changes: &mut Vec<Change>) {
         for (&counter, subject) in counters.iter().zip(0..) {
-            if counter > self.counters.get(usize::from(subject)).copied().unwrap_or(0) {
+            // A member beyond the end of the table is unknown, which a counter of 0 expresses.
+            let known_counter = self.counters.get(usize::from(subject)).copied().unwrap_or(0);
+            let is_declared_dead = is_from_monitor && counter == 0 && subject != self.id;
+            if counter > known_counter {
                 self.merge_counter(subject, counter, changes);
-            } else if is_from_monitor
-                && counter == 0
-                && subject != self.id
-                && self.state(subject) == State::Alive
-            {
+            } else if is_declared_dead && self.state(subject) == State::Alive {
                 self.ages[usize::from(subject)] = self.timeout + 1;
                 changes.push(Change {
                     subject,

@@ -1,5 +1,19 @@
-//! Two cluster membership protocols: gossiped heartbeats and SWIM. Neither reads a clock; the
-//! caller signals the end of each protocol period.
+//! Cluster membership without a central server: each member keeps its own list of who is alive.
+//!
+//! A member cannot tell a dead peer from a slow one, so both protocols here declare a peer dead
+//! after a timeout, and may be wrong. Both spread what they learn by *gossip*: members tell a few
+//! random peers, who do the same, so news reaches n members in about log n rounds.
+//!
+//! - [`heartbeats`]: each member raises a counter, and gossips all counters that it knows.
+//! - [`swim`]: each member pings one peer per period, and piggybacks changes on those messages.
+//!
+//! In both, what a member knows about a peer is a number, and the higher number wins. So gossip may
+//! arrive late, twice or out of order without undoing newer news, as long as the entry is kept.
+//!
+//! Neither reads a clock: the caller signals the end of each protocol period. Unlike in production
+//! systems, timeouts and retransmissions do not grow with the cluster, counters are only pushed,
+//! and SWIM members do not regularly compare their whole lists. So an update can miss a member for
+//! good.
 
 pub mod heartbeats;
 pub mod swim;
@@ -18,6 +32,7 @@ pub enum State {
 }
 
 impl State {
+    /// Whether the member still counts as part of the cluster.
     pub fn is_listed(self) -> bool {
         matches!(self, State::Alive | State::Suspect)
     }
@@ -40,11 +55,14 @@ pub fn choose(
     random: &mut Stream,
     fits: &dyn Fn(MemberId) -> bool,
 ) -> Vec<MemberId> {
+    const RANDOM_GUESSES: usize = 8;
+
     let mut chosen = Vec::new();
     while chosen.len() < wanted {
         let is_free = |id: &MemberId| fits(*id) && !chosen.contains(id);
         // Most members are usually eligible, so try a few random ids before scanning all members.
-        let guess = (0..8).map(|_| random.below(count as u32) as MemberId).find(is_free);
+        let guess =
+            (0..RANDOM_GUESSES).map(|_| random.below(count as u32) as MemberId).find(is_free);
         let found = guess.or_else(|| {
             let mut free = (0..count as MemberId).filter(is_free);
             let index = random.below(free.clone().count() as u32);

@@ -1,10 +1,11 @@
-//! What the picture is about, and the colours and words for what a node believes.
+//! How the picture shows what a node believes: colours, labels and node styles. `Focus` says which
+//! belief that is, such as "has heard the rumour" or "thinks that C is dead".
 
 use crate::World;
 use crate::member::Node;
 use crate::model::State;
 use crate::record::UpdateKind;
-use crate::trace::{Belief, Topic, Update};
+use crate::trace::{Belief, Situation, Update};
 use cluster::NodeId;
 use draw::scene::{Ink, Token};
 use sketch::{Look, Style};
@@ -16,6 +17,7 @@ pub const DEAD: Token = Token::Pink;
 /// The messages of an indirect probe.
 pub const HELP: Token = Token::Sky;
 
+/// What the picture is about at the moment.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Focus {
     /// Nothing has happened yet.
@@ -29,8 +31,10 @@ pub enum Focus {
 }
 
 pub fn focus(world: &World) -> Focus {
-    match world.record.story.news {
-        _ if world.record.trace.topic == Topic::Partition => Focus::Partition,
+    if world.record.trace.situation == Situation::Partition {
+        return Focus::Partition;
+    }
+    match world.record.tracked.news {
         UpdateKind::None => Focus::Routine,
         UpdateKind::Rumour(_) => Focus::Rumour,
         UpdateKind::Alive => Focus::Newcomer,
@@ -39,12 +43,13 @@ pub fn focus(world: &World) -> Focus {
 }
 
 /// The first of the latest changes in which a node has put a crashed member back on its list.
-pub fn false_return(world: &World) -> Option<&Update> {
+pub fn false_revival(world: &World) -> Option<&Update> {
     const SEARCHED: usize = 20;
+    if world.is_up(world.record.tracked.subject) {
+        return None;
+    }
     let latest = world.record.trace.updates.iter().rev().take(SEARCHED);
-    let first =
-        latest.filter(|update| update.belief == Belief::Joined).min_by_key(|update| update.at);
-    first.filter(|_| !world.is_up(world.record.story.subject))
+    latest.filter(|update| update.belief == Belief::Joined).min_by_key(|update| update.at)
 }
 
 pub fn colour(belief: Belief) -> Token {
@@ -66,8 +71,8 @@ pub fn word(belief: Belief) -> &'static str {
     }
 }
 
-/// The ground and the text colour of an entry in a member list. What was always believed is pale,
-/// and news is strong.
+/// The background and the text colour of an entry in a member list. The initial belief is pale, and
+/// news has a strong colour.
 pub fn entry_style(belief: Belief) -> (Style, Token) {
     match belief {
         Belief::Alive(0) => (Style::filled(Ink::with_alpha(ALIVE, 40)), Token::Ink),
@@ -79,6 +84,8 @@ pub fn entry_style(belief: Belief) -> (Style, Token) {
 /// At most `most` nodes, evenly spaced, among which is `needed`.
 pub fn sample(count: usize, most: usize, needed: NodeId) -> Vec<NodeId> {
     let shown = count.min(most.max(1));
+
+    // Divide the ids into `shown` ranges, and take one from each.
     let pick = |place: usize| {
         let range = (place * count / shown) as NodeId..((place + 1) * count / shown) as NodeId;
         if range.contains(&needed) { needed } else { range.start }
@@ -88,15 +95,20 @@ pub fn sample(count: usize, most: usize, needed: NodeId) -> Vec<NodeId> {
 
 /// The look of a node, which shows what it believes.
 pub fn look(world: &World, id: NodeId, node: &Node) -> Look {
-    let story = &world.record.story;
+    let tracked = &world.record.tracked;
+    if !world.is_up(id) {
+        return Look::Down;
+    }
+    let considers_itself_dead = !node.state(id).is_listed();
+    if considers_itself_dead {
+        return Look::Ghost(Token::Soft);
+    }
     match focus(world) {
-        _ if !world.is_up(id) => Look::Down,
-        _ if !node.state(id).is_listed() => Look::Ghost(Token::Soft),
-        Focus::Rumour if story.is_known_by(node) => Look::Solid(RUMOUR),
-        Focus::Newcomer if story.is_known_by(node) => Look::Solid(ALIVE),
-        Focus::Member => match Belief::about(story.subject, node) {
+        Focus::Rumour if tracked.is_known_by(node) => Look::Solid(RUMOUR),
+        Focus::Newcomer if tracked.is_known_by(node) => Look::Solid(ALIVE),
+        Focus::Member => match Belief::about(tracked.subject, node) {
             Belief::Alive(0) => Look::Plain,
-            belief if id == story.subject => Look::Tinted(colour(belief)),
+            belief if id == tracked.subject => Look::Tinted(colour(belief)),
             Belief::Nothing => Look::Tinted(DEAD),
             Belief::Suspect(_) => Look::Tinted(SUSPECT),
             belief => Look::Solid(colour(belief)),
@@ -122,10 +134,11 @@ fn worst_opinion(world: &World, node: &Node) -> Look {
 
 /// The share of its timeout that a node will still wait for a heartbeat, after `age` rounds without
 /// one.
-pub fn patience_left(world: &World, age: impl Into<f32>) -> f32 {
+pub fn timeout_share_left(world: &World, age: impl Into<f32>) -> f32 {
     1.0 - age.into() / (world.settings.heartbeat_timeout.0 + 1) as f32
 }
 
+/// How many nodes `node` has on its member list.
 pub fn listed_count(world: &World, node: &Node) -> usize {
     (0..world.count() as NodeId).filter(|other| node.state(*other).is_listed()).count()
 }

@@ -1,5 +1,7 @@
-//! The last two faults on one time axis: for each, what the node really does, over what the failure
-//! detector says.
+//! A picture that compares how the last two faults (a pause or a crash) were detected.
+//!
+//! Each fault has two lanes on a shared time axis that starts at the fault. The upper lane shows
+//! what the node really does, and the lower one what the failure detector thinks of it.
 
 use super::beliefs::{entry_style, word};
 use crate::World;
@@ -14,7 +16,7 @@ use sketch::{Area, Em, Place, Sketch, Style, Text, TimeScale, Track, WIRE, tint}
 /// The axis has room for a failed probe before the suspicion, and for the outcome after it.
 const AROUND_SUSPICION: Micros = 3 * SECOND;
 const AFTER_PAUSE: Micros = 3 * SECOND / 2;
-const HIGHEST_LANE: Em = Em(4.5);
+const MAX_LANE_HEIGHT: Em = Em(4.5);
 
 pub fn is_shown(world: &World, view: &View) -> bool {
     view.parts.has(super::Extra::Detections) && Detection::latest(world).is_some()
@@ -28,13 +30,16 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
     let names = sketch.column_for(&[Text::soft("seen as")]);
     let [_names, plot, _] =
         body.columns(sketch.space.medium, [names, Track::rest(), Track::fixed(sketch.em)]);
-    let longest_pause = detections.iter().filter_map(|it| it.pause).max().unwrap_or(0);
+
+    let longest_pause =
+        detections.iter().filter_map(|detection| detection.pause).max().unwrap_or(0);
     let to = (world.settings.suspicion_time.micros() + AROUND_SUSPICION)
         .max(longest_pause + AFTER_PAUSE);
     let scale = TimeScale { plot, from: 0, to };
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
     sketch.time_axis(scale);
     sketch.label(Text::soft("time since the node fell silent"), Place::inside(caption));
+
     for (index, detection) in detections.iter().enumerate() {
         let panel = plot.row(index, 2).padded(0.0, sketch.space.medium);
         draw_detection(
@@ -47,7 +52,7 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
 }
 
 fn draw_detection(sketch: &mut Sketch, name: &str, detection: &Detection, scale: TimeScale) {
-    let lane = Track::rest().at_most(HIGHEST_LANE * sketch.em);
+    let lane = Track::rest().at_most(MAX_LANE_HEIGHT * sketch.em);
     let [title, truth, seen] =
         scale.plot.rows(sketch.space.small, [sketch.note_row(1), lane, lane]);
     sketch.hit_area(truth, cluster::node(detection.node), name);
@@ -56,6 +61,8 @@ fn draw_detection(sketch: &mut Sketch, name: &str, detection: &Detection, scale:
     sketch.label(Text::soft("seen as"), Place::left_of(seen));
 
     let end = detection.observed.min(scale.to);
+    // Paints a labelled span of a lane. Without `from`, the span has not begun. Without `to`, it
+    // still lasts.
     let mut paint = |lane: Area,
                      from: Option<Micros>,
                      to: Option<Micros>,
@@ -66,10 +73,13 @@ fn draw_detection(sketch: &mut Sketch, name: &str, detection: &Detection, scale:
         sketch.rect(area, CELL_CORNER * sketch.em, style);
         sketch.label(Text::new(words).ink(ink).optional(), Place::inside(area));
     };
+
     let Detection { pause, suspected, refuted, declared, .. } = *detection;
     let fault = if pause.is_some() { "paused" } else { "down" };
     paint(truth, Some(0), pause, (Style::filled(tint(Token::Red)), Token::Red), fault);
     paint(truth, pause, None, (Style::filled(Token::Wash), Token::Soft), "awake");
+
+    // A suspicion is settled by a verdict or by a refutation.
     let settled = declared.or(refuted);
     let last = if declared.is_some() { Belief::Dead } else { Belief::Alive(0) };
     for (from, to, belief) in [
@@ -81,6 +91,7 @@ fn draw_detection(sketch: &mut Sketch, name: &str, detection: &Detection, scale:
     }
 }
 
+/// The sentence above a fault's lanes.
 fn outcome(name: &str, detection: &Detection) -> Text {
     match (detection.pause, detection.declared) {
         (Some(_), Some(_)) => {

@@ -1,5 +1,5 @@
-//! Decides which panels are shown, and divides the room between the note, the cluster and the
-//! panels.
+//! Decides which panels are shown, and divides the picture. The note (one explanatory sentence) is
+//! at the top. Below it is the ring of nodes, with the optional panels to its right or below it.
 
 use super::Extra;
 use super::beliefs::{Focus, focus};
@@ -10,15 +10,15 @@ use sketch::{Area, Em, Size, Sketch, Track};
 
 /// A cluster of at most this size can be flattened, so that a phone has the whole width for a panel
 /// below it.
-const MOST_FLAT: usize = 6;
-/// On a phone, a flat cluster stands above its panel if there is this much height.
-const LOWEST_STACK: Em = Em(19.0);
+const MAX_FLAT: usize = 6;
+/// On a phone, a flat cluster is drawn above its panel if there is this much height.
+const MIN_STACK_HEIGHT: Em = Em(19.0);
 /// In less width, the note has two lines.
 const WIDTH_OF_ONE_LINE: Em = Em(55.0);
 /// The steps of a probe are a strip below the other panels, if the picture is at least this wide
 /// and high.
-const NARROWEST_WITH_STRIP: Em = Em(48.0);
-const LOWEST_ABOVE_STRIP: Em = Em(18.4);
+const MIN_WIDTH_WITH_STRIP: Em = Em(48.0);
+const MIN_HEIGHT_ABOVE_STRIP: Em = Em(18.4);
 const STRIP_HEIGHT: Em = Em(3.0);
 const NARROWEST_STEPS: Em = Em(9.4);
 const WIDEST_STEPS: Em = Em(16.0);
@@ -27,14 +27,18 @@ const CLUSTER_ASPECT: f32 = 1.35;
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Panel {
+    /// The four steps of a SWIM probe.
     Steps,
-    /// It has no time axis of its own if the curve is below it.
+    /// Who told whom. It has no time axis of its own if the curve is below it.
     History {
         has_axis: bool,
     },
+    /// The number of informed nodes over time.
     Curve,
+    /// All member lists, as a table.
     Lists,
     Phi,
+    /// Messages per node and second.
     Load,
 }
 
@@ -68,8 +72,8 @@ pub fn is_history_alone(world: &World, view: &View) -> bool {
         && !matches!(focus(world), Focus::Routine | Focus::Partition)
 }
 
-/// The panels that have something to show, the most important first. Without news, the lists stand
-/// in for its history.
+/// The panels that have something to show, the most important first. If there is no news, the
+/// member lists replace the history.
 fn wanted_panels(world: &World, view: &View) -> Vec<Panel> {
     let has_news = !matches!(focus(world), Focus::Routine | Focus::Partition);
     let shows = |part| view.parts.has(part);
@@ -89,10 +93,14 @@ fn stack(sketch: &Sketch, wanted: &[Panel], area: Area) -> Vec<(Panel, Area)> {
     for panel in wanted {
         let least = panel.least_height() * sketch.em;
         let track = Track::share(panel.least_height().0).at_least(least);
+
+        // All panels but the first are left out if there is no room.
         tracks.push(if tracks.is_empty() { track } else { track.optional() });
     }
     let rows = wanted.iter().copied().zip(area.rows_of(sketch.space.medium, tracks));
     let mut panels: Vec<_> = rows.filter(|(_, row)| !row.is_empty()).collect();
+
+    // The history shares the time axis of a curve directly below it.
     if let [.., (Panel::History { has_axis }, _), (Panel::Curve, _)] = &mut panels[..] {
         *has_axis = false;
     }
@@ -103,16 +111,16 @@ impl Arrangement {
     fn of(sketch: &Sketch, world: &World, wanted: &[Panel], body: Area) -> Arrangement {
         const UPRIGHT_ASPECT: f32 = 0.9;
         let has_only_steps = wanted == [Panel::Steps];
-        let can_flatten = world.count() <= MOST_FLAT && body.h > LOWEST_STACK * sketch.em;
-        match wanted {
-            [] => Arrangement::ClusterAlone,
-            _ if sketch.size == Size::Phone
-                && (can_flatten || body.w < UPRIGHT_ASPECT * body.h) =>
-            {
-                Arrangement::Stacked
-            }
-            _ if has_only_steps => Arrangement::BesideSteps,
-            _ => Arrangement::SideBySide,
+        let can_flatten = world.count() <= MAX_FLAT && body.h > MIN_STACK_HEIGHT * sketch.em;
+        let is_upright = body.w < UPRIGHT_ASPECT * body.h;
+        if wanted.is_empty() {
+            Arrangement::ClusterAlone
+        } else if sketch.size == Size::Phone && (can_flatten || is_upright) {
+            Arrangement::Stacked
+        } else if has_only_steps {
+            Arrangement::BesideSteps
+        } else {
+            Arrangement::SideBySide
         }
     }
 }
@@ -125,13 +133,16 @@ impl Layout {
         let [note, body] = stage.rows(space.large, [note, Track::rest()]);
 
         let mut wanted = wanted_panels(world, view);
+
+        // The steps of a probe are a strip below the other panels, or a column if there is no
+        // other.
         let has_probes = world.settings.method == Method::Swim
             && matches!(focus(world), Focus::Routine | Focus::Member);
         let wants_steps = view.parts.has(Extra::Probe) && has_probes && sketch.size != Size::Phone;
-        let wants_strip = wants_steps && !wanted.is_empty() && body.w > NARROWEST_WITH_STRIP * em;
+        let wants_strip = wants_steps && !wanted.is_empty() && body.w > MIN_WIDTH_WITH_STRIP * em;
         let strip = Track::fixed(STRIP_HEIGHT * em).optional().only_if(wants_strip);
         let [body, strip] =
-            body.rows(space.small, [Track::rest().at_least(LOWEST_ABOVE_STRIP * em), strip]);
+            body.rows(space.small, [Track::rest().at_least(MIN_HEIGHT_ABOVE_STRIP * em), strip]);
         if wants_steps && wanted.is_empty() {
             wanted.push(Panel::Steps);
         }

@@ -1,8 +1,12 @@
-//! The links between the nodes, and what breaks them.
+//! Draws the links between the nodes of the ring, and the network's faults: broken links, the
+//! zigzag line of a partition, and packet loss.
+//!
+//! Positions on the ring are polar: a *turn* is an angle (1.0 is a full circle), and a *depth* is a
+//! distance from the centre (1.0 is the ring of nodes).
 
 use super::at_one_of;
-use super::ring::{Formation, MOST_IN_SMALL_MESH, Ring};
-use super::traffic::silent;
+use super::ring::{Formation, MAX_IN_SMALL_MESH, Ring};
+use super::traffic::silent_node;
 use crate::World;
 use crate::settings::Action;
 use crate::trace::probes;
@@ -16,7 +20,7 @@ use sketch::{Em, Look, Path, Place, Point, Sketch, Style, Text};
 const DEPTH_OF_HUB: f32 = 0.55;
 /// Half of the gap in a broken link.
 const CRACK: Em = Em(0.9);
-/// Where the name of a broken link may stand, below the crack.
+/// The offsets below the gap at which the label of a broken link is tried, in this order.
 const BELOW_CRACK: [Em; 4] = [Em(2.1), Em(-2.1), Em(3.4), Em(-3.4)];
 
 /// The part of the ring that a partition cuts off: all between two angles that is further out than
@@ -30,9 +34,12 @@ pub struct Sector {
 impl Sector {
     pub fn contains(&self, ring: &Ring, point: Point) -> bool {
         let (turn, depth) = ring.turn_and_depth(point);
-        (turn - self.from + 2.0) % 1.0 < self.to - self.from && depth >= self.depth
+        // Adding whole turns keeps the remainder positive.
+        let turns_past_start = (turn - self.from + 2.0) % 1.0;
+        turns_past_start < self.to - self.from && depth >= self.depth
     }
 
+    /// The corners of the line that separates the sector from the rest of the ring.
     fn border(&self, ring: &Ring) -> Vec<Point> {
         const PIECES: u8 = 5;
         let inner = (0..=PIECES)
@@ -78,27 +85,18 @@ fn on_link(ring: &Ring, a: NodeId, b: NodeId, share: f32) -> Point {
 
 pub fn draw(sketch: &mut Sketch, world: &World, ring: &Ring) {
     let count = world.count() as NodeId;
-    let senders = match (ring.formation, ring.hub) {
-        (Formation::Crowd, _) | (Formation::Circle, None) => 0,
-        (_, Some(_)) => 1,
-        (Formation::Mesh, None)
-            if probes::shown(world).is_some() || silent(world, ring).is_some() =>
-        {
-            0
-        }
-        (Formation::Mesh, None) => count,
-    };
-    let pairs = (0..senders).flat_map(|a| (a + 1..count).map(move |b| (a, b)));
-    let is_parted =
+    let is_partitioned =
         |a, b| world.network.side.as_ref().is_some_and(|side| side.has(a) != side.has(b));
-    let whole = pairs.filter(|&(a, b)| !is_broken(world, a, b) && !is_parted(a, b));
-    let mesh = whole.fold(Path::default(), |path, (a, b)| {
-        path.jump_to(ring.home(a).centre).line_to(ring.home(b).centre)
-    });
-    sketch.path(
-        &mesh,
-        Style::line(Token::Line, if world.count() <= MOST_IN_SMALL_MESH { MEDIUM } else { THIN }),
-    );
+    let mut mesh = Path::default();
+    for a in 0..nodes_with_links(world, ring) {
+        for b in a + 1..count {
+            if !is_broken(world, a, b) && !is_partitioned(a, b) {
+                mesh = mesh.jump_to(ring.home(a).centre).line_to(ring.home(b).centre);
+            }
+        }
+    }
+    let width = if world.count() <= MAX_IN_SMALL_MESH { MEDIUM } else { THIN };
+    sketch.path(&mesh, Style::line(Token::Line, width));
 
     for &(a, b) in world.network.cut_links.iter().filter(|(a, b)| a < b) {
         draw_broken_link(sketch, ring, a, b);
@@ -107,6 +105,19 @@ pub fn draw(sketch: &mut Sketch, world: &World, ring: &Ring) {
         for ends in sector.border(ring).windows(2).filter(|ends| ends[0].distance_to(ends[1]) > 1.0)
         {
             sketch.zigzag(ends[0], ends[1]);
+        }
+    }
+}
+
+/// How many nodes, counted from the first, have their links to all others drawn.
+fn nodes_with_links(world: &World, ring: &Ring) -> NodeId {
+    match (ring.formation, ring.hub) {
+        (Formation::Crowd, _) | (Formation::Circle, None) => 0,
+        // The monitor is the first node.
+        (_, Some(_)) => 1,
+        (Formation::Mesh, None) => {
+            let has_arrows = probes::shown(world).is_some() || silent_node(world, ring).is_some();
+            if has_arrows { 0 } else { world.count() as NodeId }
         }
     }
 }
@@ -123,6 +134,8 @@ fn draw_broken_link(sketch: &mut Sketch, ring: &Ring, a: NodeId, b: NodeId) {
         let stump = (0..=PIECES).map(corner).fold(Path::at(ring.home(from).centre), Path::line_to);
         sketch.path(&stump, Style::line(Token::Red, THICK));
     }
+
+    // The crack is a quarter turn from the direction of the link.
     let across = middle.turn_to(on_link(ring, a, b, 0.4)) + 0.25;
     let reach = gap + sketch.space.small;
     sketch.zigzag(middle.on_circle(reach, across), middle.on_circle(-reach, across));
@@ -151,7 +164,7 @@ pub fn label_faults(sketch: &mut Sketch, world: &World, ring: &Ring) {
     }
 }
 
-/// The name of a cut is a handle that heals it.
+/// Labels a cut at the first of `points` that has room. Clicking the label heals the network.
 fn label_cut(sketch: &mut Sketch, name: &str, points: &[Point]) {
     sketch.label_then(
         Text::tag(name, Look::Solid(Token::Red)).or("cut"),

@@ -1,5 +1,6 @@
-//! All member lists as a table: a row for each node, and a column for each member. A large cluster
-//! shows a sample.
+//! The panel "Membership lists": a table with a row for each node and a column for each member. A
+//! cell's colour shows what that node believes about that member. A large cluster shows a sample of
+//! its nodes.
 
 use super::beliefs::{self, Focus, entry_style, focus, sample};
 use super::traffic::shown_request;
@@ -14,34 +15,36 @@ use explainer::grouped;
 use sketch::sizes::{CELL_CORNER, LINE_HEIGHT, MEDIUM};
 use sketch::{Area, Em, Key, Place, Sketch, Style, Text, Track};
 
-const FEWEST_ROWS: usize = 5;
-const MOST_ROWS: usize = 20;
+const MIN_ROWS: usize = 5;
+const MAX_ROWS: usize = 20;
 const SMALLEST_CELL: Em = Em(0.6);
-const HIGHEST_CELL: Em = Em(3.6);
+const MAX_CELL_HEIGHT: Em = Em(3.6);
 /// The least size of a cell with a counter, with a word, and with a timer.
-const LOWEST_WITH_TEXT: Em = Em(0.95);
-const NARROWEST_WITH_WORD: Em = Em(2.6);
-const LOWEST_WITH_TIMER: Em = Em(2.0);
+const MIN_HEIGHT_WITH_TEXT: Em = Em(0.95);
+const MIN_WIDTH_WITH_WORD: Em = Em(2.6);
+const MIN_HEIGHT_WITH_TIMER: Em = Em(2.0);
 const TIMER_HEIGHT_PX: f32 = 3.5;
 
-pub fn draw(sketch: &mut Sketch, world: &World, area: Area, lit: Option<NodeId>) {
+pub fn draw(sketch: &mut Sketch, world: &World, area: Area, highlighted: Option<NodeId>) {
     let em = sketch.em;
     let count = world.count();
     let has_counters = world.settings.method == Method::Counters;
     let names_width = longest_name(sketch, world).max(em) + sketch.space.small;
     let table = area.split_left(names_width).1.padded(1.0, 0.0);
     let side = table.w.min(table.h - 3.0 * (LINE_HEIGHT * em));
-    let most = ((side / (SMALLEST_CELL * em)) as usize).clamp(FEWEST_ROWS, MOST_ROWS);
-    // The table looks at one node's list, or else at one member in all lists.
-    let row = shown_request(world).map(|request| request.entry).or(lit);
-    let column =
-        Some(world.record.story.subject).filter(|_| focus(world) == Focus::Member && row.is_none());
+    let most = ((side / (SMALLEST_CELL * em)) as usize).clamp(MIN_ROWS, MAX_ROWS);
+
+    // The table outlines one node's row, or else the tracked member's column.
+    let row = shown_request(world).map(|request| request.entry).or(highlighted);
+    let outlines_column = focus(world) == Focus::Member && row.is_none();
+    let column = if outlines_column { Some(world.record.tracked.subject) } else { None };
     let ids = sample(count, most, row.or(column).unwrap_or(0));
 
     let shown = ids.len();
-    let highest = table.w.min(HIGHEST_CELL * em * shown as f32);
-    let cells =
-        Track::rest().at_least(highest.min(LOWEST_WITH_TEXT * em * shown as f32)).at_most(highest);
+    let highest = table.w.min(MAX_CELL_HEIGHT * em * shown as f32);
+    let cells = Track::rest()
+        .at_least(highest.min(MIN_HEIGHT_WITH_TEXT * em * shown as f32))
+        .at_most(highest);
     let line = sketch.lines(1);
     let legend = Track::fixed(LINE_HEIGHT * em + sketch.space.medium).optional();
     let [heading, members, grid, legend] = table.rows(0.0, [line, line, cells, legend]);
@@ -53,6 +56,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, lit: Option<NodeId>)
         "a row for each node".into()
     };
     title(sketch, area.in_row(heading), Text::new(&format!("{noun}: {whose}")).or(noun));
+
     let looked_at = row.or(column);
     for (place, id) in ids.iter().copied().enumerate() {
         draw_list(sketch, world, grid.row(place, shown), id, &ids, has_counters);
@@ -76,8 +80,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, lit: Option<NodeId>)
     }
 }
 
-/// Names a node beside its row and at the head of its column. In a dense table, only the one that
-/// is looked at has to have its name.
+/// Names a node beside its row and at the head of its column. In a dense table, names may be
+/// omitted, except that of `looked_at`, the outlined node.
 fn write_names(
     sketch: &mut Sketch,
     world: &World,
@@ -93,8 +97,9 @@ fn write_names(
         Text::name(&name).small().optional_if(is_spare && row.h < sketch.em),
         Place::left_of(row),
     );
-    // All columns have the same form of name. Of those that are wider than their column, every
-    // other one stays.
+
+    // All columns use the same form of name. If names are wider than a column, every other one is
+    // left out.
     let words = if longest_name(sketch, world) + sketch.space.tiny < head.w {
         &name
     } else {
@@ -123,6 +128,8 @@ fn draw_list(
     }
 }
 
+/// One cell: what `holder` believes about `member`, as a colour and, if there is room, as a word or
+/// a heartbeat counter.
 fn draw_entry(
     sketch: &mut Sketch,
     world: &World,
@@ -140,35 +147,32 @@ fn draw_entry(
     let (style, ink) = entry_style(belief);
     let cell = cell.inset((cell.shorter_side() * MARGIN).min(sketch.space.tiny));
     sketch.rect(cell, cell.shorter_side() * CORNER, style);
-    let text = match &node.detector {
-        _ if cell.h < LOWEST_WITH_TEXT * em => return,
-        Detector::Heartbeats(table) if has_counters && belief != Belief::Nothing => {
-            let is_watched = focus(world) == Focus::Member && member == world.record.story.subject;
-            if is_watched
-                && holder != member
-                && belief != Belief::Dead
-                && cell.h >= LOWEST_WITH_TIMER * em
-            {
-                let bar = Area::around(cell.point(0.5, 0.84), 0.7 * cell.w, TIMER_HEIGHT_PX);
-                sketch.meter(
-                    bar,
-                    beliefs::patience_left(world, table.ages[usize::from(member)]),
-                    beliefs::SUSPECT,
-                );
-            }
-            Text::name(&table.counters[usize::from(member)].to_string())
+    if cell.h < MIN_HEIGHT_WITH_TEXT * em {
+        return;
+    }
+
+    let text = if let Detector::Heartbeats(table) = &node.detector
+        && has_counters
+        && belief != Belief::Nothing
+    {
+        let is_tracked = focus(world) == Focus::Member && member == world.record.tracked.subject;
+        let is_timing_out = is_tracked && holder != member && belief != Belief::Dead;
+        if is_timing_out && cell.h >= MIN_HEIGHT_WITH_TIMER * em {
+            let bar = Area::around(cell.point(0.5, 0.84), 0.7 * cell.w, TIMER_HEIGHT_PX);
+            let share_left = beliefs::timeout_share_left(world, table.ages[usize::from(member)]);
+            sketch.meter(bar, share_left, beliefs::SUSPECT);
         }
-        _ if cell.w < NARROWEST_WITH_WORD * em => return,
-        _ => Text::new(beliefs::word(belief)).or(if matches!(belief, Belief::Suspect(_)) {
-            "?"
-        } else {
-            ""
-        }),
+        Text::name(&table.counters[usize::from(member)].to_string())
+    } else if cell.w < MIN_WIDTH_WITH_WORD * em {
+        return;
+    } else {
+        let short_form = if matches!(belief, Belief::Suspect(_)) { "?" } else { "" };
+        Text::new(beliefs::word(belief)).or(short_form)
     };
     sketch.label(text.small().ink(ink).optional(), Place::inside(cell));
 }
 
-/// Where the legend has too little room, the beliefs that the nodes are leaving behind go first.
+/// If the legend has too little room, it omits "suspect", and also "dead" once nodes have rejoined.
 fn draw_legend(sketch: &mut Sketch, world: &World, row: Area) {
     let key = |belief: Belief, text: Text| Key::square(text, entry_style(belief).0);
     let is_swim = world.settings.method == Method::Swim;

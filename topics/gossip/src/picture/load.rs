@@ -1,4 +1,5 @@
-//! How many messages a node sends per second, as piles with one dot for each message.
+//! The panel "Messages per node": three piles with one dot for each message that a node sends per
+//! second. They compare this run with the theory for SWIM and for all-to-all heartbeats.
 
 use super::title;
 use crate::World;
@@ -35,19 +36,19 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
         (LARGE_CLUSTER as f32 * large_pile.w / large_pile.h.max(1.0)).sqrt().ceil() as usize + 1;
     let step =
         (large_pile.w / columns as f32).min(large_pile.h / LARGE_CLUSTER.div_ceil(columns) as f32);
+
+    // Writes a number and its source in `line`, and draws that many dots in `pile`.
     let mut draw_row = |line: Area, pile: Area, value: Option<f64>, colour: Token, source: Text| {
         let number = value.map_or("–".into(), |value| trimmed(value, 1));
         sketch.label(Text::name(&number).ink(colour).then(source), Place::left_in(line));
-        let fitting = columns * (pile.h / step.max(0.1) + 0.01) as usize;
+        // The small addend keeps a rounding error from costing the last row.
+        let rows = (pile.h / step.max(0.1) + 0.01) as usize;
+        let dot_count = (columns * rows).min(value.unwrap_or(0.0).round() as usize);
         let first = Point::new(pile.x + step / 2.0, pile.y + step / 2.0);
         let dot = |index: usize| {
             first.moved(step * (index % columns) as f32, step * (index / columns) as f32)
         };
-        sketch.dots(
-            (0..fitting.min(value.unwrap_or(0.0).round() as usize)).map(dot),
-            step * DOT_OF_STEP,
-            colour,
-        );
+        sketch.dots((0..dot_count).map(dot), step * DOT_OF_STEP, colour);
     };
 
     let source = Text::soft(&format!("measured, {} nodes", world.count())).or("measured");

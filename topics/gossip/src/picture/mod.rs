@@ -1,5 +1,8 @@
-//! The picture: the cluster as a ring, on which one probe or one piece of news is lit, and panels
-//! beside it that show how it came about.
+//! Draws the picture. A note at the top says what is happening. Below it, the cluster is a ring of
+//! nodes, on which one probe or one piece of news is highlighted. Optional panels beside the ring
+//! show how that came about.
+//!
+//! Lessons can replace the ring with another picture: `pair`, `detections`, or the history alone.
 
 mod accrual;
 mod beliefs;
@@ -20,11 +23,11 @@ mod traffic;
 mod tree;
 
 use crate::{Rules, World};
-use cluster::{Drawing, NodeId};
+use cluster::{Drawing, NodeId, SubjectKind};
 use draw::scene::{Picks, Scene};
 use explainer::{Part, View};
 use layout::{Layout, Panel};
-use ring::{Formation, MOST_IN_MESH, Ring};
+use ring::{Formation, MAX_IN_MESH, Ring};
 use sketch::{Area, Place, Point, Sketch, Text, Track};
 use std::rc::Rc;
 use tree::Wave;
@@ -57,18 +60,21 @@ impl Drawing for Rules {
             detections::draw(&mut sketch, world);
             return sketch.finish();
         }
+
         let layout = Layout::new(&sketch, world, view);
         let ring = Ring::new(&sketch, world, layout.cluster);
-        let lit = view.lit().filter(|subject| subject.kind == "node").map(|_| world.chosen(view));
+        let points_at_node = view.lit().is_some_and(|subject| SubjectKind::Node.includes(subject));
+        let highlighted = if points_at_node { Some(world.chosen(view)) } else { None };
         let waves = tree::waves(world);
-        let traced = traced_node(world, waves.last(), lit);
+        let traced = traced_node(world, waves.last(), highlighted);
 
         if layout::is_history_alone(world, view) {
             let target = history::draw(&mut sketch, world, layout.cluster, true, &waves, traced);
-            let words = note::on_story(world, &ring, waves.last()).0;
+            let (words, _) = note::on_tracked_update(world, &ring, waves.last());
             sketch.note(layout.note, Text::note(&words), target);
             return sketch.finish();
         }
+
         let mut phi_now = None;
         for &(panel, area) in &layout.panels {
             match panel {
@@ -77,18 +83,20 @@ impl Drawing for Rules {
                     history::draw(&mut sketch, world, area, has_axis, &waves, traced);
                 }
                 Panel::Curve => history::draw_curve(&mut sketch, world, area),
-                Panel::Lists => lists::draw(&mut sketch, world, area, lit),
+                Panel::Lists => lists::draw(&mut sketch, world, area, highlighted),
                 Panel::Phi => {
                     phi_now = accrual::draw(&mut sketch, world, area, &accrual::verdicts(world))
                 }
                 Panel::Load => load::draw(&mut sketch, world, area),
             }
         }
+
         links::draw(&mut sketch, world, &ring);
-        // The count in the middle of a crowd would hide the way.
-        let traced = if ring.formation == Formation::Crowd { lit } else { traced };
-        let captions = traffic::draw(&mut sketch, world, &ring, lit, waves.last(), traced);
-        nodes::draw(&mut sketch, world, &ring, lit);
+
+        // The count in the middle of a crowd would hide the path, so it is only drawn on request.
+        let traced = if ring.formation == Formation::Crowd { highlighted } else { traced };
+        let captions = traffic::draw(&mut sketch, world, &ring, highlighted, waves.last(), traced);
+        nodes::draw(&mut sketch, world, &ring, highlighted);
         tags::draw(&mut sketch, world, &ring);
         links::label_faults(&mut sketch, world, &ring);
         nodes::label_opinions(&mut sketch, world, &ring);
@@ -115,22 +123,27 @@ impl Drawing for Rules {
     }
 
     fn opened(world: &World) -> NodeId {
-        world.record.story.subject
+        world.record.tracked.subject
     }
 }
 
-/// The node whose way to the latest news is lit: the one that the reader points at, or else the
-/// last one to hear it. While news spreads through a crowd, the last one changes too quickly.
-fn traced_node(world: &World, wave: Option<&Wave>, lit: Option<NodeId>) -> Option<NodeId> {
-    let is_steady = world.count() <= MOST_IN_MESH || world.record.story.known_by_all.is_some();
-    let lit = lit.or(beliefs::false_return(world).map(|update| update.node));
-    lit.or(Some(wave?.updates.last()?.node).filter(|_| is_steady))
+/// The node for which the path of the latest news is highlighted: the one that the user points at,
+/// or else the last one to hear the news. While news spreads through a large cluster, the last one
+/// changes too quickly to be shown.
+fn traced_node(world: &World, wave: Option<&Wave>, highlighted: Option<NodeId>) -> Option<NodeId> {
+    let is_steady = world.count() <= MAX_IN_MESH || world.record.tracked.known_by_all.is_some();
+    let chosen = highlighted.or(beliefs::false_revival(world).map(|update| update.node));
+    let last_to_hear = wave?.updates.last()?.node;
+    if is_steady { chosen.or(Some(last_to_hear)) } else { chosen }
 }
 
 /// Lets the reader point at the dots of a crowd.
 fn picks(ring: &Ring) -> Option<Rc<Picks>> {
-    let at = || ring.homes.iter().zip(1..).map(|(home, number)| (home.x, home.y, number)).collect();
-    (ring.formation == Formation::Crowd).then(|| Rc::new(Picks { kind: "node", at: at() }))
+    if ring.formation != Formation::Crowd {
+        return None;
+    }
+    let at = ring.homes.iter().zip(1..).map(|(home, number)| (home.x, home.y, number)).collect();
+    Some(Rc::new(Picks { kind: SubjectKind::Node.key(), at }))
 }
 
 /// Writes the title of a panel, and returns the rest of the panel.
@@ -140,7 +153,7 @@ fn title(sketch: &mut Sketch, area: Area, text: Text) -> Area {
     rest
 }
 
-/// With its middle at the first of these points that has room.
+/// Places a label with its middle at the first of these points that has room.
 fn at_one_of(points: &[Point]) -> Place {
     let first = Place::at(points.first().copied().unwrap_or_default());
     points.iter().skip(1).fold(first, |place, point| place.or(Place::at(*point)))

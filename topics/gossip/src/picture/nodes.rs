@@ -1,4 +1,6 @@
-//! The nodes, with what they believe and their timers.
+//! Draws the nodes of the ring. A node's colour shows what it believes, and a ring around it shows
+//! a running timer. Large nodes also spell out their *opinion*, such as "C dead". In a *crowd* (a
+//! large cluster), nodes are dots, and the middle counts those that have heard the news.
 
 use super::beliefs::{self, ALIVE, DEAD, Focus, HELP, RUMOUR, SUSPECT, focus};
 use super::ring::{Disc, Formation, Ring};
@@ -20,11 +22,11 @@ use sim::Micros;
 use sketch::sizes::{HAIRLINE, MEDIUM, THIN};
 use sketch::{Area, Em, Look, Place, Point, Sketch, Style, Text, WIRE};
 
-const LEAST_RADIUS_WITH_OPINION: Em = Em(1.4);
+const MIN_RADIUS_WITH_OPINION: Em = Em(1.4);
 /// An opinion that names a member, such as “C dead”, is longer.
-const LEAST_RADIUS_WITH_VERDICT: Em = Em(2.0);
+const MIN_RADIUS_WITH_VERDICT: Em = Em(2.0);
 /// A smaller node has no room for its name beside the badge of a crash.
-const LEAST_RADIUS_WITH_BADGE: Em = Em(1.15);
+const MIN_RADIUS_WITH_BADGE: Em = Em(1.15);
 /// Between a dot of a crowd and the circle that marks it.
 const MARK_GAP_PX: f32 = 2.0;
 
@@ -36,9 +38,9 @@ pub struct Countdown {
     pub words: String,
 }
 
-pub fn draw(sketch: &mut Sketch, world: &World, ring: &Ring, lit: Option<NodeId>) {
+pub fn draw(sketch: &mut Sketch, world: &World, ring: &Ring, highlighted: Option<NodeId>) {
     if ring.formation == Formation::Crowd {
-        draw_crowd(sketch, world, ring, lit);
+        draw_crowd(sketch, world, ring, highlighted);
     }
     for (id, node) in world.nodes().filter(|(id, _)| ring.is_large(*id)) {
         draw_node(sketch, world, ring, id, node);
@@ -64,6 +66,7 @@ fn draw_node(sketch: &mut Sketch, world: &World, ring: &Ring, id: NodeId, node: 
             timer.colour,
         );
     }
+
     sketch.circle(centre, radius, Style::filled(Token::Card));
     if ring.hub == Some(id) {
         sketch.server(area.scaled(RACK), look);
@@ -72,33 +75,47 @@ fn draw_node(sketch: &mut Sketch, world: &World, ring: &Ring, id: NodeId, node: 
         sketch.cross(centre, radius * CROSS_ARM);
     } else {
         sketch.node(centre, radius, look, "", "");
-        if ring.formation == Formation::Circle
-            && world.settings.method == Method::AllToAll
-            && focus(world) == Focus::Routine
-            && id > 0
-        {
-            return;
-        }
-        let (text, room) =
-            match ring.formation == Formation::Mesh && has_opinion_inside(sketch, world, radius) {
-                true => (
-                    large_name(sketch, world, id, radius).over(opinion(world, id, node)),
-                    area.padded(radius / 8.0, radius / 4.0),
-                ),
-                false => (small_name(sketch, world, id, radius), area.grown(sketch.space.small)),
-            };
-        sketch.label(text.ink(look.text()).important(), Place::inside(room));
+        label_node(sketch, world, ring, id, node, look);
     }
+}
+
+/// Writes a node's name on it, and its opinion if there is room.
+fn label_node(
+    sketch: &mut Sketch,
+    world: &World,
+    ring: &Ring,
+    id: NodeId,
+    node: &Node,
+    look: Look,
+) {
+    let names_only_first_node = ring.formation == Formation::Circle
+        && world.settings.method == Method::AllToAll
+        && focus(world) == Focus::Routine;
+    if names_only_first_node && id > 0 {
+        return;
+    }
+
+    let Disc { centre, radius } = ring.disc(id);
+    let area = Area::of_disc(centre, radius);
+    let shows_opinion =
+        ring.formation == Formation::Mesh && has_opinion_inside(sketch, world, radius);
+    let (text, room) = if shows_opinion {
+        let text = large_name(sketch, world, id, radius).over(opinion(world, id, node));
+        (text, area.padded(radius / 8.0, radius / 4.0))
+    } else {
+        (small_name(sketch, world, id, radius), area.grown(sketch.space.small))
+    };
+    sketch.label(text.ink(look.text()).important(), Place::inside(room));
 }
 
 fn has_opinion_inside(sketch: &Sketch, world: &World, radius: f32) -> bool {
     let names_member = focus(world) == Focus::Member && world.count() <= MOST_LETTERED;
-    radius
-        >= if names_member { LEAST_RADIUS_WITH_VERDICT } else { LEAST_RADIUS_WITH_OPINION }
-            * sketch.em
+    let min_radius = if names_member { MIN_RADIUS_WITH_VERDICT } else { MIN_RADIUS_WITH_OPINION };
+    radius >= min_radius * sketch.em
 }
 
-/// Nodes that are too small for their opinion have it beside them, once it is news.
+/// Writes an opinion beside each node that is too small to hold it, unless the node still has its
+/// initial belief.
 pub fn label_opinions(sketch: &mut Sketch, world: &World, ring: &Ring) {
     if ring.formation != Formation::Mesh || focus(world) != Focus::Member {
         return;
@@ -112,7 +129,7 @@ pub fn label_opinions(sketch: &mut Sketch, world: &World, ring: &Ring) {
             let outside =
                 if centre.x < ring.centre.x { Place::left_of(area) } else { Place::right_of(area) };
             // A verdict may hide an arrow.
-            let is_verdict = Belief::about(world.record.story.subject, node) == Belief::Dead;
+            let is_verdict = Belief::about(world.record.tracked.subject, node) == Belief::Dead;
             let text = opinion(world, id, node);
             sketch.label(
                 if is_verdict { text.on_patch() } else { text },
@@ -143,15 +160,17 @@ fn small_name(sketch: &Sketch, world: &World, id: NodeId, radius: f32) -> Text {
 
 /// Whether a node has its name on it, even when it is down.
 pub fn has_name(sketch: &Sketch, ring: &Ring, id: NodeId) -> bool {
-    ring.is_large(id) && ring.disc(id).radius >= LEAST_RADIUS_WITH_BADGE * sketch.em
+    ring.is_large(id) && ring.disc(id).radius >= MIN_RADIUS_WITH_BADGE * sketch.em
 }
 
 /// What a node believes, for the line under its name. Its colour says the same.
 fn opinion(world: &World, id: NodeId, node: &Node) -> Text {
-    let subject = world.record.story.subject;
+    let subject = world.record.tracked.subject;
     let name = world.name(subject);
+    if !world.is_up(id) {
+        return Text::new("").optional();
+    }
     let text = match focus(world) {
-        _ if !world.is_up(id) => Text::new(""),
         Focus::Member if id != subject && world.count() <= MOST_LETTERED => {
             match Belief::about(subject, node) {
                 Belief::Suspect(_) => {
@@ -170,7 +189,10 @@ fn opinion(world: &World, id: NodeId, node: &Node) -> Text {
 /// The suspicion timer of a node, as its start and its end, unless the suspicion is settled.
 pub fn suspicion_timer(world: &World, id: NodeId, suspect: NodeId) -> Option<(Micros, Micros)> {
     let Detector::Swim(member) = &world.node(id)?.detector else { return None };
-    let is_pending = |timer| matches!(timer, Timer::Suspicion(of, version, _) if of == suspect && member.version(of) == version);
+    let is_pending = |timer| match timer {
+        Timer::Suspicion(of, version, _) => of == suspect && member.version(of) == version,
+        _ => false,
+    };
     world.timers(id).find(|(timer, ..)| is_pending(*timer)).map(|(_, from, until)| (from, until))
 }
 
@@ -190,21 +212,24 @@ impl Countdown {
     }
 }
 
+/// The timer to draw around a node, if any: that of a request, a probe or a missing heartbeat.
 pub fn countdown(world: &World, ring: &Ring, id: NodeId) -> Option<Countdown> {
     if let Some(request) = shown_request(world) {
         let is_waiting = id == request.entry && world.record.requests.last() == Some(&false);
         let span = (request.at, request.at + REQUEST_TIMEOUT);
         return is_waiting.then(|| Countdown::running(world.now, span, Token::Blue, "timeout"));
     }
+    if !world.is_up(id) {
+        return None;
+    }
     match probes::shown(world) {
-        _ if !world.is_up(id) => None,
         Some(trail) if trail.probe.origin == id => probe_countdown(world, trail),
         Some(_) => None,
         None => heartbeat_countdown(world, ring, id),
     }
 }
 
-/// The timer of a probe's origin. It stays where it has stopped.
+/// The timer of the node that started a probe. After a refutation, it shows the time that was left.
 fn probe_countdown(world: &World, trail: &ProbeTrail) -> Option<Countdown> {
     let now = world.now;
     let verdict_due = trail.ends + world.settings.suspicion_time.micros();
@@ -229,22 +254,29 @@ fn probe_countdown(world: &World, trail: &ProbeTrail) -> Option<Countdown> {
 /// monitor shows that.
 fn heartbeat_countdown(world: &World, ring: &Ring, id: NodeId) -> Option<Countdown> {
     let Detector::Heartbeats(table) = &world.node(id)?.detector else { return None };
-    let subject = world.record.story.subject;
+    let subject = world.record.tracked.subject;
     let is_shown = ring.hub.map_or(world.count() <= MOST_LETTERED, |hub| hub == id);
     let is_waiting =
         focus(world) == Focus::Member && id != subject && table.state(subject) == State::Alive;
-    let age = table.ages.get(usize::from(subject)).filter(|_| is_shown && is_waiting)?;
-    let left = beliefs::patience_left(world, *age);
+    if !is_shown || !is_waiting {
+        return None;
+    }
+
+    let age = table.ages.get(usize::from(subject))?;
+    let left = beliefs::timeout_share_left(world, *age);
     Some(Countdown { left, colour: SUSPECT, words: format!("timeout for {}", world.name(subject)) })
 }
 
-fn draw_crowd(sketch: &mut Sketch, world: &World, ring: &Ring, lit: Option<NodeId>) {
+/// Draws each node as a dot, and circles those that are faulty, enlarged or highlighted.
+fn draw_crowd(sketch: &mut Sketch, world: &World, ring: &Ring, highlighted: Option<NodeId>) {
     let ink_of = |look: Look| match look {
         Look::Solid(colour) => colour.into(),
         Look::Tinted(colour) => Ink::with_alpha(colour, 200),
         Look::Plain => Ink::with_alpha(Token::Soft, 80),
         Look::Ghost(_) | Look::Down => Token::Line.into(),
     };
+
+    // Dots of the same colour are drawn as one shape, which keeps the scene small.
     let mut groups: Vec<(Ink, Vec<Point>)> = Vec::new();
     let mut troubled = Vec::new();
     for (id, node) in world.nodes().filter(|(id, _)| ring.hub != Some(*id)) {
@@ -255,11 +287,14 @@ fn draw_crowd(sketch: &mut Sketch, world: &World, ring: &Ring, lit: Option<NodeI
             None => groups.push((ink, vec![at])),
         }
         let has_fault = world.fault_label(id).is_some();
-        if has_fault || lit == Some(id) {
+        if has_fault || highlighted == Some(id) {
             sketch.hit_area(Area::around(at, radius, radius), cluster::node(id), &world.name(id));
         }
-        troubled.extend(has_fault.then_some(at));
+        if has_fault {
+            troubled.push(at);
+        }
     }
+
     for (ink, dots) in groups {
         sketch.dots(dots, ring.radius, ink);
     }
@@ -274,7 +309,7 @@ fn draw_crowd(sketch: &mut Sketch, world: &World, ring: &Ring, lit: Option<NodeI
     for at in troubled {
         sketch.circle(at, ring.radius + MARK_GAP_PX, Style::line(Token::Red, MEDIUM));
     }
-    if let Some(id) = lit {
+    if let Some(id) = highlighted {
         sketch.circle(
             ring.home(id).centre,
             ring.radius + MARK_GAP_PX,
@@ -292,12 +327,12 @@ fn draw_headcount(sketch: &mut Sketch, world: &World, ring: &Ring) {
     const NUMBER_OF_RING: f32 = 0.095;
     const SMALLEST: f32 = 1.4;
     const LARGEST: f32 = 2.2;
-    let story = &world.record.story;
-    let of_all = |verb: &str| format!("of {} {verb}", grouped(story.audience as i64));
+    let tracked = &world.record.tracked;
+    let of_all = |verb: &str| format!("of {} {verb}", grouped(tracked.audience as i64));
     let (count, colour, words) = match focus(world) {
-        Focus::Rumour => (story.informed_count(), RUMOUR, of_all("know")),
-        Focus::Newcomer => (story.informed_count(), ALIVE, of_all("know")),
-        Focus::Member => (story.informed_count(), DEAD, of_all("say dead")),
+        Focus::Rumour => (tracked.informed_count(), RUMOUR, of_all("know")),
+        Focus::Newcomer => (tracked.informed_count(), ALIVE, of_all("know")),
+        Focus::Member => (tracked.informed_count(), DEAD, of_all("say dead")),
         Focus::Routine | Focus::Partition => (world.count(), Token::Ink, "nodes".into()),
     };
     let scale = (NUMBER_OF_RING * ring.area.shorter_side() / sketch.em).clamp(SMALLEST, LARGEST);

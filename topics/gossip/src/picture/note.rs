@@ -1,11 +1,15 @@
-//! The sentence that says what happens now, and the place that it points at.
+//! The note: one sentence above the picture that says what is happening, with a line to the node or
+//! link that it is about.
+//!
+//! Phi, a client's request or a fresh action take precedence. Otherwise the note describes the
+//! tracked update: the rumour or the membership change that the picture follows.
 
-use super::beliefs::{Focus, false_return, focus, listed_count};
+use super::beliefs::{Focus, false_revival, focus, listed_count};
 use super::layout::Layout;
 use super::links::break_point;
-use super::ring::{Disc, Formation, MOST_IN_MESH, Ring};
+use super::ring::{Disc, Formation, MAX_IN_MESH, Ring};
 use super::tags::has_rejoined;
-use super::traffic::{shown_request, speaker};
+use super::traffic::{example_node, shown_request};
 use super::tree::Wave;
 use crate::World;
 use crate::actions::REQUEST_TIMEOUT;
@@ -19,6 +23,7 @@ use explainer::words::{count, number, seconds};
 use sim::decimal::fixed;
 use sketch::{Point, Sketch, Text};
 
+/// What the note's line points at.
 pub enum Target {
     Node(NodeId),
     Link(NodeId, NodeId),
@@ -38,19 +43,17 @@ pub fn draw(
 ) {
     let special = phi_now
         .and_then(|at| phi_note(world, at))
-        .or(shown_request(world).map(|it| request_note(world, it)));
-    let (words, target) =
-        special.or_else(|| action_note(world)).unwrap_or_else(|| on_story(world, ring, wave));
+        .or(shown_request(world).map(|request| request_note(world, request)));
+    let (words, target) = special
+        .or_else(|| action_note(world))
+        .unwrap_or_else(|| on_tracked_update(world, ring, wave));
     let point = match target {
         Target::Node(_) if ring.formation == Formation::Crowd && focus(world) == Focus::Rumour => {
-            let knowing = wave
-                .iter()
-                .flat_map(|wave| &wave.updates)
-                .map(|update| ring.home(update.node).centre);
-            knowing
-                .reduce(|top, at| if at.y < top.y { at } else { top })
-                .unwrap_or(ring.centre)
-                .up(ring.radius)
+            // Point at the topmost node that knows the rumour.
+            let updates = wave.iter().flat_map(|wave| &wave.updates);
+            let knowing = updates.map(|update| ring.home(update.node).centre);
+            let topmost = knowing.reduce(|top, at| if at.y < top.y { at } else { top });
+            topmost.unwrap_or(ring.centre).up(ring.radius)
         }
         Target::Node(id) => point_on_rim(ring, id),
         Target::Link(a, b) => break_point(ring, a, b).along(ring.home(b).centre, 0.4),
@@ -59,7 +62,7 @@ pub fn draw(
     sketch.note(layout.note, Text::note(&words), point);
 }
 
-/// Names a fresh fault or repair about which the story says nothing yet.
+/// Names a fresh fault or repair that the note on the tracked update would not mention.
 fn action_note(world: &World) -> Option<Note> {
     let event = world.fresh_action().filter(|event| world.events().last() == Some(event))?;
     let id = world.node_in(event);
@@ -68,13 +71,13 @@ fn action_note(world: &World) -> Option<Note> {
         None => focus(world) != Focus::Partition && world.network.is_whole(),
     };
     if is_untold {
-        Some((event.head.clone(), Target::Node(id.unwrap_or(world.record.story.subject))))
+        Some((event.head.clone(), Target::Node(id.unwrap_or(world.record.tracked.subject))))
     } else {
         None
     }
 }
 
-pub fn on_story(world: &World, ring: &Ring, wave: Option<&Wave>) -> Note {
+pub fn on_tracked_update(world: &World, ring: &Ring, wave: Option<&Wave>) -> Note {
     match (focus(world), wave) {
         (Focus::Partition, _) => partition_note(world),
         (Focus::Rumour | Focus::Newcomer, Some(wave)) => spread_note(world, wave),
@@ -110,8 +113,9 @@ fn point_on_rim(ring: &Ring, id: NodeId) -> Point {
     }
 }
 
+/// Describes the normal operation of the failure detector.
 fn routine_note(world: &World, ring: &Ring) -> Note {
-    let id = speaker(world, ring).unwrap_or(0);
+    let id = example_node(world, ring).unwrap_or(0);
     let node = world.title(id);
     let words = match world.settings.method {
         Method::Swim => match probes::shown(world) {
@@ -141,7 +145,7 @@ fn routine_note(world: &World, ring: &Ring) -> Note {
 /// Whether nobody repeats the rumour, although some have not heard it.
 pub fn has_rumour_died(world: &World) -> bool {
     focus(world) == Focus::Rumour
-        && world.record.story.spread_time().is_none()
+        && world.record.tracked.spread_time().is_none()
         && !is_rumour_repeated(world)
 }
 
@@ -152,80 +156,62 @@ fn is_rumour_repeated(world: &World) -> bool {
         .any(|(_, node)| Some(node.rumour) == latest && node.repeats_rumour(&world.settings))
 }
 
+/// Describes how far a rumour, or the news of a joined node, has spread.
 fn spread_note(world: &World, wave: &Wave) -> Note {
-    let story = &world.record.story;
+    let tracked = &world.record.tracked;
     let path = wave.path_to(wave.updates.last().map(|update| update.node));
-    let (&[first, .., last] | &[first @ last]) = &path[..] else {
-        return (String::new(), Target::Node(story.subject));
+    let (Some(&first), Some(&last)) = (path.first(), path.last()) else {
+        return (String::new(), Target::Node(tracked.subject));
     };
-    let node = world.title(last);
-    let hops = count(path.len() - 1, "hop");
-    let words = match (story.spread_time(), &path[..]) {
-        _ if has_rumour_died(world) => {
-            format!(
-                "{} of {} nodes know, and have stopped repeating it.",
-                number(story.informed_count()),
-                number(story.audience)
-            )
+    let informed = number(tracked.informed_count());
+    let audience = number(tracked.audience);
+    let spread_time = tracked.spread_time();
+    let is_at_source = path.len() == 1;
+    let words = if has_rumour_died(world) {
+        format!("{informed} of {audience} nodes know, and have stopped repeating it.")
+    } else if is_at_source && focus(world) == Focus::Rumour {
+        let source = world.name(last);
+        format!("Only {source} knows the rumour. It adds it to the messages that it sends anyway.")
+    } else if spread_time == Some(0) && focus(world) == Focus::Newcomer {
+        let newcomer = world.title(tracked.subject);
+        let words = format!("{newcomer} is back so soon that all others still list it.");
+        return (words, Target::Node(tracked.subject));
+    } else if spread_time.is_none() && world.network.side.is_some() {
+        format!("{informed} of {audience} nodes know. The news cannot cross the partition.")
+    } else if is_at_source {
+        let newcomer = world.title(tracked.subject);
+        format!("{newcomer} has started, and introduces itself to one member.")
+    } else if let Some(spread_time) = spread_time {
+        let rounds = rounds(spread_time);
+        if world.count() > MAX_IN_MESH {
+            format!("All {audience} nodes have heard the news after {rounds} rounds.")
+        } else {
+            let node = world.title(last);
+            let hops = count(path.len() - 1, "hop");
+            let source = world.name(first);
+            format!("{node} hears it last, {hops} from {source}. All know after {rounds} rounds.")
         }
-        (_, [_]) if focus(world) == Focus::Rumour => {
-            format!(
-                "Only {} knows the rumour. It adds it to the messages that it sends anyway.",
-                world.name(last)
-            )
-        }
-        (Some(0), _) if focus(world) == Focus::Newcomer => {
-            let words = format!(
-                "{} is back so soon that all others still list it.",
-                world.title(story.subject)
-            );
-            return (words, Target::Node(story.subject));
-        }
-        (None, _) if world.network.side.is_some() => format!(
-            "{} of {} nodes know. The news cannot cross the partition.",
-            number(story.informed_count()),
-            number(story.audience)
-        ),
-        (_, [_]) => format!(
-            "{} has started, and introduces itself to one member.",
-            world.title(story.subject)
-        ),
-        (Some(took), _) if world.count() > MOST_IN_MESH => {
-            format!(
-                "All {} nodes have heard the news after {} rounds.",
-                number(story.audience),
-                rounds(took)
-            )
-        }
+    } else {
+        format!("{informed} of {audience} nodes know, and each of them tells others.")
+    };
 
-        (Some(took), _) => {
-            format!(
-                "{node} hears it last, {hops} from {}. All know after {} rounds.",
-                world.name(first),
-                rounds(took)
-            )
-        }
-        (None, _) => format!(
-            "{} of {} nodes know, and each of them tells others.",
-            number(story.informed_count()),
-            number(story.audience)
-        ),
-    };
     // While the news spreads, the line stays at its source.
-    (words, Target::Node(if story.known_by_all.is_some() { last } else { first }))
+    (words, Target::Node(if tracked.known_by_all.is_some() { last } else { first }))
 }
 
+/// Describes what SWIM makes of a node that may have failed.
 fn swim_note(world: &World) -> Note {
-    let story = &world.record.story;
-    let subject = story.subject;
-    let name = world.name(story.subject);
-    let own_belief = world
-        .node(subject)
-        .filter(|_| world.is_up(subject))
-        .map(|node| Belief::about(subject, node));
+    let tracked = &world.record.tracked;
+    let subject = tracked.subject;
+    let name = world.name(tracked.subject);
+    // What the member believes about itself, or `None` if it has crashed.
+    let own_belief = match world.node(subject) {
+        Some(node) if world.is_up(subject) => Some(Belief::about(subject, node)),
+        _ => None,
+    };
     let trail = probes::shown(world);
     let is_refuted = |trail: &ProbeTrail| {
-        world.record.trace.refutation.first().is_some_and(|it| it.sent > trail.began)
+        world.record.trace.refutation.first().is_some_and(|flight| flight.sent > trail.began)
     };
     let words = match (own_belief, trail) {
         (Some(Belief::Dead), _) => {
@@ -234,7 +220,7 @@ fn swim_note(world: &World) -> Note {
                 world.title(subject)
             )
         }
-        (None, _) if story.known_by_all.is_some() => all_know(world),
+        (None, _) if tracked.known_by_all.is_some() => all_know(world),
         (Some(Belief::Alive(incarnation @ 1..)), Some(trail))
             if is_refuted(trail) && trail.outcome != Outcome::Declared =>
         {
@@ -254,11 +240,13 @@ fn swim_note(world: &World) -> Note {
     (words, Target::Node(subject))
 }
 
+/// The sentence for when all nodes consider the tracked member dead.
 fn all_know(world: &World) -> String {
-    let story = &world.record.story;
+    let tracked = &world.record.tracked;
     let verdict =
-        format!("{} stays silent, so the cluster considers it dead.", world.title(story.subject));
-    match world.running().find(|(id, node)| *id != story.subject && !node.state(*id).is_listed()) {
+        format!("{} stays silent, so the cluster considers it dead.", world.title(tracked.subject));
+    match world.running().find(|(id, node)| *id != tracked.subject && !node.state(*id).is_listed())
+    {
         Some((id, _)) => format!("{verdict} But healthy {} is out, too.", world.name(id)),
         None => verdict,
     }
@@ -267,7 +255,7 @@ fn all_know(world: &World) -> String {
 fn probe_note(world: &World, trail: &ProbeTrail) -> Note {
     let origin = trail.probe.origin;
     let target = trail.probe.target;
-    let story = &world.record.story;
+    let tracked = &world.record.tracked;
     let node = world.title(origin);
     let name = world.name(origin);
     let other = world.name(target);
@@ -299,25 +287,25 @@ fn probe_note(world: &World, trail: &ProbeTrail) -> Note {
                 if is_broken { Target::Link(origin, target) } else { Target::Node(helper) },
             );
         }
-        Outcome::Suspected => match story.suspected.filter(|_| is_down) {
-            Some(after) => format!(
+        Outcome::Suspected => match tracked.suspected {
+            Some(after) if is_down => format!(
                 "No ack from {other}: {name} suspects it, {} after the crash, and gossips that.",
                 seconds(after)
             ),
-            None => format!("No ack from {other}: {name} suspects it, and waits for a refutation."),
+            _ => format!("No ack from {other}: {name} suspects it, and waits for a refutation."),
         },
         Outcome::Refuted(_) => {
             format!("{node} has heard that {other} is alive, and drops its suspicion.")
         }
-        Outcome::Declared => match story.declared.filter(|_| is_down) {
-            Some(after) => {
+        Outcome::Declared => match tracked.declared {
+            Some(after) if is_down => {
                 format!(
                     "{name} hears no ack or refutation: {other} is declared dead, {} after the \
                      crash.",
                     seconds(after)
                 )
             }
-            None => format!(
+            _ => format!(
                 "No ack in time: {name} considers {other} dead, although {other} has not crashed."
             ),
         },
@@ -325,11 +313,12 @@ fn probe_note(world: &World, trail: &ProbeTrail) -> Note {
     (words, Target::Node(origin))
 }
 
+/// Describes what a heartbeat method makes of a node that may have failed.
 fn heartbeat_note(world: &World) -> Note {
-    let story = &world.record.story;
+    let tracked = &world.record.tracked;
     let updates = &world.record.trace.updates;
-    let subject = story.subject;
-    let name = world.name(story.subject);
+    let subject = tracked.subject;
+    let name = world.name(tracked.subject);
     let has_monitor = world.settings.method == Method::Monitor;
     let is_down = !world.is_up(subject);
     if has_monitor && !world.is_up(MONITOR) {
@@ -339,64 +328,53 @@ fn heartbeat_note(world: &World) -> Note {
             Target::Node(MONITOR),
         );
     }
-    if let Some(update) = false_return(world)
-        && let Some(teller) = update.teller
-        && story.informed_count() < story.audience
+    if let Some(update) = false_revival(world)
+        && let Some(informant) = update.informant
+        && tracked.informed_count() < tracked.audience
     {
         let words = format!(
             "{name} is down. But {} had forgotten {name}, and takes it back from the list of {}.",
             world.name(update.node),
-            world.name(teller)
+            world.name(informant)
         );
         return (words, Target::Node(update.node));
     }
-    let first = updates.get(0).map_or(subject, |update| update.node);
-    let timeout = world.settings.heartbeat_timeout.0;
-    match story.declared {
-        _ if story.informed_count() >= story.audience.max(1) => {
-            (all_know(world), Target::Node(if has_monitor { MONITOR } else { subject }))
-        }
-        Some(after) if is_down => {
-            let words = format!(
-                "The counter of {name} stands still. {} declares it dead, {} after the crash.",
-                world.title(first),
-                seconds(after)
-            );
-            (words, Target::Node(first))
-        }
-        _ if story.informed_count() > 0 => (
-            format!(
-                "{} has not crashed, but its heartbeats are late. It is considered dead.",
-                world.title(subject)
-            ),
-            Target::Node(subject),
-        ),
-        _ => (
-            format!(
-                "Without a new heartbeat for more than {timeout} s, {name} will be considered \
-                 dead."
-            ),
-            Target::Node(subject),
-        ),
+    if tracked.informed_count() >= tracked.audience.max(1) {
+        return (all_know(world), Target::Node(if has_monitor { MONITOR } else { subject }));
     }
+    if is_down && let Some(declared_after) = tracked.declared {
+        let first_to_notice = updates.get(0).map_or(subject, |update| update.node);
+        let node = world.title(first_to_notice);
+        let after = seconds(declared_after);
+        let words = format!(
+            "The counter of {name} stands still. {node} declares it dead, {after} after the crash."
+        );
+        return (words, Target::Node(first_to_notice));
+    }
+
+    let words = if tracked.informed_count() > 0 {
+        let node = world.title(subject);
+        format!("{node} has not crashed, but its heartbeats are late. It is considered dead.")
+    } else {
+        let timeout = world.settings.heartbeat_timeout.0;
+        format!(
+            "Without a new heartbeat for more than {timeout} s, {name} will be considered dead."
+        )
+    };
+    (words, Target::Node(subject))
 }
 
 fn request_note(world: &World, request: &Request) -> Note {
     let entry = world.title(request.entry);
     let to = world.name(request.to);
-    let words = match world.record.requests.last() {
-        Some(true) => {
-            format!(
-                "By the list of {}, {to} serves the key. The request is answered.",
-                world.name(request.entry)
-            )
-        }
-        _ if world.now < request.at + REQUEST_TIMEOUT => {
-            format!("{entry} has {to} on its list, so it forwards the request there.")
-        }
-        _ => {
-            format!("{entry} had {to} on its list and forwarded the request there. No answer came.")
-        }
+    let is_answered = world.record.requests.last() == Some(&true);
+    let words = if is_answered {
+        let entry = world.name(request.entry);
+        format!("By the list of {entry}, {to} serves the key. The request is answered.")
+    } else if world.now < request.at + REQUEST_TIMEOUT {
+        format!("{entry} has {to} on its list, so it forwards the request there.")
+    } else {
+        format!("{entry} had {to} on its list and forwarded the request there. No answer came.")
     };
     (words, Target::Node(request.to))
 }
@@ -411,28 +389,18 @@ fn partition_note(world: &World) -> Note {
     if world.network.side.is_some() {
         return (format!("No message crosses the partition. {lists}"), Target::Node(id));
     }
-    match world.record.trace.reunion.first() {
-        Some(hello)
-            if world.node(hello.from).is_some_and(|node| has_rejoined(world, hello.from, node)) =>
-        {
-            (
-                format!(
-                    "{} learns that it was declared dead, and rejoins. {lists}",
-                    world.title(hello.from)
-                ),
-                Target::Node(hello.from),
-            )
-        }
-        Some(hello) => (
-            format!(
-                "{} contacts {}, which it considers dead.",
-                world.title(hello.from),
-                world.name(hello.to)
-            ),
-            Target::Node(hello.from),
-        ),
-        None => (format!("The network has healed. {lists}"), Target::Node(id)),
-    }
+    let Some(hello) = world.record.trace.reunion.first() else {
+        return (format!("The network has healed. {lists}"), Target::Node(id));
+    };
+
+    let sender = world.title(hello.from);
+    let words = if world.node(hello.from).is_some_and(|node| has_rejoined(world, hello.from, node))
+    {
+        format!("{sender} learns that it was declared dead, and rejoins. {lists}")
+    } else {
+        format!("{sender} contacts {}, which it considers dead.", world.name(hello.to))
+    };
+    (words, Target::Node(hello.from))
 }
 
 fn phi_note(world: &World, at: Point) -> Option<Note> {
@@ -442,24 +410,19 @@ fn phi_note(world: &World, at: Point) -> Option<Note> {
     let silence = seconds(arrivals.silence(world.now));
     let is_timed_out = !world.node(OBSERVER)?.state(member).is_listed();
     let phi = fixed(level, 1);
-    let words = match is_timed_out {
-        _ if level >= phi::THRESHOLD => {
-            format!(
-                "After {silence} of silence, phi is {phi}. Cassandra would now mark {name} as \
-                 down."
-            )
-        }
-        true => format!(
+    let words = if level >= phi::THRESHOLD {
+        format!(
+            "After {silence} of silence, phi is {phi}. Cassandra would now mark {name} as down."
+        )
+    } else if is_timed_out {
+        format!(
             "The fixed timeout says that {name} is dead. Phi is only {phi}, below the threshold."
-        ),
-        false => {
-            return Some((
-                format!(
-                    "Phi rises while {name} is silent, and falls to 0 with each of its heartbeats."
-                ),
-                Target::Node(member),
-            ));
-        }
+        )
+    } else {
+        let words = format!(
+            "Phi rises while {name} is silent, and falls to 0 with each of its heartbeats."
+        );
+        return Some((words, Target::Node(member)));
     };
     Some((words, Target::Point(at)))
 }

@@ -1,4 +1,5 @@
-//! Phi without the cluster and its fixed timeout: one node listens to another's heartbeats.
+//! A picture of phi accrual without the rest of the cluster: the chart of phi, and below it two
+//! nodes, one of which listens to the other's heartbeats.
 
 use super::{Extra, accrual};
 use crate::World;
@@ -27,6 +28,7 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
         .rows(space.small, [sketch.note_row(2), gap, Track::rest(), gap, node, sketch.lines(1)]);
     let pair = pair.padded(space.huge, 0.0).narrowed_to(WIDEST_PAIR * em);
     let [sender, link, listener] = pair.columns(space.small, [node, Track::rest(), node]);
+
     for (id, area, role) in [(member, sender, "sends"), (OBSERVER, listener, "listens")] {
         let (look, state) = match world.fault_label(id) {
             Some(fault) => (Look::Ghost(Token::Red), Text::name(&fault).small().ink(Token::Red)),
@@ -36,6 +38,7 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
         sketch.node(area.middle(), area.shorter_side() / 2.0, look, &world.name(id), "");
         sketch.label(state, Place::at(area.in_row(states).middle()));
     }
+
     sketch.arrow(link.left_middle(), link.right_middle(), Style::line(WIRE, MEDIUM).dashed());
     let ago = seconds(arrivals.silence(world.now)) + " ago";
     sketch.label(

@@ -1,5 +1,9 @@
-//! Where the nodes stand, and which way their messages take. The nodes go clockwise in the order of
-//! their numbers, so that a range of them is one arc, and a partition one line.
+//! The geometry of the cluster: where each node is drawn, and which route a message takes.
+//!
+//! The nodes go clockwise around an ellipse in the order of their ids, so that a range of ids is
+//! one arc, and a partition one line. Positions are polar: a *turn* is an angle (1.0 is a full
+//! circle, from the top), and a *depth* is a distance from the centre (1.0 is the outermost row of
+//! nodes).
 
 use crate::World;
 use crate::member::MONITOR;
@@ -10,13 +14,14 @@ use draw::motion::lerp;
 use sketch::{Area, Curve, Em, Point, Sketch};
 use std::f32::consts::{PI, TAU};
 
-pub const MOST_IN_MESH: usize = 12;
+pub const MAX_IN_MESH: usize = 12;
 /// A mesh of at most this size has so few links that it can be very flat.
-pub const MOST_IN_SMALL_MESH: usize = 6;
-const MOST_IN_CIRCLE: usize = 30;
+pub const MAX_IN_SMALL_MESH: usize = 6;
+const MAX_IN_CIRCLE: usize = 30;
 /// The radius of the empty middle of a crowd, as a share of the whole radius.
 const HOLE: f32 = 0.72;
-/// Where the nodes of a probe stand in the middle of a crowd, in shares of the hole's radius.
+/// Where the nodes of a probe are enlarged in the middle of a crowd, in shares of the hole's
+/// radius.
 const ORIGIN_PLACE: Point = Point::new(-0.72, 0.0);
 const TARGET_PLACE: Point = Point::new(0.72, 0.0);
 const HELPER_PLACES: [Point; 5] = [
@@ -37,6 +42,7 @@ const LARGEST_DISC: Em = Em(2.9);
 const LARGEST_CLOSE_UP: Em = Em(2.2);
 const LARGEST_DOT: Em = Em(0.7);
 
+/// How the nodes are drawn, which depends on their number.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Formation {
     /// Discs with straight links between all of them.
@@ -63,19 +69,22 @@ pub struct Ring {
     pub radius: f32,
     /// The place of each node on the ring.
     pub homes: Vec<Point>,
-    /// The central monitor, which stands in the middle.
+    /// The central monitor, which is drawn in the middle.
     pub hub: Option<NodeId>,
     /// The nodes of a crowd that are enlarged in its middle.
     pub close_up: Vec<(NodeId, Point)>,
+    /// The radius of the monitor and of enlarged nodes.
     large_radius: f32,
 }
 
 impl Formation {
     fn of(count: usize) -> Formation {
-        match count {
-            ..=MOST_IN_MESH => Formation::Mesh,
-            _ if count <= MOST_IN_CIRCLE => Formation::Circle,
-            _ => Formation::Crowd,
+        if count <= MAX_IN_MESH {
+            Formation::Mesh
+        } else if count <= MAX_IN_CIRCLE {
+            Formation::Circle
+        } else {
+            Formation::Crowd
         }
     }
 
@@ -87,7 +96,7 @@ impl Formation {
             _ => area.padded(TIMER_MARGIN * em, (area.h * TAG_MARGIN_SHARE).min(TAG_MARGIN * em)),
         };
         let most_width_per_height = match self {
-            Formation::Mesh if count <= MOST_IN_SMALL_MESH => 2.6,
+            Formation::Mesh if count <= MAX_IN_SMALL_MESH => 2.6,
             Formation::Mesh => 1.6,
             Formation::Circle | Formation::Crowd => 1.1,
         };
@@ -122,8 +131,9 @@ impl Ring {
         let outline = formation.outline(sketch, area, count);
         let mean_radius = (outline.w + outline.h) / 4.0;
         let least_radius = outline.shorter_side() / 2.0;
-        let dot_spacing =
-            (PI * (1.0 - HOLE * HOLE) * outline.w * outline.h / 4.0 / count as f32).sqrt();
+        // The dots of a crowd share the band between the outline and the hole.
+        let band_area = PI * (1.0 - HOLE * HOLE) * outline.w * outline.h / 4.0;
+        let dot_spacing = (band_area / count as f32).sqrt();
         let radius = match formation {
             Formation::Mesh => {
                 radius_in_mesh(mean_radius, least_radius, count).min(LARGEST_DISC * em)
@@ -137,6 +147,7 @@ impl Ring {
             Formation::Crowd => (least_radius * CLOSE_UP_OF_RING).min(LARGEST_CLOSE_UP * em),
             _ => radius.max(least_radius * HUB_OF_RING),
         };
+
         let mut ring = Ring {
             formation,
             area,
@@ -154,16 +165,21 @@ impl Ring {
         } else {
             1
         };
-        for id in usize::from(ring.hub.is_some())..count {
+        for id in ring.first_id_on_ring()..count {
             let depth = lerp(1.0, HOLE, (id % rows) as f32 / rows as f32);
             ring.homes[id] = ring.point(ring.turn(id as f32), depth);
         }
-        if let Some(trail) = probes::shown(world).filter(|_| is_crowd) {
+        if is_crowd && let Some(trail) = probes::shown(world) {
             let ends = [(trail.probe.origin, ORIGIN_PLACE), (trail.probe.target, TARGET_PLACE)];
             let places = ends.into_iter().chain(trail.helpers().zip(HELPER_PLACES));
             ring.close_up = places.map(|(id, unit)| (id, ring.stretched(unit, HOLE))).collect();
         }
         ring
+    }
+
+    /// The monitor has id 0, and is in the middle instead of on the ring.
+    fn first_id_on_ring(&self) -> usize {
+        if self.hub.is_some() { 1 } else { 0 }
     }
 
     /// Moves a point of the unit circle onto the ring, at a share of its radius.
@@ -174,10 +190,11 @@ impl Ring {
     /// The angle of a node, or of the gap between two. The first is on the left, and the ring is
     /// symmetrical.
     pub fn turn(&self, id: f32) -> f32 {
-        let skipped = usize::from(self.hub.is_some());
+        const LEFT: f32 = 0.75;
+        let skipped = self.first_id_on_ring();
         let places = self.homes.len() - skipped;
         let offset = if places.is_multiple_of(2) { 0.5 } else { 0.25 };
-        0.75 + (id - skipped as f32 + offset) / places as f32
+        LEFT + (id - skipped as f32 + offset) / places as f32
     }
 
     /// The point at an angle, and at a share of the ring's radius.
@@ -220,8 +237,8 @@ impl Ring {
         self.formation != Formation::Crowd || self.disc(id).radius > self.radius
     }
 
-    /// The way between two nodes on the ring. It keeps to the right, so that a reply does not cover
-    /// its request.
+    /// The route of a message between two nodes on the ring. It keeps to the right, so that a reply
+    /// does not cover its request.
     pub fn route(&self, from: NodeId, to: NodeId) -> Curve {
         /// How far a route is drawn towards the middle.
         const BEND: f32 = 0.62;
@@ -229,7 +246,7 @@ impl Ring {
         self.route_between(self.home(from), self.home(to), if is_straight { 0.0 } else { BEND })
     }
 
-    /// The way between two nodes of a probe.
+    /// The route between two nodes of a probe, which may be enlarged in the middle.
     pub fn probe_route(&self, from: NodeId, to: NodeId) -> Curve {
         if self.close_up.is_empty() {
             self.route(from, to)
@@ -241,18 +258,24 @@ impl Ring {
     fn route_between(&self, a: Disc, b: Disc, bend: f32) -> Curve {
         /// A route keeps this share of a radius to the right, up to a limit.
         const ASIDE: f32 = 0.16;
-        const MOST_ASIDE_PX: f32 = 5.0;
+        const MAX_ASIDE_PX: f32 = 5.0;
         /// It begins and ends this many radii from the centres, outside the timers.
         const CLEARANCE: f32 = 1.22;
-        let aside = (a.radius.min(b.radius) * ASIDE).min(MOST_ASIDE_PX)
+
+        // Shift the whole route sideways, at a right angle to the line from `a` to `b`.
+        let aside = (a.radius.min(b.radius) * ASIDE).min(MAX_ASIDE_PX)
             / a.centre.distance_to(b.centre).max(1.0);
         let shifted = |at: Point| {
             at.moved((a.centre.y - b.centre.y) * aside, (b.centre.x - a.centre.x) * aside)
         };
+
         let bent = a.centre.along(b.centre, 0.5).along(self.centre, bend);
-        let [from, to] = [a, b].map(|it| {
-            it.centre.towards(bent, (it.radius * CLEARANCE).min(it.centre.distance_to(bent)))
-        });
+        let end_at = |disc: Disc| {
+            let clearance = (disc.radius * CLEARANCE).min(disc.centre.distance_to(bent));
+            disc.centre.towards(bent, clearance)
+        };
+        let from = end_at(a);
+        let to = end_at(b);
         let control = if bend > 0.0 { bent } else { from.along(to, 0.5) };
         Curve { from: shifted(from), control: shifted(control), to: shifted(to) }
     }

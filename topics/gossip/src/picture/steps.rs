@@ -1,4 +1,5 @@
-//! The four steps from a ping to a verdict, and how far the probe in the picture has come.
+//! The panel "Steps of a probe": SWIM's four steps (ping, indirect probe, suspect, declare dead).
+//! Each has a round sign, a name and a remark, which show how far the highlighted probe has come.
 
 use super::beliefs::{DEAD, HELP, SUSPECT};
 use super::nodes::suspicion_timer;
@@ -13,9 +14,9 @@ use sketch::sizes::{HAIRLINE, MEDIUM};
 use sketch::{Area, Em, Place, Point, Sketch, Style, Text};
 
 const STEPS: usize = 4;
-/// In less height, the steps stand side by side.
-const LOWEST_COLUMN: Em = Em(5.0);
-const HIGHEST_COLUMN: Em = Em(26.0);
+/// In less height, the steps are drawn side by side.
+const MIN_COLUMN_HEIGHT: Em = Em(5.0);
+const MAX_COLUMN_HEIGHT: Em = Em(26.0);
 const LARGEST_RADIUS: Em = Em(1.6);
 /// The radius of a step's sign is at most these shares of its cell's width and height.
 const RADIUS_OF_WIDTH: f32 = 0.095;
@@ -30,6 +31,7 @@ enum Progress {
     TimedOut,
     /// The member has shown that it is alive.
     Answered,
+    /// The last step, which has no timer, has happened.
     Reached,
 }
 
@@ -39,6 +41,7 @@ impl Progress {
     }
 }
 
+/// The progress of each of the four steps, in the order of `steps`.
 fn progress(world: &World, trail: &ProbeTrail) -> [Progress; STEPS] {
     use Progress::*;
     let helpers = if trail.helpers().next().is_some() { TimedOut } else { NotReached };
@@ -72,6 +75,8 @@ struct Step {
 
 fn steps(world: &World) -> [Step; STEPS] {
     let settings = &world.settings;
+
+    // The prober and its target cannot be helpers.
     let helpers = settings.indirect_probes.min(world.count() - 2);
     let ask = match helpers {
         0 => Text::name("Wait"),
@@ -113,13 +118,14 @@ fn remark(world: &World, step: &Step, progress: Progress) -> Text {
 /// Draws the steps side by side in a flat area, and else one below the other.
 pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
     let Sketch { em, space, .. } = *sketch;
-    let is_strip = area.h < LOWEST_COLUMN * em;
+    let is_strip = area.h < MIN_COLUMN_HEIGHT * em;
     let grid = if is_strip {
         sketch.line(area.top_left(), area.top_right(), Style::line(Token::Line, HAIRLINE));
         area.split_top(space.small).1.grid(STEPS, 1, 0.0)
     } else {
-        area.flattened_to(HIGHEST_COLUMN * em).grid(1, STEPS, 0.0)
+        area.flattened_to(MAX_COLUMN_HEIGHT * em).grid(1, STEPS, 0.0)
     };
+
     let reached =
         probes::shown(world).map_or([Progress::NotReached; STEPS], |trail| progress(world, trail));
     for (index, (step, progress)) in steps(world).iter().zip(reached).enumerate() {
@@ -135,6 +141,7 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
                 Style::line(Token::Line, MEDIUM),
             );
         }
+
         draw_sign(sketch, world.now, centre, radius, index + 1, step.colour, progress);
         let words = cell.split_left(2.0 * radius + space.medium).1.flattened_to(2.0 * (LINE * em));
         sketch.label(
@@ -167,6 +174,7 @@ fn draw_sign(
         }
         Progress::Reached => sketch.circle(centre, radius, Style::filled(colour)),
     }
+
     let ink = match progress {
         Progress::TimedOut => return sketch.cross(centre, 0.3 * radius),
         Progress::Answered => return sketch.tick(centre, 0.4 * radius),

@@ -1,4 +1,5 @@
-//! The tags beside the nodes: faults, roles and timers, and the client of a request.
+//! Draws the tags (small pill-shaped labels) beside the nodes, which name their faults, roles and
+//! timers. It also draws the client of a request.
 
 use super::at_one_of;
 use super::beliefs::{ALIVE, DEAD, Focus, focus};
@@ -28,10 +29,11 @@ pub fn draw(sketch: &mut Sketch, world: &World, ring: &Ring) {
         }
     }
     if let Some(hub) = ring.hub {
-        let tag = match world.is_up(hub) {
-            true => Text::tag(&format!("monitor {}", world.name(hub)), Look::Solid(Token::Ink))
-                .or("monitor"),
-            false => Text::tag("monitor down", Look::Solid(Token::Red)),
+        let tag = if world.is_up(hub) {
+            Text::tag(&format!("monitor {}", world.name(hub)), Look::Solid(Token::Ink))
+                .or("monitor")
+        } else {
+            Text::tag("monitor down", Look::Solid(Token::Red))
         };
         tag_node(sketch, ring, hub, tag);
     }
@@ -60,23 +62,32 @@ fn beside(sketch: &Sketch, ring: &Ring, id: NodeId, tag: &Text) -> Place {
     let height = PILL_HEIGHT * sketch.em;
     let half_width = sketch.width_of(tag) / 2.0;
     let room = ring.area.padded(half_width, sketch.space.small);
+    // Candidates above and below the node. `away` is the vertical direction out of the ring.
     let away = if centre.y < ring.centre.y + 1.0 && !is_hub { -1.0 } else { 1.0 };
     let near = away * (radius.midpoint(OUTSIDE_TIMER * radius) + height / 2.0 + 1.0);
     let upright = Area::from(centre).moved_into(room).middle();
-    let [first, second, opposite] = [near, near + away * (height + sketch.space.tiny), -near]
-        .map(|by| upright.down(by + centre.y - upright.y));
+    let below_by = |offset: f32| upright.down(offset + centre.y - upright.y);
+    let first = below_by(near);
+    let second = below_by(near + away * (height + sketch.space.tiny));
+    let opposite = below_by(-near);
+
+    // Candidates to its left and right.
     let sideways = (OUTSIDE_TIMER * radius + half_width).copysign(centre.x - ring.centre.x);
     let outside = centre.right(sideways);
     let inside = centre.left(sideways);
+
     // In a tight ring, a tag between two neighbours could belong to either.
     let has_close_neighbours =
         ring.formation != Formation::Crowd && ring.homes.len() > MOST_LETTERED;
-    let mut points = match has_close_neighbours && !is_hub {
-        true => vec![first, outside, inside, second, opposite],
-        false => vec![first, second, opposite, outside, inside],
+    let mut points = if has_close_neighbours && !is_hub {
+        vec![first, outside, inside, second, opposite]
+    } else {
+        vec![first, second, opposite, outside, inside]
     };
     points.extend([0.5, -0.5, 1.0, -1.0].map(|step| inside.down(step * height)));
     points.retain(|point| room.grown(1.0).contains(*point));
+
+    // The last resort is halfway to the middle of the ring.
     points.push(upright.along(ring.centre, 0.5));
     at_one_of(&points)
 }
@@ -84,16 +95,19 @@ fn beside(sketch: &Sketch, ring: &Ring, id: NodeId, tag: &Text) -> Place {
 /// Says what is really the matter with a node.
 fn tag_state(sketch: &mut Sketch, world: &World, ring: &Ring, id: NodeId, node: &Node) {
     let is_up = world.is_up(id);
-    let is_followed = focus(world) == Focus::Member && id == world.record.story.subject;
+    let is_followed = focus(world) == Focus::Member && id == world.record.tracked.subject;
     let fault = world.fault_label(id);
-    if let Some(fault) = fault.as_ref().filter(|_| ring.hub != Some(id) || is_up) {
+    // A crashed monitor gets a tag of its own.
+    let is_crashed_monitor = ring.hub == Some(id) && !is_up;
+    if !is_crashed_monitor && let Some(fault) = &fault {
         let name = world.name(id);
         let words =
             if has_name(sketch, ring, id) { fault.clone() } else { format!("{name} {fault}") };
         let tag = Text::tag(&words, Look::Solid(Token::Red));
         let place = beside(sketch, ring, id, &tag);
         sketch.label_then(tag, place, move |sketch, area| {
-            if let Some(area) = area.filter(|_| !is_up) {
+            // Clicking the tag of a crashed node restarts it.
+            if !is_up && let Some(area) = area {
                 sketch.handle(
                     area,
                     &format!("Restart {name}"),
@@ -102,8 +116,11 @@ fn tag_state(sketch: &mut Sketch, world: &World, ring: &Ring, id: NodeId, node: 
             }
         });
     }
+    if !is_up {
+        return;
+    }
+
     let tag = match Belief::about(id, node) {
-        _ if !is_up => return,
         Belief::Dead if is_followed || ring.formation == Formation::Mesh => {
             Text::tag("stopped", Look::Ghost(DEAD))
         }
@@ -133,6 +150,7 @@ fn draw_client(sketch: &mut Sketch, ring: &Ring, request: &Request) {
     let at = corners.point(if is_left { 0.0 } else { 1.0 }, if is_upper { 0.0 } else { 1.0 });
     let person = Area::around(at, size, size);
     sketch.person(at, size, Token::Blue);
+
     let tail = person.edge_towards(entry.centre, sketch.space.small);
     let tip = entry.centre.towards(at, OUTSIDE_TIMER * entry.radius);
     sketch.arrow(tail, tip, Style::line(Token::Blue, MEDIUM));

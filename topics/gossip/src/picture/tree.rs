@@ -1,4 +1,6 @@
-//! The way of a piece of news as a tree over time: each node hangs from the one that told it.
+//! A history panel that shows the spread of news as a tree. Time runs from left to right. Each node
+//! is drawn at the moment at which it heard the news, with a branch from its *informant*, the node
+//! that told it.
 
 use super::beliefs;
 use super::{longest_name, short_name};
@@ -12,7 +14,7 @@ use sketch::sizes::{DOT_RADIUS, HAIRLINE, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, TimeScale};
 
 /// The most pieces of news that are drawn: a suspicion, its refutation and a verdict.
-const MOST_WAVES: usize = 3;
+const MAX_WAVES: usize = 3;
 /// How long the tree takes to make room for a new node.
 const UNFOLDING: Micros = 200 * MS;
 /// The distance between two rows of the tree, unless the panel is too low.
@@ -25,14 +27,14 @@ const SMALLEST_RADIUS_PX: f32 = 1.3;
 const SMALLEST_LIT_RADIUS_PX: f32 = 2.8;
 /// A dot grows with the mean distance between dots.
 const DOT_OF_SPACING: f32 = 0.08;
-const LEAST_RADIUS_WITH_NAME: Em = Em(0.62);
+const MIN_RADIUS_WITH_NAME: Em = Em(0.62);
 
 /// The spread of one piece of news.
 pub struct Wave {
     pub belief: Belief,
     /// When each node last came to believe it, the oldest first.
     pub updates: Vec<Update>,
-    /// For each update, the index of its teller's update.
+    /// For each update, the index of its informant's update.
     parents: Vec<Option<usize>>,
 }
 
@@ -44,87 +46,112 @@ pub fn waves(world: &World) -> Vec<Wave> {
             beliefs.push(update.belief);
         }
     }
-    beliefs[beliefs.len().saturating_sub(MOST_WAVES)..]
-        .iter()
-        .map(|belief| Wave::new(world, *belief))
-        .collect()
+    let latest = &beliefs[beliefs.len().saturating_sub(MAX_WAVES)..];
+    latest.iter().map(|belief| Wave::new(world, *belief)).collect()
 }
 
 impl Wave {
     fn new(world: &World, belief: Belief) -> Wave {
         let mut is_seen = vec![false; world.count()];
-        let is_latest =
-            |update: &&Update| !std::mem::replace(&mut is_seen[usize::from(update.node)], true);
-        let latest_first =
-            world.record.trace.updates.iter().rev().filter(|update| update.belief == belief);
-        let mut updates: Vec<_> = latest_first.filter(is_latest).copied().collect();
+        let mut updates = Vec::new();
+        // Going backwards finds each node's latest update first.
+        for update in world.record.trace.updates.iter().rev() {
+            let node = usize::from(update.node);
+            if update.belief == belief && !is_seen[node] {
+                is_seen[node] = true;
+                updates.push(*update);
+            }
+        }
         updates.reverse();
         let mut index_of = vec![None; world.count()];
         let mut parents = Vec::new();
         for (index, update) in updates.iter().enumerate() {
-            parents.push(update.teller.and_then(|teller| index_of[usize::from(teller)]));
+            parents.push(update.informant.and_then(|informant| index_of[usize::from(informant)]));
             index_of[usize::from(update.node)] = Some(index);
         }
         Wave { belief, updates, parents }
     }
 
-    pub fn has_tellers(&self) -> bool {
-        self.updates.iter().any(|update| update.teller.is_some())
+    pub fn has_informants(&self) -> bool {
+        self.updates.iter().any(|update| update.informant.is_some())
     }
 
     /// The indexes of the updates on the way to `node`. The end comes first.
-    fn way_back_from(&self, node: Option<NodeId>) -> Vec<usize> {
+    fn indexes_back_from(&self, node: Option<NodeId>) -> Vec<usize> {
         let own = self.updates.iter().position(|update| Some(update.node) == node);
         std::iter::successors(own, |index| self.parents[*index]).collect()
     }
 
     /// The nodes through which the news came to `node`.
     pub fn path_to(&self, node: Option<NodeId>) -> Vec<NodeId> {
-        let way = self.way_back_from(node);
-        // The first teller need not be part of the wave: it may never have changed its mind.
-        let source = way
-            .last()
-            .and_then(|first| self.updates[*first].teller)
-            .filter(|_| self.belief == Belief::Joined);
+        let way = self.indexes_back_from(node);
+        // The first informant need not be part of the wave: it may never have changed its mind.
+        let source = match way.last() {
+            Some(&first) if self.belief == Belief::Joined => self.updates[first].informant,
+            _ => None,
+        };
         source.into_iter().chain(way.iter().rev().map(|index| self.updates[*index].node)).collect()
     }
 
     /// The row of each update, and the number of rows. A node's children go above and below it in
     /// turn, the earliest furthest out, so that the branches do not cross.
     fn rows(&self, now: Micros) -> (Vec<f32>, f32) {
-        let mut heights: Vec<_> =
-            self.updates.iter().map(|it| ease(between(now, it.at, it.at + UNFOLDING))).collect();
+        // A subtree needs one row for each of its nodes. A new node's row grows gradually.
+        let own_height = |update: &Update| ease(between(now, update.at, update.at + UNFOLDING));
+        let mut heights: Vec<_> = self.updates.iter().map(own_height).collect();
         for (index, parent) in self.parents.iter().enumerate().rev() {
             if let Some(parent) = *parent {
                 heights[parent] += heights[index];
             }
         }
-        // For each update: the rows that it has not yet given to its children, and whether the next
-        // child goes above.
-        let mut free: Vec<(f32, f32, bool)> = Vec::new();
+        let mut free: Vec<FreeRows> = Vec::new();
         let mut total = 0.0;
         for (parent, height) in self.parents.iter().zip(heights) {
-            let (top, goes_above) = match parent.map(|parent| &mut free[parent]) {
+            let rows = match *parent {
+                Some(parent) => free[parent].take(height),
                 None => {
                     total += height;
-                    (total - height, true)
-                }
-                Some(rows) if rows.2 => {
-                    *rows = (rows.0 + height, rows.1, false);
-                    (rows.0 - height, true)
-                }
-                Some(rows) => {
-                    *rows = (rows.0, rows.1 - height, true);
-                    (rows.1, false)
+                    FreeRows::new(total - height, height, true)
                 }
             };
-            free.push((top, top + height, goes_above));
+            free.push(rows);
         }
-        (free.into_iter().map(|(top, bottom, _)| (top + bottom) / 2.0).collect(), total)
+
+        // What is left of a node's rows is its own row.
+        let middles = free.into_iter().map(|rows| (rows.top + rows.bottom) / 2.0).collect();
+        (middles, total)
     }
 }
 
-/// Returns the top of the traced node, or else of the first.
+/// The rows of a node's subtree that it has not yet given to its children.
+struct FreeRows {
+    top: f32,
+    bottom: f32,
+    next_child_goes_above: bool,
+}
+
+impl FreeRows {
+    fn new(top: f32, height: f32, next_child_goes_above: bool) -> FreeRows {
+        FreeRows { top, bottom: top + height, next_child_goes_above }
+    }
+
+    /// Gives `height` rows to the next child, from the top and from the bottom in turn.
+    fn take(&mut self, height: f32) -> FreeRows {
+        let goes_above = self.next_child_goes_above;
+        self.next_child_goes_above = !goes_above;
+        let top = if goes_above {
+            self.top += height;
+            self.top - height
+        } else {
+            self.bottom -= height;
+            self.bottom
+        };
+        FreeRows::new(top, height, goes_above)
+    }
+}
+
+/// Draws the tree of one wave, with a bold path to `traced`. Returns the top of that node, or else
+/// of the first node, at which a note can point.
 pub fn draw(
     sketch: &mut Sketch,
     world: &World,
@@ -145,10 +172,14 @@ pub fn draw(
         scale.point(update.at, plot).down((row - total / 2.0) * pitch)
     };
     let places: Vec<Point> = wave.updates.iter().zip(rows).map(place).collect();
+
+    // Adds the branch that leads to a node.
     let branch = |path: Path, index: usize| match wave.parents[index] {
         Some(parent) => path.jump_to(places[parent]).sweep_to(places[index]),
         None => path,
     };
+
+    // The more branches, the fainter each.
     let (alpha, width) = match places.len() {
         ..=30 => (170, THIN),
         31..=200 => (140, HAIRLINE),
@@ -158,10 +189,11 @@ pub fn draw(
         &(0..places.len()).fold(Path::default(), branch),
         Style::line(Ink::with_alpha(colour, alpha), width),
     );
-    let way = wave.way_back_from(traced);
+
+    let way = wave.indexes_back_from(traced);
     let end =
         places.get(way.first().copied().unwrap_or(0)).map_or(plot.top_left(), |at| at.up(radius));
-    let has_names = radius >= LEAST_RADIUS_WITH_NAME * em;
+    let has_names = radius >= MIN_RADIUS_WITH_NAME * em;
     let way_style =
         if has_names { Style::line(colour, THICK) } else { Style::line(Token::Ink, MEDIUM) };
     sketch.path(&way.iter().copied().fold(Path::default(), branch), way_style);

@@ -1,6 +1,7 @@
-//! What the failure detector has made of one pause or crash.
+//! A summary of how the failure detector reacted to one pause or crash: when the node was
+//! suspected, and when that was refuted or ended in a verdict. `picture::detections` draws it.
 
-use super::{Belief, Topic};
+use super::{Belief, Situation};
 use crate::World;
 use crate::record::UpdateKind;
 use cluster::NodeId;
@@ -10,7 +11,7 @@ use sim::Micros;
 #[derive(Clone, Copy)]
 pub struct Detection {
     pub node: NodeId,
-    /// `None` for a crash.
+    /// How long the node pauses. `None` for a crash.
     pub pause: Option<Micros>,
     pub suspected: Option<Micros>,
     pub refuted: Option<Micros>,
@@ -22,26 +23,30 @@ pub struct Detection {
 impl Detection {
     /// `None` unless the picture follows a node that has paused or crashed.
     pub fn latest(world: &World) -> Option<Detection> {
-        let story = &world.record.story;
+        let tracked = &world.record.tracked;
         let trace = &world.record.trace;
-        let node = story.subject;
-        let pause = match trace.topic {
-            _ if story.news != UpdateKind::Dead => return None,
-            _ if !world.is_up(node) => None,
-            Topic::Pause(until) => Some(until.saturating_sub(story.began)),
-            _ => return None,
+        let node = tracked.subject;
+        if tracked.news != UpdateKind::Dead {
+            return None;
+        }
+
+        let pause = if world.is_up(node) {
+            let Situation::Pause(until) = trace.situation else { return None };
+            Some(until.saturating_sub(tracked.began))
+        } else {
+            None
         };
         let refutation = trace
             .updates
             .from(0)
-            .find(|it| it.node == node && matches!(it.belief, Belief::Alive(_)));
+            .find(|update| update.node == node && matches!(update.belief, Belief::Alive(_)));
         Some(Detection {
             node,
             pause,
-            suspected: story.suspected,
-            refuted: refutation.map(|update| update.at.saturating_sub(story.began)),
-            declared: story.declared,
-            observed: world.now.saturating_sub(story.began),
+            suspected: tracked.suspected,
+            refuted: refutation.map(|update| update.at.saturating_sub(tracked.began)),
+            declared: tracked.declared,
+            observed: world.now.saturating_sub(tracked.began),
         })
     }
 }

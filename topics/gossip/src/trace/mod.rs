@@ -1,5 +1,6 @@
-//! What the picture needs to know about the past: who told whom, and the way of probes and
-//! requests. Nothing here influences the run, and all of it is bounded in size.
+//! The history that the picture needs: who told whom, and the messages of probes and requests. It
+//! covers only the *tracked* update, the one rumour or membership change that the picture follows
+//! (see `record`). Nothing here influences the run, and all of it is bounded in size.
 
 pub mod detection;
 pub mod phi;
@@ -20,7 +21,7 @@ pub const OBSERVER: NodeId = 0;
 /// How far the picture looks back.
 pub const LONGEST_HISTORY: Micros = 30 * SECOND;
 /// Enough for a suspicion, its refutation and a verdict in the largest cluster.
-const MOST_UPDATES: usize = 3_200;
+const MAX_UPDATES: usize = 3_200;
 
 /// What a node knows about the rumour or the member that the picture follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -60,7 +61,7 @@ pub struct Update {
     pub at: Micros,
     pub node: NodeId,
     /// The node from which it has the news. `None` if it found out by itself.
-    pub teller: Option<NodeId>,
+    pub informant: Option<NodeId>,
     pub was: State,
     pub belief: Belief,
     /// How many nodes suspect the member from now on.
@@ -69,7 +70,7 @@ pub struct Update {
 
 /// What the reader's latest action was about.
 #[derive(Clone, Copy, Default, PartialEq, Hash)]
-pub enum Topic {
+pub enum Situation {
     /// A rumour, or what the nodes think of one member.
     #[default]
     News,
@@ -97,12 +98,12 @@ pub struct Trace {
     /// digest leaves it out.
     #[derive_where(skip)]
     pub previous: Option<Detection>,
-    pub topic: Topic,
-    /// The changes of belief since the story began, the oldest first.
+    pub situation: Situation,
+    /// The changes of belief since the tracked update began, the oldest first.
     pub updates: CowVec<Update>,
     pub probes: probes::Probes,
     pub request: Option<Request>,
-    /// The messages with which the story's member has last announced that it is alive.
+    /// The messages with which the tracked member last announced that it is alive.
     pub refutation: Vec<Flight>,
     /// After a partition: the first message that gets through to a node that is considered dead,
     /// and its reply.
@@ -112,7 +113,7 @@ pub struct Trace {
 }
 
 /// Something that a node did or noticed, and that only the picture cares about.
-pub enum Sighting {
+pub enum Observation {
     /// It has sent a packet to this node.
     Packet(NodeId, Kind),
     /// It has sent a client's request, or the answer, to this node.
@@ -125,38 +126,41 @@ pub enum Sighting {
     Counters,
 }
 
-pub fn observe(world: &mut World, id: NodeId, sighting: Sighting) {
-    match sighting {
-        Sighting::Packet(to, Kind::Ping(probe)) => {
-            probes::sent(world, (id, to), probe, probes::Way::Out)
+pub fn observe(world: &mut World, id: NodeId, observation: Observation) {
+    match observation {
+        Observation::Packet(to, Kind::Ping(probe)) => {
+            probes::sent(world, (id, to), probe, probes::Direction::Ping)
         }
-        Sighting::Packet(to, Kind::Ack(probe)) => {
-            probes::sent(world, (id, to), probe, probes::Way::Back)
+        Observation::Packet(to, Kind::Ack(probe)) => {
+            probes::sent(world, (id, to), probe, probes::Direction::Ack)
         }
-        Sighting::Packet(to, Kind::StillAlive) if id == world.record.story.subject => {
+        Observation::Packet(to, Kind::StillAlive) if id == world.record.tracked.subject => {
             let flight = latest_flight(world, (id, to));
             let now = world.now;
+            // Only the latest announcement is kept, with one message for each receiver.
             world.record.trace.refutation.retain(|earlier| earlier.sent == now && earlier.to != to);
             world.record.trace.refutation.extend(flight);
         }
-        Sighting::Packet(to, kind) => record_reunion(world, (id, to), kind),
-        Sighting::RequestOrAnswer(to) => {
+        Observation::Packet(to, kind) => record_reunion(world, (id, to), kind),
+        Observation::RequestOrAnswer(to) => {
             let flight = latest_flight(world, (id, to));
-            if let Some(request) = &mut world.record.trace.request
-                && [(request.entry, request.to), (request.to, request.entry)]
-                    .get(request.flights.len())
-                    == Some(&(id, to))
-            {
+            let Some(request) = &mut world.record.trace.request else { return };
+            let is_next_message = match request.flights.len() {
+                0 => (id, to) == (request.entry, request.to),
+                1 => (id, to) == (request.to, request.entry),
+                _ => false,
+            };
+            if is_next_message {
                 request.flights.extend(flight);
             }
         }
-        Sighting::Ack(from, probe) => probes::acked(world, from, probe),
-        Sighting::ProbeFailed(target) => probes::failed(world, id, target),
-        Sighting::Counters => phi::record_arrivals(world),
+        Observation::Ack(from, probe) => probes::acked(world, from, probe),
+        Observation::ProbeFailed(target) => probes::failed(world, id, target),
+        Observation::Counters => phi::record_arrivals(world),
     }
 }
 
-/// The message that the handler which has just run has sent between two nodes.
+/// The message that has just been sent between `ends`, which are (from, to).
 fn latest_flight(world: &World, ends: (NodeId, NodeId)) -> Option<Flight> {
     let latest_first =
         (1..=world.network.sent).rev().map_while(|number| world.network.flight(number));
@@ -171,10 +175,11 @@ pub fn current(world: &World, flight: &Flight) -> Flight {
     *world.network.flight(flight.number).unwrap_or(flight)
 }
 
+/// Records the message if it is the first contact across a partition, or the reply to that.
 fn record_reunion(world: &mut World, (from, to): (NodeId, NodeId), kind: Kind) {
     let trace = &world.record.trace;
     let belongs = match trace.reunion[..] {
-        [] => kind == Kind::Join && trace.topic == Topic::Partition && world.is_up(to),
+        [] => kind == Kind::Join && trace.situation == Situation::Partition && world.is_up(to),
         [hello] => (hello.to, hello.from) == (from, to),
         _ => false,
     };
@@ -187,30 +192,34 @@ fn record_reunion(world: &mut World, (from, to): (NodeId, NodeId), kind: Kind) {
 pub fn observe_fault(world: &mut World, fault: &Fault) {
     let previous = Detection::latest(world);
     let trace = &mut world.record.trace;
-    trace.topic = match *fault {
+    trace.situation = match *fault {
         Fault::Heal | Fault::Skew(..) | Fault::Drift(..) => return,
-        Fault::Cut(_) => Topic::Partition,
-        Fault::Pause(_, ms) => Topic::Pause(world.now + Micros::from(ms) * MS),
-        _ => Topic::News,
+        Fault::Cut(_) => Situation::Partition,
+        Fault::Pause(_, ms) => Situation::Pause(world.now + Micros::from(ms) * MS),
+        _ => Situation::News,
     };
     trace.previous = previous;
     trace.reunion.clear();
     trace.request = None;
 }
 
-pub fn begin_story(world: &mut World) {
-    let story = &world.record.story;
+/// Forgets the history of the previous tracked update.
+pub fn begin_tracking(world: &mut World) {
+    let tracked = &world.record.tracked;
     let trace = &mut world.record.trace;
     trace.updates = CowVec::default();
     trace.refutation.clear();
-    trace.probes.keep_open_ones_of(Some(story.subject).filter(|_| story.news == UpdateKind::Dead));
-    if story.news == UpdateKind::Alive {
+    let suspect = if tracked.news == UpdateKind::Dead { Some(tracked.subject) } else { None };
+    trace.probes.keep_only_open_probes_of(suspect);
+
+    // A node that joins is the first to know of it.
+    if tracked.news == UpdateKind::Alive {
         let at = world.now;
-        let node = story.subject;
+        let node = tracked.subject;
         trace.updates.push(Update {
             at,
             node,
-            teller: None,
+            informant: None,
             was: State::Unknown,
             belief: Belief::Joined,
             suspecting: 0,
@@ -218,11 +227,11 @@ pub fn begin_story(world: &mut World) {
     }
 }
 
-pub fn rumour_heard(world: &mut World, node: NodeId, teller: Option<NodeId>) {
+pub fn rumour_heard(world: &mut World, node: NodeId, informant: Option<NodeId>) {
     let update = Update {
         at: world.now,
         node,
-        teller,
+        informant,
         was: State::Unknown,
         belief: Belief::Rumour,
         suspecting: 0,
@@ -230,11 +239,15 @@ pub fn rumour_heard(world: &mut World, node: NodeId, teller: Option<NodeId>) {
     world.record.trace.updates.push(update);
 }
 
+/// Records a change in what node `id` believes, if it is about the tracked member.
 pub fn belief_changed(world: &mut World, id: NodeId, change: Change, sender: Option<NodeId>) {
-    let story = &world.record.story;
-    let is_followed = change.subject == story.subject
-        && matches!(story.news, UpdateKind::Alive | UpdateKind::Dead);
-    let Some(node) = world.node(id).filter(|_| is_followed) else { return };
+    let tracked = &world.record.tracked;
+    let is_followed = change.subject == tracked.subject
+        && matches!(tracked.news, UpdateKind::Alive | UpdateKind::Dead);
+    if !is_followed {
+        return;
+    }
+    let Some(node) = world.node(id) else { return };
     let belief = match Belief::about(change.subject, node) {
         Belief::Alive(_) if !change.was.is_listed() => Belief::Joined,
         belief => belief,
@@ -244,13 +257,17 @@ pub fn belief_changed(world: &mut World, id: NodeId, change: Change, sender: Opt
             active(world).filter(|(_, node)| node.state(change.subject) == State::Suspect).count()
         }
         Some(last) if id == change.subject => last.suspecting,
-        Some(last) => (last.suspecting + usize::from(change.now == State::Suspect))
-            .saturating_sub(usize::from(change.was == State::Suspect)),
+        Some(last) => match (change.was, change.now) {
+            (State::Suspect, State::Suspect) => last.suspecting,
+            (State::Suspect, _) => last.suspecting.saturating_sub(1),
+            (_, State::Suspect) => last.suspecting + 1,
+            _ => last.suspecting,
+        },
     };
     let update =
-        Update { at: world.now, node: id, teller: sender, was: change.was, belief, suspecting };
+        Update { at: world.now, node: id, informant: sender, was: change.was, belief, suspecting };
     let trace = &mut world.record.trace;
-    if trace.updates.len() > MOST_UPDATES {
+    if trace.updates.len() > MAX_UPDATES {
         trace.updates.drop_front_if(|_| true);
     }
     trace.updates.push(update);

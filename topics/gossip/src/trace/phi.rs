@@ -1,5 +1,6 @@
-//! The level of suspicion that a phi accrual detector would have. It is only shown: the nodes
-//! decide by a fixed timeout.
+//! The level of suspicion, *phi*, that a phi accrual failure detector would have. Phi grows with
+//! the time since a member's last heartbeat, relative to the usual gap between them. It is only
+//! shown: the simulated nodes decide by a fixed timeout.
 
 use super::OBSERVER;
 use crate::World;
@@ -12,7 +13,7 @@ use std::f64::consts::LOG10_E;
 pub const THRESHOLD: f64 = 8.0;
 /// Arrivals are recorded in clusters up to this size.
 pub const MOST_NODES: usize = 40;
-const MOST_ARRIVALS: usize = 32;
+const MAX_ARRIVALS: usize = 32;
 /// As in Cassandra, longer gaps do not count towards the mean, so that an outage does not make the
 /// detector patient.
 const LONGEST_GAP: Micros = 2 * SECOND;
@@ -25,7 +26,7 @@ pub struct Arrivals {
 }
 
 impl Arrivals {
-    /// The time since the latest heartbeat.
+    /// The time since the latest heartbeat, or since the start of the run if there was none.
     pub fn silence(&self, now: Micros) -> Micros {
         now - self.times.last().copied().unwrap_or(0)
     }
@@ -44,20 +45,24 @@ impl Arrivals {
 
 /// The member whose phi is shown, and its heartbeats. `None` if there are no heartbeats on record.
 pub fn watched(world: &World) -> Option<(NodeId, &Arrivals)> {
-    let member = world.record.story.subject.max(OBSERVER + 1);
+    // The observer does not watch itself.
+    let member = world.record.tracked.subject.max(OBSERVER + 1);
     let arrivals = world.record.trace.arrivals.get(usize::from(member))?;
     (world.count() <= MOST_NODES && world.is_up(OBSERVER)).then_some((member, arrivals))
 }
 
+/// Notes the time for each member whose counter has risen in the observer's table.
 pub fn record_arrivals(world: &mut World) {
-    let detector =
-        world.node(OBSERVER).filter(|_| world.count() <= MOST_NODES).map(|node| &node.detector);
-    let Some(Detector::Heartbeats(table)) = detector else { return };
+    if world.count() > MOST_NODES {
+        return;
+    }
+    let Some(observer) = world.node(OBSERVER) else { return };
+    let Detector::Heartbeats(table) = &observer.detector else { return };
     for (member, counter) in table.counters.clone().into_iter().enumerate() {
         let arrivals = world.record.trace.arrivals.entry(member);
         // Every counter is 1 before the first heartbeat.
         if counter > arrivals.counter.max(1) {
-            if arrivals.times.len() == MOST_ARRIVALS {
+            if arrivals.times.len() == MAX_ARRIVALS {
                 arrivals.times.remove(0);
             }
             arrivals.counter = counter;

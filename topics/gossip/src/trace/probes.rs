@@ -1,6 +1,9 @@
-//! Records the probes of the member that the picture follows, and chooses the one that says most.
+//! Records SWIM probes for the picture, and chooses the most interesting one to show.
+//!
+//! In a probe, the *origin* pings a *target*. Without an ack, it asks *helpers* to relay the ping.
+//! A `ProbeTrail` holds all messages of one probe, and its outcome.
 
-use super::{Belief, Topic, Update, current, latest_flight};
+use super::{Belief, Situation, Update, current, latest_flight};
 use crate::World;
 use crate::member::Timer;
 use crate::model::State;
@@ -9,23 +12,21 @@ use crate::record::UpdateKind;
 use cluster::{Flight, NodeId};
 use sim::{Micros, SECOND};
 
-const MOST_OPEN: usize = 8;
+const MAX_OPEN: usize = 8;
 /// How long a probe that ran into trouble stays in the picture, while ordinary ones come and go.
 const TROUBLE_SHOWN_FOR: Micros = 4 * SECOND;
 
 #[derive(Clone, Copy, PartialEq, Hash)]
-pub enum Way {
-    /// A ping.
-    Out,
-    /// An ack.
-    Back,
+pub enum Direction {
+    Ping,
+    Ack,
 }
 
 /// One message of a probe.
 #[derive(Clone, Copy, Hash)]
 pub struct Leg {
     pub flight: Flight,
-    pub way: Way,
+    pub direction: Direction,
     /// The node that relays it. `None` for the direct ping and its ack.
     pub helper: Option<NodeId>,
 }
@@ -79,16 +80,17 @@ impl ProbeTrail {
 #[derive(Clone, Default, Hash)]
 pub struct Probes {
     open: Vec<ProbeTrail>,
-    /// Of the probes that are over, the one that says most.
+    /// The most interesting of the probes that are over.
     closed: Option<ProbeTrail>,
 }
 
 impl Probes {
-    pub fn keep_open_ones_of(&mut self, target: Option<NodeId>) {
+    pub fn keep_only_open_probes_of(&mut self, target: Option<NodeId>) {
         self.open.retain(|trail| Some(trail.probe.target) == target);
         self.closed = None;
     }
 
+    /// Updates the outcome of the closed probe when its origin changes its mind about the target.
     pub fn belief_changed(&mut self, update: &Update) {
         let Some(trail) = self.closed.as_mut().filter(|trail| trail.probe.origin == update.node)
         else {
@@ -97,7 +99,10 @@ impl Probes {
         trail.outcome = match (trail.outcome, update.belief) {
             (Outcome::Suspected, Belief::Dead) => Outcome::Declared,
             (Outcome::Suspected, _) => Outcome::Refuted(update.at),
-            (Outcome::Declared, Belief::Joined) => return self.closed = None,
+            (Outcome::Declared, Belief::Joined) => {
+                self.closed = None;
+                return;
+            }
             (outcome, _) => outcome,
         };
     }
@@ -116,29 +121,35 @@ pub fn shown(world: &World) -> Option<&ProbeTrail> {
 /// Without a member to follow, the picture follows the probes across a broken link, or else those
 /// of the first node.
 fn is_followed(world: &World, probe: Probe) -> bool {
-    let story = &world.record.story;
-    match story.news {
-        _ if world.record.trace.topic == Topic::Partition => false,
-        UpdateKind::Dead => probe.target == story.subject,
+    let tracked = &world.record.tracked;
+    if world.record.trace.situation == Situation::Partition {
+        return false;
+    }
+    match tracked.news {
+        UpdateKind::Dead => probe.target == tracked.subject,
         UpdateKind::None if world.network.is_whole() => probe.origin == 0,
         UpdateKind::None => world.network.is_cut(probe.target, probe.origin),
         UpdateKind::Rumour(_) | UpdateKind::Alive => false,
     }
 }
 
+/// The probe as its origin first sent it, which identifies its trail.
 fn direct(mut probe: Probe) -> Probe {
     probe.is_indirect = false;
     probe
 }
 
-pub fn sent(world: &mut World, (from, to): (NodeId, NodeId), probe: Probe, way: Way) {
+/// Records a ping or an ack. A direct ping opens a new trail.
+pub fn sent(world: &mut World, (from, to): (NodeId, NodeId), probe: Probe, direction: Direction) {
     if !is_followed(world, probe) {
         return;
     }
     let Some(flight) = latest_flight(world, (from, to)) else { return };
     let helper = [from, to].into_iter().find(|id| ![probe.origin, probe.target].contains(id));
-    let leg = Leg { flight, way, helper };
-    if way == Way::Out && helper.is_none() {
+    let leg = Leg { flight, direction, helper };
+
+    let starts_probe = direction == Direction::Ping && helper.is_none();
+    if starts_probe {
         let due = |wanted| {
             world.timers(from).find(|(timer, ..)| *timer == wanted).map_or(world.now, |(.., at)| at)
         };
@@ -146,7 +157,7 @@ pub fn sent(world: &mut World, (from, to): (NodeId, NodeId), probe: Probe, way: 
         let ping_ends = due(Timer::Ping);
         let ends = due(Timer::Period);
         let open = &mut world.record.trace.probes.open;
-        if open.len() == MOST_OPEN {
+        if open.len() == MAX_OPEN {
             open.remove(0);
         }
         open.push(ProbeTrail {
@@ -181,6 +192,7 @@ pub fn failed(world: &mut World, origin: NodeId, target: NodeId) {
     close(world, probe, outcome);
 }
 
+/// Ends an open probe. It replaces the closed one, unless that is more interesting.
 fn close(world: &mut World, probe: Probe, outcome: Outcome) {
     let open = &mut world.record.trace.probes.open;
     let Some(place) = open.iter().position(|trail| trail.probe == probe) else { return };
