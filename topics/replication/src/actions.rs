@@ -1,5 +1,8 @@
-//! The reader's actions and their buttons. Generic faults, such as crashes and partitions, are in
-//! the `cluster` crate.
+//! The user's actions and their buttons. Generic faults, such as crashes and partitions, are in the
+//! `cluster` crate.
+//!
+//! Actions number the servers and clients from 1, while a `NodeId` counts from 0. Each button has a
+//! key that also presses it.
 
 use crate::model::MOST_SERVERS;
 use crate::record::{followers, leaders};
@@ -17,8 +20,9 @@ pub struct Level {
     pub mode: CommitMode,
     /// The word in links.
     word: &'static str,
-    /// What an ok waits for.
+    /// What an ack waits for.
     pub waits_for: &'static str,
+    /// The keyboard shortcut of the level's button.
     key: char,
 }
 
@@ -41,7 +45,7 @@ pub const LEVELS: [Level; 4] = [
 ];
 
 impl Level {
-    pub fn offer(&self) -> ActionButton<Action> {
+    pub fn button(&self) -> ActionButton<Action> {
         ActionButton::new(
             &format!("Wait for {}", self.waits_for),
             Action::WaitFor(self.word.into()),
@@ -57,16 +61,13 @@ enum Role {
 
 impl Actions for Rules {
     fn act(world: &mut World, action: &Action) -> Result<(), String> {
-        world.record.own_write = None;
+        world.record.user_write = None;
         match *action {
             Action::Write(number) => clients::write(world, client_of(number)?, Tone::Plain),
             Action::Read(number) => clients::read(world, client_of(number)?),
             Action::Promote(number) => {
                 let id = server_id(world, number, Role::Follower)?;
-                let epochs =
-                    world.nodes().map(|(_, node)| node.promised.max(node.replica.epoch.number));
-                let newest = epochs.max().unwrap_or(0);
-                world.run(id, |context| server::lead(context, newest + 1));
+                promote(world, id);
             }
             Action::Demote(number) => {
                 let id = server_id(world, number, Role::Leader)?;
@@ -77,17 +78,7 @@ impl Actions for Rules {
             Action::Lag(number, ms) => {
                 let id = server_id(world, number, Role::Follower)?;
                 let ms = within(ms, 0..=1_000, "the follower’s replay delay in ms")?;
-                world.run(id, |context| context.node.extra_replay_ms = ms);
-                let does = format!(
-                    "takes {} ms to apply a write",
-                    world.settings.replay_time.0 + u64::from(ms)
-                );
-                world.log_node_event(
-                    Tone::Warn,
-                    id,
-                    &does,
-                    "It still receives and stores the log at the usual speed.",
-                );
+                slow_down_replay(world, id, ms);
             }
             Action::Load(rate) => {
                 set_load(world, within(rate, 0..=100, "the number of writes a second")?)
@@ -107,13 +98,13 @@ impl Actions for Rules {
     }
 
     fn action_buttons(world: &World) -> Vec<ActionButton<Action>> {
-        let mut offers = match world.settings.leaders {
-            Leaders::One => one_leader_offers(world),
-            Leaders::Two => two_leader_offers(),
+        let mut buttons = match world.settings.leaders {
+            Leaders::One => one_leader_buttons(world),
+            Leaders::Two => two_leader_buttons(),
         };
-        offers.extend(load_offers(world));
-        offers.extend(server_offers(world));
-        offers
+        buttons.extend(load_buttons(world));
+        buttons.extend(server_buttons(world));
+        buttons
     }
 
     fn replaces(action: &Action, setting: Setting) -> bool {
@@ -141,7 +132,7 @@ impl Actions for Rules {
 
 /// Tells the running servers that another one has crashed or come back.
 pub fn update_connections(world: &mut World, fault: &Fault) {
-    let (number, tell): (u32, fn(&mut Context, NodeId)) = match *fault {
+    let (number, notify): (u32, fn(&mut Context, NodeId)) = match *fault {
         Fault::Crash(number) => (number, server::disconnect),
         Fault::Restart(number) | Fault::Wipe(number) => (number, server::reconnect),
         _ => return,
@@ -150,9 +141,25 @@ pub fn update_connections(world: &mut World, fault: &Fault) {
     let Ok(other) = id_of(number, servers.into()) else { return };
     for id in (0..servers).filter(|id| *id != other) {
         if world.is_up(id) {
-            world.run(id, |context| tell(context, other));
+            world.run(id, |context| notify(context, other));
         }
     }
+}
+
+/// Makes a server the leader of an epoch that is newer than any that a node has heard of.
+fn promote(world: &mut World, id: NodeId) {
+    let epochs = world.nodes().map(|(_, node)| node.promised.max(node.replica.epoch.number));
+    let newest = epochs.max().unwrap_or(0);
+    world.run(id, |context| server::lead(context, newest + 1));
+}
+
+fn slow_down_replay(world: &mut World, id: NodeId, extra_ms: u32) {
+    world.run(id, |context| context.node.extra_replay_ms = extra_ms);
+
+    let total_ms = world.settings.replay_time.0 + u64::from(extra_ms);
+    let does = format!("takes {total_ms} ms to apply a write");
+    let text = "It still receives and stores the log at the usual speed.";
+    world.log_node_event(Tone::Warn, id, &does, text);
 }
 
 fn is_replaying(world: &World, id: NodeId) -> bool {
@@ -206,8 +213,8 @@ fn has_levels(world: &World) -> bool {
     world.settings.leaders == Leaders::One && !world.settings.chosen_commit().can_fall_back()
 }
 
-/// Whether the reader is offered the levels. They differ only if some follower must confirm.
-pub fn offers_levels(world: &World) -> bool {
+/// Whether the user can choose between the levels. They differ only if some follower must confirm.
+pub fn can_choose_level(world: &World) -> bool {
     has_levels(world) && world.settings.confirmations > 0
 }
 
@@ -228,12 +235,11 @@ fn set_level(world: &mut World, word: &str) -> Result<(), String> {
     Rc::make_mut(&mut world.settings).commit_mode = level.mode;
     let mut text =
         format!("In PostgreSQL, this is synchronous_commit = {}", level.word.replace('-', "_"));
-    let waits_for = match world.settings.commit().waits_for_followers() {
-        true => {
-            text += ", with followers in synchronous_standby_names";
-            level.waits_for
-        }
-        false => "the leader’s disk",
+    let waits_for = if world.settings.commit().waits_for_followers() {
+        text += ", with followers in synchronous_standby_names";
+        level.waits_for
+    } else {
+        "the leader’s disk"
     };
     if world.settings.confirmations == 0 {
         text += ", while synchronous_standby_names is empty";
@@ -256,6 +262,7 @@ fn set_confirmations(world: &mut World, followers: u32) -> Result<(), String> {
     )?;
     require_levels(world)?;
     Rc::make_mut(&mut world.settings).confirmations = followers as usize;
+
     let (who, names) = match followers {
         0 => ("no follower".into(), "empty".into()),
         _ => (count(followers as usize, "follower"), format!("ANY {followers} (*)")),
@@ -276,7 +283,7 @@ fn set_confirmations(world: &mut World, followers: u32) -> Result<(), String> {
 
 /// Lets the servers confirm and acknowledge what a changed rule allows.
 fn apply_new_rule(world: &mut World) {
-    world.record.turn = None;
+    world.record.key_event = None;
     for id in 0..world.settings.servers() {
         if world.is_up(id) && world.paused_until(id).is_none() {
             world.run(id, server::start_work);
@@ -291,6 +298,7 @@ fn server_id(world: &World, number: u32, role: Role) -> Result<NodeId, String> {
     if world.settings.leaders == Leaders::Two {
         return Err("this action needs followers; set “Leaders” to one".into());
     }
+
     let is_server = id < world.settings.servers();
     let is_leader = world.node(id).is_some_and(|node| node.replica.is_leader);
     let (has_role, wanted) = match role {
@@ -308,67 +316,72 @@ fn server_id(world: &World, number: u32, role: Role) -> Result<NodeId, String> {
 
 /// While no leader runs and no node can start a failover, the picture's note asks the reader to
 /// promote a follower.
-fn promotion_offers(world: &World) -> Vec<ActionButton<Action>> {
+fn promotion_buttons(world: &World) -> Vec<ActionButton<Action>> {
     let has_leader = leaders(world).next().is_some();
     let can_fail_over = world.settings.failover_voters().any(|id| world.is_up(id));
     if has_leader || can_fail_over {
         return Vec::new();
     }
-    let offer = |id: NodeId| {
+    let button = |id: NodeId| {
         let act = Action::Promote(u32::from(id) + 1);
         ActionButton { label: format!("Promote {}", world.name(id)), act, subject: None, key: None }
     };
-    followers(world).map(|(id, _)| offer(id)).collect()
+    followers(world).map(|(id, _)| button(id)).collect()
 }
 
-fn one_leader_offers(world: &World) -> Vec<ActionButton<Action>> {
-    let mut offers = promotion_offers(world);
+fn one_leader_buttons(world: &World) -> Vec<ActionButton<Action>> {
+    let mut buttons = promotion_buttons(world);
     if let Some((id, node)) = followers(world).last() {
         let (label, ms) = if node.extra_replay_ms == 0 {
             ("Slow a follower", 100)
         } else {
             ("Let it catch up", 0)
         };
-        offers.push(ActionButton::new(label, Action::Lag(u32::from(id) + 1, ms), 'f'));
+        buttons.push(ActionButton::new(label, Action::Lag(u32::from(id) + 1, ms), 'f'));
     }
+
     // While there is no leader, the button that restarts it keeps this place in the row.
     let crashed_leader =
         world.nodes().find(|(id, node)| node.replica.is_leader && !world.is_up(*id));
     match (leaders(world).next(), crashed_leader) {
-        (Some((id, _)), _) => offers.push(ActionButton::new(
+        (Some((id, _)), _) => buttons.push(ActionButton::new(
             "Crash the leader",
             Action::Crash(u32::from(id) + 1),
             'k',
         )),
-        (None, Some((id, _))) => offers.push(ActionButton::new(
+        (None, Some((id, _))) => buttons.push(ActionButton::new(
             "Restart the leader",
             Action::Restart(u32::from(id) + 1),
             'k',
         )),
         (None, None) => {}
     }
-    if offers_levels(world) {
-        offers.push(if world.settings.commit().waits_for_followers() {
+
+    if can_choose_level(world) {
+        buttons.push(if world.settings.commit().waits_for_followers() {
             ActionButton::new("Stop waiting", Action::WaitFor("local".into()), 'a')
         } else {
             ActionButton::new("Wait for a follower", Action::WaitFor("on".into()), 's')
         });
     } else if has_levels(world) && world.settings.chosen_commit().waits_for_followers() {
-        offers.push(ActionButton::new("Wait for a follower", Action::Confirm(1), 's'));
+        buttons.push(ActionButton::new("Wait for a follower", Action::Confirm(1), 's'));
     }
+
+    // Client 2's buttons appear only while it is selected, except that it can always write while
+    // the cluster is divided.
     let second_client = cluster::node(CLIENTS[1]);
     let second_write = ActionButton::new("Write as client 2", Action::Write(2), 'v');
     let is_divided = world.network.side.is_some() || leaders(world).count() > 1;
-    offers.extend([
+    buttons.extend([
         ActionButton::new("Write", Action::Write(1), 'w'),
         ActionButton::new("Read", Action::Read(1), 'r'),
         if is_divided { second_write } else { second_write.about(second_client) },
         ActionButton::new("Read as client 2", Action::Read(2), 'o').about(second_client),
     ]);
-    offers
+    buttons
 }
 
-fn two_leader_offers() -> Vec<ActionButton<Action>> {
+fn two_leader_buttons() -> Vec<ActionButton<Action>> {
     vec![
         ActionButton::new("Write in region 1", Action::Write(1), 'w'),
         ActionButton::new("Write in region 2", Action::Write(2), 'v'),
@@ -377,48 +390,56 @@ fn two_leader_offers() -> Vec<ActionButton<Action>> {
     ]
 }
 
-fn load_offers(world: &World) -> Vec<ActionButton<Action>> {
+fn load_buttons(world: &World) -> Vec<ActionButton<Action>> {
     const STEP: u64 = 20;
     let rate = world.settings.writes_per_second;
-    let changes = [
-        ("Lower the load", rate.saturating_sub(STEP), '-'),
-        ("Raise the load", (rate + STEP).min(100), '+'),
-    ];
-    let offer = |(label, to, key): (&str, u64, char)| {
-        ActionButton::new(label, Action::Load(to as u32), key).about(cluster::node(CLIENTS[0]))
+    let lower = rate.saturating_sub(STEP);
+    let higher = (rate + STEP).min(100);
+    let button = |label: &str, new_rate: u64, key: char| {
+        ActionButton::new(label, Action::Load(new_rate as u32), key)
+            .about(cluster::node(CLIENTS[0]))
     };
-    changes.into_iter().filter(|(_, to, _)| *to != rate).map(offer).collect()
+
+    let mut buttons = Vec::new();
+    if lower != rate {
+        buttons.push(button("Lower the load", lower, '-'));
+    }
+    if higher != rate {
+        buttons.push(button("Raise the load", higher, '+'));
+    }
+    buttons
 }
 
-/// The buttons that appear while the reader follows a server.
-fn server_offers(world: &World) -> Vec<ActionButton<Action>> {
-    let mut offers = Vec::new();
+/// The buttons that appear while the user has selected a server. In their labels, `@` becomes the
+/// server's name.
+fn server_buttons(world: &World) -> Vec<ActionButton<Action>> {
+    let mut buttons = Vec::new();
     for (id, node) in world.running().filter(|(id, _)| *id < world.settings.servers()) {
         let number = u32::from(id) + 1;
-        let mut offer = |label, act, key| offers.push(world.node_offer(id, label, act, key));
+        let mut button = |label, act, key| buttons.push(world.node_offer(id, label, act, key));
         match world.settings.leaders {
-            Leaders::Two => offer("Set @’s clock ahead", Action::Skew(number, 500), 'z'),
+            Leaders::Two => button("Set @’s clock ahead", Action::Skew(number, 500), 'z'),
             Leaders::One if node.replica.is_leader => {
-                offer("Demote @", Action::Demote(number), 'm')
+                button("Demote @", Action::Demote(number), 'm')
             }
             Leaders::One => {
-                offer("Promote @", Action::Promote(number), 'm');
+                button("Promote @", Action::Promote(number), 'm');
                 match node.extra_replay_ms {
-                    0 => offer("Make @ apply slowly", Action::Lag(number, 100), 'g'),
-                    _ => offer("Let @ catch up", Action::Lag(number, 0), 'g'),
+                    0 => button("Make @ apply slowly", Action::Lag(number, 100), 'g'),
+                    _ => button("Let @ catch up", Action::Lag(number, 0), 'g'),
                 }
                 match node.replay {
                     Replay::Running => {
-                        offer("Pause the replay of @", Action::PauseReplay(number), 'u')
+                        button("Pause the replay of @", Action::PauseReplay(number), 'u')
                     }
-                    _ => offer("Resume the replay of @", Action::ResumeReplay(number), 'u'),
+                    _ => button("Resume the replay of @", Action::ResumeReplay(number), 'u'),
                 }
             }
         }
-        if node.replica.is_leader && offers_levels(world) {
+        if node.replica.is_leader && can_choose_level(world) {
             let others = LEVELS.iter().filter(|level| level.mode != world.settings.commit_mode);
-            offers.extend(others.map(|level| level.offer().about(cluster::node(id))));
+            buttons.extend(others.map(|level| level.button().about(cluster::node(id))));
         }
     }
-    offers
+    buttons
 }

@@ -1,10 +1,13 @@
-//! The two clients: routing their requests, handling responses, and checking read-your-writes and
+//! The two clients: they route their requests, handle the responses, and check read-your-writes and
 //! monotonic reads.
+//!
+//! The database has a single key. The nth write of a run writes the value n, shown as "vn", so a
+//! value also identifies its write. The value 0 means "nothing".
 
 use crate::World;
 use crate::model::{Commit, Entry, conflicts, includes};
-use crate::readouts::{MONOTONIC, OWN_WRITES};
-use crate::record::{Turn, find_lost, followers, leaders, missing_writes, set_turn};
+use crate::readouts::Invariant;
+use crate::record::{KeyEvent, find_lost, followers, leaders, missing_writes, set_key_event};
 use crate::server::Message;
 use crate::settings::{Leaders, ReadSource};
 use cluster::{CLIENTS, NodeId};
@@ -46,11 +49,12 @@ impl Activity {
 pub struct Client {
     /// `None` before the client's first request.
     #[derive_where(skip)]
-    pub does: Option<Activity>,
+    pub activity: Option<Activity>,
     leader: Option<NodeId>,
     /// The values of the client's last acknowledged write and last read, in that order; 0 if there
     /// is none.
     seen: [u32; 2],
+    /// How many reads the client has sent.
     reads: usize,
 }
 
@@ -63,6 +67,7 @@ pub struct Write {
     pub sent: Micros,
     pub acknowledged: Option<Micros>,
     pub is_lost: bool,
+    /// How prominent the write's events are in the log. Automatic writes are `Minor`.
     tone: Tone,
 }
 
@@ -77,6 +82,7 @@ pub struct Read {
     pub applied: usize,
     /// Whether the client has the answer.
     pub is_done: bool,
+    /// The client's `seen` values when it sent the read.
     seen: [u32; 2],
     /// Which of the values in `seen` the answering server lacked.
     lacked: [bool; 2],
@@ -110,6 +116,7 @@ pub fn read_values(world: &World, entries: &[Entry]) -> Vec<u32> {
     }
 }
 
+/// Values as the user sees them: "v3", or "v3, v4".
 pub fn names(values: &[u32]) -> String {
     match values {
         [] => "nothing".into(),
@@ -122,12 +129,12 @@ pub fn names(values: &[u32]) -> String {
 /// Picks the client's leader: its current leader if still leading and reachable, else the reachable
 /// leader with the highest epoch.
 fn connect(world: &mut World, client: usize) -> Option<NodeId> {
-    let own = match world.settings.leaders {
+    let current = match world.settings.leaders {
         Leaders::One => world.record.clients[client].leader,
         Leaders::Two => Some(client as NodeId),
     };
     let reached = leaders(world).filter(|(id, _)| !world.network.is_cut(CLIENTS[client], *id));
-    let (found, _) = reached.max_by_key(|(id, replica)| (Some(*id) == own, replica.epoch))?;
+    let (found, _) = reached.max_by_key(|(id, replica)| (Some(*id) == current, replica.epoch))?;
     world.record.clients[client].leader = Some(found);
     Some(found)
 }
@@ -139,6 +146,7 @@ pub fn start_automatic_writes(world: &mut World) {
     }
 }
 
+/// Sends client 1's next automatic write and schedules the one after, unless the load is now 0.
 pub fn write_automatically(world: &mut World) {
     let interval = SECOND.checked_div(world.settings.writes_per_second);
     world.record.has_write_alarm = interval.is_some();
@@ -148,6 +156,7 @@ pub fn write_automatically(world: &mut World) {
     }
 }
 
+/// Sends a new value to the client's leader.
 pub fn write(world: &mut World, client: usize, tone: Tone) {
     let Some(to) = connect(world, client) else { return fail(world, client, tone) };
     let commit = world.settings.commit();
@@ -161,10 +170,11 @@ pub fn write(world: &mut World, client: usize, tone: Tone) {
         tone,
     };
     let value = world.record.writes.push(write) as u32 + 1;
-    world.record.clients[client].does = Some(Activity::Waiting(value));
+    world.record.clients[client].activity = Some(Activity::Waiting(value));
+
     if tone != Tone::Minor {
-        world.record.turn = None;
-        world.record.own_write = Some(value);
+        world.record.key_event = None;
+        world.record.user_write = Some(value);
         let text = "It waits for the acknowledgement (ack).";
         world.log_node_event(
             tone,
@@ -178,7 +188,7 @@ pub fn write(world: &mut World, client: usize, tone: Tone) {
 
 fn fail(world: &mut World, client: usize, tone: Tone) {
     world.record.failed += 1;
-    world.record.clients[client].does = Some(Activity::NoLeader);
+    world.record.clients[client].activity = Some(Activity::NoLeader);
     world.log_node_event(tone, CLIENTS[client], "finds no leader", "Its request fails.");
 }
 
@@ -191,6 +201,7 @@ fn follower_to_read_from(world: &World, client: usize) -> Option<NodeId> {
             world.record.clients[client].reads
         }
     };
+
     let is_reached = |id: &NodeId| !world.network.is_cut(CLIENTS[client], *id);
     let followers: Vec<NodeId> = followers(world).map(|(id, _)| id).filter(is_reached).collect();
     if followers.is_empty() { None } else { Some(followers[turn % followers.len()]) }
@@ -202,8 +213,9 @@ pub fn read(world: &mut World, client: usize) {
     let seen = world.record.clients[client].seen;
     let number = world.record.reads.push(Read { client, asked: to, seen, ..Read::default() });
     let state = &mut world.record.clients[client];
-    state.does = Some(Activity::Reading);
+    state.activity = Some(Activity::Reading);
     state.reads += 1;
+
     let text = "A server shows only the writes that it has applied: the solid ones in its log.";
     world.log_node_event(
         Tone::Plain,
@@ -214,20 +226,21 @@ pub fn read(world: &mut World, client: usize) {
     world.send(CLIENTS[client], to, Message::Read { number, needs: seen });
 }
 
-/// A server answers a read. The writes that it is missing are recorded, so that checks can detect
-/// stale reads.
+/// Lets server `id` answer the read with this index. What the answer lacks is recorded, so that the
+/// checks can detect stale reads.
 pub fn answer_read(world: &mut World, id: NodeId, number: usize) {
     let entries = world.node(id).map(|node| node.replica.readable().to_vec()).unwrap_or_default();
     let missing = missing_writes(world, &entries);
-    let oldest = missing
+    let oldest_missed_ack = missing
         .iter()
         .filter_map(|value| world.record.writes.get(*value as usize - 1)?.acknowledged)
         .min();
     let values = read_values(world, &entries);
     // A write that lost a conflict is in the log, but no read shows it.
-    let newest =
-        world.settings.resolution().map(|_| conflicts::siblings(&entries)).unwrap_or_default();
+    let has_two_leaders = world.settings.resolution().is_some();
+    let newest = if has_two_leaders { conflicts::siblings(&entries) } else { Vec::new() };
     let is_hidden = |value| newest == [value] && !values.contains(&value);
+
     let Some(read) = world.record.reads.get_mut(number) else { return };
     read.lacked = read.seen.map(|value| !includes(&entries, value) || is_hidden(value));
     let to = CLIENTS[read.client];
@@ -235,7 +248,7 @@ pub fn answer_read(world: &mut World, id: NodeId, number: usize) {
     read.values = values;
     read.answered_by = id;
     read.applied = entries.len();
-    read.age = oldest.map_or(0, |acknowledged| world.now - acknowledged);
+    read.age = oldest_missed_ack.map_or(0, |acknowledged| world.now - acknowledged);
     world.send(id, to, Message::Answer { number, value });
 }
 
@@ -253,7 +266,8 @@ fn receive_acknowledgement(world: &mut World, client: usize, value: u32) {
     let tone = write.tone;
     let state = &mut world.record.clients[client];
     state.seen[LAST_WRITTEN] = value;
-    state.does = Some(Activity::Acknowledged(value));
+    state.activity = Some(Activity::Acknowledged(value));
+
     let disks = world
         .nodes()
         .filter(|(_, node)| includes(&node.replica.log[..node.replica.flushed], value))
@@ -277,15 +291,18 @@ fn receive_answer(world: &mut World, client: usize, from: NodeId, number: usize,
     let got = names(&read.values);
     let state = &mut world.record.clients[client];
     state.seen[LAST_READ] = value;
-    state.does = Some(Activity::HasRead(got.clone()));
+    state.activity = Some(Activity::HasRead(got.clone()));
+
     let (mut tone, mut text) = if read.age > 0 {
         (Tone::Warn, "That server does not show a write that has been acknowledged.".to_string())
     } else {
         (Tone::Plain, "That server has every acknowledged write.".to_string())
     };
-    for (index, claim, did) in
-        [(LAST_WRITTEN, OWN_WRITES, "written"), (LAST_READ, MONOTONIC, "read")]
-    {
+    let guarantees = [
+        (LAST_WRITTEN, Invariant::OwnWrites, "written"),
+        (LAST_READ, Invariant::Monotonic, "read"),
+    ];
+    for (index, claim, did) in guarantees {
         if read.lacked[index] {
             tone = Tone::Bad;
             text = format!("The client had {did} v{} before.", read.seen[index]);
@@ -297,5 +314,5 @@ fn receive_answer(world: &mut World, client: usize, from: NodeId, number: usize,
     }
     world.log_node_event(tone, address, &format!("gets {got} from {}", world.name(from)), &text);
     world.record.last_read = Some(read);
-    set_turn(world, Turn::Read);
+    set_key_event(world, KeyEvent::Read);
 }

@@ -1,12 +1,17 @@
-//! The guarantees, workload and faults for the failure search.
+//! The plan for the failure search, which tries many random runs to find one that breaks a
+//! guarantee, such as "no acknowledged write is lost".
+//!
+//! The plan lists the guarantees, the clients' operations and the faults to inject. An `Episode` is
+//! a short sequence of related moves, such as a partition and its healing. A `Remedy` is a change
+//! of settings that may restore a guarantee.
 
-use crate::readouts::{DURABLE, MONOTONIC, ONE_LEADER, OWN_WRITES};
+use crate::readouts::Invariant;
 use crate::settings::{
     Action, CommitMode, ConflictResolution, FailoverDecider, Leaders, ReadSource, Setting, Settings,
 };
 use cluster::{CLIENTS, CommonFaults, NodeId, letter, node, step_sentence};
 use explainer::faults::{Episode, FaultKind, Guarantee, Move, Plan, Remedy, settings_of};
-use explainer::report::Claim;
+
 use explainer::settings::Choice;
 use explainer::{Assignment, Player};
 use sim::{MS, Micros};
@@ -18,23 +23,27 @@ const START: Micros = 100 * MS;
 
 pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     let settings: Settings = settings_of(run);
-    if settings.commit().waits_for_followers()
-        && !settings.commit().can_fall_back()
-        && settings.confirmations >= settings.servers
-    {
+    let commit = settings.commit();
+    let waits_for_ever = commit.waits_for_followers() && !commit.can_fall_back();
+    if waits_for_ever && settings.confirmations >= settings.servers {
         return Err("Writes wait for more followers than there are, so none is acknowledged. Add \
                     servers."
             .into());
     }
+
+    // About how long a failover takes: the timeout, and then three round trips.
     let failover = settings.failure_timeout.micros() + 6 * settings.mean_delay.micros();
     let common = CommonFaults::<Action>::new(settings.nodes(), FIRST_LEADER, 0..3 * failover);
     let mut partitions = common.partitions();
     if settings.commit().can_fall_back() {
+        // Make a fifth of the partitions outlast MySQL's timeout, so that the leader falls back to
+        // asynchronous replication.
         let timeout = settings.semi_sync_timeout.micros();
         let outlasting =
             vec![common.cut(&[FIRST_LEADER]), common.heal().after(timeout..timeout + 3 * failover)];
         partitions.episodes.extend(vec![outlasting; partitions.episodes.len() / 4]);
     }
+
     let lag = |id| {
         vec![
             Move::fault(Action::Lag(node(id).id, SLOW_REPLAY_MS), format!("{} lags", letter(id)))
@@ -67,6 +76,7 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     })
 }
 
+/// The settings in one line, for the search's report.
 fn setup(settings: &Settings) -> String {
     if settings.leaders == Leaders::Two {
         let conflicts = match settings.conflict_resolution {
@@ -99,16 +109,18 @@ fn session(settings: &Settings, client: NodeId, failover: Micros) -> Episode {
 
 fn guarantees(settings: &Settings) -> Vec<Guarantee> {
     let remedy = |name: &str, settings: &[Assignment]| Remedy::new(name, settings.into());
-    let guarantee = |claim: Claim, title, remedies| Guarantee {
-        check: claim.key,
+    let guarantee = |invariant: Invariant, title, remedies| Guarantee {
+        check: invariant.key(),
         title,
         parts: vec!["gate"],
         shown_after: 0,
         remedies,
         ..Guarantee::default()
     };
-    let durable = |remedies| guarantee(DURABLE, "No acknowledged write is lost", remedies);
-    let own_writes = |remedies| guarantee(OWN_WRITES, "A client reads its own writes", remedies);
+    let durable =
+        |remedies| guarantee(Invariant::Durable, "No acknowledged write is lost", remedies);
+    let own_writes =
+        |remedies| guarantee(Invariant::OwnWrites, "A client reads its own writes", remedies);
     if settings.leaders == Leaders::Two {
         let merge = remedy(
             "merged conflicts",
@@ -116,6 +128,7 @@ fn guarantees(settings: &Settings) -> Vec<Guarantee> {
         );
         return vec![durable(vec![merge]), own_writes(Vec::new())];
     }
+
     let synchronous = || Setting::CommitMode.to(CommitMode::On);
     let everyone = || Setting::Confirmations.to(settings.servers - 1);
     let manual = || Setting::FailoverDecider.to(FailoverDecider::Manual);
@@ -133,8 +146,8 @@ fn guarantees(settings: &Settings) -> Vec<Guarantee> {
     };
     vec![
         durable(vec![remedy("synchronous replication", &[synchronous()]), all_disks]),
-        guarantee(ONE_LEADER, "Only one server leads", vec![no_failover]),
+        guarantee(Invariant::OneLeader, "Only one server leads", vec![no_failover]),
         own_writes(for_reads.clone()),
-        guarantee(MONOTONIC, "Reads never go back in time", for_reads),
+        guarantee(Invariant::Monotonic, "Reads never go back in time", for_reads),
     ]
 }

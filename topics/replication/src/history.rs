@@ -1,9 +1,9 @@
-//! How far each server's log had got over the last seconds. The picture takes from it the chart of
-//! the lag, the legs of a write, and positions that glide instead of jumping.
+//! Samples of how far each server's log had got over the last seconds. The picture uses them for
+//! the chart of the lag, for the phases of a write, and to move markers smoothly between entries.
 
 use crate::World;
 use crate::model::MOST_SERVERS;
-use crate::record::{Turn, followers, leaders, set_turn, slowest_follower};
+use crate::record::{KeyEvent, followers, leaders, set_key_event, slowest_follower};
 use crate::server::Node;
 use cluster::NodeId;
 use sim::{CowVec, Micros, SECOND};
@@ -41,6 +41,7 @@ pub struct Positions {
     pub acknowledged: u32,
 }
 
+/// A reason for lag, which the chart shows as a shaded band.
 #[derive(Clone, Copy, PartialEq, Hash)]
 pub enum Trouble {
     NoLeader,
@@ -72,7 +73,8 @@ impl Sample {
 impl History {
     /// The sample that holds at a moment, and all later ones.
     pub fn since(&self, moment: Micros) -> impl Iterator<Item = &(Micros, Sample)> {
-        self.samples.from(self.samples.partition_point(|(at, _)| *at <= moment).saturating_sub(1))
+        let first_later = self.samples.partition_point(|(at, _)| *at <= moment);
+        self.samples.from(first_later.saturating_sub(1))
     }
 
     pub fn at(&self, moment: Micros) -> Sample {
@@ -82,13 +84,16 @@ impl History {
     /// The mean of a value over the last `span`. After a step, it reaches the new value in that
     /// time.
     pub fn mean(&self, now: Micros, span: Micros, value: &dyn Fn(&Sample) -> u32) -> f32 {
-        let mut sum = i64::from(value(&self.at(now.saturating_sub(span)))) * span as i64;
-        let samples = || self.since(now.saturating_sub(span));
-        for ((_, before), (at, after)) in
-            samples().zip(samples().skip(1)).take_while(|(_, (at, _))| *at <= now)
-        {
-            sum +=
-                (i64::from(value(after)) - i64::from(value(before))) * (now - at).min(span) as i64;
+        // Integrate as if the first value had lasted, and then correct that for each change.
+        let start = now.saturating_sub(span);
+        let mut sum = i64::from(value(&self.at(start))) * span as i64;
+        for ((_, before), (at, after)) in self.since(start).zip(self.since(start).skip(1)) {
+            if *at > now {
+                break;
+            }
+            let change = i64::from(value(after)) - i64::from(value(before));
+            let lasted = (now - at).min(span);
+            sum += change * lasted as i64;
         }
         (sum as f64 / span.max(1) as f64) as f32
     }
@@ -108,8 +113,10 @@ fn trouble(world: &World) -> Option<Trouble> {
         Some(Trouble::NoLeader)
     } else if !world.network.is_whole() {
         Some(Trouble::Cut)
+    } else if followers(world).any(|(_, node)| is_overloaded(world, node)) {
+        Some(Trouble::Overload)
     } else {
-        followers(world).any(|(_, node)| is_overloaded(world, node)).then_some(Trouble::Overload)
+        None
     }
 }
 
@@ -124,11 +131,13 @@ pub fn sample(world: &mut World) {
             acknowledged: replica.acknowledged as u32,
         };
     }
+
     let running = world.running().filter(|(id, _)| *id < world.settings.servers());
     let least_applied = running.map(|(_, node)| node.replica.applied as u32).min().unwrap_or(0);
     let (slowest, lag) = slowest_follower(world).unwrap_or_default();
     world.record.history.peak_lag = world.record.history.peak_lag.max(lag);
     let sample = Sample { servers, least_applied, lag: lag as u32, trouble: trouble(world) };
+
     let now = world.now;
     let before = world.record.history.samples.last().map(|(_, sample)| *sample);
     if before != Some(sample) {
@@ -139,6 +148,7 @@ pub fn sample(world: &mut World) {
     }
 }
 
+/// Starts timing a catch-up when an overload ends, and stops when the lag is gone.
 fn follow_catch_up(world: &mut World, before: Sample, sample: Sample, slowest: NodeId) {
     let has_backlog = world.node(slowest).is_some_and(has_backlog);
     let catch_up = &mut world.record.history.catch_up;
@@ -146,11 +156,12 @@ fn follow_catch_up(world: &mut World, before: Sample, sample: Sample, slowest: N
         *catch_up = None;
     } else if before.trouble == Some(Trouble::Overload) && has_backlog {
         *catch_up = Some(CatchUp { follower: slowest, began: world.now, ended: None });
-    } else if let Some(catch_up) =
-        catch_up.as_mut().filter(|it| it.ended.is_none() && sample.lag == 0)
+    } else if let Some(catch_up) = catch_up
+        && catch_up.ended.is_none()
+        && sample.lag == 0
     {
         catch_up.ended = Some(world.now);
         let follower = catch_up.follower;
-        set_turn(world, Turn::CaughtUp(follower));
+        set_key_event(world, KeyEvent::CaughtUp(follower));
     }
 }

@@ -7,24 +7,30 @@ use crate::{Rules, World};
 use cluster::Readouts;
 use draw::chart::{Axis, Chart, Series};
 use draw::scene::Token;
-use explainer::report::Claim;
+
 use explainer::{Check, Ranked, Readout};
 use sim::{MS, Micros};
 
-pub const DURABLE: Claim =
-    Claim::new("durable", "No acknowledged write is lost", "An acknowledged write was lost");
-pub const ONE_LEADER: Claim =
-    Claim::new("one-leader", "There is one leader at a time", "There were two leaders at once");
-pub const OWN_WRITES: Claim = Claim::new(
-    "own-writes",
-    "A client reads its own writes",
-    "A client’s read missed its own write",
-);
-pub const MONOTONIC: Claim = Claim::new(
-    "monotonic",
-    "A client’s reads never go back in time",
-    "A client’s reads went back in time",
-);
+explainer::checks! {
+    pub enum Invariant {
+        OneLeader = (
+            "one-leader",
+            "There is one leader at a time",
+            "There were two leaders at once",
+        ),
+        Durable = ("durable", "No acknowledged write is lost", "An acknowledged write was lost"),
+        OwnWrites = (
+            "own-writes",
+            "A client reads its own writes",
+            "A client’s read missed its own write",
+        ),
+        Monotonic = (
+            "monotonic",
+            "A client’s reads never go back in time",
+            "A client’s reads went back in time",
+        ),
+    }
+}
 
 impl Readouts for Rules {
     const RANKING: &'static [Ranked] = &[
@@ -68,6 +74,8 @@ impl Readouts for Rules {
                 "writes behind: the lag of the slowest follower",
             ),
             Readout::word("got", got, "is what the last read returned"),
+            // The page lists no readout without a label. Lessons and comparisons refer to these by
+            // key.
             Readout::ms("last-latency", done.last().map(|(_, latency)| *latency), ""),
             Readout::count("waiting", record.writes.len() - done.len(), ""),
             Readout::count(
@@ -77,7 +85,7 @@ impl Readouts for Rules {
             ),
             Readout::seconds(
                 "catch-up",
-                record.history.catch_up.map(|it| it.duration(world.now)),
+                record.history.catch_up.map(|catch_up| catch_up.duration(world.now)),
                 "",
             ),
             Readout::count("values", read.map_or(0, |read| read.values.len()), ""),
@@ -87,7 +95,11 @@ impl Readouts for Rules {
             Readout::count("most-leaders", record.most_leaders, ""),
             Readout::count(
                 "forwarded",
-                record.reads.iter().filter(|it| it.is_done && it.asked != it.answered_by).count(),
+                record
+                    .reads
+                    .iter()
+                    .filter(|read| read.is_done && read.asked != read.answered_by)
+                    .count(),
                 "",
             ),
             Readout::count("answered", record.reads.iter().filter(|read| read.is_done).count(), ""),
@@ -96,8 +108,11 @@ impl Readouts for Rules {
 
     fn checks(world: &World) -> Vec<Check> {
         match world.settings.leaders {
-            Leaders::One => world.violations.checks(&[ONE_LEADER, DURABLE, OWN_WRITES, MONOTONIC]),
-            Leaders::Two => world.violations.checks(&[DURABLE, OWN_WRITES, MONOTONIC]),
+            Leaders::One => world.violations.checks(Invariant::CLAIMS),
+            Leaders::Two => {
+                let invariants = [Invariant::Durable, Invariant::OwnWrites, Invariant::Monotonic];
+                world.violations.checks(&invariants.map(Invariant::claim))
+            }
         }
     }
 

@@ -1,11 +1,14 @@
-//! Records a run's reads, writes and leader changes, and derives events and violations of the
-//! checks from them.
+//! Observes a run: records its reads, writes and changes of leader, and derives the event log and
+//! the violations of the checks. The servers send `Report`s here.
+//!
+//! The nth write of a run writes the value n, so a value also identifies its write. An *epoch* is
+//! one leader's numbered term.
 
 use crate::clients::Activity;
 use crate::clients::{self, Client, Read, Write, names};
 use crate::history::{self, History};
 use crate::model::{Entry, MOST_SERVERS, Replica, conflicts};
-use crate::readouts::{DURABLE, ONE_LEADER};
+use crate::readouts::Invariant;
 use crate::server::{Message, Node};
 use crate::settings::{Action, Leaders};
 use crate::{Rules, World, actions, subjects};
@@ -21,11 +24,12 @@ pub struct Record {
     pub writes: CowVec<Write>,
     pub reads: CowVec<Read>,
     pub last_read: Option<Read>,
+    /// How many requests have found no leader.
     pub failed: usize,
     pub promotions: usize,
     pub most_leaders: usize,
     /// The value of the write that the latest action has sent.
-    pub own_write: Option<u32>,
+    pub user_write: Option<u32>,
     /// The total duration of past leaderless periods.
     past_leaderless_time: Micros,
     /// The start of the current leaderless period, if any.
@@ -35,8 +39,8 @@ pub struct Record {
     pub history: History,
     pub last_outage: Option<Outage>,
     pub last_freeze: Option<Freeze>,
-    /// The latest turn of events, and its moment.
-    pub turn: Option<(Micros, Turn)>,
+    /// The latest key event, and its moment.
+    pub key_event: Option<(Micros, KeyEvent)>,
     /// For each server, the latest write that a failover has taken from it or never given to it.
     pub gaps: [Option<Gap>; MOST_SERVERS],
     /// With two leaders: what a read returns at each of them.
@@ -64,7 +68,7 @@ pub struct Freeze {
 
 /// Something decisive that has happened. The picture's note stays with it for a while.
 #[derive(Clone, Copy, Hash)]
-pub enum Turn {
+pub enum KeyEvent {
     Promoted(NodeId),
     SteppedDown(NodeId),
     Dropped(NodeId),
@@ -94,7 +98,7 @@ pub struct Shown {
     applied: usize,
 }
 
-/// How long a turn of events stays the latest news, unless the run is idle.
+/// How long a key event stays the latest news, unless the run is idle.
 pub const NEWS_FOR: Micros = 250 * MS;
 
 impl Simulation for Rules {
@@ -106,9 +110,9 @@ impl Simulation for Rules {
     fn open(world: &mut World) {
         log_start_event(world);
         world.record.most_leaders = intended_leaders(world);
-        world.record.clients[0].does = Some(Activity::Idle);
+        world.record.clients[0].activity = Some(Activity::Idle);
         if world.settings.leaders == Leaders::Two {
-            world.record.clients[1].does = Some(Activity::Idle);
+            world.record.clients[1].activity = Some(Activity::Idle);
         }
         clients::start_automatic_writes(world);
     }
@@ -131,6 +135,8 @@ impl Simulation for Rules {
                 update_shown(world, id);
                 return history::sample(world);
             }
+
+            // An entry of an earlier epoch was written through another leader, so it gets no ack.
             Report::Committed(entry) if entry.epoch != epoch => return find_lost(world),
             Report::Committed(Entry { value, .. }) => {
                 let client =
@@ -139,8 +145,8 @@ impl Simulation for Rules {
             }
             Report::Read(number) => return clients::answer_read(world, id, number),
             Report::Suspects => {
-                if let Some(outage) =
-                    world.record.last_outage.as_mut().filter(|outage| outage.ended.is_none())
+                if let Some(outage) = &mut world.record.last_outage
+                    && outage.ended.is_none()
                 {
                     outage.noticed.get_or_insert(world.now);
                 }
@@ -152,7 +158,7 @@ impl Simulation for Rules {
             }
             Report::Promoted => {
                 world.record.promotions += 1;
-                set_turn(world, Turn::Promoted(id));
+                set_key_event(world, KeyEvent::Promoted(id));
                 let text = format!(
                     "Its log has {}, and all followers will copy it.",
                     count(log.len(), "write")
@@ -160,12 +166,12 @@ impl Simulation for Rules {
                 (Tone::Plain, format!("becomes the leader of epoch {}", epoch.number), text)
             }
             Report::SteppedDown(why) => {
-                set_turn(world, Turn::SteppedDown(id));
+                set_key_event(world, KeyEvent::SteppedDown(id));
                 (Tone::Plain, "steps down".into(), why.into())
             }
             Report::Dropped(writes, gap) => {
                 set_gap(world, id, gap);
-                set_turn(world, Turn::Dropped(id));
+                set_key_event(world, KeyEvent::Dropped(id));
                 let text = "It makes its log equal to the new leader’s.";
                 (Tone::Warn, format!("drops {}", count(writes, "write")), text.into())
             }
@@ -181,8 +187,8 @@ impl Simulation for Rules {
 
     fn observe_fault(world: &mut World, fault: &Fault) {
         actions::update_connections(world, fault);
-        world.record.own_write = None;
-        world.record.turn = None;
+        world.record.user_write = None;
+        world.record.key_event = None;
         world.record.last_freeze = new_freeze(world).or(world.record.last_freeze);
         check_leaders(world);
         history::sample(world);
@@ -205,38 +211,47 @@ fn intended_leaders(world: &World) -> usize {
     }
 }
 
+/// The leader's current pause, unless it is already on record.
 fn new_freeze(world: &World) -> Option<Freeze> {
     let (leader, _) = newest_leader(world)?;
     let until = world
         .paused_until(leader)
-        .filter(|until| world.record.last_freeze.is_none_or(|it| it.until != *until))?;
+        .filter(|until| world.record.last_freeze.is_none_or(|freeze| freeze.until != *until))?;
     let voters = world.settings.failover_voters();
     let flights = world.recent_flights(world.settings.failure_timeout.micros());
-    let sent =
-        flights.iter().filter(|it| it.from == leader && voters.contains(&it.to)).map(|it| it.sent);
+    let sent = flights
+        .iter()
+        .filter(|flight| flight.from == leader && voters.contains(&flight.to))
+        .map(|flight| flight.sent);
     Some(Freeze { leader, silent_since: sent.max().unwrap_or(world.now), began: world.now, until })
 }
 
-/// Records a turn of events. What merely follows from a recent loss does not replace it.
-pub fn set_turn(world: &mut World, turn: Turn) {
-    let follows_loss =
-        matches!(world.record.turn, Some((at, Turn::Lost { .. })) if world.now < at + NEWS_FOR);
-    if !follows_loss || matches!(turn, Turn::Lost { .. } | Turn::Read) {
-        world.record.turn = Some((world.now, turn));
+/// Records a key event. What merely follows from a recent loss does not replace it.
+pub fn set_key_event(world: &mut World, turn: KeyEvent) {
+    let follows_loss = match world.record.key_event {
+        Some((at, KeyEvent::Lost { .. })) => world.now < at + NEWS_FOR,
+        _ => false,
+    };
+    if !follows_loss || matches!(turn, KeyEvent::Lost { .. } | KeyEvent::Read) {
+        world.record.key_event = Some((world.now, turn));
     }
 }
 
+/// What a node tells the observer about itself.
 pub enum Report {
     /// The server may have received, flushed, applied or acknowledged entries.
     Progress,
+    /// The leader may now acknowledge this entry.
     Committed(Entry),
     /// The server is ready to answer the read at this index in `Record::reads`.
     Read(usize),
+    /// The node considers the leader dead.
     Suspects,
     Promoted,
     SteppedDown(&'static str),
     /// How many writes the server has dropped, and the first of them.
     Dropped(usize, Gap),
+    /// A MySQL leader has given up waiting for followers.
     FellBack,
 }
 
@@ -272,21 +287,25 @@ fn update_shown(world: &mut World, id: NodeId) {
     }
 }
 
+/// Updates all that depends on who leads: outages, the check for a single leader, and lost writes.
 pub fn check_leaders(world: &mut World) {
     let all: Vec<NodeId> = leaders(world).map(|(id, _)| id).collect();
     world.record.most_leaders = world.record.most_leaders.max(all.len());
     world.record.past_leaderless_time = time_without_leader(world);
-    match (world.record.leaderless_since, all.is_empty(), &mut world.record.last_outage) {
-        (None, true, outage) => {
-            *outage = Some(Outage { began: world.now, noticed: None, ended: None })
-        }
-        (Some(_), false, Some(outage)) => outage.ended = Some(world.now),
-        _ => {}
+    let had_leader = world.record.leaderless_since.is_none();
+    let has_leader = !all.is_empty();
+    if had_leader && !has_leader {
+        world.record.last_outage = Some(Outage { began: world.now, noticed: None, ended: None });
+    } else if !had_leader
+        && has_leader
+        && let Some(outage) = &mut world.record.last_outage
+    {
+        outage.ended = Some(world.now);
     }
-    world.record.leaderless_since = all.is_empty().then_some(world.now);
+    world.record.leaderless_since = if has_leader { None } else { Some(world.now) };
     if let [a, b, ..] = all[..] {
         world.violate(
-            ONE_LEADER,
+            Invariant::OneLeader,
             format!(
                 "{} and {} both take writes: the old leader has not heard that it was replaced.",
                 world.link(a),
@@ -304,8 +323,12 @@ pub fn time_without_leader(world: &World) -> Micros {
 
 /// The values of acknowledged writes that are missing from `entries` and not yet marked as lost.
 pub fn missing_writes(world: &World, entries: &[Entry]) -> Vec<u32> {
-    let mut is_missing: Vec<bool> =
-        world.record.writes.iter().map(|it| it.acknowledged.is_some() && !it.is_lost).collect();
+    let mut is_missing: Vec<bool> = world
+        .record
+        .writes
+        .iter()
+        .map(|write| write.acknowledged.is_some() && !write.is_lost)
+        .collect();
     for entry in entries {
         is_missing[entry.value as usize - 1] = false;
     }
@@ -315,22 +338,24 @@ pub fn missing_writes(world: &World, entries: &[Entry]) -> Vec<u32> {
 /// Finds acknowledged writes that can never be read again, marks them as lost, and reports them.
 pub fn find_lost(world: &mut World) {
     match world.settings.leaders {
-        Leaders::One => {
-            if let Some((id, leader)) = newest_leader(world) {
-                let missing = missing_writes(world, &leader.log);
-                let index = leader.log.len();
-                let has_written =
-                    leader.log.last().is_some_and(|entry| entry.epoch == leader.epoch);
-                if let Some(&value) = missing.first().filter(|_| !has_written) {
-                    set_gap(world, id, Gap { index, value });
-                }
-                mark_lost(world, missing, id, "leads without");
-            }
-        }
+        Leaders::One => find_lost_with_one_leader(world),
         Leaders::Two => find_lost_with_two_leaders(world),
     }
 }
 
+/// A write is lost if the newest leader lacks it, because all servers will copy that leader's log.
+fn find_lost_with_one_leader(world: &mut World) {
+    let Some((id, leader)) = newest_leader(world) else { return };
+    let missing = missing_writes(world, &leader.log);
+    let index = leader.log.len();
+    let has_written = leader.log.last().is_some_and(|entry| entry.epoch == leader.epoch);
+    if !has_written && let Some(&value) = missing.first() {
+        set_gap(world, id, Gap { index, value });
+    }
+    mark_lost(world, missing, id, "leads without");
+}
+
+/// A write is lost if neither leader has it, or if a conflicting write has won against it.
 fn find_lost_with_two_leaders(world: &mut World) {
     let logs =
         [0, 1].map(|id| world.node(id).map(|node| node.replica.log.to_vec()).unwrap_or_default());
@@ -344,6 +369,7 @@ fn find_lost_with_two_leaders(world: &mut World) {
     }
 }
 
+/// Marks writes as lost, and reports that as "Server `id` `why` `values`".
 fn mark_lost(world: &mut World, values: Vec<u32>, id: NodeId, why: &str) {
     for value in &values {
         if let Some(write) = world.record.writes.get_mut(*value as usize - 1) {
@@ -351,14 +377,14 @@ fn mark_lost(world: &mut World, values: Vec<u32>, id: NodeId, why: &str) {
         }
     }
     if let Some(&first) = values.first() {
-        set_turn(world, Turn::Lost { first, count: values.len() });
+        set_key_event(world, KeyEvent::Lost { first, count: values.len() });
         let head = if values.len() == 1 {
             "An acknowledged write is lost."
         } else {
             "Acknowledged writes are lost."
         };
         world.violate(
-            DURABLE,
+            Invariant::Durable,
             format!(
                 "{} {why} {}, for which the client got an ack.",
                 world.link(id),

@@ -1,5 +1,11 @@
-//! A server's message and timer handlers: flushing, replicating and replaying the log, and
-//! answering clients.
+//! A simulated server: its state, and its handlers for messages and timers.
+//!
+//! A leader appends each write to its log, *flushes* it to disk, and sends it to the followers. A
+//! follower flushes it too, *replays* (applies) it so that reads see it, and *confirms* its
+//! progress. The leader acknowledges the write when the commit mode is satisfied.
+//!
+//! Each leader has a numbered term, its *epoch*. With *fencing*, nodes that know a newer epoch
+//! reject an old leader.
 
 use crate::failover::{self, FailoverState};
 use crate::model::{Commit, Entry, Epoch, Replica, includes};
@@ -19,7 +25,7 @@ const WAL_WRITER_DELAY: Micros = 200 * MS;
 #[derive(Clone, Default, Hash)]
 pub struct Node {
     pub replica: Replica,
-    pub watch: FailoverState,
+    pub failover: FailoverState,
     /// The highest epoch that this node has seen. With fencing on, the node rejects leaders of
     /// older epochs.
     pub promised: u32,
@@ -31,6 +37,7 @@ pub struct Node {
     /// running.
     flushing: Option<usize>,
     is_replaying: bool,
+    /// How many entries this follower could confirm when it last looked.
     last_confirmed: usize,
 }
 
@@ -63,6 +70,8 @@ pub enum Message {
         len: usize,
         is_news: bool,
     },
+    /// A follower has got this many entries far enough for the commit mode. If `is_news` is false,
+    /// the message only answers a heartbeat.
     Confirm {
         epoch: Epoch,
         entries: usize,
@@ -72,6 +81,7 @@ pub enum Message {
     Fenced(u32),
     Failover(failover::Message),
     Write(u32),
+    /// Acknowledges the write of this value.
     Done(u32),
     /// A client's read request. `needs` holds the client's last written and last read values; a
     /// follower that has both counts as caught up.
@@ -83,6 +93,7 @@ pub enum Message {
         number: usize,
         value: u32,
     },
+    /// The receiver of a write is not the leader.
     Refused,
 }
 
@@ -135,6 +146,8 @@ impl Nodes for Rules {
         match message {
             Message::Log { log, len, .. } if context.settings.leaders == Leaders::Two => {
                 replica.merge_missing_writes(&log[..len]);
+
+                // A leader that has lost its disk leads again once it has the other's writes.
                 if !replica.is_leader {
                     lead(context, 1);
                 }
@@ -152,10 +165,9 @@ impl Nodes for Rules {
             Message::Read { number, needs } => {
                 let leader = replica.epoch.leader;
                 let has_caught_up = needs.iter().all(|value| includes(replica.readable(), *value));
-                if context.settings.read_source == ReadSource::CaughtUpFollower
-                    && !has_caught_up
-                    && leader != context.id
-                {
+                let must_catch_up = context.settings.read_source == ReadSource::CaughtUpFollower;
+                if must_catch_up && !has_caught_up && leader != context.id {
+                    // Without needs, the read is not forwarded again.
                     context.send(leader, Message::Read { number, needs: [0, 0] });
                 } else {
                     context.report(Report::Read(number));
@@ -171,22 +183,9 @@ impl Nodes for Rules {
         match timer {
             Timer::Heartbeat if replica.is_leader => {
                 context.set(Timer::Heartbeat, HEARTBEAT);
-                send_log(context, false);
+                send_log(context, LogPurpose::Heartbeat);
             }
-            Timer::Flush => {
-                let from = replica.flushed;
-                let to = replica.flushed.max(context.node.flushing.take().unwrap_or(0));
-                let fallback = Timer::Fallback(replica.epoch, to);
-                replica.flushed = to;
-                if replica.is_leader
-                    && replica.log[from..to].iter().any(|entry| entry.epoch == replica.epoch)
-                {
-                    send_log(context, true);
-                    if context.settings.commit().can_fall_back() {
-                        context.set(fallback, context.settings.semi_sync_timeout.micros());
-                    }
-                }
-            }
+            Timer::Flush => finish_flush(context),
             Timer::Replay => {
                 replica.applied = replica.flushed.min(replica.applied + 1);
                 context.node.is_replaying = false;
@@ -206,8 +205,26 @@ impl Nodes for Rules {
     }
 }
 
+/// What survives a crash.
 pub fn restarted(disk: &Node) -> Node {
     Node { replica: disk.replica.restarted(), promised: disk.promised, ..Node::default() }
+}
+
+/// Marks the flushed entries as on disk. A leader then sends its own new entries to the followers.
+fn finish_flush(context: &mut Context) {
+    let replica = &mut context.node.replica;
+    let from = replica.flushed;
+    // `flushing` is `None` if entries were dropped during the flush, which then adds nothing.
+    let to = from.max(context.node.flushing.take().unwrap_or(0));
+    replica.flushed = to;
+
+    let epoch = replica.epoch;
+    if replica.is_leader && replica.log[from..to].iter().any(|entry| entry.epoch == epoch) {
+        send_log(context, LogPurpose::NewEntries);
+        if context.settings.commit().can_fall_back() {
+            context.set(Timer::Fallback(epoch, to), context.settings.semi_sync_timeout.micros());
+        }
+    }
 }
 
 fn first_epoch(settings: &Settings, id: NodeId) -> Epoch {
@@ -218,6 +235,7 @@ fn first_epoch(settings: &Settings, id: NodeId) -> Epoch {
     Epoch { number: 1, leader }
 }
 
+/// Makes this server the leader of epoch `number`.
 pub fn lead(context: &mut Context, number: u32) {
     context.node.replica.lead(Epoch { number, leader: context.id });
     context.node.promised = number;
@@ -247,6 +265,7 @@ pub fn step_down(context: &mut Context, why: &'static str) {
     }
 }
 
+/// Handles a leader's log: copies it, unless that leader is outdated or the stream is interrupted.
 fn follow(context: &mut Context, epoch: Epoch, log: &[Entry], is_news: bool) {
     fence(context, epoch.number);
     let node = &mut *context.node;
@@ -257,29 +276,45 @@ fn follow(context: &mut Context, epoch: Epoch, log: &[Entry], is_news: bool) {
     if epoch < node.replica.epoch || node.replica.is_leader {
         return;
     }
+
+    // A new leader needs a new connection, which a follower with paused replay does not make.
     if node.replay == Replay::Paused && epoch != node.replica.epoch {
         node.replay = Replay::PausedWithoutStream;
     }
     if node.replay == Replay::PausedWithoutStream {
         return failover::expect_heartbeat(context);
     }
+
+    // Only a new leader's log can make this server drop entries.
     let is_server = context.id < context.settings.servers();
     let old_log = (epoch != node.replica.epoch).then(|| node.replica.log.clone());
     let dropped = node.replica.copy_leader_log(epoch, if is_server { log } else { &[] });
     let entries = node.replica.confirmable(context.settings.commit());
-    if let Some(old_log) = old_log.filter(|_| dropped > 0) {
+    if dropped > 0
+        && let Some(old_log) = old_log
+    {
         let index = old_log.len() - dropped;
         node.flushing = None;
         context.report(Report::Dropped(dropped, Gap { index, value: old_log[index].value }));
     }
+
+    // Answering heartbeats makes up for lost confirmations.
     if !is_news && entries > 0 {
         context.send(epoch.leader, Message::Confirm { epoch, entries, is_news });
     }
     failover::expect_heartbeat(context);
 }
 
-/// Sends the flushed part of the leader's log to the other nodes.
-fn send_log(context: &mut Context, is_news: bool) {
+#[derive(PartialEq)]
+enum LogPurpose {
+    NewEntries,
+    Heartbeat,
+}
+
+/// Sends the flushed part of the leader's log to the other servers. A heartbeat also goes to the
+/// watchers.
+fn send_log(context: &mut Context, purpose: LogPurpose) {
+    let is_news = purpose == LogPurpose::NewEntries;
     let Replica { epoch, log, flushed: len, .. } = context.node.replica.clone();
     let id = context.id;
     let receivers = if is_news { context.settings.servers() } else { context.settings.nodes() };
@@ -318,8 +353,9 @@ pub fn reconnect(context: &mut Context, other: NodeId) {
 /// PostgreSQL counts only the confirmations of followers that are still connected.
 fn forget_disconnected(context: &mut Context) {
     if !context.settings.commit().can_fall_back() {
-        cluster::members(context.node.disconnected)
-            .for_each(|id| context.node.replica.forget(id.into()));
+        for id in cluster::members(context.node.disconnected) {
+            context.node.replica.forget(id.into());
+        }
     }
 }
 
@@ -327,7 +363,8 @@ fn forget_disconnected(context: &mut Context) {
 fn start_replay(context: &mut Context) {
     let node = &mut *context.node;
     let next = node.replica.log[..node.replica.flushed].get(node.replica.applied).copied();
-    if let Some(entry) = next.filter(|_| !node.is_replaying && node.replay == Replay::Running) {
+    let can_start = !node.is_replaying && node.replay == Replay::Running;
+    if can_start && let Some(entry) = next {
         node.is_replaying = true;
         let takes = node.replay_time(context.settings).max(remaining_apply_delay(context, entry));
         context.set(Timer::Replay, takes);
@@ -350,11 +387,13 @@ pub fn start_work(context: &mut Context) {
     let commit = context.settings.commit();
     let Replica { is_leader, epoch, flushed, .. } = context.node.replica;
     let len = context.node.replica.log.len();
+
     if flushed < len && context.node.flushing.is_none() {
         context.node.flushing = Some(len);
         let wait = if is_leader && commit == Commit::Off { WAL_WRITER_DELAY } else { 0 };
         context.set(Timer::Flush, wait + settings.flush_time.micros());
     }
+
     if is_leader {
         let done = context.node.replica.acknowledge(commit, settings.confirmations).to_vec();
         for entry in done {

@@ -87,7 +87,11 @@ cluster::settings! {
         /// matter which followers confirm. In PostgreSQL, this is the number after ANY in
         /// synchronous_standby_names. That setting is empty by default, which is 0 here: then even
         /// “on” waits for no follower.
-        #[setting("confirm", "Followers that must confirm", Kind::linear(0, MOST_SERVERS as i64 - 1))]
+        #[setting(
+            "confirm",
+            "Followers that must confirm",
+            Kind::linear(0, MOST_SERVERS as i64 - 1)
+        )]
         confirmations: usize = 1,
         /// How long a MySQL leader waits for followers to confirm a write before it switches to
         /// asynchronous replication, in ms (rpl_semi_sync_source_timeout).
@@ -133,7 +137,11 @@ cluster::settings! {
         replay_time: Millis = 10,
         /// How old a write must be before the last follower applies it, in ms. In PostgreSQL, this
         /// is recovery_min_apply_delay.
-        #[setting("apply-delay", "Last follower’s apply delay", Kind::linear(0, MOST_APPLY_DELAY_MS))]
+        #[setting(
+            "apply-delay",
+            "Last follower’s apply delay",
+            Kind::linear(0, MOST_APPLY_DELAY_MS)
+        )]
         apply_delay: Millis = 0,
     }
     delay(10)
@@ -205,7 +213,7 @@ impl Settings {
         }
     }
 
-    /// What a leader really waits for.
+    /// What a leader really waits for: only its own disk, if no follower has to confirm.
     pub fn commit(&self) -> Commit {
         match self.chosen_commit() {
             commit if commit.waits_for_followers() && self.confirmations == 0 => Commit::Local,
@@ -259,6 +267,7 @@ impl Settings {
         }
     }
 
+    /// The number of servers and failover watchers together.
     pub fn nodes(&self) -> NodeId {
         self.servers().max(self.failover_voters().end)
     }

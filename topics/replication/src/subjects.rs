@@ -1,4 +1,5 @@
-//! The words for the servers and their messages.
+//! Names and descriptions of the servers and their messages, for tooltips, the sequence diagram and
+//! screen readers. In a message's label, `#` is replaced by the number given to `of`.
 
 use crate::clients::Activity;
 use crate::model::Epoch;
@@ -27,16 +28,20 @@ impl Subjects for Rules {
         let word = if id < world.settings.servers() { "follower" } else { "manager" };
         if node.replica.is_leader {
             Status::marked("leader", colour(world, node.replica.epoch))
-        } else if node.watch.is_suspicious {
+        } else if node.failover.is_suspicious {
             Status::marked(word, Token::Orange)
         } else {
             Status::plain(word)
         }
     }
 
-    fn facts(world: &World, id: NodeId, Node { replica, watch, replay, .. }: &Node) -> Vec<String> {
+    fn facts(
+        world: &World,
+        id: NodeId,
+        Node { replica, failover, replay, .. }: &Node,
+    ) -> Vec<String> {
         if id >= world.settings.servers() {
-            let does = if watch.is_suspicious { "misses" } else { "watches" };
+            let does = if failover.is_suspicious { "misses" } else { "watches" };
             return vec![format!("{does} {}", world.name(replica.epoch.leader))];
         }
         let mut facts = vec![
@@ -64,7 +69,7 @@ impl Subjects for Rules {
     }
 
     fn client(world: &World, client: usize) -> Option<String> {
-        world.record.clients[client].does.as_ref().map(Activity::label)
+        world.record.clients[client].activity.as_ref().map(Activity::label)
     }
 
     fn label(message: &Message) -> Label {
@@ -81,7 +86,7 @@ impl Subjects for Rules {
             Message::Failover(Position(_, position)) => POSITION.of(position.len as u32),
             Message::Failover(Promote(_)) => PROMOTE,
             Message::Write(value) => WRITE.of(value),
-            Message::Done(value) => OK.of(value),
+            Message::Done(value) => ACK.of(value),
             Message::Read { .. } => READ,
             Message::Answer { value: 0, .. } => Label::reply("nothing", Token::Ink),
             Message::Answer { value, .. } => Label::reply("v#", Token::Ink).of(value),
@@ -90,7 +95,7 @@ impl Subjects for Rules {
     }
 }
 
-/// A node's name at the beginning of a sentence: “Server A” or “Watcher D”.
+/// A node's name at the beginning of a sentence: “Server A” or “Manager D”.
 pub fn title(world: &World, id: NodeId) -> String {
     if id < world.settings.servers() {
         world.title(id)
@@ -100,7 +105,7 @@ pub fn title(world: &World, id: NodeId) -> String {
 }
 
 /// The colour of a leader, and of the entries that it has written. Green, orange and red are left
-/// for oks, waits and losses.
+/// for acks, waits and losses.
 pub fn colour(world: &World, epoch: Epoch) -> Token {
     const COLOURS: [Token; 4] = [Token::Blue, Token::Pink, Token::Sky, Token::Gold];
     let index = match world.settings.leaders {
@@ -118,5 +123,5 @@ pub const FENCED: Label = Label::reply("no: epoch #", Token::Red);
 pub const POSITION: Label = Label::reply("I have #", Token::Orange);
 pub const PROMOTE: Label = Label::request("you lead", Token::Orange);
 pub const WRITE: Label = Label::request("write v#", Token::Ink);
-pub const OK: Label = Label::reply("ack v#", Token::Green);
+pub const ACK: Label = Label::reply("ack v#", Token::Green);
 pub const READ: Label = Label::request("read", Token::Ink);

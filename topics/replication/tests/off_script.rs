@@ -1,4 +1,6 @@
-//! What the user sees after leaving the script of the first view.
+//! Checks that the picture stays truthful when the user acts beyond the opening scenario. A run is
+//! given as a link: `do=10ms:crash(1)&t=50ms` crashes server 1 (called A) after 10 ms, and stops at
+//! 50 ms.
 
 use super::runs::{texts, value_of};
 

@@ -1,4 +1,5 @@
-//! What the picture shows at decisive moments.
+//! Checks what the picture says at decisive moments. A run is a lesson's step, or is given as a
+//! link: `do=10ms:crash(1)&t=50ms` crashes server 1 (called A) after 10 ms, and stops at 50 ms.
 
 use super::runs::{run, value_of};
 use draw::scene::{Face, Scene, Shape};
@@ -15,7 +16,8 @@ fn scene(query: &str) -> Scene {
 /// The last frame of a lesson's step.
 fn last_frame(lesson: &str, number: usize, (width, height): (f32, f32)) -> Scene {
     let lessons = (crate::ENTRY.lessons)();
-    let step = &lessons.iter().find(|it| it.slug == lesson).expect(lesson).steps[number - 1];
+    let step =
+        &lessons.iter().find(|candidate| candidate.slug == lesson).expect(lesson).steps[number - 1];
     let mut player = handout::run(&crate::ENTRY, step);
     let parts = Parts::named(player.parts(), step.parts);
     player.scene(&View { parts, ..View::sized(width, height) })
@@ -29,12 +31,13 @@ fn texts(scene: &Scene, wanted: Face) -> Vec<String> {
     texts.collect()
 }
 
+/// The explanatory sentence, which is the only text in a serif face.
 fn note(scene: &Scene) -> String {
     texts(scene, Face::Serif).join(" ")
 }
 
 #[test]
-fn each_step_ends_on_the_note_that_proves_it() {
+fn each_lesson_step_ends_with_a_note_that_states_its_result() {
     for (lesson, number, words) in [
         ("modes", 1, "v5 is only on A’s disk"),
         ("modes", 2, "only after a follower had confirmed"),
@@ -66,7 +69,7 @@ fn each_step_ends_on_the_note_that_proves_it() {
 }
 
 #[test]
-fn a_phone_keeps_what_the_step_looks_at() {
+fn a_phone_still_shows_the_label_that_a_step_is_about() {
     for (lesson, number, label) in [
         ("modes", 2, "Write v5 took 200 ms"),
         ("failover", 1, "300 ms without a leader"),
@@ -81,13 +84,13 @@ fn a_phone_keeps_what_the_step_looks_at() {
 }
 
 #[test]
-fn one_ok_waits_for_each_unconfirmed_write_until_the_mode_changes() {
-    let oks = |actions: &str| {
+fn one_ack_waits_for_each_unconfirmed_write_until_the_mode_changes() {
+    let acks = |actions: &str| {
         let scene = scene(&format!("failover=manual&commit=on&do=0s:cut(1){actions}&t=150ms"));
         texts(&scene, Face::Sans).into_iter().filter(|text| text.starts_with("ack v")).count()
     };
-    assert_eq!(oks(";1ms:write(1)"), 1);
-    assert_eq!(oks(";1ms:write(1);2ms:write(1);3ms:write(1)"), 3);
+    assert_eq!(acks(";1ms:write(1)"), 1);
+    assert_eq!(acks(";1ms:write(1);2ms:write(1);3ms:write(1)"), 3);
     let link = "replication?failover=manual&commit=on&do=0s:cut(1);1ms:write(1);2ms:write(1);\
                 100ms:wait-for(local)";
     assert_eq!(value_of(link, "acknowledged"), 2.0);
@@ -151,7 +154,9 @@ fn all_parts_stay_legible_in_a_troubled_run() {
 #[test]
 fn the_building_is_without_power_when_both_its_servers_are_down() {
     let says_so = |scene: Scene| {
-        scene.shapes().any(|it| matches!(it, Shape::Text { text, .. } if text.contains("no power")))
+        scene
+            .shapes()
+            .any(|shape| matches!(shape, Shape::Text { text, .. } if text.contains("no power")))
     };
     assert!(says_so(last_frame("failover", 5, DESK)));
     assert!(!says_so(scene("do=1ms:crash(1)&t=10ms")));
@@ -160,7 +165,10 @@ fn the_building_is_without_power_when_both_its_servers_are_down() {
 #[test]
 fn a_mistake_and_a_freeze_stay_in_the_last_frame() {
     let count = |scene: &Scene, word: &str| {
-        scene.shapes().filter(|it| matches!(it, Shape::Text { text, .. } if text == word)).count()
+        scene
+            .shapes()
+            .filter(|shape| matches!(shape, Shape::Text { text, .. } if text == word))
+            .count()
     };
     assert_eq!(count(&last_frame("copy", 3, DESK), "bad"), 2);
     let frozen = last_frame("split-brain", 5, DESK);

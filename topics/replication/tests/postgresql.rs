@@ -60,7 +60,7 @@ fn readable(world: &World) -> Vec<Option<Vec<u32>>> {
     world.nodes().map(|(id, node)| world.is_up(id).then(|| values(node))).collect()
 }
 
-/// The values of the writes whose oks wait at a leader.
+/// The values of the writes whose acks wait at a leader.
 fn blocked(world: &World) -> Vec<u32> {
     let entries = record::leaders(world).flat_map(|(_, leader)| &leader.log[leader.acknowledged..]);
     entries.map(|entry| entry.value).collect()

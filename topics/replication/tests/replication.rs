@@ -41,10 +41,12 @@ fn each_mode_survives_what_its_manual_says() {
     let lost = |settings, actions| value_of(&link(settings, actions), "lost");
     let restart = ";30ms:crash(1);40ms:restart(1)";
     assert_eq!((lost("commit=off", restart), lost("commit=local", restart)), (1.0, 0.0));
+
     let power_failure = ";95ms:crash(1);95ms:crash(2);100ms:restart(2);110ms:promote(2)";
     assert_eq!(lost("servers=2&disk=50&commit=remote-write", power_failure), 1.0);
     assert_eq!(lost("servers=2&disk=50&commit=after-sync", power_failure), 1.0);
     assert_eq!(lost("servers=2&disk=20&commit=on", power_failure), 0.0);
+
     let read = |mode, at| {
         broken(&link(
             &format!("commit={mode}&confirm=2&replay=100&reads=followers"),
@@ -72,6 +74,9 @@ fn only_mysql_stops_waiting_and_starts_again() {
     let done = |mode, at| {
         value_of(&link(&format!("commit={mode}&fallback=100&t={at}ms"), actions), "acknowledged")
     };
+
+    // The leader is cut off until 200 ms, and again from 400 ms. MySQL acknowledges each write
+    // after its 100 ms timeout. PostgreSQL waits for the network to heal.
     assert_eq!([190, 500, 600].map(|at| done("after-sync", at)), [1.0, 1.0, 2.0]);
     assert_eq!([190, 500, 600].map(|at| done("on", at)), [0.0, 1.0, 1.0]);
 }
@@ -86,6 +91,8 @@ fn an_apply_delay_holds_back_each_write_by_the_same_time() {
              t={at}ms"
         )
     };
+
+    // 1.5 s of 20 writes a second are 30 writes. The load stops at 7 s, so the lag then shrinks.
     assert_eq!([2_040, 6_040, 8_040].map(|at| value_of(&link(at), "lag")), [30.0, 30.0, 9.0]);
 }
 

@@ -12,8 +12,10 @@ const NOTATION: Notation = Notation::printed(&[
 ])
 .with_separators(Separators::Ungrouped);
 
-/// The length of an interval; `None` if the text is none. A number without a unit is none.
+/// The length of an interval, or `None` if the text is not an interval. A number without a unit is
+/// not one.
 pub fn read(text: &str) -> Option<Micros> {
+    // ISO 8601 begins with "P", and PostgreSQL's verbose style with "@".
     let seconds = match text.strip_prefix('P') {
         Some(parts) => with_units(&parts.replace('T', "").to_lowercase())?,
         None => with_clock(text.trim_start_matches('@').trim())?,
@@ -21,6 +23,7 @@ pub fn read(text: &str) -> Option<Micros> {
     Some((seconds * SECOND as f64 + 0.5) as Micros)
 }
 
+/// A number that is not negative.
 fn number(text: &str) -> Option<f64> {
     Some(Number::parse(text, Separators::Ungrouped).ok()?.value)
         .filter(|value| value.is_sign_positive())
@@ -29,7 +32,8 @@ fn number(text: &str) -> Option<f64> {
 /// The seconds in a text that may end with hours, minutes and seconds between colons.
 fn with_clock(text: &str) -> Option<f64> {
     let (days, clock) = text.rsplit_once(' ').unwrap_or(("0", text));
-    let [hours, minutes, seconds] = clock.split(':').collect::<Vec<_>>()[..] else {
+    let clock_parts: Vec<_> = clock.split(':').collect();
+    let [hours, minutes, seconds] = clock_parts[..] else {
         return with_units(text);
     };
     let days = number(days).map(|days| days * DAY_SECONDS).or_else(|| with_units(days))?;

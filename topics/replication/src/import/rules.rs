@@ -1,5 +1,13 @@
-//! People paste `pg_stat_replication` because a replica lags, commits hang, or no replica becomes
-//! synchronous.
+//! The rules that judge a pasted `pg_stat_replication`. People paste it because a replica lags,
+//! commits hang, or no replica becomes synchronous.
+//!
+//! The primary's log passes four stages at each *standby* (replica): it is sent, written, flushed
+//! to disk and replayed. The view gives a position in bytes for each stage, and a lag in time for
+//! the last three.
+//!
+//! Each rule returns at most one `Finding`: a headline, a reason (`because`), what to look at next
+//! (`check`), and its evidence in the paste (`on`, `on_field`). `some_of` joins items into a
+//! phrase, and returns `None` if there are none.
 
 use super::interval;
 use super::setup::{BEHIND, MOST_APPLY_DELAY, MOST_FOLLOWERS, having, straggler};
@@ -59,39 +67,47 @@ fn names<'a>(standbys: impl IntoIterator<Item = &'a Standby>) -> Option<String> 
     some_of(standbys.into_iter().map(|standby| standby.name.clone()))
 }
 
-/// The standby with the largest measure from `least` on, that measure, and a further sentence on
-/// the others.
+/// The standby that is furthest behind by some measure.
+struct Worst<'a> {
+    standby: &'a Standby,
+    value: u64,
+    /// A sentence on the other standbys that are behind, or an empty text.
+    others: String,
+}
+
+/// Ranks the standbys whose `measure` is at least `least`. `in_words` formats a measure.
 fn worst(
     view: &View,
     least: u64,
     measure: fn(&Standby) -> Option<u64>,
-    words: fn(u64) -> String,
-) -> Option<(&Standby, u64, String)> {
-    let mut all: Vec<_> = view
-        .standbys
-        .iter()
-        .filter_map(|it| Some((it, measure(it).filter(|it| *it >= least)?)))
-        .collect();
-    all.sort_by_key(|(_, value)| Reverse(*value));
-    let ((standby, value), others) = all.split_first()?;
+    in_words: fn(u64) -> String,
+) -> Option<Worst<'_>> {
+    let measured = view.standbys.iter().filter_map(|standby| Some((standby, measure(standby)?)));
+    let mut behind: Vec<_> = measured.filter(|(_, value)| *value >= least).collect();
+    behind.sort_by_key(|(_, value)| Reverse(*value));
+    let (&(standby, value), others) = behind.split_first()?;
+
     let others =
-        some_of(others.iter().map(|(other, value)| format!("{} ({})", other.name, words(*value))));
-    Some((
-        standby,
-        *value,
-        others.map(|others| format!(" Also behind: {others}.")).unwrap_or_default(),
-    ))
+        others.iter().map(|(other, value)| format!("{} ({})", other.name, in_words(*value)));
+    let others = some_of(others).map(|list| format!(" Also behind: {list}.")).unwrap_or_default();
+    Some(Worst { standby, value, others })
 }
 
 fn not_streaming(view: &View) -> Option<Finding> {
-    let all =
-        view.standbys.iter().filter(|it| it.row.has("state") && !it.row.is("state", "streaming"));
-    let states = some_of(all.clone().map(|it| match it.row.is("state", "catchup") {
-        true => format!("{} is still catching up after connecting", it.name),
-        false => format!("{} is in the state “{}”", it.name, it.row.cell("state").brief()),
+    let all = view
+        .standbys
+        .iter()
+        .filter(|standby| standby.row.has("state") && !standby.row.is("state", "streaming"));
+    let states = some_of(all.clone().map(|standby| {
+        let name = &standby.name;
+        if standby.row.is("state", "catchup") {
+            format!("{name} is still catching up after connecting")
+        } else {
+            format!("{name} is in the state “{}”", standby.row.cell("state").brief())
+        }
     }))?;
     let finding = Finding::risk("Not every replica is streaming.").because(states + ".");
-    Some(finding.check(CHECK_PROGRESS).on(all.map(|it| it.row.cell("state").at)))
+    Some(finding.check(CHECK_PROGRESS).on(all.map(|standby| standby.row.cell("state").at)))
 }
 
 fn replays_nothing(view: &View) -> Option<Finding> {
@@ -102,8 +118,12 @@ fn replays_nothing(view: &View) -> Option<Finding> {
     Some(finding.on(all.flat_map(|standby| standby.row.cells.first()).map(|cell| cell.at)))
 }
 
+/// Reports the standby that is most bytes behind, and the stage at which most of them are stuck.
 fn backlog(view: &View) -> Option<Finding> {
-    let (standby, bytes, others) = worst(view, MEGABYTE, |it| it.backlog_bytes, size)?;
+    let Worst { standby, value: bytes, others } =
+        worst(view, MEGABYTE, |standby| standby.backlog_bytes, size)?;
+
+    // Whether more than half of the backlog lies between two positions.
     let is_most = |from: Option<u64>, to: Option<u64>| {
         from.zip(to).is_some_and(|(from, to)| to.saturating_sub(from) > bytes / 2)
     };
@@ -121,6 +141,7 @@ fn backlog(view: &View) -> Option<Finding> {
         } else {
             ("Its reads are stale.", CHECK_PROGRESS)
         };
+
     let rank = if bytes < BURST_BYTES { Rank::Risk } else { Rank::Fault };
     let finding = Finding::new(rank, format!("{} is {} of log behind.", standby.name, size(bytes)));
     let cells = ["sent_lsn", "write_lsn", "flush_lsn", "replay_lsn"]
@@ -130,8 +151,12 @@ fn backlog(view: &View) -> Option<Finding> {
 
 /// Names the stage that takes more than half of the lag, as far as the columns show it.
 fn lag(view: &View) -> Option<Finding> {
-    let (standby, lag, others) =
-        worst(view, BEHIND, |it| it.replay_lag.max(it.flush_lag).max(it.write_lag), time)?;
+    let Worst { standby, value: lag, others } = worst(
+        view,
+        BEHIND,
+        |standby| standby.replay_lag.max(standby.flush_lag).max(standby.write_lag),
+        time,
+    )?;
     let (cause, check) = match (standby.write_lag, standby.flush_lag) {
         (Some(write), _) if write > lag / 2 => ("The log reaches it late.", CHECK_SENDER),
         (Some(write), Some(flush)) if flush.saturating_sub(write) > lag / 2 => {
@@ -148,6 +173,7 @@ fn lag(view: &View) -> Option<Finding> {
     Some(finding.because(format!("{cause}{others}")).check(check).on(cells))
 }
 
+/// Reports a standby whose last reply is much older than another's.
 fn silent(view: &View) -> Option<Finding> {
     let replies = view.standbys.iter().filter_map(|standby| Some((standby.reply_ms?, standby)));
     let (oldest_ms, standby) = replies.clone().min_by_key(|(ms, _)| *ms)?;
@@ -161,23 +187,20 @@ fn silent(view: &View) -> Option<Finding> {
     Some(finding.on([standby.row.cell("reply_time").at]))
 }
 
+/// Compares the last two results, if the query was run several times.
 fn between_results(view: &View) -> Option<Finding> {
+    if view.earlier.is_empty() {
+        return None;
+    }
     let mut earlier = BTreeMap::<_, Vec<_>>::new();
-    view.earlier
-        .iter()
-        .for_each(|standby| earlier.entry(standby.identity()).or_default().push(standby));
+    for standby in &view.earlier {
+        earlier.entry(standby.identity()).or_default().push(standby);
+    }
+
     let changes = some_of(view.standbys.iter().filter_map(|now| {
+        // A standby is compared only if exactly one earlier row can be the same.
         let [before] = earlier.get(&now.identity())?[..] else { return None };
-        let name = &now.name;
-        let (from, to) = before.backlog_bytes.zip(now.backlog_bytes)?;
-        if now.replayed.is_some()
-            && before.replayed == now.replayed
-            && before.sent > before.replayed
-        {
-            return Some(format!("{name} has replayed nothing"));
-        }
-        (to.saturating_sub(from) >= MEGABYTE)
-            .then(|| format!("the backlog of {name} grew from {} to {}", size(from), size(to)))
+        worsening(before, now)
     }));
     let finding = match changes {
         Some(changes) => Finding::risk("Replay does not keep up.")
@@ -187,12 +210,29 @@ fn between_results(view: &View) -> Option<Finding> {
         }
         None => Finding::note("The paste has several results, and the last one is judged."),
     };
-    (!earlier.is_empty()).then(|| finding.on_field("replay_lsn").on_field("state"))
+    Some(finding.on_field("replay_lsn").on_field("state"))
 }
 
+/// Says how a standby has fallen behind between two results, if it has.
+fn worsening(before: &Standby, now: &Standby) -> Option<String> {
+    let name = &now.name;
+    let (from, to) = before.backlog_bytes.zip(now.backlog_bytes)?;
+    let has_stood_still = now.replayed.is_some() && before.replayed == now.replayed;
+    let had_log_to_replay = before.sent > before.replayed;
+    if has_stood_still && had_log_to_replay {
+        Some(format!("{name} has replayed nothing"))
+    } else if to.saturating_sub(from) >= MEGABYTE {
+        Some(format!("the backlog of {name} grew from {} to {}", size(from), size(to)))
+    } else {
+        None
+    }
+}
+
+/// Reports the largest value in the columns that the user's query has added.
 fn computed_lag(view: &View) -> Option<Finding> {
-    let magnitude =
-        |cell: &Cell| amount(&cell.text).map(|it| it as u64).or_else(|| interval::read(&cell.text));
+    let magnitude = |cell: &Cell| {
+        amount(&cell.text).map(|amount| amount as u64).or_else(|| interval::read(&cell.text))
+    };
     let cells = view
         .standbys
         .iter()
@@ -213,34 +253,33 @@ fn computed_lag(view: &View) -> Option<Finding> {
     )
 }
 
+/// The good news, if no standby is behind.
 fn keeps_up(view: &View) -> Option<Finding> {
-    let is_behind = |it: &Standby| {
-        it.replay_lag.max(it.flush_lag) >= Some(BEHIND) || it.backlog_bytes >= Some(MEGABYTE)
+    let is_behind = |standby: &Standby| {
+        standby.replay_lag.max(standby.flush_lag) >= Some(BEHIND)
+            || standby.backlog_bytes >= Some(MEGABYTE)
     };
-    if view
-        .standbys
-        .iter()
-        .any(|it| is_behind(it) || it.reports_no_replay || it.row.is("state", "catchup"))
-    {
+    let has_problem = |standby: &Standby| {
+        is_behind(standby) || standby.reports_no_replay || standby.row.is("state", "catchup")
+    };
+    if view.standbys.iter().any(has_problem) {
         return None;
     }
+
     let furthest = view.standbys.iter().max_by_key(|standby| standby.backlog_bytes)?;
+    let longest_lag = view.standbys.iter().filter_map(|standby| standby.replay_lag).max();
     let has_positions =
         view.standbys.iter().all(|standby| standby.sent.and(standby.replayed).is_some());
-    let finding =
-        match (view.standbys.iter().filter_map(|it| it.replay_lag).max(), furthest.backlog_bytes) {
-            (Some(lag), _) => {
-                Finding::note(format!("The longest replay lag shown is {}.", time(lag)))
-            }
-            (_, Some(bytes @ 1..)) => Finding::note(format!(
-                "{} is furthest behind, by {} of log.",
-                furthest.name,
-                size(bytes)
-            )),
-            _ if has_positions => Finding::note("All of the log that was sent has been replayed.")
-                .because("The lags are empty while nothing is written."),
-            _ => Finding::note("The paste has no time for replay_lag, so the lag is not judged."),
-        };
+    let finding = if let Some(lag) = longest_lag {
+        Finding::note(format!("The longest replay lag shown is {}.", time(lag)))
+    } else if let Some(bytes @ 1..) = furthest.backlog_bytes {
+        Finding::note(format!("{} is furthest behind, by {} of log.", furthest.name, size(bytes)))
+    } else if has_positions {
+        Finding::note("All of the log that was sent has been replayed.")
+            .because("The lags are empty while nothing is written.")
+    } else {
+        Finding::note("The paste has no time for replay_lag, so the lag is not judged.")
+    };
     Some(finding.on_field("replay_lag").on_field("replay_lsn"))
 }
 
@@ -249,30 +288,30 @@ fn keeps_up(view: &View) -> Option<Finding> {
 pub fn commits(standbys: &[Standby]) -> Option<Finding> {
     let waits =
         |whom| Finding::note(format!("With synchronous_commit = on, a commit waits for {whom}."));
-    let finding = match [Role::Sync, Role::Quorum, Role::Potential]
-        .map(|role| names(having(standbys, role)))
-    {
-        [Some(sync), _, None] => waits(sync).because(
-            "No other replica is listed for that role. If more are required, commits hang.",
-        ),
-        [Some(sync), _, Some(spares)] => {
-            waits(sync).because(format!("{spares} can take over that role."))
-        }
-        [_, Some(quorum), _] => waits(format!("a quorum of {quorum}"))
-            .because("Commits hang if it needs more than these. The run waits for one."),
-        [_, _, Some(_)] => Finding::fault("Commits hang until a synchronous replica streams.")
+    let names_with = |role| names(having(standbys, role));
+    let spares = names_with(Role::Potential);
+
+    let finding = if let Some(sync) = names_with(Role::Sync) {
+        let reason = match spares {
+            Some(spares) => format!("{spares} can take over that role."),
+            None => "No other replica is listed for that role. If more are required, commits hang."
+                .into(),
+        };
+        waits(sync).because(reason)
+    } else if let Some(quorum) = names_with(Role::Quorum) {
+        waits(format!("a quorum of {quorum}"))
+            .because("Commits hang if it needs more than these. The run waits for one.")
+    } else if spares.is_some() {
+        Finding::fault("Commits hang until a synchronous replica streams.")
             .because("With synchronous_commit = on, they wait for one, but none is listed.")
-            .check(CHECK_PROGRESS),
-        _ if standbys.first()?.role.is_none() => {
-            Finding::limit("The column sync_state is missing, so the run waits for no replica.")
-        }
-        _ => {
-            Finding::note("No replica is synchronous, so a failover can lose acknowledged commits.")
-                .check(
-                    "`SHOW synchronous_standby_names` shows whether one should be. If it names \
-                     only absent replicas, commits hang.",
-                )
-        }
+            .check(CHECK_PROGRESS)
+    } else if standbys.first()?.role.is_none() {
+        Finding::limit("The column sync_state is missing, so the run waits for no replica.")
+    } else {
+        let check = "`SHOW synchronous_standby_names` shows whether one should be. If it names \
+                     only absent replicas, commits hang.";
+        Finding::note("No replica is synchronous, so a failover can lose acknowledged commits.")
+            .check(check)
     };
     Some(finding.on_field("sync_state"))
 }
@@ -283,15 +322,19 @@ fn backups(view: &View) -> Option<Finding> {
     })
 }
 
+/// Warns that without the primary's own position, log that has not been sent is invisible.
 fn primary_unknown(view: &View) -> Option<Finding> {
-    let may_lag = |it: &Standby| it.replay_lag.is_none_or(|lag| lag >= BEHIND);
-    let is_unknown =
-        view.standbys.iter().all(|it| may_lag(it) && it.primary.is_none() && it.sent.is_some());
+    let may_lag = |standby: &Standby| standby.replay_lag.is_none_or(|lag| lag >= BEHIND);
+    let is_unknown = view
+        .standbys
+        .iter()
+        .all(|standby| may_lag(standby) && standby.primary.is_none() && standby.sent.is_some());
     is_unknown.then(|| {
         Finding::limit("The primary may be further ahead: add pg_current_wal_lsn() to the query.")
     })
 }
 
+/// Says where the simulated run departs from the paste.
 fn about_run(view: &View) -> Option<Finding> {
     let shown = view.standbys.len().min(MOST_FOLLOWERS);
     let delay = straggler(&view.standbys).map(|(standby, lag)| {
@@ -300,6 +343,6 @@ fn about_run(view: &View) -> Option<Finding> {
         format!("Follower {letter} stands for {}, and applies each write {lag} late.", standby.name)
     });
     let finding = Finding::limit(format!("The run shows {}.", count(shown, "replica")));
-    (delay.is_some() || shown < view.standbys.len())
-        .then(|| finding.because(delay.unwrap_or_default()))
+    let differs_from_paste = delay.is_some() || shown < view.standbys.len();
+    differs_from_paste.then(|| finding.because(delay.unwrap_or_default()))
 }

@@ -1,4 +1,5 @@
-//! The settings of a run that resembles a reader's standbys.
+//! Derives the settings of a simulated run that resembles the standbys in a pasted
+//! `pg_stat_replication`.
 
 use super::standby::{Role, Standby};
 use crate::model::MOST_SERVERS;
@@ -24,8 +25,11 @@ pub fn straggler(standbys: &[Standby]) -> Option<(&Standby, Micros)> {
     lags.max_by_key(|(_, lag)| *lag).filter(|(_, lag)| *lag >= BEHIND)
 }
 
+/// The settings as (key, value) pairs, as in a link.
 pub fn settings(standbys: &[Standby]) -> Vec<(&'static str, String)> {
     let sync = having(standbys, Role::Sync);
+
+    // The view does not show a quorum's size, so the run waits for one of its members.
     let confirmations = sync.len().max(having(standbys, Role::Quorum).len().min(1));
     let in_ms = |time: Micros| (time.saturating_add(MS / 2) / MS).to_string();
     let mut all = vec![
@@ -40,23 +44,30 @@ pub fn settings(standbys: &[Standby]) -> Vec<(&'static str, String)> {
             in_ms(straggler(standbys).map_or(0, |(_, lag)| lag.min(MOST_APPLY_DELAY))),
         ),
     ];
+
     // The run has one speed for all followers: that of the standby which decides how long a commit
     // takes.
-    let slowest_sync =
-        sync.into_iter().filter(|it| it.flush_lag.is_some()).max_by_key(|it| it.flush_lag);
-    let fastest =
-        || standbys.iter().min_by_key(|it| it.flush_lag.or(it.write_lag).unwrap_or(Micros::MAX));
+    let slowest_sync = sync
+        .into_iter()
+        .filter(|standby| standby.flush_lag.is_some())
+        .max_by_key(|standby| standby.flush_lag);
+    let fastest = || {
+        standbys
+            .iter()
+            .min_by_key(|standby| standby.flush_lag.or(standby.write_lag).unwrap_or(Micros::MAX))
+    };
     if let Some(Standby { write_lag, flush_lag, replay_lag, .. }) = slowest_sync.or_else(fastest) {
-        let between =
-            |from: &Option<Micros>, to: &Option<Micros>| Some((*to)?.saturating_sub((*from)?));
-        all.extend(write_lag.map(|round_trip| (Setting::MeanDelay.key(), in_ms(round_trip / 2))));
-        all.extend(
-            between(write_lag, flush_lag).map(|time| (Setting::FlushTime.key(), in_ms(time))),
-        );
-        all.extend(
-            between(flush_lag, replay_lag)
-                .map(|time| (Setting::ReplayTime.key(), in_ms(time.min(MOST_REPLAY_TIME)))),
-        );
+        // Each lag includes the stages before it, so a stage's own time is a difference.
+        if let Some(round_trip) = write_lag {
+            all.push((Setting::MeanDelay.key(), in_ms(round_trip / 2)));
+        }
+        if let (Some(write), Some(flush)) = (write_lag, flush_lag) {
+            all.push((Setting::FlushTime.key(), in_ms(flush.saturating_sub(*write))));
+        }
+        if let (Some(flush), Some(replay)) = (flush_lag, replay_lag) {
+            let replay_time = replay.saturating_sub(*flush).min(MOST_REPLAY_TIME);
+            all.push((Setting::ReplayTime.key(), in_ms(replay_time)));
+        }
     }
     all
 }

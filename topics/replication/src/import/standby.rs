@@ -1,5 +1,10 @@
-//! What a row of `pg_stat_replication` says about one standby (PostgreSQL 15 manual, section
-//! 28.2.4).
+//! Parses one row of `pg_stat_replication`, which describes one standby (PostgreSQL 15 manual,
+//! section 28.2.4). Any of the columns may be missing.
+//!
+//! ```text
+//! application_name | state     | sent_lsn | replay_lsn | replay_lag     | sync_state
+//! reports          | streaming | 0/6176C8 | 0/617000   | 00:00:00.45000 | async
+//! ```
 
 use super::interval;
 use explainer::own_data::Text;
@@ -54,7 +59,8 @@ pub struct Standby {
     pub row: Row,
 }
 
-/// Reads a column, if the row has a value in it. `form` is for the message.
+/// Reads a column, if the row has a value in it. `form` describes what is expected, for the error
+/// message.
 fn parsed<T>(
     row: &Row,
     column: &'static str,
@@ -71,7 +77,7 @@ fn parsed<T>(
 fn position(text: &str) -> Option<u64> {
     let (high, low) = text.split_once('/')?;
     let half = |text| u32::from_str_radix(text, 16).ok().map(u64::from);
-    Some(half(high)? << 32 | half(low)?).filter(|position| *position > 0)
+    Some((half(high)? << 32) | half(low)?).filter(|position| *position > 0)
 }
 
 /// A bare number or a size, such as `1704` or `16 kB`.
@@ -94,6 +100,9 @@ impl Standby {
                         member of pg_monitor."
                 .into());
         }
+
+        // Some queries put a size in bytes under the name of a lag column. That is no time, and no
+        // error.
         let lag = |column| match row.read(column, amount) {
             Some(_) => Ok(None),
             None => parsed(row, column, "a time such as 00:00:00.0015", interval::read),
@@ -103,8 +112,8 @@ impl Standby {
             role: parsed(row, "sync_state", "async, potential, sync or quorum", role)?,
             write_lag: lag("write_lag")?,
             flush_lag: lag("flush_lag")?,
-            // pg_receivewal replays nothing, so its replay lag grows for as long as it runs.
-            replay_lag: lag("replay_lag")?.filter(|_| !is_null("replay_lsn")),
+
+            replay_lag: lag("replay_lag")?,
             sent: position_in("sent_lsn"),
             flushed: position_in("flush_lsn").or(position_in("write_lsn")),
             replayed: position_in("replay_lsn"),
@@ -112,7 +121,13 @@ impl Standby {
             row: row.clone(),
             ..Standby::default()
         };
-        row.cells.iter().for_each(|cell| standby.read_own_column(text, cell));
+        if standby.reports_no_replay {
+            // pg_receivewal replays nothing, so its replay lag grows for as long as it runs.
+            standby.replay_lag = None;
+        }
+        for cell in &row.cells {
+            standby.read_custom_column(text, cell);
+        }
         Ok(standby)
     }
 
@@ -125,21 +140,20 @@ impl Standby {
         [name, host, address, if self.is_named { "" } else { pid }]
     }
 
-    /// Queries add and rename columns freely, so these are known by their values.
-    fn read_own_column(&mut self, text: &Text, cell: &Cell) {
+    /// Recognises a column that the user's query has added or renamed, by its name and its value.
+    fn read_custom_column(&mut self, text: &Text, cell: &Cell) {
         let column = cell.column.trim_matches(['#', '*', '`', ' ']).to_lowercase();
-        if ["current", "primary", "master"].iter().any(|word| column.contains(word))
-            && position(&cell.text).is_some()
-        {
+        let is_about_primary =
+            ["current", "primary", "master"].iter().any(|word| column.contains(word));
+        let is_lag_in_bytes = column.ends_with("_lag") && amount(&cell.text).is_some();
+
+        if is_about_primary && position(&cell.text).is_some() {
             self.primary = position(&cell.text);
             text.mark_at(cell.at, "pg_current_wal_lsn");
         } else if self.role.is_none() && !column.contains("name") && role(&cell.text).is_some() {
             self.role = role(&cell.text);
             text.mark_at(cell.at, "sync_state");
-        } else if text.field(&column).is_none()
-            || column == "lag"
-            || (column.ends_with("_lag") && amount(&cell.text).is_some())
-        {
+        } else if text.field(&column).is_none() || column == "lag" || is_lag_in_bytes {
             self.computed.push(cell.clone());
         }
     }

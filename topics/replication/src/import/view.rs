@@ -1,4 +1,5 @@
-//! The facts in a paste of `pg_stat_replication`.
+//! Recognises a paste of `pg_stat_replication`, and gathers its rows into a `View`. The paste may
+//! hold several results of the query, in any of psql's formats. `standby` parses each row.
 
 use super::FIELDS;
 use super::standby::{self, Standby};
@@ -21,13 +22,15 @@ const NO_REPLICA: &str = "No replica is connected to this server. Was the query 
 /// The columns that other views, such as `pg_stat_activity`, do not have.
 fn own_columns() -> impl Iterator<Item = Meaning> {
     Meaning::all_in(FIELDS)
-        .skip_while(|it| it.name() != "sent_lsn")
-        .take_while(|it| it.name() != "reply_time")
+        .skip_while(|standby| standby.name() != "sent_lsn")
+        .take_while(|standby| standby.name() != "reply_time")
 }
 
-/// A text is the view if it names two of its columns, of which at least one is its own.
+/// How sure it is that a text is the view. That is certain if it names two of the view's columns,
+/// of which at least one occurs in no other view, or if it has a complete row without a header.
 pub fn fit(text: &str) -> Fit {
-    let head = text.lines().take(EXAMINED_LINES).collect::<Vec<_>>().join("\n").to_lowercase();
+    let first_lines: Vec<_> = text.lines().take(EXAMINED_LINES).collect();
+    let head = first_lines.join("\n").to_lowercase();
     let words: BTreeSet<_> =
         head.split(|sign: char| !sign.is_alphanumeric() && sign != '_').collect();
     let found = |names: &[&str]| names.iter().filter(|name| words.contains(*name)).count();
@@ -35,19 +38,19 @@ pub fn fit(text: &str) -> Fit {
         own_columns().filter(|column| column.names().any(|name| words.contains(name))).count();
     let is_row =
         |line| Separator::SIGNS.iter().any(|sign| implied_header(&sign.split(line)).is_some());
-    let is_view = (own > 0 && own + found(&["application_name", "client_addr"]) > 1)
-        || head.lines().any(is_row);
+    let has_header = own > 0 && own + found(&["application_name", "client_addr"]) > 1;
+    let is_view = has_header || head.lines().any(is_row);
     let has_heading = own_columns().any(|column| head.contains(&column.name().replace('_', " ")));
     let is_likely =
         own > 0 || has_heading || found(&["pg_stat_replication", "walreceiver", "catchup"]) > 0;
     Fit::Certain.only_if(is_view).max(Fit::Likely.only_if(is_likely))
 }
 
-/// `psql -t` prints no header.
+/// The view's column names, if `values` are one of its complete rows. `psql -t` prints no header.
 pub fn implied_header(values: &[&str]) -> Option<Vec<&'static str>> {
     let [.., sync_state, _]: [&str; COLUMNS] = values.try_into().ok()?;
-    standby::role(sync_state)
-        .map(|_| Meaning::all_in(FIELDS).take(COLUMNS).map(|it| it.name()).collect())
+    standby::role(sync_state)?;
+    Some(Meaning::all_in(FIELDS).take(COLUMNS).map(|column| column.name()).collect())
 }
 
 fn is_view(table: &Table) -> bool {
@@ -76,8 +79,8 @@ impl View {
     }
 }
 
-/// A row that cannot be read refuses the result, because the others alone would describe another
-/// cluster.
+/// The standbys of one result. If a row cannot be read, the whole result is refused, because the
+/// other rows alone would describe another cluster.
 fn standbys(text: &Text, table: &Table) -> Result<Vec<Standby>, String> {
     if let Some(gap) = table.gaps.first() {
         return Err(format!(
@@ -91,23 +94,21 @@ fn standbys(text: &Text, table: &Table) -> Result<Vec<Standby>, String> {
     if pids.iter().collect::<BTreeSet<_>>().len() < pids.len() {
         return Err("A pid appears twice, so this is more than one result; paste only one.".into());
     }
+
     let rows = table.rows.iter().filter(|row| !row.is("state", "backup"));
     let mut all: Vec<_> = rows.map(|row| Standby::read(text, row)).collect::<Result<_, _>>()?;
-    let newest =
-        all.iter().filter_map(|it| it.primary.max(it.sent).max(it.flushed).max(it.replayed)).max();
-    let replies = named_rows::times_ms(
-        text,
-        &all.iter().map(|it| it.row.cell("reply_time")).collect::<Vec<_>>(),
-    );
-    // Unless somebody has named them, all standbys are called “walreceiver”.
-    let naming =
-        ["application_name", "client_hostname", "client_addr"].into_iter().find(|column| {
-            all.iter()
-                .filter_map(|it| Some(it.row.get(column)?.brief()))
-                .collect::<BTreeSet<_>>()
-                .len()
-                == all.len()
-        });
+
+    // The furthest position in any row is the best estimate of the primary's.
+    let newest = all
+        .iter()
+        .filter_map(|standby| {
+            standby.primary.max(standby.sent).max(standby.flushed).max(standby.replayed)
+        })
+        .max();
+    let reply_cells: Vec<_> = all.iter().map(|standby| standby.row.cell("reply_time")).collect();
+    let replies = named_rows::times_ms(text, &reply_cells);
+    let naming = naming_column(&all);
+
     for ((standby, reply_ms), number) in all.iter_mut().zip(replies).zip(1..) {
         // A logical subscriber applies changes before it flushes them.
         let oldest = [standby.sent, standby.flushed, standby.replayed].into_iter().flatten().min();
@@ -119,4 +120,14 @@ fn standbys(text: &Text, table: &Table) -> Result<Vec<Standby>, String> {
             .map_or_else(|| format!("replica {number}"), |column| standby.row.cell(column).brief());
     }
     if all.is_empty() { Err(NO_REPLICA.into()) } else { Ok(all) }
+}
+
+/// The first column whose values tell all standbys apart. Unless somebody has named them, they all
+/// have the application name “walreceiver”.
+fn naming_column(standbys: &[Standby]) -> Option<&'static str> {
+    ["application_name", "client_hostname", "client_addr"].into_iter().find(|column| {
+        let names: BTreeSet<_> =
+            standbys.iter().filter_map(|standby| Some(standby.row.get(column)?.brief())).collect();
+        names.len() == standbys.len()
+    })
 }

@@ -1,5 +1,8 @@
-//! The lane above a leader's log, in which each write's ok waits, and the gate that lets the oks
-//! out.
+//! Draws how a leader holds back its acknowledgements (acks).
+//!
+//! Above the leader's log runs a *lane*, in which each write's ack waits as a pill. The *gate* is a
+//! post with a knob at the commit point: acks to its left have gone to the client. If commits wait
+//! for a follower, a line, the *tie*, connects the gate to that follower's marker.
 
 use super::markers::{self, Marker};
 use super::network::quiet_wire;
@@ -13,10 +16,11 @@ use explainer::words::count;
 use sim::Micros;
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, MEDIUM, PILL_HEIGHT, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Point, Sketch, Style, Text, WIRE};
+use std::cmp::Reverse;
 
 /// The follower whose confirmation moves a leader's gate: if two must confirm, the one that is
 /// second furthest.
-pub fn decider<'a>(stage: &'a Stage, leader: Server) -> Option<Server<'a>> {
+pub fn deciding_follower<'a>(stage: &'a Stage, leader: Server) -> Option<Server<'a>> {
     let commit = stage.world.settings.commit();
     let replica = &leader.node.replica;
     if !leader.is_leading() || !commit.waits_for_followers() || replica.has_fallen_back {
@@ -25,43 +29,50 @@ pub fn decider<'a>(stage: &'a Stage, leader: Server) -> Option<Server<'a>> {
     ranked_follower(stage, leader, commit)
 }
 
+/// The follower that decides a commit in this mode: the nth furthest, if n must confirm.
 pub fn ranked_follower<'a>(stage: &'a Stage, leader: Server, commit: Commit) -> Option<Server<'a>> {
     let followers = || {
-        stage
-            .servers()
-            .filter(|it| it.id != leader.id && it.node.replica.epoch == leader.node.replica.epoch)
+        stage.servers().filter(|server| {
+            server.id != leader.id && server.node.replica.epoch == leader.node.replica.epoch
+        })
     };
-    let rank = |it: &Server| (it.node.replica.confirmable(commit), it.is_up, !it.id);
-    let ahead_of = |it: &Server| followers().filter(|other| rank(other) > rank(it)).count();
-    followers().find(|it| ahead_of(it) + 1 == stage.world.settings.confirmations)
+    // Among equally advanced followers, a running one comes first, and then the lower id.
+    let rank = |server: &Server| {
+        (server.node.replica.confirmable(commit), server.is_up, Reverse(server.id))
+    };
+    let ahead_of = |server: &Server| followers().filter(|other| rank(other) > rank(server)).count();
+    followers().find(|server| ahead_of(server) + 1 == stage.world.settings.confirmations)
 }
 
 pub fn gate_x(stage: &Stage, leader: Server) -> f32 {
     stage.gliding_x(leader.id, |positions| positions.acknowledged)
 }
 
-/// The way of a follower's confirmation, from its marker at `x` to the leader's gate.
+/// The route of a follower's confirmation, from its marker at `x` to the leader's gate.
 pub fn tie(sketch: &Sketch, stage: &Stage, leader: Server, follower: Server, x: f32) -> Path {
     let gate = leader.row.on_lane(gate_x(stage, leader));
-    let (from_y, to_y) = match follower.id > leader.id {
-        true => (
-            follower.row.lane_y() - markers::tag_height(sketch, follower) / 2.0,
-            leader.row.log.bottom(),
-        ),
-        false => (follower.row.log.bottom(), leader.row.strip.y),
+    let is_below_leader = follower.id > leader.id;
+    let (from_y, to_y) = if is_below_leader {
+        let top_of_marker = follower.row.lane_y() - markers::tag_height(sketch, follower) / 2.0;
+        (top_of_marker, leader.row.log.bottom())
+    } else {
+        (follower.row.log.bottom(), leader.row.strip.y)
     };
     Path::at(Point::new(x, from_y)).sweep_upright_to(Point::new(gate.x, to_y)).line_to(gate)
 }
 
-/// What lies below the logs: each lane, and a glow along the column of the write whose ok is next.
+/// Draws what lies behind the logs: each lane, and a glow along the column of the write whose ack
+/// is next.
 pub fn draw_lanes(sketch: &mut Sketch, stage: &Stage) {
-    for leader in stage.servers().filter(Server::has_lane) {
+    for leader in stage.servers().filter(Server::has_ack_lane) {
         let Server { row, node, .. } = leader;
         let replica = &node.replica;
         sketch.line(row.on_lane(row.database.x), row.on_lane(row.log.right()), quiet_wire());
-        let Some(follower) =
-            decider(stage, leader).filter(|_| replica.acknowledged < replica.log.len())
-        else {
+        let has_waiting_ack = replica.acknowledged < replica.log.len();
+        if !has_waiting_ack {
+            continue;
+        }
+        let Some(follower) = deciding_follower(stage, leader) else {
             continue;
         };
         let left = stage.window.x(replica.acknowledged as f32);
@@ -77,8 +88,8 @@ pub fn draw_lanes(sketch: &mut Sketch, stage: &Stage) {
 }
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
-    for leader in stage.servers().filter(Server::has_lane) {
-        draw_waiting_oks(sketch, stage, leader);
+    for leader in stage.servers().filter(Server::has_ack_lane) {
+        draw_waiting_acks(sketch, stage, leader);
         draw_tie(sketch, stage, leader);
         draw_gate(sketch, stage, leader);
     }
@@ -87,7 +98,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
 fn draw_tie(sketch: &mut Sketch, stage: &Stage, leader: Server) {
     let world = stage.world;
     let (Some(follower), Some(marker)) =
-        (decider(stage, leader), Marker::of(world.settings.commit()))
+        (deciding_follower(stage, leader), Marker::of(world.settings.commit()))
     else {
         return;
     };
@@ -125,8 +136,9 @@ fn draw_gate(sketch: &mut Sketch, stage: &Stage, leader: Server) {
     const POST_WIDTH: f32 = 0.9;
     const KNOB_OUTLINE: f32 = 0.42;
     const TIMER_RADIUS: f32 = 1.9;
-    /// In turns.
+    /// How far the gate swings open when MySQL stops waiting for followers, in turns.
     const SWING: f32 = -0.2;
+
     let knob = knob(stage, leader);
     let radius = (KNOB_SHARE_OF_STRIP * leader.row.strip.h).min(BADGE_RADIUS * sketch.em);
     let foot = Point::new(knob.x, leader.row.log.y - radius / 2.0);
@@ -136,6 +148,7 @@ fn draw_gate(sketch: &mut Sketch, stage: &Stage, leader: Server) {
         (true, true) => Token::Red,
         (true, false) => Token::Ink,
     };
+
     if has_fallen_back {
         sketch.line(knob, foot, Style::line(WIRE, THIN).dashed());
     }
@@ -153,21 +166,24 @@ fn draw_gate(sketch: &mut Sketch, stage: &Stage, leader: Server) {
     sketch.circle(knob, radius, Style::filled(Token::Card).outlined(ink, KNOB_OUTLINE * radius));
 }
 
-fn draw_waiting_oks(sketch: &mut Sketch, stage: &Stage, leader: Server) {
-    /// The oks of narrower entries share one pill.
+fn draw_waiting_acks(sketch: &mut Sketch, stage: &Stage, leader: Server) {
+    /// The acks of narrower entries share one pill.
     const NARROWEST_ENTRY: Em = Em(2.0);
     let replica = &leader.node.replica;
     let waiting = replica.acknowledged.max(stage.window.first_index())..replica.log.len();
+
+    // The next ack to leave has the strongest colour.
     let look = |index: usize| match (leader.is_leading(), index == replica.acknowledged) {
         (false, _) => Look::Ghost(Token::Soft),
         (true, true) => Look::Solid(Token::Orange),
         (true, false) => Look::Tinted(Token::Orange),
     };
+
     if stage.window.pitch < NARROWEST_ENTRY * sketch.em {
         if let Some(cells) = stage.window.run(leader.row, waiting.start, waiting.end) {
-            let oks = replica.log.len().saturating_sub(replica.acknowledged);
-            let text = Text::new(&count(oks, "ack")).or(&oks.to_string()).optional();
-            draw_ok(sketch, leader, cells, look(waiting.end), text);
+            let acks = replica.log.len().saturating_sub(replica.acknowledged);
+            let text = Text::new(&count(acks, "ack")).or(&acks.to_string()).optional();
+            draw_ack(sketch, leader, cells, look(waiting.end), text);
         }
         return;
     }
@@ -177,16 +193,17 @@ fn draw_waiting_oks(sketch: &mut Sketch, stage: &Stage, leader: Server) {
         else {
             continue;
         };
-        let text = match leader.is_leading() {
-            true => Text::new(&format!("ack v{}", entry.value)).or("ack"),
-            false => Text::new("no ack").or("no"),
+        let text = if leader.is_leading() {
+            Text::new(&format!("ack v{}", entry.value)).or("ack")
+        } else {
+            Text::new("no ack").or("no")
         };
-        draw_ok(sketch, leader, cell, look(index), text.optional_if(index > replica.acknowledged));
+        draw_ack(sketch, leader, cell, look(index), text.optional_if(index > replica.acknowledged));
     }
 }
 
 /// A pill on the lane, with a line to its entries.
-fn draw_ok(sketch: &mut Sketch, leader: Server, cells: Area, look: Look, text: Text) {
+fn draw_ack(sketch: &mut Sketch, leader: Server, cells: Area, look: Look, text: Text) {
     const SHARE_OF_STRIP: f32 = 0.75;
     /// A wider pill keeps clear of the gate.
     const WIDEST: Em = Em(3.4);

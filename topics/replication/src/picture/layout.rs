@@ -1,5 +1,15 @@
-//! Where everything stands in the picture with one leader. It does not depend on who leads, so
-//! nothing jumps in a failover.
+//! The layout of the picture with one leader. It does not depend on who leads, so nothing jumps in
+//! a failover.
+//!
+//! ```text
+//! client 1                     header: what an ack waits for
+//! rail | database | caption | strip, and below it the log | trunk      one row for each server,
+//! rail | database | caption | strip, and below it the log | trunk      with the note between two
+//! client 2          panels              watchers, on the bus
+//! ```
+//!
+//! The *watchers* are the failover managers. The clients' messages travel on the *rail*, the
+//! servers' on the *trunk*, and the watchers' on the *bus*.
 
 use super::Extra;
 use crate::World;
@@ -27,23 +37,23 @@ pub struct Layout {
     /// The upper right corner of the wire that takes client 1's writes around the logs, if there is
     /// room for it.
     pub write_loop: Option<Point>,
-    pub clients: [Seat; 2],
-    pub watchers: Vec<Seat>,
+    pub clients: [IconPlace; 2],
+    pub watchers: Vec<IconPlace>,
     /// The band between the rows and the watchers, in which their wires run.
     pub bus: Area,
-    pub gauges: Gauges,
+    pub panels: Panels,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Arrangement {
-    /// A server's role and state stand in a column beside it.
+    /// A server's role and state are in a column beside it.
     Wide,
-    /// The log begins right at the server, whose state stands above it.
+    /// The log begins right at the server, whose state is written above it.
     Compact,
 }
 
 /// The slim figures below the rows. One that is not shown has an empty area.
-pub struct Gauges {
+pub struct Panels {
     pub outage: Area,
     pub trip: Area,
     pub lag: Area,
@@ -52,7 +62,7 @@ pub struct Gauges {
 
 pub struct Row {
     pub area: Area,
-    /// The strip above the log: a leader's oks wait there, and a follower has its markers there.
+    /// The strip above the log: a leader's acks wait there, and a follower has its markers there.
     pub strip: Area,
     pub log: Area,
     pub database: Area,
@@ -60,9 +70,9 @@ pub struct Row {
     pub caption: Area,
 }
 
-/// The place of a client or a watcher.
+/// The place of a client or a watcher: its icon, and the text beside it.
 #[derive(Clone, Copy)]
-pub struct Seat {
+pub struct IconPlace {
     pub figure: Area,
     pub words: Area,
 }
@@ -106,7 +116,7 @@ const COMPACT: Sizes = Sizes {
     bus: Em(1.3),
 };
 
-/// A row keeps this height, even if the gauges have to go.
+/// A row keeps this height, even if the panels have to go.
 const LOWEST_ROW: Em = Em(2.35);
 /// A row keeps this height, even if the wires above the header have to go.
 const COMFORTABLE_ROW: Em = Em(4.6);
@@ -122,7 +132,7 @@ const WIDEST_NOTE: Em = Em(26.5);
 const COMPACT_NOTE_GAP: Em = Em(3.1);
 const NOTE_GAP: Em = Em(3.5);
 const HIGHEST_NOTE_GAP: Em = Em(4.6);
-const NARROWEST_GAUGE: Em = Em(16.5);
+const NARROWEST_PANEL: Em = Em(16.5);
 
 impl Layout {
     pub fn new(sketch: &Sketch, world: &World, parts: Parts) -> Layout {
@@ -133,6 +143,7 @@ impl Layout {
             Size::Phone => (Arrangement::Compact, &COMPACT, COMPACT_NOTE_GAP),
             _ => (Arrangement::Wide, &WIDE, NOTE_GAP),
         };
+
         let fixed = |size: Em| Track::fixed(size * em);
         let [rail, databases, captions, logs, _, trunk, after_trunk] = frame.columns(
             0.0,
@@ -151,11 +162,11 @@ impl Layout {
         let height_with = |row: Em| HEADER * em + note_gap * em + row * em * servers as f32;
         let is_wide = arrangement == Arrangement::Wide;
         // The lag shows in the rows as well, so its chart must not squeeze them as much as the
-        // other gauges may.
+        // other panels may.
         let spares_rows =
-            !is_wide && seats_height(sketch, world, parts, sizes) > em && !has_bars(parts);
+            !is_wide && icon_row_height(sketch, world, parts, sizes) > em && !has_bars(parts);
         let least = height_with(if spares_rows { COMFORTABLE_ROW } else { LOWEST_ROW });
-        let Foot { body, seats, watchers, gauges } =
+        let Foot { body, icon_row, watchers, panels } =
             Foot::new(sketch, world, parts, sizes, trunk, least);
 
         let [write_loop, leads, body] = body.rows(
@@ -171,7 +182,9 @@ impl Layout {
         let rows =
             |count: usize| Track::share(count as f32).at_most(HIGHEST_ROW * em * count as f32);
         let gap = Track::share(0.95).at_least(note_gap * em).at_most(HIGHEST_NOTE_GAP * em);
-        let above = if parts != Parts::ALL && parts.has(Extra::LowNote) { servers - 1 } else { 1 };
+        // `above` is the number of rows above the note.
+        let has_low_note = parts != Parts::ALL && parts.has(Extra::LowNote);
+        let above = if has_low_note { servers - 1 } else { 1 };
         let [header, upper, gap, lower] =
             body.rows(0.0, [fixed(HEADER), rows(above), gap, rows(servers - above)]);
         let header = header.moved(0.0, -leads.h);
@@ -185,12 +198,16 @@ impl Layout {
         let client = |row: Area| {
             let figure =
                 Area::around(rail.in_row(row).middle(), sizes.person * em, sizes.person * em);
-            Seat::with_words_until(sketch, sketch.inside(figure), CLIENT_WIDTH * em)
+            IconPlace::with_words_until(sketch, sketch.inside(figure), CLIENT_WIDTH * em)
         };
         let loop_corner = Point::new(after_trunk.middle().x, header.y - write_loop.h / 2.0);
+        let (_, right_of_client) = header.split_left(logs.x.max(CLIENT_WIDTH * em));
+        let (header_text, _) = right_of_client.split_right(space.medium);
+        let (_, below_bus) = watchers.split_top(sizes.bus * em);
+
         Layout {
             arrangement,
-            header: header.split_left(logs.x.max(CLIENT_WIDTH * em)).1.split_right(space.medium).0,
+            header: header_text,
             rows: (0..servers)
                 .map(|server| Row::new(sketch, row(server), databases, captions, logs))
                 .collect(),
@@ -201,15 +218,13 @@ impl Layout {
             rail_x: rail.middle().x,
             trunk,
             write_loop: (!write_loop.is_empty()).then_some(loop_corner),
-            clients: [client(header), client(seats.bottom_part(sizes.person * em + space.large))],
-            watchers: watcher_seats(
-                sketch,
-                watcher_count(world, parts),
-                watchers.split_top(sizes.bus * em).1,
-                sizes,
-            ),
-            bus: seats.top_part(sizes.bus * em),
-            gauges,
+            clients: [
+                client(header),
+                client(icon_row.bottom_part(sizes.person * em + space.large)),
+            ],
+            watchers: watcher_places(sketch, watcher_count(world, parts), below_bus, sizes),
+            bus: icon_row.top_part(sizes.bus * em),
+            panels,
         }
     }
 
@@ -228,11 +243,11 @@ fn watcher_count(world: &World, parts: Parts) -> usize {
 }
 
 fn has_second_client(world: &World) -> bool {
-    world.record.clients[1].does.is_some()
+    world.record.clients[1].activity.is_some()
 }
 
 /// The height that the watchers and client 2 need.
-fn seats_height(sketch: &Sketch, world: &World, parts: Parts, sizes: &Sizes) -> f32 {
+fn icon_row_height(sketch: &Sketch, world: &World, parts: Parts, sizes: &Sizes) -> f32 {
     if watcher_count(world, parts) > 0 {
         sizes.bus * sketch.em + sizes.watcher * sketch.em + sketch.space.small
     } else if has_second_client(world) {
@@ -242,18 +257,18 @@ fn seats_height(sketch: &Sketch, world: &World, parts: Parts, sizes: &Sizes) -> 
     }
 }
 
-/// What stands below the rows: client 2 on the left, the watchers on the right, and the gauges
-/// between or below them.
+/// What is below the rows: client 2 on the left, the watchers on the right, and the panels between
+/// or below them.
 struct Foot {
     /// The rest of the picture.
     body: Area,
-    seats: Area,
+    icon_row: Area,
     watchers: Area,
-    gauges: Gauges,
+    panels: Panels,
 }
 
 impl Foot {
-    /// The gauges leave the body `least` pixels.
+    /// The panels leave the body `least` pixels.
     fn new(
         sketch: &Sketch,
         world: &World,
@@ -262,16 +277,18 @@ impl Foot {
         trunk: Area,
         least: f32,
     ) -> Foot {
+        /// Each panel's least and greatest height.
         const BAR_HEIGHTS: [Em; 2] = [Em(3.5), Em(4.8)];
         const FREEZE_HEIGHTS: [Em; 2] = [Em(5.6), Em(7.0)];
         const LAG_HEIGHTS: [Em; 2] = [Em(5.8), Em(7.6)];
-        /// Beside a lower body, a gauge is less than its greatest height.
-        const BODY_OF_FULL_GAUGES: Em = Em(35.0);
+        /// The height of the body at which the panels reach their greatest height.
+        const BODY_OF_FULL_PANELS: Em = Em(35.0);
         let em = sketch.em;
         let frame = sketch.frame();
         let whole = frame.padded(sketch.space.medium, 0.0);
-        let beside_client =
-            whole.split_left(if has_second_client(world) { CLIENT_WIDTH * em } else { 0.0 }).1;
+        // Divide the width between client 2, the watchers, and what is left between them.
+        let client_width = if has_second_client(world) { CLIENT_WIDTH * em } else { 0.0 };
+        let (_, beside_client) = whole.split_left(client_width);
         let watchers_width =
             (sizes.watcher * em + sizes.watcher_words * em) * watcher_count(world, parts) as f32;
         let watchers =
@@ -281,31 +298,35 @@ impl Foot {
         } else {
             beside_client.left_part(watchers.x - beside_client.x)
         };
-        let seats = seats_height(sketch, world, parts, sizes);
-        let (column, above_gauges) =
-            if between.w >= NARROWEST_GAUGE * em { (between, 0.0) } else { (whole, seats) };
+        let icon_row = icon_row_height(sketch, world, parts, sizes);
 
-        let gauge = |part: Extra, [lowest, highest]: [Em; 2]| {
+        // The panels go between the icons if there is room, and else below them.
+        let (column, above_panels) =
+            if between.w >= NARROWEST_PANEL * em { (between, 0.0) } else { (whole, icon_row) };
+
+        let panel = |part: Extra, [lowest, highest]: [Em; 2]| {
             let track = Track::share(highest.0).at_least(lowest * em).at_most(highest * em);
             track.optional().only_if(parts.has(part))
         };
-        let body = Track::share(BODY_OF_FULL_GAUGES.0).at_least(least + above_gauges);
+        let body = Track::share(BODY_OF_FULL_PANELS.0).at_least(least + above_panels);
         let tracks = [
             body,
-            gauge(Extra::Outage, BAR_HEIGHTS),
-            gauge(Extra::Trip, BAR_HEIGHTS),
-            gauge(Extra::Lag, LAG_HEIGHTS),
-            gauge(Extra::Freeze, FREEZE_HEIGHTS),
+            panel(Extra::Outage, BAR_HEIGHTS),
+            panel(Extra::Trip, BAR_HEIGHTS),
+            panel(Extra::Lag, LAG_HEIGHTS),
+            panel(Extra::Freeze, FREEZE_HEIGHTS),
         ];
         let [body, outage, trip, lag, freeze] = column.rows(0.0, tracks);
-        let (body, foot) = frame.split_bottom(seats.max(frame.h - body.h + above_gauges));
-        let seats = foot.top_part(seats);
-        let body = body.split_bottom((body.h - least).min(em / 2.0).max(0.0)).0;
+
+        let (body, foot) = frame.split_bottom(icon_row.max(frame.h - body.h + above_panels));
+        let icon_row = foot.top_part(icon_row);
+        let margin = (body.h - least).min(em / 2.0).max(0.0);
+        let (body, _) = body.split_bottom(margin);
         Foot {
             body,
-            seats,
-            watchers: watchers.in_row(seats),
-            gauges: Gauges { outage, trip, lag, freeze },
+            icon_row,
+            watchers: watchers.in_row(icon_row),
+            panels: Panels { outage, trip, lag, freeze },
         }
     }
 }
@@ -335,7 +356,7 @@ impl Row {
         }
     }
 
-    /// The height at which oks and markers stand.
+    /// The height at which acks and markers are drawn.
     pub fn lane_y(&self) -> f32 {
         self.strip.point(0.0, 0.4).y
     }
@@ -350,27 +371,25 @@ impl Row {
     }
 }
 
-impl Seat {
-    /// A seat with two lines of words on its right, which end at the x `right`.
-    pub fn with_words_until(sketch: &Sketch, figure: Area, right: f32) -> Seat {
+impl IconPlace {
+    /// An icon with two lines of text on its right, which end at the x coordinate `right`.
+    pub fn with_words_until(sketch: &Sketch, figure: Area, right: f32) -> IconPlace {
         let start = figure.right_middle().right(sketch.space.small);
         let line = LINE_HEIGHT * sketch.em;
-        Seat { figure, words: Area::between(start.up(line), Point::new(right, start.y + line)) }
+        IconPlace {
+            figure,
+            words: Area::between(start.up(line), Point::new(right, start.y + line)),
+        }
     }
 }
 
-/// The watchers stand side by side, each with its words on its left.
-fn watcher_seats(sketch: &Sketch, count: usize, room: Area, sizes: &Sizes) -> Vec<Seat> {
+/// The watchers are side by side, each with its text on its left.
+fn watcher_places(sketch: &Sketch, count: usize, room: Area, sizes: &Sizes) -> Vec<IconPlace> {
     let size = sizes.watcher * sketch.em;
-    let seat = |index: usize| {
+    let place = |index: usize| {
         let (words, figure) = room.top_part(size).column(index, count).split_right(size);
-        Seat {
-            figure,
-            words: words
-                .split_right(sketch.space.small)
-                .0
-                .flattened_to(2.0 * (LINE_HEIGHT * sketch.em)),
-        }
+        let (words, _gap) = words.split_right(sketch.space.small);
+        IconPlace { figure, words: words.flattened_to(2.0 * (LINE_HEIGHT * sketch.em)) }
     };
-    (0..count).map(seat).collect()
+    (0..count).map(place).collect()
 }

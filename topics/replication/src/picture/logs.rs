@@ -1,6 +1,8 @@
-//! The logs: an entry is dashed in memory, pale on disk, and solid once it is applied.
+//! Draws each server's log as a row of entries. An entry is dashed while it is only in memory, pale
+//! on disk, and solid once it is applied. Entries that are lost, or that only the leader has, are
+//! red.
 
-use super::servers::trouble;
+use super::servers::warning;
 use super::{Extra, Server, Stage};
 use crate::World;
 use crate::model::{Entry, Replica};
@@ -29,8 +31,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     }
 }
 
-/// The index of the first entry that only this leader has. Without that part, or for a follower,
-/// the log's length.
+/// The index of the first entry that only this leader has. If writes at risk are not shown, or for
+/// a follower, it is the log's length.
 fn at_risk_from(stage: &Stage, server: Server) -> usize {
     let log = &server.node.replica.log;
     if !stage.shows(Extra::Risk) || !server.node.replica.is_leader {
@@ -80,13 +82,12 @@ fn draw_cells(sketch: &mut Sketch, stage: &Stage, server: Server, at_risk_from: 
     {
         let Some(cell) = stage.window.cell(server.row, index) else { continue };
         let is_lost = is_lost(stage.world, entry);
-        let look = look(stage.world, server, index, at_risk_from);
-        let (words, look) = match is_lost {
-            true => ("lost", Look::Solid(Token::Red)),
-            false if stage.is_mistake(entry.value) => {
-                ("bad", entry_look(&server.node.replica, index, Token::Red))
-            }
-            false => ("", look),
+        let (words, look) = if is_lost {
+            ("lost", Look::Solid(Token::Red))
+        } else if stage.is_mistake(entry.value) {
+            ("bad", entry_look(&server.node.replica, index, Token::Red))
+        } else {
+            ("", look(stage.world, server, index, at_risk_from))
         };
         draw_cell(sketch, cell, entry.value, remark(words), look);
     }
@@ -109,14 +110,12 @@ pub fn draw_cell(sketch: &mut Sketch, cell: Area, value: u32, below: Text, look:
     sketch.label(value.over(below).ink(look.text()).shrinking().optional(), Place::inside(room));
 }
 
+/// Draws a zoomed-out log with one bar for each run of entries that look alike.
 fn draw_bars(sketch: &mut Sketch, stage: &Stage, server: Server, at_risk_from: usize) {
     let replica = &server.node.replica;
     let mut from = 0;
-    while let Some(to) = [replica.applied, replica.flushed, at_risk_from, replica.log.len()]
-        .into_iter()
-        .filter(|to| *to > from)
-        .min()
-    {
+    let borders = [replica.applied, replica.flushed, at_risk_from, replica.log.len()];
+    while let Some(to) = borders.into_iter().filter(|to| *to > from).min() {
         if let Some(bar) = stage.window.run(server.row, from, to) {
             sketch.rect(
                 bar,
@@ -162,7 +161,7 @@ fn draw_work(sketch: &mut Sketch, stage: &Stage, server: Server) {
     }
 }
 
-/// The empty place of a write that a failover has cost this server.
+/// Draws an empty red cell for a write that this server lacks or has dropped after a failover.
 fn draw_gap(sketch: &mut Sketch, stage: &Stage, server: Server) {
     let gap = stage.world.record.gaps.get(usize::from(server.id)).copied().flatten();
     let Some(gap) = gap.filter(|gap| gap.index == server.node.replica.log.len()) else { return };
@@ -174,7 +173,8 @@ fn draw_gap(sketch: &mut Sketch, stage: &Stage, server: Server) {
 
 fn label_log_out_of_view(sketch: &mut Sketch, stage: &Stage, server: Server) {
     let log = &server.node.replica.log;
-    if let Some(last) = log.last().filter(|_| log.len() <= stage.window.first_index()) {
+    let is_out_of_view = log.len() <= stage.window.first_index();
+    if is_out_of_view && let Some(last) = log.last() {
         let words = format!("its log ends at v{}", last.value);
         sketch.label(Text::soft(&words), Place::right_of(server.row.log.left_middle()));
     }
@@ -187,7 +187,7 @@ pub fn label_risk(sketch: &mut Sketch, stage: &Stage) {
     let replica = &server.node.replica;
     let from = at_risk_from(stage, server);
     let Some(run) = stage.window.run(server.row, from, replica.log.len()) else { return };
-    let text = trouble("at risk in a failover").or("at risk").wrapping().optional();
+    let text = warning("at risk in a failover").or("at risk").wrapping().optional();
     let room = stage.layout.beside_note;
     let below_run = Area { x: run.x + sketch.space.medium, ..room.left_part(WIDEST * sketch.em) }
         .moved_into(room);

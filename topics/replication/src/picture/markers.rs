@@ -1,4 +1,5 @@
-//! A follower's three markers (received, on disk, applied), and its lag as a bar below its log.
+//! Draws a follower's *markers*: three tags above its log that point at how far it has received,
+//! flushed and applied the entries. A bracket below the log shows its lag.
 
 use super::strips::Strips;
 use super::{Extra, Server, Stage, gate};
@@ -10,7 +11,7 @@ use sketch::sizes::{HAIRLINE, PILL_HEIGHT, THICK};
 use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, WIRE};
 use std::ops::Range;
 
-/// In the order in which they stand along a log.
+/// The markers, in their order from left to right.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Marker {
     Applied,
@@ -21,7 +22,7 @@ pub enum Marker {
 impl Marker {
     const ALL: [Marker; 3] = [Marker::Applied, Marker::OnDisk, Marker::Received];
 
-    /// The marker that moves the gate in this mode, if a follower's does.
+    /// The marker that a commit waits for in this mode. `None` if it waits for no follower.
     pub fn of(commit: Commit) -> Option<Marker> {
         match commit {
             Commit::Off | Commit::Local => None,
@@ -51,12 +52,13 @@ impl Marker {
 pub fn draw(sketch: &mut Sketch, stage: &Stage, strips: &Strips) {
     let deciders: Vec<_> = stage
         .servers()
-        .filter(Server::has_lane)
-        .filter_map(|leader| Some(gate::decider(stage, leader)?.id))
+        .filter(Server::has_ack_lane)
+        .filter_map(|leader| Some(gate::deciding_follower(stage, leader)?.id))
         .collect();
     for server in stage.servers().filter(|server| !server.has_led()) {
+        let decides_commits = deciders.contains(&server.id);
         let decisive =
-            Marker::of(stage.world.settings.commit()).filter(|_| deciders.contains(&server.id));
+            if decides_commits { Marker::of(stage.world.settings.commit()) } else { None };
         draw_markers(sketch, stage, server, decisive, strips.free_from(server));
         if stage.shows(Extra::Lag) && server.is_up {
             draw_lag(sketch, stage, server);
@@ -84,11 +86,14 @@ fn draw_markers(
     let markers: Vec<_> = Marker::ALL.into_iter().filter(is_shown).collect();
     let tips: Vec<_> =
         markers.iter().map(|marker| stage.gliding_x(server.id, marker.position())).collect();
+
+    // The pointers stay exact, but the tags move apart so that they do not overlap.
     let width = sketch.width_of(&Text::name(Marker::Received.name()).small()) + sketch.space.medium;
     let anchor =
         markers.iter().position(|marker| Some(*marker) == decisive).unwrap_or(markers.len() / 2);
-    let room = left.max(server.row.log.x) + width / 2.0..stage.layout.trunk.x - width / 2.0;
-    let middles = spread(&tips, anchor, width + sketch.space.tiny, room);
+    let leftmost = left.max(server.row.log.x) + width / 2.0;
+    let rightmost = stage.layout.trunk.x - width / 2.0;
+    let middles = spread(&tips, anchor, width + sketch.space.tiny, leftmost..rightmost);
     for ((marker, tip), middle) in markers.into_iter().zip(tips).zip(middles) {
         let tag = Area::around(server.row.on_lane(middle), width, tag_height(sketch, server));
         draw_marker(
@@ -105,15 +110,11 @@ fn draw_markers(
 fn draw_marker(sketch: &mut Sketch, tag: Area, tip: Point, marker: Marker, is_decisive: bool) {
     const CORNER: Em = Em(0.4);
     let corner = CORNER * sketch.em;
-    let (ink, style, text): (Ink, _, _) = match is_decisive {
-        true => (
-            Token::Ink.into(),
-            Style::filled(Token::Ink),
-            Text::name(marker.name()).small().ink(Token::Card),
-        ),
-        false => {
-            (WIRE, Style::filled(Token::Card).outlined(WIRE, HAIRLINE), Text::soft(marker.name()))
-        }
+    let (ink, style, text): (Ink, _, _) = if is_decisive {
+        let text = Text::name(marker.name()).small().ink(Token::Card);
+        (Token::Ink.into(), Style::filled(Token::Ink), text)
+    } else {
+        (WIRE, Style::filled(Token::Card).outlined(WIRE, HAIRLINE), Text::soft(marker.name()))
     };
     let base = Area::from(tip).moved_into(tag.padded(2.0 * corner, HAIRLINE)).middle();
     sketch.path(
@@ -130,11 +131,15 @@ fn draw_marker(sketch: &mut Sketch, tag: Area, tip: Point, marker: Marker, is_de
 fn spread(wanted: &[f32], anchor: usize, step: f32, room: Range<f32>) -> Vec<f32> {
     let mut places = wanted.to_vec();
     let count = places.len();
+
+    // Leave each place enough room for those before and after it.
     for (index, place) in places.iter_mut().enumerate() {
         *place = place
             .max(room.start + step * index as f32)
             .min(room.end - step * (count - 1 - index) as f32);
     }
+
+    // Then push the others outwards from the anchor.
     for index in (0..anchor).rev() {
         places[index] = places[index].min(places[index + 1] - step);
     }
@@ -147,7 +152,10 @@ fn spread(wanted: &[f32], anchor: usize, step: f32, room: Range<f32>) -> Vec<f32
 /// A bar from what the follower has applied to what the leader shows.
 fn draw_lag(sketch: &mut Sketch, stage: &Stage, server: Server) {
     let lag = lag(stage.world, &server.node.replica);
-    let Some((leader, _)) = newest_leader(stage.world).filter(|_| lag > 1) else { return };
+    if lag <= 1 {
+        return;
+    }
+    let Some((leader, _)) = newest_leader(stage.world) else { return };
     let applied = |id| stage.gliding_x(id, Marker::Applied.position());
     let log = server.row.log;
     let y = log.bottom()
@@ -157,7 +165,8 @@ fn draw_lag(sketch: &mut Sketch, stage: &Stage, server: Server) {
     let bracket =
         Path::through([bar.top_left(), bar.bottom_left(), bar.bottom_right(), bar.top_right()]);
     sketch.path(&bracket, Style::line(Token::Orange, THICK));
-    // The words stand on the bar, and must not reach into the log.
+
+    // The label is centred on the bar, and must not reach into the log.
     let room = Area::around(bar.bottom_middle(), bar.w - sketch.em, 2.0 * (y - log.bottom()));
     let text = Text::name(&format!("{lag} behind")).small().ink(Token::Orange);
     sketch.label(text.on_patch().optional(), Place::inside(room));

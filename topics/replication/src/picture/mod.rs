@@ -1,17 +1,19 @@
-//! The picture. With one leader, each server is a row with its log. Clients reach the servers on
-//! the left, and the servers reach each other on the right. Two leaders have a picture of their
-//! own, in `regions`.
+//! Draws the picture. With one leader, each server is a row with its log, in which new entries
+//! appear on the right. The clients' wires reach the servers from the left, and the servers' own
+//! wires are on the right. `layout` has a sketch of this.
+//!
+//! Two leaders have a picture of their own, in `regions`.
 
 mod building;
 mod clients;
 mod gate;
-mod gauges;
 mod layout;
 mod logs;
 mod markers;
 mod modes;
 mod network;
 mod notes;
+mod panels;
 mod regions;
 mod servers;
 mod strips;
@@ -34,12 +36,13 @@ use window::Window;
 
 /// How long a marker or a gate takes to glide to its next entry.
 const GLIDE: Micros = 6 * MS;
+/// The value that is shown as a user's mistake if `Extra::Mistake` is on.
 const MISTAKE: u32 = 2;
 // Headings, in turns.
 const RIGHTWARDS: f32 = 0.25;
 const LEFTWARDS: f32 = 0.75;
 
-/// What all parts of the picture with one leader need.
+/// The context for drawing one frame of the picture with one leader.
 struct Stage<'a> {
     world: &'a World,
     layout: Layout,
@@ -76,18 +79,18 @@ impl Stage<'_> {
         (0..self.world.settings.servers()).filter_map(|id| self.server(id))
     }
 
-    /// Whether the only writes are the reader's own. Then a finished message leaves its trail.
-    fn is_quiet(&self) -> bool {
+    /// Whether the only writes are the user's own. Then there is room to keep finished messages in
+    /// view.
+    fn has_no_automatic_writes(&self) -> bool {
         self.world.settings.writes_per_second == 0
     }
 
-    /// Where one of a server's positions is, as it glides from entry to entry.
+    /// The x coordinate of one of a server's log positions. It is a moving average, so that it
+    /// glides from entry to entry.
     fn gliding_x(&self, id: NodeId, position: fn(Positions) -> u32) -> f32 {
-        self.window.x(self
-            .world
-            .record
-            .history
-            .mean(self.world.now, GLIDE, &|sample| position(sample.of(id))))
+        let history = &self.world.record.history;
+        let smoothed = history.mean(self.world.now, GLIDE, &|sample| position(sample.of(id)));
+        self.window.x(smoothed)
     }
 
     /// The cell of an entry, if it is in the window.
@@ -103,7 +106,7 @@ impl Server<'_> {
 
     /// Whether the server has taken writes as a leader, or is the first one. Only then does it need
     /// a lane and a gate.
-    fn has_lane(&self) -> bool {
+    fn has_ack_lane(&self) -> bool {
         let replica = &self.node.replica;
         self.has_led() && replica.log.last().is_none_or(|entry| entry.epoch == replica.epoch)
     }
@@ -162,7 +165,7 @@ impl Drawing for Rules {
         let layout = Layout::new(&sketch, world, view.parts);
         let servers = layout.rows.iter().map(|row| row.database.middle());
         servers
-            .chain(layout.watchers.iter().map(|seat| seat.figure.middle()))
+            .chain(layout.watchers.iter().map(|place| place.figure.middle()))
             .map(|at| Some(at.into()))
             .collect()
     }
@@ -172,6 +175,8 @@ fn draw_rows(sketch: &mut Sketch, world: &World, parts: Parts) {
     let layout = Layout::new(sketch, world, parts);
     let stage = &Stage { world, window: Window::new(world, &layout, sketch.em), layout, parts };
     let strips = &mut Strips::new(sketch, stage);
+
+    // From back to front.
     if stage.shows(Extra::Building) {
         building::draw(sketch, stage);
     }
@@ -187,12 +192,12 @@ fn draw_rows(sketch: &mut Sketch, world: &World, parts: Parts) {
     watchers::draw(sketch, stage, strips);
     clients::draw(sketch, stage, strips);
     if stage.shows(Extra::Gate) {
-        clients::draw_ok_trails(sketch, stage, strips);
+        clients::draw_ack_trails(sketch, stage, strips);
         modes::draw(sketch, stage);
         gate::draw(sketch, stage);
     }
     markers::draw(sketch, stage, strips);
-    gauges::draw(sketch, stage);
+    panels::draw(sketch, stage);
     notes::draw(sketch, stage);
     logs::label_risk(sketch, stage);
     traffic::draw(sketch, stage);

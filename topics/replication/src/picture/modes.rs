@@ -1,16 +1,19 @@
-//! The header, which says what the gate waits for, and offers the other modes.
+//! Draws the header above the logs, which says what an acknowledgement (ack) waits for.
+//!
+//! With enough room, it lists all commit levels as buttons, each with a line to where the *gate*,
+//! the commit point in the leader's log, would be at that level.
 
 use super::gate::{gate_x, knob, ranked_follower};
 use super::markers::Marker;
 use super::{Extra, Server, Stage};
-use crate::actions::{LEVELS, offers_levels};
+use crate::actions::{LEVELS, can_choose_level};
 use crate::model::Commit;
 use crate::settings::CommitMode;
 use draw::scene::Token;
 use sketch::sizes::{DOT_RADIUS, THIN};
 use sketch::{Em, Path, Place, Point, Sketch, Style, Text, WIRE};
 
-/// What an ok waits for in the current mode.
+/// What an ack waits for in the current mode.
 fn waits_for(stage: &Stage) -> String {
     let settings = &stage.world.settings;
     if stage.servers().any(|server| server.is_leading() && server.node.replica.has_fallen_back) {
@@ -39,7 +42,7 @@ const LEVELS_WIDTH: Em = Em(26.0);
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     let header = stage.layout.header;
     let has_choice =
-        offers_levels(stage.world) && stage.world.settings.commit_mode != CommitMode::Off;
+        can_choose_level(stage.world) && stage.world.settings.commit_mode != CommitMode::Off;
     if stage.shows(Extra::Modes) && has_choice && header.w >= NARROWEST_WITH_LEVELS * sketch.em {
         return draw_levels(sketch, stage);
     }
@@ -52,8 +55,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
 
 /// The levels as a row of handles. Each has a line to the place where its gate is, or would be.
 fn draw_levels(sketch: &mut Sketch, stage: &Stage) {
-    let header =
-        stage.layout.header.split_right(sketch.space.medium).0.split_bottom(sketch.space.small).0;
+    let (header, _) = stage.layout.header.split_right(sketch.space.medium);
+    let (header, _) = header.split_bottom(sketch.space.small);
     let (lead_in, stops) = header.split_right(LEVELS_WIDTH * sketch.em);
     sketch.label(Text::soft(LEAD_IN), Place::right_in(lead_in.padded(sketch.space.small, 0.0)));
     let own_words = waits_for(stage);
@@ -61,6 +64,8 @@ fn draw_levels(sketch: &mut Sketch, stage: &Stage) {
         let stop = stops.column(index, LEVELS.len());
         let is_chosen = level.mode == stage.world.settings.commit_mode;
         let words = if is_chosen { own_words.as_str() } else { level.waits_for };
+
+        // Break the label into two lines after its second word.
         let second_space = words.match_indices(' ').nth(1).map_or(words.len(), |(at, _)| at);
         let (upper, lower) = words.split_at(second_space);
         let text = Text::soft(upper).over(Text::soft(lower.trim_start()));
@@ -70,9 +75,10 @@ fn draw_levels(sketch: &mut Sketch, stage: &Stage) {
         );
         let Some(leader) = stage.servers().find(Server::is_leading) else { continue };
         if !is_chosen {
-            let offer = level.offer();
-            sketch.handle(stop.inset(sketch.space.small), &offer.label, &offer.act);
+            let button = level.button();
+            sketch.handle(stop.inset(sketch.space.small), &button.label, &button.act);
         }
+        // A line to a leader in a lower row would cross other logs.
         if leader.id > 0 {
             continue;
         }
@@ -92,13 +98,15 @@ fn draw_levels(sketch: &mut Sketch, stage: &Stage) {
     }
 }
 
+/// A curved line from a level's label down to its gate.
 fn draw_lead(sketch: &mut Sketch, from: Point, to: Point, colour: Token) {
     const HIGHEST_BEND: Em = Em(2.0);
     let bend = Point::new(to.x, to.y.min(from.y + HIGHEST_BEND * sketch.em));
     sketch.path(&Path::at(from).sweep_upright_to(bend).line_to(to), Style::line(colour, THIN));
 }
 
-/// Where the gate would be in another mode. A follower's marker moves it one message later.
+/// Where the gate would be in another mode. It follows a follower's marker with the delay of one
+/// message.
 fn would_be_x(stage: &Stage, leader: Server, mode: CommitMode) -> Option<f32> {
     let commit = match mode {
         CommitMode::RemoteApply => Commit::RemoteApply,
@@ -111,9 +119,7 @@ fn would_be_x(stage: &Stage, leader: Server, mode: CommitMode) -> Option<f32> {
     let world = stage.world;
     let history = &stage.world.record.history;
     let then = world.now.saturating_sub(world.settings.mean_delay.micros());
-    Some(
-        stage
-            .window
-            .x(history.mean(then, super::GLIDE, &|sample| position(sample.of(follower.id)))),
-    )
+    let position_then =
+        history.mean(then, super::GLIDE, &|sample| position(sample.of(follower.id)));
+    Some(stage.window.x(position_then))
 }

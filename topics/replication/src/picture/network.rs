@@ -1,9 +1,12 @@
-//! The network between the servers: a trunk on the right with a branch to each log, and the places
-//! where it is cut.
+//! Draws the network between the servers, and the places where it is cut.
+//!
+//! A vertical *trunk* at the right has a *branch* to the end of each server's log. At the bottom it
+//! continues as the *bus* to the *watchers* (failover managers). The broad pale band along the
+//! trunk is the replication stream.
 
-use super::servers::trouble;
+use super::servers::warning;
 use super::{Extra, LEFTWARDS, RIGHTWARDS, Server, Stage};
-use crate::record::{Turn, leaders};
+use crate::record::{KeyEvent, leaders};
 use crate::subjects::colour;
 use cluster::NodeId;
 use draw::scene::{Ink, Token};
@@ -34,20 +37,22 @@ pub fn branch(stage: &Stage, id: NodeId) -> Vec<Point> {
             row.on_log(stage.gliding_x(id, |positions| positions.received)),
         ];
     }
-    let Some(seat) = layout.watchers.get(usize::from(id) - layout.rows.len()) else {
+    let Some(place) = layout.watchers.get(usize::from(id) - layout.rows.len()) else {
         return Vec::new();
     };
     let start = bus_start(stage);
-    let end = seat.figure.top_middle();
+    let end = place.figure.top_middle();
     vec![start, Point::new(end.x, start.y), end]
 }
 
 /// The points that a message passes between two nodes.
 pub fn route(stage: &Stage, from: NodeId, to: NodeId) -> Vec<Point> {
     let are_watchers = stage.server(from).is_none() && stage.server(to).is_none();
-    let [start, end] =
-        [from, to].map(|id| branch(stage, id).into_iter().skip(usize::from(are_watchers)));
-    start.rev().chain(end).collect()
+    // Between two watchers, a message need not go back to the trunk.
+    let skipped = if are_watchers { 1 } else { 0 };
+    let outward = branch(stage, from).into_iter().skip(skipped).rev();
+    let inward = branch(stage, to).into_iter().skip(skipped);
+    outward.chain(inward).collect()
 }
 
 pub fn draw_stream(sketch: &mut Sketch, stage: &Stage) {
@@ -60,6 +65,7 @@ pub fn draw_stream(sketch: &mut Sketch, stage: &Stage) {
         points.insert(0, last_row.on_log(layout.trunk_x()));
         sketch.path(&rounded(sketch, &points), Style::line(Token::Line, THICK));
     }
+
     let newest = leaders(world).map(|(_, replica)| replica.epoch).max();
     let ink = Ink::with_alpha(newest.map_or(Token::Soft, |epoch| colour(world, epoch)), 26);
     let width = layout.trunk.w.min(MOST_SHARE_OF_LOG * last_row.log.h);
@@ -75,14 +81,18 @@ pub fn draw_stream(sketch: &mut Sketch, stage: &Stage) {
         stream = stream.jump_to(fork(id)).line_to(end(id));
     }
     sketch.path(&stream, Style::line(ink, width));
+
     if stage.shows(Extra::Legend) {
-        let words =
-            if stage.servers().all(|it| it.is_up) { "copying" } else { "replication has stopped" };
+        let words = if stage.servers().all(|server| server.is_up) {
+            "copying"
+        } else {
+            "replication has stopped"
+        };
         let corner = Point::new(layout.trunk.right(), last_row.log.bottom() + sketch.em);
         sketch.label(Text::soft(words).optional(), Place::ending_at(corner));
     }
     // A deposed leader's last copies travel against the stream.
-    if !matches!(super::notes::fresh_turn(world), Some(Turn::SteppedDown(_))) {
+    if !matches!(super::notes::fresh_key_event(world), Some(KeyEvent::SteppedDown(_))) {
         draw_chevrons(sketch, stage);
     }
 }
@@ -120,11 +130,9 @@ fn branch_break(stage: &Stage, id: NodeId) -> Point {
 /// links.
 fn broken_end(stage: &Stage, one: NodeId, other: NodeId) -> NodeId {
     let has_led = |id| stage.server(id).is_some_and(|server| server.has_led());
-    if has_led(one.max(other)) && !has_led(one.min(other)) {
-        one.min(other)
-    } else {
-        one.max(other)
-    }
+    let upper = one.min(other);
+    let lower = one.max(other);
+    if has_led(lower) && !has_led(upper) { upper } else { lower }
 }
 
 /// Where messages between two nodes end while the network between them is cut.
@@ -134,6 +142,7 @@ pub fn break_between(stage: &Stage, from: NodeId, to: NodeId) -> Option<Point> {
         return Some(branch_break(stage, from));
     }
     if let Some(side) = network.side.as_ref().filter(|side| side.has(from) != side.has(to)) {
+        // The message stops at the first border between rows that the partition separates.
         let last_row = from.max(to).min(stage.world.settings.servers());
         let mut borders =
             (from.min(to) + 1..=last_row).filter(|id| side.has(id - 1) != side.has(*id));
@@ -142,10 +151,10 @@ pub fn break_between(stage: &Stage, from: NodeId, to: NodeId) -> Option<Point> {
             Point::new(stage.layout.trunk_x(), border_y(stage, id))
         }));
     }
-    network
-        .cut_links
-        .contains(&(from, to))
-        .then(|| branch_break(stage, broken_end(stage, from, to)))
+    if network.cut_links.contains(&(from, to)) {
+        return Some(branch_break(stage, broken_end(stage, from, to)));
+    }
+    None
 }
 
 pub fn draw_cuts(sketch: &mut Sketch, stage: &Stage) {
@@ -156,14 +165,17 @@ pub fn draw_cuts(sketch: &mut Sketch, stage: &Stage) {
     }
     for &(one, other) in world.network.cut_links.iter().filter(|(one, other)| one < other) {
         let end = broken_end(stage, one, other);
-        draw_break(sketch, stage, end, &format!("no link to {}", world.name(one + other - end)));
+        let far_end = if end == one { other } else { one };
+        draw_break(sketch, stage, end, &format!("no link to {}", world.name(far_end)));
     }
+
+    // A partition between two watchers is a vertical line.
     let Some(side) = &world.network.side else { return };
-    for (id, seat) in (world.settings.servers()..).zip(&stage.layout.watchers).skip(1) {
+    for (id, place) in (world.settings.servers()..).zip(&stage.layout.watchers).skip(1) {
         if side.has(id - 1) != side.has(id) {
             sketch.zigzag(
-                Point::new(seat.words.x, stage.layout.bus.y),
-                Point::new(seat.words.x, seat.figure.bottom()),
+                Point::new(place.words.x, stage.layout.bus.y),
+                Point::new(place.words.x, place.figure.bottom()),
             );
         }
     }
@@ -189,7 +201,7 @@ fn draw_break(sketch: &mut Sketch, stage: &Stage, id: NodeId, words: &str) {
     let em = sketch.em;
     let Some(server) = stage.server(id) else {
         sketch.zigzag(at.left(em), at.right(em));
-        return sketch.label(trouble(words), Place::left_of(at.left(em)));
+        return sketch.label(warning(words), Place::left_of(at.left(em)));
     };
     let gap = Area::around(at, WIDTH * em, server.row.log.h.min(LONGEST * em));
     sketch.rect(gap, 0.0, Style::filled(Token::Card));
@@ -197,5 +209,5 @@ fn draw_break(sketch: &mut Sketch, stage: &Stage, id: NodeId, words: &str) {
     sketch.keep_clear(gap);
     // The words leave room for the log's next entry.
     let room = gap.x - stage.window.x(server.node.replica.log.len() as f32 + 1.0);
-    sketch.label(trouble(words).or("no link").optional(), Place::left_of(gap).within(room));
+    sketch.label(warning(words).or("no link").optional(), Place::left_of(gap).within(room));
 }

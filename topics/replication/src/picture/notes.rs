@@ -1,17 +1,22 @@
-//! The one note that says what is decisive now. The first rule that applies writes it.
+//! The note: one sentence between the servers' rows that says what matters now, with a line to the
+//! server or log entry that it is about.
+//!
+//! Each rule below recognises one situation and returns a sentence for it. They are tried in order,
+//! and the first that applies is shown.
 
 use super::markers::Marker;
 use super::{Extra, Server, Stage, clients, gate, watchers};
 use crate::clients::{Activity, Read, Write, names};
 use crate::history::{has_backlog, is_overloaded};
 use crate::model::Commit;
-use crate::record::{NEWS_FOR, Turn, lag, newest_leader, slowest_follower};
+use crate::record::{KeyEvent, NEWS_FOR, lag, newest_leader, slowest_follower};
 use crate::server::Replay;
 use crate::{World, subjects};
 use cluster::{CLIENTS, NodeId};
 use explainer::words::{count, seconds};
 use sim::{MS, SECOND, decimal};
 use sketch::{Point, Sketch, Text};
+use std::cmp::Reverse;
 
 /// How many widths of text surely fit into two lines.
 const TWO_RAGGED_LINES: f32 = 1.9;
@@ -24,7 +29,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
         without_leader,
         after_freeze,
         amid_traffic,
-        after_turn,
+        after_key_event,
         two_leaders,
         lone_suspicion,
         out_of_reach,
@@ -32,24 +37,28 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
         at_the_gate,
         after_write,
     ];
-    if let Some((words, target)) = rules.into_iter().find_map(|rule| rule(stage)) {
-        let text = Text::note(&words);
-        let band = stage.layout.note;
-        // If it fits there, the note keeps to the left of the line that ties a gate to a follower.
-        let tied = stage.servers().find(|it| it.has_lane() && gate::decider(stage, *it).is_some());
-        let left = tied.map(|leader| {
-            band.left_part(gate::gate_x(stage, leader) - band.x - sketch.space.medium)
-        });
-        let band = left
-            .filter(|it| stage.is_quiet() && sketch.width_of(&text) < TWO_RAGGED_LINES * it.w)
-            .unwrap_or(band);
-        sketch.note(band, text, target);
+    let Some((words, target)) = rules.into_iter().find_map(|rule| rule(stage)) else { return };
+    let text = Text::note(&words);
+
+    // If it fits there, the note keeps to the left of the line from a leader's gate to a follower.
+    let mut band = stage.layout.note;
+    let has_line = |server: &Server| {
+        server.has_ack_lane() && gate::deciding_follower(stage, *server).is_some()
+    };
+    if stage.has_no_automatic_writes()
+        && let Some(leader) = stage.servers().find(has_line)
+    {
+        let left = band.left_part(gate::gate_x(stage, leader) - band.x - sketch.space.medium);
+        if sketch.width_of(&text) < TWO_RAGGED_LINES * left.w {
+            band = left;
+        }
     }
+    sketch.note(band, text, target);
 }
 
-/// The latest turn of events, while it is news.
-pub fn fresh_turn(world: &World) -> Option<Turn> {
-    let (at, turn) = world.record.turn?;
+/// The latest key event. With automatic writes, it expires after a while.
+pub fn fresh_key_event(world: &World) -> Option<KeyEvent> {
+    let (at, turn) = world.record.key_event?;
     (world.settings.writes_per_second == 0 || world.now < at + NEWS_FOR).then_some(turn)
 }
 
@@ -57,12 +66,8 @@ pub fn fresh_turn(world: &World) -> Option<Turn> {
 /// entries.
 fn node(stage: &Stage, id: NodeId) -> Option<Point> {
     let Some(server) = stage.server(id) else {
-        let above = stage
-            .layout
-            .watchers
-            .get(usize::from(id) - stage.layout.rows.len())?
-            .words
-            .point(0.7, 0.0);
+        let watcher = stage.layout.watchers.get(usize::from(id) - stage.layout.rows.len())?;
+        let above = watcher.words.point(0.7, 0.0);
         return Some(Point::new(stage.window.nearest_border(above.x), above.y));
     };
     let database = server.row.database;
@@ -92,9 +97,11 @@ fn last_cell(stage: &Stage, server: Server) -> Option<Point> {
     cell(stage, server.id, server.node.replica.log.len().saturating_sub(1))
 }
 
+/// Of the nodes that consider the leader dead, the one with most votes, and then with the lowest
+/// id.
 fn suspicious(world: &World) -> Option<NodeId> {
-    let all = world.running().filter(|(_, node)| node.watch.is_suspicious);
-    all.max_by_key(|(id, node)| (node.watch.votes, !id)).map(|(id, _)| id)
+    let all = world.running().filter(|(_, node)| node.failover.is_suspicious);
+    all.max_by_key(|(id, node)| (node.failover.votes, Reverse(*id))).map(|(id, _)| id)
 }
 
 fn without_leader(stage: &Stage) -> Option<Note> {
@@ -108,43 +115,41 @@ fn without_leader(stage: &Stage) -> Option<Note> {
     }
     let voters = world.settings.failover_voters();
     let Some(voter) = suspicious(world) else {
-        let words = match voters.clone().any(|id| world.is_up(id)) {
-            true => format!(
-                "No server takes writes. After {} ms of silence, a failover begins.",
-                world.settings.failure_timeout.0
-            ),
-            false => {
-                let heir = stage.servers().find(|it| it.is_up).map_or(old, |it| it.id);
-                return Some((
-                    "No server takes writes until you promote a follower.".into(),
-                    node(stage, heir)?,
-                ));
-            }
-        };
-        return Some((words, node(stage, old)?));
+        if voters.clone().any(|id| world.is_up(id)) {
+            let timeout = world.settings.failure_timeout.0;
+            let words = format!(
+                "No server takes writes. After {timeout} ms of silence, a failover begins."
+            );
+            return Some((words, node(stage, old)?));
+        }
+        let candidate = stage.servers().find(|server| server.is_up).map_or(old, |server| server.id);
+        let words = "No server takes writes until you promote a follower.";
+        return Some((words.into(), node(stage, candidate)?));
     };
+
     let (votes, majority) = watchers::votes(world, voter);
     let name = subjects::title(world, voter);
-    let words = match votes >= majority {
-        true => {
-            format!("{name} considers {} dead, and asks how far each follower is.", world.name(old))
-        }
-        false => {
-            format!(
-                "{name} has {votes} of {} votes. A failover needs {majority}, so no server leads.",
-                voters.len()
-            )
-        }
+    let words = if votes >= majority {
+        format!("{name} considers {} dead, and asks how far each follower is.", world.name(old))
+    } else {
+        let voters = voters.len();
+        format!(
+            "{name} has {votes} of {voters} votes. A failover needs {majority}, so no server leads."
+        )
     };
     Some((words, node(stage, voter)?))
 }
 
 fn after_freeze(stage: &Stage) -> Option<Note> {
     let world = stage.world;
-    let is_news = |until| (until..until + NEWS_FOR).contains(&world.now);
-    let freeze =
-        world.record.last_freeze.filter(|it| stage.shows(Extra::Freeze) && is_news(it.until))?;
-    let is_newest = newest_leader(world)?.0 == freeze.leader;
+    let freeze = world.record.last_freeze?;
+    let has_just_ended = (freeze.until..freeze.until + NEWS_FOR).contains(&world.now);
+    if !stage.shows(Extra::Freeze) || !has_just_ended {
+        return None;
+    }
+
+    let (newest, _) = newest_leader(world)?;
+    let is_newest = newest == freeze.leader;
     let fate = if is_newest { "and still leads" } else { "but it has been replaced" };
     Some((
         format!("{} was only frozen, {fate}.", world.title(freeze.leader)),
@@ -152,25 +157,28 @@ fn after_freeze(stage: &Stage) -> Option<Note> {
     ))
 }
 
-/// Keeps the user's action from being lost among the automatic writes, until it leads to a turn of
-/// events.
+/// Keeps the user's action from being lost among the automatic writes, until it leads to a key
+/// event.
 fn amid_traffic(stage: &Stage) -> Option<Note> {
     let world = stage.world;
-    if stage.is_quiet() {
+    if stage.has_no_automatic_writes() {
         return None;
     }
-    own_write(stage).or_else(|| {
+    user_write(stage).or_else(|| {
         let event = world
             .fresh_action()
-            .filter(|event| world.record.turn.is_none_or(|(at, _)| at < event.at))?;
+            .filter(|event| world.record.key_event.is_none_or(|(at, _)| at < event.at))?;
         let id = world.node_in(event).or(newest_leader(world).map(|(id, _)| id))?;
         Some((event.head.clone(), node(stage, id)?))
     })
 }
 
-fn own_write(stage: &Stage) -> Option<Note> {
+fn user_write(stage: &Stage) -> Option<Note> {
     let world = stage.world;
-    let value = world.record.own_write.filter(|_| world.record.turn.is_none())?;
+    if world.record.key_event.is_some() {
+        return None;
+    }
+    let value = world.record.user_write?;
     let write = world.record.writes.get(value as usize - 1)?;
     let words = match write.acknowledged {
         Some(at) if world.is_news(at) => {
@@ -184,18 +192,19 @@ fn own_write(stage: &Stage) -> Option<Note> {
         }
         _ => return None,
     };
-    let index = stage.server(write.leader)?.index_of(value);
-    Some((
-        words,
-        index.map_or(node(stage, write.leader), |index| cell(stage, write.leader, index))?,
-    ))
+    let target = match stage.server(write.leader)?.index_of(value) {
+        Some(index) => cell(stage, write.leader, index),
+        None => node(stage, write.leader),
+    };
+    Some((words, target?))
 }
 
+/// A client cannot reach the running leader.
 fn out_of_reach(stage: &Stage) -> Option<Note> {
     let world = stage.world;
     let leader = stage.servers().find(Server::is_leading)?.id;
     let (client, _) = CLIENTS.into_iter().zip(&world.record.clients).find(|(id, client)| {
-        matches!(client.does, Some(Activity::NoLeader)) && world.network.is_cut(*id, leader)
+        matches!(client.activity, Some(Activity::NoLeader)) && world.network.is_cut(*id, leader)
     })?;
     let words = format!(
         "{} is cut off from leader {}, so its requests fail.",
@@ -205,12 +214,12 @@ fn out_of_reach(stage: &Stage) -> Option<Note> {
     Some((words, node(stage, leader)?))
 }
 
-fn after_turn(stage: &Stage) -> Option<Note> {
+fn after_key_event(stage: &Stage) -> Option<Note> {
     let world = stage.world;
-    match fresh_turn(world)? {
-        Turn::Promoted(id) => two_leaders(stage).or_else(|| promoted(stage, stage.server(id)?)),
-        Turn::SteppedDown(id) => stepped_down(stage, stage.server(id)?),
-        Turn::Dropped(id) => {
+    match fresh_key_event(world)? {
+        KeyEvent::Promoted(id) => two_leaders(stage).or_else(|| promoted(stage, stage.server(id)?)),
+        KeyEvent::SteppedDown(id) => stepped_down(stage, stage.server(id)?),
+        KeyEvent::Dropped(id) => {
             let gap = (*world.record.gaps.get(usize::from(id))?)?;
             let words = format!(
                 "{} drops v{}, because the new leader does not have it.",
@@ -219,9 +228,9 @@ fn after_turn(stage: &Stage) -> Option<Note> {
             );
             Some((words, cell(stage, id, gap.index)?))
         }
-        Turn::Lost { first, count } => lost(stage, first, count),
-        Turn::Read => read(stage, world.record.last_read.as_ref()?),
-        Turn::CaughtUp(id) => {
+        KeyEvent::Lost { first, count } => lost(stage, first, count),
+        KeyEvent::Read => read(stage, world.record.last_read.as_ref()?),
+        KeyEvent::CaughtUp(id) => {
             let took = seconds(world.record.history.catch_up?.duration(world.now));
             let words = format!(
                 "Follower {} has caught up, {took} after the overload ended.",
@@ -257,23 +266,28 @@ fn promoted(stage: &Stage, leader: Server) -> Option<Note> {
 fn stepped_down(stage: &Stage, server: Server) -> Option<Note> {
     let replica = &server.node.replica;
     let name = stage.world.title(server.id);
-    let why = match server.node.promised > 1 {
-        true => format!("{name} hears of epoch {} and steps down.", server.node.promised),
-        false => format!("{name} steps down."),
+    let epoch = server.node.promised;
+    let why = if epoch > 1 {
+        format!("{name} hears of epoch {epoch} and steps down.")
+    } else {
+        format!("{name} steps down.")
     };
-    match replica.log.get(replica.acknowledged).filter(|_| server.has_led()) {
-        Some(entry) => Some((
-            format!("{why} Its v{} never gets an ack.", entry.value),
-            cell(stage, server.id, replica.acknowledged)?,
-        )),
-        None => Some((why, node(stage, server.id)?)),
+
+    if server.has_led()
+        && let Some(unacknowledged) = replica.log.get(replica.acknowledged)
+    {
+        let words = format!("{why} Its v{} never gets an ack.", unacknowledged.value);
+        return Some((words, cell(stage, server.id, replica.acknowledged)?));
     }
+    Some((why, node(stage, server.id)?))
 }
 
 fn lost(stage: &Stage, first: u32, writes: usize) -> Option<Note> {
     let world = stage.world;
-    let leader =
-        stage.servers().filter(Server::is_leading).max_by_key(|it| it.node.replica.epoch)?;
+    let leader = stage
+        .servers()
+        .filter(Server::is_leading)
+        .max_by_key(|server| server.node.replica.epoch)?;
     let name = world.name(leader.id);
     let which = if world.record.promotions == 0 { "restarted" } else { "new" };
     let words = match writes {
@@ -285,6 +299,7 @@ fn lost(stage: &Stage, first: u32, writes: usize) -> Option<Note> {
         ),
     };
 
+    // Point at the lost write in a log that still has it.
     let kept = stage.servers().find_map(|server| cell(stage, server.id, server.index_of(first)?));
 
     Some((words, kept.or(node(stage, leader.id))?))
@@ -327,12 +342,16 @@ fn read(stage: &Stage, read: &Read) -> Option<Note> {
 
 fn two_leaders(stage: &Stage) -> Option<Note> {
     let leaders = || stage.servers().filter(Server::is_leading);
-    let old = leaders().min_by_key(|it| it.node.replica.epoch)?;
-    let new = leaders().max_by_key(|it| it.node.replica.epoch)?;
+    let old = leaders().min_by_key(|server| server.node.replica.epoch)?;
+    let new = leaders().max_by_key(|server| server.node.replica.epoch)?;
+    if old.id == new.id {
+        return None;
+    }
+
     let old_name = stage.world.title(old.id);
     let new_name = stage.world.name(new.id);
     let words = format!("{old_name} has not heard that {new_name} replaced it. Both take writes.");
-    Some((words, node(stage, old.id).filter(|_| old.id != new.id)?))
+    Some((words, node(stage, old.id)?))
 }
 
 /// A node considers the leader dead, although it runs.
@@ -356,15 +375,21 @@ fn lone_suspicion(stage: &Stage) -> Option<Note> {
     Some((words, node(stage, leader.id)?))
 }
 
+/// A follower is behind because it applies writes too slowly or not at all.
 fn backlog(stage: &Stage) -> Option<Note> {
     let world = stage.world;
-    let catching_up =
-        world.record.history.catch_up.filter(|it| it.ended.is_none()).map(|it| it.follower);
+    let catching_up = world
+        .record
+        .history
+        .catch_up
+        .filter(|catch_up| catch_up.ended.is_none())
+        .map(|catch_up| catch_up.follower);
     let follower = stage.server(catching_up.or(slowest_follower(world).map(|(id, _)| id))?)?;
     if catching_up.is_none() && !has_backlog(follower.node) {
         return None;
     }
     let name = world.name(follower.id);
+
     let arrive = world.settings.writes_per_second;
     let applies = decimal::trimmed(
         SECOND as f64 / follower.node.replay_time(&world.settings).max(1) as f64,
@@ -399,6 +424,7 @@ fn backlog(stage: &Stage) -> Option<Note> {
     Some((words, cell(stage, follower.id, follower.node.replica.applied)?))
 }
 
+/// Says what the oldest unacknowledged write is waiting for.
 fn at_the_gate(stage: &Stage) -> Option<Note> {
     let world = stage.world;
     let leader = stage.servers().find(Server::is_leading)?;
@@ -412,23 +438,27 @@ fn at_the_gate(stage: &Stage) -> Option<Note> {
         return Some((words, last_cell(stage, leader)?));
     }
     let marker = Marker::of(world.settings.commit());
-    if marker.is_none() && !stage.is_quiet() {
+    if marker.is_none() && !stage.has_no_automatic_writes() {
         return without_waiting(stage, leader);
     }
     let index = replica.acknowledged;
     let value = replica.log.get(replica.acknowledged)?.value;
-    let Some(marker) = marker.filter(|_| index < replica.flushed || !stage.is_quiet()) else {
+    // With automatic writes, the note would flicker if it also followed each flush.
+    let waits_for_own_disk = stage.has_no_automatic_writes() && index >= replica.flushed;
+    let awaited_marker = if waits_for_own_disk { None } else { marker };
+    let Some(marker) = awaited_marker else {
         return Some((
             format!("The ack for v{value} waits until {name} has the write on its own disk."),
             cell(stage, leader.id, index)?,
         ));
     };
-    let Some(follower) = gate::decider(stage, leader) else {
+    let Some(follower) = gate::deciding_follower(stage, leader) else {
         return Some((
             format!("The ack for v{value} waits, but too few servers follow {name}."),
             cell(stage, leader.id, index)?,
         ));
     };
+
     let other = world.name(follower.id);
     let words = if !follower.is_up {
         format!("{other} is down and cannot confirm v{value}.")
@@ -450,13 +480,12 @@ fn at_the_gate(stage: &Stage) -> Option<Note> {
         format!("The ack for v{value} waits until {other} confirms that it {has}.")
     };
     let blames_follower = !follower.is_up && stage.shows(Extra::LowNote);
-    Some((
-        words,
-        if blames_follower { node(stage, follower.id) } else { cell(stage, leader.id, index) }?,
-    ))
+    let target =
+        if blames_follower { node(stage, follower.id) } else { cell(stage, leader.id, index) };
+    Some((words, target?))
 }
 
-/// A stream of writes whose oks wait for no follower.
+/// A stream of writes whose acks wait for no follower.
 fn without_waiting(stage: &Stage, leader: Server) -> Option<Note> {
     let replica = &leader.node.replica;
     let name = stage.world.name(leader.id);
@@ -469,7 +498,7 @@ fn without_waiting(stage: &Stage, leader: Server) -> Option<Note> {
     Some((words, cell(stage, leader.id, replica.acknowledged.checked_sub(1)?)?))
 }
 
-/// Nothing waits: the note tells what the last ok has promised.
+/// No ack is waiting, so the note says how safe the last write is.
 fn after_write(stage: &Stage) -> Option<Note> {
     let world = stage.world;
     let leader = stage.servers().find(Server::is_leading)?;
@@ -493,6 +522,7 @@ fn after_write(stage: &Stage) -> Option<Note> {
             node(stage, write.leader)?,
         ));
     };
+
     let has_on_disk = |server: &Server| {
         server.index_of(value).is_some_and(|index| index < server.node.replica.flushed)
     };

@@ -1,29 +1,33 @@
-//! The picture with two leaders: two regions with an ocean between them. In each, a client writes
-//! to the leader, whose log feeds the value that reads return.
+//! The picture with two leaders: two regions side by side, with an ocean between them that the
+//! replication messages cross.
+//!
+//! From top to bottom, each region has its client, its leader with a clock, the latest entries of
+//! its log, and the value that a read returns there. A note below says how conflicting writes were
+//! resolved.
 
-use super::layout::Seat;
-use super::traffic::{self, is, is_flying};
+use super::layout::IconPlace;
+use super::traffic::{self, has_label, is_flying};
 use super::{clients, logs, notes, servers};
 use crate::World;
 use crate::clients::names;
 use crate::model::conflicts::Resolution;
 use crate::model::{Entry, Epoch, Replica};
-use crate::record::Turn;
+use crate::record::KeyEvent;
 use crate::subjects::{COPY, colour};
 use cluster::{CLIENTS, Flight, NodeId};
 use draw::motion::between;
 use draw::scene::Token;
-use sim::{MS, Micros, SECOND};
+use sim::{MS, SECOND};
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, DOT_RADIUS, MARK_ARM, MEDIUM, THICK, THIN};
 use sketch::{Area, Em, Grid, Look, Place, Point, Sketch, Style, Text, Track, WIRE, faded};
 
-/// The places of one region's things.
+/// Where the parts of one region are drawn.
 struct Region {
     id: NodeId,
     land: Area,
-    /// The title stands in its upper left corner.
+    /// `land` without its margin. The title is in its upper left corner.
     inner: Area,
-    client: Seat,
+    client: IconPlace,
     database: Area,
     clock: Area,
     fault: Area,
@@ -57,6 +61,7 @@ impl Map {
 
 impl Region {
     fn new(sketch: &Sketch, id: NodeId, land: Area) -> Region {
+        /// The least and the greatest height of each row.
         const PERSON: [Em; 2] = [Em(1.9), Em(3.2)];
         const DATABASE: [Em; 2] = [Em(2.6), Em(5.5)];
         const LOG: [Em; 2] = [Em(2.7), Em(4.8)];
@@ -91,6 +96,8 @@ impl Region {
         let width = DATABASE_ASPECT * database.h;
         let east = Track::rest().at_least(CLIENT_WORDS * em);
         let [west, column, east] = inner.columns(0.0, [Track::rest(), Track::fixed(width), east]);
+
+        // The clock is on the side that faces away from the ocean.
         let inland = if id == 0 {
             west.right_part(CLOCK_WIDTH * em)
         } else {
@@ -101,7 +108,7 @@ impl Region {
             id,
             land,
             inner,
-            client: Seat::with_words_until(
+            client: IconPlace::with_words_until(
                 sketch,
                 column.in_row(client).fitted(1.0),
                 inner.right(),
@@ -147,11 +154,16 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
 
 /// The ends of the wire between two nodes or clients. Each direction has its own.
 fn wire(map: &Map, from: NodeId, to: NodeId) -> Option<(Point, Point)> {
-    let region =
-        |id: NodeId| map.regions.get(usize::from(id.checked_sub(CLIENTS[0]).unwrap_or(id)));
+    let region = |id: NodeId| {
+        // Client n and server n are both in region n.
+        let index = if id >= CLIENTS[0] { id - CLIENTS[0] } else { id };
+        map.regions.get(usize::from(index))
+    };
     let start = region(from)?;
     let end = region(to)?;
-    // The clients' wires pass on both sides of the crown.
+
+    // `side` and `down` are shares of the database icon's width and height. The clients' wires pass
+    // on both sides of the crown on top of it.
     let top = |region: &Region, side: f32| region.database.point(side, 0.0);
     let feet = |region: &Region, side: f32| Point {
         y: region.client.figure.bottom() + THICK,
@@ -160,11 +172,14 @@ fn wire(map: &Map, from: NodeId, to: NodeId) -> Option<(Point, Point)> {
     let across = |region: &Region, side: f32, down: f32| {
         region.database.padded(-THICK, 0.0).point(side, down)
     };
-    Some(match (CLIENTS.contains(&from), CLIENTS.contains(&to)) {
-        (true, _) => (feet(start, 0.14), top(end, 0.14)),
-        (_, true) => (top(start, 0.86), feet(end, 0.86)),
-        _ if from == 0 => (across(start, 1.0, 0.25), across(end, 0.0, 0.25)),
-        _ => (across(start, 0.0, 0.75), across(end, 1.0, 0.75)),
+    Some(if CLIENTS.contains(&from) {
+        (feet(start, 0.14), top(end, 0.14))
+    } else if CLIENTS.contains(&to) {
+        (top(start, 0.86), feet(end, 0.86))
+    } else if from == 0 {
+        (across(start, 1.0, 0.25), across(end, 0.0, 0.25))
+    } else {
+        (across(start, 0.0, 0.75), across(end, 1.0, 0.75))
     })
 }
 
@@ -199,7 +214,7 @@ fn draw_leader(sketch: &mut Sketch, world: &World, region: &Region) {
     servers::draw_database(sketch, world, id, region.database);
     draw_clock(sketch, world, id, region.clock);
     sketch.label(
-        servers::trouble(&world.fault_label(id).unwrap_or_default()),
+        servers::warning(&world.fault_label(id).unwrap_or_default()),
         Place::at(region.fault.middle()),
     );
 }
@@ -231,6 +246,7 @@ fn draw_clock(sketch: &mut Sketch, world: &World, id: NodeId, area: Area) {
     );
 }
 
+/// The values that a read returns at this leader.
 fn shown(world: &World, id: NodeId) -> &[u32] {
     world.record.shown.get(usize::from(id)).map_or(&[], |shown| &shown.values)
 }
@@ -247,7 +263,7 @@ fn draw_log(sketch: &mut Sketch, world: &World, region: &Region, replica: &Repli
     let has_stamps = world.settings.resolution() == Some(Resolution::LastWriterWins);
     if !region.log_title.is_empty() {
         let short = format!("log of {}", world.name(region.id));
-        let long = [short.as_str(), if has_stamps { ", with timestamps" } else { "" }].concat();
+        let long = if has_stamps { format!("{short}, with timestamps") } else { short.clone() };
         sketch.label(Text::soft(&long).or(&short), Place::aligned_in(region.log_title, 0.0, 0.0));
     }
     for empty in region.log.cells().skip(replica.log.len()) {
@@ -257,10 +273,14 @@ fn draw_log(sketch: &mut Sketch, world: &World, region: &Region, replica: &Repli
         let colour = colour(world, entry.epoch);
         let is_shown = is_shown(world, region, index, entry);
         let is_lost = logs::is_lost(world, entry) && !is_shown && index < replica.applied;
-        let look = match logs::entry_look(replica, index, colour) {
-            _ if is_lost => Look::Tinted(Token::Red),
-            Look::Solid(_) if !is_shown => Look::Tinted(colour),
-            look => look,
+        let usual_look = logs::entry_look(replica, index, colour);
+        let is_superseded = matches!(usual_look, Look::Solid(_)) && !is_shown;
+        let look = if is_lost {
+            Look::Tinted(Token::Red)
+        } else if is_superseded {
+            Look::Tinted(colour)
+        } else {
+            usual_look
         };
         let stamp = format!("{} ms", entry.timestamp / MS);
         logs::draw_cell(
@@ -317,45 +337,48 @@ fn draw_messages(sketch: &mut Sketch, world: &World, map: &Map) {
             dots.push(at);
             continue;
         }
-        let (words, look) = match world.node(flight.from).filter(|_| is(flight, COPY)) {
-            Some(node) => (
+        let (words, look) = match world.node(flight.from) {
+            Some(node) if has_label(flight, COPY) => (
                 format!("v{}", flight.label.number()),
                 Look::Solid(colour(world, node.replica.epoch)),
             ),
-            None => (flight.label.text(world.count()), traffic::look(flight)),
+            _ => (flight.label.text(world.count()), traffic::look(flight)),
         };
         traffic::draw_pill(sketch, world, flight, at, &words, look);
     }
     sketch.dots(dots, DOT_RADIUS * sketch.em, Token::Soft);
 }
 
+/// The note's sentence, and the point at which its line ends.
 fn note(world: &World, map: &Map) -> (String, Point) {
+    if let Some(note) = ambiguous_read_note(world, map) {
+        return note;
+    }
+    let in_ocean = map.ocean.point(0.5, 0.97);
+    if !world.network.is_whole() {
+        let words = "The regions are cut off from each other, and both keep taking writes.";
+        return (words.into(), in_ocean);
+    }
+
     let conflict = map.regions.iter().rev().find_map(|region| conflict_note(world, region));
-    let conflict = conflict.filter(|_| world.network.is_whole());
-    let read = || {
-        let read = world
-            .record
-            .last_read
-            .as_ref()
-            .filter(|_| matches!(notes::fresh_turn(world), Some(Turn::Read)))?;
-        let words = match read.values[..] {
-            [one, other] if world.settings.resolution() == Some(Resolution::Ask) => {
-                format!(
-                    "One read returns both v{one} and v{other}. Client {} has to choose.",
-                    read.client + 1
-                )
-            }
-            _ => return None,
-        };
-        Some((words, map.regions.get(usize::from(read.answered_by))?.value.point(0.8, 1.0)))
-    };
-    read().or(conflict).unwrap_or_else(|| {
-        let words = match world.network.is_whole() {
-            true => "Each leader sends its ack at once, and passes the write on afterwards.",
-            false => "The regions are cut off from each other, and both keep taking writes.",
-        };
-        (words.into(), map.ocean.point(0.5, 0.97))
-    })
+    let routine = "Each leader sends its ack at once, and passes the write on afterwards.";
+    conflict.unwrap_or_else(|| (routine.into(), in_ocean))
+}
+
+/// A read has just returned two conflicting values.
+fn ambiguous_read_note(world: &World, map: &Map) -> Option<(String, Point)> {
+    let has_just_read = matches!(notes::fresh_key_event(world), Some(KeyEvent::Read));
+    if !has_just_read || world.settings.resolution() != Some(Resolution::Ask) {
+        return None;
+    }
+    let read = world.record.last_read.as_ref()?;
+    let [one, other] = read.values[..] else { return None };
+
+    let client = read.client + 1;
+    let words =
+        format!("One read returns both v{one} and v{other}. Client {client} has to choose.");
+    let region = map.regions.get(usize::from(read.answered_by))?;
+    Some((words, region.value.point(0.8, 1.0)))
 }
 
 /// What a region has made of two writes that conflict.
@@ -363,7 +386,7 @@ fn conflict_note(world: &World, region: &Region) -> Option<(String, Point)> {
     let replica = &world.node(region.id)?.replica;
     let shown = world.record.shown.get(usize::from(region.id))?;
     let below_value = region.value.point(0.8, 1.0);
-    let stamp = |entry: &Entry| -> Micros { entry.timestamp / MS };
+
     match (world.settings.resolution()?, &shown.values[..]) {
         (Resolution::LastWriterWins, [winner]) => {
             let (_, winner, _) =
@@ -374,17 +397,16 @@ fn conflict_note(world: &World, region: &Region) -> Option<(String, Point)> {
             let (_, loser, cell) = region.cells(replica).filter(is_loser).last()?;
             let won = winner.value;
             let lost = loser.value;
-            let words = match lost > won {
-                true => {
-                    format!(
-                        "The later write v{lost} is lost: v{won} has the higher timestamp, {} ms.",
-                        stamp(winner)
-                    )
-                }
-                false => format!(
+            let words = if lost > won {
+                let ms = winner.timestamp / MS;
+                format!(
+                    "The later write v{lost} is lost: v{won} has the higher timestamp, {ms} ms."
+                )
+            } else {
+                format!(
                     "The higher timestamp wins, so v{won} stays. Write v{lost} is lost, despite \
                      its ack."
-                ),
+                )
             };
             Some((words, cell.bottom_middle()))
         }

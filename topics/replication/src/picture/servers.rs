@@ -1,4 +1,5 @@
-//! The server at the head of each row: its role, its epoch, and its fault.
+//! Draws the server at the left of each row: a database icon, with its role, its epoch (term of
+//! leadership) and its fault.
 
 use super::layout::{Arrangement, Row};
 use super::strips::Strips;
@@ -14,6 +15,7 @@ use sim::{MS, SECOND};
 use sketch::sizes::BADGE_RADIUS;
 use sketch::{Area, Look, Place, Sketch, Text};
 
+/// Lets the user point at a server or its log to select it.
 pub fn make_pointable(sketch: &mut Sketch, stage: &Stage) {
     for Server { id, row, .. } in stage.servers() {
         let area = row.database.union(row.log).in_row(row.log);
@@ -30,7 +32,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, strips: &mut Strips) {
             let raised = Place::aligned_in(level.in_row(area), 0.0, 1.0);
             sketch.label(caption(world, server), Place::left_in(level).or(raised));
         } else if let Some(state) = short_state(world, server) {
-            // It stands on the lane, if the server has one.
+            // The label needs a background, because the leader's lane may run behind it.
             strips.label(sketch, server, state.on_patch());
         } else if stage.shows(Extra::Legend) {
             strips.label(sketch, server, caption(world, server));
@@ -38,7 +40,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, strips: &mut Strips) {
     }
 }
 
-/// A server as a database, with a crown if it leads. A leader is a handle that crashes it.
+/// A server as a database icon. A leader wears a crown, and clicking it crashes it.
 pub fn draw_database(sketch: &mut Sketch, world: &World, id: NodeId, area: Area) {
     let Some(replica) = world.node(id).map(|node| &node.replica) else { return };
     let name = world.name(id);
@@ -77,7 +79,8 @@ fn slow_replay(world: &World, server: Server) -> Option<(String, &'static str)> 
     }
 }
 
-pub fn trouble(words: &str) -> Text {
+/// A small red label.
+pub fn warning(words: &str) -> Text {
     Text::name(words).small().ink(Token::Red)
 }
 
@@ -92,9 +95,12 @@ fn epoch(world: &World, server: Server) -> Option<Text> {
 /// The one thing that matters most about a server.
 fn short_state(world: &World, server: Server) -> Option<Text> {
     match (world.fault_label(server.id), slow_replay(world, server)) {
-        (Some(fault), _) => server.is_up.then(|| trouble(&fault)),
-        (None, Some((_, short))) => Some(trouble(short)),
-        (None, None) => epoch(world, server).filter(|_| server.has_led()),
+        // The icon already shows a crash.
+        (Some(_), _) if !server.is_up => None,
+        (Some(fault), _) => Some(warning(&fault)),
+        (None, Some((_, short))) => Some(warning(short)),
+        (None, None) if server.has_led() => epoch(world, server),
+        (None, None) => None,
     }
 }
 
@@ -107,10 +113,9 @@ fn caption(world: &World, server: Server) -> Text {
     };
     let fault = world.fault_label(server.id).unwrap_or_default();
     let state = match slow_replay(world, server) {
-        Some((full, short)) => trouble(&full).or(short),
-        None => epoch(world, server)
-            .filter(|_| server.is_up && server.has_led())
-            .unwrap_or(Text::new("")),
+        Some((full, short)) => warning(&full).or(short),
+        None if server.is_up && server.has_led() => epoch(world, server).unwrap_or(Text::new("")),
+        None => Text::new(""),
     };
-    role.over(trouble(&fault)).over(state.optional_if(!fault.is_empty())).wrapping()
+    role.over(warning(&fault)).over(state.optional_if(!fault.is_empty())).wrapping()
 }

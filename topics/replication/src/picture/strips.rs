@@ -1,5 +1,5 @@
-//! The strip above each server and its log, which fills from the left: a fault, votes, a read, and
-//! then the markers.
+//! Hands out room in the strip above each server and its log, so that labels do not overlap. A
+//! strip fills from the left: a fault, votes, a read, and then the markers.
 
 use super::layout::Arrangement;
 use super::{Server, Stage};
@@ -15,7 +15,7 @@ impl Strips {
     pub fn new(sketch: &Sketch, stage: &Stage) -> Strips {
         let gap = sketch.space.small;
         let start = |server: Server| {
-            // A leader's crown stands above its database.
+            // A leader's strip starts further right, because its crown is above its database icon.
             let is_above_database =
                 stage.layout.arrangement == Arrangement::Compact && !server.is_leading();
             if is_above_database {

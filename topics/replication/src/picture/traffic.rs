@@ -1,12 +1,15 @@
-//! The messages in flight, and those that have just decided something.
+//! Draws the messages in flight, and keeps those that have just decided something in view.
+//!
+//! A `Flight` is one message on the network, recognised by its label. It is drawn as a *pill* with
+//! text, or as a dot where there is no room. A `share` is a position along its route, from 0 to 1.
 
 use super::layout::{Arrangement, Row};
 use super::{Server, Stage, clients, gate, logs, network, notes};
 use crate::World;
 use crate::model::Replica;
-use crate::record::{NEWS_FOR, Turn};
+use crate::record::{KeyEvent, NEWS_FOR};
 use crate::subjects::{
-    CONFIRM, COPY, FENCED, HEARTBEAT, OK, POSITION, PROMOTE, READ, WRITE, colour,
+    ACK, CONFIRM, COPY, FENCED, HEARTBEAT, POSITION, PROMOTE, READ, WRITE, colour,
 };
 use cluster::{CLIENTS, Flight, Label, NodeId};
 use draw::motion::{MessageKind, between};
@@ -21,7 +24,8 @@ const MOST_HEARTS: usize = 12;
 /// How long the cross of a lost message stays.
 const LOSS_SHOWN_FOR: Micros = 15 * MS;
 
-pub fn is(flight: &Flight, kind: Label) -> bool {
+/// Whether a message is of this kind, whatever number its label carries.
+pub fn has_label(flight: &Flight, kind: Label) -> bool {
     flight.label.of(0u32) == kind
 }
 
@@ -35,48 +39,77 @@ fn client_of(id: NodeId) -> Option<usize> {
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     let now = stage.world.now;
-    let mut flights =
-        stage.world.recent_flights(if stage.is_quiet() { 2 * NEWS_FOR } else { LOSS_SHOWN_FOR });
+    let mut flights = stage.world.recent_flights(if stage.has_no_automatic_writes() {
+        2 * NEWS_FOR
+    } else {
+        LOSS_SHOWN_FOR
+    });
+
+    // A lesson may hide the failover managers, and with them their messages.
     let is_drawn = |id| client_of(id).is_some() || !network::branch(stage, id).is_empty();
     flights.retain(|flight| {
         (is_drawn(flight.from) && is_drawn(flight.to))
-            || (is(flight, FENCED) && !is_flying(flight, now))
+            || (has_label(flight, FENCED) && !is_flying(flight, now))
     });
     draw_decisive(sketch, stage, &flights);
     draw_candidates(sketch, stage);
-    // The fences show what becomes of a deposed leader's last copies.
-    if let Some(Turn::SteppedDown(deposed)) = notes::fresh_turn(stage.world) {
+
+    // A deposed leader's last copies are left out, because `draw_fences` shows what becomes of
+    // them.
+    if let Some(KeyEvent::SteppedDown(deposed)) = notes::fresh_key_event(stage.world) {
         flights.retain(|flight| {
-            flight.from != deposed || !(is(flight, COPY) || is(flight, HEARTBEAT))
+            flight.from != deposed || !(has_label(flight, COPY) || has_label(flight, HEARTBEAT))
         });
     }
     let flying: Vec<_> = flights.iter().filter(|flight| is_flying(flight, now)).collect();
-    let is_crowded = flying.iter().filter(|flight| !flight.label.is_routine()).count() > MOST_PILLS;
-    let mut dots: [Vec<Point>; Token::COUNT] = Default::default();
+    draw_heartbeats(sketch, stage, &flying);
+    draw_flying(sketch, stage, &flying);
+    draw_losses(sketch, stage, &flights);
+}
+
+/// A heartbeat is drawn as a heart, on the last stretch of its way to a failover manager.
+fn draw_heartbeats(sketch: &mut Sketch, stage: &Stage, flying: &[&Flight]) {
     let is_watched = |flight: &Flight| {
-        is(flight, HEARTBEAT) && stage.world.settings.failover_voters().contains(&flight.to)
+        has_label(flight, HEARTBEAT) && stage.world.settings.failover_voters().contains(&flight.to)
     };
     for flight in flying.iter().filter(|flight| is_watched(flight)).take(MOST_HEARTS) {
-        if let Some(at) = place(sketch, stage, flight).filter(|at| at.y > stage.layout.bus.y) {
+        if let Some(at) = place(sketch, stage, flight)
+            && at.y > stage.layout.bus.y
+        {
             sketch.heart(at, BADGE_RADIUS * sketch.em);
         }
     }
-    for flight in flying.iter().filter(|flight| !is_crowded || !is(flight, CONFIRM)) {
-        let Some((words, look)) = content(stage, flight, &flying) else { continue };
+}
+
+fn draw_flying(sketch: &mut Sketch, stage: &Stage, flying: &[&Flight]) {
+    let is_crowded = flying.iter().filter(|flight| !flight.label.is_routine()).count() > MOST_PILLS;
+    let mut dots_by_colour: [Vec<Point>; Token::COUNT] = Default::default();
+    for flight in flying {
+        let is_confirmation = has_label(flight, CONFIRM);
+        if is_crowded && is_confirmation {
+            continue;
+        }
+        let Some((words, look)) = content(stage, flight, flying) else { continue };
         let Some(at) = place(sketch, stage, flight) else { continue };
         if is_crowded {
-            dots[flight.label.hue as usize].push(at);
-        } else {
-            // A confirmation passes between the entries of a log as a dot, and a stream passes the
-            // crown as dots.
-            let is_dot = (is(flight, CONFIRM) && is_over_log(sketch, stage, at))
-                || (!stage.is_quiet() && at.x < stage.layout.logs.x);
-            draw_pill(sketch, stage.world, flight, at, if is_dot { "" } else { &words }, look);
+            dots_by_colour[flight.label.hue as usize].push(at);
+            continue;
         }
+
+        // A pill loses its text where it would hide log entries, or keep hiding the servers' icons.
+        let would_hide_log = is_confirmation && is_over_log(sketch, stage, at);
+        let would_hide_icons = !stage.has_no_automatic_writes() && at.x < stage.layout.logs.x;
+        let words = if would_hide_log || would_hide_icons { "" } else { &words };
+        draw_pill(sketch, stage.world, flight, at, words, look);
     }
-    for (token, dots) in Token::ALL.into_iter().zip(dots) {
+    for (token, dots) in Token::ALL.into_iter().zip(dots_by_colour) {
         sketch.dots(dots, DOT_RADIUS * sketch.em, token);
     }
+}
+
+/// A cross marks the place where a message has just been lost.
+fn draw_losses(sketch: &mut Sketch, stage: &Stage, flights: &[Flight]) {
+    let now = stage.world.now;
     let just_lost =
         flights.iter().filter(|flight| flight.lost.is_some_and(|lost| lost + LOSS_SHOWN_FOR > now));
     for flight in just_lost.filter(|flight| !flight.label.is_routine()).take(MOST_PILLS) {
@@ -116,28 +149,30 @@ fn content(stage: &Stage, flight: &Flight, flying: &[&Flight]) -> Option<(String
             Look::Tinted(colour(world, sender?.epoch)),
         ))
     };
-    if is(flight, COPY) {
+    if has_label(flight, COPY) {
         return copy(number);
     }
-    if is(flight, HEARTBEAT) {
+    if has_label(flight, HEARTBEAT) {
         // A heartbeat brings whatever the follower has missed.
         let is_missed = stage.server(flight.to)?.node.replica.log.len() < number as usize;
-        let has_copy = flying.iter().any(|other| is(other, COPY) && other.to == flight.to);
+        let has_copy = flying.iter().any(|other| has_label(other, COPY) && other.to == flight.to);
         let is_needed = is_missed
             && !has_copy
             && !world.network.is_cut(flight.from, flight.to)
             && world.is_up(flight.to);
-        return copy(last_of(number).filter(|_| is_needed)?.value);
+        return if is_needed { copy(last_of(number)?.value) } else { None };
     }
-    if is(flight, CONFIRM) {
+    if has_label(flight, CONFIRM) {
         // In a stream of writes, the confirmations that do not move the gate would only be clutter.
-        let is_decisive =
-            gate::decider(stage, stage.server(flight.to)?).is_some_and(|it| it.id == flight.from);
+        let is_decisive = gate::deciding_follower(stage, stage.server(flight.to)?)
+            .is_some_and(|server| server.id == flight.from);
         let look = if is_decisive { Look::Solid(Token::Ink) } else { Look::Plain };
-        return (is_decisive || stage.is_quiet())
-            .then_some((format!("has v{}", last_of(number)?.value), look));
+        if !is_decisive && !stage.has_no_automatic_writes() {
+            return None;
+        }
+        return Some((format!("has v{}", last_of(number)?.value), look));
     }
-    if is(flight, POSITION) {
+    if has_label(flight, POSITION) {
         return Some((position_words(sender?, number as usize), Look::Tinted(Token::Orange)));
     }
     (!flight.label.is_routine()).then(|| (flight.label.text(world.count()), look(flight)))
@@ -153,11 +188,11 @@ fn draw_candidates(sketch: &mut Sketch, stage: &Stage) {
     if stage.servers().any(|server| server.is_leading()) {
         return;
     }
-    let asking = stage.world.running().filter(|(_, node)| node.watch.is_suspicious);
-    let Some((_, chooser)) = asking.max_by_key(|(_, node)| node.watch.candidates.len()) else {
+    let asking = stage.world.running().filter(|(_, node)| node.failover.is_suspicious);
+    let Some((_, chooser)) = asking.max_by_key(|(_, node)| node.failover.candidates.len()) else {
         return;
     };
-    for (position, id) in &chooser.watch.candidates {
+    for (position, id) in &chooser.failover.candidates {
         let Some(Server { row, node, .. }) = stage.server(*id) else { continue };
         let text =
             Text::tag(&position_words(&node.replica, position.len), Look::Tinted(Token::Orange));
@@ -177,13 +212,14 @@ fn at_end_of(stage: &Stage, row: &Row) -> Place {
 fn copied_values(stage: &Stage, flight: &Flight, flying: &[&Flight], last: u32) -> Option<String> {
     let sender = stage.server(flight.from)?;
     let receiver = stage.server(flight.to)?;
-    let is_earlier =
-        |other: &Flight| is(other, COPY) && other.to == flight.to && other.number < flight.number;
+    let is_earlier = |other: &Flight| {
+        has_label(other, COPY) && other.to == flight.to && other.number < flight.number
+    };
     let earlier = flying
         .iter()
         .rev()
         .find(|other| is_earlier(other))
-        .and_then(|it| sender.index_of(it.label.number()));
+        .and_then(|copy| sender.index_of(copy.label.number()));
     let first_new = earlier.map_or(0, |index| index + 1).max(receiver.node.replica.log.len());
     Some(match sender.node.replica.log.get(first_new).filter(|first| first.value < last) {
         Some(first) if stage.layout.arrangement == Arrangement::Wide => {
@@ -209,13 +245,12 @@ fn place(sketch: &Sketch, stage: &Stage, flight: &Flight) -> Option<Point> {
     let share = between(at, flight.sent, flight.arrives);
     let route = route(sketch, stage, flight)?;
     let is_between_nodes = client_of(flight.from).or(client_of(flight.to)).is_none();
-    match network::break_between(stage, flight.from, flight.to)
-        .filter(|_| is_between_nodes && !is(flight, CONFIRM))
-    {
+    let uses_trunk = is_between_nodes && !has_label(flight, CONFIRM);
+    if uses_trunk && let Some(stop) = network::break_between(stage, flight.from, flight.to) {
         // The network loses a message at a cut after half of its time.
-        Some(stop) => Some(route.point_at(share_at(&route, stop) * (2.0 * share).min(1.0))),
-        None => Some(route.point_at(share)),
+        return Some(route.point_at(share_at(&route, stop) * (2.0 * share).min(1.0)));
     }
+    Some(route.point_at(share))
 }
 
 /// The share of a route's length at which it comes nearest to a point.
@@ -224,7 +259,7 @@ fn share_at(route: &Path, point: Point) -> f32 {
     let shares = (0..=TRIES).map(|index| f32::from(index) / f32::from(TRIES));
     let nearest = shares
         .map(|share| (route.point_at(share).distance_to(point), share))
-        .min_by(|a, b| a.0.total_cmp(&b.0));
+        .min_by(|(distance, _), (other_distance, _)| distance.total_cmp(other_distance));
     nearest.map_or(0.5, |(_, share)| share)
 }
 
@@ -234,19 +269,20 @@ fn route(sketch: &Sketch, stage: &Stage, flight: &Flight) -> Option<Path> {
     let number = flight.label.number();
     let backwards = |points: Vec<Point>| points.into_iter().rev().collect::<Vec<_>>();
     let points = match (client_of(flight.from), client_of(flight.to)) {
-        (Some(client), _) if is(flight, WRITE) => clients::write_route(stage, client, to?),
+        (Some(client), _) if has_label(flight, WRITE) => clients::write_route(stage, client, to?),
         (Some(client), _) => clients::read_route(stage, client, to?),
-        (_, Some(client)) if is(flight, OK) => {
+        (_, Some(client)) if has_label(flight, ACK) => {
             let x = from?
                 .index_of(number)
                 .map_or(stage.layout.logs.x, |index| stage.window.middle(index));
             backwards(clients::lane_route(stage, client, from?, x))
         }
         (_, Some(client)) => backwards(clients::read_route(stage, client, from?)),
-        _ if is(flight, CONFIRM) => {
+        (None, None) if has_label(flight, CONFIRM) => {
             return Some(gate::tie(sketch, stage, to?, from?, stage.window.x(number as f32)));
         }
-        _ if is(flight, READ) => {
+        // A follower forwards a read along the clients' rail.
+        (None, None) if has_label(flight, READ) => {
             let from = from?.row;
             let to = to?.row;
             let rail = stage.layout.rail_x;
@@ -270,28 +306,33 @@ fn between_nodes(stage: &Stage, flight: &Flight) -> Vec<Point> {
         (x + stage.layout.trunk.w.max(stage.window.pitch / 2.0)).min(stage.layout.trunk_x())
     };
     let sender = stage.server(flight.from);
-    if let Some(start) = points.first_mut().filter(|_| sender.is_some()) {
+    if sender.is_some()
+        && let Some(start) = points.first_mut()
+    {
         start.x = clear(start.x);
     }
-    if let Some(end) = points.last_mut().filter(|_| stage.server(flight.to).is_some()) {
-        let index = sender
-            .filter(|_| is(flight, COPY))
-            .and_then(|sender| sender.index_of(flight.label.number()));
+    if stage.server(flight.to).is_some()
+        && let Some(end) = points.last_mut()
+    {
+        let index = match sender {
+            Some(sender) if has_label(flight, COPY) => sender.index_of(flight.label.number()),
+            _ => None,
+        };
         end.x = index.map_or(clear(end.x), |index| stage.window.middle(index));
     }
     points
 }
 
-/// The messages that explain a quiet picture stay in it: a copy that ended at a cut, a promotion, a
-/// refusal.
+/// Keeps the messages that explain the present state in view after they have ended: a copy that was
+/// lost at a cut, a promotion, or a refusal of an old leader.
 fn draw_decisive(sketch: &mut Sketch, stage: &Stage, flights: &[Flight]) {
     let world = stage.world;
     let em = sketch.em;
     let latest =
         |wanted: &dyn Fn(&Flight) -> bool| flights.iter().rev().find(|flight| wanted(flight));
-    let lost_copy = latest(&|flight| is(flight, COPY) && flight.lost.is_some());
-    if let Some((flight, stop)) =
-        lost_copy.and_then(|it| Some((it, network::break_between(stage, it.from, it.to)?)))
+    let lost_copy = latest(&|flight| has_label(flight, COPY) && flight.lost.is_some());
+    if let Some(flight) = lost_copy
+        && let Some(stop) = network::break_between(stage, flight.from, flight.to)
     {
         let trunk = Point::new(stage.layout.trunk_x(), stop.y);
         let is_above = flight.from < flight.to || stop.x < trunk.x;
@@ -299,15 +340,17 @@ fn draw_decisive(sketch: &mut Sketch, stage: &Stage, flights: &[Flight]) {
         sketch.message(at, &format!("v{}", flight.label.number()), Look::Ghost(Token::Red));
         sketch.failure_badge(stop, BADGE_RADIUS * em);
     }
-    let kind = match notes::fresh_turn(world) {
-        Some(Turn::SteppedDown(_)) => FENCED,
-        Some(Turn::Promoted(_) | Turn::Lost { .. }) => PROMOTE,
+
+    let kind = match notes::fresh_key_event(world) {
+        Some(KeyEvent::SteppedDown(_)) => FENCED,
+        Some(KeyEvent::Promoted(_) | KeyEvent::Lost { .. }) => PROMOTE,
         _ => return,
     };
-    // The message has caused the turn if both came at the same moment.
-    let turned_at = world.record.turn.map(|(at, _)| at);
+
+    // The message has caused the key event if both came at the same moment.
+    let turned_at = world.record.key_event.map(|(at, _)| at);
     let has_arrived = |flight: &Flight| {
-        is(flight, kind) && flight.lost.is_none() && Some(flight.arrives) == turned_at
+        has_label(flight, kind) && flight.lost.is_none() && Some(flight.arrives) == turned_at
     };
     let Some(flight) = latest(&has_arrived) else { return };
     let Some(server) = stage.server(flight.to) else { return };
@@ -322,17 +365,21 @@ fn draw_decisive(sketch: &mut Sketch, stage: &Stage, flights: &[Flight]) {
 
 /// A bar at the end of each log that is closed to the leader who got this refusal.
 fn draw_fences(sketch: &mut Sketch, stage: &Stage, refusal: &Flight) {
-    let knows_better =
-        |it: &Server| it.id != refusal.to && it.node.replica.epoch.number >= refusal.label.number();
+    let knows_better = |server: &Server| {
+        server.id != refusal.to && server.node.replica.epoch.number >= refusal.label.number()
+    };
     for server in stage.servers().filter(knows_better) {
         let x = stage.gliding_x(server.id, |positions| positions.received) + 2.0 * THICK;
         let top = Point::new(x, server.row.log.y);
         sketch.line(top, top.down(server.row.log.h), Style::line(Token::Red, 3.0 * THICK));
         let next = server.node.replica.log.len();
-        let refused = stage.server(refusal.to).and_then(|it| it.node.replica.log.get(next));
+        let refused = stage.server(refusal.to).and_then(|server| server.node.replica.log.get(next));
         let has_gap =
             stage.world.record.gaps.get(usize::from(server.id)).is_some_and(Option::is_some);
-        if let (Some(entry), Some(cell), false) = (refused, stage.cell(server.id, next), has_gap) {
+        if !has_gap
+            && let Some(entry) = refused
+            && let Some(cell) = stage.cell(server.id, next)
+        {
             let remark = Text::soft("refused").optional();
             logs::draw_cell(
                 sketch,

@@ -1,7 +1,9 @@
-//! The nodes that watch the leader: their timeouts as rings, and their votes for a failover.
+//! Draws the nodes that watch the leader: separate failover managers at the bottom of the picture,
+//! or the followers themselves. A ring shows the time left until one considers the leader dead, and
+//! a *tally* shows the votes that it has collected for a failover.
 
 use super::Stage;
-use super::layout::Seat;
+use super::layout::IconPlace;
 use super::strips::Strips;
 use crate::record::newest_leader;
 use crate::server::Timer;
@@ -19,12 +21,13 @@ const USUAL_SILENCE: Micros = 70 * MS;
 pub fn draw(sketch: &mut Sketch, stage: &Stage, strips: &mut Strips) {
     const RING_RADIUS: Em = Em(0.65);
     let world = stage.world;
-    for (id, seat) in (world.settings.servers()..).zip(&stage.layout.watchers) {
-        draw_watcher(sketch, world, id, *seat);
+    for (id, place) in (world.settings.servers()..).zip(&stage.layout.watchers) {
+        draw_watcher(sketch, world, id, *place);
     }
     let voters = world.settings.failover_voters();
-    for server in
-        stage.servers().filter(|it| it.is_up && !it.is_leading() && voters.contains(&it.id))
+    for server in stage
+        .servers()
+        .filter(|server| server.is_up && !server.is_leading() && voters.contains(&server.id))
     {
         draw_timeout(
             sketch,
@@ -42,7 +45,7 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, strips: &mut Strips) {
 }
 
 fn is_suspicious(world: &World, id: NodeId) -> bool {
-    world.is_up(id) && world.node(id).is_some_and(|node| node.watch.is_suspicious)
+    world.is_up(id) && world.node(id).is_some_and(|node| node.failover.is_suspicious)
 }
 
 /// When a node last heard the leader, and when it will consider the leader dead.
@@ -60,7 +63,12 @@ fn draw_timeout(sketch: &mut Sketch, world: &World, id: NodeId, centre: Point, r
     sketch.timer_ring(centre, radius, left, Token::Orange);
 }
 
-fn draw_watcher(sketch: &mut Sketch, world: &World, id: NodeId, Seat { figure, words }: Seat) {
+fn draw_watcher(
+    sketch: &mut Sketch,
+    world: &World,
+    id: NodeId,
+    IconPlace { figure, words }: IconPlace,
+) {
     const DISC_SHARE_OF_RING: f32 = 0.7;
     let centre = figure.middle();
     let radius = figure.shorter_side() / 2.0;
@@ -75,6 +83,7 @@ fn draw_watcher(sketch: &mut Sketch, world: &World, id: NodeId, Seat { figure, w
     if world.paused_until(id).is_some() {
         sketch.pause_badge(centre.towards(figure.top_right(), radius), BADGE_RADIUS * sketch.em);
     }
+
     let upper = words.row(0, 2);
     if has_tally(world, id) {
         draw_tally(
@@ -89,6 +98,7 @@ fn draw_watcher(sketch: &mut Sketch, world: &World, id: NodeId, Seat { figure, w
     sketch.label(state(world, id).small(), Place::ending_at(words.row(1, 2).right_middle()));
 }
 
+/// The line of text under a manager's title.
 fn state(world: &World, id: NodeId) -> Text {
     let known = world.node(id).map_or(0, |node| node.replica.epoch.leader);
     let leader = world.name(known);
@@ -96,7 +106,9 @@ fn state(world: &World, id: NodeId) -> Text {
     let silence = timeout(world, id).map_or(0, |(from, _)| world.now.saturating_sub(from));
     if let Some(fault) = world.fault_label(id) {
         Text::new(&fault).ink(Token::Red)
-    } else if let Some((successor, _)) = successor.filter(|_| is_suspicious(world, id)) {
+    } else if is_suspicious(world, id)
+        && let Some((successor, _)) = successor
+    {
         Text::new(&format!("awaits {}", world.name(successor)))
     } else if is_suspicious(world, id) {
         Text::new(&format!("misses {leader}"))
@@ -115,7 +127,7 @@ fn has_tally(world: &World, id: NodeId) -> bool {
 /// How many votes a node has for a failover, and how many make a majority.
 pub fn votes(world: &World, id: NodeId) -> (usize, usize) {
     (
-        world.node(id).map_or(0, |node| node.watch.votes),
+        world.node(id).map_or(0, |node| node.failover.votes),
         world.settings.failover_voters().len() / 2 + 1,
     )
 }

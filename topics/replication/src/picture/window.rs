@@ -21,6 +21,7 @@ pub struct Window {
 const MARGIN: f32 = 1.1;
 // How many entries are in view while no follower lags.
 const FEWEST_ENTRIES: f32 = 3.0;
+/// The same for a run without automatic writes.
 const FEWEST_QUIET_ENTRIES: f32 = 2.0;
 const MOST_ENTRIES: f32 = 14.0;
 const WIDEST_ENTRY: Em = Em(6.0);
@@ -29,28 +30,33 @@ impl Window {
     pub fn new(world: &World, layout: &Layout, em: f32) -> Window {
         let Area { x: left, w: width, .. } = layout.logs;
         let fitting = (width / (WIDEST_ENTRY * em) - MARGIN).round();
-        let [quiet, few] =
-            [FEWEST_QUIET_ENTRIES, FEWEST_ENTRIES].map(|least| fitting.max(least) + MARGIN);
-        let (fewest, usual) = match world.settings.writes_per_second {
-            0 if world.settings.servers() == 2 => (FEWEST_ENTRIES + MARGIN, few),
-            0 => (quiet.min(FEWEST_ENTRIES + MARGIN), quiet),
-            _ => (few, (width / layout.usual_entry).max(few).min(MOST_ENTRIES)),
+        let quiet = fitting.max(FEWEST_QUIET_ENTRIES) + MARGIN;
+        let few = fitting.max(FEWEST_ENTRIES) + MARGIN;
+
+        // How many entries are in view at the start, and once the logs have filled the window.
+        let (fewest, usual) = if world.settings.writes_per_second > 0 {
+            (few, (width / layout.usual_entry).max(few).min(MOST_ENTRIES))
+        } else if world.settings.servers() == 2 {
+            (FEWEST_ENTRIES + MARGIN, few)
+        } else {
+            (quiet.min(FEWEST_ENTRIES + MARGIN), quiet)
         };
 
-        // The mean over one interval between writes moves at an even pace.
-        let interval = SECOND
-            .checked_div(world.settings.writes_per_second)
-            .unwrap_or(0)
-            .clamp(10 * MS, 40 * MS);
+        // The right edge follows the longest log. Averaging over one interval between writes makes
+        // it move at an even pace.
+        let interval = SECOND.checked_div(world.settings.writes_per_second).unwrap_or(0);
+        let interval = interval.clamp(10 * MS, 40 * MS);
         let mean = |span, value: &dyn Fn(&Sample) -> u32| {
             world.record.history.mean(world.now, span, value)
         };
-        let longest =
-            |sample: &Sample| sample.servers.iter().map(|it| it.received).max().unwrap_or(0);
+        let longest = |sample: &Sample| {
+            sample.servers.iter().map(|server| server.received).max().unwrap_or(0)
+        };
         let last = (mean(interval, &longest) + MARGIN).max(fewest);
-        let needed = mean(50 * MS, &|sample| longest(sample).saturating_sub(sample.least_applied))
-            + 1.0
-            + MARGIN;
+
+        // The left edge moves out as far as is needed to show the last entry that all have applied.
+        let spread = |sample: &Sample| longest(sample).saturating_sub(sample.least_applied);
+        let needed = mean(50 * MS, &spread) + 1.0 + MARGIN;
         let first = (last - usual.max(needed)).max(0.0);
         Window { first, pitch: width / (last - first), left, right: left + width }
     }

@@ -1,8 +1,9 @@
-//! The slim figures below the rows: the lag over time, where a write's time went, an outage, and a
-//! freeze.
+//! The optional slim panels below the servers' rows. One is a chart of the lag over time. The
+//! others are horizontal bars of time, divided into phases (*legs*): the trip of a write, a time
+//! without a leader, and a leader's freeze beside the failure timeout.
 
 use super::Stage;
-use super::layout::{Arrangement, Gauges};
+use super::layout::{Arrangement, Panels};
 use super::markers::Marker;
 use crate::World;
 use crate::clients::Write;
@@ -18,7 +19,7 @@ use sketch::{
 };
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
-    let Gauges { outage, trip, lag, freeze } = stage.layout.gauges;
+    let Panels { outage, trip, lag, freeze } = stage.layout.panels;
     if !outage.is_empty() {
         draw_outage(sketch, stage.world, outage);
     }
@@ -43,6 +44,8 @@ fn draw_lag_chart(sketch: &mut Sketch, world: &World, area: Area) {
     let moments = (from.div_ceil(STEP)..=now / STEP).map(|index| index * STEP).chain([now]);
     let samples: Vec<_> = moments.map(|at| (at, history.at(at))).collect();
     let values: Vec<_> = samples.iter().map(|(at, sample)| (*at, f64::from(sample.lag))).collect();
+
+    // Consecutive samples with the same trouble form one shaded band.
     let mut bands: Vec<Band> = Vec::new();
     for ((from, sample), (to, _)) in samples.iter().zip(samples.iter().skip(1)) {
         let label = match sample.trouble {
@@ -56,6 +59,7 @@ fn draw_lag_chart(sketch: &mut Sketch, world: &World, area: Area) {
             None => bands.push(Band { from: *from, until: *to, label }),
         }
     }
+
     let label = slowest_follower(world)
         .map(|(_, lag)| format!("{lag} behind"))
         .unwrap_or("no follower".into());
@@ -77,7 +81,8 @@ struct Leg {
     look: Look,
 }
 
-/// A bar of legs under a title. `scale` is the time that fills the whole width.
+/// A bar of legs under a title. The first leg starts at `began`, and `scale` is the time that fills
+/// the whole width.
 fn draw_bar(
     sketch: &mut Sketch,
     area: Area,
@@ -102,18 +107,21 @@ fn draw_bar(
     }
 }
 
-/// The latest write. In a stream of writes, that is the last that has its ok.
+/// Where the time of the latest write went. With automatic writes, it shows the latest that has its
+/// ack.
 fn draw_trip(sketch: &mut Sketch, stage: &Stage, area: Area) {
     const SEARCHED: usize = 300;
     let world = stage.world;
     let writes = &stage.world.record.writes;
     let newest_first = (1..writes.len() as u32 + 1).rev().zip(writes.iter().rev()).take(SEARCHED);
-    let mut shown =
-        newest_first.filter(|(_, write)| stage.is_quiet() || write.acknowledged.is_some());
+    let mut shown = newest_first
+        .filter(|(_, write)| stage.has_no_automatic_writes() || write.acknowledged.is_some());
     let Some((value, write)) = shown.next() else {
         return draw_bar(sketch, area, "No write has been sent yet", 0, &[], 1);
     };
     let took = write.acknowledged.unwrap_or(world.now) - write.sent;
+
+    // The bar has room for a synchronous write: four messages and two flushes.
     let usual = 4 * world.settings.mean_delay.micros() + 2 * world.settings.flush_time.micros();
     let title = match write.acknowledged {
         Some(_) => format!("Write v{value} took {}", milliseconds(took)),
@@ -127,14 +135,17 @@ fn legs(stage: &Stage, value: u32, write: &Write) -> Vec<Leg> {
     let world = stage.world;
     let leader = write.leader;
     let end = write.acknowledged.unwrap_or(world.now);
-    let position = stage
-        .server(leader)
-        .and_then(|it| it.index_of(value))
-        .map_or(u32::MAX, |index| index as u32 + 1);
+    // How long a log must be to hold the write. No log reaches that if the leader lacks the write.
+    let index = stage.server(leader).and_then(|server| server.index_of(value));
+    let position = index.map_or(u32::MAX, |index| index as u32 + 1);
+
+    // The first moment during the write at which a condition held.
     let first_time = |has_happened: &dyn Fn(&Sample) -> bool| {
         let mut samples = world.record.history.since(write.sent).take_while(|(at, _)| *at <= end);
         samples.find(|(_, sample)| has_happened(sample)).map(|(at, _)| *at)
     };
+
+    // When enough followers had got as far as `marker` with the write.
     let at_followers = |marker: Marker| {
         let others = || (0..world.settings.servers()).filter(|id| *id != leader);
         let have = |sample: &Sample| {
@@ -142,6 +153,8 @@ fn legs(stage: &Stage, value: u32, write: &Write) -> Vec<Leg> {
         };
         first_time(&|sample| have(sample) >= world.settings.confirmations)
     };
+
+    // Each stage has a name, a look, and its end if that has come.
     let message = Look::Plain;
     let disk = Look::Tinted(Token::Blue);
     let mut stages =
@@ -167,6 +180,8 @@ fn legs(stage: &Stage, value: u32, write: &Write) -> Vec<Leg> {
             stages.push(("waiting for a follower", wait, released));
         }
     }
+
+    // No stage lasts beyond the moment at which the ack left the leader.
     let held_until = released.unwrap_or(end);
     let until = |at: Option<Micros>| at.unwrap_or(held_until).min(held_until);
     let mut legs: Vec<_> =
@@ -197,7 +212,11 @@ fn draw_outage(sketch: &mut Sketch, world: &World, area: Area) {
 /// The silence of a frozen leader, above the timeout that has to outlast it.
 fn draw_freeze(sketch: &mut Sketch, world: &World, area: Area) {
     let timeout = world.settings.failure_timeout.micros();
-    let scale = world.record.last_freeze.map_or(0, |it| it.until - it.silent_since).max(timeout);
+    let scale = world
+        .record
+        .last_freeze
+        .map_or(0, |freeze| freeze.until - freeze.silent_since)
+        .max(timeout);
     if let Some(Freeze { leader, silent_since, began, until }) = world.record.last_freeze {
         let legs = [
             Leg { name: "", until: began, look: Look::Plain },
