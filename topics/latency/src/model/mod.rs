@@ -27,6 +27,7 @@ pub(crate) mod light;
 pub mod numbers;
 pub mod path;
 pub mod percentiles;
+mod publications;
 pub(crate) mod read;
 pub mod reading;
 pub mod sample;
